@@ -26,6 +26,8 @@ export interface Rule<Context> {
   readonly decisive?: boolean;
   /** Stricter than upstream: asked only under `strict`. */
   readonly strict?: boolean;
+  /** Its messages, keyed by `ID` or `ID/problem`. `{name}` is replaced by that parameter of a finding. Default: its sentence. */
+  readonly messages?: Readonly<Record<string, string>>;
   readonly check: (context: Context) => readonly Finding[];
 }
 

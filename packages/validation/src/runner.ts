@@ -10,7 +10,7 @@ const toError = <Context>(rule: Rule<Context>, { type, path, value, params }: Fi
   type,
   field: path.toString(),
   ...(value === undefined ? {} : { value }),
-  detail: describe(rule.id, params, rule.sentence),
+  detail: describe(rule.id, params, rule.sentence, rule.messages),
   params,
 });
 
