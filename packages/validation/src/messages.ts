@@ -2,7 +2,8 @@ import type { Params } from './field-error.js';
 
 type Words = Readonly<Record<string, string>>;
 
-const ofRules: Words = {
+/** Messages of the rules that carry none themselves. */
+export const ofRules: Words = {
   'V-SHOOT-01': '"{value}" is not an update strategy: use one of {supported}',
   'V-SHOOT-02': '{strategy} needs the feature gate InPlaceNodeUpdates, which is off',
   'V-SHOOT-03': '{strategy} needs the feature gate InPlaceNodeUpdates, which is off; pools that exist may keep it',
@@ -122,12 +123,6 @@ export const otherWords: Words = {
   'STRUCTURE-01/enum': 'must be one of {supported}',
   'STRUCTURE-01/range': 'must be {comparison} {limit}',
 };
-
-/**
- * Every sentence of this package, keyed by rule, or by rule and problem where one rule complains in several ways. `{name}` stands
- * for a parameter. To say it otherwise, or in another language, word `rule` and `params` of an error yourself.
- */
-export const messages: Words = /* @__PURE__ */ (() => ({ ...ofRules, ...otherWords }))();
 
 const longest = 120;
 

@@ -1,3 +1,4 @@
+import { ofRules, otherWords } from '../messages.js';
 import { pathRules } from '../path/path-rule-descriptions.js';
 import type { Rule } from '../rule.js';
 import { admissionRules } from './admission-rules.js';
@@ -7,7 +8,7 @@ import { operatingSystemConfigRules, workerRules } from './extension-rules.js';
 import { shootCreateRules, shootUpdateRules } from './shoot-rules.js';
 
 /** A rule without its check: for tables, help texts and translations. */
-export type RuleDescription = Omit<Rule<never>, 'check' | 'decisive'>;
+export type RuleDescription = Omit<Rule<never>, 'check' | 'decisive' | 'messages'>;
 
 const outsideOfRules: readonly RuleDescription[] = [
   {
@@ -25,8 +26,8 @@ const outsideOfRules: readonly RuleDescription[] = [
   },
 ];
 
-const describeAll = (): readonly RuleDescription[] => {
-  const described = [
+const allRules = (): readonly Rule<never>[] =>
+  [
     ...shootCreateRules,
     ...shootUpdateRules,
     ...admissionRules,
@@ -35,9 +36,11 @@ const describeAll = (): readonly RuleDescription[] => {
     ...workerRules,
     ...operatingSystemConfigRules,
     ...machineDeploymentRules,
-  ].flat() as readonly Rule<never>[];
+  ].flat();
+
+const describeAll = (): readonly RuleDescription[] => {
   const byId = new Map<string, RuleDescription>(
-    [...described, ...outsideOfRules, ...(pathRules as readonly RuleDescription[])].map(
+    [...allRules(), ...outsideOfRules, ...(pathRules as readonly RuleDescription[])].map(
       ({ id, sentence, condition, exceptions, source, since, strict }) => [
         id,
         {
@@ -57,3 +60,10 @@ const describeAll = (): readonly RuleDescription[] => {
 
 /** Every id that an error or a path may name, described once, in the order of ids. */
 export const ruleDescriptions: readonly RuleDescription[] = /* @__PURE__ */ describeAll();
+
+/**
+ * Every message of this package, keyed by `ID`, or by `ID/problem` where a rule has several. `{name}` is a parameter.
+ * To reword or translate an error, look up its `rule` and `params.problem` in a table like this one.
+ */
+export const messages: Readonly<Record<string, string>> = /* @__PURE__ */ (() =>
+  Object.fromEntries([ofRules, otherWords, ...allRules().map((rule) => rule.messages ?? {})].flatMap((each) => Object.entries(each))))();
