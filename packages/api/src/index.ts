@@ -13,6 +13,8 @@ export type * from './kinds/node.js';
 export type * from './kinds/pod.js';
 export type * from './kinds/pod-disruption-budget.js';
 export type * from './kinds/secret.js';
+export { toPlain, type Input } from './input/input.js';
+export { requireTime, timeOf } from './input/time.js';
 export { inPlaceReasons, marks, operations, type InPlaceReason } from './marks.js';
 export { customResources, type CustomResourceTraits } from './custom-resources.js';
 export { resources, type ResourceType } from './resources.js';

@@ -1,4 +1,4 @@
-import type { Vocabulary } from '@gardener-inplace/api';
+import { requireTime, type Vocabulary } from '@gardener-inplace/api';
 
 export interface ValidationOptions {
   /** Gardener's feature gates. `InPlaceNodeUpdates` is alpha and off by default; it guards creation and new pools only. */
@@ -8,8 +8,8 @@ export interface ValidationOptions {
    * released Gardener reads. Default `shipped`.
    */
   readonly vocabulary?: Vocabulary;
-  /** RFC 3339. Needed to tell what has expired; without it, or with one that cannot be read, nothing counts as expired. */
-  readonly now?: string;
+  /** The current time, as a Date or in RFC 3339; any other value is a TypeError. Default: none, so no date has passed. */
+  readonly now?: string | Date;
   /** Also close the gaps that upstream leaves open: every rule whose id starts with `STRICT`. Default false. */
   readonly strict?: boolean;
 }
@@ -22,15 +22,10 @@ export interface Settings {
   readonly strict: boolean;
 }
 
-const timeOf = (text: unknown): number | undefined => {
-  const time = typeof text === 'string' ? Date.parse(text) : Number.NaN;
-  return Number.isNaN(time) ? undefined : time;
-};
-
-/** Fills in the defaults. */
+/** Fills in the defaults. Throws a TypeError if `now` is not a time. */
 export const settingsOf = (options?: ValidationOptions | null): Settings => ({
   inPlaceNodeUpdates: options?.featureGates?.InPlaceNodeUpdates === true,
   vocabulary: options?.vocabulary ?? 'shipped',
-  now: timeOf(options?.now),
+  now: options?.now === undefined ? undefined : requireTime(options.now, 'The option "now"'),
   strict: options?.strict === true,
 });

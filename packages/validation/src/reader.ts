@@ -1,5 +1,5 @@
 import type { FieldPath } from './field-path.js';
-import { isMembers, type Members } from './unknown-value.js';
+import { isMembers, withoutDate, type Members } from './unknown-value.js';
 
 /** A value of the wrong type at a place that rules look at. */
 export interface Defect {
@@ -14,6 +14,7 @@ export interface Reader {
   object(value: unknown, path: FieldPath): Members | undefined;
   members(parent: unknown, path: FieldPath, ...names: readonly string[]): Members | undefined;
   list(parent: unknown, path: FieldPath, ...names: readonly string[]): readonly unknown[];
+  /** A Date reads as its RFC 3339 string. */
   text(parent: unknown, path: FieldPath, ...names: readonly string[]): string | undefined;
   flag(parent: unknown, path: FieldPath, ...names: readonly string[]): boolean | undefined;
   /** Each place once, in the order of reading. */
@@ -52,6 +53,8 @@ export function createReader(): Reader {
       value = member;
     }
     if (value === undefined || value === null) return undefined;
+    if (fits(value)) return value;
+    value = withoutDate(value);
     return fits(value) ? value : note(value, path.child(...names), expected);
   };
 

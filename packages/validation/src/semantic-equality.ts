@@ -1,4 +1,4 @@
-import { compareQuantities, parseDuration } from '@gardener-inplace/api';
+import { compareQuantities, parseDuration, timeOf } from '@gardener-inplace/api';
 import { isMembers } from './unknown-value.js';
 
 /** Members that hold quantities: equal by amount, so `1Gi` is `1024Mi`. */
@@ -60,11 +60,19 @@ const sameDuration = (left: unknown, right: unknown): boolean => {
   return one.ok && other.ok && one.value === other.value;
 };
 
+/** A Date has lost its spelling, so it equals every spelling of its time. Two strings do so only in a member that holds a time. */
+const sameTime = ({ left, right, name, parent, isOpaque }: Pair): boolean => {
+  const holdsTime = !isOpaque && !maps.has(parent) && /(Time|Timestamp|Date|^timeAdded)$/.test(name);
+  if (typeof left === 'string' && typeof right === 'string' && !holdsTime) return false;
+  return timeOf(left) !== undefined && timeOf(left) === timeOf(right);
+};
+
 const defaultOf = ({ name, parent }: Pair): unknown =>
   [name, `${parent}.${name}`].filter((key) => Object.hasOwn(defaults, key)).map((key) => defaults[key])[0];
 
 const sameScalar = (pair: Pair): boolean => {
   const { left, right, name, parent, isOpaque } = pair;
+  if (sameTime(pair)) return true;
   if (isOpaque) return false;
   const fallback = defaultOf(pair);
   const [one, other] = [left ?? fallback, right ?? fallback];
@@ -103,8 +111,8 @@ const most = 500;
 /** Whether two values are the same to the letter. No: they differ, or that would take long to tell. */
 const isSame = (left: unknown, right: unknown, looked: { count: number }): boolean => {
   if (Object.is(left, right)) return true;
-  if (typeof left !== 'object' || typeof right !== 'object' || left === null || right === null) return false;
-  if (Array.isArray(left) !== Array.isArray(right) || (looked.count += 1) > most) return false;
+  if (!((isMembers(left) && isMembers(right)) || (Array.isArray(left) && Array.isArray(right)))) return false;
+  if ((looked.count += 1) > most) return false;
   const names = Object.keys(left);
   return (
     names.length === Object.keys(right).length &&
@@ -113,7 +121,7 @@ const isSame = (left: unknown, right: unknown, looked: { count: number }): boole
 };
 
 /**
- * Whether two values mean the same to the Kubernetes API: absent and empty lists and maps are equal, quantities and durations
+ * Whether two values mean the same to the Kubernetes API: absent and empty lists and maps are equal, quantities, times and durations
  * are compared by amount, an absent section and an empty one differ. Sections of extensions mean what those like, so that in them only
  * what says the same is equal. Any shape is fine, cyclic and very deep ones too.
  *

@@ -1,9 +1,17 @@
+import { toPlain } from '@gardener-inplace/api';
+
 /** Plain data of any shape. Nothing here is trusted to have the type its schema promises. */
 export type Members = Readonly<Record<string, unknown>>;
 
 const nothing: Members = /* @__PURE__ */ Object.freeze(/* @__PURE__ */ Object.create(null) as Members);
 
-export const isMembers = (value: unknown): value is Members => typeof value === 'object' && value !== null && !Array.isArray(value);
+/** A Date as the string that it stands for; any other value unchanged. */
+export const withoutDate = (value: unknown): unknown => (isDate(value) ? toPlain(value) : value);
+
+const isDate = (value: unknown): boolean => typeof value === 'object' && typeof (value as Partial<Date> | null)?.getTime === 'function';
+
+export const isMembers = (value: unknown): value is Members =>
+  typeof value === 'object' && value !== null && !Array.isArray(value) && !isDate(value);
 
 /** The members of an object; of anything else none. */
 export const membersOf = (value: unknown): Members => (isMembers(value) ? value : nothing);
@@ -21,8 +29,11 @@ export function memberAt(value: unknown, ...names: readonly string[]): unknown {
 /** The entries of a list; of anything else none. */
 export const entriesOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
-/** The text, or undefined when it is something else. */
-export const textOf = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined);
+/** The string, or a Date in RFC 3339; undefined for anything else. */
+export function textOf(value: unknown): string | undefined {
+  const text = withoutDate(value);
+  return typeof text === 'string' ? text : undefined;
+}
 
 /** The texts in a list. */
 export const textsOf = (value: unknown): readonly string[] => entriesOf(value).filter((entry) => typeof entry === 'string');

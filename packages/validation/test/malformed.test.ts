@@ -39,7 +39,7 @@ const input = fc.oneof(anything, broken(good), broken(goodProfile));
 const options = fc.record({
   strict: fc.boolean(),
   vocabulary: fc.constantFrom<'gep' | 'shipped'>('gep', 'shipped'),
-  now: fc.constantFrom('2026-01-01T00:00:00Z', 'x'),
+  now: fc.constantFrom('2026-01-01T00:00:00Z', '2030-01-01'),
 });
 const kinds = [
   'Shoot',

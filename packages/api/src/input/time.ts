@@ -1,0 +1,56 @@
+/** The milliseconds in a Date of any realm, NaN for an invalid one. `instanceof` misses the Dates of iframes and of jest's sandbox. */
+function millisecondsIn(value: unknown): number | undefined {
+  if (typeof value !== 'object' || typeof (value as Partial<Date> | null)?.getTime !== 'function') return undefined;
+  try {
+    return Date.prototype.getTime.call(value);
+  } catch {
+    return undefined;
+  }
+}
+
+/** A Date as Kubernetes writes it: UTC, without a fraction that is zero. Undefined for other values. @internal */
+export function formatDate(value: unknown): string | undefined {
+  const time = millisecondsIn(value);
+  if (time === undefined) return undefined;
+  return Number.isNaN(time) ? 'Invalid Date' : new Date(time).toISOString().replace('.000Z', 'Z');
+}
+
+const isoTime = /^(\d{4}-\d\d-(\d\d))(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|[+-]\d\d:?\d\d)?)?$/i;
+const printedDate = /^\w{3},? \w{2,3} \w{2,3} \d{4} \d\d:\d\d:\d\d GMT/;
+
+/** `Date.parse` alone finds a time in `1.5` and `never 2030`, and takes February 30 for a day in March. */
+function parseTime(text: string): number {
+  const parts = isoTime.exec(text);
+  if (!parts) return printedDate.test(text) ? Date.parse(text) : Number.NaN;
+  const [, date = '', day, clock = '00:00', zone = 'Z'] = parts;
+  if (Number(day) > 28 && new Date(date).getUTCDate() !== Number(day)) return Number.NaN;
+  return Date.parse(`${date}T${clock}${zone.toUpperCase()}`);
+}
+
+/**
+ * Milliseconds since 1970 of a Date or an RFC 3339 string; undefined for anything else, including an invalid Date. As in YAML, a
+ * date alone means midnight and a time without a zone means UTC.
+ *
+ * ```ts
+ * timeOf('2026-03-01T00:00:00Z') === timeOf(new Date('2026-03-01')); // true
+ * timeOf('next spring'); // undefined
+ * ```
+ */
+export function timeOf(value: unknown): number | undefined {
+  const time = typeof value === 'string' ? parseTime(value) : millisecondsIn(value);
+  return Number.isNaN(time) ? undefined : time;
+}
+
+/**
+ * {@link timeOf} for an argument that must be a time.
+ *
+ * @param name What the error calls the argument, such as `planPool: options.now`.
+ * @throws TypeError if the value is missing or not a time.
+ */
+export function requireTime(value: unknown, name: string): number {
+  const time = timeOf(value);
+  if (time !== undefined) return time;
+  const found = typeof value === 'string' ? JSON.stringify(value.slice(0, 60)) : (formatDate(value) ?? typeof value);
+  const problem = value === undefined || value === null ? 'is required' : `is not a time (got ${found})`;
+  throw new TypeError(`${name} ${problem}. Pass a Date or an RFC 3339 string such as "2026-03-01T12:00:00Z".`);
+}
