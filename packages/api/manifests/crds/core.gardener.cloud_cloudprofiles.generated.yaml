@@ -183,7 +183,7 @@ spec:
                               type: string
                               nullable: true
                             capabilityFlavors:
-                              description: Sets of machine capabilities that the image supports; passed through.
+                              description: "Sets of machine capabilities that the image supports, each a map such as `{ architecture: ['amd64'] }`."
                               type: array
                               items:
                                 x-kubernetes-preserve-unknown-fields: true
@@ -282,7 +282,8 @@ spec:
                         description: Passed through.
                         x-kubernetes-preserve-unknown-fields: true
                       capabilities:
-                        description: Passed through.
+                        description: "Values by capability name, such as `{ architecture: ['amd64'] }`. A capability that is left out has all values of the
+                          profile."
                         x-kubernetes-preserve-unknown-fields: true
                       machineControllerManager:
                         description: Settings that pools of this type start from; passed through.
@@ -363,9 +364,76 @@ spec:
                       nullable: true
                   nullable: true
                 machineCapabilities:
-                  description: Passed through.
+                  description: Capabilities by which machine types and images are matched, each as `{ name, values }`, preferred values first.
                   type: array
                   items:
                     x-kubernetes-preserve-unknown-fields: true
+                  nullable: true
+                controlPlane:
+                  description: What Shoots may choose for their control planes.
+                  type: object
+                  properties:
+                    allowZonePinning:
+                      description: Whether a Shoot may name the zones that its control plane runs in. Default false.
+                      type: boolean
+                      nullable: true
+                  nullable: true
+              nullable: true
+            status:
+              description: The current stage of each version.
+              type: object
+              properties:
+                kubernetes:
+                  description: Stages of the Kubernetes versions.
+                  type: object
+                  properties:
+                    versions:
+                      description: One entry per version.
+                      type: array
+                      items:
+                        description: The stage that a version had when Gardener last looked at the profile.
+                        type: object
+                        properties:
+                          version:
+                            description: A version listed in the spec.
+                            type: string
+                          classification:
+                            description: "`unavailable`, `preview`, `supported`, `deprecated` or `expired`."
+                            type: string
+                            nullable: true
+                        required:
+                          - version
+                        nullable: true
+                      nullable: true
+                  nullable: true
+                machineImages:
+                  description: Stages of the image versions.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      name:
+                        description: Name of the image.
+                        type: string
+                      versions:
+                        description: One entry per version.
+                        type: array
+                        items:
+                          description: The stage that a version had when Gardener last looked at the profile.
+                          type: object
+                          properties:
+                            version:
+                              description: A version listed in the spec.
+                              type: string
+                            classification:
+                              description: "`unavailable`, `preview`, `supported`, `deprecated` or `expired`."
+                              type: string
+                              nullable: true
+                          required:
+                            - version
+                          nullable: true
+                        nullable: true
+                    required:
+                      - name
                   nullable: true
               nullable: true

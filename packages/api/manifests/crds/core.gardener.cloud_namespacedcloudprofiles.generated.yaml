@@ -182,7 +182,7 @@ spec:
                               type: string
                               nullable: true
                             capabilityFlavors:
-                              description: Sets of machine capabilities that the image supports; passed through.
+                              description: "Sets of machine capabilities that the image supports, each a map such as `{ architecture: ['amd64'] }`."
                               type: array
                               items:
                                 x-kubernetes-preserve-unknown-fields: true
@@ -281,7 +281,8 @@ spec:
                         description: Passed through.
                         x-kubernetes-preserve-unknown-fields: true
                       capabilities:
-                        description: Passed through.
+                        description: "Values by capability name, such as `{ architecture: ['amd64'] }`. A capability that is left out has all values of the
+                          profile."
                         x-kubernetes-preserve-unknown-fields: true
                       machineControllerManager:
                         description: Settings that pools of this type start from; passed through.
@@ -362,10 +363,19 @@ spec:
                       nullable: true
                   nullable: true
                 machineCapabilities:
-                  description: Passed through.
+                  description: Capabilities by which machine types and images are matched, each as `{ name, values }`, preferred values first.
                   type: array
                   items:
                     x-kubernetes-preserve-unknown-fields: true
+                  nullable: true
+                controlPlane:
+                  description: What Shoots may choose for their control planes.
+                  type: object
+                  properties:
+                    allowZonePinning:
+                      description: Whether a Shoot may name the zones that its control plane runs in. Default false.
+                      type: boolean
+                      nullable: true
                   nullable: true
                 parent:
                   description: The profile that this one adds to. Every other field is optional.
@@ -540,7 +550,7 @@ spec:
                                   type: string
                                   nullable: true
                                 capabilityFlavors:
-                                  description: Sets of machine capabilities that the image supports; passed through.
+                                  description: "Sets of machine capabilities that the image supports, each a map such as `{ architecture: ['amd64'] }`."
                                   type: array
                                   items:
                                     x-kubernetes-preserve-unknown-fields: true
@@ -639,7 +649,8 @@ spec:
                             description: Passed through.
                             x-kubernetes-preserve-unknown-fields: true
                           capabilities:
-                            description: Passed through.
+                            description: "Values by capability name, such as `{ architecture: ['amd64'] }`. A capability that is left out has all values of the
+                              profile."
                             x-kubernetes-preserve-unknown-fields: true
                           machineControllerManager:
                             description: Settings that pools of this type start from; passed through.
@@ -720,10 +731,19 @@ spec:
                           nullable: true
                       nullable: true
                     machineCapabilities:
-                      description: Passed through.
+                      description: Capabilities by which machine types and images are matched, each as `{ name, values }`, preferred values first.
                       type: array
                       items:
                         x-kubernetes-preserve-unknown-fields: true
+                      nullable: true
+                    controlPlane:
+                      description: What Shoots may choose for their control planes.
+                      type: object
+                      properties:
+                        allowZonePinning:
+                          description: Whether a Shoot may name the zones that its control plane runs in. Default false.
+                          type: boolean
+                          nullable: true
                       nullable: true
                   nullable: true
                 observedGeneration:

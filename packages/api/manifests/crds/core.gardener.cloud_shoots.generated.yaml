@@ -973,7 +973,7 @@ spec:
                               type: string
                             nullable: true
                           controlPlane:
-                            description: Passed through.
+                            description: Present, even as `{}`, on the pool that runs the control plane of a self-hosted Shoot.
                             x-kubernetes-preserve-unknown-fields: true
                         required:
                           - name
@@ -1002,6 +1002,52 @@ spec:
                 region:
                   description: Where the infrastructure is.
                   type: string
+                  nullable: true
+                credentialsBindingName:
+                  description: Infrastructure credentials. A self-hosted Shoot without any binding runs on machines that Gardener does not manage.
+                  type: string
+                  nullable: true
+                secretBindingName:
+                  description: Older way to name the credentials; refused from Kubernetes 1.34 on.
+                  type: string
+                  nullable: true
+                maintenance:
+                  description: Automatic updates and their time window.
+                  type: object
+                  properties:
+                    autoUpdate:
+                      description: Which versions are updated before they expire. Expired versions are always updated.
+                      type: object
+                      properties:
+                        kubernetesVersion:
+                          description: Whether Kubernetes moves to its latest patch version. Default true without `autoUpdate`, otherwise false.
+                          type: boolean
+                          nullable: true
+                        machineImageVersion:
+                          description: Whether machine images move as far as their `updateStrategy` allows. Default true.
+                          type: boolean
+                          nullable: true
+                      nullable: true
+                    timeWindow:
+                      description: "The daily window. Default: a random hour."
+                      type: object
+                      properties:
+                        begin:
+                          description: Time of day and zone offset, such as `220000+0100`.
+                          type: string
+                          nullable: true
+                        end:
+                          description: In the same form as `begin`.
+                          type: string
+                          nullable: true
+                      nullable: true
+                    confineSpecUpdateRollout:
+                      description: Whether changes to the spec wait for the window. Default false.
+                      type: boolean
+                      nullable: true
+                    autoRotation:
+                      description: Credentials that are rotated in the window; passed through.
+                      x-kubernetes-preserve-unknown-fields: true
                   nullable: true
                 hibernation:
                   description: A hibernated cluster has no nodes; pending updates are forgotten (S-04).
@@ -1062,6 +1108,12 @@ spec:
                           items:
                             type: string
                           nullable: true
+                      nullable: true
+                    workerPoolToHashMap:
+                      description: By pool name, the hash of the settings that all nodes of the pool have reached.
+                      type: object
+                      additionalProperties:
+                        type: string
                       nullable: true
                   nullable: true
                 pendingWorkersInPlaceUpdate:

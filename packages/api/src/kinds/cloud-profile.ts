@@ -55,7 +55,7 @@ export interface MachineImageVersion extends ExpirableVersion {
   readonly cri?: readonly ContainerRuntimeInterface[];
   /** Constraint on kubelet versions that run on this image, for example `>= 1.26`. */
   readonly kubeletVersionConstraint?: string;
-  /** Sets of machine capabilities that the image supports; passed through. */
+  /** Sets of machine capabilities that the image supports, each a map such as `{ architecture: ['amd64'] }`. */
   readonly capabilityFlavors?: readonly unknown[];
   /** Shipped spelling. Absent: not usable for pools that are updated in place. */
   readonly inPlaceUpdates?: ImageInPlaceUpdates;
@@ -97,7 +97,7 @@ export interface MachineType {
   readonly architecture?: string;
   /** Passed through. */
   readonly storage?: unknown;
-  /** Passed through. */
+  /** Values by capability name, such as `{ architecture: ['amd64'] }`. A capability that is left out has all values of the profile. */
   readonly capabilities?: unknown;
   /** Settings that pools of this type start from; passed through. */
   readonly machineControllerManager?: unknown;
@@ -140,14 +140,42 @@ export interface CloudProfileSpec {
     /** Number of nodes over all pools. Default: no limit. */
     readonly maxNodesTotal?: Integer;
   };
-  /** Passed through. */
+  /** Capabilities by which machine types and images are matched, each as `{ name, values }`, preferred values first. */
   readonly machineCapabilities?: readonly unknown[];
+  /** What Shoots may choose for their control planes. */
+  readonly controlPlane?: {
+    /** Whether a Shoot may name the zones that its control plane runs in. Default false. */
+    readonly allowZonePinning?: boolean;
+  };
+}
+
+/** The stage that a version had when Gardener last looked at the profile. */
+export interface ExpirableVersionStatus {
+  /** A version listed in the spec. */
+  readonly version: string;
+  /** `unavailable`, `preview`, `supported`, `deprecated` or `expired`. */
+  readonly classification?: string;
 }
 
 /** What a landscape offers: Kubernetes versions, machine images, machine types. */
 export interface CloudProfile extends KubernetesObject<'core.gardener.cloud/v1beta1', 'CloudProfile'> {
   /** What it offers. */
   readonly spec?: CloudProfileSpec;
+  /** The current stage of each version. */
+  readonly status?: {
+    /** Stages of the Kubernetes versions. */
+    readonly kubernetes?: {
+      /** One entry per version. */
+      readonly versions?: readonly ExpirableVersionStatus[];
+    };
+    /** Stages of the image versions. */
+    readonly machineImages?: readonly {
+      /** Name of the image. */
+      readonly name: string;
+      /** One entry per version. */
+      readonly versions?: readonly ExpirableVersionStatus[];
+    }[];
+  };
 }
 
 /** What a project adds to its parent: the fields of a CloudProfile, and which one it is. */

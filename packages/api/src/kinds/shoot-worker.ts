@@ -143,6 +143,6 @@ export interface ShootWorker {
   readonly priority?: Integer;
   /** Kernel settings of the nodes. */
   readonly sysctls?: StringMap;
-  /** Passed through. */
+  /** Present, even as `{}`, on the pool that runs the control plane of a self-hosted Shoot. */
   readonly controlPlane?: unknown;
 }

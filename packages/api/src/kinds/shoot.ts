@@ -1,5 +1,5 @@
 import type { KubeletConfig } from './kubelet.js';
-import type { Condition, GardenerLastOperation, Integer, KubernetesObject, Timestamp } from './meta.js';
+import type { Condition, GardenerLastOperation, Integer, KubernetesObject, StringMap, Timestamp } from './meta.js';
 import type { ShootWorker } from './shoot-worker.js';
 
 /** Versions and settings of Kubernetes in a Shoot. */
@@ -21,6 +21,28 @@ export interface ShootKubernetes {
     readonly [setting: string]: unknown;
   };
   readonly [setting: string]: unknown;
+}
+
+/** When Gardener maintains a Shoot, and what it updates then. */
+export interface ShootMaintenance {
+  /** Which versions are updated before they expire. Expired versions are always updated. */
+  readonly autoUpdate?: {
+    /** Whether Kubernetes moves to its latest patch version. Default true without `autoUpdate`, otherwise false. */
+    readonly kubernetesVersion?: boolean;
+    /** Whether machine images move as far as their `updateStrategy` allows. Default true. */
+    readonly machineImageVersion?: boolean;
+  };
+  /** The daily window. Default: a random hour. */
+  readonly timeWindow?: {
+    /** Time of day and zone offset, such as `220000+0100`. */
+    readonly begin?: string;
+    /** In the same form as `begin`. */
+    readonly end?: string;
+  };
+  /** Whether changes to the spec wait for the window. Default false. */
+  readonly confineSpecUpdateRollout?: boolean;
+  /** Credentials that are rotated in the window; passed through. */
+  readonly autoRotation?: unknown;
 }
 
 /** What a user asks for. Only what matters to updates is typed; everything else is passed through. */
@@ -50,6 +72,12 @@ export interface ShootSpec {
   readonly cloudProfileName?: string;
   /** Where the infrastructure is. */
   readonly region?: string;
+  /** Infrastructure credentials. A self-hosted Shoot without any binding runs on machines that Gardener does not manage. */
+  readonly credentialsBindingName?: string;
+  /** Older way to name the credentials; refused from Kubernetes 1.34 on. */
+  readonly secretBindingName?: string;
+  /** Automatic updates and their time window. */
+  readonly maintenance?: ShootMaintenance;
   /** A hibernated cluster has no nodes; pending updates are forgotten (S-04). */
   readonly hibernation?: {
     /** Whether the cluster sleeps. Default false. Refused while a service account key rotates (V-SHOOT-39). */
@@ -123,6 +151,8 @@ export interface ShootInPlaceUpdatesStatus {
     /** Orchestrated by people; each name goes when its pool's hash is recorded. */
     readonly manualInPlaceUpdate?: readonly string[];
   };
+  /** By pool name, the hash of the settings that all nodes of the pool have reached. */
+  readonly workerPoolToHashMap?: StringMap;
 }
 
 /** What was observed. Only what matters to updates is typed. */

@@ -31,6 +31,70 @@ export const cloudProfileSchema: JsonSchema = {
     },
     "spec": {
       "$ref": "#/definitions/CloudProfileSpec"
+    },
+    "status": {
+      "type": [
+        "object",
+        "null"
+      ],
+      "properties": {
+        "kubernetes": {
+          "type": [
+            "object",
+            "null"
+          ],
+          "properties": {
+            "versions": {
+              "type": [
+                "array",
+                "null"
+              ],
+              "items": {
+                "type": "object",
+                "allOf": [
+                  {
+                    "$ref": "#/definitions/ExpirableVersionStatus"
+                  }
+                ]
+              }
+            }
+          },
+          "additionalProperties": false
+        },
+        "machineImages": {
+          "type": [
+            "array",
+            "null"
+          ],
+          "items": {
+            "type": "object",
+            "properties": {
+              "name": {
+                "type": "string"
+              },
+              "versions": {
+                "type": [
+                  "array",
+                  "null"
+                ],
+                "items": {
+                  "type": "object",
+                  "allOf": [
+                    {
+                      "$ref": "#/definitions/ExpirableVersionStatus"
+                    }
+                  ]
+                }
+              }
+            },
+            "additionalProperties": false,
+            "required": [
+              "name"
+            ]
+          }
+        }
+      },
+      "additionalProperties": false
     }
   },
   "additionalProperties": false,
@@ -363,6 +427,21 @@ export const cloudProfileSchema: JsonSchema = {
             "null"
           ],
           "items": {}
+        },
+        "controlPlane": {
+          "type": [
+            "object",
+            "null"
+          ],
+          "properties": {
+            "allowZonePinning": {
+              "type": [
+                "boolean",
+                "null"
+              ]
+            }
+          },
+          "additionalProperties": false
         }
       },
       "additionalProperties": false
@@ -667,6 +746,27 @@ export const cloudProfileSchema: JsonSchema = {
       "additionalProperties": false,
       "required": [
         "name"
+      ]
+    },
+    "ExpirableVersionStatus": {
+      "type": [
+        "object",
+        "null"
+      ],
+      "properties": {
+        "version": {
+          "type": "string"
+        },
+        "classification": {
+          "type": [
+            "string",
+            "null"
+          ]
+        }
+      },
+      "additionalProperties": false,
+      "required": [
+        "version"
       ]
     }
   }

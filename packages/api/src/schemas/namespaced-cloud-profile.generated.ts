@@ -382,6 +382,21 @@ export const namespacedCloudProfileSchema: JsonSchema = {
           ],
           "items": {}
         },
+        "controlPlane": {
+          "type": [
+            "object",
+            "null"
+          ],
+          "properties": {
+            "allowZonePinning": {
+              "type": [
+                "boolean",
+                "null"
+              ]
+            }
+          },
+          "additionalProperties": false
+        },
         "parent": {
           "type": [
             "object",
@@ -876,6 +891,21 @@ export const namespacedCloudProfileSchema: JsonSchema = {
             "null"
           ],
           "items": {}
+        },
+        "controlPlane": {
+          "type": [
+            "object",
+            "null"
+          ],
+          "properties": {
+            "allowZonePinning": {
+              "type": [
+                "boolean",
+                "null"
+              ]
+            }
+          },
+          "additionalProperties": false
         }
       },
       "additionalProperties": false

@@ -272,6 +272,21 @@ export const shootSchema: JsonSchema = {
             "null"
           ]
         },
+        "credentialsBindingName": {
+          "type": [
+            "string",
+            "null"
+          ]
+        },
+        "secretBindingName": {
+          "type": [
+            "string",
+            "null"
+          ]
+        },
+        "maintenance": {
+          "$ref": "#/definitions/ShootMaintenance"
+        },
         "hibernation": {
           "type": [
             "object",
@@ -1116,6 +1131,64 @@ export const shootSchema: JsonSchema = {
         "effect"
       ]
     },
+    "ShootMaintenance": {
+      "type": [
+        "object",
+        "null"
+      ],
+      "properties": {
+        "autoUpdate": {
+          "type": [
+            "object",
+            "null"
+          ],
+          "properties": {
+            "kubernetesVersion": {
+              "type": [
+                "boolean",
+                "null"
+              ]
+            },
+            "machineImageVersion": {
+              "type": [
+                "boolean",
+                "null"
+              ]
+            }
+          },
+          "additionalProperties": false
+        },
+        "timeWindow": {
+          "type": [
+            "object",
+            "null"
+          ],
+          "properties": {
+            "begin": {
+              "type": [
+                "string",
+                "null"
+              ]
+            },
+            "end": {
+              "type": [
+                "string",
+                "null"
+              ]
+            }
+          },
+          "additionalProperties": false
+        },
+        "confineSpecUpdateRollout": {
+          "type": [
+            "boolean",
+            "null"
+          ]
+        },
+        "autoRotation": {}
+      },
+      "additionalProperties": false
+    },
     "ShootStatus": {
       "type": [
         "object",
@@ -1283,6 +1356,15 @@ export const shootSchema: JsonSchema = {
             }
           },
           "additionalProperties": false
+        },
+        "workerPoolToHashMap": {
+          "type": [
+            "object",
+            "null"
+          ],
+          "additionalProperties": {
+            "type": "string"
+          }
         }
       },
       "additionalProperties": false
