@@ -1,5 +1,6 @@
 import { isVersionLowerThan } from '@gardener-inplace/api';
 import type { FieldPath } from '../field-path.js';
+import { isUnmanaged } from './self-hosted.js';
 import type { ShootUpdate } from './shoot-context.js';
 
 /** The machine image version of a pool that is updated in place, before and after. */
@@ -11,9 +12,9 @@ export interface ImageChange {
   readonly to: string;
 }
 
-/** A new pool is compared with itself. The image's name plays no part. */
-export const imageChanges = ({ pairs }: ShootUpdate): readonly ImageChange[] =>
-  pairs
+/** A new pool is compared with itself. Gardener does not update the operating system of unmanaged machines. */
+export const imageChanges = ({ shoot, pairs }: ShootUpdate): readonly ImageChange[] =>
+  (isUnmanaged(shoot) ? [] : pairs)
     .filter(({ pool }) => pool.isInPlace)
     .map(({ pool, before }) => ({
       path: pool.path.child('machine', 'image', 'version'),

@@ -12,6 +12,7 @@ export const comparableImageVersion: Rule<ShootUpdate> = {
   id: 'V-SHOOT-16',
   sentence: 'Machine image versions of a pool that is updated in place can be compared with what they were.',
   condition: 'Invalid when the new strategy is in-place and either version is unparsable, or the old one is empty.',
+  exceptions: 'Self-hosted Shoots without managed infrastructure.',
   source: 'validateMachineImageVersionInPlaceUpdate',
   since: '1.136',
   check: (update) =>

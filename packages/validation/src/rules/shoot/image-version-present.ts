@@ -12,6 +12,7 @@ export const imageVersionPresent: Rule<ShootUpdate> = {
   id: 'V-SHOOT-14',
   sentence: 'A pool that is updated in place names a machine image version.',
   condition: 'Invalid when the new strategy is in-place and the image, or its version, is missing.',
+  exceptions: 'Self-hosted Shoots without managed infrastructure.',
   source: 'validateMachineImageVersionInPlaceUpdate',
   since: '1.136',
   check: (update) =>

@@ -3,18 +3,12 @@ import { immediateOperations, maintenanceOperations, type RequestedOperation } f
 import { forbidden, notSupported, type Finding, type Rule } from '../../rule.js';
 import type { ShootState } from '../../shoot/shoot-context.js';
 import type { ShootView } from '../../shoot/shoot-view.js';
-import { memberAt } from '../../unknown-value.js';
-
-/** A cluster that hosts its own control plane, on machines Gardener does not manage: nothing can be rolled there. */
-const hasUnmanagedMachines = ({ spec, pools }: ShootView): boolean =>
-  pools.some(({ worker }) => memberAt(worker, 'controlPlane') !== undefined) &&
-  memberAt(spec, 'credentialsBindingName') === undefined &&
-  memberAt(spec, 'secretBindingName') === undefined;
+import { isUnmanaged } from '../../shoot/self-hosted.js';
 
 const complaint = (shoot: ShootView, { name, path }: RequestedOperation, isOneOfMany: boolean): readonly Finding[] => {
   if (!isKnown(name)) return [notSupported(path, name, { problem: 'unknown', operation: name, supported: knownOperations })];
   if (isOneOfMany && runsAlone(name)) return [forbidden(path, name, { problem: 'alone', operation: name })];
-  return namesPools(name) && hasUnmanagedMachines(shoot) ? [forbidden(path, name, { problem: 'unmanaged', operation: name })] : [];
+  return namesPools(name) && isUnmanaged(shoot) ? [forbidden(path, name, { problem: 'unmanaged', operation: name })] : [];
 };
 
 const firstOf = (shoot: ShootView, asked: readonly RequestedOperation[]): readonly Finding[] =>

@@ -1,4 +1,5 @@
 import { required, type Rule } from '../../rule.js';
+import { isUnmanaged } from '../../shoot/self-hosted.js';
 import type { ShootState } from '../../shoot/shoot-context.js';
 
 /**
@@ -10,6 +11,7 @@ export const machineFields: Rule<ShootState> = {
   id: 'V-SHOOT-35',
   sentence: 'A pool names its machine type and its machine image with a version.',
   condition: 'Required for an empty machine type, for a missing image, and for an empty image name or version.',
+  exceptions: 'Self-hosted Shoots without managed infrastructure need no image version.',
   source: 'ValidateWorker',
   check: ({ shoot }) =>
     shoot.pools.flatMap(({ path, name, machineType, image }) => {
@@ -18,7 +20,7 @@ export const machineFields: Rule<ShootState> = {
         ...(machineType === '' ? [machine.child('type')] : []),
         ...(image ? [] : [machine.child('image')]),
         ...(image?.name === '' ? [machine.child('image', 'name')] : []),
-        ...(image?.version === '' ? [machine.child('image', 'version')] : []),
+        ...(image?.version === '' && !isUnmanaged(shoot) ? [machine.child('image', 'version')] : []),
       ];
       return missing.map((field) => required(field, undefined, { pool: name }));
     }),

@@ -12,7 +12,7 @@ export const noImageDowngrade: Rule<ShootUpdate> = {
   id: 'V-SHOOT-15',
   sentence: 'The machine image version of a pool that is updated in place never goes down.',
   condition: 'Forbidden when the new strategy is in-place and the image version is lower than before; suffixes play no part.',
-  exceptions: 'Rolled pools; new pools.',
+  exceptions: 'Rolled pools; new pools; self-hosted Shoots without managed infrastructure.',
   source: 'validateMachineImageVersionInPlaceUpdate',
   since: '1.136',
   check: (update) =>
