@@ -12,6 +12,7 @@ export {
 } from './validate.js';
 export { defaultPool, defaultShoot } from './defaulting/default-shoot.js';
 export { defaultMachineImages, type DefaultedImages } from './defaulting/default-machine-images.js';
+export { mergeCloudProfile } from './image/merge-cloud-profile.js';
 export { toStatus, type Status, type StatusCause, type StatusKind } from './status.js';
 export type { ErrorType, FieldError, Params } from './field-error.js';
 export type { ValidationOptions } from './options.js';

@@ -113,10 +113,6 @@ export const ofRules: Words = {
 
 /** The words of what is no rule: apart, so that a rule alone doesn't bring them along. */
 export const otherWords: Words = {
-  'M-01/unknown-image': 'the CloudProfile has no image "{image}"',
-  'M-01/no-image': 'the CloudProfile has no image for the architecture of this pool',
-  'M-01/not-a-number': 'the image version "{version}" is neither complete nor the beginning of one',
-  'M-01/no-version': 'no version of the image fits "{version}", the architecture and the update strategy of this pool',
   'STRUCTURE-01/missing': 'must be set',
   'STRUCTURE-01/unknown': 'there is no field {name} here',
   'STRUCTURE-01/type': 'must be {expected}',

@@ -1,13 +1,16 @@
 import type { CloudProfile, Shoot } from '@gardener-inplace/api';
 import type { FieldError } from '../field-error.js';
-import { architecturesIn } from '../image/architecture.js';
-import { readImageCatalog, type ImageCatalog } from '../image/image-catalog.js';
-import { describe, otherWords } from '../messages.js';
+import { readImageCatalog, type Image } from '../image/image-catalog.js';
+import { machineTypesIn, type MachineType, type MachineTypes } from '../image/machine-types.js';
 import { settingsOf, type Settings, type ValidationOptions } from '../options.js';
 import type { Pool } from '../shoot/pool.js';
 import { readShoot, type ShootView } from '../shoot/shoot-view.js';
-import { memberAt, membersOf, type Members } from '../unknown-value.js';
-import { chooseImage } from './image-choice.js';
+import { memberAt, membersOf } from '../unknown-value.js';
+import { completionErrors, imageFits } from './completion-errors.js';
+import { isUnmanaged } from './default-shoot.js';
+import { gathered, mapPools, withValueAt, type Completion } from './edits.js';
+import { chooseImage, imagePrefixOf } from './image-choice.js';
+import { beginsWith } from './version-prefix.js';
 
 /** The Shoot with every architecture and image completed. Where there are errors, those pools are as they were. */
 export interface DefaultedImages {
@@ -15,51 +18,95 @@ export interface DefaultedImages {
   readonly errors: readonly FieldError[];
 }
 
-type Outcome = { readonly image: unknown } | { readonly error: FieldError };
+/** What a Shoot is completed from. */
+export interface Sources {
+  /** The Shoot as it was sent. */
+  readonly sent: ShootView;
+  readonly old: ShootView | undefined;
+  readonly cloudProfile: unknown;
+  readonly settings: Settings;
+}
 
-/** A pool that stays with its image keeps the version it has, with the provider configuration asked for now (M-02). */
-const keptImage = ({ image }: Pool, before: Pool | undefined): object | undefined => {
-  if (!before?.image) return undefined;
-  if (!image) return { ...membersOf(memberAt(before.worker, 'machine', 'image')) };
-  const isSame = image.name === before.image.name && (image.version === '' || image.version === before.image.version);
-  if (!isSame) return undefined;
-  const { providerConfig: _before, ...rest } = membersOf(memberAt(before.worker, 'machine', 'image')) as {
-    readonly providerConfig?: unknown;
+/** Where the profile lists no machine types, a pool that keeps its type keeps its architecture. Gardener: `defaultWorkerArchitectures`. */
+export const architectureOf = (pool: Pool, before: Pool | undefined, types: MachineTypes): string | undefined =>
+  pool.architecture ??
+  types.find(pool.machineType)?.architecture ??
+  (!types.areListed && before?.machineType === pool.machineType ? before.architecture : undefined);
+
+const imageOf = ({ worker }: Pool): unknown => memberAt(worker, 'machine', 'image');
+
+/** A pool that stays with its image keeps the stored version. Gardener: `ensureMachineImage`. */
+function keptImage(pool: Pool, before: Pool | undefined): Completion | undefined {
+  if (!before?.image?.version) return undefined;
+  if (!pool.image) return { value: imageOf(before) };
+  const { name, version } = before.image;
+  const isSame = pool.image.name === name && (pool.image.version === '' || pool.image.version === version);
+  return isSame ? { value: withValueAt(imageOf(pool), ['version'], version) } : undefined;
+}
+
+function offeredImage(pool: Pool, type: MachineType | undefined, images: readonly Image[], { now }: Settings): Completion {
+  const chosen = chooseImage(pool, type, images, now);
+  if (chosen.ok) return { value: { ...membersOf(imageOf(pool)), name: chosen.name, version: chosen.version } };
+  const { architecture, image: { version = '' } = {} } = pool;
+  const wanted = version === '' ? `for ${architecture}` : `beginning with ${version}`;
+  const offered = images.map(({ name }) => name);
+  const params = { problem: chosen.problem, pool: pool.name, image: chosen.name, version, architecture, wanted, offered };
+  return { value: imageOf(pool), errors: completionErrors(imageFits, pool.path, version, params) };
+}
+
+/** The best guess without a CloudProfile. */
+function assumedImage(pool: Pool, before: Pool | undefined): Completion {
+  const [value, path] = [imageOf(pool), pool.path.child('machine', 'image')];
+  const { name = '', version = '' } = pool.image ?? {};
+  const prefix = imagePrefixOf(version);
+  // An old manifest that left its image to the server can't be compared with.
+  if (before && !before.image?.name) return { value, unresolved: [path.toString()] };
+  const unresolved = [(name === '' ? path : path.child('version')).toString()];
+  if (before?.image?.version === '') return { value, unresolved };
+  if (typeof prefix === 'string') return { value };
+  if (!before?.image || (name !== '' && name !== before.image.name)) return { value, unresolved };
+  const stored = { ...membersOf(value), name: before.image.name, version: before.image.version };
+  if (beginsWith(stored.version, prefix)) return { value: stored, unresolved };
+  // Another beginning is a step forward or back however it ends, so the rules can judge it.
+  return name === '' ? { value, unresolved } : { value };
+}
+
+/** Completes the architecture and the image of every pool. */
+export function completeMachines(shoot: unknown, { sent, old, cloudProfile, settings }: Sources): Required<Completion> {
+  const types = machineTypesIn(cloudProfile);
+  const leavesImages = sent.isInDeletion || isUnmanaged(shoot);
+  let images: readonly Image[] | undefined;
+  const completeImage = (pool: Pool, before: Pool | undefined): Completion => {
+    if (leavesImages) return { value: imageOf(pool) };
+    const kept = keptImage(pool, before);
+    if (kept || cloudProfile === undefined) return kept ?? assumedImage(pool, before);
+    images ??= readImageCatalog(cloudProfile, settings).images;
+    return offeredImage(pool, types.find(pool.machineType), images, settings);
   };
-  return image.providerConfig === undefined ? rest : { ...rest, providerConfig: image.providerConfig };
-};
-
-const outcome = (pool: Pool, old: ShootView | undefined, catalog: ImageCatalog, { now }: Settings): Outcome => {
-  const kept = keptImage(pool, old?.poolsByName.get(pool.name));
-  if (kept) return { image: kept };
-  const chosen = chooseImage(pool, catalog, now);
-  if (chosen.ok) return { image: { ...membersOf(memberAt(pool.worker, 'machine', 'image')), name: chosen.name, version: chosen.version } };
-  const params = { problem: chosen.problem, pool: pool.name, image: pool.image?.name ?? '', version: pool.image?.version ?? '' };
-  return {
-    error: {
-      rule: 'M-01',
-      type: 'Invalid',
-      field: pool.path.toString(),
-      value: pool.image?.version ?? '',
-      detail: describe('M-01', params, 'no image fits', otherWords),
-      params,
-    },
-  };
-};
-
-const withImage = ({ worker, architecture }: Pool, image: unknown): Members => ({
-  ...worker,
-  machine: { ...membersOf(memberAt(worker, 'machine')), architecture, image },
-});
+  const machines = sent.pools.map((pool) => {
+    const before = old?.poolsByName.get(pool.name);
+    const architecture = architectureOf(pool, before, types) ?? (cloudProfile === undefined ? undefined : 'amd64');
+    const image = completeImage({ ...pool, architecture }, before);
+    const machine = memberAt(pool.worker, 'machine');
+    return {
+      ...image,
+      value: image.errors ? machine : withValueAt(withValueAt(machine, ['architecture'], architecture), ['image'], image.value),
+    };
+  });
+  return gathered(
+    mapPools(shoot, (pool, index) => withValueAt(pool, ['machine'], machines[index]?.value)),
+    machines,
+  );
+}
 
 /**
  * Completes the architecture of every pool and its machine image from the CloudProfile: the newest version that fits, for pools that are
  * updated in place the newest that supports it. With `old`, pools that stay with their image keep its version. A Shoot in deletion is left
- * alone.
+ * alone, and so are the images of a self-hosted Shoot without managed infrastructure.
  *
  * The newest version need not be reachable from the current one: {@link admitShoot} says so afterwards.
  *
- * @source M-01, M-02; Gardener API reference a2 (architecture)
+ * @source Gardener, plugin/pkg/shoot/mutator
  */
 export function defaultMachineImages(
   request: { readonly shoot: Shoot; readonly old?: Shoot; readonly cloudProfile: CloudProfile },
@@ -67,17 +114,9 @@ export function defaultMachineImages(
 ): DefaultedImages {
   const settings = settingsOf(options);
   const given: Partial<typeof request> = request ?? {};
-  const shoot = readShoot(given.shoot, settings.vocabulary);
-  if (shoot.isInDeletion || shoot.pools.length === 0) return { shoot: given.shoot as Shoot, errors: [] };
+  const sent = readShoot(given.shoot, settings.vocabulary);
+  if (sent.isInDeletion || sent.pools.length === 0) return { shoot: given.shoot as Shoot, errors: [] };
   const old = given.old ? readShoot(given.old, settings.vocabulary) : undefined;
-  const catalog = readImageCatalog(given.cloudProfile, settings);
-  const architectureOf = architecturesIn(given.cloudProfile);
-  const pools = shoot.pools.map((pool): Pool => ({ ...pool, architecture: architectureOf(pool) }));
-  const outcomes = pools.map((pool) => ({ pool, result: outcome(pool, old, catalog, settings) }));
-  const workers = outcomes.map(({ pool, result }) => ('image' in result ? withImage(pool, result.image) : pool.worker));
-  const spec = membersOf(shoot.spec);
-  return {
-    shoot: { ...given.shoot, spec: { ...spec, provider: { ...membersOf(spec['provider']), workers } } } as unknown as Shoot,
-    errors: outcomes.flatMap(({ result }) => ('error' in result ? [result.error] : [])),
-  };
+  const { value, errors } = completeMachines(given.shoot, { sent, old, cloudProfile: given.cloudProfile ?? {}, settings });
+  return { shoot: value as Shoot, errors };
 }

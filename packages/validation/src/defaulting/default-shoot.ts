@@ -1,62 +1,111 @@
 import { isInPlace, isManualInPlace, type Shoot, type ShootWorker } from '@gardener-inplace/api';
 import { entriesOf, isMembers, memberAt, textOf, type Members } from '../unknown-value.js';
+import { mapPools, withDefaults } from './edits.js';
 
-const bounds = (strategy: string): Members => {
-  if (isManualInPlace(strategy)) return {};
-  return isInPlace(strategy) ? { maxSurge: 0, maxUnavailable: 1 } : { maxSurge: 1, maxUnavailable: 0 };
-};
+const poolsOf = (shoot: unknown): readonly unknown[] => entriesOf(memberAt(shoot, 'spec', 'provider', 'workers'));
 
-/** What has no value yet gets one; what has one keeps it. */
-const fillIn = (value: Members, defaults: Members): Members => {
-  const missing = Object.entries(defaults).filter(([name]) => memberAt(value, name) === undefined);
-  return missing.length === 0 ? value : { ...value, ...Object.fromEntries(missing) };
-};
+const hasBinding = (shoot: unknown): boolean =>
+  (memberAt(shoot, 'spec', 'credentialsBindingName') ?? memberAt(shoot, 'spec', 'secretBindingName')) !== undefined;
 
-const withMachineControllerManager = (pool: Members, strategy: string): Members => {
-  const given = memberAt(pool, 'machineControllerManager');
-  if (!isInPlace(strategy) || (given !== undefined && !isMembers(given))) return pool;
-  return { ...pool, machineControllerManager: fillIn(given ?? {}, { disableHealthTimeout: true }) };
-};
+/** Whether a Shoot hosts its own control plane, on machines that Gardener does not create. */
+export const isUnmanaged = (shoot: unknown): boolean =>
+  !hasBinding(shoot) && poolsOf(shoot).some((pool) => memberAt(pool, 'controlPlane') !== undefined);
 
-const defaultMembers = (pool: Members): Members => {
-  const strategy = memberAt(pool, 'updateStrategy') ?? 'AutoRollingUpdate';
-  const known = textOf(strategy) ?? '';
-  return withMachineControllerManager(
-    fillIn(pool, { updateStrategy: strategy, ...bounds(known), systemComponents: { allow: true } }),
-    known,
-  );
-};
+/** A section that is filled in only as a whole: in one that is given, an omitted flag is false. */
+const ifAbsent = (parent: unknown, name: string, section: Members): Members =>
+  memberAt(parent, name) === undefined ? { [name]: section } : {};
+
+function strategyDefaults(pool: Members, defaultStrategy: string): Members {
+  const strategy = textOf(memberAt(pool, 'updateStrategy') ?? defaultStrategy);
+  const bounds = isInPlace(strategy) ? { maxSurge: 0, maxUnavailable: 1 } : { maxSurge: 1, maxUnavailable: 0 };
+  return {
+    updateStrategy: defaultStrategy,
+    ...(!isManualInPlace(strategy) && bounds),
+    ...ifAbsent(pool, 'systemComponents', { allow: true }),
+    ...(isInPlace(strategy) && { machineControllerManager: { disableHealthTimeout: true } }),
+  };
+}
 
 /**
  * A pool with the defaults that depend on its strategy: the strategy itself, bounds, health timeout, system components. What is set
  * stays, 0 and false too; a pool that is updated by hand gets no bounds.
  *
- * @source D-01 (SetDefaults_Worker)
+ * @source Gardener, `SetDefaults_Worker`
  */
-export const defaultPool = (pool: ShootWorker): ShootWorker => (isMembers(pool) ? (defaultMembers(pool) as unknown as ShootWorker) : pool);
+export const defaultPool = (pool: ShootWorker): ShootWorker =>
+  isMembers(pool) ? (withDefaults(pool, strategyDefaults(pool, 'AutoRollingUpdate')) as ShootWorker) : pool;
 
-/** Container runtime and swap are defaulted by the Shoot, not by the pool. */
-const defaultRuntime = (pool: Members): Members => {
-  const kubelet = memberAt(pool, 'kubernetes', 'kubelet');
-  const withRuntime = fillIn(pool, { cri: { name: 'containerd' } });
-  if (!isMembers(kubelet)) return withRuntime;
-  return { ...withRuntime, kubernetes: { ...(memberAt(pool, 'kubernetes') as Members), kubelet: fillIn(kubelet, { failSwapOn: true }) } };
-};
+const swapDefaults = (kubelet: unknown): Members =>
+  memberAt(kubelet, 'failSwapOn') === false && memberAt(kubelet, 'featureGates', 'NodeSwap') === true
+    ? { memorySwap: { swapBehavior: 'LimitedSwap' } }
+    : { failSwapOn: true };
 
 /**
- * The Shoot as an API server stores it, as far as pools are concerned. Validate the answer: rules look at what is there, not at
- * what would be filled in. Input of any shape is answered; what is no pool stays as it is.
+ * The Shoot with the API's defaults in every pool. Validate the answer: rules look at what is there, not at what would be filled in.
+ * Input of any shape is accepted; an entry that is not a pool stays as it is.
  *
  * ```ts
  * validateShootCreate(defaultShoot(shoot), { featureGates: { InPlaceNodeUpdates: true } });
  * ```
- * @source D-01 (SetDefaults_Worker, SetDefaults_Shoot)
+ * @source Gardener, `SetDefaults_Shoot` and `SetDefaults_Worker`
  */
 export function defaultShoot(shoot: Shoot): Shoot {
+  // Machines that Gardener did not create can't be replaced.
+  const strategy = isUnmanaged(shoot) ? 'AutoInPlaceUpdate' : 'AutoRollingUpdate';
+  return mapPools(shoot, (pool) => {
+    const kubelet = memberAt(pool, 'kubernetes', 'kubelet');
+    return withDefaults(pool, {
+      ...strategyDefaults(pool, strategy),
+      ...ifAbsent(pool, 'cri', { name: 'containerd' }),
+      ...(isMembers(kubelet) && { kubernetes: { kubelet: swapDefaults(kubelet) } }),
+    });
+  }) as Shoot;
+}
+
+/** Only the Shoot's kubelet section gets all of these; a pool's own section gets the swap defaults alone. */
+function kubeletDefaults(kubelet: unknown): Members {
+  const parallelPulls = memberAt(kubelet, 'maxParallelImagePulls');
+  return {
+    ...swapDefaults(kubelet),
+    imageMinimumGCAge: '2m0s',
+    imageMaximumGCAge: '0s',
+    imageGCHighThresholdPercent: 50,
+    imageGCLowThresholdPercent: 40,
+    serializeImagePulls: typeof parallelPulls !== 'number' || parallelPulls < 2,
+  };
+}
+
+/**
+ * A new Shoot gets two addresses per pod. The size can't change later, and `kubectl apply` leaves it in the object that it sends,
+ * so a manifest that omits it is given the stored size.
+ */
+function nodeRangeDefaults(shoot: unknown, old: unknown): Members {
+  const stored = memberAt(old, 'spec', 'kubernetes', 'kubeControllerManager', 'nodeCIDRMaskSize');
+  if (old !== undefined) return typeof stored === 'number' ? { nodeCIDRMaskSize: stored } : {};
+  const families = entriesOf(memberAt(shoot, 'spec', 'networking', 'ipFamilies'));
+  const maxPodsIn = (specOrPool: unknown, otherwise: number): number => {
+    const maxPods = memberAt(specOrPool, 'kubernetes', 'kubelet', 'maxPods');
+    return typeof maxPods === 'number' ? maxPods : otherwise;
+  };
+  const most = poolsOf(shoot).reduce<number>((max, pool) => Math.max(max, maxPodsIn(pool, 0)), maxPodsIn(memberAt(shoot, 'spec'), 110));
+  return most > 0 && (families.length === 0 || families.includes('IPv4')) ? { nodeCIDRMaskSize: 31 - Math.ceil(Math.log2(most)) } : {};
+}
+
+/** {@link defaultShoot}, and the API's defaults outside the pools that affect nodes. Those of the control plane are left out. */
+export function withApiDefaults(shoot: Shoot, old?: unknown): unknown {
   const spec = memberAt(shoot, 'spec');
-  const provider = memberAt(spec, 'provider');
-  const given = memberAt(provider, 'workers');
-  if (!isMembers(spec) || !isMembers(provider) || !Array.isArray(given)) return shoot;
-  const workers = entriesOf(given).map((pool) => (isMembers(pool) ? defaultRuntime(defaultMembers(pool)) : pool));
-  return { ...shoot, spec: { ...spec, provider: { ...provider, workers } } } as unknown as Shoot;
+  const maintenance = ifAbsent(memberAt(spec, 'maintenance'), 'autoUpdate', { kubernetesVersion: true });
+  const defaulted = withDefaults(defaultShoot(shoot), { spec: { maintenance } });
+  if (poolsOf(shoot).length === 0) return defaulted;
+  return withDefaults(defaulted, {
+    spec: {
+      kubernetes: {
+        kubelet: kubeletDefaults(memberAt(spec, 'kubernetes', 'kubelet')),
+        kubeControllerManager: nodeRangeDefaults(shoot, old),
+        kubeProxy: { mode: 'IPTables', enabled: true },
+      },
+      provider: { workersSettings: ifAbsent(memberAt(spec, 'provider', 'workersSettings'), 'sshAccess', { enabled: true }) },
+      ...(hasBinding(shoot) && { maintenance: { autoUpdate: { machineImageVersion: true } } }),
+    },
+  });
 }

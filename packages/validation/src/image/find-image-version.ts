@@ -2,6 +2,7 @@ import { fieldPath } from '../field-path.js';
 import type { Reader } from '../reader.js';
 import { entriesOf, isMembers, memberAt } from '../unknown-value.js';
 import { readImageVersion, type ImageVersion } from './image-version.js';
+import { capabilitiesIn } from './machine-types.js';
 
 /** Whether that member says the text; a member that is no text, or absent, says nothing. */
 const says = (entry: unknown, name: string, text: string): boolean => {
@@ -22,7 +23,7 @@ export function findImageVersion(profile: unknown, image: string, version: strin
     const index = versions.findIndex((entry) => says(entry, 'version', version));
     if (index < 0) continue;
     const path = fieldPath('spec').child('machineImages').index(imageIndex).child('versions').index(index);
-    return readImageVersion(versions[index], image, path, read);
+    return readImageVersion(versions[index], image, path, read, capabilitiesIn(profile));
   }
   return undefined;
 }

@@ -1,7 +1,9 @@
 import { inPlaceConfigOf, type MachineImageVersion, type VocabularyConflict } from '@gardener-inplace/api';
 import type { FieldPath } from '../field-path.js';
 import type { Reader } from '../reader.js';
-import { entriesOf, memberAt, membersOf, textOf, textsOf, type Members } from '../unknown-value.js';
+import { membersOf, type Members } from '../unknown-value.js';
+import { lifeCycleOf } from './life-cycle.js';
+import { imageArchitectures, type Capabilities } from './machine-types.js';
 
 /** Whether, and from where, an image version can be reached in place. */
 export interface InPlaceSupport {
@@ -35,18 +37,8 @@ const section = (entry: unknown, path: FieldPath, name: string, read: Reader): o
     minVersionForInPlaceUpdate: read.text(entry, path, name, 'minVersionForInPlaceUpdate'),
   };
 
-/** Without flavours: what the version lists, else amd64. With flavours: what any of them lists; one that lists none fits all. */
-const architecturesOf = (entry: unknown): readonly string[] => {
-  const own = textsOf(memberAt(entry, 'architectures'));
-  if (own.length > 0) return own;
-  const flavors = entriesOf(memberAt(entry, 'capabilityFlavors'));
-  return flavors.length === 0
-    ? ['amd64']
-    : flavors.flatMap((flavor) => (memberAt(flavor, 'architecture') === undefined ? ['*'] : textsOf(memberAt(flavor, 'architecture'))));
-};
-
 /** Reads one entry of an image's `versions`. */
-export function readImageVersion(given: unknown, image: string, path: FieldPath, read: Reader): ImageVersion {
+export function readImageVersion(given: unknown, image: string, path: FieldPath, read: Reader, capabilities: Capabilities): ImageVersion {
   const entry = read.object(given, path);
   const version = read.text(entry, path, 'version') ?? '';
   const config = inPlaceConfigOf({
@@ -60,13 +52,8 @@ export function readImageVersion(given: unknown, image: string, path: FieldPath,
     version,
     entry: membersOf(entry),
     inPlace: config.value && { supported: config.value.supported, minimum: config.value.minVersionForUpdate },
-    architectures: architecturesOf(entry),
-    expirationDate: read.text(entry, path, 'expirationDate'),
-    classification: read.text(entry, path, 'classification'),
-    lifecycle: read.list(entry, path, 'lifecycle').map((stage) => ({
-      classification: textOf(memberAt(stage, 'classification')) ?? '',
-      start: textOf(memberAt(stage, 'startTime')),
-    })),
+    architectures: imageArchitectures(entry, capabilities),
+    ...lifeCycleOf(entry),
     kubeletVersionConstraint: read.text(entry, path, 'kubeletVersionConstraint'),
     conflicts: config.conflicts,
   };

@@ -1,3 +1,4 @@
+import { imageFits, kubernetesVersionFits } from '../defaulting/completion-errors.js';
 import { ofRules, otherWords } from '../messages.js';
 import { pathRules } from '../path/path-rule-descriptions.js';
 import type { Rule } from '../rule.js';
@@ -12,13 +13,6 @@ export type RuleDescription = Omit<Rule<never>, 'check' | 'decisive' | 'messages
 
 const outsideOfRules: readonly RuleDescription[] = [
   {
-    id: 'M-01',
-    sentence: 'Every pool finds a machine image that fits.',
-    condition:
-      'Invalid at the pool when the image is unknown, or no version of it fits the text, the architecture and the update strategy.',
-    source: 'getDefaultMachineImage; asked by defaultMachineImages',
-  },
-  {
     id: 'STRUCTURE-01',
     sentence: 'An object has the fields and types of its kind.',
     condition: 'Required, Invalid or NotSupported for what the JSON Schema of the kind refuses; unknown fields when asked.',
@@ -26,10 +20,11 @@ const outsideOfRules: readonly RuleDescription[] = [
   },
 ];
 
-const allRules = (): readonly Rule<never>[] =>
+const allRules = (): readonly Omit<Rule<never>, 'check'>[] =>
   [
     ...shootCreateRules,
     ...shootUpdateRules,
+    [imageFits, kubernetesVersionFits],
     ...admissionRules,
     ...cloudProfileRules,
     ...namespacedCloudProfileRules,

@@ -1,0 +1,62 @@
+import { fieldPath, type FieldPath } from '../field-path.js';
+import { kubernetesOffersIn, type KubernetesOffer } from '../image/image-catalog.js';
+import { stageOf } from '../image/life-cycle.js';
+import type { Pool } from '../shoot/pool.js';
+import { completionErrors, kubernetesVersionFits } from './completion-errors.js';
+import type { Sources } from './default-machine-images.js';
+import { gathered, mapPools, withValueAt, type Completion } from './edits.js';
+import { beginsWith, highestVersion, prefixOf, type Prefix } from './version-prefix.js';
+
+interface VersionField {
+  readonly path: FieldPath;
+  readonly version: string;
+  readonly stored: string | undefined;
+}
+
+/** The best guess without a list of versions. */
+function assumedVersion({ path, version, stored }: VersionField, prefix: Prefix): Completion<string> {
+  const unresolved = [path.toString()];
+  if (!stored) return { value: version, unresolved };
+  // Another minor is a step forward, a skip or a step back whatever its patch, so the rules can judge it.
+  return beginsWith(stored, prefix) ? { value: stored, unresolved } : { value: version };
+}
+
+/** The highest supported version with that beginning, whatever is stored. Gardener: `defaultKubernetesVersion`. */
+function completeVersion(field: VersionField, offers: readonly KubernetesOffer[], now: number | undefined): Completion<string> {
+  const { path, version } = field;
+  const refusal = (problem: string) =>
+    completionErrors(kubernetesVersionFits, path, version, { problem, version, offered: offers.map((offer) => offer.version) });
+  const prefix = prefixOf(version);
+  if (prefix === 'complete') return field.stored === '' ? { value: version, unresolved: [path.toString()] } : { value: version };
+  if (prefix === 'not-a-number') return { value: version, errors: refusal(prefix) };
+  if (offers.length === 0) return assumedVersion(field, prefix);
+  const candidates = offers.filter((offer) => beginsWith(offer.version, prefix));
+  const supported = highestVersion(candidates.filter((offer) => stageOf(offer, now) === 'supported'));
+  // An old manifest was applied while its minor was still supported; the last patch is the likeliest.
+  return supported === undefined ? { value: highestVersion(candidates) ?? version, errors: refusal('no-version') } : { value: supported };
+}
+
+/** Completes the Kubernetes version of the Shoot and of the pools that have their own. */
+export function completeKubernetesVersions(shoot: unknown, { sent, old, cloudProfile, settings }: Sources): Completion {
+  const offers = kubernetesOffersIn(cloudProfile);
+  const complete = (field: VersionField): Completion<string> => completeVersion(field, offers, settings.now);
+  const controlPlane = complete({ path: fieldPath('spec', 'kubernetes', 'version'), version: sent.version, stored: old?.version });
+  const open = prefixOf(controlPlane.value);
+
+  const completePool = (pool: Pool): Completion => {
+    if (pool.pinnedVersion === undefined) return { value: undefined };
+    const path = pool.path.child('kubernetes', 'version');
+    const own = complete({ path, version: pool.pinnedVersion, stored: old?.poolsByName.get(pool.name)?.version });
+    if (own.errors || offers.length > 0) return own;
+    // Whether the pool is ahead of the control plane depends on the part that is still open.
+    if (typeof open !== 'string' && beginsWith(own.value, open)) return { ...own, unresolved: [path.toString()] };
+    // The skew between two minors does not depend on the patch, and must not be excused by it.
+    const isUnchanged = own.value !== pool.pinnedVersion && controlPlane.value === old?.version;
+    const prefix = prefixOf(pool.pinnedVersion);
+    return isUnchanged || typeof prefix === 'string' || beginsWith(controlPlane.value, prefix) ? own : { value: own.value };
+  };
+  const pools = sent.pools.map(completePool);
+  const versioned = controlPlane.value === sent.version ? shoot : withValueAt(shoot, ['spec', 'kubernetes', 'version'], controlPlane.value);
+  const completed = mapPools(versioned, (pool, index) => withValueAt(pool, ['kubernetes', 'version'], pools[index]?.value));
+  return gathered(completed, [controlPlane, ...pools]);
+}
