@@ -164,7 +164,14 @@ importers:
         version: 0.2.2
 
   packages/api:
+    dependencies:
+      semver:
+        specifier: ^7.8.6
+        version: 7.8.6
     devDependencies:
+      '@types/semver':
+        specifier: ^7.7.1
+        version: 7.8.0
       ajv:
         specifier: ^8.20.0
         version: 8.20.0
@@ -336,10 +343,6 @@ importers:
       '@gardener-inplace/api':
         specifier: workspace:^
         version: link:../api
-    devDependencies:
-      ajv:
-        specifier: ^8.20.0
-        version: 8.20.0
 
   packages/worker-pool:
     dependencies:
@@ -572,6 +575,9 @@ importers:
       '@gardener-inplace/api':
         specifier: workspace:^
         version: link:../../packages/api
+      ajv:
+        specifier: 8.20.0
+        version: 8.20.0
       yaml:
         specifier: 2.9.1
         version: 2.9.1
@@ -1900,6 +1906,9 @@ packages:
 
   '@types/node@24.19.4':
     resolution: {integrity: sha512-s04odlR3ksJrLu7QLi+pddkWLD0RmSbcP9KuWn2/ozQKAp/YgwBC/6x9kJj8yAzZnGPfxePm7zm7nysVPCRagw==}
+
+  '@types/semver@7.8.0':
+    resolution: {integrity: sha512-1mAINjtQCXXeLkJ9ehXkwOcBpqtLxiVtKhpUf83DdRNdQKV0iXZpaHYqRr7nj+wvxuJzoAmAwXI+sCNMv1CzLQ==}
 
   '@types/stack-utils@2.0.3':
     resolution: {integrity: sha512-9aEbYZ3TbYMznPdcdr3SmIrLXwC/AKZXQeCf9Pgao5CKb8CyHuEX5jzWPTkvregvhRJHcpRO6BFoGW9ycaOkYw==}
@@ -4973,6 +4982,8 @@ snapshots:
   '@types/node@24.19.4':
     dependencies:
       undici-types: 7.24.6
+
+  '@types/semver@7.8.0': {}
 
   '@types/stack-utils@2.0.3': {}
 

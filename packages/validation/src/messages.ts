@@ -111,15 +111,6 @@ export const ofRules: Words = {
   'STRICT-06/percent': 'must not be more than 100%',
 };
 
-/** The words of what is no rule: apart, so that a rule alone doesn't bring them along. */
-export const otherWords: Words = {
-  'STRUCTURE-01/missing': 'must be set',
-  'STRUCTURE-01/unknown': 'there is no field {name} here',
-  'STRUCTURE-01/type': 'must be {expected}',
-  'STRUCTURE-01/enum': 'must be one of {supported}',
-  'STRUCTURE-01/range': 'must be {comparison} {limit}',
-};
-
 const longest = 120;
 
 const shorten = (text: string): string => (text.length > longest ? `${text.slice(0, longest)}…` : text);

@@ -18,7 +18,8 @@ const inlineAliases =
   (schema: Schema): Schema => {
     const target = schema.$ref === undefined ? undefined : definitions[schema.$ref.slice(reference.length)];
     if (!target || isClosedObject(target)) return changeInside(schema, inlineAliases(definitions));
-    const { $ref: _resolved, ...beside } = schema;
+    const { $ref: _resolved, quantities, ...beside } = schema;
+    if (quantities !== undefined) return { type: 'object', additionalProperties: { type: ['string', 'number'] }, ...beside };
     return { ...applyInteger(changeInside(target, inlineAliases(definitions))), ...beside };
   };
 

@@ -1,7 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createGenerator } from 'ts-json-schema-generator';
+import { parse } from 'yaml';
+import { compileChecks } from './compile-checks.js';
+import { completeSchema } from './complete-schema.js';
 import { renderDefinitions } from './custom-resources.js';
+import { type Fields, fieldsFile } from './fields.js';
 import { finish } from './finish.js';
 import type { Kind } from './kinds.js';
 import { renderDocuments, renderModules } from './render.js';
@@ -17,14 +21,18 @@ const generator = createGenerator({
   tsconfig: join(home, 'types.tsconfig.json'),
   expose: 'export',
   jsDoc: 'extended',
-  extraTags: ['open', 'defaulted', 'integer'],
+  extraTags: ['open', 'defaulted', 'integer', 'quantities'],
   additionalProperties: false,
   sortProps: false,
 });
 
 const schemaOf = (kind: Kind): Schema => finish(kind, generator.createSchema(kind) as object as Schema);
 
+const fields = parse(readFileSync(fieldsFile, 'utf8')) as Partial<Record<Kind, Fields>>;
+const checks = compileChecks((kind) => completeSchema(schemaOf(kind), fields[kind]));
+
 const targets: readonly Target[] = [
+  { folder: 'src/check', isOurs: (name) => name.endsWith('.generated.ts'), files: new Map([['validators.generated.ts', checks]]) },
   { folder: 'src/schemas', isOurs: (name) => name.endsWith('.generated.ts'), files: renderModules(schemaOf) },
   { folder: 'manifests/json-schemas', isOurs: (name) => name.endsWith('.generated.json'), files: renderDocuments(schemaOf) },
   { folder: 'manifests/crds', isOurs: (name) => name.endsWith('.generated.yaml'), files: renderDefinitions(schemaOf) },

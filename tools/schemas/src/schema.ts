@@ -20,11 +20,13 @@ export interface Schema {
   readonly defaulted?: unknown;
   /** Doc tag on an alias: its numbers are whole. */
   readonly integer?: unknown;
+  /** Doc tag on a map of strings: its values are quantities, which a manifest may write as numbers. */
+  readonly quantities?: unknown;
   readonly [keyword: string]: unknown;
 }
 
-const mapValues = (record: Readonly<Record<string, Schema>>, change: (schema: Schema, key: string) => Schema): Record<string, Schema> =>
-  Object.fromEntries(Object.entries(record).map(([key, schema]) => [key, change(schema, key)]));
+export const mapValues = <From, To>(record: Readonly<Record<string, From>>, change: (value: From, key: string) => To): Record<string, To> =>
+  Object.fromEntries(Object.entries(record).map(([key, value]) => [key, change(value, key)]));
 
 /** The schema with a change made to each schema directly inside it. */
 export const changeInside = (schema: Schema, change: (inner: Schema, property?: string) => Schema): Schema => ({

@@ -195,6 +195,7 @@ spec:
                                 supported:
                                   description: Pools that are updated in place may use the version only when this is true. Default false.
                                   type: boolean
+                                  nullable: true
                                 minVersionForUpdate:
                                   description: "Lowest current image version from which an existing pool may move to this one. Absent: only new pools may choose it. Compared
                                     as `compareVersions(minimum, '<=', current)`: a current version of two parts satisfies every minimum of
@@ -205,8 +206,6 @@ spec:
                                   description: Spelling of the minimum in a comment of GEP-0031; read, never written.
                                   type: string
                                   nullable: true
-                              required:
-                                - supported
                               nullable: true
                             inPlaceUpdateConfig:
                               description: GEP-0031 spelling.
@@ -215,6 +214,7 @@ spec:
                                 supported:
                                   description: Pools that are updated in place may use the version only when this is true. Default false.
                                   type: boolean
+                                  nullable: true
                                 minVersionForUpdate:
                                   description: "Lowest current image version from which an existing pool may move to this one. Absent: only new pools may choose it. Compared
                                     as `compareVersions(minimum, '<=', current)`: a current version of two parts satisfies every minimum of
@@ -225,15 +225,13 @@ spec:
                                   description: Spelling of the minimum in a comment of GEP-0031; read, never written.
                                   type: string
                                   nullable: true
-                              required:
-                                - supported
                               nullable: true
                           required:
                             - version
                           nullable: true
+                        nullable: true
                     required:
                       - name
-                      - versions
                     nullable: true
                   nullable: true
                 machineTypes:

@@ -194,6 +194,7 @@ spec:
                                 supported:
                                   description: Pools that are updated in place may use the version only when this is true. Default false.
                                   type: boolean
+                                  nullable: true
                                 minVersionForUpdate:
                                   description: "Lowest current image version from which an existing pool may move to this one. Absent: only new pools may choose it. Compared
                                     as `compareVersions(minimum, '<=', current)`: a current version of two parts satisfies every minimum of
@@ -204,8 +205,6 @@ spec:
                                   description: Spelling of the minimum in a comment of GEP-0031; read, never written.
                                   type: string
                                   nullable: true
-                              required:
-                                - supported
                               nullable: true
                             inPlaceUpdateConfig:
                               description: GEP-0031 spelling.
@@ -214,6 +213,7 @@ spec:
                                 supported:
                                   description: Pools that are updated in place may use the version only when this is true. Default false.
                                   type: boolean
+                                  nullable: true
                                 minVersionForUpdate:
                                   description: "Lowest current image version from which an existing pool may move to this one. Absent: only new pools may choose it. Compared
                                     as `compareVersions(minimum, '<=', current)`: a current version of two parts satisfies every minimum of
@@ -224,15 +224,13 @@ spec:
                                   description: Spelling of the minimum in a comment of GEP-0031; read, never written.
                                   type: string
                                   nullable: true
-                              required:
-                                - supported
                               nullable: true
                           required:
                             - version
                           nullable: true
+                        nullable: true
                     required:
                       - name
-                      - versions
                     nullable: true
                   nullable: true
                 machineTypes:
@@ -562,6 +560,7 @@ spec:
                                     supported:
                                       description: Pools that are updated in place may use the version only when this is true. Default false.
                                       type: boolean
+                                      nullable: true
                                     minVersionForUpdate:
                                       description: "Lowest current image version from which an existing pool may move to this one. Absent: only new pools may choose it. Compared
                                         as `compareVersions(minimum, '<=', current)`: a current version of two parts satisfies every minimum
@@ -572,8 +571,6 @@ spec:
                                       description: Spelling of the minimum in a comment of GEP-0031; read, never written.
                                       type: string
                                       nullable: true
-                                  required:
-                                    - supported
                                   nullable: true
                                 inPlaceUpdateConfig:
                                   description: GEP-0031 spelling.
@@ -582,6 +579,7 @@ spec:
                                     supported:
                                       description: Pools that are updated in place may use the version only when this is true. Default false.
                                       type: boolean
+                                      nullable: true
                                     minVersionForUpdate:
                                       description: "Lowest current image version from which an existing pool may move to this one. Absent: only new pools may choose it. Compared
                                         as `compareVersions(minimum, '<=', current)`: a current version of two parts satisfies every minimum
@@ -592,15 +590,13 @@ spec:
                                       description: Spelling of the minimum in a comment of GEP-0031; read, never written.
                                       type: string
                                       nullable: true
-                                  required:
-                                    - supported
                                   nullable: true
                               required:
                                 - version
                               nullable: true
+                            nullable: true
                         required:
                           - name
-                          - versions
                         nullable: true
                       nullable: true
                     machineTypes:

@@ -944,13 +944,19 @@ spec:
                             description: Quantities of a machine's resources, by name.
                             type: object
                             additionalProperties:
-                              type: string
+                              anyOf:
+                                - type: integer
+                                - type: string
+                              x-kubernetes-int-or-string: true
                             nullable: true
                           virtualCapacity:
                             description: Quantities of resources that are no hardware, by name.
                             type: object
                             additionalProperties:
-                              type: string
+                              anyOf:
+                                - type: integer
+                                - type: string
+                              x-kubernetes-int-or-string: true
                             nullable: true
                         nullable: true
                       clusterAutoscaler:

@@ -10,7 +10,11 @@ export type VersionClassification = 'preview' | 'supported' | 'deprecated';
  * @source spec gardener-api a1, a7
  */
 export interface ImageInPlaceUpdates {
-  /** Pools that are updated in place may use the version only when this is true. Default false. */
+  /**
+   * Pools that are updated in place may use the version only when this is true. Default false.
+   *
+   * @defaulted by the server
+   */
   readonly supported: boolean;
   /**
    * Lowest current image version from which an existing pool may move to this one. Absent: only new pools may choose it. Compared
@@ -77,7 +81,11 @@ export interface MachineImage {
   readonly name: string;
   /** How far automatic maintenance moves a pool; unrelated to a pool's `updateStrategy`. Default `major`. */
   readonly updateStrategy?: 'patch' | 'minor' | 'major';
-  /** In any order. */
+  /**
+   * In any order.
+   *
+   * @defaulted to none: a NamespacedCloudProfile may override `updateStrategy` alone
+   */
   readonly versions: readonly MachineImageVersion[];
 }
 

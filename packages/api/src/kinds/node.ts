@@ -60,9 +60,17 @@ export interface NodeStatus {
    * @since Kubernetes 1.35
    */
   readonly declaredFeatures?: readonly string[];
-  /** Quantities of all resources, by name. */
+  /**
+   * Quantities of all resources, by name.
+   *
+   * @quantities
+   */
   readonly capacity?: StringMap;
-  /** Quantities left for pods, by name: capacity less what is reserved and the hard eviction threshold. */
+  /**
+   * Quantities left for pods, by name: capacity less what is reserved and the hard eviction threshold.
+   *
+   * @quantities
+   */
   readonly allocatable?: StringMap;
   /** Under which it is reached. */
   readonly addresses?: readonly {

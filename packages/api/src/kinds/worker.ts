@@ -78,9 +78,17 @@ export interface WorkerPool {
   readonly providerConfig?: unknown;
   /** What the autoscaler assumes of a node that does not exist yet. */
   readonly nodeTemplate?: {
-    /** Quantities of a machine's resources, by name. */
+    /**
+     * Quantities of a machine's resources, by name.
+     *
+     * @quantities
+     */
     readonly capacity?: StringMap;
-    /** Quantities of resources that are no hardware, by name. */
+    /**
+     * Quantities of resources that are no hardware, by name.
+     *
+     * @quantities
+     */
     readonly virtualCapacity?: StringMap;
   };
   /** Passed through. */

@@ -538,7 +538,10 @@ export const cloudProfileSchema: JsonSchema = {
           ]
         },
         "versions": {
-          "type": "array",
+          "type": [
+            "array",
+            "null"
+          ],
           "items": {
             "type": "object",
             "allOf": [
@@ -551,8 +554,7 @@ export const cloudProfileSchema: JsonSchema = {
       },
       "additionalProperties": false,
       "required": [
-        "name",
-        "versions"
+        "name"
       ]
     },
     "MachineImageVersion": {
@@ -674,7 +676,10 @@ export const cloudProfileSchema: JsonSchema = {
       ],
       "properties": {
         "supported": {
-          "type": "boolean"
+          "type": [
+            "boolean",
+            "null"
+          ]
         },
         "minVersionForUpdate": {
           "type": [
@@ -689,10 +694,7 @@ export const cloudProfileSchema: JsonSchema = {
           ]
         }
       },
-      "additionalProperties": false,
-      "required": [
-        "supported"
-      ]
+      "additionalProperties": false
     },
     "MachineType": {
       "type": [

@@ -511,7 +511,10 @@ export const namespacedCloudProfileSchema: JsonSchema = {
           ]
         },
         "versions": {
-          "type": "array",
+          "type": [
+            "array",
+            "null"
+          ],
           "items": {
             "type": "object",
             "allOf": [
@@ -524,8 +527,7 @@ export const namespacedCloudProfileSchema: JsonSchema = {
       },
       "additionalProperties": false,
       "required": [
-        "name",
-        "versions"
+        "name"
       ]
     },
     "MachineImageVersion": {
@@ -647,7 +649,10 @@ export const namespacedCloudProfileSchema: JsonSchema = {
       ],
       "properties": {
         "supported": {
-          "type": "boolean"
+          "type": [
+            "boolean",
+            "null"
+          ]
         },
         "minVersionForUpdate": {
           "type": [
@@ -662,10 +667,7 @@ export const namespacedCloudProfileSchema: JsonSchema = {
           ]
         }
       },
-      "additionalProperties": false,
-      "required": [
-        "supported"
-      ]
+      "additionalProperties": false
     },
     "MachineType": {
       "type": [

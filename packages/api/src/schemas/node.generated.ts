@@ -306,7 +306,10 @@ export const nodeSchema: JsonSchema = {
             "null"
           ],
           "additionalProperties": {
-            "type": "string"
+            "type": [
+              "string",
+              "number"
+            ]
           }
         },
         "allocatable": {
@@ -315,7 +318,10 @@ export const nodeSchema: JsonSchema = {
             "null"
           ],
           "additionalProperties": {
-            "type": "string"
+            "type": [
+              "string",
+              "number"
+            ]
           }
         },
         "addresses": {

@@ -466,7 +466,10 @@ export const workerSchema: JsonSchema = {
                 "null"
               ],
               "additionalProperties": {
-                "type": "string"
+                "type": [
+                  "string",
+                  "number"
+                ]
               }
             },
             "virtualCapacity": {
@@ -475,7 +478,10 @@ export const workerSchema: JsonSchema = {
                 "null"
               ],
               "additionalProperties": {
-                "type": "string"
+                "type": [
+                  "string",
+                  "number"
+                ]
               }
             }
           },

@@ -1,5 +1,6 @@
 import { imageFits, kubernetesVersionFits } from '../defaulting/completion-errors.js';
-import { ofRules, otherWords } from '../messages.js';
+import { ofRules } from '../messages.js';
+import { structureMessages } from '../structure/check-structure.js';
 import { pathRules } from '../path/path-rule-descriptions.js';
 import type { Rule } from '../rule.js';
 import { admissionRules } from './admission-rules.js';
@@ -61,4 +62,6 @@ export const ruleDescriptions: readonly RuleDescription[] = /* @__PURE__ */ desc
  * To reword or translate an error, look up its `rule` and `params.problem` in a table like this one.
  */
 export const messages: Readonly<Record<string, string>> = /* @__PURE__ */ (() =>
-  Object.fromEntries([ofRules, otherWords, ...allRules().map((rule) => rule.messages ?? {})].flatMap((each) => Object.entries(each))))();
+  Object.fromEntries(
+    [ofRules, structureMessages, ...allRules().map((rule) => rule.messages ?? {})].flatMap((each) => Object.entries(each)),
+  ))();

@@ -26,8 +26,8 @@ describe('checkStructure', () => {
     ['no object', 5, ['Invalid Shoot: must be an object']],
     ['a field missing', {}, ['Required spec: must be set']],
     ['a field missing in a list', shoot({ pools: [{ name: 'a' }] }), [`Required ${at}.machine: must be set`]],
-    ['another type', worker({ minimum: '1' }), [`Invalid ${at}.minimum: must be an integer`]],
-    ['none of several types', worker({ maxSurge: true }), [`Invalid ${at}.maxSurge: must be an integer or a text`]],
+    ['another type', worker({ minimum: '1' }), [`Invalid ${at}.minimum: must be an integer: remove the quotes`]],
+    ['none of several types', worker({ maxSurge: true }), [`Invalid ${at}.maxSurge: must be an integer or a string`]],
     [
       'a value that is none of those that exist',
       worker({ updateStrategy: 'x' }),
@@ -43,8 +43,16 @@ describe('checkStructure', () => {
       { ...shoot(), metadata: { creationTimestamp: 'x' } },
       ['Invalid metadata.creationTimestamp: must be a time such as 2026-01-02T03:04:05Z'],
     ],
-    ['a field nobody knows', worker({ updatestrategy: 'x' }), [`Invalid ${at}.updatestrategy: there is no field updatestrategy here`]],
-    ['a label that is no text', { ...shoot(), metadata: { labels: { 'a/b': 1 } } }, ['Invalid metadata.labels[a/b]: must be a text']],
+    [
+      'a field nobody knows',
+      worker({ updatestrategy: 'x' }),
+      [`Invalid ${at}.updatestrategy: there is no field updatestrategy here: did you mean updateStrategy?`],
+    ],
+    [
+      'a label that is no text',
+      { ...shoot(), metadata: { labels: { 'a/b': 1 } } },
+      ['Invalid metadata.labels[a/b]: must be a string: put it in quotes'],
+    ],
   ])('%s', (_, object, expected) => {
     expect(told('Shoot', object)).toEqual(expected);
   });

@@ -1,0 +1,2 @@
+export { check, checkShoot } from './check/check.js';
+export type { StructureProblem } from './check/problem.js';

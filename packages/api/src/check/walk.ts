@@ -1,0 +1,113 @@
+import { formatDate, timeOf } from '../input/time.js';
+import { parseDuration } from '../values/duration.js';
+import { longestText } from '../values/longest-text.js';
+import { parseQuantity } from '../values/quantity.js';
+import type { PathStep, StructureProblem } from './problem.js';
+
+type AjvError =
+  | { readonly keyword: 'required'; readonly params: { readonly missingProperty: string } }
+  | { readonly keyword: 'type'; readonly params: { readonly type: string | readonly string[] } }
+  | { readonly keyword: 'format'; readonly params: { readonly format: string } }
+  | { readonly keyword: 'enum'; readonly params: { readonly allowedValues: readonly string[] } }
+  | { readonly keyword: 'minimum' | 'maximum'; readonly params: { readonly comparison: string; readonly limit: number } };
+
+/** A function written by ajv. It checks one value and hands the values inside it back to the walk. */
+export interface Validator {
+  (this: Walk, value: unknown): boolean;
+  /** What the last call found. */
+  readonly errors?: readonly AjvError[] | null;
+}
+
+const rfc3339 = /^\d{4}-\d\d-\d\dT(?!24)\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$/;
+
+export const formats = {
+  time: (text: string): boolean => text.length <= longestText && rfc3339.test(text) && timeOf(text) !== undefined,
+  duration: (text: string): boolean => parseDuration(text).ok,
+  quantity: (text: string): boolean => parseQuantity(text.trim()).ok,
+};
+
+/** Far more than an API server stores. YAML aliases can make a small file stand for billions of values. */
+const maxValues = 5_000_000;
+const maxProblems = 1_000;
+
+type Parent = Readonly<Record<string | number, unknown>>;
+
+/** Inherited members, such as those of a polluted prototype, are not part of an object. */
+const own = (parent: Parent, key: string | number): unknown => (Object.hasOwn(parent, key) ? parent[key] : undefined);
+
+/** One pass over an object: tracks the path, collects what the validators find, and stops at the limits. */
+export class Walk {
+  /** Set by a validator that expects a string of a certain format. */
+  format: string | undefined;
+  private readonly problems: StructureProblem[] = [];
+  private readonly path: PathStep[] = [];
+  private values = 0;
+
+  constructor(
+    private readonly reportsUnknownFields: boolean,
+    private readonly tolerates?: (problem: StructureProblem) => boolean,
+  ) {}
+
+  run(validator: Validator, value: unknown): readonly StructureProblem[] {
+    this.validate(validator, value);
+    return this.values > maxValues ? [...this.problems, { problem: 'size', path: [], limit: maxValues }] : this.problems;
+  }
+
+  /** A required field or a list item. */
+  present(validator: Validator, parent: Parent, key: string | number): void {
+    if (this.advance()) this.descend(validator, own(parent, key), key);
+  }
+
+  /** An optional field. As for an API server, `null` counts as absent. */
+  optional(validator: Validator, parent: Parent, key: string | number, step: PathStep = key): void {
+    const value = own(parent, key);
+    if (this.advance() && value !== undefined && value !== null) this.descend(validator, value, step);
+  }
+
+  /** An entry of a map. */
+  entry(validator: Validator, map: Parent, key: string): void {
+    this.optional(validator, map, key, { key });
+  }
+
+  /** Reports every field that is not among the known ones. */
+  only(object: Parent, known: readonly string[]): void {
+    if (!this.reportsUnknownFields) return;
+    for (const name of Object.keys(object)) {
+      if (known.includes(name) || !this.advance() || object[name] === undefined) continue;
+      this.report({ problem: 'unknown', path: [...this.path, name], expected: [...known] });
+    }
+  }
+
+  private advance(): boolean {
+    return this.problems.length < maxProblems && (this.values += 1) <= maxValues;
+  }
+
+  private descend(validator: Validator, value: unknown, step: PathStep): void {
+    this.path.push(step);
+    this.validate(validator, value);
+    this.path.pop();
+  }
+
+  private validate(validator: Validator, given: unknown): void {
+    const value = formatDate(given) ?? given;
+    this.format = undefined;
+    if (validator.call(this, value)) return;
+    for (const error of validator.errors ?? []) {
+      this.report(this.problemOf(error, value));
+      if (error.keyword === 'type') break;
+    }
+  }
+
+  private problemOf({ keyword, params }: AjvError, value: unknown): StructureProblem {
+    const path = [...this.path];
+    if (keyword === 'required') return { problem: 'missing', path: [...path, params.missingProperty] };
+    if (keyword === 'type') return { problem: 'type', path, value, expected: [this.format ?? params.type].flat() };
+    if (keyword === 'format') return { problem: 'type', path, value, expected: [params.format] };
+    if (keyword === 'enum') return { problem: 'enum', path, value, expected: [...params.allowedValues] };
+    return { problem: 'range', path, value, limit: params.limit };
+  }
+
+  private report(problem: StructureProblem): void {
+    if (this.problems.length < maxProblems && this.tolerates?.(problem) !== true) this.problems.push(problem);
+  }
+}
