@@ -1,11 +1,21 @@
-export { exactMinimum } from './rules/admission/exact-minimum.js';
-export { imageAvailable } from './rules/admission/image-available.js';
-export { imageReachableInPlace } from './rules/admission/image-reachable-in-place.js';
-export { imageUsableForNewPool } from './rules/admission/image-usable-for-new-pool.js';
-export { knownImage } from './rules/admission/known-image.js';
-export { minimumWithinReach } from './rules/cloud-profile/minimum-within-reach.js';
-export { readableMinimum } from './rules/cloud-profile/readable-minimum.js';
-export { readableVersion } from './rules/cloud-profile/readable-version.js';
+export { imageFitsMachineType, machineTypeOffered, reservedBelowCapacity, volumeOffered } from './rules/admission/hardware.js';
+export {
+  exactMinimum,
+  imageAvailable,
+  imageReachableInPlace,
+  imageUsableForNewPool,
+  knownImage,
+} from './rules/admission/machine-images.js';
+export { imageHasRuntimes, imageRunsKubelet, kubernetesOffered } from './rules/admission/node-software.js';
+export { regionOffered, unchangedInMigration, withinNodeLimit, zonesOffered } from './rules/admission/placement.js';
+export { profileSwitch, sameProvider } from './rules/admission/profile-reference.js';
+export { minimumWithinReach, readableMinimum, readableVersion } from './rules/cloud-profile.js';
+export {
+  kubernetesOverrides,
+  overrideExpiration,
+  overrideOnlyExpiration,
+  overtakenVersionUnchanged,
+} from './rules/namespaced-cloud-profile.js';
 export { immutableOperatingSystemConfigFields, immutableWorkerFields } from './rules/extension/immutable-fields.js';
 export { inPlaceSectionComplete } from './rules/extension/in-place-section-complete.js';
 export { unchangedInDeletion } from './rules/extension/unchanged-in-deletion.js';
@@ -17,9 +27,6 @@ export { machineClass } from './rules/machine-deployment/machine-class.js';
 export { orchestrationType } from './rules/machine-deployment/orchestration-type.js';
 export { replicas } from './rules/machine-deployment/replicas.js';
 export { selectorMatchesTemplate } from './rules/machine-deployment/selector-matches-template.js';
-export { overrideExpiration } from './rules/namespaced-cloud-profile/override-expiration.js';
-export { overrideOnlyExpiration } from './rules/namespaced-cloud-profile/override-only-expiration.js';
-export { overtakenVersionUnchanged } from './rules/namespaced-cloud-profile/overtaken-version-unchanged.js';
 export { oneVocabulary } from './rules/one-vocabulary.js';
 export { readable } from './rules/readable.js';
 export { boundsAllowProgress } from './rules/shoot/bounds-allow-progress.js';

@@ -1,13 +1,15 @@
 import { contradictionAt, type Input } from '../input.js';
-import { machineTypesIn } from '../image/machine-types.js';
+import { byName, machineTypesIn, type MachineType, type MachineTypes } from '../image/machine-types.js';
 import { findImageVersion } from '../image/find-image-version.js';
 import type { ImageVersion } from '../image/image-version.js';
 import { createReader } from '../reader.js';
 import { settingsOf, type Settings, type ValidationOptions } from '../options.js';
 import { semanticallyEqual } from '../semantic-equality.js';
 import type { Pool, PoolImage } from '../shoot/pool.js';
+import { isUnmanaged } from '../shoot/self-hosted.js';
 import { readShoot, type ShootView } from '../shoot/shoot-view.js';
-import { memberAt } from '../unknown-value.js';
+import { memberAt, textOf } from '../unknown-value.js';
+import { lacksSupport, machineTypeRefusal, unavailability, type TypeRefusal, type Zones } from './refusals.js';
 
 /** A request to store a Shoot, with the profile it chooses from. */
 export interface AdmissionRequest {
@@ -26,17 +28,41 @@ export interface ImageChoice {
   readonly offer: ImageVersion | undefined;
 }
 
-/** What admission rules look at. */
+/** What the rules about a pool's choice of image look at. */
 export interface ShootAdmission extends Input {
   readonly settings: Settings;
   readonly choices: readonly ImageChoice[];
 }
 
+/** A pool with what the profile says about its machine. */
+export interface AdmittedPool extends ImageChoice {
+  readonly machineType: MachineType | undefined;
+  readonly typeRefusal: TypeRefusal | undefined;
+  /** Whether the image rules apply to it. */
+  readonly choosesImage: boolean;
+  /** The first of three checks that fails. Like the server, later rules about the machine then stay silent. */
+  readonly refused: 'type' | 'image' | 'capabilities' | undefined;
+}
+
+/** What all admission rules look at. */
+export interface ProfileAdmission extends ShootAdmission {
+  readonly old: ShootView | undefined;
+  readonly shoot: ShootView;
+  readonly cloudProfile: unknown;
+  readonly pools: readonly AdmittedPool[];
+  readonly machineTypes: MachineTypes;
+  readonly regions: ReadonlyMap<string, unknown>;
+  /** The zones of the Shoot's region. */
+  readonly zones: Zones;
+}
+
+export const regionOf = (shoot: ShootView | undefined): string => textOf(memberAt(shoot?.spec, 'region')) ?? '';
+
 /** A pool that keeps its image and architecture is not asked again, even if the profile withdrew support (V-ADM-04). */
 const keepsImage = (pool: Pool, before: Pool | undefined): boolean =>
   before !== undefined && before.architecture === pool.architecture && isSameImage(before.image, pool.image);
 
-const isSameImage = (before: PoolImage | undefined, image: PoolImage | undefined): boolean =>
+export const isSameImage = (before: PoolImage | undefined, image: PoolImage | undefined): boolean =>
   before?.name === image?.name &&
   before?.version === image?.version &&
   semanticallyEqual(before && { providerConfig: before.providerConfig }, image && { providerConfig: image.providerConfig });
@@ -46,46 +72,70 @@ export const isTouched = (old: unknown, shoot: unknown): boolean =>
   ['spec', 'metadata'].some((part) => !semanticallyEqual(memberAt(old, part), memberAt(shoot, part)));
 
 /** Context for admission rules, from objects of any shape. */
-export function shootAdmission(request: Partial<AdmissionRequest>, options: ValidationOptions): ShootAdmission {
+export function shootAdmission(request: Partial<AdmissionRequest>, options: ValidationOptions): ProfileAdmission {
   const settings = settingsOf(options);
   const { operation } = request;
   // An operation nobody knows is asked like a creation: the other guess would let everything through.
   const isQuiet = operation === 'delete' || (operation === 'update' && !isTouched(request.old, request.shoot));
-  if (isQuiet) return { settings, choices: [], defects: [], contradictions: [] };
-  const shoot = readShoot(request.shoot, settings.vocabulary);
+  const shoot = readShoot(isQuiet ? { spec: {} } : request.shoot, settings.vocabulary);
+  if (isQuiet) return admissionOf({ old: undefined, shoot, settings }, undefined);
   const old = operation === 'update' ? readShoot(request.old, settings.vocabulary) : undefined;
   return admissionOf({ old, shoot, settings }, request.cloudProfile);
 }
 
-/** The same from Shoots that were read already. */
-export function admissionOf(
-  { old, shoot, settings }: { readonly old: ShootView | undefined; readonly shoot: ShootView; readonly settings: Settings },
-  cloudProfile: unknown,
-): ShootAdmission {
+/** Looks up each image version once, however many pools run it. */
+function imageFinder(cloudProfile: unknown): (pool: Pool) => ImageVersion | undefined {
   // What is wrong in the profile is not this Shoot's fault.
   const profile = createReader();
   const offers = new Map<string, ImageVersion | undefined>();
-  const offerFor = ({ image }: Pool): ImageVersion | undefined => {
+  return ({ image }) => {
     const [name, version] = [image?.name ?? '', image?.version ?? ''];
     const key = `${name}\n${version}`;
     if (!offers.has(key)) offers.set(key, findImageVersion(cloudProfile, name, version, profile));
     return offers.get(key);
   };
-  const types = machineTypesIn(cloudProfile);
+}
+
+function admitPools(context: Omit<ProfileAdmission, 'pools' | 'choices' | keyof Input>): readonly AdmittedPool[] {
+  const { old, shoot, settings, machineTypes, zones } = context;
+  const offerFor = imageFinder(context.cloudProfile);
+  const managesImages = !isUnmanaged(shoot);
   const completed = (pool: Pool): Pool =>
-    pool.architecture === undefined ? { ...pool, architecture: types.find(pool.machineType)?.architecture ?? 'amd64' } : pool;
-  const choices = shoot.pools
-    .map((pool) => {
-      const before = old?.poolsByName.get(pool.name);
-      return { pool: completed(pool), before: before && completed(before) };
-    })
-    .filter(({ pool, before }) => !keepsImage(pool, before))
-    .map((choice) => ({
-      ...choice,
-      offer: offerFor(choice.pool),
-    }));
+    pool.architecture === undefined ? { ...pool, architecture: machineTypes.find(pool.machineType)?.architecture ?? 'amd64' } : pool;
+  return shoot.pools.map((given) => {
+    const stored = old?.poolsByName.get(given.name);
+    const choice = { pool: completed(given), before: stored && completed(stored), offer: offerFor(given) };
+    const { pool, before, offer } = choice;
+    const machineType = machineTypes.find(pool.machineType);
+    const typeRefusal = machineTypes.areListed ? machineTypeRefusal(choice, machineType, zones) : undefined;
+    const choosesImage = managesImages && !typeRefusal && !keepsImage(pool, before);
+    let refused: AdmittedPool['refused'];
+    if (typeRefusal) refused = 'type';
+    else if (choosesImage && (!offer || lacksSupport(choice) || unavailability(choice, settings.now))) refused = 'image';
+    else if (offer && machineType?.canRun(offer) === false) refused = 'capabilities';
+    return { pool, before, offer, machineType, typeRefusal, choosesImage, refused };
+  });
+}
+
+/** Context for admission rules, from Shoots that were read already. */
+export function admissionOf(
+  { old, shoot, settings }: { readonly old: ShootView | undefined; readonly shoot: ShootView; readonly settings: Settings },
+  cloudProfile: unknown,
+): ProfileAdmission {
+  const regions = byName(memberAt(cloudProfile, 'spec', 'regions'));
+  const zones = byName(memberAt(regions.get(regionOf(shoot)), 'zones'));
+  const machineTypes = machineTypesIn(cloudProfile);
+  const pools = admitPools({ old, shoot, settings, cloudProfile, machineTypes, regions, zones });
+  const choices = pools.filter(({ choosesImage }) => choosesImage);
   return {
+    old,
+    shoot,
     settings,
+    cloudProfile,
+    machineTypes,
+    regions,
+    zones,
+    pools,
     choices,
     defects: shoot.defects,
     contradictions: [

@@ -1,4 +1,4 @@
-import type { CloudProfile, Shoot } from '@gardener-inplace/api';
+import { toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
 import type { FieldError } from '../field-error.js';
 import { readImageCatalog, type Image } from '../image/image-catalog.js';
 import { machineTypesIn, type MachineType, type MachineTypes } from '../image/machine-types.js';
@@ -28,7 +28,7 @@ export interface Sources {
 }
 
 /** Where the profile lists no machine types, a pool that keeps its type keeps its architecture. Gardener: `defaultWorkerArchitectures`. */
-export const architectureOf = (pool: Pool, before: Pool | undefined, types: MachineTypes): string | undefined =>
+const architectureOf = (pool: Pool, before: Pool | undefined, types: MachineTypes): string | undefined =>
   pool.architecture ??
   types.find(pool.machineType)?.architecture ??
   (!types.areListed && before?.machineType === pool.machineType ? before.architecture : undefined);
@@ -109,14 +109,14 @@ export function completeMachines(shoot: unknown, { sent, old, cloudProfile, sett
  * @source Gardener, plugin/pkg/shoot/mutator
  */
 export function defaultMachineImages(
-  request: { readonly shoot: Shoot; readonly old?: Shoot; readonly cloudProfile: CloudProfile },
+  request: Input<{ readonly shoot: Shoot; readonly old?: Shoot; readonly cloudProfile: CloudProfile }>,
   options: ValidationOptions = {},
 ): DefaultedImages {
   const settings = settingsOf(options);
   const given: Partial<typeof request> = request ?? {};
   const sent = readShoot(given.shoot, settings.vocabulary);
-  if (sent.isInDeletion || sent.pools.length === 0) return { shoot: given.shoot as Shoot, errors: [] };
+  if (sent.isInDeletion || sent.pools.length === 0) return { shoot: toPlain<Shoot>(given.shoot as Shoot), errors: [] };
   const old = given.old ? readShoot(given.old, settings.vocabulary) : undefined;
   const { value, errors } = completeMachines(given.shoot, { sent, old, cloudProfile: given.cloudProfile ?? {}, settings });
-  return { shoot: value as Shoot, errors };
+  return { shoot: toPlain<Shoot>(value as Shoot), errors };
 }

@@ -1,4 +1,4 @@
-import { isInPlace, isManualInPlace, type Shoot, type ShootWorker } from '@gardener-inplace/api';
+import { isInPlace, isManualInPlace, toPlain, type Input, type Shoot, type ShootWorker } from '@gardener-inplace/api';
 import { entriesOf, isMembers, memberAt, textOf, type Members } from '../unknown-value.js';
 import { mapPools, withDefaults } from './edits.js';
 
@@ -32,8 +32,10 @@ function strategyDefaults(pool: Members, defaultStrategy: string): Members {
  *
  * @source Gardener, `SetDefaults_Worker`
  */
-export const defaultPool = (pool: ShootWorker): ShootWorker =>
-  isMembers(pool) ? (withDefaults(pool, strategyDefaults(pool, 'AutoRollingUpdate')) as ShootWorker) : pool;
+export function defaultPool(pool: Input<ShootWorker>): ShootWorker {
+  const plain = toPlain<ShootWorker>(pool);
+  return isMembers(plain) ? (withDefaults(plain, strategyDefaults(plain, 'AutoRollingUpdate')) as ShootWorker) : plain;
+}
 
 const swapDefaults = (kubelet: unknown): Members =>
   memberAt(kubelet, 'failSwapOn') === false && memberAt(kubelet, 'featureGates', 'NodeSwap') === true
@@ -49,7 +51,9 @@ const swapDefaults = (kubelet: unknown): Members =>
  * ```
  * @source Gardener, `SetDefaults_Shoot` and `SetDefaults_Worker`
  */
-export function defaultShoot(shoot: Shoot): Shoot {
+export const defaultShoot = (shoot: Input<Shoot>): Shoot => withPoolDefaults(toPlain<Shoot>(shoot));
+
+function withPoolDefaults(shoot: Shoot): Shoot {
   // Machines that Gardener did not create can't be replaced.
   const strategy = isUnmanaged(shoot) ? 'AutoInPlaceUpdate' : 'AutoRollingUpdate';
   return mapPools(shoot, (pool) => {
@@ -95,7 +99,7 @@ function nodeRangeDefaults(shoot: unknown, old: unknown): Members {
 export function withApiDefaults(shoot: Shoot, old?: unknown): unknown {
   const spec = memberAt(shoot, 'spec');
   const maintenance = ifAbsent(memberAt(spec, 'maintenance'), 'autoUpdate', { kubernetesVersion: true });
-  const defaulted = withDefaults(defaultShoot(shoot), { spec: { maintenance } });
+  const defaulted = withDefaults(withPoolDefaults(shoot), { spec: { maintenance } });
   if (poolsOf(shoot).length === 0) return defaulted;
   return withDefaults(defaulted, {
     spec: {

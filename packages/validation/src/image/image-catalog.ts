@@ -17,12 +17,16 @@ export interface KubernetesOffer extends Expirable {
   readonly version: string;
 }
 
+export interface KubernetesEntry extends KubernetesOffer {
+  readonly path: FieldPath;
+}
+
 /** What a CloudProfile offers, as the rules see it. */
 export interface ImageCatalog extends Input {
   readonly images: readonly Image[];
   /** Every version of every image, in order. */
   readonly versions: readonly ImageVersion[];
-  readonly kubernetes: readonly KubernetesOffer[];
+  readonly kubernetes: readonly KubernetesEntry[];
   find(image: string, version: string): ImageVersion | undefined;
 }
 

@@ -1,7 +1,8 @@
 import { inPlaceConfigOf, type MachineImageVersion, type VocabularyConflict } from '@gardener-inplace/api';
 import type { FieldPath } from '../field-path.js';
 import type { Reader } from '../reader.js';
-import { membersOf, type Members } from '../unknown-value.js';
+import { entriesOf, memberAt, membersOf, textOf, type Members } from '../unknown-value.js';
+import { meetsConstraint } from './kubelet-constraint.js';
 import { lifeCycleOf } from './life-cycle.js';
 import { imageArchitectures, type Capabilities } from './machine-types.js';
 
@@ -61,3 +62,17 @@ export function readImageVersion(given: unknown, image: string, path: FieldPath,
 
 export const isOfferedFor = ({ architectures }: ImageVersion, architecture: string): boolean =>
   architectures.includes(architecture) || architectures.includes('*');
+
+export const runsKubelet = ({ kubeletVersionConstraint }: ImageVersion, version: string): boolean =>
+  !kubeletVersionConstraint || meetsConstraint(version, kubeletVersionConstraint);
+
+/** The types in the `containerRuntimes` of a `cri` section. */
+export const runtimeTypesOf = (cri: unknown): readonly string[] =>
+  Array.from(entriesOf(memberAt(cri, 'containerRuntimes')), (runtime) => textOf(memberAt(runtime, 'type')) ?? '');
+
+/** The additional runtimes that a version has for a CRI; undefined if it lacks the CRI. A version that lists none has plain containerd. */
+export function runtimesOf({ entry }: ImageVersion, name: string): readonly string[] | undefined {
+  const listed = entriesOf(memberAt(entry, 'cri'));
+  const cri = (listed.length === 0 ? [{ name: 'containerd' }] : listed).find((each) => memberAt(each, 'name') === name);
+  return cri === undefined ? undefined : runtimeTypesOf(cri);
+}

@@ -1,12 +1,14 @@
 import { entriesOf, memberAt, textOf, textsOf } from '../unknown-value.js';
 
 /** The entries of a list by name. The first of a name counts. */
-export const byName = (list: unknown): ReadonlyMap<string, unknown> =>
-  new Map(
-    entriesOf(list)
-      .toReversed()
-      .map((entry) => [textOf(memberAt(entry, 'name')) ?? '', entry]),
-  );
+export function byName(list: unknown): ReadonlyMap<string, unknown> {
+  const entries = new Map<string, unknown>();
+  for (const entry of entriesOf(list)) {
+    const name = textOf(memberAt(entry, 'name')) ?? '';
+    if (!entries.has(name)) entries.set(name, entry);
+  }
+  return entries;
+}
 
 /** `spec.machineCapabilities`: every value of each capability. A machine type or image flavor that omits a capability has them all. */
 export type Capabilities = ReadonlyMap<string, readonly string[]>;
@@ -68,14 +70,14 @@ export interface MachineTypes {
 
 /** Profiles list hundreds of machine types, so only those that are asked for are read. */
 export function machineTypesIn(cloudProfile: unknown): MachineTypes {
-  const entries = entriesOf(memberAt(cloudProfile, 'spec', 'machineTypes'));
+  const entries = byName(memberAt(cloudProfile, 'spec', 'machineTypes'));
   const capabilities = capabilitiesIn(cloudProfile);
   const found = new Map<string, MachineType | undefined>();
   return {
-    areListed: entries.length > 0,
+    areListed: entries.size > 0,
     find: (name) => {
       if (!found.has(name)) {
-        const entry = entries.find((each) => memberAt(each, 'name') === name);
+        const entry = entries.get(name);
         found.set(name, entry === undefined ? undefined : readMachineType(entry, capabilities));
       }
       return found.get(name);

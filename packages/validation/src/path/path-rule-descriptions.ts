@@ -1,9 +1,9 @@
-/** Rules that only a path has: no request is refused for them, yet nobody should be led that way. */
+/** The rules that only update paths name. */
 export const pathRules = [
   {
     id: 'PATH-01',
     sentence: 'Every Kubernetes version on the way is offered.',
-    condition: 'A step to a Kubernetes version that the CloudProfile does not have.',
+    condition: 'A step to a Kubernetes version that the CloudProfile does not have, or that is not available yet.',
     exceptions: 'Expired versions are offered to pools that exist; a way without them is preferred.',
     source: 'Gardener CloudProfile "kubernetes.versions"; asked by planUpdatePath',
   },

@@ -1,15 +1,16 @@
 import { compareVersions, isVersionLowerThan, skipsMinor } from '@gardener-inplace/api';
 import type { ImageCatalog } from '../image/image-catalog.js';
+import { runsKubelet } from '../image/image-version.js';
 import { isReachableFrom } from '../image/in-place-support.js';
-import { meetsConstraint } from '../image/kubelet-constraint.js';
-import { isExpired, stageOf } from '../image/life-cycle.js';
+import type { Expirable } from '../image/life-cycle.js';
 import type { PoolVersions } from './update-path.js';
 
 /** What decides whether a step is allowed. */
 export interface PathContext {
   readonly target: PoolVersions;
   readonly catalog: ImageCatalog;
-  readonly now: number | undefined;
+  /** The stage of a version now. */
+  readonly stageOf: (version: Expirable) => string;
   readonly apiServers: readonly string[];
 }
 
@@ -22,7 +23,7 @@ export interface Broken {
 const holds = (result: { readonly ok: boolean; readonly value?: boolean }): boolean => result.ok && result.value === true;
 
 /** What is wrong with a step to another Kubernetes version. */
-export function kubernetesBroken(from: string, to: string, { target, catalog, now }: PathContext): readonly Broken[] {
+export function kubernetesBroken(from: string, to: string, { target, catalog, stageOf }: PathContext): readonly Broken[] {
   if (from === to) return [];
   const lower = isVersionLowerThan(to, from);
   const skip = skipsMinor(from, to);
@@ -35,7 +36,8 @@ export function kubernetesBroken(from: string, to: string, { target, catalog, no
     broken.push({ rule: 'V-SHOOT-11', detail });
   }
   if (!offer) broken.push({ rule: 'PATH-01', detail: `the CloudProfile does not offer Kubernetes ${to}` });
-  if (offer && to !== target.kubernetes && stageOf(offer, now) === 'preview')
+  if (offer && stageOf(offer) === 'unavailable') broken.push({ rule: 'PATH-01', detail: `Kubernetes ${to} is not available yet` });
+  if (offer && to !== target.kubernetes && stageOf(offer) === 'preview')
     broken.push({ rule: 'PATH-02', detail: `Kubernetes ${to} is a preview and no place to stop` });
   return broken;
 }
@@ -44,7 +46,7 @@ export function kubernetesBroken(from: string, to: string, { target, catalog, no
 export function imageBroken(
   from: PoolVersions['image'],
   to: PoolVersions['image'],
-  { target, catalog, now }: PathContext,
+  { target, catalog, stageOf }: PathContext,
 ): readonly Broken[] {
   if (from.name === to.name && from.version === to.version) return [];
   const broken: Broken[] = [];
@@ -57,28 +59,33 @@ export function imageBroken(
   if (isBack) broken.push({ rule: 'V-SHOOT-15', detail: `the image cannot go back from ${from.version} to ${to.version}` });
   if (!isReachableFrom(offer, from.version))
     broken.push({ rule: 'V-ADM-03', detail: `image version ${to.version} cannot be reached in place from ${from.version}` });
-  if (isBack && isExpired(offer, now)) broken.push({ rule: 'V-ADM-05', detail: `image version ${to.version} has expired` });
-  if (to.version !== target.image.version && stageOf(offer, now) === 'preview')
+  const stage = stageOf(offer);
+  if (stage === 'unavailable') broken.push({ rule: 'V-ADM-05', detail: `image version ${to.version} is not available yet` });
+  if (isBack && stage === 'expired') broken.push({ rule: 'V-ADM-05', detail: `image version ${to.version} has expired` });
+  if (to.version !== target.image.version && stage === 'preview')
     broken.push({ rule: 'PATH-02', detail: `image version ${to.version} is a preview and no place to stop` });
   return broken;
 }
 
 /** Whether a version has expired. The server lets a pool that exists go to one, as its own forced updates do. */
-export const isExpiredKubernetes = (version: string, { catalog, now }: PathContext): boolean =>
-  catalog.kubernetes.some((offer) => offer.version === version && isExpired(offer, now));
+export const isExpiredKubernetes = (version: string, { catalog, stageOf }: PathContext): boolean =>
+  catalog.kubernetes.some((offer) => offer.version === version && stageOf(offer) === 'expired');
 
-export const isExpiredImage = ({ name, version }: PoolVersions['image'], { catalog, now }: PathContext): boolean => {
+export const isExpiredImage = ({ name, version }: PoolVersions['image'], { catalog, stageOf }: PathContext): boolean => {
   const offer = catalog.find(name, version);
-  return offer !== undefined && isExpired(offer, now);
+  return offer !== undefined && stageOf(offer) === 'expired';
 };
 
 /** What is wrong with running two versions together. */
 export function togetherBroken({ kubernetes, image }: PoolVersions, { catalog, apiServers }: PathContext): readonly Broken[] {
-  const constraint = catalog.find(image.name, image.version)?.kubeletVersionConstraint ?? '';
+  const offer = catalog.find(image.name, image.version);
   const older = apiServers.find((server) => !holds(compareVersions(kubernetes, '<=', server)));
   const broken: Broken[] = [];
-  if (constraint !== '' && !meetsConstraint(kubernetes, constraint))
-    broken.push({ rule: 'PATH-03', detail: `image version ${image.version} runs kubelets ${constraint}, not ${kubernetes}` });
+  if (offer && !runsKubelet(offer, kubernetes))
+    broken.push({
+      rule: 'PATH-03',
+      detail: `image version ${image.version} runs kubelets ${offer.kubeletVersionConstraint}, not ${kubernetes}`,
+    });
   if (older !== undefined) broken.push({ rule: 'PATH-04', detail: `kubelet ${kubernetes} would be newer than an API server at ${older}` });
   return broken;
 }

@@ -1,6 +1,8 @@
-import { readImageCatalog } from '../image/image-catalog.js';
+import type { Input } from '@gardener-inplace/api';
+import { readImageCatalog, type ImageCatalog } from '../image/image-catalog.js';
+import { stageOf, type Expirable } from '../image/life-cycle.js';
 import { settingsOf } from '../options.js';
-import { memberAt, textOf, textsOf } from '../unknown-value.js';
+import { isMembers, membersOf, textsOf } from '../unknown-value.js';
 import {
   isExpiredImage,
   isExpiredKubernetes,
@@ -50,10 +52,37 @@ const costsOf = (kubernetes: readonly string[], images: readonly PoolVersions['i
   };
 };
 
-const versionsOf = (given: unknown): PoolVersions => ({
-  kubernetes: textOf(memberAt(given, 'kubernetes')) ?? '',
-  image: { name: textOf(memberAt(given, 'image', 'name')) ?? '', version: textOf(memberAt(given, 'image', 'version')) ?? '' },
-});
+const missing = (name: string): TypeError =>
+  new TypeError(
+    `planUpdatePath: ${name} is required. Pass { current, target, cloudProfile }, with versions such as { kubernetes: '1.34.7', image: { name: 'gardenlinux', version: '1877.3.0' } }.`,
+  );
+
+/** One end of the path. A leading `v` is dropped, unless the profile spells the version that way. */
+function versionsOf(given: unknown, end: 'current' | 'target', catalog: ImageCatalog): PoolVersions {
+  if (!isMembers(given)) throw missing(end);
+  const stringAt = (...path: readonly string[]): string => {
+    const value = path.reduce<unknown>((parent, name) => membersOf(parent)[name], given);
+    if (typeof value !== 'string') throw missing(`${end}.${path.join('.')} (a string)`);
+    return value.trim();
+  };
+  const plain = (version: string): string => version.replace(/^v(?=\d)/i, '');
+  const [kubernetes, name, version] = [stringAt('kubernetes'), stringAt('image', 'name'), stringAt('image', 'version')];
+  return {
+    kubernetes: catalog.kubernetes.some((offer) => offer.version === kubernetes) ? kubernetes : plain(kubernetes),
+    image: { name, version: catalog.find(name, version) ? version : plain(version) },
+  };
+}
+
+function contextOf(request: Input<UpdatePathRequest>): PathContext & { readonly current: PoolVersions } {
+  const given: Partial<typeof request> = request ?? {};
+  const { now } = settingsOf(given.now === undefined ? {} : { now: given.now });
+  const catalog = readImageCatalog(given.cloudProfile, { vocabulary: 'shipped' });
+  const [current, target] = [versionsOf(given.current, 'current', catalog), versionsOf(given.target, 'target', catalog)];
+  if (given.cloudProfile === undefined || given.cloudProfile === null) throw missing('cloudProfile');
+  // Every pair of versions is compared, so the dates of each are parsed only once.
+  const stages = new Map<Expirable, string>([...catalog.kubernetes, ...catalog.versions].map((offer) => [offer, stageOf(offer, now)]));
+  return { current, target, catalog, stageOf: (offer) => stages.get(offer) ?? stageOf(offer, now), apiServers: textsOf(given.apiServers) };
+}
 
 /**
  * The shortest way to update a pool in place from one pair of versions to another. A step may change Kubernetes and image at
@@ -61,20 +90,18 @@ const versionsOf = (given: unknown): PoolVersions => ({
  *
  * A preview is no place to stop, but it may be the target. A pool that exists may go to a version that has expired, as Gardener's
  * forced updates do: a way with fewer of them is preferred, even a longer one, and those that remain are named in `expired`.
- * When there is no allowed way, the answer is the chain that breaks the fewest rules, each named.
+ * A version that is not available yet is never allowed. When there is no allowed way, the answer is the chain that breaks the fewest rules, each named.
  *
  * ```ts
  * const path = planUpdatePath({ current, target, cloudProfile, now: new Date().toISOString() });
  * path.steps.map(({ kubernetes, image }) => `${kubernetes} on ${image.version}`);
  * ```
+ * @throws TypeError if `current`, `target` or `cloudProfile` is missing, or `now` is not a time.
  * @source V-SHOOT-07, 10, 11, 15; V-ADM-01, 03, 05
  */
-export function planUpdatePath(request: UpdatePathRequest): UpdatePath {
-  const given: Partial<UpdatePathRequest> = request ?? {};
-  const { now } = settingsOf(given.now === undefined ? {} : { now: given.now });
-  const [current, target] = [versionsOf(given.current), versionsOf(given.target)];
-  const catalog = readImageCatalog(given.cloudProfile, { vocabulary: 'shipped' });
-  const context = { target, catalog, now, apiServers: textsOf(given.apiServers) };
+export function planUpdatePath(request: Input<UpdatePathRequest>): UpdatePath {
+  const context = contextOf(request);
+  const { current, target, catalog } = context;
   const kubernetes = kubernetesStops(current.kubernetes, target.kubernetes, catalog);
   const images = imageStops(current.image, target.image, catalog);
   const costs = costsOf(kubernetes, images, context);

@@ -2,6 +2,7 @@ import type { CloudProfile } from '@gardener-inplace/api';
 
 /** What a pool runs. */
 export interface PoolVersions {
+  /** `1.34.7`. A request may also have `v1.34.7`, as kubectl prints it. */
   readonly kubernetes: string;
   readonly image: { readonly name: string; readonly version: string };
 }
@@ -39,7 +40,7 @@ export interface UpdatePathRequest {
   readonly current: PoolVersions;
   readonly target: PoolVersions;
   readonly cloudProfile: CloudProfile;
-  /** RFC 3339. Without it nothing counts as expired. */
+  /** RFC 3339. Without it, no version counts as expired or as not available yet. */
   readonly now?: string;
   /** Versions of every API server the nodes talk to; a kubelet is never newer than the oldest. Left out: not checked. */
   readonly apiServers?: readonly string[];

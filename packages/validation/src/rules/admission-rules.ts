@@ -1,15 +1,34 @@
-import type { ShootAdmission } from '../admission/admission-context.js';
+import type { ProfileAdmission } from '../admission/admission-context.js';
 import type { Block } from '../runner.js';
-import { exactMinimum } from './admission/exact-minimum.js';
-import { imageAvailable } from './admission/image-available.js';
-import { imageReachableInPlace } from './admission/image-reachable-in-place.js';
-import { imageUsableForNewPool } from './admission/image-usable-for-new-pool.js';
-import { knownImage } from './admission/known-image.js';
+import { imageFitsMachineType, machineTypeOffered, reservedBelowCapacity, volumeOffered } from './admission/hardware.js';
+import { exactMinimum, imageAvailable, imageReachableInPlace, imageUsableForNewPool, knownImage } from './admission/machine-images.js';
+import { imageHasRuntimes, imageRunsKubelet, kubernetesOffered } from './admission/node-software.js';
+import { regionOffered, unchangedInMigration, withinNodeLimit, zonesOffered } from './admission/placement.js';
+import { profileSwitch, sameProvider } from './admission/profile-reference.js';
 import { oneVocabulary } from './one-vocabulary.js';
 import { readable } from './readable.js';
 
-/** A Shoot against the CloudProfile it chooses from: at most one complaint about a pool's image. */
-export const admissionRules: readonly Block<ShootAdmission>[] = [
+/** A Shoot against the CloudProfile it chooses from. Gardener: plugin/pkg/shoot/validator. */
+export const admissionRules: readonly Block<ProfileAdmission>[] = [
   [readable, oneVocabulary],
-  [knownImage, imageUsableForNewPool, imageReachableInPlace, imageAvailable, exactMinimum],
+  [
+    profileSwitch,
+    unchangedInMigration,
+    kubernetesOffered,
+    regionOffered,
+    withinNodeLimit,
+    sameProvider,
+    machineTypeOffered,
+    knownImage,
+    imageUsableForNewPool,
+    imageReachableInPlace,
+    imageAvailable,
+    exactMinimum,
+    imageFitsMachineType,
+    imageRunsKubelet,
+    imageHasRuntimes,
+    volumeOffered,
+    reservedBelowCapacity,
+    zonesOffered,
+  ],
 ];

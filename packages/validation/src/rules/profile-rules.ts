@@ -1,11 +1,7 @@
-import type { NamespacedProfileState, ProfileState } from '../image/profile-context.js';
+import type { KubernetesOverrides, NamespacedProfileState, ProfileState } from '../image/profile-context.js';
 import type { Block } from '../runner.js';
-import { minimumWithinReach } from './cloud-profile/minimum-within-reach.js';
-import { readableMinimum } from './cloud-profile/readable-minimum.js';
-import { readableVersion } from './cloud-profile/readable-version.js';
-import { overrideExpiration } from './namespaced-cloud-profile/override-expiration.js';
-import { overrideOnlyExpiration } from './namespaced-cloud-profile/override-only-expiration.js';
-import { overtakenVersionUnchanged } from './namespaced-cloud-profile/overtaken-version-unchanged.js';
+import { minimumWithinReach, readableMinimum, readableVersion } from './cloud-profile.js';
+import { kubernetesOverrides, overrideExpiration, overrideOnlyExpiration, overtakenVersionUnchanged } from './namespaced-cloud-profile.js';
 import { oneVocabulary } from './one-vocabulary.js';
 import { readable } from './readable.js';
 
@@ -16,7 +12,15 @@ export const cloudProfileRules: readonly Block<ProfileState>[] = [
 ];
 
 /** A NamespacedCloudProfile against its parent; versions of its own are judged as in a CloudProfile. */
-export const namespacedCloudProfileRules: readonly Block<NamespacedProfileState>[] = [
+export const namespacedCloudProfileRules: readonly Block<NamespacedProfileState & KubernetesOverrides>[] = [
   [readable, oneVocabulary],
-  [overrideOnlyExpiration, overrideExpiration, overtakenVersionUnchanged, readableVersion, readableMinimum, minimumWithinReach],
+  [
+    kubernetesOverrides,
+    overrideOnlyExpiration,
+    overrideExpiration,
+    overtakenVersionUnchanged,
+    readableVersion,
+    readableMinimum,
+    minimumWithinReach,
+  ],
 ];

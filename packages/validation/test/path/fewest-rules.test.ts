@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { readImageCatalog } from '../../src/image/image-catalog.js';
+import { stageOf, type Expirable } from '../../src/image/life-cycle.js';
 import {
   imageBroken,
   isExpiredImage,
@@ -20,7 +21,7 @@ const versions = (minors: { readonly min: number; readonly max: number }, ...odd
     { weight: 9, arbitrary: fc.tuple(fc.integer(minors), fc.nat(1)).map(([minor, patch]) => `1.${minor}.${patch}`) },
     { weight: 1, arbitrary: fc.constantFrom(...odd) },
   );
-const kubernetesVersion = versions({ min: 30, max: 33 }, '1.32', 'v1.31.1', '1.33.0-rc.1');
+const kubernetesVersion = versions({ min: 30, max: 33 }, '1.32', '1.31.1+build', '1.33.0-rc.1');
 const imageVersion = versions({ min: 1, max: 5 }, '1.2', '1', '1.3.0-dev', 'x');
 const lifeCycle = {
   classification: fc.constantFrom(undefined, undefined, undefined, 'preview'),
@@ -102,7 +103,12 @@ describe('planUpdatePath against every chain of what is offered, in every direct
         const images = machineImages.flatMap(({ name, versions: offers }) => offers.map(({ version }) => ({ name, version })));
         const target = { kubernetes: minor, image: images[picked] ?? elsewhere };
         fc.pre(!isSame(current, target));
-        const context = { target, catalog: readImageCatalog(given, { vocabulary: 'shipped' }), now: Date.parse(now), apiServers: [] };
+        const context = {
+          target,
+          catalog: readImageCatalog(given, { vocabulary: 'shipped' }),
+          stageOf: (version: Expirable) => stageOf(version, Date.parse(now)),
+          apiServers: [],
+        };
         const minors = [current.kubernetes, ...kubernetes.map(({ version }) => version), target.kubernetes];
 
         const path = planUpdatePath({ current, target, cloudProfile: given, now });

@@ -146,3 +146,37 @@ describe('no allowed way: the chain that breaks the fewest rules', () => {
     ]);
   });
 });
+
+describe('a version that is not available yet', () => {
+  const later = { lifecycle: [{ classification: 'supported', startTime: '2027-01-01T00:00:00Z' }] };
+  const given = cloudProfile([from('1.1.0', '1.0.0', later)], offers('1.31.0', { version: '1.31.5', ...later }, '1.32.3'));
+
+  it.each([
+    ['is not a Kubernetes target', at('1.31.5', '1.0.0'), ['1.31.5 1.0.0 (PATH-01)']],
+    ['is not an image target', at('1.30.1', '1.1.0'), ['1.30.1 1.1.0 (V-ADM-05)']],
+    ['is not a stop', at('1.32.3', '1.0.0'), ['1.31.0 1.0.0', '1.32.3 1.0.0']],
+  ])('%s', (_, target, expected) => {
+    expect(told(plan(at('1.30.1', '1.0.0'), target, given))).toEqual(expected);
+  });
+});
+
+describe('the request', () => {
+  const [current, target] = [at('1.30.1', '1.0.0'), at('1.31.5', '1.1.0')];
+
+  it('may spell versions as kubectl prints them', () => {
+    expect(told(plan(at('v1.30.1', '1.0.0'), at('v1.31.5', 'v1.1.0')))).toEqual(['1.31.5 1.1.0']);
+    expect(told(plan(at('v1.30.1', '1.0.0'), current))).toEqual([]);
+  });
+
+  it.each([
+    [undefined, 'current is required'],
+    [{ from: current, to: target, cloudProfile: profile }, 'current is required'],
+    [{ current, cloudProfile: profile }, 'target is required'],
+    [{ current, target, cloudprofile: profile }, 'cloudProfile is required'],
+    [{ current, target: { kubernetes: '1.31.5' }, cloudProfile: profile }, 'target.image.name (a string) is required'],
+    [{ current, target, cloudProfile: profile, now: 'today' }, 'is not a time'],
+  ])('is a TypeError when it is incomplete (%#)', (request, message) => {
+    expect(() => planUpdatePath(request as never)).toThrow(TypeError);
+    expect(() => planUpdatePath(request as never)).toThrow(message);
+  });
+});

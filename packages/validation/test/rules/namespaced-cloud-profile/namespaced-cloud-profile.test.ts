@@ -82,3 +82,33 @@ describe('V-NCP-04: a version made here before the parent got it stays as it is'
     expect(ask(version, old)).toEqual(expected);
   });
 });
+
+describe('an override may have a life cycle instead of an expiration date', () => {
+  const until = (startTime: string) => ({
+    version: '1.0.0',
+    lifecycle: [{ classification: 'supported' }, { classification: 'expired', startTime }],
+  });
+  const [later, earlier] = [until(future.expirationDate), until(past.expirationDate)];
+  it.each([
+    ['on creation', later, undefined, []],
+    ['extended', later, earlier, []],
+    ['moved into the past', earlier, later, [`V-NCP-02 Invalid ${at}.lifecycle`]],
+    ['the same past date as before', earlier, { version: '1.0.0', ...past }, []],
+    ['on a version that the parent got later', { ...later, architectures: ['amd64'] }, { version: '1.0.0', architectures: ['amd64'] }, []],
+    ['with an unreadable time', until('soon'), undefined, [`SHAPE-01 Invalid ${at}.lifecycle[1].startTime`]],
+  ])('%s', (_, version, old, expected) => {
+    expect(ask(version, old)).toEqual(expected);
+  });
+});
+
+describe("V-NCP-05: a Kubernetes version overrides one of the parent's", () => {
+  const listing = (version: object) => cloudProfile([], { kubernetes: { versions: [version] } }) as never;
+  it.each([
+    [{ version: '1.33.2', ...future }, []],
+    [{ version: '1.33.3', ...future }, ['NotSupported spec.kubernetes.versions[0].version']],
+    [{ version: '1.33.2' }, ['Invalid spec.kubernetes.versions[0].expirationDate']],
+  ])('%j', (version, expected) => {
+    const errors = validateNamespacedCloudProfile({ profile: listing(version), parent: listing({ version: '1.33.2' }) }, { now });
+    expect(errors.map(({ type, field }) => `${type} ${field}`)).toEqual(expected);
+  });
+});
