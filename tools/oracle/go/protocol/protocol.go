@@ -47,6 +47,12 @@ func serve[Question any](in io.Reader, out io.Writer, answer func(Question) any)
 		if err != nil {
 			return err
 		}
+		// A caller may wait for this answer before it asks again.
+		if lines.Buffered() == 0 {
+			if err := answers.Flush(); err != nil {
+				return err
+			}
+		}
 	}
 }
 

@@ -1,4 +1,4 @@
-// Asks Gardener's own validation what it says about a change.
+// Asks Gardener's own validation, or all steps of its API server, what it says about a change.
 package main
 
 import (
@@ -17,9 +17,10 @@ import (
 	"gardener-inplace/oracle/protocol"
 )
 
-// question has one of its four parts.
+// question has one of its parts.
 type question struct {
-	Shoot *struct {
+	Request *request `json:"request"`
+	Shoot   *struct {
 		Old v1beta1.Shoot `json:"old"`
 		New v1beta1.Shoot `json:"new"`
 		// Gate is whether InPlaceNodeUpdates is on.
@@ -48,7 +49,10 @@ type comparison struct {
 	Incomparable bool `json:"incomparable"`
 }
 
-var scheme = runtime.NewScheme()
+var (
+	scheme = runtime.NewScheme()
+	server = newGarden()
+)
 
 func main() {
 	install.Install(scheme)
@@ -58,6 +62,8 @@ func main() {
 
 func answer(asked question) any {
 	switch {
+	case asked.Request != nil:
+		return server.handle(asked.Request)
 	case asked.Shoot != nil:
 		setGate(asked.Shoot.Gate)
 		before, after := &core.Shoot{}, &core.Shoot{}
@@ -86,7 +92,7 @@ func setGate(on bool) {
 	}
 }
 
-// convert takes what a client sends to what is validated. Nothing is defaulted: both sides judge the same object.
+// convert takes what a client sends to what is validated. It fills in no defaults.
 func convert(from, to any) {
 	if err := scheme.Convert(from, to, nil); err != nil {
 		panic(fmt.Errorf("conversion: %w", err))
