@@ -63,7 +63,7 @@ describe('the data of a complaint', () => {
       type: 'Invalid',
       field: 'spec.provider.workers[0].machine.type',
       value: 'm5.xlarge',
-      detail: 'cannot change from m5.large to m5.xlarge: an in-place update keeps the machine',
+      detail: 'cannot change from m5.large to m5.xlarge: an in-place update keeps the machine; create another pool instead',
       params: { pool: 'a', from: 'm5.large', to: 'm5.xlarge' },
     });
   });

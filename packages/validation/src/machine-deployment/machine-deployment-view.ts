@@ -11,6 +11,8 @@ export interface MachineDeploymentState extends Input {
   /** Empty when absent. */
   readonly strategy: string;
   readonly isInPlace: boolean;
+  /** Whether the strategy's own section, `rollingUpdate` or `inPlaceUpdate`, is absent. The bounds are read from it. */
+  readonly lacksSection?: boolean;
   readonly maxSurge: unknown;
   readonly maxUnavailable: unknown;
   readonly orchestrationType: unknown;
@@ -30,13 +32,14 @@ export function machineDeploymentState(machineDeployment: unknown, options: Vali
   const read = createReader();
   const given = read.object(memberAt(membersOf(machineDeployment), 'spec'), spec);
   const strategy = read.text(given, spec, 'strategy', 'type') ?? '';
-  const section = read.members(given, spec, 'strategy', 'inPlaceUpdate');
+  const section = read.members(given, spec, 'strategy', strategy === 'RollingUpdate' ? 'rollingUpdate' : 'inPlaceUpdate');
   const text = (...names: readonly string[]): string => read.text(given, spec, 'template', 'spec', 'class', ...names) ?? '';
   return {
     settings: settingsOf(options),
     replicas: memberAt(given, 'replicas'),
     strategy,
     isInPlace: strategy === 'InPlaceUpdate',
+    lacksSection: section === undefined,
     maxSurge: memberAt(section, 'maxSurge'),
     maxUnavailable: memberAt(section, 'maxUnavailable'),
     orchestrationType: memberAt(section, 'orchestrationType'),

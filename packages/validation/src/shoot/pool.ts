@@ -1,7 +1,7 @@
 import { isInPlace, isManualInPlace, type UpdateStrategy } from '@gardener-inplace/api';
 import type { FieldPath } from '../field-path.js';
 import type { Reader } from '../reader.js';
-import { memberAt, membersOf, type Members } from '../unknown-value.js';
+import { memberAt, membersOf, textsOf, type Members } from '../unknown-value.js';
 
 export interface PoolImage {
   readonly name: string;
@@ -32,9 +32,9 @@ export interface Pool {
   readonly machineControllerManager: Members | undefined;
   /** The pool's own Kubernetes version; undefined when it follows the Shoot. */
   readonly pinnedVersion: string | undefined;
-  /** The effective Kubernetes version (C-05); empty when there is none. */
+  /** The effective Kubernetes version; empty when there is none. */
   readonly version: string;
-  /** The effective kubelet settings (C-05): the pool's own section replaces the Shoot's as a whole. */
+  /** The effective kubelet settings: the pool's own section replaces the Shoot's as a whole. */
   readonly kubelet: unknown;
 }
 
@@ -86,3 +86,11 @@ export function readPool(entry: unknown, index: number, path: FieldPath, inherit
     kubelet: (kubernetes && read.members(kubernetes, path.child('kubernetes'), 'kubelet')) ?? inherited.kubelet,
   };
 }
+
+/** Pools run system components unless they opt out. A section without `allow` opts out. */
+export const allowsSystemComponents = ({ worker }: Pool): boolean =>
+  worker['systemComponents'] === undefined ||
+  memberAt(worker, 'systemComponents') === undefined ||
+  memberAt(worker, 'systemComponents', 'allow') === true;
+
+export const zonesOf = ({ worker }: Pool): readonly string[] => textsOf(memberAt(worker, 'zones'));

@@ -29,7 +29,7 @@ export interface ShootView {
 }
 
 const specPath = /* @__PURE__ */ fieldPath('spec');
-const poolsPath = /* @__PURE__ */ specPath.child('provider', 'workers');
+export const poolsPath = /* @__PURE__ */ specPath.child('provider', 'workers');
 
 const readPools = (shoot: unknown, version: string, read: Reader): readonly Pool[] => {
   const kubelet = read.members(shoot, specPath, 'kubernetes', 'kubelet');

@@ -81,7 +81,7 @@ spec:
       'bounds that let nothing happen',
       shootOf('minimum: 1, maximum: 2, updateStrategy: AutoInPlaceUpdate, maxUnavailable: 0'),
       [
-        'shoot.yaml: spec.provider.workers[0].maxUnavailable: must not be 0 while maxSurge is 0: no node could ever be updated (V-SHOOT-22)',
+        'shoot.yaml: spec.provider.workers[0].maxUnavailable: must not be 0 while maxSurge is 0: no node could ever be updated; raise one of them (V-SHOOT-22)',
       ],
     ],
     [

@@ -1,5 +1,6 @@
 import { parseVersion } from '@gardener-inplace/api';
 import { listAt, objectAt, type Json } from './json.js';
+import type { Complaint } from './scope.js';
 
 type Complaints = readonly string[];
 
@@ -12,11 +13,32 @@ const versionsOf = (shoot: Json): readonly unknown[] => {
   );
 };
 
-/** Upstream goes on with a version that it could not parse. Ours calls it invalid. Undefined when every version can be parsed. */
-export const crashesUpstream = (old: Json, current: Json): string | undefined =>
-  [...versionsOf(old), ...versionsOf(current)].some((version) => version !== undefined && !parseVersion(String(version)).ok)
-    ? 'upstream crashes on an unparsable version'
-    : undefined;
+/** Upstream's message for such a pool reads `systemComponents`, which the server would have filled in. */
+const lacksSystemComponents = (shoot: Json): boolean => {
+  const pools = listAt(objectAt(structuredClone(shoot), 'spec', 'provider'), 'workers');
+  const zonesOf = (pool: Json): readonly unknown[] => (Array.isArray(pool['zones']) ? pool['zones'] : []);
+  const hosts = pools.filter((pool) => pool['controlPlane']);
+  const zones = new Set(hosts.flatMap(zonesOf));
+  return hosts.length > 0 && pools.some((pool) => !pool['systemComponents'] && zonesOf(pool).some((zone) => !zones.has(zone)));
+};
+
+const losesBackedUpControlPlane = (old: Json, current: Json): boolean => {
+  const [before = [], after = []] = [old, current].map((shoot) => listAt(objectAt(structuredClone(shoot), 'spec', 'provider'), 'workers'));
+  return (
+    old !== current &&
+    before.some(
+      (pool) => objectAt(pool, 'controlPlane')['backup'] && after.some((each) => each['name'] === pool['name'] && !each['controlPlane']),
+    )
+  );
+};
+
+/** Why upstream crashes on a Shoot that we refuse; undefined when no reason is known. */
+export const crashesUpstream = (old: Json, current: Json): string | undefined => {
+  if ([...versionsOf(old), ...versionsOf(current)].some((version) => version !== undefined && !parseVersion(String(version)).ok))
+    return 'upstream crashes on an unparsable version';
+  if (losesBackedUpControlPlane(old, current)) return 'upstream crashes when a controlPlane section with a backup is removed';
+  return lacksSystemComponents(current) ? 'upstream crashes on an undefaulted pool outside the zones of the control plane' : undefined;
+};
 
 const asleep = 'Forbidden spec.hibernation.enabled';
 const notAsleep = /^rotate-(credentials-(start|complete)|serviceaccount-key-(start|complete)|etcd-encryption-key(-start|-complete)?)$/;
@@ -37,19 +59,75 @@ const withoutSecondSaying = (theirs: Complaints, current: Json): Complaints => {
   });
 };
 
-const incomparable = /^Invalid spec\.(provider\.workers\[\d+\]\.)?kubernetes\.version$/;
+/** Upstream reports these once for each reason or each time it looks; we report them once. */
+const repeatable =
+  /^Invalid .*\.(kubernetes\.version|name|labels|annotations|key|sysctls\..*|imagefsInodesFree|nodeCIDRMaskSize)$|^Forbidden spec\.cloudProfileName$/s;
 
-/** Upstream compares a version several times and complains each time that it can't. Ours says it once. */
 const once = (complaints: Complaints): Complaints =>
-  complaints.filter((complaint, index) => !incomparable.test(complaint) || complaints.indexOf(complaint) === index);
+  complaints.filter((complaint, index) => !repeatable.test(complaint) || complaints.indexOf(complaint) === index);
 
-/** The rule by which upstream says more than we do, or undefined when no rule explains it. */
-export const saysMore = (ours: Complaints, theirs: Complaints, current: Json): string | undefined => {
-  const text = JSON.stringify(once(ours));
-  if (JSON.stringify(withoutSecondSaying(theirs, current)) === JSON.stringify(ours)) return 'a hibernated Shoot is told at two fields';
-  if (JSON.stringify(once(theirs)) === text) return 'an incomparable version is told several times';
-  return JSON.stringify(once(withoutSecondSaying(theirs, current))) === text ? 'a hibernated Shoot and an incomparable version' : undefined;
+interface Case {
+  readonly old: Json;
+  readonly current: Json;
+  readonly answer: readonly Complaint[];
+}
+
+/** The minors of the generated table of V-SHOOT-54. */
+const knownMinor = /^v?1\.3[0-7](\.\d+)?([-+]|$)/;
+
+const isUnknownFeature = (complaint: string, { current, answer }: Case): boolean => {
+  if (!/\.(featureGates|admissionPlugins|runtimeConfig)/.test(complaint)) return false;
+  const [ofShoot, ...ofPools] = versionsOf(current);
+  const version = ofPools[Number(/workers\[(\d+)\]/.exec(complaint)?.[1])] ?? ofShoot;
+  return (
+    !knownMinor.test(String(version)) ||
+    answer.some(({ field, detail }) => complaint === `Invalid ${field}` && detail?.startsWith('unknown'))
+  );
 };
+
+const keepsProfileName = ({ old, current }: Case): boolean => {
+  const [before, after] = [objectAt(structuredClone(old), 'spec'), objectAt(structuredClone(current), 'spec')];
+  return [before, after].every((spec) => spec['cloudProfileName'] === objectAt(after, 'cloudProfile')['name']);
+};
+
+/** Upstream refuses such a Shoot for the missing binding. We accept Shoots that leave it out, and treat their machines as managed. */
+const lacksBinding = (shoot: Json, answer: readonly Complaint[]): boolean =>
+  !Object.keys(objectAt(shoot, 'spec')).some((field) => field.endsWith('BindingName')) &&
+  answer.some(({ type, field }) => type === 'FieldValueRequired' && field === 'spec.secretBindingName');
+
+type Sides = readonly [ours: Complaints, theirs: Complaints];
+
+/** Each takes away the errors that it explains. */
+const explanations: Readonly<Record<string, (sides: Sides, asked: Case) => Sides>> = {
+  'upstream repeats an error': ([ours, theirs]) => [once(ours), once(theirs)],
+  'a hibernated Shoot is reported at two fields': ([ours, theirs], { current }) => [ours, withoutSecondSaying(theirs, current)],
+  'a feature or minor that the table does not know passes': ([ours, theirs], asked) => [
+    ours,
+    theirs.filter((each) => !isUnknownFeature(each, asked)),
+  ],
+  'the server drops an unchanged cloudProfileName before it validates': ([ours, theirs], asked) => [
+    ours,
+    theirs.filter((each) => each !== 'Forbidden spec.cloudProfileName' || ours.includes(each) || !keepsProfileName(asked)),
+  ],
+  'upstream skips image versions of a hosted Shoot without a binding': ([ours, theirs], { current, answer }) => [
+    lacksBinding(current, answer) ? ours.filter((each) => !each.endsWith('.machine.image.version')) : ours,
+    theirs,
+  ],
+  'upstream skips spec.kubernetes without a version': ([ours, theirs], { current }) => [
+    versionsOf(current)[0] === '' ? ours.filter((each) => !/^\w+ spec\.kubernetes\.kube(let|Proxy|Scheduler)/.test(each)) : ours,
+    theirs,
+  ],
+};
+
+/** The last explanation that it takes to make both sides agree; undefined when all of them together do not. */
+export function explainDifference(ours: Complaints, theirs: Complaints, asked: Case): string | undefined {
+  let sides: Sides = [ours, theirs];
+  for (const [mark, explain] of Object.entries(explanations)) {
+    sides = explain(sides, asked);
+    if (JSON.stringify(sides[0]) === JSON.stringify(sides[1])) return mark;
+  }
+  return undefined;
+}
 
 const digits = /\d{16,}/;
 

@@ -2,10 +2,10 @@ import { compareVersions, type CloudProfile, type Shoot } from '@gardener-inplac
 import { validateCloudProfile, validateShootCreate, validateShootUpdate } from '@gardener-inplace/validation';
 import type { Envelope } from '../harness/trial.js';
 import { compare, different, explained, same, type Verdict } from '../harness/verdict.js';
-import { crashesUpstream, isBeyondOurNumbers, isConstraintList, saysMore } from './explanations.js';
+import { crashesUpstream, isBeyondOurNumbers, isConstraintList, explainDifference } from './explanations.js';
 import type { CreationQuestion, ProfileQuestion, ShootQuestion, VersionQuestion } from './questions.js';
 import type { Json } from './json.js';
-import { isInScope, kindOf, written, type Complaint } from './scope.js';
+import { isAboutEncryption, isInScope, kindOf, written, type Complaint } from './scope.js';
 
 type Complaints = readonly Complaint[];
 
@@ -32,7 +32,10 @@ const judgeAnswer = (
   old: Json,
   current: Json,
 ): readonly Verdict[] => {
-  if (answer !== undefined) return judgeComplaints(about, ours, answer, (theirs) => saysMore(ours, theirs, current));
+  if (answer !== undefined)
+    return judgeComplaints(about, ours, answer, (theirs) =>
+      explainDifference(ours, theirs, { old: about === 'update' ? old : {}, current, answer }),
+    );
   const mark = crashesUpstream(old, current);
   return [mark === undefined || ours.length === 0 ? different(about, ours, panic) : explained(about, mark)];
 };
@@ -52,13 +55,13 @@ const judgeComplaints = (
   answer: Complaints,
   reason: (theirs: readonly string[]) => string | undefined,
 ): readonly Verdict[] => {
-  const theirs = written(answer);
+  const theirs = written(answer.filter((each) => !isAboutEncryption(each)));
   const verdict = compare(about, ours, theirs.filter(isInScope), (agreed) => (agreed.length === 0 ? 'allowed' : 'refused'));
   if (verdict.kind === 'different') {
     const mark = reason(theirs.filter(isInScope));
     return [mark === undefined ? verdict : explained(about, mark)];
   }
-  const outside = theirs.filter((complaint) => !isInScope(complaint));
+  const outside = [...theirs.filter((complaint) => !isInScope(complaint)), ...written(answer.filter(isAboutEncryption))];
   return [
     verdict,
     ...ours.map((each) => same(`${about} refused`, kindOf(each))),

@@ -2,6 +2,7 @@
 export interface Complaint {
   readonly type: string;
   readonly field: string;
+  readonly detail?: string;
 }
 
 const pool = 'spec\\.provider\\.workers\\[\\d+\\]';
@@ -17,26 +18,24 @@ const scope: readonly (readonly [types: string, field: string])[] = [
   ['Invalid|Forbidden', 'spec\\.kubernetes\\.version'],
   ['Forbidden', 'spec\\.hibernation\\.enabled'],
   ['Forbidden', 'spec\\.systemComponents\\.nodeLocalDNS'],
-  ['Forbidden', 'spec\\.provider\\.workers'],
-  ['Invalid|Forbidden', pool],
-  ['Duplicate', `${pool}\\.name`],
-  ['Invalid|NotSupported', `${pool}\\.updateStrategy`],
-  ['Invalid|Required', `${pool}\\.machine\\.(type|image|image\\.name)`],
-  ['Invalid|Required|Forbidden', `${pool}\\.machine\\.image\\.version`],
-  ['Invalid|NotSupported', `${pool}\\.cri\\.name`],
-  ['Invalid|Required', `${pool}\\.volume(\\.size)?`],
-  ['Invalid|Forbidden', `${pool}\\.kubernetes\\.version`],
-  ['Invalid', `${pool}\\.(maxSurge|maxUnavailable)`],
-  ['Invalid|Forbidden', `${pool}\\.machineControllerManagerSettings\\.(inPlaceUpdateTimeout|disableHealthTimeout)`],
+  ['\\w+', `spec\\.provider\\.workers(?!\\[\\d+\\]\\.controlPlane\\.).*`],
+  ['Invalid', `${pool}\\.controlPlane\\.backup(\\.provider|\\.region)?`],
+  ['\\w+', 'spec\\.kubernetes\\.kubelet.*'],
+  ['\\w+', 'spec\\.maintenance\\.auto.*'],
+  ['Invalid', '(metadata\\.namespace|spec\\.(seedName|secretBindingName|kubernetes\\.kubeControllerManager\\.nodeCIDRMaskSize))'],
+  ['Forbidden', 'spec\\.(addons|hibernation|systemComponents|cloudProfileName|\\w+BindingName|dns\\.providers\\[\\d+\\]\\.secretName)'],
+  ['Forbidden', 'spec\\.kubernetes\\.(kubeAPIServer|kubeProxy|kubeScheduler|clusterAutoscaler\\.|kubeControllerManager\\.featureGates).*'],
   ['Invalid|Required', `${image}\\.version`],
   ['Invalid', `${image}\\.minVersionForInPlaceUpdate`],
 ];
 
-const patterns = scope.map(([types, field]) => new RegExp(`^(${types}) ${field}$`));
+const patterns = scope.map(([types, field]) => new RegExp(`^(${types}) ${field}$`, 's'));
 
 /** The Go names of error types are sentences. */
 const types: Readonly<Record<string, string>> = {
   FieldValueInvalid: 'Invalid',
+  // Our error types have no TooLong.
+  FieldValueTooLong: 'Invalid',
   FieldValueForbidden: 'Forbidden',
   FieldValueRequired: 'Required',
   FieldValueNotSupported: 'NotSupported',
@@ -51,5 +50,12 @@ export const written = (complaints: readonly Complaint[]): readonly string[] =>
 
 export const isInScope = (complaint: string): boolean => patterns.some((pattern) => pattern.test(complaint));
 
-/** The kind of a complaint: without positions. */
-export const kindOf = (complaint: string): string => complaint.replaceAll(/\[\d+\]/g, '[]');
+/** Encryption at rest is ours only where a rotation locks it. Its other errors share type and field with ours. */
+export const isAboutEncryption = ({ field, detail = '' }: Complaint): boolean =>
+  field.includes('.encryptionConfig.')
+    ? !detail.includes('.phase')
+    : field === 'spec.hibernation.enabled' && detail.includes('encryptionConfig');
+
+/** The kind of a complaint: without positions and the keys of maps. */
+export const kindOf = (complaint: string): string =>
+  complaint.replaceAll(/\[\d+\]/g, '[]').replace(/(featureGates|sysctls|runtimeConfig).+/s, '$1[]');

@@ -57,7 +57,7 @@ export const shoot = (random: Random): Json => {
   return {
     metadata: { name: 'crazy-botany', namespace: 'garden-dev', uid: '1', resourceVersion: '1', annotations: annotations(random) },
     spec: {
-      ...furniture,
+      ...structuredClone(furniture),
       kubernetes: {
         version: kubernetesVersion(random),
         ...random.maybe(0.4, 'kubelet', () => kubelet(random)),

@@ -4,6 +4,7 @@ import { createRandom } from '../harness/random.js';
 import { report } from '../harness/report.js';
 import { runTrial } from '../harness/trial.js';
 import type { Effort, Outcome } from '../outcome.js';
+import { readFeatureHistory } from './feature-history.js';
 import { judgeCreation, judgeProfile, judgeShoot, judgeVersions } from './judge.js';
 import { askCreation, askProfile, askShoot, askVersions } from './questions.js';
 
@@ -14,9 +15,10 @@ export const validation = ({ count, seed }: Effort): readonly Outcome[] => {
   const program = { run: (input: string) => runProgram(built.file, input) };
   const release = releaseOf('github.com/gardener/gardener');
   const random = createRandom(seed);
+  const history = readFeatureHistory();
   const tallies = [
-    ['updates of a Shoot', runTrial({ count, random, ask: askShoot, judge: judgeShoot }, program)],
-    ['creations of a Shoot', runTrial({ count, random, ask: askCreation, judge: judgeCreation }, program)],
+    ['updates of a Shoot', runTrial({ count, random, ask: () => askShoot(random, history), judge: judgeShoot }, program)],
+    ['creations of a Shoot', runTrial({ count, random, ask: () => askCreation(random, history), judge: judgeCreation }, program)],
     ['CloudProfiles', runTrial({ count, random, ask: askProfile, judge: judgeProfile }, program)],
     ['pairs of versions', runTrial({ count, random, ask: askVersions, judge: judgeVersions }, program)],
   ] as const;

@@ -53,7 +53,7 @@ const oddKubernetes = ['', 'latest', '1.33', 'v1.33.2', '1.34.0-beta.1', '1.33.2
 
 /** A Kubernetes version: nearly always a good one of a supported minor. */
 export const kubernetesVersion = (random: Random): string =>
-  random.chance(0.04) ? random.pick(oddKubernetes) : `1.${random.pick([30, 31, 32, 33, 33, 34, 34, 35])}.${random.below(3)}`;
+  random.chance(0.04) ? random.pick(oddKubernetes) : `1.${random.pick([30, 31, 32, 33, 33, 34, 34, 35, 35, 36, 37])}.${random.below(3)}`;
 
 const oddImages = ['', 'latest', 'v1.2.0', '1592', '1592.1', '1592.1.0-beta', '1592.1.0~1', '1592.1.0+b', 'x', '1.2.3.4'];
 

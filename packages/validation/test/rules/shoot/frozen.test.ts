@@ -1,10 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
-import { frozenAcrossSwitch } from '../../../src/rules/shoot/frozen-across-switch.js';
-import { frozenContainerRuntime } from '../../../src/rules/shoot/frozen-container-runtime.js';
-import { frozenImageName } from '../../../src/rules/shoot/frozen-image-name.js';
-import { frozenMachineType } from '../../../src/rules/shoot/frozen-machine-type.js';
-import { frozenVolume } from '../../../src/rules/shoot/frozen-volume.js';
-import { frozenWhenUnset } from '../../../src/rules/shoot/frozen-when-unset.js';
+import {
+  frozenAcrossSwitch,
+  frozenContainerRuntime,
+  frozenImageName,
+  frozenMachineType,
+  frozenVolume,
+  frozenWhenUnset,
+} from '../../../src/rules.js';
 import type { Rule } from '../../../src/rule.js';
 import type { ShootUpdate } from '../../../src/shoot/shoot-context.js';
 import { validateShootUpdate } from '../../../src/validate.js';

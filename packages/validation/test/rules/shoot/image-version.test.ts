@@ -1,7 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { comparableImageVersion } from '../../../src/rules/shoot/comparable-image-version.js';
-import { imageVersionPresent } from '../../../src/rules/shoot/image-version-present.js';
-import { noImageDowngrade } from '../../../src/rules/shoot/no-image-downgrade.js';
+import { comparableImageVersion, imageVersionPresent, noImageDowngrade } from '../../../src/rules.js';
 import { imageVersion, inPlacePool, machine, manualPool, pool, poolUpdate } from '../../builders.js';
 
 const field = 'spec.provider.workers[0].machine.image.version';

@@ -1,12 +1,14 @@
 import type { ShootStatus } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { compatibleOperations } from '../../../src/rules/shoot/compatible-operations.js';
-import { knownOperation } from '../../../src/rules/shoot/known-operation.js';
-import { operationWhileHibernated } from '../../../src/rules/shoot/operation-while-hibernated.js';
-import { rolloutWorkersOperation } from '../../../src/rules/shoot/rollout-workers.js';
-import { rotateRolloutWorkersOperation } from '../../../src/rules/shoot/rotate-rollout-workers.js';
-import { rotationCompletion } from '../../../src/rules/shoot/rotation-completion.js';
-import { rotationStart } from '../../../src/rules/shoot/rotation-start.js';
+import {
+  compatibleOperations,
+  knownOperation,
+  operationWhileHibernated,
+  rolloutWorkersOperation,
+  rotateRolloutWorkersOperation,
+  rotationCompletion,
+  rotationStart,
+} from '../../../src/rules.js';
 import { operationRules } from '../../../src/rules/shoot-rules.js';
 import { runRules } from '../../../src/runner.js';
 import { shootState } from '../../../src/shoot/shoot-context.js';

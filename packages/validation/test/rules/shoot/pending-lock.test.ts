@@ -1,7 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { pendingLockControlPlaneVersion } from '../../../src/rules/shoot/pending-lock-control-plane-version.js';
-import { pendingLockPoolVersion } from '../../../src/rules/shoot/pending-lock-pool-version.js';
-import { pendingLock } from '../../../src/rules/shoot/pending-lock.js';
+import { pendingLockControlPlaneVersion, pendingLockPoolVersion, pendingLock } from '../../../src/rules.js';
 import { pendingLockRules } from '../../../src/rules/shoot-rules.js';
 import { runRules } from '../../../src/runner.js';
 import { shootUpdate } from '../../../src/shoot/shoot-context.js';

@@ -1,14 +1,16 @@
 import { describe, expect, it } from '@jest/globals';
-import { boundsAllowProgress } from '../../../src/rules/shoot/bounds-allow-progress.js';
-import { boundsFormat } from '../../../src/rules/shoot/bounds-format.js';
-import { healthTimeoutOnlyInPlace } from '../../../src/rules/shoot/health-timeout-only-in-place.js';
-import { inPlaceTimeoutNotNegative } from '../../../src/rules/shoot/in-place-timeout-not-negative.js';
-import { inPlaceTimeoutOnlyInPlace } from '../../../src/rules/shoot/in-place-timeout-only-in-place.js';
-import { knownContainerRuntime } from '../../../src/rules/shoot/known-container-runtime.js';
-import { machineFields } from '../../../src/rules/shoot/machine-fields.js';
-import { manualBounds } from '../../../src/rules/shoot/manual-bounds.js';
-import { uniquePoolNames } from '../../../src/rules/shoot/unique-pool-names.js';
-import { volumes } from '../../../src/rules/shoot/volumes.js';
+import {
+  boundsAllowProgress,
+  boundsFormat,
+  healthTimeoutOnlyInPlace,
+  inPlaceTimeoutNotNegative,
+  inPlaceTimeoutOnlyInPlace,
+  knownContainerRuntime,
+  machineFields,
+  manualBounds,
+  uniquePoolNames,
+  volumes,
+} from '../../../src/rules.js';
 import { complaints, imageVersion, inPlacePool, machine, manualPool, pool, shoot } from '../../builders.js';
 
 const at = (type: string, ...fields: string[]): string[] => fields.map((field) => `${type} spec.provider.workers[0].${field}`);

@@ -1,8 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { noChangeInDeletion } from '../../../src/rules/shoot/no-change-in-deletion.js';
-import { noHibernationInRotation } from '../../../src/rules/shoot/no-hibernation-in-rotation.js';
-import { nodeLocalDNS } from '../../../src/rules/shoot/node-local-dns.js';
-import { workersOrWorkerless } from '../../../src/rules/shoot/workers-or-workerless.js';
+import { noChangeInDeletion, noHibernationInRotation, nodeLocalDNS, workersOrWorkerless } from '../../../src/rules.js';
 import { validateShootUpdate } from '../../../src/validate.js';
 import { inPlacePool, machine, pinned, pool, shoot, updateComplaints, type ShootPart } from '../../builders.js';
 

@@ -1,9 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
-import { featureGateForNewPools } from '../../../src/rules/shoot/feature-gate-for-new-pools.js';
-import { featureGateOnCreation } from '../../../src/rules/shoot/feature-gate-on-creation.js';
-import { knownUpdateStrategy } from '../../../src/rules/shoot/known-update-strategy.js';
-import { noSwitchToInPlace } from '../../../src/rules/shoot/no-switch-to-in-place.js';
-import { noSwitchToRolling } from '../../../src/rules/shoot/no-switch-to-rolling.js';
+import {
+  featureGateForNewPools,
+  featureGateOnCreation,
+  knownUpdateStrategy,
+  noSwitchToInPlace,
+  noSwitchToRolling,
+} from '../../../src/rules.js';
 import { complaints, inPlacePool, manualPool, pool, poolUpdate, shoot, updateComplaints } from '../../builders.js';
 
 const strategy = 'spec.provider.workers[0].updateStrategy';

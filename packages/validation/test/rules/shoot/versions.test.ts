@@ -1,10 +1,13 @@
 import { describe, expect, it } from '@jest/globals';
-import { comparableControlPlaneVersion, comparablePoolVersion } from '../../../src/rules/shoot/comparable-version.js';
-import { controlPlaneVersion } from '../../../src/rules/shoot/control-plane-version.js';
-import { noMinorVersionSkip } from '../../../src/rules/shoot/no-minor-version-skip.js';
-import { noPoolDowngrade } from '../../../src/rules/shoot/no-pool-downgrade.js';
-import { noStepBackToPreRelease } from '../../../src/rules/shoot/no-step-back-to-pre-release.js';
-import { versionSkew } from '../../../src/rules/shoot/version-skew.js';
+import {
+  comparableControlPlaneVersion,
+  comparablePoolVersion,
+  controlPlaneVersion,
+  noMinorVersionSkip,
+  noPoolDowngrade,
+  noStepBackToPreRelease,
+  versionSkew,
+} from '../../../src/rules.js';
 import { complaints, inPlacePool, pinned, pool, poolUpdate, shoot, updateComplaints } from '../../builders.js';
 
 const poolVersion = 'spec.provider.workers[0].kubernetes.version';

@@ -1,0 +1,137 @@
+import { fieldPath, type FieldPath } from '../field-path.js';
+import { inPlacePath, strategyPath, type MachineDeploymentState } from '../machine-deployment/machine-deployment-view.js';
+import { invalid, required, type Finding, type Rule } from '../rule.js';
+import { boundOf, isZero } from '../shoot/bounds.js';
+import { memberAt } from '../unknown-value.js';
+
+/** The type Required is what machine-controller-manager reports. */
+export const replicas: Rule<MachineDeploymentState> = {
+  id: 'V-MD-06',
+  sentence: 'The replicas of a MachineDeployment are a non-negative integer.',
+  condition: 'Required at spec.replicas when it is negative or no integer.',
+  source: 'machine-controller-manager ValidateMachineDeployment',
+  messages: { 'V-MD-06': 'must be a non-negative integer' },
+  check: ({ replicas: given }) =>
+    given === undefined || (typeof given === 'number' && Number.isSafeInteger(given) && given >= 0)
+      ? []
+      : [required(fieldPath('spec', 'replicas'), given, { replicas: given })],
+};
+
+/** machine-controller-manager does not reconcile a deployment with an unknown strategy. */
+export const knownStrategy: Rule<MachineDeploymentState> = {
+  id: 'V-MD-01',
+  sentence: 'A MachineDeployment names the strategy Recreate, RollingUpdate or InPlaceUpdate.',
+  condition: 'Invalid at spec.strategy.type for anything else, empty included.',
+  source: 'machine-controller-manager ValidateMachineDeployment',
+  messages: { 'V-MD-01': '"{strategy}" is not a strategy: use Recreate, RollingUpdate or InPlaceUpdate' },
+  check: ({ strategy }) =>
+    ['Recreate', 'RollingUpdate', 'InPlaceUpdate'].includes(strategy) ? [] : [invalid(strategyPath, strategy, { strategy })],
+};
+
+/** The number of machines that a bound means; NaN if it is neither a number nor a percentage. */
+const machinesOf = (given: unknown, total: unknown): number => {
+  if (typeof given === 'number') return given;
+  if (typeof given !== 'string' || !/^[+-]?\d+%$/.test(given)) return Number.NaN;
+  return Math.ceil((Number.parseFloat(given) * (typeof total === 'number' ? total : 0)) / 100);
+};
+
+const boundFindings = (path: FieldPath, bound: string, given: unknown, total: unknown): readonly Finding[] => {
+  const machines = machinesOf(given, total);
+  if (Number.isInteger(machines) && machines >= -(2 ** 31) && machines < 2 ** 31) return [];
+  return [required(path.child(bound), given, { problem: given === undefined ? 'missing' : 'form', bound })];
+};
+
+/** The bounds have no default. They are required even for manual updates, which ignore them. */
+export const inPlaceBounds: Rule<MachineDeploymentState> = {
+  id: 'V-MD-02',
+  sentence: 'A MachineDeployment of type InPlaceUpdate or RollingUpdate gives maxSurge and maxUnavailable.',
+  condition: 'Required for a missing section, and for each bound that is missing or does not resolve to a 32-bit integer.',
+  exceptions: 'Not checked upstream: both zero, negative numbers, more than 100% (STRICT-06).',
+  source: 'machine-controller-manager ValidateMachineDeployment',
+  since: 'machine-controller-manager 0.58',
+  messages: {
+    'V-MD-02/missing': 'must be set to an integer or a percentage, even when nodes are selected by hand',
+    'V-MD-02/form': 'must be an integer or a percentage such as 25%, and stay below 2^31 machines',
+    'V-MD-02/section': 'must be set for the strategy {strategy}, with maxSurge and maxUnavailable',
+  },
+  check: ({ strategy, isInPlace, lacksSection, maxSurge, maxUnavailable, replicas: total }) => {
+    if (!isInPlace && strategy !== 'RollingUpdate') return [];
+    const path = isInPlace ? inPlacePath : fieldPath('spec', 'strategy', 'rollingUpdate');
+    if (lacksSection) return [required(path, undefined, { problem: 'section', strategy })];
+    return [...boundFindings(path, 'maxUnavailable', maxUnavailable, total), ...boundFindings(path, 'maxSurge', maxSurge, total)];
+  },
+};
+
+/** There is no default: neither value is a safe guess. */
+export const orchestrationType: Rule<MachineDeploymentState> = {
+  id: 'V-MD-03',
+  sentence: 'A MachineDeployment of type InPlaceUpdate says who selects nodes.',
+  condition: 'Invalid unless orchestrationType is exactly Auto or Manual; in the GEP-0031 vocabulary auto and manual will do as well.',
+  source: 'machine-controller-manager ValidateMachineDeployment',
+  since: 'machine-controller-manager 0.58',
+  messages: { 'V-MD-03': 'must be Auto or Manual' },
+  check: ({ isInPlace, lacksSection, orchestrationType: given, settings }) => {
+    const known: readonly unknown[] = settings.vocabulary === 'gep' ? ['Auto', 'Manual', 'auto', 'manual'] : ['Auto', 'Manual'];
+    return isInPlace && !lacksSection && !known.includes(given)
+      ? [invalid(inPlacePath.child('orchestrationType'), given ?? '', { value: given ?? '' })]
+      : [];
+  },
+};
+
+/** Machines that the deployment does not select would be created for ever. */
+export const selectorMatchesTemplate: Rule<MachineDeploymentState> = {
+  id: 'V-MD-04',
+  sentence: 'The selector of a MachineDeployment selects the machines of its template.',
+  condition: 'Required at spec.selector.matchLabels when a label of it is missing in the template or has another value.',
+  source: 'machine-controller-manager ValidateMachineDeployment',
+  messages: { 'V-MD-04': 'label {label} is missing or different in spec.template.metadata.labels: make both agree' },
+  check: ({ matchLabels, templateLabels }) => {
+    const label = Object.keys(matchLabels).find((name) => (matchLabels[name] ?? '') !== (memberAt(templateLabels, name) ?? ''));
+    return label === undefined ? [] : [required(fieldPath('spec', 'selector', 'matchLabels'), undefined, { label })];
+  },
+};
+
+/** The class is the recipe for a machine, and a changed name of it is what starts an update. */
+export const machineClass: Rule<MachineDeploymentState> = {
+  id: 'V-MD-05',
+  sentence: 'A MachineDeployment names the kind and name of its machine class.',
+  condition: 'Required for each of class.kind and class.name that is empty.',
+  source: 'machine-controller-manager ValidateMachineDeployment',
+  messages: { 'V-MD-05': 'must be set' },
+  check: ({ classKind, className }) => {
+    const path = fieldPath('spec', 'template', 'spec', 'class');
+    return [...(classKind === '' ? [required(path.child('kind'))] : []), ...(className === '' ? [required(path.child('name'))] : [])];
+  },
+};
+
+const outOfRange = (name: string, given: unknown, most: number): readonly Finding[] => {
+  const bound = boundOf(given);
+  if (machinesOf(given, 100) < 0) return [invalid(inPlacePath.child(name), given, { problem: 'negative', bound: name })];
+  return bound.kind === 'percent' && bound.value > most
+    ? [invalid(inPlacePath.child(name), given, { problem: 'percent', bound: name })]
+    : [];
+};
+
+/** machine-controller-manager accepts these: it treats two zeros as maxUnavailable 1, and selects no node with a negative bound. */
+export const boundsMakeSense: Rule<MachineDeploymentState> = {
+  id: 'STRICT-06',
+  sentence: 'The bounds of an in-place MachineDeployment let something happen and lie in range.',
+  condition:
+    'Invalid at maxUnavailable when nodes are selected automatically and both bounds are zero; Invalid for a negative bound and for maxUnavailable above 100%.',
+  source: 'ours; closes gaps of the machine-controller-manager validation',
+  strict: true,
+  messages: {
+    'STRICT-06/zero': 'must not be 0 while maxSurge is 0: no node could ever be updated',
+    'STRICT-06/negative': 'must not be negative',
+    'STRICT-06/percent': 'must not be more than 100%',
+  },
+  check: ({ isInPlace, orchestrationType: selection, maxSurge, maxUnavailable }) => {
+    if (!isInPlace) return [];
+    const isStuck = selection === 'Auto' && isZero(maxSurge) && isZero(maxUnavailable);
+    return [
+      ...(isStuck ? [invalid(inPlacePath.child('maxUnavailable'), maxUnavailable ?? 0, { problem: 'zero' })] : []),
+      ...outOfRange('maxUnavailable', maxUnavailable, 100),
+      ...outOfRange('maxSurge', maxSurge, Number.POSITIVE_INFINITY),
+    ];
+  },
+};

@@ -1,0 +1,135 @@
+import type { FieldPath } from '../../field-path.js';
+import { invalid, type Finding, type Rule } from '../../rule.js';
+import { semanticallyEqual } from '../../semantic-equality.js';
+import { collect } from '../../shoot/findings.js';
+import { existingPairs, type ExistingPair, type ShootUpdate } from '../../shoot/shoot-context.js';
+
+/**
+ * Pools whose machine is frozen: updated in place before and after, by the very same strategy. Upstream asks no more of a pool
+ * that switches between automatic and manual in the same update; STRICT-01 closes that.
+ */
+const frozenPairs = (update: ShootUpdate): readonly ExistingPair[] =>
+  existingPairs(update).filter(({ pool, before }) => pool.isInPlace && pool.strategy === before.strategy);
+
+/** Pools that switch between automatic and manual in this update. */
+const switchingPairs = (update: ShootUpdate): readonly ExistingPair[] =>
+  existingPairs(update).filter(({ pool, before }) => pool.isInPlace && before.isInPlace && pool.strategy !== before.strategy);
+
+/** A change of something an in-place update cannot change, or nothing. */
+type FrozenField = (pair: ExistingPair) => readonly Finding[];
+
+const changed = (path: FieldPath, { pool }: ExistingPair, from: unknown, to: unknown): Finding =>
+  invalid(path, to ?? null, { pool: pool.name, from, to });
+
+/** The machine stays the machine it is. */
+const machineType: FrozenField = (pair) =>
+  pair.pool.machineType === pair.before.machineType
+    ? []
+    : [changed(pair.pool.path.child('machine', 'type'), pair, pair.before.machineType, pair.pool.machineType)];
+
+/** Compared only when both are known. */
+const imageName: FrozenField = (pair) => {
+  const [from, to] = [pair.before.image?.name, pair.pool.image?.name];
+  return from === undefined || to === undefined || from === to
+    ? []
+    : [changed(pair.pool.path.child('machine', 'image', 'name'), pair, from, to)];
+};
+
+/** Compared only when both are known. */
+const containerRuntime: FrozenField = (pair) => {
+  const [from, to] = [pair.before.cri, pair.pool.cri];
+  return from === undefined || to === undefined || from === to ? [] : [changed(pair.pool.path.child('cri', 'name'), pair, from, to)];
+};
+
+/** Any member counts, and so does adding or removing the section. */
+const volume: FrozenField = (pair) =>
+  semanticallyEqual(pair.before.volume, pair.pool.volume)
+    ? []
+    : [changed(pair.pool.path.child('volume'), pair, pair.before.volume, pair.pool.volume)];
+
+/** An in-place update keeps the machine, so its type cannot change. */
+export const frozenMachineType: Rule<ShootUpdate> = {
+  id: 'V-SHOOT-06',
+  sentence: 'The machine type of a pool that is updated in place does not change.',
+  condition: 'Invalid when machine.type differs.',
+  exceptions: 'Upstream does not compare when the same update switches between automatic and manual; STRICT-01 does.',
+  source: 'ValidateProviderUpdate',
+  since: '1.113',
+  messages: { 'V-SHOOT-06': 'cannot change from {from} to {to}: an in-place update keeps the machine; create another pool instead' },
+  check: (update) => collect(frozenPairs(update), machineType),
+};
+
+/** An operating system updates itself to a newer version of itself, never to another one. */
+export const frozenImageName: Rule<ShootUpdate> = {
+  id: 'V-SHOOT-07',
+  sentence: 'The machine image name of a pool that is updated in place does not change.',
+  condition: 'Invalid when both images are present and their names differ.',
+  exceptions: 'Upstream does not compare when the same update switches between automatic and manual; STRICT-01 does.',
+  source: 'ValidateProviderUpdate',
+  since: '1.113',
+  messages: {
+    'V-SHOOT-07': 'cannot change from {from} to {to}: an in-place update keeps the operating system; create another pool instead',
+  },
+  check: (update) => collect(frozenPairs(update), imageName),
+};
+
+/** Containers of one runtime cannot be taken over by another. */
+export const frozenContainerRuntime: Rule<ShootUpdate> = {
+  id: 'V-SHOOT-08',
+  sentence: 'The container runtime of a pool that is updated in place does not change.',
+  condition: 'Invalid when both cri sections are present and their names differ.',
+  exceptions: 'Upstream does not compare when the same update switches between automatic and manual; STRICT-01 does.',
+  source: 'ValidateProviderUpdate',
+  since: '1.113',
+  messages: {
+    'V-SHOOT-08': 'cannot change from {from} to {to}: an in-place update keeps the container runtime; create another pool instead',
+  },
+  check: (update) => collect(frozenPairs(update), containerRuntime),
+};
+
+/** A root disk is created with its machine, and the machine stays. */
+export const frozenVolume: Rule<ShootUpdate> = {
+  id: 'V-SHOOT-09',
+  sentence: 'The root volume of a pool that is updated in place does not change.',
+  condition: 'Invalid when the volume sections differ in meaning; adding or removing one counts.',
+  exceptions: 'Upstream does not compare when the same update switches between automatic and manual; STRICT-01 does.',
+  source: 'ValidateProviderUpdate',
+  since: '1.113',
+  messages: { 'V-SHOOT-09': 'cannot change: an in-place update keeps the root volume; create another pool instead' },
+  check: (update) => collect(frozenPairs(update), volume),
+};
+
+/**
+ * Upstream freezes a pool only while its strategy stays the very same, so switching between automatic and manual in the same
+ * update lets any machine type through. The node can follow neither way.
+ */
+export const frozenAcrossSwitch: Rule<ShootUpdate> = {
+  id: 'STRICT-01',
+  sentence: 'Switching between automatic and manual in-place updates does not unfreeze the machine.',
+  condition:
+    'Invalid at the field when machine type, image name, container runtime or volume change in an update that also switches the strategy.',
+  source: 'ours; closes F-02',
+  strict: true,
+  messages: {
+    'STRICT-01':
+      'cannot change from {from} to {to}, also not while the pool switches between automatic and manual: an in-place update keeps the machine',
+  },
+  check: (update) =>
+    switchingPairs(update).flatMap((pair) => [machineType, imageName, containerRuntime, volume].flatMap((field) => field(pair))),
+};
+
+/** Upstream compares the image name only when both images are present, so an image that was not recorded can become any image. */
+export const frozenWhenUnset: Rule<ShootUpdate> = {
+  id: 'STRICT-02',
+  sentence: 'A pool that is updated in place does not gain an image name it did not have.',
+  condition: 'Invalid at machine.image.name when the old pool names no image and the new one does.',
+  source: 'ours; closes F-02',
+  strict: true,
+  messages: { 'STRICT-02': 'cannot become {to}: an in-place update keeps the operating system, and this pool named none' },
+  check: (update) =>
+    existingPairs(update)
+      .filter(
+        ({ pool, before }) => pool.isInPlace && before.isInPlace && (before.image?.name ?? '') === '' && (pool.image?.name ?? '') !== '',
+      )
+      .map(({ pool }) => invalid(pool.path.child('machine', 'image', 'name'), pool.image?.name, { pool: pool.name, to: pool.image?.name })),
+};

@@ -1,0 +1,105 @@
+import { parseVersion } from '@gardener-inplace/api';
+import { fieldPath } from '../../field-path.js';
+import { forbidden, invalid, type Finding, type Rule } from '../../rule.js';
+import { semanticallyEqual } from '../../semantic-equality.js';
+import { isKnownBelow134 } from '../../shoot/kubernetes-minor.js';
+import type { ShootState, ShootUpdate } from '../../shoot/shoot-context.js';
+import type { ShootView } from '../../shoot/shoot-view.js';
+import { memberAt } from '../../unknown-value.js';
+
+/** Gardener deletes what the stored spec describes. */
+export const noChangeInDeletion: Rule<ShootUpdate> = {
+  id: 'V-SHOOT-32',
+  sentence: 'The spec of a Shoot in deletion does not change.',
+  condition:
+    'Forbidden at spec when deletionTimestamp is set and the specs differ in meaning; it stands for the whole comparison of the specs.',
+  source: 'ValidateShootSpecUpdate',
+  decisive: true,
+  messages: { 'V-SHOOT-32': 'cannot change while the Shoot is being deleted' },
+  check: ({ old, shoot }) => (shoot.isInDeletion && !semanticallyEqual(old.spec, shoot.spec) ? [forbidden(fieldPath('spec'))] : []),
+};
+
+/** A Shoot without workers has no network and no place for system components; it cannot grow into one that has. */
+export const workersOrWorkerless: Rule<ShootUpdate> = {
+  id: 'V-SHOOT-33',
+  sentence: 'A Shoot with workers keeps at least one; a Shoot without workers gets none.',
+  condition: 'Forbidden when the last pool is removed or a first pool is added; the rest of the spec comparison is left out.',
+  source: 'validateWorkerUpdate',
+  decisive: true,
+  messages: {
+    'V-SHOOT-33/removed': 'a Shoot with workers cannot lose the last one: keep a pool',
+    'V-SHOOT-33/added': 'a Shoot without workers cannot get any: create another Shoot',
+  },
+  check: ({ old, shoot }) => {
+    const [had, has] = [old.pools.length > 0, shoot.pools.length > 0];
+    return had === has ? [] : [forbidden(fieldPath('spec', 'provider', 'workers'), undefined, { problem: had ? 'removed' : 'added' })];
+  },
+};
+
+const fieldsForNodes = [
+  'addons',
+  'secretBindingName',
+  'credentialsBindingName',
+  'systemComponents',
+  'provider.workersSettings',
+  'kubernetes.kubelet',
+  'kubernetes.kubeProxy',
+  'kubernetes.kubeScheduler',
+  'maintenance.autoUpdate.machineImageVersion',
+  'maintenance.autoRotation.credentials.sshKeypair',
+];
+
+/** A Shoot without pools is only a control plane. */
+export const workerlessFields: Rule<ShootState> = {
+  id: 'V-SHOOT-62',
+  sentence: 'A Shoot without workers has no settings for nodes.',
+  condition:
+    'Forbidden for addons, bindings, systemComponents, workersSettings, kubelet, kubeProxy, kubeScheduler, and automatic image updates and SSH key rotations.',
+  source: 'ValidateShootSpec',
+  messages: { 'V-SHOOT-62': 'is not supported in a Shoot without workers: remove it' },
+  check: ({ shoot, defects }) =>
+    (shoot.pools.length > 0 || defects.length > 0 ? [] : fieldsForNodes)
+      .filter((field) => memberAt(shoot.spec, ...field.split('.')) !== undefined)
+      .map((field) => forbidden(fieldPath('spec', field))),
+};
+
+const isEnabled = ({ spec }: ShootView): boolean => memberAt(spec, 'systemComponents', 'nodeLocalDNS', 'enabled') === true;
+
+const usesIpvs = ({ spec }: ShootView): boolean =>
+  memberAt(spec, 'kubernetes', 'kubeProxy', 'enabled') === true && memberAt(spec, 'kubernetes', 'kubeProxy', 'mode') === 'IPVS';
+
+const path = /* @__PURE__ */ fieldPath('spec', 'systemComponents', 'nodeLocalDNS');
+
+/** The first old pool that decides: one that cannot follow, or one whose version cannot be read. */
+const decide = (old: ShootView, from: boolean, to: boolean): readonly Finding[] => {
+  for (const pool of old.pools) {
+    if (pool.pinnedVersion !== undefined && !parseVersion(pool.pinnedVersion).ok) {
+      return [invalid(pool.path, undefined, { problem: 'unparsable', version: pool.pinnedVersion, pool: pool.name })];
+    }
+    if (pool.isInPlace && (usesIpvs(old) || isKnownBelow134(pool.version))) {
+      return [forbidden(path, undefined, { problem: 'stuck', pool: pool.name, from, to })];
+    }
+  }
+  return [];
+};
+
+/** Node-local DNS moves the address that pods ask. A fresh node starts with it; on a node that stays, running pods keep the old one. */
+export const nodeLocalDNS: Rule<ShootUpdate> = {
+  id: 'V-SHOOT-17',
+  sentence: 'Node-local DNS is not switched while a pool that is updated in place cannot follow.',
+  condition:
+    'One Forbidden when the enabled flag changes (absent is off) and an old in-place pool is below Kubernetes 1.34, or the old kube-proxy is explicitly enabled in mode IPVS. Invalid instead, at the version of the Shoot or at the pool, when an old version cannot be read.',
+  exceptions: 'Pools added in the same update; Kubernetes 1.34 and later without IPVS.',
+  source: 'validateNodeLocalDNSUpdate',
+  since: '1.113 (relaxed in 1.126)',
+  messages: {
+    'V-SHOOT-17/unparsable': '"{version}" is not a version: whether node-local DNS can be switched is unknown',
+    'V-SHOOT-17/stuck': 'cannot be switched while pool {pool} is updated in place: it needs Kubernetes 1.34 or later and no IPVS',
+  },
+  check: ({ old, shoot }) => {
+    const [from, to] = [isEnabled(old), isEnabled(shoot)];
+    if (from === to) return [];
+    if (parseVersion(old.version).ok) return decide(old, from, to);
+    return [invalid(fieldPath('spec', 'kubernetes', 'version'), old.version, { problem: 'unparsable', version: old.version })];
+  },
+};
