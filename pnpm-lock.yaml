@@ -152,6 +152,9 @@ importers:
       '@gardener-inplace/validation':
         specifier: workspace:^
         version: link:../validation
+      '@gardener-inplace/worker-pool':
+        specifier: workspace:^
+        version: link:../worker-pool
     devDependencies:
       '@gardener-inplace/test-cluster':
         specifier: workspace:^
@@ -548,6 +551,9 @@ importers:
       '@gardener-inplace/api':
         specifier: workspace:^
         version: link:../../packages/api
+      '@gardener-inplace/cli':
+        specifier: workspace:^
+        version: link:../../packages/cli
       '@gardener-inplace/declared-features':
         specifier: workspace:^
         version: link:../../packages/declared-features

@@ -1,10 +1,10 @@
-import { shootVerdict } from '@gardener-inplace/validation';
+import { reviewShoot } from '@gardener-inplace/worker-pool';
 import type { Comparison } from '../row.js';
 import { cloudProfile, shootOf } from './shoot-update.js';
 
 const verdictOn = (pools: number): (() => unknown) => {
   const [old, shoot] = [shootOf(pools, '1.33.4', '1877.10.0'), shootOf(pools, '1.34.1', '1877.12.0')];
-  return () => shootVerdict({ old, shoot, cloudProfile }, { featureGates: { InPlaceNodeUpdates: true } });
+  return () => reviewShoot({ old, shoot, cloudProfile }, { now: '2026-03-01T00:00:00Z' });
 };
 
 const tenTimes =

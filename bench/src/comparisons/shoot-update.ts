@@ -1,5 +1,5 @@
 import { schemas, type CloudProfile, type JsonSchema, type Shoot } from '@gardener-inplace/api';
-import { shootVerdict } from '@gardener-inplace/validation';
+import { reviewShoot } from '@gardener-inplace/worker-pool';
 import { Ajv } from 'ajv';
 import type { Comparison } from '../row.js';
 
@@ -56,10 +56,17 @@ export const cloudProfile: CloudProfile = {
   },
 };
 
-const options = { now: '2026-03-01T00:00:00Z', featureGates: { InPlaceNodeUpdates: true } };
+/** As the webhook asks. */
+const options = {
+  now: '2026-03-01T00:00:00Z',
+  featureGates: { InPlaceNodeUpdates: true },
+  causes: 'first',
+  unknownFields: 'ignore',
+  defaults: false,
+} as const;
 
 /**
- * The whole verdict on an update, every rule asked and the CloudProfile too, against the structural check that ajv compiles for the
+ * The whole verdict on an update, with structure, rules and CloudProfile, against the structural check that ajv compiles for the
  * same three objects. Like the verdict it tells every error and looks at own members only.
  */
 export const shootUpdate = (isShort: boolean): Comparison => {
@@ -67,7 +74,7 @@ export const shootUpdate = (isShort: boolean): Comparison => {
   const ajv = new Ajv({ allErrors: true, ownProperties: true, allowUnionTypes: true });
   const compile = (schema: JsonSchema) => ajv.compile(schema);
   const [isShoot, isCloudProfile] = [compile(schemas.Shoot), compile(schemas.CloudProfile)];
-  const errors = shootVerdict({ old, shoot, cloudProfile }, options);
+  const { errors } = reviewShoot({ old, shoot, cloudProfile }, options);
   if (errors.length > 0 || !isShoot(shoot) || !isCloudProfile(cloudProfile)) throw new Error('the update is meant to be allowed');
   return {
     name: 'verdict on a Shoot update',
@@ -75,7 +82,7 @@ export const shootUpdate = (isShort: boolean): Comparison => {
     // The figure comes near its goal, for which a short run is too short: it tells only what is far off.
     goal: isShort ? 3 : 2,
     warmUpMs: 2_500,
-    ours: () => shootVerdict({ old, shoot, cloudProfile }, options),
+    ours: () => reviewShoot({ old, shoot, cloudProfile }, options),
     peer: () => [isShoot(old), isShoot(shoot), isCloudProfile(cloudProfile)],
   };
 };

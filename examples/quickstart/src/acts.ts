@@ -3,7 +3,7 @@ import { isKubeError } from '@gardener-inplace/kube-runtime';
 import type { Observer, Workload } from '@gardener-inplace/simulation';
 import type { TestCluster } from '@gardener-inplace/test-cluster';
 import { planUpdatePath } from '@gardener-inplace/validation';
-import { shootImpact } from '@gardener-inplace/worker-pool';
+import { reviewShoot } from '@gardener-inplace/worker-pool';
 import { createWorkloads, type Landscape, technicalID } from './landscape.js';
 import { type Manifests, poolsOf } from './manifests/manifests.js';
 import { QuickstartProblem } from './problem.js';
@@ -128,8 +128,8 @@ export async function admit({ observer, landscape, manifests, screen, views }: S
   screen.act(`Kubernetes ${wanted.kubernetes} and image ${wanted.image} are asked for`);
   const shoot = views.shoot()!;
   const next = withVersions(shoot, wanted);
-  const { pools, allowed } = shootImpact(shoot, next, manifests.cloudProfile, { now: new Date().toISOString() });
-  expect(allowed, 'shootImpact', 'the allowed change is not allowed');
+  const { pools, allowed } = reviewShoot({ old: shoot, shoot: next, cloudProfile: manifests.cloudProfile }, { now: new Date() }).impact();
+  expect(allowed, 'reviewShoot', 'the allowed change is not allowed');
   for (const { pool, fate, triggers, drains } of pools) {
     screen.line(
       `${pool}: ${words[fate] ?? fate}${drains ? ', its machines will be drained' : ''}; because of ${triggers.map(({ path }) => path).join(', ')}`,

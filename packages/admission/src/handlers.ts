@@ -1,7 +1,6 @@
 import type { CloudProfile, MachineDeployment, NamespacedCloudProfile, Shoot } from '@gardener-inplace/api';
 import { admit, type ClusterNodes, type Component } from '@gardener-inplace/declared-features';
 import {
-  admitShoot,
   checkStructure,
   type FieldError,
   type StructureKind,
@@ -9,10 +8,9 @@ import {
   validateCloudProfile,
   validateMachineDeployment,
   validateNamespacedCloudProfile,
-  validateShootCreate,
-  validateShootUpdate,
   type ValidationOptions,
 } from '@gardener-inplace/validation';
+import { reviewShoot } from '@gardener-inplace/worker-pool';
 import { type AdmissionRequest, allowed, type Handler, type Verdict } from './review.js';
 
 export type OptionsOf = () => ValidationOptions;
@@ -20,41 +18,61 @@ export type OptionsOf = () => ValidationOptions;
 export interface ShootHandlerOptions {
   /** The CloudProfile that a Shoot names; undefined where there is none, which refuses the Shoot. */
   readonly cloudProfileOf: (shoot: Shoot) => CloudProfile | undefined;
-  /** Asked per request, so that `now` is now. */
+  /** Called for each request. Default of `now`: the system's clock. */
   readonly optionsOf?: OptionsOf;
 }
+
+/** The same with a lookup that may be asynchronous. */
+export interface AsyncShootHandlerOptions extends Omit<ShootHandlerOptions, 'cloudProfileOf'> {
+  readonly cloudProfileOf: (shoot: Shoot) => CloudProfile | undefined | PromiseLike<CloudProfile | undefined>;
+}
+
+const withClock = (options: ValidationOptions) => ({ ...options, now: options?.now ?? new Date().toISOString() });
 
 const isChange = ({ operation, subResource }: AdmissionRequest): boolean =>
   (operation === 'CREATE' || operation === 'UPDATE') && !subResource;
 
+/** The server has decoded the object and filled in its defaults. */
+const decoded = { causes: 'first', unknownFields: 'ignore', defaults: false } as const;
+
+const isPromise = (value: unknown): value is PromiseLike<unknown> =>
+  typeof (value as PromiseLike<unknown> | undefined)?.then === 'function';
+
 /**
- * The static rules, then those of the CloudProfile, in the order of an API server: structure, meaning, images. Status writes, deletions
- * and other subresources pass.
+ * Judges Shoots in the order of an API server: structure, rules, CloudProfile. Status writes, deletions and other subresources pass.
+ * The handler answers synchronously unless `cloudProfileOf` returns a promise.
  *
- * @source Gardener API reference b0
+ * @throws TypeError without `cloudProfileOf`.
  */
-export const shootHandler =
-  ({ cloudProfileOf, optionsOf = () => ({}) }: ShootHandlerOptions): Handler =>
-  (request) => {
+export function shootHandler({ cloudProfileOf, optionsOf = () => ({}) }: AsyncShootHandlerOptions): Handler {
+  if (typeof cloudProfileOf !== 'function') throw new TypeError('the option "cloudProfileOf" is required: pass a function');
+  return (request) => {
     if (!isChange(request)) return allowed;
-    const options = optionsOf();
-    return firstRefusal(request, { kind: 'Shoot', group: 'core.gardener.cloud' }, [
-      () => structure('Shoot', request),
-      () => {
-        const [old, shoot] = [request.oldObject as Shoot, request.object as Shoot];
-        return request.operation === 'CREATE' ? validateShootCreate(shoot, options) : validateShootUpdate(old, shoot, options);
-      },
-      () => {
-        const shoot = request.object as Shoot;
-        const cloudProfile = cloudProfileOf(shoot);
-        const old = request.oldObject as Shoot | null | undefined;
-        const operation = request.operation === 'CREATE' ? 'create' : 'update';
-        const errors = admitShoot({ operation, ...(old ? { old } : {}), shoot, cloudProfile: cloudProfile ?? {} }, options);
-        // An unknown profile matters only where an image has to be looked up in it: a Shoot in deletion can still lose its finalizer.
-        return cloudProfile === undefined && errors.length > 0 ? [unknownProfile('spec.cloudProfile', profileNameOf(shoot))] : errors;
-      },
-    ]);
+    const shoot = (request.object ?? null) as Shoot;
+    const old = request.operation === 'UPDATE' ? (request.oldObject ?? {}) : undefined;
+    const review = (cloudProfile: unknown) => reviewShoot({ old, shoot, cloudProfile }, { ...withClock(optionsOf()), ...decoded });
+    const answer = (errors: readonly FieldError[]) =>
+      firstRefusal(request, { kind: 'Shoot', group: 'core.gardener.cloud' }, [() => errors]);
+    const judge = (cloudProfile: unknown): Verdict => {
+      const { errors, refusedBy } = review(cloudProfile ?? {});
+      // An unknown profile matters only where an image has to be looked up in it: a Shoot in deletion can still lose its finalizer.
+      return answer(!cloudProfile && refusedBy === 'cloudProfile' ? [unknownProfile('spec.cloudProfile', profileNameOf(shoot))] : errors);
+    };
+    // The lookup may have failed because the Shoot is malformed, which is then the better answer.
+    const recover = (failure: unknown): Verdict => {
+      const { errors } = review(undefined);
+      if (errors.length === 0) throw failure;
+      return answer(errors);
+    };
+    let found: unknown;
+    try {
+      found = cloudProfileOf(shoot);
+    } catch (failure) {
+      return recover(failure);
+    }
+    return isPromise(found) ? Promise.resolve(found).then(judge, recover) : judge(found);
   };
+}
 
 const profileNameOf = ({ spec }: Shoot): string | undefined => spec.cloudProfile?.name ?? spec.cloudProfileName;
 
@@ -88,7 +106,7 @@ export const namespacedCloudProfileHandler =
       () => {
         const parent = parentOf(profile);
         if (parent === undefined) return [unknownProfile('spec.parent', profile.spec?.parent?.name)];
-        return validateNamespacedCloudProfile({ profile, ...(old ? { old } : {}), parent }, optionsOf());
+        return validateNamespacedCloudProfile({ profile, ...(old ? { old } : {}), parent }, withClock(optionsOf()));
       },
     ]);
   };

@@ -14,6 +14,7 @@ export {
   machineDeploymentHandler,
   namespacedCloudProfileHandler,
   shootHandler,
+  type AsyncShootHandlerOptions,
   type DeclaredFeaturesHandlerOptions,
   type ShootHandlerOptions,
 } from './handlers.js';

@@ -1,6 +1,8 @@
+export { judgeShoot, shootVerdict, type JudgeShootOptions, type ShootJudgement, type ShootRequest } from './verdict.js';
+export { nextMaintenance, type MaintainedVersion, type MaintenanceUpdate } from './maintenance/next-maintenance.js';
+export { asUpdateOf } from './as-update.js';
 export {
   admitShoot,
-  shootVerdict,
   validateCloudProfile,
   validateMachineDeployment,
   validateNamespacedCloudProfile,

@@ -1,5 +1,13 @@
-import type { CloudProfile, MachineDeployment, NamespacedCloudProfile, OperatingSystemConfig, Shoot, Worker } from '@gardener-inplace/api';
-import { admissionOf, isTouched, shootAdmission, type AdmissionRequest } from './admission/admission-context.js';
+import type {
+  CloudProfile,
+  Input,
+  MachineDeployment,
+  NamespacedCloudProfile,
+  OperatingSystemConfig,
+  Shoot,
+  Worker,
+} from '@gardener-inplace/api';
+import { shootAdmission, type AdmissionRequest } from './admission/admission-context.js';
 import { extensionState } from './extension/extension-context.js';
 import type { FieldError } from './field-error.js';
 import { namespacedProfileState, profileState } from './image/profile-context.js';
@@ -21,7 +29,7 @@ import { shootState, shootUpdate } from './shoot/shoot-context.js';
  *
  * @source V-SHOOT-01, 02, 21 to 31, 34 to 38
  */
-export function validateShootCreate(shoot: Shoot, options: ValidationOptions = {}): readonly FieldError[] {
+export function validateShootCreate(shoot: Input<Shoot>, options: ValidationOptions = {}): readonly FieldError[] {
   const state = shootState(shoot, options);
   return runBlocks(shootCreateRules, state, state.settings.strict);
 }
@@ -35,7 +43,7 @@ export function validateShootCreate(shoot: Shoot, options: ValidationOptions = {
  * ```
  * @source V-SHOOT-01, 03 to 39
  */
-export function validateShootUpdate(old: Shoot, shoot: Shoot, options: ValidationOptions = {}): readonly FieldError[] {
+export function validateShootUpdate(old: Input<Shoot>, shoot: Input<Shoot>, options: ValidationOptions = {}): readonly FieldError[] {
   const update = shootUpdate(old, shoot, options);
   return runBlocks(shootUpdateRules, update, update.settings.strict);
 }
@@ -53,38 +61,12 @@ export interface ShootAdmissionRequest extends AdmissionRequest {
  *
  * @source V-ADM-01 to 05
  */
-export function admitShoot(request: ShootAdmissionRequest, options: ValidationOptions = {}): readonly FieldError[] {
-  const admission = shootAdmission(request ?? {}, options);
-  return runBlocks(admissionRules, admission, admission.settings.strict);
-}
-
-/**
- * What an API server says to a request to create a Shoot, or with `old` to update one: the static rules first, and what the
- * CloudProfile allows only when they had nothing to say. One call reads each object once.
- *
- * ```ts
- * const isAllowed = shootVerdict({ old, shoot, cloudProfile }, { now: new Date().toISOString() }).length === 0;
- * ```
- * @source Gardener API reference b0: the errors of {@link validateShootCreate} or {@link validateShootUpdate}, else of {@link admitShoot}
- */
-export function shootVerdict(
-  request: { readonly old?: Shoot; readonly shoot: Shoot; readonly cloudProfile: CloudProfile },
+export function admitShoot(
+  request: Pick<ShootAdmissionRequest, 'operation'> & Input<Omit<ShootAdmissionRequest, 'operation'>>,
   options: ValidationOptions = {},
 ): readonly FieldError[] {
-  const { old, shoot, cloudProfile }: Partial<typeof request> = request ?? {};
-  if (old === undefined || old === null) {
-    const state = shootState(shoot, options);
-    const errors = runBlocks(shootCreateRules, state, state.settings.strict);
-    return errors.length > 0
-      ? errors
-      : runBlocks(admissionRules, admissionOf({ ...state, old: undefined }, cloudProfile), state.settings.strict);
-  }
-  const update = shootUpdate(old, shoot, options);
-  const errors = runBlocks(shootUpdateRules, update, update.settings.strict);
-  if (errors.length > 0) return errors;
-  const refused = runBlocks(admissionRules, admissionOf(update, cloudProfile), update.settings.strict);
-  // Asked last, because only a refusal depends on it.
-  return refused.length > 0 && isTouched(old, shoot) ? refused : [];
+  const admission = shootAdmission(request ?? {}, options);
+  return runBlocks(admissionRules, admission, admission.settings.strict);
 }
 
 /**
@@ -92,7 +74,7 @@ export function shootVerdict(
  *
  * @source V-CP-01, 02
  */
-export function validateCloudProfile(profile: CloudProfile, options: ValidationOptions = {}): readonly FieldError[] {
+export function validateCloudProfile(profile: Input<CloudProfile>, options: ValidationOptions = {}): readonly FieldError[] {
   const state = profileState(profile, options);
   return runBlocks(cloudProfileRules, state, state.settings.strict);
 }
@@ -103,7 +85,11 @@ export function validateCloudProfile(profile: CloudProfile, options: ValidationO
  * @source V-NCP-01 to 04
  */
 export function validateNamespacedCloudProfile(
-  request: { readonly profile: NamespacedCloudProfile; readonly old?: NamespacedCloudProfile; readonly parent: CloudProfile },
+  request: {
+    readonly profile: Input<NamespacedCloudProfile>;
+    readonly old?: Input<NamespacedCloudProfile>;
+    readonly parent: Input<CloudProfile>;
+  },
   options: ValidationOptions = {},
 ): readonly FieldError[] {
   const state = namespacedProfileState(request ?? {}, options);
@@ -115,7 +101,10 @@ export function validateNamespacedCloudProfile(
  *
  * @source machine-controller-manager ValidateMachineDeployment
  */
-export function validateMachineDeployment(machineDeployment: MachineDeployment, options: ValidationOptions = {}): readonly FieldError[] {
+export function validateMachineDeployment(
+  machineDeployment: Input<MachineDeployment>,
+  options: ValidationOptions = {},
+): readonly FieldError[] {
   const state = machineDeploymentState(machineDeployment, options);
   return runBlocks(machineDeploymentRules, state, state.settings.strict);
 }
@@ -126,7 +115,7 @@ export function validateMachineDeployment(machineDeployment: MachineDeployment, 
  * @source V-EXT-02
  */
 export function validateWorkerResource(
-  request: { readonly worker: Worker; readonly old?: Worker },
+  request: { readonly worker: Input<Worker>; readonly old?: Input<Worker> },
   options: ValidationOptions = {},
 ): readonly FieldError[] {
   const state = extensionState(request?.old, request?.worker, options);
@@ -139,7 +128,7 @@ export function validateWorkerResource(
  * @source V-EXT-01, V-EXT-02
  */
 export function validateOperatingSystemConfig(
-  request: { readonly operatingSystemConfig: OperatingSystemConfig; readonly old?: OperatingSystemConfig },
+  request: { readonly operatingSystemConfig: Input<OperatingSystemConfig>; readonly old?: Input<OperatingSystemConfig> },
   options: ValidationOptions = {},
 ): readonly FieldError[] {
   const state = extensionState(request?.old, request?.operatingSystemConfig, options);

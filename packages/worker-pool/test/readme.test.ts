@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import * as workerPool from '@gardener-inplace/worker-pool';
-import { buildMachineDeployments, buildWorker, shootImpact } from '@gardener-inplace/worker-pool';
+import { buildMachineDeployments, buildWorker, reviewShoot } from '@gardener-inplace/worker-pool';
 
 const readme = readFileSync(join(import.meta.dirname, '../README.md'), 'utf8');
 
@@ -27,7 +27,7 @@ describe('the README', () => {
     };
 
     const changed = { ...shoot, spec: { ...shoot.spec, kubernetes: { version: '1.33.0' } } };
-    const { allowed, pools } = shootImpact(shoot, changed);
+    const { allowed, pools } = reviewShoot({ old: shoot, shoot: changed }, { now: new Date() }).impact();
     console.log(allowed, pools[0]?.fate, pools[0]?.drains); // true inPlaceAuto true
     console.log(pools[0]?.triggers); // [{ item: 'kubernetesMinor', path: 'spec.kubernetes.version', before: '1.32', after: '1.33' }]
 

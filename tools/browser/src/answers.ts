@@ -2,7 +2,7 @@ import { schemas, type CloudProfile, type Shoot } from '@gardener-inplace/api';
 import { registryFor } from '@gardener-inplace/declared-features';
 import { mermaidDiagram } from '@gardener-inplace/state-machine';
 import { admitShoot, checkStructure, planUpdatePath, validateShootUpdate, type FieldError } from '@gardener-inplace/validation';
-import { shootImpact } from '@gardener-inplace/worker-pool';
+import { reviewShoot } from '@gardener-inplace/worker-pool';
 
 const cloudProfile: CloudProfile = {
   spec: {
@@ -63,7 +63,9 @@ export const answers = () => {
     refused: told(validateShootUpdate(old, bad)),
     admitted: told(admitShoot({ operation: 'update', old, shoot: good, cloudProfile })),
     steps: path.steps.map(({ kubernetes, image }) => `${kubernetes} ${image.version}`),
-    fates: shootImpact(old, good, cloudProfile).pools.map(({ pool, fate }) => `${pool} ${fate}`),
+    fates: reviewShoot({ old, shoot: good, cloudProfile }, { now: '2026-03-01T00:00:00Z' })
+      .impact()
+      .pools.map(({ pool, fate }) => `${pool} ${fate}`),
     diagram: mermaidDiagram().split('\n').length > 5,
     features: registryFor('1.36.0').features.length > 0,
   };

@@ -1,13 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { parseAllDocuments } from 'yaml';
-import { checkStructure, defaultShoot, validateCloudProfile, validateShootCreate, type FieldError } from '@gardener-inplace/validation';
-import type { CloudProfile, Shoot } from '@gardener-inplace/api';
+import { checkStructure, judgeShoot, validateCloudProfile, type FieldError } from '@gardener-inplace/validation';
+import type { CloudProfile } from '@gardener-inplace/api';
 
-const options = { featureGates: { InPlaceNodeUpdates: true }, strict: true };
+const options = { now: new Date(), featureGates: { InPlaceNodeUpdates: true }, strict: true };
 
 const problemsOf = (object: { readonly kind?: unknown }): readonly FieldError[] => {
-  // What a manifest leaves out a server fills in before it asks.
-  if (object?.kind === 'Shoot') return [...checkStructure('Shoot', object), ...validateShootCreate(defaultShoot(object as Shoot), options)];
+  if (object?.kind === 'Shoot') return judgeShoot({ shoot: object }, options).errors;
   if (object?.kind === 'CloudProfile')
     return [...checkStructure('CloudProfile', object), ...validateCloudProfile(object as CloudProfile, options)];
   return [];

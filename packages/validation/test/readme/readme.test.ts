@@ -89,7 +89,6 @@ spec:
       `kind: ConfigMap\n---${shootOf('minimum: 1, maximum: 2, updateStrategy: InPlace')}`,
       [
         'shoot.yaml: spec.provider.workers[0].updateStrategy: must be one of AutoRollingUpdate, AutoInPlaceUpdate, ManualInPlaceUpdate (STRUCTURE-01)',
-        'shoot.yaml: spec.provider.workers[0].updateStrategy: "InPlace" is not an update strategy: use one of AutoRollingUpdate, AutoInPlaceUpdate, ManualInPlaceUpdate (V-SHOOT-01)',
       ],
     ],
   ])('%s', (_, text, expected) => {

@@ -1,4 +1,4 @@
-import { admitShoot, checkStructure, toStatus, validateShootUpdate, type Status } from '@gardener-inplace/validation';
+import { judgeShoot, toStatus, type Status } from '@gardener-inplace/validation';
 import type { CloudProfile, Shoot } from '@gardener-inplace/api';
 
 interface Review {
@@ -13,17 +13,9 @@ export function review(
   { uid, name, oldObject, object }: Review,
   cloudProfile: CloudProfile,
 ): { uid: string; allowed: boolean; status?: Status } {
-  // Images expire: the rules know no clock of their own.
-  const now = new Date().toISOString();
-  const options = { now, featureGates: { InPlaceNodeUpdates: true } };
-  const checks = [
-    () => checkStructure('Shoot', object, { unknownFields: 'ignore' }),
-    () => validateShootUpdate(oldObject, object, options),
-    () => admitShoot({ operation: 'update', old: oldObject, shoot: object, cloudProfile }, options),
-  ];
-  for (const check of checks) {
-    const errors = check();
-    if (errors.length > 0) return { uid, allowed: false, status: toStatus({ kind: 'Shoot', group: 'core.gardener.cloud' }, name, errors) };
-  }
-  return { uid, allowed: true };
+  const { allowed, errors } = judgeShoot(
+    { old: oldObject, shoot: object, cloudProfile },
+    { now: new Date(), featureGates: { InPlaceNodeUpdates: true }, causes: 'first', unknownFields: 'ignore', defaults: false },
+  );
+  return allowed ? { uid, allowed } : { uid, allowed, status: toStatus({ kind: 'Shoot', group: 'core.gardener.cloud' }, name, errors) };
 }

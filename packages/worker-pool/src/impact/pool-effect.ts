@@ -1,4 +1,5 @@
 import { isInPlace, isManualInPlace, type Shoot, type ShootWorker, type ValueError } from '@gardener-inplace/api';
+import { semanticallyEqual } from '@gardener-inplace/validation';
 import { atOnceChanges } from './at-once-changes.js';
 import { hashTriggers, unreachedChanges, type PlacedPool } from './hash-triggers.js';
 import { trigger, type Trigger } from './trigger.js';
@@ -15,6 +16,8 @@ export interface PoolEffect {
   readonly atOnce: readonly Trigger[];
   /** Changes that only new machines get, because updating in place doesn't change what a machine was made with. */
   readonly unreached: readonly Trigger[];
+  /** Paths of changed fields whose effect depends on the provider extension, which may replace the machines. Absent if there are none. */
+  readonly providerDecides?: readonly string[];
   /** Whether machines will be drained; of an `inPlaceManual` pool, once a person selects them. */
   readonly drains: boolean;
   /** Only with `undecided`. */
@@ -36,7 +39,7 @@ export const removedPool = (pool: ShootWorker): PoolEffect => ({ ...quiet, fate:
 export function changedPool(
   before: PlacedPool,
   after: PlacedPool,
-  providerData: ProviderData,
+  providerData: ProviderData | undefined,
   operationTriggers: readonly Trigger[],
 ): PoolEffect {
   const hashed = hashTriggers(before, after);
@@ -46,14 +49,26 @@ export function changedPool(
   const triggers = [
     ...strategyTriggers(before, after),
     ...hashed.value,
-    ...providerTriggers(before, after, providerData),
+    ...(providerData ? providerTriggers(before, after, providerData) : []),
     ...operationTriggers,
   ];
-  if (triggers.length === 0) {
-    return { fate: 'untouched', triggers, atOnce: atOnceChanges(before, after), unreached: unreached.value, drains: false };
-  }
-  return { fate: fateOf(after.pool), triggers, atOnce: [], unreached: unreached.value, drains: hasMachines(before.pool) };
+  const providerDecides = providerData && !isInPlace(after.pool.updateStrategy) ? [] : providerChanges(before, after);
+  const rest = { unreached: unreached.value, ...(providerDecides.length > 0 && { providerDecides }) };
+  if (triggers.length === 0) return { fate: 'untouched', triggers, atOnce: atOnceChanges(before, after), ...rest, drains: false };
+  return { fate: fateOf(after.pool), triggers, atOnce: [], ...rest, drains: hasMachines(before.pool) };
 }
+
+/** Fields that Gardener leaves out of a pool's hash and extensions add to it; for AWS see `ComputeAdditionalHashDataV2`. */
+const providerFields: Readonly<Record<string, (pool: ShootWorker) => object>> = {
+  providerConfig: ({ providerConfig }) => ({ providerConfig }),
+  dataVolumes: ({ dataVolumes }) => ({ dataVolumes }),
+  'volume.encrypted': ({ volume }) => ({ encrypted: volume?.encrypted }),
+};
+
+const providerChanges = (before: PlacedPool, after: PlacedPool): readonly string[] =>
+  Object.entries(providerFields)
+    .filter(([, read]) => !semanticallyEqual(read(before.pool), read(after.pool)))
+    .map(([field]) => `${after.path}.${field}`);
 
 const fateOf = ({ updateStrategy }: ShootWorker): PoolFate => {
   if (!isInPlace(updateStrategy)) return 'rolled';

@@ -1,4 +1,4 @@
-import type { CloudProfile, Shoot, ShootWorker } from '@gardener-inplace/api';
+import { type CloudProfile, type Input, type Shoot, type ShootWorker, toPlain } from '@gardener-inplace/api';
 import { admitShoot, validateShootUpdate, type FieldError, type ValidationOptions } from '@gardener-inplace/validation';
 import { isAbsent } from '../absent.js';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
@@ -35,20 +35,31 @@ export interface ShootImpactOptions extends ValidationOptions {
  * const { pools } = shootImpact(old, { ...old, spec: { ...old.spec, kubernetes: { version: '1.33.0' } } }, cloudProfile);
  * pools[0]?.fate; // 'inPlaceAuto'
  * ```
- * @param cloudProfile without it nobody checks whether images are offered
- * @source rules S-01, S-06; Gardener API reference b1, b5
+ * @param cloudProfile without it, versions and images are not looked up
+ * @deprecated Use `reviewShoot`, which also checks the structure and doesn't count the server's defaults as changes.
  */
-export function shootImpact(old: Shoot, changed: Shoot, cloudProfile?: CloudProfile, options: ShootImpactOptions = {}): ShootImpact {
-  const { providerData = () => [], ...rules } = options ?? {};
+export function shootImpact(
+  stored: Input<Shoot>,
+  wanted: Input<Shoot>,
+  cloudProfile?: Input<CloudProfile>,
+  options: ShootImpactOptions = {},
+): ShootImpact {
+  const [old, changed] = [toPlain<Shoot>(stored), toPlain<Shoot>(wanted)];
+  const { providerData, ...rules } = options ?? {};
   const shoot: Shoot = isAbsent(changed?.status) && !isAbsent(old?.status) ? { ...changed, status: old.status } : changed;
   const errors = [
     ...validateShootUpdate(old, shoot, rules),
     ...(isAbsent(cloudProfile) ? [] : admitShoot({ operation: 'update', old, shoot, cloudProfile }, rules)),
   ];
-  const before = placed(old);
+  return impactOf(old, shoot, errors, providerData);
+}
+
+/** What becomes of each pool, given the verdict. Without `old`, every pool is added. @internal */
+export function impactOf(old: Shoot | undefined, shoot: Shoot, errors: readonly FieldError[], providerData?: ProviderData): ShootImpact {
+  const before = old === undefined ? [] : placed(old);
   const beforeByName = new Map(before.toReversed().map((each) => [each.pool.name, each]));
   const errorsByPool = byPool(errors);
-  const operationTriggers = triggersOfOperations(old, shoot);
+  const operationTriggers = triggersOfOperations(old ?? shoot, shoot);
   const pools = placed(shoot).map((after): PoolImpact => {
     const was = beforeByName.get(after.pool.name);
     const effect = was ? changedPool(was, after, providerData, operationTriggers(after.pool)) : addedPool;

@@ -1,0 +1,128 @@
+import { type CloudProfile, type Input, requireTime, type Shoot, toPlain } from '@gardener-inplace/api';
+import { admissionOf, isTouched } from './admission/admission-context.js';
+import { completeShoot, completeStoredShoot } from './defaulting/complete-shoot.js';
+import type { FieldError } from './field-error.js';
+import type { ValidationOptions } from './options.js';
+import { admissionRules } from './rules/admission-rules.js';
+import { shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
+import { runBlocks } from './runner.js';
+import { shootState, shootUpdate } from './shoot/shoot-context.js';
+import { checkShootStructure } from './structure/check-structure.js';
+
+/** A Shoot to create or, with `old`, to update. The objects may come straight from a parser or a client. */
+export interface ShootRequest {
+  readonly shoot: unknown;
+  /** The stored Shoot, or the manifest it was made from. */
+  readonly old?: unknown;
+  /** The profile that the Shoot names. Without it, versions, images and machine types are not looked up. */
+  readonly cloudProfile?: unknown;
+}
+
+/** The defaults suit manifests. A webhook sets `{ causes: 'first', unknownFields: 'ignore', defaults: false }`. */
+export interface JudgeShootOptions extends ValidationOptions {
+  /** Decides which versions have expired: a `Date` or an RFC 3339 time. Required. */
+  readonly now: string | Date;
+  /** `first` stops after the first step that finds errors, as an API server does. Default: `all`. */
+  readonly causes?: 'all' | 'first';
+  /** `ignore` accepts the fields of a newer Gardener, for objects that a server has decoded. Default: `error`. */
+  readonly unknownFields?: 'error' | 'ignore';
+  /** Whether to fill in what the server would: versions, images, reserved resources, the stored status. Default: true. */
+  readonly defaults?: boolean;
+}
+
+export interface ShootJudgement {
+  readonly allowed: boolean;
+  readonly errors: readonly FieldError[];
+  /** The first step that found an error. */
+  readonly refusedBy: 'structure' | 'defaults' | 'rules' | 'cloudProfile' | undefined;
+  /** The Shoot that was judged, with its defaults. */
+  readonly shoot: Shoot;
+  readonly old: Shoot | undefined;
+  /** Fields that the server fills in from the CloudProfile. They were not checked, because no profile was given. */
+  readonly unresolved: readonly string[];
+}
+
+interface Objects {
+  readonly shoot: Shoot;
+  readonly old: Shoot | undefined;
+  readonly cloudProfile: CloudProfile | undefined;
+}
+
+/**
+ * May this Shoot be created, or change like this? Takes the API server's steps: structure, defaults, rules, CloudProfile.
+ * `reviewShoot` of `@gardener-inplace/worker-pool` adds what the change does to each pool.
+ *
+ * ```ts
+ * const { allowed, errors } = judgeShoot({ old, shoot, cloudProfile }, { now: new Date() });
+ * ```
+ * @throws TypeError if `shoot` or `now` is missing, or `now` is not a time. Never because of what the objects hold.
+ */
+export function judgeShoot(request: ShootRequest, options: JudgeShootOptions): ShootJudgement {
+  if (request?.shoot === undefined) throw new TypeError('"shoot" is required: pass { shoot, old, cloudProfile }');
+  requireTime(options?.now, 'options.now');
+  const { causes = 'all', unknownFields = 'error', defaults = true } = options;
+  const given = {
+    shoot: toPlain(request.shoot),
+    old: toPlain(request.old) ?? undefined,
+    cloudProfile: request.cloudProfile ?? undefined,
+  } as Objects;
+  const { shoot, old, unresolved, errors: unfilled } = defaults ? withDefaults(given, options) : { ...given, unresolved: [], errors: [] };
+  const checks = checksOf({ ...given, shoot, old }, options);
+  // A field that could not be filled in would fail every rule about it, for the same cause.
+  const open = [...unresolved, ...unfilled.map(({ rule, field }) => (rule === 'M-01' ? `${field}.machine.image` : field))];
+  const isKnown = ({ field }: FieldError): boolean => !open.some((path) => field === path || field.startsWith(`${path}.`));
+  const steps = [
+    ['structure', () => checkShootStructure(given.shoot, { unknownFields })],
+    ['defaults', () => unfilled],
+    ['rules', () => checks.rules().filter(isKnown)],
+    ['cloudProfile', () => checks.cloudProfile().filter(isKnown)],
+  ] as const;
+
+  let errors: readonly FieldError[] = [];
+  let refusedBy: ShootJudgement['refusedBy'];
+  for (const [step, check] of steps) {
+    errors = errors.concat(check());
+    if (errors.length === 0) continue;
+    refusedBy ??= step;
+    // Rules read a misspelt or mistyped field as absent, so their errors would mislead.
+    if (causes === 'first' || step === 'structure') break;
+  }
+  return { allowed: errors.length === 0, errors, refusedBy, shoot, old, unresolved };
+}
+
+function withDefaults({ shoot, old: manifest, cloudProfile }: Objects, options: ValidationOptions) {
+  const old = manifest && completeStoredShoot(manifest, cloudProfile, options);
+  return { old, ...completeShoot({ shoot, old, cloudProfile }, options) };
+}
+
+/** Both kinds of rules over one reading of the objects. */
+function checksOf({ old, shoot, cloudProfile }: Objects, options: ValidationOptions) {
+  const update = old === undefined ? undefined : shootUpdate(old, shoot, options);
+  const state = update ?? { ...shootState(shoot, options), old: undefined };
+  const { strict } = state.settings;
+  return {
+    rules: () => (update ? runBlocks(shootUpdateRules, update, strict) : runBlocks(shootCreateRules, state, strict)),
+    cloudProfile: () => {
+      const errors = cloudProfile === undefined ? [] : runBlocks(admissionRules, admissionOf(state, cloudProfile), strict);
+      // Comparing whole Shoots is slow, and only a refusal depends on it.
+      return errors.length > 0 && (old === undefined || isTouched(old, shoot)) ? errors : [];
+    },
+  };
+}
+
+/**
+ * The errors of the static rules or, if there are none, those of the CloudProfile.
+ *
+ * @deprecated Use {@link judgeShoot}, which also checks the structure and fills in defaults.
+ */
+export function shootVerdict(
+  request: { readonly old?: Input<Shoot>; readonly shoot: Input<Shoot>; readonly cloudProfile: Input<CloudProfile> },
+  options: ValidationOptions = {},
+): readonly FieldError[] {
+  const checks = checksOf(
+    { old: request?.old ?? undefined, shoot: request?.shoot, cloudProfile: request?.cloudProfile ?? {} } as Objects,
+    options,
+  );
+  const errors = checks.rules();
+  return errors.length > 0 ? errors : checks.cloudProfile();
+}

@@ -1,0 +1,125 @@
+import { describe, expect, it } from '@jest/globals';
+import type { CloudProfile, Shoot } from '@gardener-inplace/api';
+import { nextMaintenance } from '../src/index.js';
+
+const now = '2027-01-10T12:00:00Z';
+const expired = { expirationDate: '2026-06-01T00:00:00Z' };
+const inMarch = { expirationDate: '2027-03-31T23:59:59Z' };
+const from = (minVersionForUpdate: string) => ({ inPlaceUpdates: { supported: true, minVersionForUpdate } });
+
+type Versions = Readonly<Record<string, object>>;
+
+interface Given {
+  readonly kubernetes?: Versions;
+  readonly images?: Versions;
+  readonly strategy?: string;
+  readonly auto?: boolean;
+  readonly pool?: object;
+  readonly shoot?: object;
+  readonly at?: string;
+}
+
+const listed = (versions: Versions) => Object.entries(versions).map(([version, rest]) => ({ version, ...rest }));
+
+/** A Shoot on Kubernetes 1.33.1 and image 10.1.0, maintained from 23:30 to 00:30 UTC. */
+function forecast({ kubernetes, images, strategy, auto = true, pool, shoot, at = now }: Given) {
+  const [controlPlane, kubelet, image] = nextMaintenance({
+    now: at,
+    cloudProfile: {
+      spec: {
+        kubernetes: { versions: listed({ '1.33.1': {}, ...kubernetes }) },
+        machineImages: [{ name: 'os', updateStrategy: strategy, versions: listed({ '10.1.0': {}, ...images }) }],
+      },
+    } as CloudProfile,
+    shoot: {
+      spec: {
+        kubernetes: { version: '1.33.1' },
+        maintenance: {
+          timeWindow: { begin: '003000+0100', end: '013000+0100' },
+          autoUpdate: { kubernetesVersion: auto, machineImageVersion: auto },
+        },
+        provider: {
+          workers: [{ name: 'a', minimum: 1, maximum: 2, machine: { type: 'large', image: { name: 'os', version: '10.1.0' } }, ...pool }],
+        },
+      },
+      ...shoot,
+    } as Shoot,
+  });
+  return { controlPlane: controlPlane?.next, kubelet: kubelet?.next, image: image?.next };
+}
+
+describe('the next Kubernetes version', () => {
+  it.each<[string, Versions, string | undefined]>([
+    ['the highest patch', { '1.33.2': {}, '1.33.10': {}, '1.34.0': {} }, '1.33.10'],
+    ['no new minor while the version is supported', { '1.34.0': {} }, undefined],
+    ['no preview', { '1.33.2': { classification: 'preview' } }, undefined],
+    ['a supported patch before a higher deprecated one', { '1.33.2': {}, '1.33.3': { classification: 'deprecated' } }, '1.33.2'],
+    ['a patch before the next minor once expired', { '1.33.1': expired, '1.33.2': {}, '1.34.0': {} }, '1.33.2'],
+    ['the next minor, even an expired one', { '1.33.1': expired, '1.34.3': expired, '1.35.0': {} }, '1.34.3'],
+    ['never two minors ahead', { '1.33.1': expired, '1.35.0': {} }, undefined],
+  ])('is %s', (_, kubernetes, to) => {
+    const { controlPlane, kubelet } = forecast({ kubernetes });
+    expect([controlPlane?.to, kubelet?.to]).toEqual([to, to]);
+  });
+
+  it('of a pool with its own version stops at that of the control plane', () => {
+    const given = { auto: false, kubernetes: { '1.32.0': expired, '1.33.5': {} }, pool: { kubernetes: { version: '1.32.0' } } };
+    expect(forecast(given)).toMatchObject({ controlPlane: undefined, kubelet: { to: '1.33.1', reason: 'expired' } });
+  });
+});
+
+describe('the next image version', () => {
+  const higher = { '10.3.0': {}, '10.4.0': {}, '12.0.0': {}, '13.0.0': {} };
+
+  it.each<[string, Versions, string | undefined]>([
+    ['patch', higher, undefined],
+    ['minor', higher, '10.4.0'],
+    ['major', higher, '13.0.0'],
+    ['major', { ...higher, '10.1.1': {} }, '10.1.1'],
+    ['patch', { ...higher, '10.1.0': expired }, '10.3.0'],
+    ['minor', { '10.1.0': expired, '12.0.0': expired, '13.0.0': {} }, '12.0.0'],
+    ['major', { '11.0.0': {}, '12.0.0': { architectures: ['arm64'] }, '13.0.0': { kubeletVersionConstraint: '>= 1.34' } }, '11.0.0'],
+  ])('follows the strategy %s among %j', (strategy, images, to) => {
+    expect(forecast({ strategy, images }).image?.to).toBe(to);
+  });
+
+  const inPlace = {
+    pool: { updateStrategy: 'AutoInPlaceUpdate' },
+    images: { '10.1.0': from('9.0.0'), '11.0.0': from('10.0.0'), '12.0.0': from('11.0.0'), '13.0.0': {} },
+  };
+
+  it('can be reached in place', () => {
+    expect(forecast(inPlace).image).toMatchObject({ to: '11.0.0', blockedBy: [] });
+  });
+
+  it('is refused while the pool is being updated', () => {
+    const status = { inPlaceUpdates: { pendingWorkerUpdates: { autoInPlaceUpdate: ['a'] } } };
+    expect(forecast({ ...inPlace, shoot: { status } }).image?.blockedBy).toMatchObject([{ rule: 'V-SHOOT-18' }]);
+  });
+
+  it('is missing for an image at the end of its life', () => {
+    expect(forecast({ images: { '10.1.0': expired } }).image).toMatchObject({ to: undefined, reason: 'expired' });
+  });
+});
+
+describe('the time of an update', () => {
+  const patch = { '1.33.2': {} };
+  const lifecycle = [{ classification: 'preview' }, { classification: 'supported', startTime: '2027-02-01T12:00:00Z' }];
+
+  it.each<[string, Given, string | undefined]>([
+    ['the next window', { kubernetes: patch }, '2027-01-10T23:30:00Z'],
+    ['the window that is open', { kubernetes: patch, at: '2027-01-11T00:10:00Z' }, '2027-01-11T00:10:00Z'],
+    ['not in the last 15 minutes of a window', { kubernetes: patch, at: '2027-01-11T00:20:00Z' }, '2027-01-11T23:30:00Z'],
+    ['the expiry, without automatic updates', { kubernetes: { ...patch, '1.33.1': inMarch }, auto: false }, '2027-03-31T23:59:59Z'],
+    ['never, without either', { kubernetes: patch, auto: false }, undefined],
+    ['the window after a preview has ended', { kubernetes: { '1.33.2': { lifecycle } } }, '2027-02-01T23:30:00Z'],
+    ['now, on request', { kubernetes: patch, shoot: { metadata: { annotations: { 'gardener.cloud/operation': 'maintain' } } } }, now],
+    ['never for a Shoot in deletion', { kubernetes: patch, shoot: { metadata: { deletionTimestamp: now } } }, undefined],
+  ])('is %s', (_, given, begin) => {
+    expect(forecast(given).controlPlane?.window.begin).toBe(begin);
+  });
+
+  it('needs the present time', () => {
+    expect(() => forecast({ at: 'soon' })).toThrow(TypeError);
+  });
+});

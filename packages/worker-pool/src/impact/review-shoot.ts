@@ -1,0 +1,31 @@
+import { type FieldError, judgeShoot, type JudgeShootOptions, type ShootJudgement, type ShootRequest } from '@gardener-inplace/validation';
+import type { ProviderData } from './pool-effect.js';
+import { impactOf, type ShootImpact } from './shoot-impact.js';
+
+export interface ReviewShootOptions extends JudgeShootOptions {
+  /** What the provider extension adds to a pool's hash. Default: unknown, so such changes are listed under `providerDecides`. */
+  readonly providerData?: ProviderData | undefined;
+}
+
+export interface ShootReview extends ShootJudgement {
+  /**
+   * What the change does to each pool. Computed when called, so a webhook doesn't pay for it.
+   *
+   * @param errors the verdict of a server that was asked, in place of this one
+   */
+  readonly impact: (errors?: readonly FieldError[]) => ShootImpact;
+}
+
+/**
+ * May this Shoot change, and what does the change do? The webhook, the command line and pages all ask this function.
+ *
+ * ```ts
+ * const { allowed, errors, impact } = reviewShoot({ old, shoot, cloudProfile }, { now: new Date() });
+ * impact().pools[0]?.fate; // 'inPlaceAuto'
+ * ```
+ * @throws TypeError if `shoot` or `now` is missing, or `now` is not a time. Never because of what the objects hold.
+ */
+export function reviewShoot(request: ShootRequest, options: ReviewShootOptions): ShootReview {
+  const judgement = judgeShoot(request, options);
+  return { ...judgement, impact: (errors = judgement.errors) => impactOf(judgement.old, judgement.shoot, errors, options.providerData) };
+}

@@ -1,0 +1,68 @@
+import { describe, expect, it } from '@jest/globals';
+import { reviewShoot, type ReviewShootOptions } from '../../src/index.js';
+
+const file = { now: new Date('2027-01-10T12:00:00Z') };
+const webhook = { ...file, causes: 'first', unknownFields: 'ignore', defaults: false } as const;
+
+const cloudProfile = {
+  spec: {
+    kubernetes: { versions: [{ version: '1.33.4' }, { version: '1.34.2' }] },
+    machineImages: [{ name: 'os', versions: [{ version: '10.1.0' }] }],
+  },
+};
+
+const shootWith = (kubernetes: object = {}, pool: object = {}) => ({
+  spec: {
+    kubernetes: { version: '1.33.4', ...kubernetes },
+    provider: {
+      workers: [
+        { name: 'a', minimum: 1, maximum: 2, maxSurge: 1, machine: { type: 'large', image: { name: 'os', version: '10.1.0' } }, ...pool },
+      ],
+    },
+  },
+});
+
+const review = (shoot: unknown, options: ReviewShootOptions = file) => reviewShoot({ old: shootWith(), shoot, cloudProfile }, options);
+
+describe('reviewShoot', () => {
+  it.each([
+    ['an allowed change', shootWith({ version: '1.34.2' }), undefined, undefined],
+    ['an unknown field', shootWith({ newFeature: true }), 'structure', undefined],
+    ['a value of the wrong type', shootWith({ version: 1.34 }), 'structure', 'structure'],
+    ['a version that is not offered', shootWith({ version: '1.34.9' }), 'cloudProfile', 'cloudProfile'],
+    ['a patch that is left to the server', shootWith({ version: '1.34' }), undefined, 'cloudProfile'],
+    ['no object', null, 'structure', 'structure'],
+  ])('judges %s in a file and in a webhook', (_, shoot, ofFile, ofWebhook) => {
+    expect([review(shoot).refusedBy, review(shoot, webhook).refusedBy]).toEqual([ofFile, ofWebhook]);
+  });
+
+  it('reports the causes of every step, or of the first', () => {
+    const fields = (options: ReviewShootOptions) =>
+      review(shootWith({ version: '1.34.9' }, { maxSurge: -1 }), options).errors.map(({ field }) => field);
+    expect(fields(file)).toEqual(['spec.provider.workers[0].maxSurge', 'spec.kubernetes.version']);
+    expect(fields(webhook)).toEqual(['spec.provider.workers[0].maxSurge']);
+  });
+
+  it('leaves open what only a CloudProfile could tell', () => {
+    const { allowed, unresolved, impact } = reviewShoot({ shoot: shootWith({}, { machine: { type: 'large' } }) }, file);
+    expect([allowed, impact().pools[0]?.fate]).toEqual([true, 'added']);
+    expect(unresolved).toContain('spec.provider.workers[0].machine.image');
+  });
+
+  it.each([
+    [{ providerConfig: { iops: 3000 } }, ['spec.provider.workers[0].providerConfig']],
+    [{ dataVolumes: [{ name: 'data', size: '5Gi' }] }, ['spec.provider.workers[0].dataVolumes']],
+    [{ volume: { size: '50Gi', encrypted: true } }, ['spec.provider.workers[0].volume.encrypted']],
+    [{ labels: { team: 'shop' }, dataVolumes: [] }, undefined],
+  ])('says whether the provider extension decides about %j', (pool, paths) => {
+    expect(review(shootWith({}, pool)).impact().pools[0]?.providerDecides).toEqual(paths);
+  });
+
+  it.each([
+    [{ shoot: shootWith() }, {}, /now is required/],
+    [{ shoot: shootWith() }, { now: 'today' }, /now is not a time/],
+    [{ new: shootWith() }, file, /"shoot" is required/],
+  ])('throws for a mistake of the caller (%#)', (request, options, message) => {
+    expect(() => reviewShoot(request as never, options as never)).toThrow(message);
+  });
+});
