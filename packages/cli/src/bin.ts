@@ -5,8 +5,10 @@ import { run } from './index.js';
 const { version } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8')) as { readonly version: string };
 
 const interrupted = new AbortController();
+// A handler would wait for a computation or for stdin, so commands with nothing to finish keep the default and end at once.
+const endsAtOnce = ['validate', 'path', 'impact', 'next'].includes(process.argv[2] ?? '');
 // A second Ctrl-C ends the process at once, as without us.
-for (const name of ['SIGINT', 'SIGTERM'] as const) process.once(name, () => interrupted.abort());
+for (const name of endsAtOnce ? [] : ['SIGINT', 'SIGTERM']) process.once(name, () => interrupted.abort());
 // A reader that has seen enough, such as `head`, is no failure.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => process.exit(error.code === 'EPIPE' ? 0 : 1));
 

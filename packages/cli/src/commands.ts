@@ -5,6 +5,7 @@ import { Problem } from './problem/problem.js';
 type Flags = readonly FlagName[];
 
 const cluster = ['kubeconfig', 'target-kubeconfig', 'context', 'namespace', 'all-namespaces', 'request-timeout'] as const satisfies Flags;
+const garden = ['kubeconfig', 'context', 'namespace', 'request-timeout'] as const satisfies Flags;
 const pools = [...cluster, 'filename', 'output', 'policy'] as const satisfies Flags;
 const nodes = [...cluster, 'filename', 'output'] as const satisfies Flags;
 const rules = ['cloudprofile', 'strict', 'vocabulary', 'feature-gates', 'output'] as const satisfies Flags;
@@ -16,7 +17,7 @@ export const commands: readonly Command[] = [
     positionals: '[FILE…]',
     summary: 'whether objects may be created, or become what a file says',
     about:
-      'Checks structure (unknown fields too) and the rules of in-place updates, offline. With --old an update is checked, with --cloudprofile also what it offers.',
+      'Checks field names and types, versions, pools, images, kubelet settings and rotations, offline. --old checks an update, --cloudprofile what is offered.',
     flags: ['filename', 'old', ...rules],
     example: 'kubectl inplace validate -f new.yaml --old shoot.yaml --cloudprofile cloudprofile.yaml',
     exitCodes: { 1: 'an object is not valid' },
@@ -24,6 +25,7 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'path',
+    positionals: '[PROFILE]',
     summary: 'the shortest allowed way from one pair of versions to another',
     flags: ['cloudprofile', 'from', 'to', 'output'],
     example: 'kubectl inplace path --cloudprofile cloudprofile.yaml --from 1.34.8,gardenlinux:1443.8.0 --to 1.36.2,gardenlinux:1592.4.0',
@@ -32,11 +34,22 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'impact',
+    positionals: '[SHOOT]',
     summary: "what changing a Shoot does to each pool's nodes",
-    flags: ['old', 'new', ...rules],
+    about: 'With -f the garden completes and judges the manifest in a dry run. With --old and --new only files are read.',
+    flags: ['filename', 'old', 'new', ...rules, ...garden],
     example: 'kubectl inplace impact --old shoot.yaml --new new.yaml --cloudprofile cloudprofile.yaml',
     exitCodes: { 1: 'the change is not allowed' },
     load: () => import('./commands/impact.js'),
+  },
+  {
+    name: 'next',
+    positionals: '[SHOOT]',
+    summary: "which versions Gardener's maintenance will move each pool to, and when",
+    about: 'Reads the Shoot and its CloudProfile from the garden, or from files with -f and --cloudprofile.',
+    flags: ['filename', 'cloudprofile', 'output', ...garden],
+    example: 'kubectl inplace next demo -n garden-dev',
+    load: () => import('./commands/next.js'),
   },
   {
     name: 'status',

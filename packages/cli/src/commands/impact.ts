@@ -1,23 +1,56 @@
-import { defaultShoot } from '@gardener-inplace/validation';
-import { type PoolImpact, shootImpact, type ShootImpact, type Trigger } from '@gardener-inplace/worker-pool';
+import type { Shoot } from '@gardener-inplace/api';
+import type { JudgeShootOptions } from '@gardener-inplace/validation';
+import { type PoolImpact, reviewShoot, type ShootImpact, type Trigger } from '@gardener-inplace/worker-pool';
 import type { Call } from '../command-line/command.js';
-import { readCloudProfile, readKind } from '../files/read-kind.js';
-import { formatOf, print } from '../output/print.js';
-import { type Block, table } from '../output/block.js';
 import { required } from '../command-line/required.js';
+import { typed, typedWithWarning } from '../files/kinds.js';
+import { type FileObject, readFiles, readObjects } from '../files/read-objects.js';
+import { type Block, section, table } from '../output/block.js';
+import { tell } from '../output/harmless.js';
+import { formatOf, print } from '../output/print.js';
+import { Problem } from '../problem/problem.js';
+import { readProfiles } from '../shoots/profiles.js';
+import { chooseShoot, earlierShoot, withoutProfile } from '../shoots/shoot-files.js';
 import { ruleOptions } from '../validation/rule-options.js';
 
 /** What changing a Shoot causes, pool by pool; exit code 1 where the change is not allowed. */
 export async function execute(call: Call): Promise<number> {
   formatOf(call);
   const options = ruleOptions(call);
-  const [old, changed] = [await readKind(call, required(call, 'old'), 'Shoot'), await readKind(call, required(call, 'new'), 'Shoot')];
-  const { cloudprofile } = call.flags;
-  const profile = cloudprofile === undefined ? undefined : await readCloudProfile(call, cloudprofile);
-  if (profile === undefined) call.stderr.write('note: without --cloudprofile nobody checks whether the images are offered\n');
-  const impact = shootImpact(defaultShoot(old), defaultShoot(changed), profile, options);
+  const { filename, old, new: changed } = call.flags;
+  if (filename !== undefined && changed !== undefined) throw usage('-f and --new both name the new Shoot');
+  if (filename === undefined && old === undefined) throw usage('--old FILE is missing');
+  const objects = await readFiles(call, filename ?? [required(call, 'new')]);
+  const impact = await (old === undefined ? fromServer : fromFiles)(call, objects, options);
   print(call, { data: impact, blocks: ({ isWide }) => blocksOf(impact, isWide) });
   return impact.allowed ? 0 : 1;
+}
+
+const usage = (detail: string): Problem =>
+  new Problem('USAGE', { where: 'kubectl inplace impact', detail, help: 'use -f FILE to ask the garden, or --old FILE --new FILE' });
+
+async function fromFiles(call: Call, objects: readonly FileObject[], options: JudgeShootOptions): Promise<ShootImpact> {
+  const manifest = chooseShoot(call, objects, call.positionals[0]);
+  const old = typedWithWarning<Shoot>(call, earlierShoot(call, await readObjects(call, required(call, 'old')), manifest), 'Shoot');
+  const shoot = typed<Shoot>(manifest, 'Shoot');
+  const cloudProfile = (await readProfiles(call, objects)).ofShoot(manifest.value);
+  const { impact, unresolved } = reviewShoot({ old, shoot, cloudProfile }, options);
+  if (cloudProfile === undefined) tell(call.stderr, `note: ${withoutProfile(unresolved)}`);
+  return impact();
+}
+
+async function fromServer(call: Call, objects: readonly FileObject[], options: JudgeShootOptions): Promise<ShootImpact> {
+  if (call.flags.cloudprofile !== undefined) throw usage('--cloudprofile needs --old: the garden uses its own profiles');
+  const file = chooseShoot(call, objects, call.positionals[0]);
+  const manifest = typed<Shoot>(file, 'Shoot');
+  const name = manifest.metadata?.name;
+  if (!name) throw new Problem('STRUCTURE', { where: file.where('metadata'), detail: 'the Shoot has no name', help: 'set metadata.name' });
+  const { dryRun } = await import('../shoots/garden.js');
+  const answer = await dryRun(call, name, manifest);
+  if (answer.old === undefined) tell(call.stderr, `note: there is no Shoot ${name} in ${answer.namespace}, so its creation was checked`);
+  const review = reviewShoot(answer, { ...options, unknownFields: 'ignore', defaults: answer.errors.length > 0 });
+  // The server's verdict counts; only what --strict asks for is added.
+  return review.impact([...answer.errors, ...review.errors.filter(({ rule }) => rule.startsWith('STRICT-'))]);
 }
 
 function blocksOf({ pools, errors }: ShootImpact, isWide: boolean): readonly Block[] {
@@ -29,14 +62,22 @@ function blocksOf({ pools, errors }: ShootImpact, isWide: boolean): readonly Blo
     reasonOf(pool, isWide ? detailed : brief),
   ]);
   const impact = table(['NAME', 'FATE', 'DRAINS', 'ALLOWED', 'BECAUSE'], rows);
-  if (errors.length === 0) return [impact];
+  const open = pools.flatMap(({ pool, providerDecides = [] }) => providerDecides.map((path) => `  pool ${pool}: ${path}`));
   const reasons = errors.map(({ field, detail, rule }) => `  ${field}: ${detail} (${rule})`);
-  return [impact, ['The change is not allowed:', ...reasons]];
+  return [
+    impact,
+    ...section(
+      'The provider extension decides about these changes. It may replace the machines, or refuse them in an in-place pool:',
+      open,
+    ),
+    ...section('The change is not allowed:', reasons),
+  ];
 }
 
-function reasonOf({ triggers, atOnce, error }: PoolImpact, show: (trigger: Trigger) => string): string {
+function reasonOf({ triggers, atOnce, error, providerDecides }: PoolImpact, show: (trigger: Trigger) => string): string {
   if (error !== undefined) return `${error.detail} (${error.code})`;
-  return [...triggers.map(show), ...atOnce.map((trigger) => `${show(trigger)} at once`)].join(', ');
+  const open = providerDecides === undefined ? [] : ['the provider extension decides'];
+  return [...triggers.map(show), ...atOnce.map((trigger) => `${show(trigger)} at once`), ...open].join(', ');
 }
 
 const brief = ({ item }: Trigger): string => item;

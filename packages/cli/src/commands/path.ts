@@ -1,6 +1,6 @@
 import { planUpdatePath, type PoolVersions, type UpdatePath } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
-import { readCloudProfile } from '../files/read-kind.js';
+import { readProfiles } from '../shoots/profiles.js';
 import { nowOf } from '../surroundings.js';
 import { formatOf, print } from '../output/print.js';
 import { type Block, table } from '../output/block.js';
@@ -12,7 +12,8 @@ export async function execute(call: Call): Promise<number> {
   formatOf(call);
   const current = versionsOf(call, 'from');
   const target = versionsOf(call, 'to');
-  const cloudProfile = await readCloudProfile(call, required(call, 'cloudprofile'));
+  required(call, 'cloudprofile');
+  const cloudProfile = (await readProfiles(call)).choose(call.positionals[0]);
   const path = planUpdatePath({ current, target, cloudProfile, now: nowOf(call) });
   print(call, { data: path, blocks: () => blocksOf(path) });
   return path.possible ? 0 : 1;
@@ -20,7 +21,8 @@ export async function execute(call: Call): Promise<number> {
 
 function versionsOf(call: Call, flag: 'from' | 'to'): PoolVersions {
   const text = required(call, flag);
-  const [, kubernetes, name, version] = /^([^,:]+),([^,:]+):([^,:]+)$/.exec(text) ?? [];
+  // kubectl prints versions as v1.34.7.
+  const [, kubernetes, name, version] = /^v?([^,:\s]+)\s*,\s*([^,:\s]+)\s*:\s*([^,:\s]+)$/i.exec(text.trim()) ?? [];
   if (kubernetes !== undefined && name !== undefined && version !== undefined) return { kubernetes, image: { name, version } };
   throw new Problem('USAGE', {
     where: `kubectl inplace path --${flag}`,

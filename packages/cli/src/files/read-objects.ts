@@ -39,6 +39,14 @@ export async function readObjects(source: Source, path: string): Promise<readonl
   });
 }
 
+/** Every object of several files or folders. */
+export async function readFiles(source: Source, paths: readonly string[]): Promise<readonly FileObject[]> {
+  const files: (readonly FileObject[])[] = [];
+  // One after the other: stdin can be read only once, and messages keep the order of the files.
+  for (const path of paths) files.push(await readObjects(source, path));
+  return files.flat();
+}
+
 /** The only object of a file. */
 export async function readObject(source: Source, path: string): Promise<FileObject> {
   const [object, second] = await readObjects(source, path);

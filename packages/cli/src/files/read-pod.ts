@@ -3,7 +3,7 @@ import { checkStructure } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { Problem } from '../problem/problem.js';
 import { isRecord } from './is-record.js';
-import { readObject } from './read-objects.js';
+import { readObjects } from './read-objects.js';
 
 /** Where objects that make pods keep their template. */
 const templatePaths = [
@@ -18,8 +18,16 @@ const templatePaths = [
  * @throws Problem `NO_POD`, `STRUCTURE`, or what reading throws.
  */
 export async function readPod(call: Pick<Call, 'stdin'>, path: string): Promise<Pod> {
-  const { value, where } = await readObject(call, path);
-  const at = value['kind'] === 'Pod' ? [] : templatePaths.find((steps) => isRecord(inside(value, steps)));
+  const objects = await readObjects(call, path);
+  const [{ value, where } = objects[0], second] = objects.filter((object) => podIn(object.value) !== undefined);
+  if (second !== undefined) {
+    throw new Problem('SEVERAL_OBJECTS', {
+      where: second.where(),
+      detail: 'the file holds more than one workload',
+      help: 'give a file with one',
+    });
+  }
+  const at = podIn(value);
   if (at === undefined)
     throw new Problem('NO_POD', {
       where: where(),
@@ -32,6 +40,9 @@ export async function readPod(call: Pick<Call, 'stdin'>, path: string): Promise<
   const field = [...at, error.field].join('.');
   throw new Problem('STRUCTURE', { where: `${where(field)} ${field}`, detail: error.detail, help: 'correct the object' });
 }
+
+const podIn = (value: Readonly<Record<string, unknown>>): readonly string[] | undefined =>
+  value['kind'] === 'Pod' ? [] : templatePaths.find((steps) => isRecord(inside(value, steps)));
 
 const inside = (value: unknown, steps: readonly string[]): unknown =>
   steps.reduce((at: unknown, step) => (isRecord(at) ? at[step] : undefined), value);

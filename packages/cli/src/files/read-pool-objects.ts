@@ -1,9 +1,10 @@
 import type { Machine, MachineDeployment, MachineSet, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import type { PoolObjects } from '@gardener-inplace/state-machine';
-import { checkStructure, type StructureKind } from '@gardener-inplace/validation';
+import type { StructureKind } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
-import { Problem } from '../problem/problem.js';
-import { readObjects } from './read-objects.js';
+import { tell } from '../output/harmless.js';
+import { kindError, kindOf, typed } from './kinds.js';
+import { readFiles } from './read-objects.js';
 
 const kinds = [
   'MachineDeployment',
@@ -19,7 +20,7 @@ const kinds = [
  *
  * @throws Problem `STRUCTURE` for an object that is not what its kind says, or what reading throws.
  */
-export async function readPoolObjects(call: Pick<Call, 'stdin'>, paths: readonly string[]): Promise<PoolObjects> {
+export async function readPoolObjects(call: Pick<Call, 'stdin' | 'stderr'>, paths: readonly string[]): Promise<PoolObjects> {
   const found: Record<(typeof kinds)[number], unknown[]> = {
     MachineDeployment: [],
     MachineSet: [],
@@ -28,15 +29,12 @@ export async function readPoolObjects(call: Pick<Call, 'stdin'>, paths: readonly
     Pod: [],
     PodDisruptionBudget: [],
   };
-  for (const path of paths) {
-    for (const { value, where } of await readObjects(call, path)) {
-      const kind = kinds.find((name) => name === value['kind']);
-      if (kind === undefined) continue;
-      const [error] = checkStructure(kind, value, { unknownFields: 'ignore' });
-      if (error !== undefined)
-        throw new Problem('STRUCTURE', { where: `${where(error.field)} ${error.field}`, detail: error.detail, help: 'correct the object' });
-      found[kind].push(value);
-    }
+  for (const object of await readFiles(call, paths)) {
+    const stated = kindOf(object.value);
+    const kind = kinds.find((name) => name === stated);
+    if (kind !== undefined) found[kind].push(typed(object, kind));
+    const error = stated === undefined ? kindError(object.value) : undefined;
+    if (error !== undefined) tell(call.stderr, `warning: ${object.where('kind')}: skipping the object: kind: ${error.detail}`);
   }
   return {
     deployments: found.MachineDeployment as readonly MachineDeployment[],

@@ -11,6 +11,9 @@ export type Block = Table | readonly string[];
 
 export const table = (titles: Table['titles'], rows: Table['rows']): Table => ({ titles, rows });
 
+/** Lines under a title; nothing if there are no lines. */
+export const section = (title: string, lines: readonly string[]): readonly Block[] => (lines.length === 0 ? [] : [[title, ...lines]]);
+
 export const isTable = (block: Block): block is Table => 'titles' in block;
 
 /** Lines as they are shown. */

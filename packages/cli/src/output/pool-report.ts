@@ -52,7 +52,7 @@ const poolCells = ({ pool, orchestration, report }: ReportedPool): readonly (str
 ];
 
 const nodeCells = ({ pool }: ReportedPool, report: NodeReport, isWide: boolean): readonly string[] => [
-  report.node,
+  report.missingNode ?? report.node,
   pool,
   ...(isWide ? [report.zone, report.machine] : []),
   report.phase,

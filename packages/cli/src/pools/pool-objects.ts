@@ -1,7 +1,8 @@
-import type { Node, Pod } from '@gardener-inplace/api';
-import { type Leader, type NamedPool, poolSnapshots } from '@gardener-inplace/state-machine';
+import { marks, type Node, type Pod } from '@gardener-inplace/api';
+import { type Leader, type NamedPool, type PoolObjects, poolSnapshots } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
+import { tell } from '../output/harmless.js';
 
 /** The client is loaded only where a cluster is asked. */
 const cluster = () => import('../cluster/from-cluster.js');
@@ -13,10 +14,27 @@ const cluster = () => import('../cluster/from-cluster.js');
  */
 export async function poolsOf(call: Call): Promise<readonly NamedPool[]> {
   const { filename } = call.flags;
-  const pools =
-    filename === undefined ? await (await cluster()).poolsFromCluster(call) : poolSnapshots(await readPoolObjects(call, filename));
-  if (pools.length === 0) call.stderr.write('no pool is updated in place here\n');
+  const objects = filename && (await readPoolObjects(call, filename));
+  const pools = objects ? poolSnapshots(objects) : await (await cluster()).poolsFromCluster(call);
+  const missing = objects && whatIsMissing(objects);
+  if (missing !== undefined) tell(call.stderr, `note: ${missing}`);
+  else if (pools.length === 0) call.stderr.write('no pool is updated in place here\n');
   return pools;
+}
+
+const whereNodesAre = "Nodes are in the Shoot's cluster: add `kubectl get nodes,pods,pdb -A -o yaml` from there with another -f";
+const whereMachinesAre = 'Add `kubectl get machinedeployments,machinesets,machines -o yaml` from the seed with another -f';
+
+/** Gardener keeps machines and nodes in two clusters, so one dump never has both. */
+function whatIsMissing({ deployments, machineSets, machines, nodes }: PoolObjects): string | undefined {
+  if (deployments.length === 0) return `the files hold no MachineDeployment. ${whereMachinesAre}; for a Shoot, use impact or validate`;
+  if (machineSets.length === 0) return `the files hold no MachineSet. ${whereMachinesAre}`;
+  if (machines.length === 0) return `the files hold no Machine. ${whereMachinesAre}`;
+  const present = new Set(nodes.map(({ metadata }) => metadata?.name));
+  const absent = machines.flatMap(({ metadata }) => metadata?.labels?.[marks.machineNode] || []).filter((name) => !present.has(name));
+  if (absent.length === 0) return undefined;
+  const names = `${absent.slice(0, 5).join(', ')}${absent.length > 5 ? ` and ${absent.length - 5} more` : ''}`;
+  return `the files hold no Node for ${names}, so these machines count as away. ${whereNodesAre}`;
 }
 
 /** Nodes alone, and pods where asked for: the clusters that they are in may hold no machines. */
@@ -27,6 +45,7 @@ export async function nodesAndPods(
   const { filename } = call.flags;
   if (filename === undefined) return (await cluster()).nodesFromCluster(call, wantsPods);
   const { nodes, pods = [] } = await readPoolObjects(call, filename);
+  if (nodes.length === 0) tell(call.stderr, `note: the files hold no Node. ${whereNodesAre}`);
   return { nodes, pods };
 }
 

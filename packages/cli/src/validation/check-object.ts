@@ -3,25 +3,24 @@ import {
   type MachineDeployment,
   type NamespacedCloudProfile,
   type OperatingSystemConfig,
-  schemas,
-  type Shoot,
   type Worker,
 } from '@gardener-inplace/api';
 import {
-  admitShoot,
   checkStructure,
-  defaultShoot,
   type FieldError,
   type StructureKind,
   validateCloudProfile,
   validateMachineDeployment,
   validateNamespacedCloudProfile,
   validateOperatingSystemConfig,
-  validateShootCreate,
-  validateShootUpdate,
   validateWorkerResource,
-  type ValidationOptions,
+  type JudgeShootOptions,
 } from '@gardener-inplace/validation';
+import { reviewShoot } from '@gardener-inplace/worker-pool';
+import { kindError, kindOf, typed } from '../files/kinds.js';
+import type { FileObject } from '../files/read-objects.js';
+import type { Profiles } from '../shoots/profiles.js';
+import { withoutProfile } from '../shoots/shoot-files.js';
 
 type Plain = Readonly<Record<string, unknown>>;
 
@@ -29,20 +28,21 @@ export interface Checked {
   /** How far the check went: `structure` where rules would say more, had they what they need. */
   readonly depth: 'nothing' | 'structure' | 'rules';
   readonly errors: readonly FieldError[];
+  /** What was not checked, and why. */
+  readonly note?: string;
 }
 
 interface Request {
   readonly object: unknown;
   readonly old: unknown;
   readonly profile: CloudProfile | undefined;
-  readonly options: ValidationOptions;
+  readonly options: JudgeShootOptions;
 }
 
 type Check = (request: Request) => readonly FieldError[] | undefined;
 
 /** Rules by kind; undefined where what they need is not given. Each kind's objects have its structure by then. */
 const rules: Partial<Readonly<Record<StructureKind, Check>>> = {
-  Shoot: ({ object, old, profile, options }) => checkShoot(object as Shoot, old as Shoot | undefined, profile, options),
   CloudProfile: ({ object, options }) => validateCloudProfile(object as CloudProfile, options),
   NamespacedCloudProfile: ({ object, old, profile, options }) =>
     profile &&
@@ -60,34 +60,25 @@ const rules: Partial<Readonly<Record<StructureKind, Check>>> = {
 };
 
 /** Structure first, then rules: a rule reads a field of the wrong type as absent. Unknown fields are reported. */
-export function checkObject(object: Plain, old: Plain | undefined, profile: CloudProfile | undefined, options: ValidationOptions): Checked {
-  const kind = structureKindOf(object);
-  if (kind === undefined) return { depth: 'nothing', errors: [] };
+export function checkObject(object: Plain, stored: FileObject | undefined, profiles: Profiles, options: JudgeShootOptions): Checked {
+  const kind = kindOf(object);
+  if (kind === undefined) {
+    const error = kindError(object);
+    return error ? { depth: 'nothing', errors: [error] } : { depth: 'nothing', errors: [], note: 'this kind is not checked' };
+  }
+  const old: unknown = stored && typed(stored, kind);
+  if (kind === 'Shoot') {
+    const cloudProfile = profiles.ofShoot(object);
+    const { allowed, errors, unresolved } = reviewShoot({ old, shoot: object, cloudProfile }, options);
+    return { depth: 'rules', errors, ...(allowed && cloudProfile === undefined && { note: withoutProfile(unresolved) }) };
+  }
   const structure = checkStructure(kind, object);
   if (structure.length > 0) return { depth: 'rules', errors: structure };
   const check = rules[kind];
+  const profile = kind === 'NamespacedCloudProfile' ? profiles.parentOf(object) : undefined;
   const errors = check === undefined ? [] : check({ object, old, profile, options });
-  return errors === undefined ? { depth: 'structure', errors: [] } : { depth: 'rules', errors };
-}
-
-/** As the server does: defaults first, then what the Shoot says, then what the CloudProfile offers. */
-function checkShoot(
-  given: Shoot,
-  givenOld: Shoot | undefined,
-  cloudProfile: CloudProfile | undefined,
-  options: ValidationOptions,
-): readonly FieldError[] {
-  const shoot = defaultShoot(given);
-  const old = givenOld && defaultShoot(givenOld);
-  const errors = old === undefined ? validateShootCreate(shoot, options) : validateShootUpdate(old, shoot, options);
-  if (cloudProfile === undefined) return errors;
-  const request =
-    old === undefined ? { operation: 'create' as const, shoot, cloudProfile } : { operation: 'update' as const, old, shoot, cloudProfile };
-  return [...errors, ...admitShoot(request, options)];
+  if (errors !== undefined) return { depth: 'rules', errors };
+  return { depth: 'structure', errors: [], note: 'only the structure is checked; its parent is needed too (--cloudprofile)' };
 }
 
 const before = <T>(old: T | undefined): { readonly old?: T } => (old === undefined ? {} : { old });
-
-/** Kinds whose structure is known. */
-const structureKindOf = ({ kind }: Plain): StructureKind | undefined =>
-  typeof kind === 'string' && Object.hasOwn(schemas, kind) ? (kind as StructureKind) : undefined;

@@ -1,15 +1,34 @@
 import { isRecord } from '../files/is-record.js';
+import type { FileObject } from '../files/read-objects.js';
 
-type Plain = Readonly<Record<string, unknown>>;
+/** Parts that an object leaves out are empty. */
+export interface Identity {
+  readonly kind: string;
+  readonly namespace: string;
+  readonly name: string;
+}
 
-const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
+/** The string at a path of an unchecked object, or an empty one. */
+export function stringAt(object: unknown, ...path: readonly string[]): string {
+  const value = path.reduce((parent, name) => (isRecord(parent) ? parent[name] : undefined), object);
+  return typeof value === 'string' ? value : '';
+}
 
-const metadataOf = ({ metadata }: Plain): Plain => (isRecord(metadata) ? metadata : {});
+export const identityOf = (object: unknown): Identity => ({
+  kind: stringAt(object, 'kind'),
+  namespace: stringAt(object, 'metadata', 'namespace'),
+  name: stringAt(object, 'metadata', 'name'),
+});
 
-/** The same for two versions of one object. */
-export const identityOf = (object: Plain): string =>
-  [object['kind'], metadataOf(object)['namespace'], metadataOf(object)['name']].map(textOf).join('/');
+/** Manifests often leave the namespace to `kubectl -n`, so a missing one matches any, as long as only one object fits. */
+export function findObject(objects: readonly FileObject[], { kind, namespace, name }: Identity): FileObject | undefined {
+  const namesakes = objects.filter(({ value }) => value['kind'] === kind && identityOf(value).name === name);
+  const within = (wanted: string): FileObject | undefined => namesakes.find(({ value }) => identityOf(value).namespace === wanted);
+  return within(namespace) ?? within('') ?? (namespace === '' && namesakes.length === 1 ? namesakes[0] : undefined);
+}
 
 /** As kubectl names objects: `shoot/demo`. */
-export const nameOf = (object: Plain): string =>
-  `${textOf(object['kind']).toLowerCase() || 'object'}/${textOf(metadataOf(object)['name']) || '<unnamed>'}`;
+export function nameOf(object: unknown): string {
+  const { kind, name } = identityOf(object);
+  return `${kind.toLowerCase() || 'object'}/${name || '<unnamed>'}`;
+}

@@ -1,12 +1,12 @@
 import type { Vocabulary } from '@gardener-inplace/api';
-import type { ValidationOptions } from '@gardener-inplace/validation';
+import type { JudgeShootOptions } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import type { FlagName } from '../command-line/flags.js';
 import { nowOf } from '../surroundings.js';
 import { Problem } from '../problem/problem.js';
 
 /** How the rules are to be applied, from the flags. */
-export function ruleOptions(call: Call): ValidationOptions {
+export function ruleOptions(call: Call): JudgeShootOptions {
   return {
     featureGates: { InPlaceNodeUpdates: inPlaceGate(call) },
     vocabulary: vocabularyOf(call),

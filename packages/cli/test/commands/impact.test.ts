@@ -45,7 +45,7 @@ describe('impact', () => {
 
   it('says what is left unchecked without a CloudProfile', async () => {
     expect((await withFixtures(['impact', '--old', 'shoot.yaml', '--new', 'shoot-next.yaml'])).stderr).toBe(
-      'note: without --cloudprofile nobody checks whether the images are offered\n',
+      'note: add --cloudprofile to check that the versions, images and machine types are offered\n',
     );
   });
 

@@ -5,12 +5,14 @@ import { lines } from '../run-command.js';
 /** How a rule is worded is its package's business. */
 const withoutWords = (text: string): string => text.replaceAll(/^([^ ]+: [^ ]+:) .*( \(.*\))$/gm, '$1 …$2');
 
+const limits = expect.stringMatching(/^note: not checked: .*networking.*\n$/);
+
 describe('validate', () => {
   it('says which objects are valid', async () => {
     expect(await withFixtures(['validate', '-f', 'shoot.yaml', '-f', 'cloudprofile.yaml', '--cloudprofile', 'cloudprofile.yaml'])).toEqual({
       code: 0,
       stdout: lines('shoot/demo valid', 'cloudprofile/metal valid'),
-      stderr: '',
+      stderr: limits,
     });
   });
 
@@ -23,7 +25,7 @@ describe('validate', () => {
       {
         code: 0,
         stdout: 'shoot/demo valid\n',
-        stderr: '',
+        stderr: limits,
       },
     );
   });

@@ -1,6 +1,8 @@
+import { marks } from '@gardener-inplace/api';
 import { startingTaint } from '../machine/taints.js';
 import { budgetOf } from './budget.js';
 import { nameOf } from './decision.js';
+import type { Reason } from './drain-reason.js';
 import type { ResolvedPolicy } from './policy.js';
 import { hasSlot, type Member, type PoolView } from './view.js';
 
@@ -32,6 +34,15 @@ export function whatSurgeLacks(view: PoolView): string {
   if (lacking.length === 0) return 'surge machines come first and are still to be made';
   const named = lacking.slice(0, namedAtMost).map((member) => `${nameOf(member.node ?? member.machine)} (${whyDown(member)})`);
   return `surge machines come first; not available: ${named.join(', ')}`;
+}
+
+/** The node that a machine names, if its Node object is not among the objects. */
+export const missingNodeOf = ({ node, machine }: Member): string | undefined =>
+  node === undefined ? machine.metadata?.labels?.[marks.machineNode] || undefined : undefined;
+
+export function whyNoNode(member: Member): Reason {
+  const name = missingNodeOf(member);
+  return ['NODE_MISSING', name === undefined ? 'the machine has no node yet' : `the Node object ${name} was not found`];
 }
 
 function whyDown({ node, machine, isReady }: Member): string {

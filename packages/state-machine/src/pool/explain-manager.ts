@@ -1,4 +1,5 @@
 import { marks } from '@gardener-inplace/api';
+import { whyNoNode } from './away.js';
 import { atLeastOne, limitsOf } from './fenceposts.js';
 import { nameOf } from './decision.js';
 import type { Reason } from './drain-reason.js';
@@ -42,7 +43,7 @@ export function managerStop(view: PoolView): SelectionStop | undefined {
 /** What a node waits for where machine-controller-manager leads. */
 export function managerReason(member: Member): Reason {
   const { phase, group, isUpdated, state, node } = member;
-  if (node === undefined || state === undefined) return ['NODE_MISSING', 'the machine has no node yet'];
+  if (node === undefined || state === undefined) return whyNoNode(member);
   if (member.isGoing) return ['DELETION', 'its machine is being deleted'];
   switch (phase) {
     case 'Idle':

@@ -6,7 +6,7 @@ import type { Unreadable } from '../readable/shape.js';
 import { isMoving, podName } from '../drain/pods.js';
 import { isHealthy } from '../machine/health.js';
 import { taintOfUpdate } from '../machine/taints.js';
-import { whatSurgeLacks, whoIsAway } from './away.js';
+import { missingNodeOf, whatSurgeLacks, whoIsAway, whyNoNode } from './away.js';
 import { type Budget, budgetOf, isLeaving } from './budget.js';
 import { nameOf } from './decision.js';
 import { whoseAreNotStarting } from './nothing-starts.js';
@@ -29,6 +29,8 @@ import { type PoolWarning, warningsOf } from './warnings.js';
 /** Where one node stands and what it waits for. */
 export interface NodeReport {
   readonly node: string;
+  /** The node that the machine names, if its Node object was not found; `node` is then empty. */
+  readonly missingNode?: string;
   readonly machine: string;
   readonly zone: string;
   readonly phase: Phase;
@@ -97,8 +99,10 @@ const nobodyLeads: PoolWarning = {
 function report(member: Member, context: StepContext, stopped: Reason | undefined): NodeReport {
   const isManaged = context.view.snapshot.leader === 'machine-controller-manager';
   const [waitsFor, detail] = isManaged ? managerReason(member) : reason(member, context, stopped);
+  const missingNode = missingNodeOf(member);
   return {
     node: member.node === undefined ? '' : nameOf(member.node),
+    ...(missingNode !== undefined && { missingNode }),
     machine: nameOf(member.machine),
     zone: member.zone,
     phase: member.phase,
@@ -132,7 +136,7 @@ function reason(member: Member, context: StepContext, stopped: Reason | undefine
   const { node, state, phase, isUpdated, group } = member;
   const blocked = healthOf(context, member)?.blocked;
   if (blocked !== undefined) return ['REPLACEMENT_BLOCKED', blocked];
-  if (node === undefined || state === undefined) return ['NODE_MISSING', 'the machine has no node yet'];
+  if (node === undefined || state === undefined) return whyNoNode(member);
   if (member.isGoing) return ['DELETION', 'its machine is being deleted'];
   if (isUpdatedByGardenlet(node)) return ['GARDENLET', 'gardenlet updates the node by itself'];
   if (phase === 'Idle' && isUpdated) return ['DONE', 'runs the wanted template'];

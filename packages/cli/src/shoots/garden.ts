@@ -1,0 +1,83 @@
+import { type CloudProfile, type NamespacedCloudProfile, resources, type Shoot } from '@gardener-inplace/api';
+import { isKubeError } from '@gardener-inplace/kube-runtime';
+import { asUpdateOf, type FieldError } from '@gardener-inplace/validation';
+import { type Cluster, withCluster } from '../cluster/cluster.js';
+import type { Call } from '../command-line/command.js';
+import { Problem } from '../problem/problem.js';
+import { profileReference } from './profiles.js';
+import { refusalOf } from './refusal.js';
+
+/** What the garden's API server says about a manifest. */
+export interface DryRun {
+  readonly namespace: string;
+  /** Undefined if the Shoot doesn't exist yet. */
+  readonly old: Shoot | undefined;
+  /** As the server would store it, or the manifest if the server refused. */
+  readonly shoot: Shoot;
+  readonly errors: readonly FieldError[];
+  /** Read after a refusal, to complete the manifest in the server's place. */
+  readonly cloudProfile?: CloudProfile | undefined;
+}
+
+/** gardenlet updates the status of a Shoot every few seconds while it reconciles. */
+const attempts = 5;
+
+/** Lets the server complete and judge a manifest. Nothing is stored. */
+export const dryRun = (call: Call, name: string, manifest: Shoot): Promise<DryRun> =>
+  withCluster(call, async (cluster) => {
+    const namespace = manifest.metadata?.namespace || (cluster.namespace ?? 'default');
+    const shoot = { ...manifest, metadata: { ...manifest.metadata, namespace } };
+    const options = { ...cluster.options, dryRun: true, fieldValidation: 'Strict' } as const;
+    for (let attempt = 1; ; attempt += 1) {
+      const old = await storedShoot(cluster, namespace, name);
+      try {
+        const completed = await (old === undefined
+          ? cluster.control.create<Shoot>(resources.shoots, shoot, options)
+          : cluster.control.replace(resources.shoots, asUpdateOf(old, shoot), options));
+        return { namespace, old, shoot: completed, errors: [] };
+      } catch (error) {
+        if (!isKubeError(error)) throw error;
+        if (error.code === 409 && attempt < attempts) continue;
+        if (error.code === 404) throw notInGarden(namespace, name, error.message);
+        const errors = refusalOf(error);
+        if (errors === undefined) throw error;
+        return { namespace, old, shoot, errors, cloudProfile: await profileOf(cluster, shoot).catch(() => undefined) };
+      }
+    }
+  });
+
+export const shootFromGarden = (call: Call, name: string): Promise<Shoot> =>
+  withCluster(call, async (cluster) => {
+    const namespace = cluster.namespace ?? 'default';
+    const shoot = await storedShoot(cluster, namespace, name);
+    if (shoot === undefined) throw notInGarden(namespace, name, 'there is no such Shoot');
+    return shoot;
+  });
+
+export const profileFromGarden = (call: Call, shoot: Shoot): Promise<CloudProfile> =>
+  withCluster(call, (cluster) => profileOf(cluster, shoot));
+
+const storedShoot = ({ control, options }: Cluster, namespace: string, name: string): Promise<Shoot | undefined> =>
+  control.get<Shoot>(resources.shoots, { namespace, name }, options).catch((error: unknown) => {
+    if (isKubeError(error) && error.code === 404) return undefined;
+    throw error;
+  });
+
+async function profileOf({ control, options }: Cluster, shoot: Shoot): Promise<CloudProfile> {
+  const { kind, namespace, name } = profileReference(shoot);
+  if (kind !== 'NamespacedCloudProfile') return control.get<CloudProfile>(resources.cloudProfiles, { name }, options);
+  const { status } = await control.get<NamespacedCloudProfile>(resources.namespacedCloudProfiles, { namespace, name }, options);
+  if (status?.cloudProfileSpec) return { spec: status.cloudProfileSpec };
+  throw new Problem('PROFILE_UNKNOWN', {
+    where: `namespacedcloudprofile ${namespace}/${name}`,
+    detail: 'Gardener has not merged the profile with its parent yet',
+    help: 'try again in a moment',
+  });
+}
+
+const notInGarden = (namespace: string, name: string, detail: string): Problem =>
+  new Problem('SHOOT_UNKNOWN', {
+    where: `shoot ${namespace}/${name}`,
+    detail,
+    help: "check the project's namespace (-n), and use the kubeconfig of the garden, not that of the Shoot",
+  });

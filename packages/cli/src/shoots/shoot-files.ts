@@ -1,0 +1,54 @@
+import type { Call } from '../command-line/command.js';
+import { ofKind } from '../files/kinds.js';
+import type { FileObject } from '../files/read-objects.js';
+import { Problem } from '../problem/problem.js';
+import { findObject, identityOf } from '../validation/identity.js';
+
+const namesOf = (shoots: readonly FileObject[]): string =>
+  shoots
+    .slice(0, 20)
+    .map(({ value }) => [identityOf(value).namespace, identityOf(value).name].filter(Boolean).join('/'))
+    .join(', ');
+
+/**
+ * The Shoot of that name, or the only one.
+ *
+ * @throws Problem `WRONG_KIND`, `SHOOT_UNKNOWN`, `SEVERAL_OBJECTS`.
+ */
+export function chooseShoot({ command, flags }: Call, objects: readonly FileObject[], name: string | undefined): FileObject {
+  const shoots = ofKind(objects, 'Shoot');
+  const [shoot, second] = shoots.filter(({ value }) => {
+    const identity = identityOf(value);
+    return (name ?? identity.name) === identity.name && ['', flags.namespace ?? identity.namespace].includes(identity.namespace);
+  });
+  if (shoot !== undefined && second === undefined) return shoot;
+  throw new Problem(shoot === undefined ? 'SHOOT_UNKNOWN' : 'SEVERAL_OBJECTS', {
+    where: (second ?? shoots[0]).where(),
+    detail: `${shoot === undefined ? 'no Shoot has that name and namespace' : 'there are several Shoots'}; the files hold ${namesOf(shoots)}`,
+    help: `name one: kubectl inplace ${command} SHOOT -n NAMESPACE`,
+  });
+}
+
+/**
+ * The earlier form of a Shoot: the one of the same name, or the only one.
+ *
+ * @throws Problem `WRONG_KIND`, `SHOOT_UNKNOWN`.
+ */
+export function earlierShoot({ flags }: Call, objects: readonly FileObject[], shoot: FileObject): FileObject {
+  const shoots = ofKind(objects, 'Shoot');
+  const wanted = identityOf(shoot.value);
+  const found = shoots.length === 1 ? shoots[0] : findObject(shoots, { ...wanted, namespace: flags.namespace ?? wanted.namespace });
+  if (found !== undefined) return found;
+  throw new Problem('SHOOT_UNKNOWN', {
+    where: shoots[0].where(),
+    detail: `no single old Shoot matches ${namesOf([shoot])}; the file holds ${namesOf(shoots)}`,
+    help: 'give the stored Shoot with --old, or its namespace with -n',
+  });
+}
+
+/** What a verdict without a CloudProfile leaves open. */
+export function withoutProfile(unresolved: readonly string[]): string {
+  const fields = `${unresolved.slice(0, 3).join(', ')}${unresolved.length > 3 ? ` and ${unresolved.length - 3} more` : ''}`;
+  const filled = unresolved.length === 0 ? '' : `the server completes ${fields} from the CloudProfile; `;
+  return `${filled}add --cloudprofile to check that the versions, images and machine types are offered`;
+}

@@ -1,0 +1,153 @@
+import { describe, expect, it } from '@jest/globals';
+import { lines } from '../run-command.js';
+import { onImage, profile, shoot, withFiles } from '../shoots.js';
+
+const minor = { kubernetes: { version: '1.34.2' } };
+const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'keys' } };
+const other = { ...shoot(), metadata: { name: 'blog', namespace: 'garden-dev' } };
+const updating = { ...shoot(), status: { inPlaceUpdates: { pendingWorkerUpdates: { autoInPlaceUpdate: ['a'] } } } };
+const stored = (kubelet: object = {}) =>
+  shoot({
+    kubernetes: { version: '1.33.4', kubelet: { kubeReserved: { cpu: '80m', memory: '1Gi', pid: '20k' }, failSwapOn: true, ...kubelet } },
+  });
+
+describe('validate and impact', () => {
+  it.each([
+    ['a version that is not offered', shoot(), shoot({ kubernetes: { version: '1.34.9' } }), 1],
+    ['a misspelt field', shoot(), shoot({}, { maxUnavailabel: 1 }), 1],
+    ['a pool that is being updated', updating, shoot(minor), 1],
+    ['the same, with the namespace left out', updating, { ...shoot(minor), metadata: { name: 'shop' } }, 1],
+    ['an image that is left out', shoot(), shoot({}, { machine: { type: 'large' } }), 0],
+    ['the beginnings of versions', shoot(), shoot({ kubernetes: { version: '1.34' } }, onImage('11')), 0],
+  ])('agree about %s', async (_, old, changed, code) => {
+    const files = ['-f', [secret, changed], '--old', [other, old], '--cloudprofile', [profile('aws'), profile()]];
+    const answers = [await withFiles('validate', ...files), await withFiles('impact', ...files)];
+    expect(answers).toMatchObject([{ code }, { code, stderr: '' }]);
+  });
+});
+
+describe('impact', () => {
+  it.each([
+    ['defaults of the server', stored(), shoot(), /untouched +false +true +<none>/],
+    ['a setting that is taken out', stored({ cpuManagerPolicy: 'static' }), shoot(), /inPlaceAuto +true +true +cpuManagerPolicy$/m],
+    ["the provider's settings", shoot(), shoot({}, { providerConfig: { iops: 1 } }), /extension decides[^]*workers\[0\]\.providerConfig/],
+  ])('judges %s', async (_, old, changed, row) => {
+    expect((await withFiles('impact', '--old', [old], '--new', [changed])).stdout).toMatch(row);
+  });
+
+  it('asks which of several Shoots is meant', async () => {
+    const files = ['--old', [shoot(), other], '--new', [shoot(minor), other]];
+    expect((await withFiles('impact', ...files)).stderr).toContain('several Shoots; the files hold garden-dev/shop, garden-dev/blog');
+    expect((await withFiles('impact', 'shop', ...files)).stdout).toContain('kubernetesMinor');
+  });
+});
+
+describe('profiles', () => {
+  const longer = {
+    ...profile(),
+    kind: 'NamespacedCloudProfile',
+    metadata: { name: 'longer', namespace: 'garden-dev' },
+    spec: {
+      parent: { kind: 'CloudProfile', name: 'metal' },
+      machineImages: [{ name: 'os', versions: [{ version: '9.0.0', expirationDate: '2030-01-01T00:00:00Z' }] }],
+    },
+  };
+  const onLonger = shoot({ cloudProfile: { kind: 'NamespacedCloudProfile', name: 'longer' } }, onImage('9.0.0'));
+
+  it.each([
+    ['merged with their parent', onLonger, [longer, profile()], 0, 'shoot/shop valid'],
+    ['of no use without the parent', onLonger, [longer], 1, 'its parent, CloudProfile metal, with a second'],
+    ['not replaced by the parent in silence', onLonger, [profile()], 1, 'warning: NamespacedCloudProfile longer is named'],
+    ['used under another name with a warning', shoot(), [profile('aws')], 0, 'CloudProfile metal is named, but CloudProfile aws was given'],
+    ['not guessed among several', shoot(), [profile('aws'), profile('gcp')], 1, 'CloudProfile metal was not found'],
+  ])('are %s', async (_, manifest, profiles, code, text) => {
+    const answer = await withFiles('validate', [manifest], ...profiles.flatMap((each) => ['--cloudprofile', [each]]));
+    expect([answer.code, answer.stdout + answer.stderr]).toEqual([code, expect.stringContaining(text)]);
+  });
+
+  it('are found beside the Shoot', async () => {
+    expect((await withFiles('validate', [profile(), shoot({}, onImage('9.0.0'))])).stdout).toContain('expired');
+  });
+
+  it('are chosen by name for a path, whose versions may be typed as kubectl prints them', async () => {
+    const words = ['--cloudprofile', [profile('aws'), profile()], '--from', 'v1.33.4, os:10.1.0', '--to', ' v1.34.2 ,os: 11.0.0'];
+    expect((await withFiles('path', ...words)).stderr).toContain('there are several profiles');
+    expect((await withFiles('path', 'metal', ...words)).stdout).toMatch(/^1 +1\.34\.2 +os:11\.0\.0 .* true$/m);
+  });
+});
+
+describe('the kind of an object', () => {
+  it.each(['shoot', 'SHOOT', 'Shoots', 'Shot', 'Sohot', 'Shoot '])('is a typo as %j', async (kind) => {
+    expect(await withFiles('validate', [{ ...shoot(), kind }])).toMatchObject({
+      code: 1,
+      stdout: expect.stringContaining('did you mean Shoot?'),
+    });
+  });
+
+  it('must be there', async () => {
+    expect(await withFiles('validate', [{ ...shoot(), kind: undefined }])).toMatchObject({
+      code: 1,
+      stdout: expect.stringContaining('kind: must be set'),
+    });
+  });
+
+  it.each([
+    ['cluster.x-k8s.io/v1beta1', 'Machine'],
+    ['core.gardener.cloud/v1beta1', 'Seed'],
+  ])('is left alone for %s %s', async (apiVersion, kind) => {
+    expect(await withFiles('validate', [{ apiVersion, kind }])).toMatchObject({ code: 0, stderr: expect.stringContaining('not checked') });
+  });
+});
+
+describe('files that hold only a part', () => {
+  const template = { metadata: { labels: { name: 'a' } }, spec: { class: { kind: 'MachineClass', name: 'a' } } };
+  const spec = { replicas: 1, selector: { matchLabels: { name: 'a' } }, template };
+  const ownedBy = (kind: string, uid: string) => ({
+    ownerReferences: [{ apiVersion: 'machine.sapcloud.io/v1alpha1', kind, name: uid, uid, controller: true }],
+  });
+  const seed = [
+    { kind: 'MachineDeployment', metadata: { name: 'a', uid: 'a' }, spec: { ...spec, strategy: { type: 'InPlaceUpdate' } } },
+    { kind: 'MachineSet', metadata: { name: 'b', uid: 'b', labels: { name: 'a' }, ...ownedBy('MachineDeployment', 'a') }, spec },
+    {
+      kind: 'Machine',
+      metadata: { name: 'c', uid: 'c', labels: { name: 'a', node: 'rack-7' }, ...ownedBy('MachineSet', 'b') },
+      spec: template.spec,
+    },
+  ];
+
+  it.each([
+    ['plan', [shoot()], 'no MachineDeployment'],
+    ['simulate', seed.slice(0, 1), 'no MachineSet'],
+    ['status', seed, 'no Node for rack-7'],
+    ['lint', seed, 'no Node.'],
+  ])('make %s name what is missing', async (command, objects, missing) => {
+    expect((await withFiles(command, '-f', objects)).stderr).toContain(`the files hold ${missing}`);
+  });
+
+  it('still show the names of the nodes', async () => {
+    expect((await withFiles('status', '-f', seed)).stdout).toMatch(/^rack-7 .* the Node object rack-7 was not found$/m);
+  });
+});
+
+describe('next', () => {
+  it('shows each version with its update', async () => {
+    const manifest = shoot({ maintenance: { timeWindow: { begin: '220000+0100', end: '230000+0100' } } });
+    expect(await withFiles('next', [manifest], '--cloudprofile', [profile()])).toEqual({
+      code: 0,
+      stderr: '',
+      stdout: lines(
+        'POOL              COMPONENT    VERSION   NEXT     WHEN                            BECAUSE',
+        '(control plane)   kubernetes   1.33.4    <none>   <none>                          no update is due',
+        'a                 kubernetes   1.33.4    <none>   <none>                          no update is due',
+        'a                 os           10.1.0    11.0.0   2026-11-30 21:00 to 22:00 UTC   automatic update',
+      ),
+    });
+  });
+
+  it('needs the profile of a file', async () => {
+    expect(await withFiles('next', '-f', [shoot()])).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('--cloudprofile FILE is missing'),
+    });
+  });
+});
