@@ -1,5 +1,6 @@
 import { parseArgs } from 'node:util';
 import { features } from './features/features.js';
+import { garden } from './garden/garden.js';
 import { whyNoGo } from './harness/go-program.js';
 import type { Effort, Outcome } from './outcome.js';
 import { validation } from './validation/validation.js';
@@ -7,17 +8,18 @@ import { validation } from './validation/validation.js';
 interface Subject {
   readonly name: string;
   readonly count: number;
-  readonly run: (effort: Effort) => readonly Outcome[];
+  readonly run: (effort: Effort) => readonly Outcome[] | Promise<readonly Outcome[]>;
 }
 
 const subjects: readonly Subject[] = [
   { name: 'features', count: 100_000, run: features },
   { name: 'validation', count: 20_000, run: validation },
+  { name: 'garden', count: 1, run: garden },
 ];
 
 const usage = `pnpm oracle [${subjects.map(({ name }) => name).join('|')}] [--count N] [--seed N]`;
 
-const main = (): number => {
+const main = async (): Promise<number> => {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
     options: { count: { type: 'string' }, seed: { type: 'string', default: '1' } },
@@ -36,7 +38,7 @@ const main = (): number => {
   const chosen = subjects.filter(({ name }) => positionals.length === 0 || positionals.includes(name));
   let ok = true;
   for (const { count, run } of chosen) {
-    for (const outcome of run({ count: Number(values.count ?? count), seed: Number(values.seed) })) {
+    for (const outcome of await run({ count: Number(values.count ?? count), seed: Number(values.seed) })) {
       outcome.lines.forEach((line) => console.log(line));
       ok &&= outcome.ok;
     }
@@ -44,4 +46,4 @@ const main = (): number => {
   return ok ? 0 : 1;
 };
 
-process.exitCode = main();
+process.exitCode = await main();
