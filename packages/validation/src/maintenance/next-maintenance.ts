@@ -67,9 +67,9 @@ export function nextMaintenance(request: {
   const timeWindow = memberAt(shoot.spec, 'maintenance', 'timeWindow');
   const dates = datesIn(catalog);
   const isRequested = immediateOperations(shoot).some(({ name }) => name === 'maintain');
-  let window: Window = isRequested ? { begin: now, end: now } : windowFrom(timeWindow, now);
+  let upcoming: Window = isRequested ? { begin: now, end: now } : windowFrom(timeWindow, now);
   for (let count = 0; count < maxWindows && updates.size < versions.length && !shoot.isInDeletion; count += 1) {
-    const { begin, end } = window;
+    const { begin, end } = upcoming;
     const { choices, changed } = maintain(shoot, cloudProfile, catalog, begin);
     const moves = choices.some((choice) => choice?.to !== undefined);
     const blockedBy = moves ? refusals(shoot.object, changed, cloudProfile, begin) : [];
@@ -81,7 +81,7 @@ export function nextMaintenance(request: {
     shoot = readShoot(withValueAt(hasMoved ? changed : shoot.object, ['status'], undefined), 'shipped');
     const later = hasMoved ? end : dates.find((date) => date > begin);
     if (later === undefined) break;
-    window = windowFrom(timeWindow, later);
+    upcoming = windowFrom(timeWindow, later);
   }
   return versions.map((version, index) => {
     const next = updates.get(index);
