@@ -7,6 +7,7 @@ import { poolPlan } from './comparisons/pool-plan.js';
 import { poolsLinear } from './comparisons/pools-linear.js';
 import { preflightLinear } from './comparisons/preflight-linear.js';
 import { requiredFeatures } from './comparisons/required-features.js';
+import { shootStructure } from './comparisons/shoot-structure.js';
 import { shootUpdate } from './comparisons/shoot-update.js';
 import { updatePath } from './comparisons/update-path.js';
 import type { Comparison } from './row.js';
@@ -17,6 +18,7 @@ import type { Comparison } from './row.js';
  */
 export function* comparisons(isShort: boolean): Generator<Comparison> {
   yield shootUpdate(isShort);
+  yield shootStructure();
   yield* poolsLinear();
   yield updatePath();
   yield poolHash();
