@@ -1,4 +1,8 @@
 import { defineConfig } from 'tsup';
 import { pure } from '../../tsup.base.ts';
 
-export default defineConfig({ ...pure, entry: ['src/index.ts', 'src/check.ts'] });
+// `versions` is not exported. As an entry it gets a chunk of its own, so that a page that compares no versions leaves out semver.
+export default defineConfig({
+  ...pure,
+  entry: { index: 'src/index.ts', check: 'src/check.ts', versions: 'src/values/version-comparison.ts' },
+});

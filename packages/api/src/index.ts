@@ -19,8 +19,8 @@ export { inPlaceReasons, marks, operations, type InPlaceReason } from './marks.j
 export { customResources, type CustomResourceTraits } from './custom-resources.js';
 export { resources, type ResourceType } from './resources.js';
 export type { Order, Result, ValueError } from './values/result.js';
-export { majorMinor, normalizeVersion, orderVersions, parseVersion, type Version } from './values/version.js';
-export { compareVersions, isVersionLowerThan, skipsMinor, type VersionOperator } from './values/version-comparison.js';
+export { majorMinor, normalizeVersion, parseVersion, type Version } from './values/version.js';
+export { compareVersions, isVersionLowerThan, orderVersions, skipsMinor, type VersionOperator } from './values/version-comparison.js';
 export {
   canonicalQuantity,
   compareQuantities,

@@ -1,13 +1,25 @@
-import { fail, ok, type Result } from './result.js';
-import { normalizeVersion, orderNumbers, parseVersion, readPlainVersion, unparsable, type Version } from './version.js';
+import SemVer from 'semver/classes/semver.js';
+import { fail, ok, type Order, type Result } from './result.js';
+import { cached, normalizeVersion, parseVersion, unparsable } from './version.js';
 
 /** How two versions are compared. */
 export type VersionOperator = '<' | '<=' | '>' | '>=' | '=';
 
+/**
+ * The one way from a version as Gardener reads it to one that semver compares: without `v`, suffix and leading zeros, and with 0 for
+ * missing parts. Gardener: `CompareVersions`, pkg/utils/version/version.go.
+ */
+const toSemVer = /* @__PURE__ */ cached((text): Result<SemVer> => {
+  const version = parseVersion(normalizeVersion(text));
+  if (!version.ok) return unparsable(text, version.error.detail);
+  const { major, minor, patch } = version.value;
+  return ok(new SemVer(`${major}.${minor}.${patch}`));
+});
+
 /** The right side of a comparison: with missing parts it stands for a whole range, not for one version. */
 interface Bound {
   /** Lowest version of the range. */
-  readonly floor: Version;
+  readonly floor: SemVer;
   /** How many leading parts are given; 3 is one exact version. */
   readonly given: 0 | 1 | 2 | 3;
 }
@@ -25,39 +37,30 @@ const trimmed = (text: string): string => {
   return text.slice(from, to);
 };
 
-function parseBound(text: string): Result<Bound> {
-  const plain = readPlainVersion(text);
-  if (plain) return ok({ floor: plain, given: 3 });
+const parseBound = /* @__PURE__ */ cached((text): Result<Bound> => {
   const parts = trimmed(normalizeVersion(text)).split('.');
   if (parts.length > 3 || !parts.every((part) => number.test(part) || wildcard.test(part))) {
     return unparsable(text, 'is not one to three numbers or wildcards');
   }
   const firstWildcard = parts.findIndex((part) => wildcard.test(part));
   const numbers = firstWildcard < 0 ? parts : parts.slice(0, firstWildcard);
-  const floor = parseVersion(numbers.join('.') || '0');
+  const floor = toSemVer(numbers.join('.') || '0');
   return floor.ok ? ok({ floor: floor.value, given: numbers.length as Bound['given'] }) : unparsable(text, floor.error.detail);
-}
-
-const parseNormal = (text: string): Result<Version> => {
-  const plain = readPlainVersion(text);
-  if (plain) return ok(plain);
-  const version = parseVersion(normalizeVersion(text));
-  return version.ok ? version : unparsable(text, version.error.detail);
-};
+});
 
 /** Whether the leading parts that the bound gives are those of the version. */
-const isInRange = (version: Version, { floor, given }: Bound): boolean =>
+const isInRange = (version: SemVer, { floor, given }: Bound): boolean =>
   given === 0 ||
   (version.major === floor.major && (given < 2 || version.minor === floor.minor) && (given < 3 || version.patch === floor.patch));
 
 /** A lone wildcard bounds `<=` at 0.0 and `>` at 0.0.0: an accident upstream, kept because answers must agree. */
 const precise = (bound: Bound, given: 2 | 3): Bound => (bound.given === 0 ? { ...bound, given } : bound);
 
-const holds: Readonly<Record<VersionOperator, (version: Version, bound: Bound) => boolean>> = {
-  '<': (version, { floor }) => orderNumbers(version, floor) < 0,
-  '>=': (version, { floor }) => orderNumbers(version, floor) >= 0,
-  '<=': (version, bound) => orderNumbers(version, bound.floor) < 0 || isInRange(version, precise(bound, 2)),
-  '>': (version, bound) => orderNumbers(version, bound.floor) > 0 && !isInRange(version, precise(bound, 3)),
+const holds: Readonly<Record<VersionOperator, (version: SemVer, bound: Bound) => boolean>> = {
+  '<': (version, { floor }) => version.compareMain(floor) < 0,
+  '>=': (version, { floor }) => version.compareMain(floor) >= 0,
+  '<=': (version, bound) => version.compareMain(bound.floor) < 0 || isInRange(version, precise(bound, 2)),
+  '>': (version, bound) => version.compareMain(bound.floor) > 0 && !isInRange(version, precise(bound, 3)),
   '=': isInRange,
 };
 
@@ -77,7 +80,7 @@ export function compareVersions(a: string, operator: VersionOperator, b: string)
     return fail('VERSION_OPERATOR_UNKNOWN', operator, 'is none of < <= > >= =');
   const bound = parseBound(b);
   if (!bound.ok) return bound;
-  const version = parseNormal(a);
+  const version = toSemVer(a);
   return version.ok ? ok(holds[operator](version.value, bound.value)) : version;
 }
 
@@ -100,6 +103,23 @@ export const isVersionLowerThan = (a: string, b: string): Result<boolean> => com
 export function skipsMinor(from: string, to: string): Result<boolean> {
   const old = parseVersion(from);
   if (!old.ok) return old;
-  const version = parseNormal(to);
-  return version.ok ? ok(orderNumbers(version.value, { ...old.value, minor: old.value.minor + 2, patch: 0 }) >= 0) : version;
+  const version = toSemVer(to);
+  if (!version.ok) return version;
+  const { major, minor } = version.value;
+  return ok(major === old.value.major ? minor - old.value.minor > 1 : major > old.value.major);
+}
+
+/**
+ * A total order for sorting: by numbers alone, missing parts are 0, versions that differ only in a suffix are equal.
+ *
+ * ```ts
+ * orderVersions('1592.1', '1592.1.3'); // { ok: true, value: -1 }
+ * ```
+ * @source the normal form of rule C-01, without its range effect
+ */
+export function orderVersions(a: string, b: string): Result<Order> {
+  const left = toSemVer(a);
+  if (!left.ok) return left;
+  const right = toSemVer(b);
+  return right.ok ? ok(left.value.compareMain(right.value)) : right;
 }

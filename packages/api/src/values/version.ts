@@ -1,4 +1,4 @@
-import { fail, ok, orderOf, type Order, type Result } from './result.js';
+import { fail, ok, type Result } from './result.js';
 
 /** A version of Kubernetes or of a machine image. Missing minor and patch are 0. */
 export interface Version {
@@ -21,36 +21,33 @@ const longest = 256;
 /** @internal */
 export const unparsable = (text: unknown, detail: string) => fail('VERSION_UNPARSABLE', text, detail);
 
-const [zero, nine, dot] = [48, 57, 46];
+const cacheSize = 4_096;
 
-/**
- * Three plain numbers, as nearly every version is, read without a regular expression; undefined for anything else. Rules compare
- * thousands of versions per request.
- *
- * @internal
- */
-export function readPlainVersion(text: string): Version | undefined {
-  if (typeof text !== 'string' || text.length > 30) return undefined;
-  let major = 0;
-  let minor = 0;
-  let number = 0;
-  let digits = 0;
-  let dots = 0;
-  for (let index = 0; index < text.length; index += 1) {
-    const code = text.charCodeAt(index);
-    if (code >= zero && code <= nine) {
-      number = number * 10 + (code - zero);
-      digits += 1;
-    } else if (code === dot && digits > 0 && digits < 16) {
-      if (dots === 0) major = number;
-      else minor = number;
-      number = 0;
-      digits = 0;
-      dots += 1;
-    } else return undefined;
-  }
-  return dots === 2 && digits > 0 && digits < 16 ? { major, minor, patch: number, prerelease: '', build: '' } : undefined;
+/** Rules compare the same few versions thousands of times per request, so each is read once. @internal */
+export function cached<T>(read: (text: string) => Result<T>): (text: string) => Result<T> {
+  const results = new Map<string, Result<T>>();
+  return (text) => {
+    const known = results.get(text);
+    if (known) return known;
+    const result = read(text);
+    if (results.size >= cacheSize) results.clear();
+    if (result.ok && text.length <= longest) results.set(text, result);
+    return result;
+  };
 }
+
+const readVersion = /* @__PURE__ */ cached((text): Result<Version> => {
+  if (typeof text === 'string' && text.length > longest) return unparsable(text, `is longer than ${longest} characters`);
+  const match = typeof text === 'string' ? loose.exec(text) : null;
+  if (!match) return unparsable(text, 'is not a version: one to three numbers, then optionally -prerelease and +build');
+  const [major, minor, patch] = [Number(match[1]), Number(match[2] ?? 0), Number(match[3] ?? 0)];
+  if (![major, minor, patch].every(Number.isSafeInteger)) return unparsable(text, 'has a number above 9007199254740991');
+  const prerelease = match[4] ?? '';
+  if (prerelease.split('.').some((identifier) => zeroLed.test(identifier))) {
+    return unparsable(text, 'has a numeric pre-release identifier that starts with 0');
+  }
+  return ok({ major, minor, patch, prerelease, build: match[5] ?? '' });
+});
 
 /**
  * Reads a version loosely: an optional `v`, one to three numbers (leading zeros are fine), `-prerelease`, `+build`.
@@ -63,18 +60,8 @@ export function readPlainVersion(text: string): Version | undefined {
  * @source Gardener's loose parse, rule C-04
  */
 export function parseVersion(text: string): Result<Version> {
-  const plain = readPlainVersion(text);
-  if (plain) return ok(plain);
-  if (typeof text === 'string' && text.length > longest) return unparsable(text, `is longer than ${longest} characters`);
-  const match = typeof text === 'string' ? loose.exec(text) : null;
-  if (!match) return unparsable(text, 'is not a version: one to three numbers, then optionally -prerelease and +build');
-  const [major, minor, patch] = [Number(match[1]), Number(match[2] ?? 0), Number(match[3] ?? 0)];
-  if (![major, minor, patch].every(Number.isSafeInteger)) return unparsable(text, 'has a number above 9007199254740991');
-  const prerelease = match[4] ?? '';
-  if (prerelease.split('.').some((identifier) => zeroLed.test(identifier))) {
-    return unparsable(text, 'has a numeric pre-release identifier that starts with 0');
-  }
-  return ok({ major, minor, patch, prerelease, build: match[5] ?? '' });
+  const version = readVersion(text);
+  return version.ok ? ok({ ...version.value }) : version;
 }
 
 /**
@@ -96,24 +83,4 @@ export const normalizeVersion = (text: string): string =>
 export function majorMinor(text: string): Result<string> {
   const version = parseVersion(text);
   return version.ok ? ok(`${version.value.major}.${version.value.minor}`) : version;
-}
-
-/** @internal Numeric order of two versions; suffixes play no part. */
-export const orderNumbers = (a: Version, b: Version): Order =>
-  orderOf(a.major, b.major) || orderOf(a.minor, b.minor) || orderOf(a.patch, b.patch);
-
-/**
- * A total order for sorting: by numbers alone, missing parts are 0, versions that differ only in a suffix are equal.
- *
- * ```ts
- * orderVersions('1592.1', '1592.1.3'); // { ok: true, value: -1 }
- * ```
- * @source the normal form of rule C-01, without its range effect
- */
-export function orderVersions(a: string, b: string): Result<Order> {
-  const left = parseVersion(normalizeVersion(a));
-  if (!left.ok) return unparsable(a, left.error.detail);
-  const right = parseVersion(normalizeVersion(b));
-  if (!right.ok) return unparsable(b, right.error.detail);
-  return ok(orderNumbers(left.value, right.value));
 }

@@ -1,67 +1,30 @@
-import { parseVersion, type Version } from '@gardener-inplace/api';
-
-/** A range of versions: `from` is in it, `to` is not; undefined is open. */
-interface Range {
-  readonly from: readonly number[] | undefined;
-  readonly to: readonly number[] | undefined;
-}
+import { compareVersions, parseVersion, type VersionOperator } from '@gardener-inplace/api';
 
 const part = /^\s*(!=|>=|=>|<=|=<|~>|[=<>~^])?\s*v?(\d+|[xX*])(?:\.(\d+|[xX*]))?(?:\.(\d+|[xX*]))?(?:[-+][0-9A-Za-z.+-]*)?\s*,?/;
 
-const compare = (a: readonly number[], b: readonly number[]): number => {
-  const index = [0, 1, 2].find((position) => a[position] !== b[position]);
-  return index === undefined ? 0 : (a[index] ?? 0) - (b[index] ?? 0);
-};
+const spellings: Readonly<Record<string, string>> = { '=>': '>=', '=<': '<=', '~>': '~' };
 
-/** `[1, 26]` covers 1.26.0 up to 1.27.0. */
-const cover = (numbers: readonly number[]): Range => {
-  if (numbers.length === 0) return { from: undefined, to: undefined };
-  const from = [0, 1, 2].map((position) => numbers[position] ?? 0);
-  const last = numbers.length - 1;
-  return { from, to: from.map((value, position) => (position < last ? value : position === last ? value + 1 : 0)) };
-};
-
-/** Up to the next change of the leftmost number that is not zero. */
-const caret = (numbers: readonly number[]): Range => {
-  const leading = numbers.findIndex((number) => number !== 0);
-  return { from: cover(numbers).from, to: cover(numbers.slice(0, (leading === -1 ? numbers.length - 1 : leading) + 1)).to };
-};
-
-const isWithin = (version: readonly number[], { from, to }: Range): boolean =>
-  (!from || compare(version, from) >= 0) && (!to || compare(version, to) < 0);
-
-const isMet = (version: readonly number[], operator: string, numbers: readonly number[]): boolean => {
-  const range = cover(numbers);
-  switch (operator) {
-    case '!=':
-      return !isWithin(version, range);
-    case '>':
-      return range.to !== undefined && compare(version, range.to) >= 0;
-    case '>=':
-    case '=>':
-      return !range.from || compare(version, range.from) >= 0;
-    case '<':
-      return range.from !== undefined && compare(version, range.from) < 0;
-    case '<=':
-    case '=<':
-      return !range.to || compare(version, range.to) < 0;
-    case '~':
-    case '~>':
-      return isWithin(version, { ...range, to: cover(numbers.slice(0, 2)).to });
-    case '^':
-      return isWithin(version, caret(numbers));
-    default:
-      return isWithin(version, range);
-  }
-};
+/** One comparison. `numbers` with missing parts stand for a range: `[1, 26]` covers every 1.26, none at all every version. */
+function isMet(version: string, operator: string, numbers: readonly number[]): boolean {
+  const holds = (comparison: VersionOperator, parts = 3): boolean => {
+    const result = compareVersions(version, comparison, numbers.slice(0, parts).join('.'));
+    return result.ok && result.value;
+  };
+  if (numbers.length === 0) return !['!=', '<', '>'].includes(operator);
+  if (operator === '!=') return !holds('=');
+  if (operator === '~') return holds('>=') && holds('=', 2);
+  // A caret fixes everything up to the first number that is not zero.
+  if (operator === '^') return holds('>=') && holds('=', numbers.findIndex((number) => number !== 0) + 1 || 3);
+  return holds(operator as VersionOperator);
+}
 
 const numbersOf = (parts: readonly (string | undefined)[]): readonly number[] => {
   const end = parts.findIndex((each) => each === undefined || !/^\d+$/.test(each));
-  return parts.slice(0, end === -1 ? parts.length : end).map(Number);
+  return parts.slice(0, end === -1 ? parts.length : end).map((digits) => Math.min(Number(digits), Number.MAX_SAFE_INTEGER));
 };
 
 /** Every comparison in `>= 1.26, < 1.30`; undefined when there is something else in it. */
-const allMet = (version: readonly number[], text: string): boolean | undefined => {
+const allMet = (version: string, text: string): boolean | undefined => {
   const hyphen = /^\s*(\S+)\s+-\s+(\S+)\s*$/.exec(text);
   if (hyphen) return allMet(version, `>=${hyphen[1]} <=${hyphen[2]}`);
   let rest = text.trim();
@@ -70,21 +33,19 @@ const allMet = (version: readonly number[], text: string): boolean | undefined =
   while (rest !== '') {
     const match = part.exec(rest);
     if (!match) return undefined;
-    met &&= isMet(version, match[1] ?? '=', numbersOf([match[2], match[3], match[4]]));
+    const operator = match[1] ?? '=';
+    met &&= isMet(version, spellings[operator] ?? operator, numbersOf([match[2], match[3], match[4]]));
     rest = rest.slice(match[0].length);
   }
   return met;
 };
 
-const numbers = ({ major, minor, patch }: Version): readonly number[] => [major, minor, patch];
-
 /**
  * Whether a kubelet version meets a constraint such as `>= 1.26, < 1.30 || ~1.32`. Suffixes play no part. A version or a
- * constraint that can't be read is not met: nobody vouched for it.
+ * constraint that can't be read is not met.
  */
 export function meetsConstraint(kubelet: string, constraint: string): boolean {
-  const version = parseVersion(kubelet);
-  if (!version.ok || constraint.length > 1000) return false;
-  const alternatives = constraint.split('||').map((text) => allMet(numbers(version.value), text));
+  if (!parseVersion(kubelet).ok || constraint.length > 1000) return false;
+  const alternatives = constraint.split('||').map((text) => allMet(kubelet, text));
   return alternatives.every((met) => met !== undefined) && alternatives.some((met) => met === true);
 }
