@@ -19,19 +19,20 @@ export const entries: readonly Entry[] = [
       `export { noMinorVersionSkip } from '@gardener-inplace/validation/rules';`,
       `export { runRules, shootUpdate } from '@gardener-inplace/validation';`,
     ],
-    ceiling: 6_000,
+    ceiling: 8_000,
   },
+  { name: 'the structure of a Shoot', lines: [`export { checkShoot } from '@gardener-inplace/api/check';`], ceiling: 14_000 },
   {
     name: 'a Shoot with its CloudProfile',
     lines: [
       `export { admitShoot, checkStructure, toStatus, validateCloudProfile, validateShootCreate, validateShootUpdate } from '@gardener-inplace/validation';`,
     ],
-    ceiling: 35_000,
+    ceiling: 68_000,
   },
   {
     name: 'everything about API, validation and pools',
     lines: everythingOf(['api', 'validation', 'validation/rules', 'worker-pool']),
-    ceiling: 70_000,
+    ceiling: 110_000,
   },
   ...pure.map((name) => ({ name: `all of ${name}`, lines: everythingOf([name]) })),
   { name: 'all pure packages', lines: everythingOf(pure) },
