@@ -425,6 +425,16 @@ importers:
       '@gardener-inplace/worker-pool':
         specifier: workspace:^
         version: link:../../packages/worker-pool
+    devDependencies:
+      '@kubernetes/client-node':
+        specifier: ^1.4.0
+        version: 1.4.0(bare-buffer@3.7.3)(supports-color@8.1.1)
+      '@types/js-yaml':
+        specifier: ^4.0.9
+        version: 4.0.9
+      js-yaml:
+        specifier: ^4.3.2
+        version: 4.3.2
 
   tools/control-plane:
     dependencies:

@@ -1,8 +1,8 @@
-import type { Pod, Result } from '@gardener-inplace/api';
+import type { Input, Pod, Result } from '@gardener-inplace/api';
 import type { Feature } from './feature.js';
-import { reasonOf } from './reading.js';
+import { reasonOf, withoutDates } from './reading.js';
 import { isPastMaxVersion, type Registry } from './registry/registry.js';
-import { registryFor } from './registry/releases.js';
+import { isBuiltIn, registryFor } from './registry/releases.js';
 import { readVersion } from './version.js';
 
 /** Names of required features in byte order, or why they could not be told. */
@@ -13,6 +13,9 @@ type Version = string | null | undefined;
 const nothing: Requirement = { ok: true, value: Object.freeze([]) };
 
 const fail = (code: string, value: unknown, detail: string): Requirement => ({ ok: false, error: { code, value, detail } });
+
+/** The built-in features read no time, so only the predicates of a custom registry need a converted pod. */
+const podFor = (registry: Registry, pod: Input<Pod>): Pod => (isBuiltIn(registry) ? (pod as Pod) : withoutDates<Pod>(pod)) ?? {};
 
 const infer = (registry: Registry, targetVersion: Version, isNeeded: (feature: Feature) => boolean): Requirement => {
   if (typeof targetVersion !== 'string') return fail('TARGET_VERSION_MISSING', targetVersion, 'target version cannot be nil');
@@ -42,8 +45,12 @@ const infer = (registry: Registry, targetVersion: Version, isNeeded: (feature: F
  * @param registry by default what a component of that version knows
  * @source KEP-5328 "Inference"; declared-features (c)
  */
-export function requiredForScheduling(pod: Pod, targetVersion: Version, registry: Registry = registryFor(targetVersion)): Requirement {
-  const subject = pod ?? {};
+export function requiredForScheduling(
+  pod: Input<Pod>,
+  targetVersion: Version,
+  registry: Registry = registryFor(targetVersion),
+): Requirement {
+  const subject = podFor(registry, pod);
   return infer(registry, targetVersion, (feature) => feature.isNeededToRun?.(subject) === true);
 }
 
@@ -59,12 +66,12 @@ export function requiredForScheduling(pod: Pod, targetVersion: Version, registry
  * @source KEP-5328 "Inference"; declared-features (c)
  */
 export function requiredForUpdate(
-  oldPod: Pod,
-  newPod: Pod,
+  oldPod: Input<Pod>,
+  newPod: Input<Pod>,
   targetVersion: Version,
   registry: Registry = registryFor(targetVersion),
 ): Requirement {
-  const before = oldPod ?? {};
-  const after = newPod ?? {};
+  const before = podFor(registry, oldPod);
+  const after = podFor(registry, newPod);
   return infer(registry, targetVersion, (feature) => feature.isNeededToUpdate?.(before, after) === true);
 }

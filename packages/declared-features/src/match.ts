@@ -1,4 +1,4 @@
-import type { Node, Result } from '@gardener-inplace/api';
+import type { Input, Node, Result } from '@gardener-inplace/api';
 import { sortedNames } from './byte-order.js';
 import { declaredFeaturesOf } from './reading.js';
 
@@ -37,7 +37,7 @@ export function match(required: readonly string[], declared: readonly string[] |
  * matchNode(['A'], undefined); // { ok: false, error: { code: 'NODE_MISSING', … } }
  * ```
  */
-export function matchNode(required: readonly string[], node: Node | null | undefined): Result<Match> {
+export function matchNode(required: readonly string[], node: Input<Node> | null | undefined): Result<Match> {
   if (required.length > 0 && (node === null || node === undefined)) {
     return { ok: false, error: { code: 'NODE_MISSING', value: node, detail: 'node cannot be nil' } };
   }

@@ -1,4 +1,4 @@
-import type { Node, Pod } from '@gardener-inplace/api';
+import { toPlain, type Input, type Node, type Pod } from '@gardener-inplace/api';
 
 /** What reading gives, or undefined where something stands in the way: an object that nobody validated may have null anywhere, or a getter that throws. */
 export const readable = <T>(read: () => T): T | undefined => {
@@ -14,13 +14,22 @@ export const reasonOf = (error: unknown): string =>
   readable(() => (error instanceof Error ? String(error.message) : undefined)) ?? 'no reason given';
 
 /** The name of an object; undefined where it has none. */
-export const nameOf = (object: Node | Pod): string | undefined => {
+export const nameOf = (object: Input<Node> | Input<Pod>): string | undefined => {
   const name: unknown = readable(() => object.metadata?.name);
   return typeof name === 'string' && name !== '' ? name : undefined;
 };
 
 /** The list as it stands in a node, and an empty one where it has none. */
-export const declaredFeaturesOf = (node: Node | null | undefined): readonly string[] => {
+export const declaredFeaturesOf = (node: Input<Node> | null | undefined): readonly string[] => {
   const list: unknown = readable(() => node?.status?.declaredFeatures);
   return Array.isArray(list) ? list : [];
 };
+
+/**
+ * An object for code outside this package, which expects strings as times. A client that makes Dates makes them in the metadata too,
+ * so objects without one there are not searched.
+ */
+export function withoutDates<T extends Node | Pod>(object: Input<Node | Pod>): T {
+  const time = readable(() => object.metadata?.creationTimestamp ?? object.metadata?.deletionTimestamp);
+  return (typeof time === 'object' && time !== null ? toPlain<unknown>(object) : object) as T;
+}

@@ -34,33 +34,8 @@ describe('odd content means what it says', () => {
     expect(workerPool.releaseManualPools(own, recorded, { desiredHashes: {} })).toEqual({ ok: true, value: own });
   });
 
-  it.each([undefined, null, 'text', 5])('builders that are given %j say what they need', (nothing) => {
-    const given = nothing as never;
-    const answers = [
-      workerPool.buildWorker(given),
-      workerPool.buildWorker({ shoot: given }),
-      workerPool.buildMachineDeployments(given),
-      workerPool.buildOperatingSystemConfig(given),
-    ];
-    expect(answers.map((answer) => (answer.ok ? 'built' : answer.error.code))).toEqual([
-      'NO_SHOOT',
-      'NO_SHOOT',
-      'NO_OPTIONS',
-      'NO_OPTIONS',
-    ]);
-  });
-
-  it.each([undefined, null, 'text', 5])('hashes of %j say what they need', (nothing) => {
-    const given = nothing as never;
-    const answers = [
-      workerPool.inPlaceHash(given),
-      workerPool.inPlaceHashItems(given),
-      workerPool.workerPoolHash(given),
-      workerPool.rollingHashItems(given),
-      workerPool.operatingSystemConfigKey(given),
-      workerPool.recordedHashes(given),
-    ];
-    expect(answers.map((answer) => (answer.ok ? 'made' : answer.error.code))).toEqual(Array.from({ length: 6 }, () => 'NO_OPTIONS'));
+  it.each([undefined, null, 'text', 5])('no Worker is built of a Shoot that is %j', (nothing) => {
+    expect(workerPool.buildWorker({ shoot: nothing as never })).toMatchObject({ ok: false, error: { code: 'NO_SHOOT' } });
   });
 
   it.each([undefined, null, 5, {}, { ...workerPool.noFlags, kubelet: null }, { ...workerPool.noFlags, operatingSystem: undefined }])(
@@ -68,20 +43,38 @@ describe('odd content means what it says', () => {
     (flags) => expect(workerPool.needsEmptyNode(flags as never)).toBe(true),
   );
 
-  it.each([undefined, null, 5, {}])('an event that is %j wakes nobody', (event) => {
-    expect(workerPool.wakesShootStatus(event as never)).toBe(false);
-  });
-
   it.each([undefined, null, 5, {}])('there is no checksum of %j', (text) => {
     const message = 'the checksum of a Secret is that of its text, and there is none';
     expect(() => workerPool.secretChecksum(text as never)).toThrow(new TypeError(message));
   });
 
   const functions = Object.entries(workerPool).flatMap(([name, value]) => (typeof value === 'function' ? [[name, value] as const] : []));
-  it.each(functions.filter(([name]) => name !== 'secretChecksum'))('%s answers whatever it is given', (_, ask) => {
-    for (const given of [[], [null], [null, null, null], ['text'], [5], [[]], [{}], [{}, {}, {}]])
-      expect(() => (ask as (...all: readonly unknown[]) => unknown)(...given)).not.toThrow();
+  const needOptions = new Set([
+    'advanceRotations',
+    'buildMachineDeployments',
+    'buildOperatingSystemConfig',
+    'buildWorker',
+    'inPlaceHash',
+    'inPlaceHashItems',
+    'operatingSystemConfigKey',
+    'recordedHashes',
+    'reviewShoot',
+    'rollingHashItems',
+    'wakesShootStatus',
+    'workerPoolHash',
+  ]);
+  it.each(functions.filter(([name]) => needOptions.has(name)))('%s says which option is missing', (_, ask) => {
+    for (const given of [undefined, null, 'text', 5, {}])
+      expect(() => (ask as (options: unknown) => unknown)(given)).toThrow(/(is|are) required/);
   });
+
+  it.each(functions.filter(([name]) => name !== 'secretChecksum' && !needOptions.has(name)))(
+    '%s answers whatever it is given',
+    (_, ask) => {
+      for (const given of [[], [null], [null, null, null], ['text'], [5], [[]], [{}], [{}, {}, {}]])
+        expect(() => (ask as (...all: readonly unknown[]) => unknown)(...given)).not.toThrow();
+    },
+  );
 
   it('an operation named like a member of every object asks for nothing', () => {
     for (const operation of ['constructor', 'toString', '__proto__', 'hasOwnProperty'])

@@ -1,5 +1,5 @@
 import { importFindings, onlyOwner } from './import-findings.js';
-import { longestFile, plan, testRooms, type Room } from './plan.js';
+import { clientTests, longestFile, plan, testRooms, type Room } from './plan.js';
 import { ours, packageOf, type Package, type Workspace } from './read-package.js';
 import type { Source } from './read-source.js';
 
@@ -17,7 +17,7 @@ export const findingsOf = (packages: readonly Package[], rootDependencies: reado
 export const findingsBeside = (workspaces: readonly Workspace[]): readonly Finding[] => {
   const atRoot = workspaces.find(({ folder }) => folder === '.')?.dependencies ?? [];
   return workspaces.flatMap(({ folder, dependencies, sources }) => [
-    ...onlyOwner(dependencies, undefined).map((what) => error(`${folder}/package.json`, what)),
+    ...onlyOwner(folder === clientTests ? [] : dependencies, undefined).map((what) => error(`${folder}/package.json`, what)),
     ...sources.flatMap((source) =>
       importFindings(source, { folder, listed: folder.startsWith('.') || isTest(source) ? [...dependencies, ...atRoot] : dependencies }),
     ),

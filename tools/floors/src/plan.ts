@@ -35,6 +35,9 @@ export const testRooms: readonly Name[] = ['api', 'test-cluster', 'simulation'];
 /** Third-party packages that one room alone may know. */
 export const onlyIn: Readonly<Record<string, Name>> = { '@kubernetes/client-node': 'kube-runtime' };
 
+/** Its tests pass the real client's objects and types to the pure packages. */
+export const clientTests = 'tools/conformance';
+
 export const scope = '@gardener-inplace/';
 
 /** Longest file that reads as one idea, in lines. */

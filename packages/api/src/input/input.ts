@@ -1,7 +1,7 @@
 import { formatDate } from './time.js';
 
 /** Names of the members that hold a time, or a map of times. */
-type TimeMember = `${string}${'Time' | 'Timestamp' | 'Date' | 'At'}` | 'timeAdded' | 'disruptedPods' | 'now';
+type TimeMember = `${string}${'Time' | 'Timestamp' | 'Date' | 'At'}` | 'timeAdded' | 'disruptedPods' | 'now' | 'since';
 
 type TimeInput<T> = T extends string ? string | Date : T extends object ? { readonly [Key in keyof T]: TimeInput<T[Key]> } : T;
 

@@ -12,8 +12,10 @@ function millisecondsIn(value: unknown): number | undefined {
 export function formatDate(value: unknown): string | undefined {
   const time = millisecondsIn(value);
   if (time === undefined) return undefined;
-  return Number.isNaN(time) ? 'Invalid Date' : new Date(time).toISOString().replace('.000Z', 'Z');
+  return Number.isNaN(time) ? 'Invalid Date' : formatTime(time);
 }
+
+const formatTime = (time: number): string => new Date(time).toISOString().replace('.000Z', 'Z');
 
 const isoTime = /^(\d{4}-\d\d-(\d\d))(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|[+-]\d\d:?\d\d)?)?$/i;
 const printedDate = /^\w{3},? \w{2,3} \w{2,3} \d{4} \d\d:\d\d:\d\d GMT/;
@@ -53,4 +55,12 @@ export function requireTime(value: unknown, name: string): number {
   const found = typeof value === 'string' ? JSON.stringify(value.slice(0, 60)) : (formatDate(value) ?? typeof value);
   const problem = value === undefined || value === null ? 'is required' : `is not a time (got ${found})`;
   throw new TypeError(`${name} ${problem}. Pass a Date or an RFC 3339 string such as "2026-03-01T12:00:00Z".`);
+}
+
+const rfc3339 = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$/;
+
+/** {@link requireTime} for a time that is written into objects: returns RFC 3339, and such a string unchanged. */
+export function requireTimestamp(value: unknown, name: string): string {
+  const time = requireTime(value, name);
+  return typeof value === 'string' && rfc3339.test(value) ? value : formatTime(time);
 }

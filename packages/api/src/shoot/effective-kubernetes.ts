@@ -1,3 +1,4 @@
+import { toPlain, type Input } from '../input/input.js';
 import type { KubeletConfig } from '../kinds/kubelet.js';
 import type { Shoot } from '../kinds/shoot.js';
 import type { ShootWorker } from '../kinds/shoot-worker.js';
@@ -7,7 +8,7 @@ import type { ShootWorker } from '../kinds/shoot-worker.js';
  *
  * @source rule C-05
  */
-export const effectiveKubernetesVersion = (shoot: Shoot, worker: ShootWorker): string =>
+export const effectiveKubernetesVersion = (shoot: Input<Shoot>, worker: Input<ShootWorker>): string =>
   worker?.kubernetes?.version ?? shoot?.spec?.kubernetes?.version ?? '';
 
 /**
@@ -16,5 +17,5 @@ export const effectiveKubernetesVersion = (shoot: Shoot, worker: ShootWorker): s
  *
  * @source rule C-05
  */
-export const effectiveKubelet = (shoot: Shoot, worker: ShootWorker): KubeletConfig | undefined =>
-  worker?.kubernetes?.kubelet ?? shoot?.spec?.kubernetes?.kubelet ?? undefined;
+export const effectiveKubelet = (shoot: Input<Shoot>, worker: Input<ShootWorker>): KubeletConfig | undefined =>
+  toPlain<KubeletConfig | undefined>(worker?.kubernetes?.kubelet ?? shoot?.spec?.kubernetes?.kubelet ?? undefined);

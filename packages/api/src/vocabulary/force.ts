@@ -1,3 +1,4 @@
+import { toPlain, type Input } from '../input/input.js';
 import type { Shoot } from '../kinds/shoot.js';
 import { operations } from '../marks.js';
 import { shown } from './shown.js';
@@ -9,7 +10,7 @@ import { disagreement, type Reading, type Vocabulary } from './vocabulary.js';
  *
  * @source V-SHOOT-18; GEP-0031 "ManualInPlaceUpdate strategy"
  */
-export function isUpdateForced(shoot: Shoot): Reading<boolean> {
+export function isUpdateForced(shoot: Input<Shoot>): Reading<boolean> {
   const annotations = shoot?.metadata?.annotations ?? {};
   const gep = annotations[operations.gepForceAnnotation] ?? undefined;
   const shipped = annotations[operations.annotation] === operations.force;
@@ -27,7 +28,8 @@ export function isUpdateForced(shoot: Shoot): Reading<boolean> {
 }
 
 /** The Shoot with force on or off, in one spelling only. On, the shipped spelling replaces any other operation; off, others stay. */
-export function writeForce(shoot: Shoot, forced: boolean, vocabulary: Vocabulary): Shoot {
+export function writeForce(shootInput: Input<Shoot>, forced: boolean, vocabulary: Vocabulary): Shoot {
+  const shoot = toPlain<Shoot>(shootInput);
   const { [operations.gepForceAnnotation]: _gep, [operations.annotation]: operation, ...rest } = shoot?.metadata?.annotations ?? {};
   const kept = operation === undefined || operation === operations.force ? rest : { ...rest, [operations.annotation]: operation };
   const force = vocabulary === 'gep' ? { [operations.gepForceAnnotation]: 'true' } : { [operations.annotation]: operations.force };

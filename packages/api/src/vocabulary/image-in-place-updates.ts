@@ -1,3 +1,4 @@
+import { toPlain, type Input } from '../input/input.js';
 import type { ImageInPlaceUpdates, MachineImageVersion } from '../kinds/cloud-profile.js';
 import { shown } from './shown.js';
 import { disagreement, type Reading, type Vocabulary, type VocabularyConflict } from './vocabulary.js';
@@ -30,8 +31,8 @@ const minimaDisagree = (path: string, section: ImageInPlaceUpdates | undefined):
  * ```
  * @source GEP-0031 "CloudProfile API"; a section is a whole, so a minimum that only one of the two sections names is a conflict
  */
-export function inPlaceConfigOf(imageVersion: MachineImageVersion): Reading<ImageInPlaceUpdates | undefined> {
-  const { inPlaceUpdateConfig, inPlaceUpdates }: Partial<MachineImageVersion> = imageVersion ?? {};
+export function inPlaceConfigOf(imageVersion: Input<MachineImageVersion>): Reading<ImageInPlaceUpdates | undefined> {
+  const { inPlaceUpdateConfig, inPlaceUpdates } = (imageVersion ?? {}) as MachineImageVersion;
   const gepSection = inPlaceUpdateConfig ?? undefined;
   const shippedSection = inPlaceUpdates ?? undefined;
   const gep = gepSection && readSection(gepSection);
@@ -53,10 +54,11 @@ export function inPlaceConfigOf(imageVersion: MachineImageVersion): Reading<Imag
 
 /** The image version with this section in one spelling only. Undefined removes it. */
 export function writeInPlaceConfig(
-  imageVersion: MachineImageVersion,
+  imageVersionInput: Input<MachineImageVersion>,
   value: ImageInPlaceUpdates | undefined,
   vocabulary: Vocabulary,
 ): MachineImageVersion {
+  const imageVersion = toPlain<MachineImageVersion>(imageVersionInput);
   const { inPlaceUpdateConfig: _gep, inPlaceUpdates: _shipped, ...rest } = imageVersion ?? {};
   if (value === undefined || value === null) return rest;
   const section = readSection(value);

@@ -1,3 +1,4 @@
+import { toPlain, type Input } from '../input/input.js';
 import type { KubeletConfig } from '../kinds/kubelet.js';
 import type { WorkerPool } from '../kinds/worker.js';
 import { sameContent } from './same-content.js';
@@ -8,7 +9,8 @@ import { disagreement, type Reading, type Vocabulary } from './vocabulary.js';
  *
  * @source GEP-0031 "Worker API" (`kubelet`); shipped as `kubeletConfig`
  */
-export function kubeletConfigOf(pool: WorkerPool): Reading<KubeletConfig | undefined> {
+export function kubeletConfigOf(poolInput: Input<WorkerPool>): Reading<KubeletConfig | undefined> {
+  const pool = toPlain<WorkerPool>(poolInput);
   const gep = pool?.kubelet ?? undefined;
   const shipped = pool?.kubeletConfig ?? undefined;
   const conflicts =
@@ -17,7 +19,8 @@ export function kubeletConfigOf(pool: WorkerPool): Reading<KubeletConfig | undef
 }
 
 /** The pool with these settings in one spelling only. Undefined removes them. */
-export function writeKubeletConfig(pool: WorkerPool, value: KubeletConfig | undefined, vocabulary: Vocabulary): WorkerPool {
+export function writeKubeletConfig(poolInput: Input<WorkerPool>, value: KubeletConfig | undefined, vocabulary: Vocabulary): WorkerPool {
+  const pool = toPlain<WorkerPool>(poolInput);
   const { kubelet: _gep, kubeletConfig: _shipped, ...rest } = pool ?? {};
   if (value === undefined || value === null) return rest;
   return vocabulary === 'gep' ? { ...rest, kubelet: value } : { ...rest, kubeletConfig: value };

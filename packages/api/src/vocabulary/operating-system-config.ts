@@ -1,3 +1,4 @@
+import { toPlain, type Input } from '../input/input.js';
 import type {
   OperatingSystemConfig,
   OperatingSystemConfigInPlaceUpdates,
@@ -31,7 +32,8 @@ const readGepFields = (spec: OperatingSystemConfigSpec): OperatingSystemConfigIn
  * ```
  * @source GEP-0031 "OperatingSystemConfig API"; shipped as `spec.inPlaceUpdates`. A GEP-0031 field that is absent says nothing
  */
-export function inPlaceSpecOf(config: OperatingSystemConfig): Reading<OperatingSystemConfigInPlaceUpdates | undefined> {
+export function inPlaceSpecOf(configInput: Input<OperatingSystemConfig>): Reading<OperatingSystemConfigInPlaceUpdates | undefined> {
+  const config = toPlain<OperatingSystemConfig>(configInput);
   const spec: OperatingSystemConfigSpec = config?.spec ?? {};
   const shipped = spec.inPlaceUpdates ?? undefined;
   if (!shipped) return { value: readGepFields(spec), conflicts: [] };
@@ -45,10 +47,12 @@ export function inPlaceSpecOf(config: OperatingSystemConfig): Reading<OperatingS
 
 /** The config with this section in one spelling only. Undefined removes it. */
 export function writeInPlaceSpec(
-  config: OperatingSystemConfig,
-  value: OperatingSystemConfigInPlaceUpdates | undefined,
+  configInput: Input<OperatingSystemConfig>,
+  valueInput: Input<OperatingSystemConfigInPlaceUpdates> | undefined,
   vocabulary: Vocabulary,
 ): OperatingSystemConfig {
+  const config = toPlain<OperatingSystemConfig>(configInput);
+  const value = toPlain<OperatingSystemConfigInPlaceUpdates | undefined>(valueInput);
   const {
     osVersion: _os,
     kubeletVersion: _kubelet,
@@ -69,7 +73,8 @@ const isList = (update: OSUpdate | readonly OSUpdate[] | undefined): update is r
  * The program that updates the operating system. GEP-0031 shows a list; its first entry is the answer, and different further
  * entries are reported, because only one program can run.
  */
-export function osUpdateOf(config: OperatingSystemConfig): Reading<OSUpdate | undefined> {
+export function osUpdateOf(configInput: Input<OperatingSystemConfig>): Reading<OSUpdate | undefined> {
+  const config = toPlain<OperatingSystemConfig>(configInput);
   const update = config?.status?.inPlaceUpdates?.osUpdate ?? undefined;
   if (!isList(update)) return { value: update, conflicts: [] };
   const [first, ...others] = update;
@@ -87,7 +92,12 @@ export function osUpdateOf(config: OperatingSystemConfig): Reading<OSUpdate | un
 }
 
 /** The config with this program in one spelling only. Undefined removes it. */
-export function writeOsUpdate(config: OperatingSystemConfig, value: OSUpdate | undefined, vocabulary: Vocabulary): OperatingSystemConfig {
+export function writeOsUpdate(
+  configInput: Input<OperatingSystemConfig>,
+  value: OSUpdate | undefined,
+  vocabulary: Vocabulary,
+): OperatingSystemConfig {
+  const config = toPlain<OperatingSystemConfig>(configInput);
   const { inPlaceUpdates, ...status } = config?.status ?? {};
   const { osUpdate: _previous, ...others } = inPlaceUpdates ?? {};
   if (value !== undefined) {

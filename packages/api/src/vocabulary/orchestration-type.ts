@@ -1,3 +1,4 @@
+import { toPlain, type Input } from '../input/input.js';
 import type { MachineDeployment, MachineDeploymentStrategy, OrchestrationType } from '../kinds/machine-deployment.js';
 import type { Reading, Vocabulary } from './vocabulary.js';
 
@@ -13,7 +14,7 @@ const gepSpelling = { Auto: 'auto', Manual: 'manual' } as const;
  *
  * @source GEP-0031 "MachineDeployment API" (`auto`, `manual`); shipped as `Auto`, `Manual`
  */
-export function orchestrationTypeOf(deployment: MachineDeployment): Reading<'Auto' | 'Manual' | undefined> {
+export function orchestrationTypeOf(deployment: Input<MachineDeployment>): Reading<'Auto' | 'Manual' | undefined> {
   const written: unknown = deployment?.spec?.strategy?.inPlaceUpdate?.orchestrationType;
   const value =
     typeof written === 'string' && Object.hasOwn(shippedSpelling, written) ? shippedSpelling[written as OrchestrationType] : undefined;
@@ -22,10 +23,11 @@ export function orchestrationTypeOf(deployment: MachineDeployment): Reading<'Aut
 
 /** The deployment with this orchestration in one spelling. Undefined removes it. */
 export function writeOrchestrationType(
-  deployment: MachineDeployment,
+  deploymentInput: Input<MachineDeployment>,
   value: 'Auto' | 'Manual' | undefined,
   vocabulary: Vocabulary,
 ): MachineDeployment {
+  const deployment = toPlain<MachineDeployment>(deploymentInput);
   const strategy: MachineDeploymentStrategy = deployment?.spec?.strategy ?? {};
   const { orchestrationType: _previous, ...inPlaceUpdate } = strategy.inPlaceUpdate ?? {};
   if (value !== undefined) {

@@ -1,3 +1,4 @@
+import { toPlain, type Input } from '../input/input.js';
 import type { Shoot, ShootStatus } from '../kinds/shoot.js';
 import type { ShootWorker } from '../kinds/shoot-worker.js';
 import { isManualInPlace } from '../shoot/update-strategy.js';
@@ -16,14 +17,14 @@ const shippedField = 'status.inPlaceUpdates.pendingWorkerUpdates';
 
 const names = (list: unknown): readonly string[] => (Array.isArray(list) ? list.filter((name) => typeof name === 'string') : []);
 
-const readShipped = (status: ShootStatus | undefined): PendingWorkers | undefined => {
+const readShipped = (status: Input<ShootStatus> | undefined): PendingWorkers | undefined => {
   const pending = status?.inPlaceUpdates?.pendingWorkerUpdates ?? undefined;
   if (typeof pending !== 'object') return undefined;
   return { auto: names(pending.autoInPlaceUpdate), manual: names(pending.manualInPlaceUpdate) };
 };
 
 /** A name that belongs to no manual pool goes to `auto`: the list that the next successful operation clears. */
-const readGep = (shoot: Shoot): PendingWorkers | undefined => {
+const readGep = (shoot: Input<Shoot>): PendingWorkers | undefined => {
   const pending = shoot?.status?.pendingWorkersInPlaceUpdate ?? undefined;
   if (pending === undefined) return undefined;
   const workers: unknown = shoot.spec?.provider?.workers;
@@ -43,7 +44,7 @@ const nameSet = ({ auto, manual }: PendingWorkers): string => JSON.stringify([..
  *
  * @source rule S-02; GEP-0031 "ManualInPlaceUpdate strategy"
  */
-export function pendingWorkersOf(shoot: Shoot): Reading<PendingWorkers | undefined> {
+export function pendingWorkersOf(shoot: Input<Shoot>): Reading<PendingWorkers | undefined> {
   const gep = readGep(shoot);
   const shipped = readShipped(shoot?.status);
   const conflicts =
@@ -61,7 +62,8 @@ const list = <Key extends string>(key: Key, value: readonly string[]) => (value.
  *
  * @source rules S-03, S-04
  */
-export function writePendingWorkers(shoot: Shoot, value: PendingWorkers | undefined, vocabulary: Vocabulary): Shoot {
+export function writePendingWorkers(shootInput: Input<Shoot>, value: PendingWorkers | undefined, vocabulary: Vocabulary): Shoot {
+  const shoot = toPlain<Shoot>(shootInput);
   const { pendingWorkersInPlaceUpdate: _gep, inPlaceUpdates, ...rest } = shoot?.status ?? {};
   const { pendingWorkerUpdates: _shipped, ...others } = inPlaceUpdates ?? {};
   const status = Object.keys(others).length > 0 ? { ...rest, inPlaceUpdates: others } : rest;

@@ -1,4 +1,4 @@
-import type { Node } from '@gardener-inplace/api';
+import { requireOptions, type Input, type Node } from '@gardener-inplace/api';
 import { isSince, settle, type Component } from '../component.js';
 import { readable, reasonOf } from '../reading.js';
 import { textOf } from '../text.js';
@@ -18,13 +18,13 @@ export interface AdmissionRequest {
 }
 
 /** The nodes as far as the plugin's cache knows them: a `Map` by name, or a `NodeFeatureIndex`. */
-export interface ClusterNodes {
-  get(name: string): Node | undefined;
-  values(): Iterable<Node>;
+export interface ClusterNodes<N = Node> {
+  get(name: string): N | undefined;
+  values(): Iterable<N>;
 }
 
-export interface AdmissionState {
-  readonly nodes: ClusterNodes;
+export interface AdmissionState<N = Node> {
+  readonly nodes: ClusterNodes<N>;
   /** Whether the cache holds every node yet. Upstream waits up to ten seconds for that; waiting is the caller's business. Default: it does. */
   readonly isReady?: boolean;
 }
@@ -39,7 +39,8 @@ export interface AdmissionState {
  * ```
  * @source declared-features (f)
  */
-export function admit(request: AdmissionRequest, state: AdmissionState, server: Component): AdmissionVerdict {
+export function admit(request: AdmissionRequest, state: AdmissionState<Input<Node>>, server: Component): AdmissionVerdict {
+  requireOptions('admit', state, ['nodes']);
   const settled = settle(server);
   if (!settled.isOn) return allowed;
   try {

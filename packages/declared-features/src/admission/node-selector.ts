@@ -1,4 +1,4 @@
-import type { Node } from '@gardener-inplace/api';
+import type { Input, Node } from '@gardener-inplace/api';
 import { textOf } from '../text.js';
 
 interface Requirement {
@@ -97,7 +97,7 @@ const meetsExpression = (labels: Readonly<Record<string, string>>, requirement: 
 };
 
 /** A term without requirements selects nothing. */
-const meetsTerm = (node: Node, term: NodeSelectorTerm): boolean => {
+const meetsTerm = (node: Input<Node>, term: NodeSelectorTerm): boolean => {
   const expressions = list(term.matchExpressions);
   const fields = list(term.matchFields);
   return (
@@ -108,5 +108,5 @@ const meetsTerm = (node: Node, term: NodeSelectorTerm): boolean => {
 };
 
 /** Whether a selector without a problem selects the node. @internal */
-export const selects = (selector: NodeSelector, node: Node): boolean =>
+export const selects = (selector: NodeSelector, node: Input<Node>): boolean =>
   list(selector.nodeSelectorTerms).some((term) => meetsTerm(node, term));

@@ -1,4 +1,4 @@
-import type { Pod } from '@gardener-inplace/api';
+import type { Input, Node, Pod } from '@gardener-inplace/api';
 import type { Settled } from '../component.js';
 import { requiredForUpdate } from '../inference.js';
 import { match } from '../match.js';
@@ -10,7 +10,11 @@ import { allowed, badRequest, forbidden, kindOf, notReady, type AdmissionVerdict
 const isPod = (object: unknown): object is Pod => kindOf(object, 'Pod') === 'Pod';
 
 /** The checks and their order decide which of several answers a request gets. @internal */
-export const admitPodUpdate = (request: AdmissionRequest, { nodes, isReady = true }: AdmissionState, server: Settled): AdmissionVerdict => {
+export const admitPodUpdate = (
+  request: AdmissionRequest,
+  { nodes, isReady = true }: AdmissionState<Input<Node>>,
+  server: Settled,
+): AdmissionVerdict => {
   const { operation, subresource, object: pod, oldObject: oldPod } = request;
   if (operation !== 'UPDATE') return allowed;
   if (subresource && subresource !== 'resize') return allowed;

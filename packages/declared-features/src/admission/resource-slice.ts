@@ -1,4 +1,4 @@
-import type { Node } from '@gardener-inplace/api';
+import type { Input, Node } from '@gardener-inplace/api';
 import { draNodeAllocatableResources } from '../features/dra-node-allocatable-resources.js';
 import { declaredFeaturesOf, nameOf } from '../reading.js';
 import { textOf } from '../text.js';
@@ -27,7 +27,7 @@ export interface ResourceSlice {
 
 const feature = draNodeAllocatableResources.name;
 
-const declares = (node: Node): boolean => declaredFeaturesOf(node).includes(feature);
+const declares = (node: Input<Node>): boolean => declaredFeaturesOf(node).includes(feature);
 
 const isResourceSlice = (object: unknown): object is ResourceSlice => kindOf(object, 'ResourceSlice') === 'ResourceSlice';
 
@@ -39,7 +39,7 @@ const isNonEmpty = (value: unknown): boolean => typeof value === 'object' && val
  *
  * @internal
  */
-export const admitResourceSlice = (request: AdmissionRequest, { nodes, isReady = true }: AdmissionState): AdmissionVerdict => {
+export const admitResourceSlice = (request: AdmissionRequest, { nodes, isReady = true }: AdmissionState<Input<Node>>): AdmissionVerdict => {
   if ((request.operation !== 'CREATE' && request.operation !== 'UPDATE') || request.subresource) return allowed;
   if (!isResourceSlice(request.object)) return badRequest(`expected a ResourceSlice but got a ${kindOf(request.object, 'ResourceSlice')}`);
   const { metadata, spec } = request.object;
@@ -57,7 +57,7 @@ export const admitResourceSlice = (request: AdmissionRequest, { nodes, isReady =
 const admitDevice = (
   device: string,
   place: Place,
-  nodes: ClusterNodes,
+  nodes: ClusterNodes<Input<Node>>,
   refuse: (message: string) => AdmissionVerdict,
 ): AdmissionVerdict => {
   const lacks = (name: string): AdmissionVerdict => refuse(`node "${name}" does not support ${feature} feature`);

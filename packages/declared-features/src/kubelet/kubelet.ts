@@ -1,4 +1,4 @@
-import type { Pod } from '@gardener-inplace/api';
+import { requireOptions, type Input, type Pod } from '@gardener-inplace/api';
 import { settle, type Component } from '../component.js';
 import { requiredForScheduling, requiredForUpdate } from '../inference.js';
 import { match } from '../match.js';
@@ -31,7 +31,8 @@ const unavailable = (names: readonly string[]): string => `Pod requires node fea
  * ```
  * @source declared-features (g)
  */
-export function admitPod(pod: Pod, kubelet: Kubelet): PodAdmission {
+export function admitPod(pod: Input<Pod>, kubelet: Kubelet): PodAdmission {
+  requireOptions('admitPod', kubelet, [], ['declaredFeatures']);
   const { isOn, version, registry } = settle(kubelet);
   if (!isOn) return admitted;
   const required = requiredForScheduling(pod, version, registry);
@@ -59,7 +60,8 @@ export interface PodUpdate {
  *
  * @source declared-features (g)
  */
-export function updatePod(oldPod: Pod | null | undefined, newPod: Pod, kubelet: Kubelet): PodUpdate {
+export function updatePod(oldPod: Input<Pod> | null | undefined, newPod: Input<Pod>, kubelet: Kubelet): PodUpdate {
+  requireOptions('updatePod', kubelet, [], ['declaredFeatures']);
   const { isOn, version, registry } = settle(kubelet);
   const required = isOn && oldPod ? requiredForUpdate(oldPod, newPod, version, registry) : undefined;
   const answer = match(required?.ok ? required.value : [], kubelet.declaredFeatures);

@@ -1,4 +1,4 @@
-import type { Node } from '@gardener-inplace/api';
+import type { Input, Node } from '@gardener-inplace/api';
 import { sortedNames } from '../byte-order.js';
 import { declaredFeaturesOf, nameOf } from '../reading.js';
 import type { Registry } from '../registry/registry.js';
@@ -14,7 +14,7 @@ import { createGroup, nodesOf, put, take, type Group, type Place } from './group
  * one that leaves or changes meanwhile is open. An answer is about the lists there were when it was asked for: ask again after changes.
  * A node that is renamed is another node: remove the old name.
  */
-export interface NodeFeatureIndex<N extends Node = Node> {
+export interface NodeFeatureIndex<N extends Input<Node> = Node> {
   /** How many nodes there are. */
   readonly size: number;
   /** How many different lists they declare. */
@@ -47,7 +47,7 @@ export interface NodeFeatureIndexOptions {
  * console.log(index.explain(['RestartAllContainersOnContainerExits']).message);
  * ```
  */
-export function createNodeFeatureIndex<N extends Node = Node>(
+export function createNodeFeatureIndex<N extends Input<Node> = Node>(
   nodes: Iterable<N> = [],
   { registry }: NodeFeatureIndexOptions = {},
 ): NodeFeatureIndex<N> {

@@ -1,4 +1,4 @@
-import type { Pod } from '@gardener-inplace/api';
+import type { Input, Pod } from '@gardener-inplace/api';
 import { readable } from '../reading.js';
 import type { NodePlan } from './node-plan.js';
 import { missingForKubelet, missingOn, type PodClass, type PodClassifier } from './pod-classes.js';
@@ -27,7 +27,7 @@ export interface Departures {
 }
 
 /** @internal */
-export const departuresOf = (pods: Iterable<Pod>, plans: ReadonlyMap<string, NodePlan>, classifier: PodClassifier): Departures => {
+export const departuresOf = (pods: Iterable<Input<Pod>>, plans: ReadonlyMap<string, NodePlan>, classifier: PodClassifier): Departures => {
   const refused: AffectedPod[] = [];
   const ignored: AffectedPod[] = [];
   const departures: Departure[] = [];

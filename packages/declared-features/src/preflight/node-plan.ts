@@ -1,4 +1,4 @@
-import type { Node } from '@gardener-inplace/api';
+import type { Input, Node } from '@gardener-inplace/api';
 import { nameOf, readable } from '../reading.js';
 import type { Registry } from '../registry/registry.js';
 import { outlookAfter, outlookBefore, sightingOf, type NodeChange, type Outlook, type Sighting } from './outlook.js';
@@ -45,7 +45,7 @@ const prospectOf = (sighting: Sighting, change: NodeChange | undefined, registry
 
 /** @internal */
 export const planNodes = (
-  nodes: Iterable<Node>,
+  nodes: Iterable<Input<Node>>,
   changes: readonly NodeChange[],
   registry: Registry | undefined,
 ): ReadonlyMap<string, NodePlan> => {

@@ -1,4 +1,4 @@
-import type { Node } from '@gardener-inplace/api';
+import type { Input, Node } from '@gardener-inplace/api';
 import { sortedNames } from '../byte-order.js';
 import { discover } from '../discover.js';
 import type { Feature } from '../feature.js';
@@ -40,7 +40,7 @@ export interface Outlook {
 }
 
 /** @internal */
-export const sightingOf = (node: Node): Sighting => {
+export const sightingOf = (node: Input<Node>): Sighting => {
   const version: unknown = readable(() => node.status?.nodeInfo?.kubeletVersion);
   return {
     version: typeof version === 'string' && readVersion(version) ? version : undefined,

@@ -1,4 +1,4 @@
-import type { Pod, Result } from '@gardener-inplace/api';
+import type { Input, Pod, Result } from '@gardener-inplace/api';
 import { requiredForScheduling } from '../inference.js';
 import type { Registry } from '../registry/registry.js';
 import { registryFor } from '../registry/releases.js';
@@ -15,7 +15,7 @@ export type PodClass = readonly (readonly string[])[];
 /** Versions that know the same features, and have dropped the same, ask for the same: they share one viewpoint, numbered from 0. */
 export interface PodClassifier {
   /** Undefined for a pod that needs nothing; an error where a predicate failed. */
-  classOf(pod: Pod): Result<PodClass | undefined>;
+  classOf(pod: Input<Pod>): Result<PodClass | undefined>;
   /** The kubelet's viewpoint; the scheduler's, 0, for a kubelet of unknown version. */
   viewpointOf(version: string | undefined): number;
 }

@@ -1,4 +1,4 @@
-import type { Node, Pod } from '@gardener-inplace/api';
+import { requireOptions, type Input, type Node, type Pod } from '@gardener-inplace/api';
 import type { Registry } from '../registry/registry.js';
 import { isLater, readVersion } from '../version.js';
 import { blockedNode, byNode, type BlockedNode } from './blocked.js';
@@ -10,10 +10,10 @@ import { createPodClassifier, missingOn, type PodClass } from './pod-classes.js'
 import type { PodReference } from './pods.js';
 import { createRefuges } from './steps.js';
 
-export interface PreflightInput {
-  readonly nodes: Iterable<Node>;
+export interface PreflightInput<N = Node, P = Pod> {
+  readonly nodes: Iterable<N>;
   /** All pods; those without a node, and those that have ended, play no part. */
-  readonly pods: Iterable<Pod>;
+  readonly pods: Iterable<P>;
   /** One change, or several for different nodes; of two for one node the later counts. */
   readonly change: NodeChange | readonly NodeChange[];
   /** Decides what the scheduler requires. By default the newest kubelet version in sight: the control plane is never older. */
@@ -55,7 +55,9 @@ export interface Preflight {
  * ```
  * @source KEP-5328 "Kubelet admission"; declared-features (g); field report N05
  */
-export function preflight({ nodes, pods, change, controlPlaneVersion, registry }: PreflightInput): Preflight {
+export function preflight(input: PreflightInput<Input<Node>, Input<Pod>>): Preflight {
+  requireOptions('preflight', input, ['nodes', 'pods', 'change']);
+  const { nodes, pods, change, controlPlaneVersion, registry } = input;
   const plans = planNodes(nodes, [change].flat(), registry);
   const all = [...plans.values()];
   const versions = new Set(

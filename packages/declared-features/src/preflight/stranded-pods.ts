@@ -1,28 +1,28 @@
-import type { Node, Pod } from '@gardener-inplace/api';
+import { requireOptions, type Input, type Node, type Pod } from '@gardener-inplace/api';
 import { requiredForScheduling } from '../inference.js';
 import { createNodeFeatureIndex } from '../nodes/node-feature-index.js';
 import { nameOf, readable } from '../reading.js';
 import { referenceTo } from './pods.js';
 
-export interface StrandedPodsInput {
+export interface StrandedPodsInput<N = Node, P = Pod> {
   /** Nodes that might be drained. */
-  readonly nodes: readonly Node[];
+  readonly nodes: readonly N[];
   /** Every node of the cluster. */
-  readonly allNodes: readonly Node[];
+  readonly allNodes: readonly N[];
   /** Pods that a drain would move. */
-  readonly podsOf: (node: string) => readonly Pod[];
+  readonly podsOf: (node: string) => readonly P[];
   /** Version of the scheduler: decides which features count. */
   readonly kubernetesVersion: string;
 }
 
-const canTakePods = (node: Node): boolean =>
+const canTakePods = (node: Input<Node>): boolean =>
   readable(
     () =>
       node.spec?.unschedulable !== true &&
       node.status?.conditions?.some((condition) => condition?.type === 'Ready' && condition.status === 'True') === true,
   ) === true;
 
-const isElsewhere = (name: string, nodes: Iterable<Node>): boolean => {
+const isElsewhere = (name: string, nodes: Iterable<Input<Node>>): boolean => {
   for (const node of nodes) if (nameOf(node) !== name) return true;
   return false;
 };
@@ -32,7 +32,9 @@ const isElsewhere = (name: string, nodes: Iterable<Node>): boolean => {
  *
  * @returns by node name
  */
-export function strandedPods({ nodes, allNodes, podsOf, kubernetesVersion }: StrandedPodsInput): Readonly<Record<string, string>> {
+export function strandedPods(input: StrandedPodsInput<Input<Node>, Input<Pod>>): Readonly<Record<string, string>> {
+  requireOptions('strandedPods', input, ['nodes', 'allNodes', 'podsOf'], ['kubernetesVersion']);
+  const { nodes, allNodes, podsOf, kubernetesVersion } = input;
   const index = createNodeFeatureIndex(allNodes.filter(canTakePods));
   const reasonFor = (name: string): string | undefined => {
     for (const pod of podsOf(name)) {

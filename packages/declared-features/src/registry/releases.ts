@@ -67,3 +67,8 @@ export function releaseOf(version: string | null | undefined): Release {
  * ```
  */
 export const registryFor = (version: string | null | undefined): Registry => forVersion(releaseOf(version));
+
+const builtIn = Object.values(registries);
+
+/** Whether a registry is that of a Kubernetes release. */
+export const isBuiltIn = (registry: Registry): boolean => builtIn.includes(registry);

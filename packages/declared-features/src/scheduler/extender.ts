@@ -1,5 +1,5 @@
-import type { Node, Pod } from '@gardener-inplace/api';
-import { nameOf, reasonOf } from '../reading.js';
+import type { Input, Node, Pod } from '@gardener-inplace/api';
+import { nameOf, reasonOf, withoutDates } from '../reading.js';
 import { textOf } from '../text.js';
 import { filter } from './filter.js';
 import { preFilter } from './pre-filter.js';
@@ -29,6 +29,11 @@ export interface NodeLookup {
   get(name: string): Node | undefined;
 }
 
+/** A {@link NodeLookup} of nodes as a client provides them. */
+interface InputLookup {
+  get(name: string): Input<Node> | undefined;
+}
+
 /**
  * An extender's filter verb: what a kube-scheduler without the plugin asks over HTTP. Answers as the plugin would, and names the
  * missing features. It is not consulted about preemption.
@@ -40,7 +45,7 @@ export interface NodeLookup {
  * @param known needed only if the extender is `nodeCacheCapable`; names it doesn't know are failed
  * @source k8s.io/kube-scheduler/extender/v1
  */
-export function extenderFilter(args: ExtenderArgs, scheduler: Scheduler, known?: NodeLookup): ExtenderFilterResult {
+export function extenderFilter(args: Input<ExtenderArgs>, scheduler: Scheduler, known?: InputLookup): ExtenderFilterResult {
   try {
     return answer(args, scheduler, known);
   } catch (error) {
@@ -48,14 +53,14 @@ export function extenderFilter(args: ExtenderArgs, scheduler: Scheduler, known?:
   }
 }
 
-const answer = (args: ExtenderArgs, scheduler: Scheduler, known: NodeLookup | undefined): ExtenderFilterResult => {
+const answer = (args: Input<ExtenderArgs>, scheduler: Scheduler, known: InputLookup | undefined): ExtenderFilterResult => {
   const pod = field(args, 'Pod');
   if (typeof pod !== 'object' || pod === null) return failure('the request has no Pod');
   const before = preFilter(pod, scheduler);
   if (before.status === 'Error') return failure(before.detail);
 
   const unfit: [string, string][] = [];
-  const fits = (name: string, node: Node | undefined): boolean => {
+  const fits = (name: string, node: Input<Node> | undefined): boolean => {
     if (before.status === 'Skip') return true;
     const result = node && filter(before.required, node, scheduler);
     if (result?.status === 'Success') return true;
@@ -71,7 +76,11 @@ const answer = (args: ExtenderArgs, scheduler: Scheduler, known: NodeLookup | un
   const list = field(args, 'Nodes');
   const items = Array.isArray(list?.items) ? list.items : [];
   const fitting = items.filter((node) => fits(nameOf(node) ?? '', node ?? {}));
-  return { ...noFailure, Nodes: { ...(isRecord(list) && list), items: fitting }, FailedAndUnresolvableNodes: Object.fromEntries(unfit) };
+  return {
+    ...noFailure,
+    Nodes: { ...(isRecord(list) && list), items: fitting.map(withoutDates<Node>) },
+    FailedAndUnresolvableNodes: Object.fromEntries(unfit),
+  };
 };
 
 const isRecord = (value: unknown): value is object => typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -83,7 +92,7 @@ const failure = (detail: string): ExtenderFilterResult => ({ ...noFailure, Error
 const reason = (missing: readonly string[]): string => `node does not declare ${missing.join(', ')}`;
 
 /** Go reads field names in any case, so a caller may write `pod` or `nodenames`. */
-const field = <K extends keyof ExtenderArgs>(args: ExtenderArgs, name: K): ExtenderArgs[K] => {
+const field = <K extends keyof ExtenderArgs>(args: Input<ExtenderArgs>, name: K): Input<ExtenderArgs>[K] => {
   const found = Object.entries(args ?? {}).find(([key]) => key.toLowerCase() === name.toLowerCase());
-  return found?.[1] as ExtenderArgs[K];
+  return found?.[1] as Input<ExtenderArgs>[K];
 };

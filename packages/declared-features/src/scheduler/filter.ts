@@ -1,4 +1,4 @@
-import type { Node, Pod } from '@gardener-inplace/api';
+import type { Input, Node, Pod } from '@gardener-inplace/api';
 import { isSince } from '../component.js';
 import { knownNames } from '../known-names.js';
 import { match } from '../match.js';
@@ -15,7 +15,7 @@ export type FilterResult =
 const success: FilterResult = { status: 'Success' };
 
 /** What the scheduler keeps of a node: the names it knows, and nothing while the gate is off. */
-export const nodeView = (node: Node, scheduler: Scheduler): readonly string[] => {
+export const nodeView = (node: Input<Node>, scheduler: Scheduler): readonly string[] => {
   const { isOn, registry } = settleScheduler(scheduler);
   return isOn ? knownNames(registry, declaredFeaturesOf(node)) : [];
 };
@@ -29,7 +29,7 @@ export const nodeView = (node: Node, scheduler: Scheduler): readonly string[] =>
  * @param required what `preFilter` found; undefined if it never ran
  * @source declared-features (e)
  */
-export function filter(required: readonly string[] | null | undefined, node: Node, scheduler: Scheduler): FilterResult {
+export function filter(required: readonly string[] | null | undefined, node: Input<Node>, scheduler: Scheduler): FilterResult {
   const { isOn, release, registry } = settleScheduler(scheduler);
   if (!isOn) return success;
   if (!required) return { status: 'Error', reasons: ['PreFilter left no requirement for this pod'] };
@@ -49,7 +49,7 @@ export function filter(required: readonly string[] | null | undefined, node: Nod
  * feasibleNodes(pod, nodes, { version: '1.36.2' }).map((node) => node.metadata?.name);
  * ```
  */
-export function feasibleNodes<N extends Node>(pod: Pod, nodes: Iterable<N>, scheduler: Scheduler): readonly N[] {
+export function feasibleNodes<N extends Input<Node>>(pod: Input<Pod>, nodes: Iterable<N>, scheduler: Scheduler): readonly N[] {
   const before = preFilter(pod, scheduler);
   if (before.status === 'Skip') return [...nodes];
   if (before.status === 'Error') return [];

@@ -1,4 +1,4 @@
-import type { Pod } from '@gardener-inplace/api';
+import type { Input, Pod } from '@gardener-inplace/api';
 import { isSince } from '../component.js';
 import { requiredForScheduling } from '../inference.js';
 import { readable } from '../reading.js';
@@ -23,7 +23,7 @@ export const preFilterStateKey = 'PreFilterNodeDeclaredFeatures';
  * ```
  * @source declared-features (e)
  */
-export function preFilter(pod: Pod, scheduler: Scheduler): PreFilterResult {
+export function preFilter(pod: Input<Pod>, scheduler: Scheduler): PreFilterResult {
   const { isOn, release, version, registry } = settleScheduler(scheduler);
   const preempts = isSince(release, '1.37') && scheduler.featureGates?.['InPlacePodVerticalScalingSchedulerPreemption'] === true;
   if ((preempts && isResizeDeferred(pod)) || !isOn) return skip;
@@ -33,5 +33,5 @@ export function preFilter(pod: Pod, scheduler: Scheduler): PreFilterResult {
 }
 
 /** A pod that already runs and only waits for room: its node was chosen long ago. */
-const isResizeDeferred = (pod: Pod): boolean =>
+const isResizeDeferred = (pod: Input<Pod>): boolean =>
   readable(() => pod.status?.conditions?.find((condition) => condition?.type === 'PodResizePending')?.reason) === 'Deferred';

@@ -1,4 +1,4 @@
-import type { Node, Pod } from '@gardener-inplace/api';
+import type { Input, Node, Pod } from '@gardener-inplace/api';
 import { isSince } from '../component.js';
 import { requiredForScheduling } from '../inference.js';
 import { match } from '../match.js';
@@ -22,14 +22,18 @@ export function registeredEvents(scheduler: Scheduler): readonly string[] {
 }
 
 /** Element by element: another order is a change. */
-const haveSameList = (a: Node | null | undefined, b: Node | null | undefined): boolean => {
+const haveSameList = (a: Input<Node> | null | undefined, b: Input<Node> | null | undefined): boolean => {
   const before = declaredFeaturesOf(a);
   const after = declaredFeaturesOf(b);
   return before.length === after.length && before.every((name, position) => name === after[position]);
 };
 
 /** The action that a node update counts as, or undefined if the declared features didn't change or the gate is off. */
-export const classifyNodeUpdate = (oldNode: Node, newNode: Node, scheduler: Scheduler): 'UpdateNodeDeclaredFeature' | undefined =>
+export const classifyNodeUpdate = (
+  oldNode: Input<Node>,
+  newNode: Input<Node>,
+  scheduler: Scheduler,
+): 'UpdateNodeDeclaredFeature' | undefined =>
   settleScheduler(scheduler).isOn && !haveSameList(oldNode, newNode) ? 'UpdateNodeDeclaredFeature' : undefined;
 
 /**
@@ -38,24 +42,24 @@ export const classifyNodeUpdate = (oldNode: Node, newNode: Node, scheduler: Sche
  *
  * @source declared-features (e)
  */
-export const nodeQueueingHint = (oldNode: Node | null | undefined, newNode: Node): QueueingHint =>
+export const nodeQueueingHint = (oldNode: Input<Node> | null | undefined, newNode: Input<Node>): QueueingHint =>
   oldNode && haveSameList(oldNode, newNode) ? queueSkip : queue;
 
 /**
  * Whether the event turned a node that would not do into one that does: what a scheduler of your own may ask instead of the hint, so
  * that a feature that goes away, or a list that is merely reordered, wakes nobody.
  */
-export const isHelpful = (required: readonly string[], oldNode: Node | null | undefined, newNode: Node): boolean =>
+export const isHelpful = (required: readonly string[], oldNode: Input<Node> | null | undefined, newNode: Input<Node>): boolean =>
   match(required, declaredFeaturesOf(newNode)).isMatch && !(oldNode && match(required, declaredFeaturesOf(oldNode)).isMatch);
 
-const uidOf = (pod: Pod): unknown => readable(() => pod.metadata?.uid);
+const uidOf = (pod: Input<Pod>): unknown => readable(() => pod.metadata?.uid);
 
 /**
  * The pod itself changed: queued if it now requires something else. Up to 1.36 updates of other pods arrive too and are skipped.
  *
  * @source declared-features (e)
  */
-export function podQueueingHint(pod: Pod, oldPod: Pod, newPod: Pod, scheduler: Scheduler): QueueingHint {
+export function podQueueingHint(pod: Input<Pod>, oldPod: Input<Pod>, newPod: Input<Pod>, scheduler: Scheduler): QueueingHint {
   const { version, release, registry } = settleScheduler(scheduler);
   if (!isSince(release, '1.37') && uidOf(pod) !== uidOf(newPod)) return queueSkip;
   const before = requiredForScheduling(oldPod, version, registry);

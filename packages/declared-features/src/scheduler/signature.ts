@@ -1,4 +1,4 @@
-import type { Pod, Result } from '@gardener-inplace/api';
+import type { Input, Pod, Result } from '@gardener-inplace/api';
 import { isSince } from '../component.js';
 import { featureSetOf, formatFeatureSet } from '../feature-set.js';
 import { requiredForScheduling } from '../inference.js';
@@ -15,7 +15,7 @@ import { settleScheduler, type Scheduler } from './scheduler.js';
  * ```
  * @source declared-features (e)
  */
-export function podSignature(pod: Pod, scheduler: Scheduler): Result<string | readonly string[]> {
+export function podSignature(pod: Input<Pod>, scheduler: Scheduler): Result<string | readonly string[]> {
   const { version, release, registry } = settleScheduler(scheduler);
   const required = requiredForScheduling(pod, version, registry);
   if (!required.ok) return required;

@@ -1,4 +1,4 @@
-import type { LabelSelector, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import type { Input, LabelSelector, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { readableBudget, readablePod } from '../readable/objects.js';
 import { own } from '../readable/own.js';
 import { podName, staysBecause } from './pods.js';
@@ -18,7 +18,7 @@ export interface DrainBlocker {
  *
  * @source machine-controller e.2 "misconfigured"; field reports D04, D19
  */
-export const drainBlockers = (pods: readonly Pod[], budgets: readonly PodDisruptionBudget[]): readonly DrainBlocker[] => {
+export const drainBlockers = (pods: readonly Input<Pod>[], budgets: readonly Input<PodDisruptionBudget>[]): readonly DrainBlocker[] => {
   const budgetsOf = indexBudgets(budgets.map(readableBudget));
   return pods.flatMap((found) => {
     const pod = readablePod(found);
@@ -86,7 +86,7 @@ export const exhaustedSince = ({ status }: PodDisruptionBudget): string | undefi
  *
  * @source machine-controller e.2 "misconfigured"
  */
-export const isImpossible = (budget: PodDisruptionBudget): boolean => allowsNone(readableBudget(budget));
+export const isImpossible = (budget: Input<PodDisruptionBudget>): boolean => allowsNone(readableBudget(budget));
 
 function allowsNone({ metadata, status }: PodDisruptionBudget): boolean {
   const {
@@ -118,7 +118,7 @@ export function indexBudgets(budgets: readonly PodDisruptionBudget[]): (pod: Pod
 }
 
 /** Whether a budget counts a pod: an absent selector selects nothing, an empty one everything in the namespace. */
-export const covers = (budget: PodDisruptionBudget, pod: Pod): boolean => counts(readableBudget(budget), readablePod(pod));
+export const covers = (budget: Input<PodDisruptionBudget>, pod: Input<Pod>): boolean => counts(readableBudget(budget), readablePod(pod));
 
 const counts = (budget: PodDisruptionBudget, pod: Pod): boolean =>
   (budget.metadata?.namespace ?? '') === (pod.metadata?.namespace ?? '') &&

@@ -1,4 +1,4 @@
-import type { Pod, Toleration } from '@gardener-inplace/api';
+import { toPlain, type Input, type Pod, type Toleration } from '@gardener-inplace/api';
 import { readablePod } from '../readable/objects.js';
 
 const mirrorAnnotation = 'kubernetes.io/config.mirror';
@@ -14,7 +14,8 @@ export type StayReason = 'mirror' | 'daemon-set' | 'finished' | 'returned';
  *
  * @param cordonedSince RFC 3339; with it pods that came back although the node is cordoned stay.
  */
-export const staysBecause = (pod: Pod, cordonedSince?: string): StayReason | undefined => reasonToStay(readablePod(pod), cordonedSince);
+export const staysBecause = (pod: Input<Pod>, cordonedSince?: string | Date): StayReason | undefined =>
+  reasonToStay(readablePod(pod), timestampOf(cordonedSince));
 
 function reasonToStay(pod: Pod, cordonedSince?: string): StayReason | undefined {
   if (pod.metadata?.annotations?.[mirrorAnnotation] !== undefined) return 'mirror';
@@ -42,10 +43,10 @@ const toleratesCordon = ({ key = '', operator = 'Equal', value = '', effect = ''
  * @param cordonedSince RFC 3339; with it pods that came back although the node is cordoned are left out.
  * @source machine-controller e.1, e.2
  */
-export function podsToDrain(pods: readonly Pod[], cordonedSince?: string): readonly Pod[] {
+export function podsToDrain(pods: readonly Input<Pod>[], cordonedSince?: string | Date): readonly Pod[] {
   return pods
     .map(readablePod)
-    .filter((pod) => reasonToStay(pod, cordonedSince) === undefined)
+    .filter((pod) => reasonToStay(pod, timestampOf(cordonedSince)) === undefined)
     .sort(byPriority);
 }
 
@@ -64,3 +65,5 @@ const byPriority = (a: Pod, b: Pod): number => {
 };
 
 export const podName = (pod: Pod): string => `${pod.metadata?.namespace ?? ''}/${pod.metadata?.name ?? ''}`;
+
+const timestampOf = (time: string | Date | undefined): string | undefined => toPlain<unknown>(time) as string | undefined;

@@ -1,4 +1,4 @@
-import type { Node, Pod } from '@gardener-inplace/api';
+import type { Input, Node, Pod } from '@gardener-inplace/api';
 import { readableNode, readablePod } from '../readable/objects.js';
 import { own } from '../readable/own.js';
 import { podName } from './pods.js';
@@ -19,7 +19,7 @@ const claimsOf = (pod: Pod): readonly string[] => [
  * @source machine-controller e.2
  * @example exclusiveClaims([web, database]) // Map { 'default/database' => ['default/data'] }
  */
-export function exclusiveClaims(found: readonly Pod[]): ReadonlyMap<string, readonly string[]> {
+export function exclusiveClaims(found: readonly Input<Pod>[]): ReadonlyMap<string, readonly string[]> {
   const pods = found.map(readablePod);
   const users = new Map<string, number>();
   for (const claim of pods.flatMap(claimsOf)) users.set(claim, (users.get(claim) ?? 0) + 1);
@@ -34,7 +34,11 @@ export function exclusiveClaims(found: readonly Pod[]): ReadonlyMap<string, read
  * Volumes that are still attached to a node although no pod on it uses them: they are on their way out. `attachedNames` tells the
  * name under which the node lists the volume of a claim.
  */
-export function leftAttached(node: Node, pods: readonly Pod[], attachedNames: Readonly<Record<string, string>>): readonly string[] {
+export function leftAttached(
+  node: Input<Node>,
+  pods: readonly Input<Pod>[],
+  attachedNames: Readonly<Record<string, string>>,
+): readonly string[] {
   const used = new Set(
     pods
       .map(readablePod)

@@ -1,13 +1,22 @@
-import { durationMilliseconds, type Machine, type MachineLastOperation, type MachinePhase, type Node } from '@gardener-inplace/api';
+import {
+  durationMilliseconds,
+  requireOptions,
+  requireTimestamp,
+  type Input,
+  type Machine,
+  type MachineLastOperation,
+  type MachinePhase,
+  type Node,
+} from '@gardener-inplace/api';
 import { decodeNode } from '../node/decode.js';
 import { readableMachine, readableNode } from '../readable/objects.js';
-import { isPreserved } from './preserved.js';
+import { isPreservedAt } from './preserved.js';
 
 /** Conditions that make a machine unhealthy where it names none itself. @source machine-controller T-20, a.5 */
 const listedByDefault = 'KernelDeadlock,ReadonlyFilesystem,DiskPressure,NetworkUnavailable';
 
 /** Whether a node is ready and shows none of the conditions that its machine lists as trouble. */
-export function isHealthy(found: Machine, foundNode: Node | undefined): boolean {
+export function isHealthy(found: Input<Machine>, foundNode: Input<Node> | undefined): boolean {
   const [machine, node] = [readableMachine(found), readableNode(foundNode ?? {})];
   if (node.metadata?.deletionTimestamp !== undefined) return false;
   const status = (type: string): string | undefined => node.status?.conditions?.find((condition) => condition.type === type)?.status;
@@ -47,15 +56,10 @@ export interface HealthVerdict {
  *
  * @source machine-controller T-36, f.4, f.5, H20, H21; field report B15
  */
-export function judgeHealth({
-  machine: found,
-  node,
-  now,
-  healthTimeoutMilliseconds,
-  machines,
-  missing,
-  isMeltdown,
-}: HealthInput): HealthVerdict | undefined {
+export function judgeHealth(input: Input<HealthInput>): HealthVerdict | undefined {
+  requireOptions('judgeHealth', input, ['healthTimeoutMilliseconds', 'machines', 'missing', 'isMeltdown'], ['machine', 'node']);
+  const now = requireTimestamp(input.now, 'judgeHealth: now');
+  const { machine: found, node, healthTimeoutMilliseconds, machines, missing, isMeltdown } = input;
   const machine = readableMachine(found);
   const { phase = '', lastUpdateTime } = machine.status?.currentStatus ?? {};
   const isOver =
@@ -73,7 +77,10 @@ export function judgeHealth({
   if (phase === 'InPlaceUpdateSuccessful') return { phase: 'Unknown', operation };
   if (isMeltdown) return { phase, operation, blocked: 'too many nodes are down at once' };
   if (missing > 0) return { phase, operation, blocked: 'a machine that is missing is made first' };
-  const replaced = machines.map(readableMachine).find((other) => other !== machine && isBeingReplaced(other, now));
+  const replaced = machines
+    .filter((other) => other !== found)
+    .map(readableMachine)
+    .find((other) => isBeingReplaced(other, now));
   if (replaced !== undefined) return { phase, operation, blocked: `machine ${replaced.metadata?.name} is being replaced` };
   return { phase: 'Failed', operation };
 }
@@ -82,7 +89,7 @@ const steady: readonly string[] = ['Running', 'Unknown', 'InPlaceUpdating', 'InP
 
 const isBeingReplaced = (machine: Machine, now: string): boolean =>
   machine.metadata?.deletionTimestamp !== undefined ||
-  (!steady.includes(machine.status?.currentStatus?.phase ?? '') && !isPreserved(machine, now));
+  (!steady.includes(machine.status?.currentStatus?.phase ?? '') && !isPreservedAt(machine, now));
 
 /** Whether a machine states a duration that can be read. */
 export const isTimeoutStated = (stated: string | undefined): boolean => stated !== undefined && durationMilliseconds(stated).ok;

@@ -1,4 +1,4 @@
-import { marks, type Node } from '@gardener-inplace/api';
+import { marks, requireOptions, type Input, type Node } from '@gardener-inplace/api';
 import { type Attempt, formatAttempt } from './attempt.js';
 import { decodeNode, isReadyMarkCurrent } from './decode.js';
 import { readableNode } from '../readable/objects.js';
@@ -24,7 +24,7 @@ export interface Readiness {
  * @source GEP-0031 "Gardener Node Agent"; node-agent (c) step 11
  * @example if (readiness(node).ready) await update();
  */
-export function readiness(node: Node): Readiness {
+export function readiness(node: Input<Node>): Readiness {
   const { phase, marks: found } = decodeNode(node);
   const labels = labelsOf(node);
   const isGep = marks.readyForUpdate in labels || marks.readyToUpdate in labels;
@@ -40,7 +40,7 @@ export function readiness(node: Node): Readiness {
 }
 
 /** Merge patch that records the beginning (or a new boot) of a run. Conflicts if the node changed since it was read. */
-export const attemptPatch = (node: Node, attempt: Attempt): object => ({
+export const attemptPatch = (node: Input<Node>, attempt: Attempt): object => ({
   metadata: { ...precondition(node), annotations: { [marks.attempt]: formatAttempt(attempt) } },
 });
 
@@ -56,7 +56,8 @@ const messageLimit = 4096;
  *
  * @source GEP-0031; node-agent (d)
  */
-export function resultPatch(node: Node, vocabulary: 'gep' | 'shipped', outcome: Outcome): object {
+export function resultPatch(node: Input<Node>, vocabulary: 'gep' | 'shipped', outcome: Outcome): object {
+  requireOptions('resultPatch', outcome, ['result', 'attempt']);
   const failed = outcome.result === 'failed';
   const message = failed ? outcome.message.slice(0, messageLimit) : null;
   const labels =
@@ -69,7 +70,7 @@ export function resultPatch(node: Node, vocabulary: 'gep' | 'shipped', outcome: 
   };
 }
 
-const precondition = (node: Node): object => {
+const precondition = (node: Input<Node>): object => {
   const { resourceVersion } = readableNode(node).metadata ?? {};
   return resourceVersion === undefined ? {} : { resourceVersion };
 };

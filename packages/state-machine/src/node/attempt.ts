@@ -1,3 +1,5 @@
+import { requireOptions, toPlain } from '@gardener-inplace/api';
+
 /**
  * One run of the agent: what it was for and on which boot it began. A success counts only for the target recorded here.
  *
@@ -42,5 +44,8 @@ export function parseAttempt(annotation: string | undefined): Attempt | undefine
 }
 
 /** Writes an attempt annotation; keys in a fixed order. */
-export const formatAttempt = ({ target, checksum, bootID, started, ended }: Attempt): string =>
-  JSON.stringify({ target, checksum, bootID, started, ended });
+export function formatAttempt(attempt: Attempt): string {
+  requireOptions('An attempt', attempt, ['started'], ['bootID']);
+  const { target, checksum, bootID, started, ended } = toPlain<Attempt>(attempt);
+  return JSON.stringify({ target, checksum, bootID, started, ended });
+}

@@ -1,4 +1,4 @@
-import { type Condition, type InPlaceReason, marks, type Node } from '@gardener-inplace/api';
+import { marks, toPlain, type Condition, type InPlaceReason, type Input, type Node } from '@gardener-inplace/api';
 import { decodeNode } from './decode.js';
 import { inPlaceCondition } from './marks.js';
 import type { Phase } from './phase.js';
@@ -43,7 +43,7 @@ const isUntold = (phase: Phase, reason: string | undefined): boolean =>
  *
  * @source machine-controller T-06, T-09, T-21, T-22
  */
-export function conditionOf(node: Node): Condition | undefined {
+export function conditionOf(node: Input<Node>): Condition | undefined {
   const { phase, marks: found } = decodeNode(node);
   const standing = inPlaceCondition(node);
   if (phase === 'Idle') return standing;
@@ -58,7 +58,9 @@ export function conditionOf(node: Node): Condition | undefined {
  *
  * @source machine-controller a.4
  */
-export function mergeCondition(standing: Condition | undefined, wanted: Condition): Condition | undefined {
+export function mergeCondition(standingInput: Input<Condition> | undefined, wantedInput: Input<Condition>): Condition | undefined {
+  const standing = toPlain<Condition | undefined>(standingInput);
+  const wanted = toPlain<Condition>(wantedInput);
   if (!wanted.type || !wanted.status) return standing;
   const isSame = standing?.status === wanted.status && standing.reason === wanted.reason;
   return isSame && standing.lastTransitionTime !== undefined ? { ...wanted, lastTransitionTime: standing.lastTransitionTime } : wanted;

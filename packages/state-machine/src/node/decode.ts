@@ -1,4 +1,4 @@
-import type { Node } from '@gardener-inplace/api';
+import type { Input, Node } from '@gardener-inplace/api';
 import { claimId, readableMarks, type NodeMarks, readMarks } from './marks.js';
 import type { Phase } from './phase.js';
 
@@ -14,7 +14,7 @@ export interface NodeState {
  *
  * @example decodeNode(node).phase // 'Draining'
  */
-export const decodeNode = (node: Node): NodeState => stateOf(readMarks(node));
+export const decodeNode = (node: Input<Node>): NodeState => stateOf(readMarks(node));
 
 /** As `decodeNode`, of a node that was found readable. */
 export const decodeReadable = (node: Node): NodeState => stateOf(readableMarks(node));

@@ -1,4 +1,15 @@
-import { type Condition, type InPlaceReason, marks, type Node, type Taint } from '@gardener-inplace/api';
+import {
+  marks,
+  requireOptions,
+  requireTimestamp,
+  toPlain,
+  type Condition,
+  type InPlaceReason,
+  type Input,
+  type InputOptions,
+  type Node,
+  type Taint,
+} from '@gardener-inplace/api';
 import { inPlaceConditionFor } from './condition.js';
 import { isCordonOfMachineController } from './foreign-cordon.js';
 import { type Claim, claimId, type NodeMarks, readMarks } from './marks.js';
@@ -31,7 +42,13 @@ export interface EncodeContext {
  * and annotations) goes to the status subresource; everything else to the node itself. Where both a condition and a cordon are
  * due, the condition goes first: the planner sees the missing cordon and asks for it again.
  */
-export function encodeEffects(found: Node, effects: readonly Effect[], context: EncodeContext): NodePatch | undefined {
+export function encodeEffects(
+  found: Input<Node>,
+  effects: readonly Effect[],
+  options: InputOptions<EncodeContext, 'now' | 'claim'>,
+): NodePatch | undefined {
+  requireOptions('encodeEffects', options, ['vocabulary', 'owner']);
+  const context = { ...toPlain<EncodeContext>(options), now: requireTimestamp(options.now, 'encodeEffects: now') };
   const node = readableNode(found);
   return encodeOn(node, readMarks(node), effects, context);
 }

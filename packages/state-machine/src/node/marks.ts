@@ -1,4 +1,4 @@
-import { type Condition, marks, type Node } from '@gardener-inplace/api';
+import { marks, toPlain, type Condition, type Input, type Node } from '@gardener-inplace/api';
 import { own } from '../readable/own.js';
 import { type Attempt, parseAttempt } from './attempt.js';
 
@@ -46,16 +46,16 @@ const momentOf = (text: unknown): string | undefined => (typeof text === 'string
 export const claimId = (claim: Claim): string => `${claim.target}@${claim.since}`;
 
 /** The node's `InPlaceUpdate` condition. Where several stand, the first counts, as for every reader upstream. */
-export const inPlaceCondition = (node: Node): Condition | undefined =>
-  list(node?.status?.conditions).find((condition) => condition?.type === marks.inPlaceCondition);
+export const inPlaceCondition = (node: Input<Node>): Condition | undefined =>
+  toPlain<Condition | undefined>(list(node?.status?.conditions).find((condition) => condition?.type === marks.inPlaceCondition));
 
 /** Reads every mark in either vocabulary. Total: malformed metadata reads as absent. */
-export const readMarks = (node: Node): NodeMarks => marksFrom(node, labelsOf(node), annotationsOf(node));
+export const readMarks = (node: Input<Node>): NodeMarks => marksFrom(node, labelsOf(node), annotationsOf(node));
 
 /** As `readMarks`, of a node that was found readable: its labels and annotations need no copy of what is text in them. */
 export const readableMarks = (node: Node): NodeMarks => marksFrom(node, node.metadata?.labels ?? none, node.metadata?.annotations ?? none);
 
-function marksFrom(node: Node, labels: Texts, annotations: Texts): NodeMarks {
+function marksFrom(node: Input<Node>, labels: Texts, annotations: Texts): NodeMarks {
   const condition = inPlaceCondition(node);
   const target = textAt(annotations, marks.target);
   const since = textAt(annotations, marks.selectedSince);
@@ -99,8 +99,8 @@ function readResults(labels: Texts): readonly Result[] {
 }
 
 /** Labels and annotations as text by key; whatever is malformed reads as absent. */
-export const labelsOf = (node: Node): Readonly<Record<string, string>> => record(node?.metadata?.labels);
-export const annotationsOf = (node: Node): Readonly<Record<string, string>> => record(node?.metadata?.annotations);
+export const labelsOf = (node: Input<Node>): Readonly<Record<string, string>> => record(node?.metadata?.labels);
+export const annotationsOf = (node: Input<Node>): Readonly<Record<string, string>> => record(node?.metadata?.annotations);
 
 const none: Readonly<Record<string, string>> = Object.freeze(Object.create(null) as Record<string, string>);
 
@@ -109,7 +109,8 @@ const record = (value: unknown): Readonly<Record<string, string>> => {
   const plain: Record<string, string> = Object.create(null) as Record<string, string>;
   if (typeof value === 'object' && value !== null) {
     for (const key of Object.keys(value)) {
-      const entry: unknown = (value as Readonly<Record<string, unknown>>)[key];
+      // js-yaml makes a Date of an unquoted time, in an annotation too.
+      const entry = toPlain((value as Readonly<Record<string, unknown>>)[key]);
       if (typeof entry === 'string') plain[key] = entry;
     }
   }

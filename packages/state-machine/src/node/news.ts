@@ -1,4 +1,4 @@
-import { marks, type Node } from '@gardener-inplace/api';
+import { marks, type Input, type Node } from '@gardener-inplace/api';
 import { readableNode } from '../readable/objects.js';
 import { readMarks } from './marks.js';
 
@@ -9,9 +9,9 @@ import { readMarks } from './marks.js';
  * @source machine-controller b.4
  * @example if (isNews(before, after)) queue.add(pool);
  */
-export const isNews = (before: Node, after: Node): boolean => decidedOn(before) !== decidedOn(after);
+export const isNews = (before: Input<Node>, after: Input<Node>): boolean => decidedOn(before) !== decidedOn(after);
 
-function decidedOn(node: Node): string {
+function decidedOn(node: Input<Node>): string {
   const { metadata, spec, status } = readableNode(node);
   return JSON.stringify([
     metadata?.uid,
@@ -23,7 +23,7 @@ function decidedOn(node: Node): string {
     (status?.conditions ?? []).map(({ type, status: value }) => `${type}=${value}`).sort(),
     status?.nodeInfo?.kubeletVersion,
     status?.declaredFeatures,
-    status?.volumesAttached,
+    status?.volumesAttached?.map(({ name, devicePath }) => [name, devicePath]),
     status?.volumesInUse,
   ]);
 }

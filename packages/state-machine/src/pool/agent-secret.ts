@@ -1,4 +1,4 @@
-import { marks, type Node } from '@gardener-inplace/api';
+import { marks, type Input, type Node } from '@gardener-inplace/api';
 import { readMarks } from '../node/marks.js';
 import { readableDeployment, readableMetadata, readableSet } from '../readable/objects.js';
 import type { PoolSnapshot } from './snapshot.js';
@@ -12,7 +12,7 @@ import type { ObjectName } from './write.js';
  *
  * @example const secret = agentSecretOf(snapshot); // { namespace: 'kube-system', name: 'gardener-node-agent-workers' }
  */
-export function agentSecretOf({ deployments, nodes }: PoolSnapshot): ObjectName | undefined {
+export function agentSecretOf({ deployments, nodes }: Input<PoolSnapshot>): ObjectName | undefined {
   const templates = deployments.map(
     (deployment) => deployment?.spec?.template?.spec?.nodeTemplate as { readonly metadata?: object } | undefined,
   );
@@ -25,9 +25,9 @@ export function agentSecretOf({ deployments, nodes }: PoolSnapshot): ObjectName 
  * Whether a decision on the pool may depend on what its agents follow: when a template becomes the wanted one, which is noted, and while
  * nodes are being updated. An agent that recorded its attempt needs no witness.
  */
-export const needsChecksum = (snapshot: PoolSnapshot): boolean => snapshot.nodes.some(isWitnessNeeded) || isTemplateNew(snapshot);
+export const needsChecksum = (snapshot: Input<PoolSnapshot>): boolean => snapshot.nodes.some(isWitnessNeeded) || isTemplateNew(snapshot);
 
-const isTemplateNew = ({ deployments, machineSets }: PoolSnapshot): boolean =>
+const isTemplateNew = ({ deployments, machineSets }: Input<PoolSnapshot>): boolean =>
   deployments.some((deployment) => {
     const { metadata, spec } = readableDeployment(deployment);
     const sets = (machineSets ?? [])
@@ -36,7 +36,7 @@ const isTemplateNew = ({ deployments, machineSets }: PoolSnapshot): boolean =>
     return !sets.some((set) => !isGrowthOff(set) && set.spec.template !== undefined && isSameTemplate(set.spec.template, spec.template));
   });
 
-function isWitnessNeeded(node: Node): boolean {
+function isWitnessNeeded(node: Input<Node>): boolean {
   const { claim, candidate, selected, attempt } = readMarks(node);
   const isTaken = claim !== undefined || (candidate && selected);
   return isTaken && !(attempt?.target !== undefined && attempt.target === claim?.target);

@@ -5,6 +5,7 @@ import { refusalOf, restsUntil } from './refusal.js';
 import type { StepContext } from './steps/context.js';
 import type { PassedOver } from './steps/selectable.js';
 import { hasSlot, type Member } from './view.js';
+import { isoTime } from './iso-time.js';
 
 /**
  * Why a node waits for the disruption budgets of its pods. One whose budgets our own updates use up waits uncordoned until they are over.
@@ -45,8 +46,7 @@ function whyNotAsked({ node, machine }: Member, { blocker }: BlockedPod, { now }
   if (refusal === undefined)
     return `${what}; the node is cordoned and asked once no other can be updated, in case the budget is lifted then`;
   const next = restsUntil(refusal);
-  const again =
-    next > Date.parse(now) ? `asked again from ${new Date(next).toISOString()}` : 'asked again when no other node can be updated';
+  const again = next > Date.parse(now) ? `asked again from ${isoTime(next)}` : 'asked again when no other node can be updated';
   return `${what}; given back at ${refusal.at}, ${again}; ${blocker.help}, or label machine ${nameOf(machine)} ${marks.forceDrain}=True`;
 }
 

@@ -1,4 +1,4 @@
-import { type Machine, marks, type Node } from '@gardener-inplace/api';
+import { marks, type Input, type Machine, type Node } from '@gardener-inplace/api';
 import { decodeNode } from '../node/decode.js';
 import type { Phase } from '../node/phase.js';
 import { readableMachine, readableMetadata } from '../readable/objects.js';
@@ -15,6 +15,6 @@ export function phaseBeside(machine: Machine | undefined, marked: Phase): Phase 
  *
  * @example nodes.filter((node) => isAwayForUpdate(node, machineOf(node)))
  */
-export const isAwayForUpdate = (node: Node, machine?: Machine): boolean =>
+export const isAwayForUpdate = (node: Input<Node>, machine?: Input<Machine>): boolean =>
   readableMetadata(node).annotations?.[marks.target] !== undefined &&
   phaseBeside(machine && readableMachine(machine), decodeNode(node).phase) !== 'Failed';

@@ -1,4 +1,4 @@
-import type { Pod } from '@gardener-inplace/api';
+import { requireTimestamp, type Input, type Pod } from '@gardener-inplace/api';
 import { isUpdatedByGardenlet } from '../node/gardenlet.js';
 import { type Finding, lint } from '../node/lint.js';
 import type { Phase } from '../node/phase.js';
@@ -69,7 +69,8 @@ export interface PoolReport {
  *
  * @example explain(snapshot, {}, now).nodes.filter(({ phase }) => phase === 'Draining')
  */
-export function explain(snapshot: PoolSnapshot, policy: PoolPolicy, now: string): PoolReport {
+export function explain(snapshot: Input<PoolSnapshot>, policy: PoolPolicy, time: string | Date): PoolReport {
+  const now = requireTimestamp(time, 'explain: now');
   const context = contextOf(snapshot, policy, now);
   const { view } = context;
   const updated = numberOf(view.members, ({ isUpdated, holdsSlot }) => isUpdated && !holdsSlot);

@@ -1,4 +1,11 @@
-import { type IntOrString, type MachineDeployment, orchestrationTypeOf, resolveIntOrPercent, type Result } from '@gardener-inplace/api';
+import {
+  orchestrationTypeOf,
+  requireOptions,
+  resolveIntOrPercent,
+  type IntOrString,
+  type MachineDeployment,
+  type Result,
+} from '@gardener-inplace/api';
 
 /** The two limits of a rollout, in machines. */
 export interface Fenceposts {
@@ -23,6 +30,7 @@ export interface StatedLimits {
  * @example resolveFenceposts({ replicas: 10, maxSurge: '25%', maxUnavailable: '25%' }) // { ok: true, value: { surge: 3, unavailable: 2 } }
  */
 export function resolveFenceposts(limits: StatedLimits): Result<Fenceposts> {
+  requireOptions('resolveFenceposts', limits, [], ['replicas']);
   const resolved = resolveLimits(limits);
   if (!resolved.ok) return resolved;
   return { ok: true, value: { ...resolved.value, unavailable: atLeastOne(resolved.value) } };

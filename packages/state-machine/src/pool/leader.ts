@@ -1,3 +1,6 @@
+import { requireTimestamp, type Input } from '@gardener-inplace/api';
+import { shapes } from '../readable/objects.js';
+import { readAs } from '../readable/shape.js';
 import type { PoolSnapshot } from './snapshot.js';
 
 /** Who decides about a pool. */
@@ -20,7 +23,12 @@ const toleranceMilliseconds = 60_000;
  *
  * @example explain({ ...snapshot, ...leadersOf(leases, now) }, {}, now).leader // 'machine-controller-manager'
  */
-export function leadersOf(leases: readonly LeaseFacts[], now: string): Pick<PoolSnapshot, 'leader' | 'isMachineControllerRunning'> {
+export function leadersOf(
+  found: readonly Input<LeaseFacts>[],
+  time: string | Date,
+): Pick<PoolSnapshot, 'leader' | 'isMachineControllerRunning'> {
+  const now = requireTimestamp(time, 'leadersOf: now');
+  const leases = found.flatMap((lease) => readAs<LeaseFacts>(lease, shapes.Lease) ?? []);
   const isHeld = (name: (typeof leaderLeases)[number]): boolean =>
     leases.some(({ metadata, spec }) => {
       const { holderIdentity, renewTime = '', leaseDurationSeconds = 15 } = spec ?? {};

@@ -1,3 +1,4 @@
+import { requireTimestamp, type Input } from '@gardener-inplace/api';
 import { viewPool } from './view.js';
 import { own } from '../readable/own.js';
 import type { PoolSnapshot } from './snapshot.js';
@@ -12,7 +13,8 @@ const clockMilliseconds = 15_000;
  * @returns milliseconds from `now`
  * @example const wait = nextLook(snapshot, now); if (wait !== undefined) setTimeout(reconcile, wait);
  */
-export function nextLook(found: PoolSnapshot, now: string): number | undefined {
+export function nextLook(found: Input<PoolSnapshot>, time: string | Date): number | undefined {
+  const now = requireTimestamp(time, 'nextLook: now');
   const { members, groups, snapshot } = viewPool(found);
   const retries = (snapshot.pods ?? []).flatMap(({ metadata }) => {
     const wait = Date.parse(own(snapshot.evictions, metadata?.uid ?? '')?.retryAt ?? '') - Date.parse(now);

@@ -1,5 +1,6 @@
+import { requireTimestamp, type Input } from '@gardener-inplace/api';
 import { drainLimits, forceReason, isUnreachable } from '../drain/force.js';
-import { type DrainPlan, type Hold, planDrain } from '../drain/plan.js';
+import { type DrainPlan, type Hold, drainPlanOf } from '../drain/plan.js';
 import { isMoving, podName } from '../drain/pods.js';
 import { leftAttached, leftInUse } from '../drain/volumes.js';
 import { isTimeoutStated, timeoutOf } from '../machine/health.js';
@@ -9,6 +10,7 @@ import type { PoolPolicy } from './policy.js';
 import type { PoolSnapshot } from './snapshot.js';
 import { contextOf, type StepContext } from './steps/context.js';
 import type { Member } from './view.js';
+import { isoTime } from './iso-time.js';
 
 /** Longest wait for volumes after a drain's deadline: a node that is down may never say that they are gone (machine-controller a.5). */
 const detachMilliseconds = 2 * 60_000;
@@ -33,7 +35,7 @@ export function drainOf(context: StepContext, { node, state, machine }: Member):
   const holds = blocked.map(
     (each) => [each, holdOf(each, since, { isStated: isPatienceStated, isDespite: policy.drainDespiteImpossibleBudgets })] as const,
   );
-  const plan = planDrain({
+  const plan = drainPlanOf({
     pods,
     evictions,
     force,
@@ -53,7 +55,7 @@ export function drainOf(context: StepContext, { node, state, machine }: Member):
     .map(([each]) => ({ blocker: each.blocker, until: askedSince(each, since) + patience }))
     .sort((a, b) => a.until - b.until);
   if (first === undefined) return plan;
-  if (Date.parse(now) <= first.until) return { ...plan, asksUntil: new Date(first.until).toISOString() };
+  if (Date.parse(now) <= first.until) return { ...plan, asksUntil: isoTime(first.until) };
   const { pod, detail, budgets } = first.blocker;
   return { ...plan, evict: [], end: [], remove: [], givenUp: `pod ${pod}: ${detail} (${budgets.join(', ')})` };
 }
@@ -77,7 +79,8 @@ const askedSince = ({ since }: BlockedPod, drainSince: string): number =>
  *
  * @example planNodeDrain(snapshot, {}, now, 'node-1')?.waiting
  */
-export function planNodeDrain(snapshot: PoolSnapshot, policy: PoolPolicy, now: string, node: string): DrainPlan | undefined {
+export function planNodeDrain(snapshot: Input<PoolSnapshot>, policy: PoolPolicy, time: string | Date, node: string): DrainPlan | undefined {
+  const now = requireTimestamp(time, 'planNodeDrain: now');
   const context = contextOf(snapshot, policy, now);
   const member = context.view.members.find((each) => each.node?.metadata?.name === node);
   return member && drainOf(context, member);

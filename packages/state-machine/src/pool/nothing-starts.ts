@@ -2,6 +2,7 @@ import { marks, type Pod } from '@gardener-inplace/api';
 import { staysBecause } from '../drain/pods.js';
 import { nameOf } from './decision.js';
 import type { Member, PoolView } from './view.js';
+import { isoTime } from './iso-time.js';
 
 /** So long after an update the next node waits for pods to run on the updated one. */
 const patienceMilliseconds = 30 * 60_000;
@@ -34,7 +35,7 @@ export const barrenNodes = (view: PoolView, now: string): readonly BarrenNode[] 
       {
         node: nameOf(member.node),
         pods: pods.length,
-        waitsUntil: Date.parse(now) < end ? new Date(end).toISOString() : undefined,
+        waitsUntil: Date.parse(now) < end ? isoTime(end) : undefined,
         isLasting: Date.parse(now) - Math.max(oldest, updated) >= startMilliseconds,
       },
     ];

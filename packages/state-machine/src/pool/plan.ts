@@ -1,3 +1,4 @@
+import { requireTimestamp, type Input } from '@gardener-inplace/api';
 import { isUpdatedByGardenlet } from '../node/gardenlet.js';
 import { type Decision, nameOf } from './decision.js';
 import type { PoolPolicy } from './policy.js';
@@ -47,7 +48,8 @@ const steps: readonly Step[] = [
  * @source GEP-0031 "Machine Controller Manager"; architecture "state-machine"
  * @example for (const { writes } of planPool(snapshot, {}, '2026-11-30T12:00:00Z')) await apply(writes);
  */
-export function planPool(snapshot: PoolSnapshot, policy: PoolPolicy, now: string): readonly Decision[] {
+export function planPool(snapshot: Input<PoolSnapshot>, policy: PoolPolicy, time: string | Date): readonly Decision[] {
+  const now = requireTimestamp(time, 'planPool: now');
   const context = contextOf(snapshot, policy, now);
   if (context.view.isUnclear || context.view.snapshot.leader === 'machine-controller-manager') return [];
   const written = new Map<string, Set<string>>();

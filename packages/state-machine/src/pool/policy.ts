@@ -1,4 +1,4 @@
-import type { IntOrString, Node } from '@gardener-inplace/api';
+import { toPlain, type IntOrString, type Node } from '@gardener-inplace/api';
 
 /** What a candidate is compared by when slots are granted. */
 export interface CandidateView {
@@ -94,5 +94,6 @@ export const resolvePolicy = (policy: PoolPolicy): ResolvedPolicy => ({
   maximumRejectedResults: 3,
   maximumParallelEvictions: 10,
   isDrainTimeoutStated: policy.drainTimeoutMilliseconds !== undefined,
-  ...policy,
+  // An option that is undefined keeps its default.
+  ...toPlain<PoolPolicy>(policy),
 });

@@ -1,14 +1,16 @@
 import {
+  marks,
+  type Input,
   type Machine,
   type MachineDeployment,
   type MachineSet,
-  marks,
   type Node,
   type ObjectMeta,
   type Pod,
   type PodDisruptionBudget,
 } from '@gardener-inplace/api';
-import { readableMetadata, readablePod } from '../readable/objects.js';
+import { plainList, readableMetadata, readablePod } from '../readable/objects.js';
+import { requireLists } from '../readable/snapshot.js';
 import { isAwayForUpdate } from './budget-use.js';
 import { recordedNodes } from './record.js';
 import type { PoolSnapshot } from './snapshot.js';
@@ -31,7 +33,7 @@ export interface NamedPool {
 }
 
 /** Name of the pool that a deployment belongs to: its label, or the deployment's own name where no label tells. */
-export function poolNameOf(deployment: MachineDeployment): string {
+export function poolNameOf(deployment: Input<MachineDeployment>): string {
   const { labels, name = '' } = readableMetadata(deployment);
   return labels?.[marks.pool] ?? readableMetadata(deployment?.spec?.template).labels?.[marks.pool] ?? name;
 }
@@ -43,15 +45,16 @@ export function poolNameOf(deployment: MachineDeployment): string {
  *
  * @example poolSnapshots(objects).map(({ name, snapshot }) => [name, explain(snapshot, {}, now)])
  */
-export function poolSnapshots(objects: PoolObjects): readonly NamedPool[] {
-  const deployments = listOf(objects.deployments);
-  const machines = listOf(objects.machines);
-  const nodes = listOf(objects.nodes);
-  const budgets = listOf(objects.budgets);
-  const setsByOwner = byKeys(listOf(objects.machineSets), ownersOf);
+export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[] {
+  requireLists(objects);
+  const deployments = plainList<MachineDeployment>('MachineDeployment', objects.deployments);
+  const machines = plainList<Machine>('Machine', objects.machines);
+  const nodes = plainList<Node>('Node', objects.nodes);
+  const budgets = plainList<PodDisruptionBudget>('PodDisruptionBudget', objects.budgets);
+  const setsByOwner = byKeys(plainList<MachineSet>('MachineSet', objects.machineSets), ownersOf);
   const machinesByOwner = byKeys(machines, ownersOf);
   const nodesByName = byKeys(nodes, (node) => [nameOf(node)]);
-  const podsByNode = byKeys(listOf(objects.pods), (pod) => [readablePod(pod).spec?.nodeName ?? '']);
+  const podsByNode = byKeys(plainList<Pod>('Pod', objects.pods), (pod) => [readablePod(pod).spec?.nodeName ?? '']);
   const named = new Set(machines.map(nodeNameOf));
   const machinesByNode = byKeys(machines, nodeNameOf);
   const away = nodes.filter((node) => isAwayForUpdate(node, machinesByNode.get(nameOf(node))?.[0])).map(nameOf);
@@ -88,8 +91,6 @@ export function poolSnapshots(objects: PoolObjects): readonly NamedPool[] {
       };
     });
 }
-
-const listOf = <T>(found: readonly T[] | undefined): readonly T[] => (Array.isArray(found) ? (found as readonly T[]) : []);
 
 const ownersOf = (object: Machine | MachineSet): readonly string[] =>
   (readableMetadata(object).ownerReferences ?? []).flatMap(({ uid }) => uid ?? []);

@@ -1,5 +1,5 @@
-import { type MachineDeployment, marks } from '@gardener-inplace/api';
-import { readableMetadata } from '../readable/objects.js';
+import { marks, type Input, type MachineDeployment } from '@gardener-inplace/api';
+import { plainList, readableMetadata } from '../readable/objects.js';
 
 /** A slot held by a node. */
 export interface Slot {
@@ -21,8 +21,8 @@ export interface PoolRecord {
 }
 
 /** The deployment that holds the pool's record: the one whose name sorts first of those that stay. */
-export const recordHolder = (deployments: readonly MachineDeployment[]): MachineDeployment | undefined =>
-  [...deployments].sort((a, b) => (rankOf(a) < rankOf(b) ? -1 : 1))[0];
+export const recordHolder = (deployments: readonly Input<MachineDeployment>[]): MachineDeployment | undefined =>
+  plainList<MachineDeployment>('MachineDeployment', deployments).toSorted((a, b) => (rankOf(a) < rankOf(b) ? -1 : 1))[0];
 
 /** One that is being deleted hands the record over while it is still there to be read. */
 function rankOf(deployment: MachineDeployment): string {
@@ -31,7 +31,7 @@ function rankOf(deployment: MachineDeployment): string {
 }
 
 /** Reads the record; undefined where it is missing or not one. */
-export function readRecord(deployment: MachineDeployment): PoolRecord | undefined {
+export function readRecord(deployment: Input<MachineDeployment>): PoolRecord | undefined {
   const text = readableMetadata(deployment).annotations?.[marks.poolRecord];
   if (text === undefined) return undefined;
   try {
@@ -48,7 +48,8 @@ export function readRecord(deployment: MachineDeployment): PoolRecord | undefine
  * What the records of a pool grant together. One that an earlier holder left behind counts until it is taken over; where two name the
  * same node the holder's word does.
  */
-export function poolRecordOf(deployments: readonly MachineDeployment[]): PoolRecord | undefined {
+export function poolRecordOf(found: readonly Input<MachineDeployment>[]): PoolRecord | undefined {
+  const deployments = plainList<MachineDeployment>('MachineDeployment', found);
   const holder = recordHolder(deployments);
   const former = formerHolders(deployments).flatMap((deployment) => readRecord(deployment) ?? []);
   const own = holder === undefined ? undefined : readRecord(holder);
@@ -64,7 +65,7 @@ export function formerHolders(deployments: readonly MachineDeployment[]): readon
 }
 
 /** Names of the nodes that the records of a pool name: whoever reads a pool reads them too, although their machine may have left it. */
-export const recordedNodes = (deployments: readonly MachineDeployment[]): readonly string[] =>
+export const recordedNodes = (deployments: readonly Input<MachineDeployment>[]): readonly string[] =>
   Object.keys(poolRecordOf(deployments)?.selected ?? {});
 
 const isSlot = (value: unknown): value is Slot => {

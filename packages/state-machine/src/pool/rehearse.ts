@@ -1,4 +1,15 @@
-import type { Machine, MachineDeployment, MachineSet, Node, ObjectMeta, Pod } from '@gardener-inplace/api';
+import {
+  requireTime,
+  requireTimestamp,
+  toPlain,
+  type Input,
+  type Machine,
+  type MachineDeployment,
+  type MachineSet,
+  type Node,
+  type ObjectMeta,
+  type Pod,
+} from '@gardener-inplace/api';
 import { marks } from '@gardener-inplace/api';
 import { drainBlockers } from '../drain/budgets.js';
 import { podsToDrain } from '../drain/pods.js';
@@ -11,6 +22,7 @@ import type { PoolPolicy } from './policy.js';
 import type { PoolSnapshot } from './snapshot.js';
 import { viewPool } from './view.js';
 import type { Write } from './write.js';
+import { isoTime } from './iso-time.js';
 
 interface Stored {
   readonly metadata?: ObjectMeta;
@@ -26,12 +38,12 @@ export interface Rehearsal {
 }
 
 /** Begins with a snapshot; the snapshot itself is never changed. */
-export function rehearse(found: PoolSnapshot): Rehearsal {
+export function rehearse(found: Input<PoolSnapshot>): Rehearsal {
   const { snapshot: read, isUnclear } = readSnapshot(found);
   // Whoever leads: what is rehearsed is our decider.
   const { leader: _, ...snapshot } = read;
   // A deployment that can't be read stays as it is, so that nothing is decided here either.
-  const start = isUnclear ? { ...snapshot, deployments: found.deployments } : snapshot;
+  const start = isUnclear ? { ...snapshot, deployments: toPlain<readonly MachineDeployment[]>(found.deployments) } : snapshot;
   const tables = new Map<string, Map<string, Stored>>([
     ['machinedeployments', table(start.deployments)],
     ['machinesets', table(start.machineSets)],
@@ -68,7 +80,12 @@ export function rehearse(found: PoolSnapshot): Rehearsal {
     if (write.verb === 'check-gone') return found?.metadata?.uid !== write.uid;
     if (write.verb === 'create') {
       if (found !== undefined) return false;
-      const metadata = { ...(write.body as Stored).metadata, uid: `uid-${write.object.name}`, creationTimestamp: now, generation: 1 };
+      const metadata = {
+        ...(write.body as Stored).metadata,
+        uid: `uid-${write.object.name}`,
+        creationTimestamp: requireTimestamp(now, 'perform: now'),
+        generation: 1,
+      };
       store(plural, { ...write.body, metadata });
       return true;
     }
@@ -86,7 +103,7 @@ export function rehearse(found: PoolSnapshot): Rehearsal {
   };
   const change = (plural: string, name: string, patch: object): void => {
     const found = tables.get(plural)?.get(name);
-    if (found !== undefined) store(plural, mergePatch(found, patch) as Stored);
+    if (found !== undefined) store(plural, mergePatch(found, toPlain<object>(patch)) as Stored);
   };
   return { snapshot: current, perform, change };
 }
@@ -128,16 +145,13 @@ export interface RolloutAssumptions {
  *
  * @example planRollout(snapshot, {}, { now: '2026-11-30T12:00:00Z' }).waves.length // 4
  */
-export function planRollout(
-  start: PoolSnapshot,
-  policy: PoolPolicy,
-  { now, minutesPerNode = 10, maximumRounds = 10_000 }: RolloutAssumptions,
-): Rollout {
+export function planRollout(start: Input<PoolSnapshot>, policy: PoolPolicy, assumptions: Input<RolloutAssumptions>): Rollout {
+  const begun = requireTime(assumptions?.now, 'planRollout: now');
+  const { minutesPerNode = 10, maximumRounds = 10_000 } = assumptions;
   const { isUnclear, members } = viewPool(start);
   if (isUnclear) return { waves: [], isComplete: false, left: members.flatMap(({ node }) => node?.metadata?.name ?? []) };
   const world = rehearse(start);
   const waves: Wave[] = [];
-  const begun = Date.parse(now);
   let minutes = 0;
   for (let round = 0; round < maximumRounds; round += 1) {
     const time = isoTime(begun + minutes * 60_000);
@@ -197,6 +211,3 @@ function succeed(world: Rehearsal, node: Node, time: string): void {
   const attempt = { ...(target === undefined ? {} : { target }), bootID: 'foreseen', started: time, ended: time };
   world.change('nodes', node.metadata?.name ?? '', resultPatch(node, vocabulary, { result: 'successful', attempt }));
 }
-
-/** A given moment as text; reads no clock. */
-const isoTime = (milliseconds: number): string => new Date(milliseconds).toISOString();

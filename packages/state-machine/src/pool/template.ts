@@ -1,4 +1,4 @@
-import type { MachineDeployment, MachineSet, MachineTemplate } from '@gardener-inplace/api';
+import type { Input, MachineDeployment, MachineSet, MachineTemplate } from '@gardener-inplace/api';
 import { marks } from '@gardener-inplace/api';
 import { readableDeployment, readableMetadata, readableSet, readableTemplate } from '../readable/objects.js';
 
@@ -21,7 +21,7 @@ function canonical(value: unknown): string {
  *
  * @source machine-controller a.6
  */
-function identityOf(found: MachineTemplate): string {
+function identityOf(found: Input<MachineTemplate>): string {
   const template = readableTemplate(found);
   const { [marks.templateHash]: _, ...labels } = template.metadata?.labels ?? {};
   const { apiGroup, name } = template.spec.class;
@@ -33,7 +33,7 @@ function identityOf(found: MachineTemplate): string {
   });
 }
 
-export const isSameTemplate = (a: MachineTemplate, b: MachineTemplate): boolean => identityOf(a) === identityOf(b);
+export const isSameTemplate = (a: Input<MachineTemplate>, b: Input<MachineTemplate>): boolean => identityOf(a) === identityOf(b);
 
 /** 32-bit FNV-1a over UTF-8. */
 function fnv32a(text: string): number {
@@ -63,16 +63,16 @@ function safeName(value: number): string {
 }
 
 /** The hash under which machines of the deployment's current template are known; deterministic. */
-export const templateHashOf = (deployment: MachineDeployment): string => {
+export const templateHashOf = (deployment: Input<MachineDeployment>): string => {
   const { spec, status } = readableDeployment(deployment);
   return safeName(fnv32a(identityOf(spec.template) + (status?.collisionCount ?? '')));
 };
 
-export const setNameOf = (deployment: MachineDeployment): string =>
+export const setNameOf = (deployment: Input<MachineDeployment>): string =>
   `${readableDeployment(deployment).metadata?.name}-${templateHashOf(deployment).slice(0, 5)}`;
 
 /** Names of machines are deterministic too: a second create of the same machine conflicts instead of making two. */
-export function machineNameOf(set: MachineSet, ordinal: number): string {
+export function machineNameOf(set: Input<MachineSet>, ordinal: number): string {
   const { name, uid } = readableMetadata(set);
   return `${name}-${safeName(fnv32a(`${uid}/${ordinal}`))
     .padEnd(5, 'b')
@@ -80,7 +80,7 @@ export function machineNameOf(set: MachineSet, ordinal: number): string {
 }
 
 /** The hash that a set carries. */
-export const hashOfSet = (set: MachineSet): string => {
+export const hashOfSet = (set: Input<MachineSet>): string => {
   const { metadata } = readableSet(set);
   return metadata?.labels?.[marks.templateHash] ?? metadata?.name ?? '';
 };

@@ -1,11 +1,12 @@
 import {
+  marks,
+  orchestrationTypeOf,
+  type Input,
   type Machine,
   type MachineDeployment,
   type MachinePhase,
   type MachineSet,
-  marks,
   type Node,
-  orchestrationTypeOf,
   type Pod,
 } from '@gardener-inplace/api';
 import { isJustMoved } from '../machine/preserved.js';
@@ -98,7 +99,7 @@ const controllerOf = (object: Machine | MachineSet): string | undefined =>
   object.metadata?.ownerReferences?.find(({ controller }) => controller)?.uid;
 
 /** Joins what was read. Machines whose set is unknown are nobody's business here. What can't be read counts as not there. */
-export function viewPool(found: PoolSnapshot): PoolView {
+export function viewPool(found: Input<PoolSnapshot>): PoolView {
   const { snapshot, unreadable, isUnclear } = readSnapshot(found);
   const nodes = nodesByName(snapshot.nodes);
   const machinesBySet = groupBy(snapshot.machines, (machine) => controllerOf(machine) ?? '');

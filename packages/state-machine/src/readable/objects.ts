@@ -1,4 +1,5 @@
 import type {
+  Input,
   Machine,
   MachineDeployment,
   MachineSet,
@@ -8,7 +9,7 @@ import type {
   Pod,
   PodDisruptionBudget,
 } from '@gardener-inplace/api';
-import { count, data, flag, integer, limit, list, map, object, objectOfData, readAs, type Shape, text } from './shape.js';
+import { count, data, flag, integer, limit, list, map, object, objectOfData, plainAs, readAs, type Shape, text, time } from './shape.js';
 
 const metadata = object({
   name: text,
@@ -26,7 +27,19 @@ const metadata = object({
 });
 
 const conditions = list(
-  object({ type: text, status: text, reason: text, message: text, lastTransitionTime: text, lastUpdateTime: text }, ['type']),
+  object(
+    {
+      type: text,
+      status: text,
+      reason: text,
+      message: text,
+      lastTransitionTime: text,
+      lastUpdateTime: text,
+      lastHeartbeatTime: time,
+      lastProbeTime: time,
+    },
+    ['type'],
+  ),
 );
 
 const selector = object({
@@ -34,7 +47,7 @@ const selector = object({
   matchExpressions: list(object({ key: text, operator: text, values: list(text) }, ['key', 'operator'])),
 });
 
-const lastOperation = object({ type: text, state: text, description: text });
+const lastOperation = object({ type: text, state: text, description: text, lastUpdateTime: time });
 
 const machineClass = object({ apiGroup: text, kind: text, name: text });
 
@@ -101,7 +114,7 @@ export const shapes = {
   ),
   Node: object({
     metadata,
-    spec: object({ unschedulable: flag, taints: list(object({ key: text, value: text, effect: text })) }),
+    spec: object({ unschedulable: flag, taints: list(object({ key: text, value: text, effect: text, timeAdded: time })) }),
     status: object({
       conditions,
       nodeInfo: object({ kubeletVersion: text }),
@@ -119,7 +132,7 @@ export const shapes = {
       tolerations: list(object({ key: text, operator: text, value: text, effect: text })),
       volumes: list(object({ persistentVolumeClaim: object({ claimName: text }, ['claimName']) })),
     }),
-    status: object({ phase: text, conditions }),
+    status: object({ phase: text, conditions, startTime: time }),
   }),
   PodDisruptionBudget: object({
     metadata,
@@ -134,22 +147,28 @@ export const shapes = {
       conditions,
     }),
   }),
+  Lease: object({ metadata, spec: object({ holderIdentity: text, renewTime: text, leaseDurationSeconds: integer }) }),
 } as const satisfies Readonly<Record<string, Shape>>;
 
 /** What is left of an object when what can't be read is left out; one that can't be read at all is an empty one. */
 const readable =
   <T extends object>(shape: Shape) =>
-  (value: T): T =>
-    readAs(value, shape) ?? ({} as T);
+  (value: Input<T>): T =>
+    readAs<T>(value, shape) ?? ({} as T);
 
-export const readableMetadata = (found: { readonly metadata?: ObjectMeta } | null | undefined): ObjectMeta =>
-  readAs(found?.metadata, metadata) ?? {};
+export const readableMetadata = (found: { readonly metadata?: Input<ObjectMeta> | undefined } | null | undefined): ObjectMeta =>
+  readAs<ObjectMeta | undefined>(found?.metadata, metadata) ?? {};
 
 export const readableNode = readable<Node>(shapes.Node);
 export const readablePod = readable<Pod>(shapes.Pod);
 export const readableBudget = readable<PodDisruptionBudget>(shapes.PodDisruptionBudget);
-export const readableMachine = (machine: Machine): Machine => readAs(machine, shapes.Machine) ?? { spec: { class: {} } };
-export const readableSet = (set: MachineSet): MachineSet => readAs(set, shapes.MachineSet) ?? { spec: {} };
-export const readableTemplate = (found: MachineTemplate): MachineTemplate => readAs(found, template) ?? { spec: { class: {} } };
-export const readableDeployment = (deployment: MachineDeployment): MachineDeployment =>
-  readAs(deployment, shapes.MachineDeployment) ?? { spec: { template: { spec: { class: {} } } } };
+export const readableMachine = (machine: Input<Machine>): Machine => readAs<Machine>(machine, shapes.Machine) ?? { spec: { class: {} } };
+export const readableSet = (set: Input<MachineSet>): MachineSet => readAs<MachineSet>(set, shapes.MachineSet) ?? { spec: {} };
+export const readableTemplate = (found: Input<MachineTemplate>): MachineTemplate =>
+  readAs<MachineTemplate>(found, template) ?? { spec: { class: {} } };
+export const readableDeployment = (deployment: Input<MachineDeployment>): MachineDeployment =>
+  readAs<MachineDeployment>(deployment, shapes.MachineDeployment) ?? { spec: { template: { spec: { class: {} } } } };
+
+/** The objects of a list with strings for their Dates, and otherwise unchanged. */
+export const plainList = <T>(kind: keyof typeof shapes, objects: readonly Input<T>[] | undefined): readonly T[] =>
+  Array.isArray(objects) ? objects.map((each: Input<T>) => plainAs<T>(each, shapes[kind])) : [];

@@ -1,3 +1,4 @@
+import { timeOf, toPlain, type Input } from '@gardener-inplace/api';
 import { own } from './own.js';
 
 /** A part of an object that is not what its readers rely on. */
@@ -12,7 +13,7 @@ export interface Unreadable {
 
 /** What readers rely on in a value that came from outside. Absent and null are always fine. */
 export type Shape =
-  | { readonly kind: 'text' | 'integer' | 'count' | 'flag' | 'limit' | 'data' | 'anything' }
+  | { readonly kind: 'text' | 'integer' | 'count' | 'flag' | 'limit' | 'data' | 'time' | 'anything' }
   | { readonly kind: 'list' | 'map'; readonly of: Shape }
   | {
       readonly kind: 'object';
@@ -23,13 +24,17 @@ export type Shape =
 
 export const text: Shape = { kind: 'text' };
 export const integer: Shape = { kind: 'integer' };
-/** An integer that is not negative. */
+/** Ten times the nodes that Kubernetes supports. Far above it the names of machines run out, and a plan would never end. */
+const maximumCount = 50_000;
+/** A number of machines. */
 export const count: Shape = { kind: 'count' };
 export const flag: Shape = { kind: 'flag' };
 /** An integer or a text such as `25%`. */
 export const limit: Shape = { kind: 'limit' };
 /** What JSON can say: no cycle, not endlessly deep, not endlessly much. It may be compared and copied whole. */
 export const data: Shape = { kind: 'data' };
+/** A time that is only passed on. It is named so that a Date in it is noticed; no other value is an error. */
+export const time: Shape = { kind: 'time' };
 export const list = (of: Shape): Shape => ({ kind: 'list', of });
 export const map = (of: Shape): Shape => ({ kind: 'map', of });
 /** Fields that are not named are left as they are. An object without a required field can't be read at all. */
@@ -57,6 +62,7 @@ const names: Readonly<Record<Shape['kind'], string>> = {
   flag: 'true or false',
   limit: 'an integer or a text',
   data: 'JSON of a bounded size',
+  time: 'a time',
   anything: 'anything',
   list: 'a list',
   map: 'an object',
@@ -70,7 +76,7 @@ function isOf(value: unknown, shape: Shape): boolean {
     case 'integer':
       return Number.isSafeInteger(value);
     case 'count':
-      return Number.isSafeInteger(value) && Number(value) >= 0;
+      return Number.isSafeInteger(value) && Number(value) >= 0 && Number(value) <= maximumCount;
     case 'flag':
       return typeof value === 'boolean';
     case 'limit':
@@ -83,6 +89,7 @@ function isOf(value: unknown, shape: Shape): boolean {
       return isPlain(value) && (!shape.isData || isBounded(value));
     case 'data':
       return isBounded(value);
+    case 'time':
     case 'anything':
       return true;
   }
@@ -96,7 +103,8 @@ const isBounded = (value: unknown): boolean => isData(value, { left: maximumValu
 function isData(value: unknown, budget: { left: number }, depth: number): boolean {
   budget.left -= 1;
   if (budget.left < 0 || depth === 0) return false;
-  if (typeof value === 'object' && value !== null) return Object.values(value).every((each) => isData(each, budget, depth - 1));
+  if (typeof value === 'object' && value !== null)
+    return timeOf(value) === undefined && Object.values(value).every((each) => isData(each, budget, depth - 1));
   return value === null || value === undefined || typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value);
 }
 
@@ -123,6 +131,7 @@ function makeCheck(shape: Shape): Check {
     const check = checkOf(shape.of);
     return (value) => isPlain(value) && Object.values(value).every((entry) => !isAbsent(entry) && check(entry));
   }
+  if (shape.kind === 'time') return (value) => typeof value !== 'object' || value === null;
   if (shape.kind !== 'object') return (value) => isOf(value, shape);
   const fields = Object.entries(shape.fields).map(([name, of]) => ({
     name,
@@ -143,13 +152,23 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /**
  * A value without what is not of its shape: such a field is absent, such an entry of a list or a map is left out. The value itself
- * where nothing is wrong with it; it is never changed.
+ * where nothing is wrong with it; it is never changed. Dates become strings.
  */
-export function readAs<T>(value: T, shape: Shape, complain?: (path: string, detail: string) => void): T | undefined {
-  if (value === undefined || isKnown(value, shape)) return value;
-  if (!checkOf(shape)(value)) return readable(value, shape, '', complain ?? (() => undefined)) as T | undefined;
+export function readAs<T>(value: Input<T> | T, shape: Shape, complain?: (path: string, detail: string) => void): T | undefined {
+  if (value === undefined || fits(value, shape)) return value as T;
+  const plain = toPlain<T>(value);
+  if (plain !== value && fits(plain, shape)) return plain;
+  return readable(plain, shape, '', complain ?? (() => undefined)) as T | undefined;
+}
+
+/** A value that is returned to the caller: its Dates become strings, and what can't be read stays for a later plan to report. */
+export const plainAs = <T>(value: Input<T>, shape: Shape): T => (fits(value, shape) ? (value as T) : toPlain<T>(value));
+
+function fits(value: unknown, shape: Shape): boolean {
+  if (isKnown(value, shape)) return true;
+  if (!checkOf(shape)(value)) return false;
   if (typeof value === 'object' && value !== null) known.set(value, shape);
-  return value;
+  return true;
 }
 
 /** What was found readable once: caches hand the same objects out again and again, and nobody changes an object in place. */
@@ -160,7 +179,11 @@ const isKnown = (value: unknown, shape: Shape): boolean => typeof value === 'obj
 function readable(value: unknown, shape: Shape, path: string, complain: (path: string, detail: string) => void): unknown {
   if (isAbsent(value)) return undefined;
   if (!isOf(value, shape)) {
-    complain(path, `expected ${names[shape.kind]}, found ${nameOf(value)}`);
+    const isTooMany = shape.kind === 'count' && typeof value === 'number' && value > maximumCount;
+    complain(
+      path,
+      isTooMany ? `expected at most ${maximumCount}, found ${value}` : `expected ${names[shape.kind]}, found ${nameOf(value)}`,
+    );
     return undefined;
   }
   if (shape.kind === 'list') {
@@ -176,7 +199,10 @@ function readable(value: unknown, shape: Shape, path: string, complain: (path: s
   };
   const read = Object.entries(value as Fields).map(([key, entry]) => {
     const of = shapeOf(key);
-    return [key, of.kind === 'anything' ? entry : readable(entry, of, path === '' ? key : `${path}.${key}`, complain)] as const;
+    return [
+      key,
+      of.kind === 'anything' || of.kind === 'time' ? entry : readable(entry, of, path === '' ? key : `${path}.${key}`, complain),
+    ] as const;
   });
   const fields = Object.fromEntries(read.filter(([, entry]) => entry !== undefined));
   const missing = shape.kind === 'object' ? shape.required.find((field) => fields[field] === undefined) : undefined;

@@ -1,3 +1,4 @@
+import { requireOptions, type Input } from '@gardener-inplace/api';
 import type { PoolSnapshot } from '../pool/snapshot.js';
 import { shapes } from './objects.js';
 import { flag, integer, list, map, object, readAs, type Shape, text, type Unreadable } from './shape.js';
@@ -20,9 +21,17 @@ export interface ReadableSnapshot {
   readonly isUnclear: boolean;
 }
 
+const lists = ['deployments', 'machineSets', 'machines', 'nodes'] as const;
+
+/** A forgotten or misspelt list would read as "all of them are gone". Without any list the pool is empty, and nothing is decided. */
+export function requireLists(snapshot: Input<PoolSnapshot>): void {
+  if (lists.some((name) => snapshot?.[name] !== undefined)) requireOptions('The objects of a pool', snapshot, [], lists);
+}
+
 /** Nothing that an API server without a schema holds, and nothing that a file says, may end a plan with an exception. */
-export function readSnapshot(found: PoolSnapshot): ReadableSnapshot {
-  const snapshot: Partial<PoolSnapshot> = typeof found === 'object' && found !== null ? found : {};
+export function readSnapshot(found: Input<PoolSnapshot>): ReadableSnapshot {
+  requireLists(found);
+  const snapshot: Partial<Input<PoolSnapshot>> = typeof found === 'object' && found !== null ? found : {};
   const unreadable: Unreadable[] = [];
   const complainOf =
     (subject: string) =>

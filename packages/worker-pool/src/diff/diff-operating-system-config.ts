@@ -1,4 +1,4 @@
-import type { OperatingSystemConfig, Result } from '@gardener-inplace/api';
+import { toPlain, type Input, type OperatingSystemConfig, type Result } from '@gardener-inplace/api';
 import { reducedOperatingSystemConfig } from '../operating-system-config/node-agent-secret.js';
 import { isAbsent } from '../absent.js';
 import { map } from '../result.js';
@@ -31,10 +31,12 @@ export interface OperatingSystemConfigChanges {
  * @source node agent reference, change classification; trap W11
  */
 export function diffOperatingSystemConfig(
-  applied: OperatingSystemConfig | undefined,
-  desired: OperatingSystemConfig,
+  appliedInput: Input<OperatingSystemConfig> | undefined,
+  desiredInput: Input<OperatingSystemConfig>,
   facts: NodeFacts,
 ): Result<OperatingSystemConfigChanges> {
+  const applied = toPlain<OperatingSystemConfig | undefined>(appliedInput);
+  const desired = toPlain<OperatingSystemConfig>(desiredInput);
   const { hostName } = facts ?? {};
   return map(classify(applied, desired, facts ?? {}), ({ flags, osDrifted }) => {
     const files = diffFiles(applied ? collectFiles(applied, hostName) : [], collectFiles(desired, hostName));

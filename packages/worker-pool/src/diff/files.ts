@@ -1,4 +1,4 @@
-import type { File, OperatingSystemConfig } from '@gardener-inplace/api';
+import { toPlain, type File, type Input, type OperatingSystemConfig } from '@gardener-inplace/api';
 import { listOf } from '../list-of.js';
 import { sameContent } from '../same-content.js';
 
@@ -12,8 +12,10 @@ import { sameContent } from '../same-content.js';
  * @param hostName undefined before the host name is known: only files for every host
  * @source node agent reference, change classification
  */
-export const collectFiles = (osc: OperatingSystemConfig, hostName?: string): readonly File[] =>
-  [...listOf(osc?.spec?.files), ...listOf(osc?.status?.extensionFiles)].filter((file) => (file.hostName ?? hostName) === hostName);
+export function collectFiles(oscInput: Input<OperatingSystemConfig>, hostName?: string): readonly File[] {
+  const osc = toPlain<OperatingSystemConfig>(oscInput);
+  return [...listOf(osc?.spec?.files), ...listOf(osc?.status?.extensionFiles)].filter((file) => (file.hostName ?? hostName) === hostName);
+}
 
 export interface FileChanges {
   /** New or different, in the order of the desired files. */

@@ -1,4 +1,11 @@
-import { compareVersions, inPlaceSpecOf, normalizeVersion, type OperatingSystemConfig, type Result } from '@gardener-inplace/api';
+import {
+  compareVersions,
+  inPlaceSpecOf,
+  normalizeVersion,
+  type Input,
+  type OperatingSystemConfig,
+  type Result,
+} from '@gardener-inplace/api';
 import { fail, ok } from '../result.js';
 import { shown } from '../shown.js';
 
@@ -39,8 +46,10 @@ export function detectOsVersion(osRelease: string | null | undefined): Result<st
  * ```
  * @source node agent reference, change classification
  */
-export const runningOsVersionFor = (desired: OperatingSystemConfig, osRelease: string | null | undefined): Result<string | undefined> =>
-  inPlaceSpecOf(desired).value === undefined ? ok(undefined) : detectOsVersion(osRelease);
+export const runningOsVersionFor = (
+  desired: Input<OperatingSystemConfig>,
+  osRelease: string | null | undefined,
+): Result<string | undefined> => (inPlaceSpecOf(desired).value === undefined ? ok(undefined) : detectOsVersion(osRelease));
 
 export interface CompareOsVersions {
   /**

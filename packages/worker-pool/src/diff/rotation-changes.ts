@@ -1,4 +1,4 @@
-import type { OperatingSystemConfigInPlaceUpdates } from '@gardener-inplace/api';
+import { toPlain, type CredentialsRotation, type Input, type OperatingSystemConfigInPlaceUpdates } from '@gardener-inplace/api';
 import { isAbsent } from '../absent.js';
 
 export interface RotationChanges {
@@ -17,10 +17,10 @@ export interface RotationChanges {
  * @source node agent reference, change classification
  */
 export function rotationChanges(
-  applied: Pick<OperatingSystemConfigInPlaceUpdates, 'credentialsRotation'> | undefined,
-  desired: Pick<OperatingSystemConfigInPlaceUpdates, 'credentialsRotation'> | undefined,
+  applied: Input<Pick<OperatingSystemConfigInPlaceUpdates, 'credentialsRotation'>> | undefined,
+  desired: Input<Pick<OperatingSystemConfigInPlaceUpdates, 'credentialsRotation'>> | undefined,
 ): RotationChanges {
-  const [before, after] = [applied?.credentialsRotation, desired?.credentialsRotation];
+  const [before, after] = [applied?.credentialsRotation, desired?.credentialsRotation].map(toPlain<CredentialsRotation | undefined>);
   const isRotated = (credential: 'certificateAuthorities' | 'serviceAccountKey'): boolean => {
     if (isAbsent(after)) return false;
     const time = after[credential]?.lastInitiationTime;

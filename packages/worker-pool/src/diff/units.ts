@@ -1,4 +1,4 @@
-import type { OperatingSystemConfig, Unit } from '@gardener-inplace/api';
+import { toPlain, type Input, type OperatingSystemConfig, type Unit } from '@gardener-inplace/api';
 import { isAbsent } from '../absent.js';
 import { listOf } from '../list-of.js';
 import { sameContent } from '../same-content.js';
@@ -36,7 +36,8 @@ export interface UnitChanges {
  * ```
  * @source node agent reference, procedure step 8
  */
-export function mergeUnits(osc: OperatingSystemConfig): readonly Unit[] {
+export function mergeUnits(oscInput: Input<OperatingSystemConfig>): readonly Unit[] {
+  const osc = toPlain<OperatingSystemConfig>(oscInput);
   const merged = new Map<string, Unit>();
   for (const unit of [...listOf(osc?.spec?.units), ...listOf(osc?.status?.extensionUnits)]) {
     const base = merged.get(unit.name);

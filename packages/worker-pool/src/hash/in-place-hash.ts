@@ -1,5 +1,5 @@
-import type { KubeletConfig, Result } from '@gardener-inplace/api';
-import { all, chain, fail, map } from '../result.js';
+import { requireOptions, toPlain, type InputOptions, type KubeletConfig, type Result } from '@gardener-inplace/api';
+import { all, chain, map } from '../result.js';
 import { textOf } from '../text.js';
 import { kubernetesItem, rotationItems, textsOf, type Credentials, type HashItem } from './hash-item.js';
 import { kubeletItems } from './kubelet-items.js';
@@ -28,8 +28,9 @@ export interface InPlaceHashInput {
  * ```
  * @source rule S-01
  */
-export function inPlaceHashItems(input: InPlaceHashInput): Result<readonly HashItem[]> {
-  if (typeof input !== 'object' || input === null) return fail('NO_OPTIONS', input, 'a hash is made of a pool, and there is none');
+export function inPlaceHashItems(options: InputOptions<InPlaceHashInput, 'credentials' | 'kubelet'>): Result<readonly HashItem[]> {
+  requireOptions('inPlaceHash', options, [], ['poolName', 'kubernetesVersion']);
+  const input = toPlain<InPlaceHashInput>(options);
   const version = map(kubernetesItem(input.kubernetesVersion), (item) => [item]);
   const image = map(textOf(input.machineImageVersion), (text): readonly HashItem[] => [{ name: 'machineImageVersion', text }]);
   const parts = [version, image, rotationItems(input.credentials, input.poolName), kubeletItems(input.kubelet)];
@@ -46,5 +47,5 @@ export function inPlaceHashItems(input: InPlaceHashInput): Result<readonly HashI
  * ```
  * @source rule S-01
  */
-export const inPlaceHash = (input: InPlaceHashInput): Result<string> =>
+export const inPlaceHash = (input: InputOptions<InPlaceHashInput, 'credentials' | 'kubelet'>): Result<string> =>
   chain(inPlaceHashItems(input), (items) => combinedHash(textsOf(items), 16));

@@ -1,6 +1,9 @@
 import {
   compareVersions,
   isInPlace,
+  requireOptions,
+  toPlain,
+  type InputOptions,
   type KubeletConfig,
   type Result,
   type Shoot,
@@ -8,7 +11,7 @@ import {
   type Volume,
 } from '@gardener-inplace/api';
 import { isAbsent } from '../absent.js';
-import { all, chain, fail, map, ok } from '../result.js';
+import { all, chain, map, ok } from '../result.js';
 import { textOf } from '../text.js';
 import { kubernetesItem, rotationItems, textsOf, type Credentials, type HashItem } from './hash-item.js';
 import { kubeletItems } from './kubelet-items.js';
@@ -40,8 +43,11 @@ export interface OperatingSystemConfigKeyInput {
  * ```
  * @source node agent reference, OperatingSystemConfig key
  */
-export function rollingHashItems(input: OperatingSystemConfigKeyInput): Result<readonly HashItem[]> {
-  if (typeof input !== 'object' || input === null) return noPool(input);
+export function rollingHashItems(
+  options: InputOptions<OperatingSystemConfigKeyInput, 'credentials' | 'kubelet'>,
+): Result<readonly HashItem[]> {
+  requireOptions('rollingHashItems', options, [], ['poolName', 'kubernetesVersion']);
+  const input = toPlain<OperatingSystemConfigKeyInput>(options);
   const { machineImage: image, volume, criName } = input;
   const machine = [
     item('machineType', input.machineType ?? ''),
@@ -60,8 +66,6 @@ export function rollingHashItems(input: OperatingSystemConfigKeyInput): Result<r
   ];
   return map(all<readonly HashItem[]>(parts), (lists) => lists.flat());
 }
-
-const noPool = (input: unknown) => fail('NO_OPTIONS', input, 'a key is made of a pool, and there is none');
 
 const named = (name: HashItem['name'], text: string): readonly HashItem[] => [{ name, text }];
 
@@ -88,8 +92,8 @@ function nodeLocalDNSItems({ nodeLocalDNS, kubernetesVersion, kubeProxy }: Opera
  * ```
  * @source node agent reference, OperatingSystemConfig key
  */
-export function operatingSystemConfigKey(input: OperatingSystemConfigKeyInput): Result<string> {
-  if (typeof input !== 'object' || input === null) return noPool(input);
+export function operatingSystemConfigKey(input: InputOptions<OperatingSystemConfigKeyInput, 'credentials' | 'kubelet'>): Result<string> {
+  requireOptions('operatingSystemConfigKey', input, [], ['poolName']);
   const name = map(textOf(input.poolName), (pool) => `gardener-node-agent-${pool}`);
   if (isInPlace(input.updateStrategy)) return name;
   const hash = chain(rollingHashItems(input), (items) => combinedHash(textsOf(items), 16));

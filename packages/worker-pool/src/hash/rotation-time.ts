@@ -1,4 +1,4 @@
-import type { CredentialRotation, Result } from '@gardener-inplace/api';
+import { toPlain, type CredentialRotation, type Input, type Result } from '@gardener-inplace/api';
 import { listOf } from '../list-of.js';
 import { fail, ok } from '../result.js';
 
@@ -11,7 +11,8 @@ import { fail, ok } from '../result.js';
  * ```
  * @source rule H-02
  */
-export function lastInitiationTime(rotation: CredentialRotation | undefined, poolName: string): string | undefined {
+export function lastInitiationTime(rotationInput: Input<CredentialRotation> | undefined, poolName: string): string | undefined {
+  const rotation = toPlain<CredentialRotation | undefined>(rotationInput);
   const parked = listOf(rotation?.pendingWorkersRollouts).find(({ name }) => name === poolName);
   return (parked ?? rotation)?.lastInitiationTime ?? undefined;
 }

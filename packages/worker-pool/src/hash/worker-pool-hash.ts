@@ -1,4 +1,4 @@
-import { isInPlace, type Result, type UpdateStrategy } from '@gardener-inplace/api';
+import { isInPlace, requireOptions, type InputOptions, type Result, type UpdateStrategy } from '@gardener-inplace/api';
 import { isAbsent } from '../absent.js';
 import { all, chain, fail } from '../result.js';
 import { shown } from '../shown.js';
@@ -26,8 +26,9 @@ export interface WorkerPoolHashInput extends InPlaceHashInput {
  * ```
  * @source node agent reference, pool hash
  */
-export function workerPoolHash(input: WorkerPoolHashInput): Result<string> {
-  if (typeof input !== 'object' || input === null) return fail('NO_OPTIONS', input, 'a hash is made of a pool, and there is none');
+export function workerPoolHash(input: InputOptions<WorkerPoolHashInput, 'credentials' | 'kubelet'>): Result<string> {
+  // The hash of a rolling pool needs the name of the Secret only, and its absence is an error about the pool.
+  if (input?.nodeAgentSecretName === undefined) requireOptions('workerPoolHash', input, [], ['poolName']);
   const { poolName, nodeAgentSecretName, updateStrategy } = input;
   if (!nodeAgentSecretName || typeof nodeAgentSecretName !== 'string') {
     return fail('NO_AGENT_SECRET_NAME', nodeAgentSecretName, `the worker pool "${shown(poolName)}" names no Secret of the node agent`);

@@ -1,4 +1,4 @@
-import type { Condition, MachineDeployment } from '@gardener-inplace/api';
+import { toPlain, type Condition, type Input, type MachineDeployment } from '@gardener-inplace/api';
 import { countOf } from '../count.js';
 import { listOf } from '../list-of.js';
 import { shown } from '../shown.js';
@@ -26,7 +26,8 @@ const expectations = [
  * ```
  * @source node agent reference, health of a deployment
  */
-export function machineDeploymentHealth(deployment: MachineDeployment): DeploymentHealth {
+export function machineDeploymentHealth(deploymentInput: Input<MachineDeployment>): DeploymentHealth {
+  const deployment = toPlain<MachineDeployment>(deploymentInput);
   const { metadata, status }: Partial<MachineDeployment> = deployment ?? {};
   const observed = countOf(status?.observedGeneration);
   const generation = countOf(metadata?.generation);

@@ -1,4 +1,4 @@
-import type { Shoot } from '@gardener-inplace/api';
+import { toPlain, type Input, type Shoot } from '@gardener-inplace/api';
 import { semanticallyEqual } from '@gardener-inplace/validation';
 import { isAbsent } from '../absent.js';
 import { normalizeOperations, operationOf, operationsIn, withOperation } from './operations.js';
@@ -23,7 +23,8 @@ const startsReconciliation = /^(?:rotate-|rollout-workers)/;
  * ```
  * @source rule D-02
  */
-export function generationChange(old: Shoot, shoot: Shoot): GenerationChange {
+export function generationChange(oldInput: Input<Shoot>, shoot: Input<Shoot>): GenerationChange {
+  const old = toPlain<Shoot>(oldInput);
   const normal = normalizeOperations(shoot);
   const isChanged = !semanticallyEqual(old?.spec, normal?.spec);
   const isDeleted = isAbsent(old?.metadata?.deletionTimestamp) && !isAbsent(normal?.metadata?.deletionTimestamp);

@@ -1,4 +1,4 @@
-import { pendingWorkersOf, type Shoot } from '@gardener-inplace/api';
+import { pendingWorkersOf, toPlain, type Input, type Shoot } from '@gardener-inplace/api';
 import { listOf } from '../list-of.js';
 import { poolsOf } from './pending-pools.js';
 
@@ -21,7 +21,8 @@ export interface ManualConstraint {
  * ```
  * @source rule S-07
  */
-export function manualConstraint(shoot: Shoot): ManualConstraint | undefined {
+export function manualConstraint(shootInput: Input<Shoot>): ManualConstraint | undefined {
+  const shoot = toPlain<Shoot>(shootInput);
   const pools = pendingWorkersOf(shoot).value?.manual ?? [];
   const isHibernated = shoot?.spec?.hibernation?.enabled || shoot?.status?.hibernated;
   if (pools.length === 0 || poolsOf(shoot).length === 0 || isHibernated) return undefined;

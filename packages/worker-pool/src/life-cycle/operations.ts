@@ -1,4 +1,4 @@
-import { operations, type Shoot } from '@gardener-inplace/api';
+import { operations, toPlain, type Input, type Shoot } from '@gardener-inplace/api';
 import { isAbsent } from '../absent.js';
 
 /**
@@ -37,7 +37,8 @@ export function withOperation(shoot: Shoot, operation: string | undefined, key: 
  * ```
  * @source rule D-02
  */
-export function normalizeOperations(shoot: Shoot): Shoot {
+export function normalizeOperations(shootInput: Input<Shoot>): Shoot {
+  const shoot = toPlain<Shoot>(shootInput);
   const keys = [operations.annotation, operations.maintenanceAnnotation];
   return keys.reduce((normal, key) => {
     const written = normal?.metadata?.annotations?.[key];

@@ -5,8 +5,10 @@ import {
   isManualInPlace,
   isUpdateForced,
   pendingWorkersOf,
+  toPlain,
   writeForce,
   writePendingWorkers,
+  type Input,
   type PendingWorkers,
   type Result,
   type Shoot,
@@ -30,7 +32,8 @@ import { all, map } from '../result.js';
  * ```
  * @source rule S-01 with effective values, C-05
  */
-export const desiredHashOf = (shoot: Shoot, pool: ShootWorker): Result<string> => hashOfPool(shoot, pool, shoot?.status?.credentials);
+export const desiredHashOf = (shoot: Input<Shoot>, pool: Input<ShootWorker>): Result<string> =>
+  hashOfPool(shoot, pool, shoot?.status?.credentials);
 
 /** The same for one pool after the other. @internal */
 export function hashesOfPools(shoot: Shoot): (pool: ShootWorker) => Result<string> {
@@ -38,7 +41,7 @@ export function hashesOfPools(shoot: Shoot): (pool: ShootWorker) => Result<strin
   return (pool) => hashOfPool(shoot, pool, credentialsOf(pool.name));
 }
 
-const hashOfPool = (shoot: Shoot, pool: ShootWorker, credentials: Credentials | undefined): Result<string> =>
+const hashOfPool = (shoot: Input<Shoot>, pool: Input<ShootWorker>, credentials: Input<Credentials> | undefined): Result<string> =>
   inPlaceHash({
     poolName: pool?.name,
     kubernetesVersion: effectiveKubernetesVersion(shoot, pool),
@@ -51,7 +54,7 @@ const hashOfPool = (shoot: Shoot, pool: ShootWorker, credentials: Credentials | 
 export const poolsOf = (shoot: Shoot): readonly ShootWorker[] => listOf(shoot?.spec?.provider?.workers);
 
 /** @internal */
-export const recordedHashesOf = (worker: Worker | undefined): Readonly<Record<string, string>> | undefined =>
+export const recordedHashesOf = (worker: Input<Worker> | undefined): Readonly<Record<string, string>> | undefined =>
   worker?.status?.inPlaceUpdates?.workerPoolToHashMap ?? undefined;
 
 /** @internal */
@@ -68,7 +71,12 @@ export const noPools: PendingWorkers = { auto: [], manual: [] };
  * @param worker undefined if there is none yet
  * @source rule S-02
  */
-export function addPendingPools(shoot: Shoot, worker: Worker | undefined, vocabulary: Vocabulary = 'shipped'): Result<Shoot> {
+export function addPendingPools(
+  shootInput: Input<Shoot>,
+  worker: Input<Worker> | undefined,
+  vocabulary: Vocabulary = 'shipped',
+): Result<Shoot> {
+  const shoot = toPlain<Shoot>(shootInput);
   const known = new Set(listOf(worker?.spec?.pools).map(({ name }) => name));
   const recorded = recordedHashesOf(worker) ?? {};
   const hashOf = hashesOfPools(shoot);
@@ -102,7 +110,8 @@ const union = (names: readonly string[], more: readonly string[]): readonly stri
  * ```
  * @source rule S-03
  */
-export function clearPendingAfterWorkerReady(shoot: Shoot, vocabulary: Vocabulary = 'shipped'): Shoot {
+export function clearPendingAfterWorkerReady(shootInput: Input<Shoot>, vocabulary: Vocabulary = 'shipped'): Shoot {
+  const shoot = toPlain<Shoot>(shootInput);
   if (!hasWorker(shoot)) return shoot;
   const pending = pendingWorkersOf(shoot).value;
   const cleared = pending && pending.auto.length > 0 ? writePendingWorkers(shoot, { auto: [], manual: pending.manual }, vocabulary) : shoot;

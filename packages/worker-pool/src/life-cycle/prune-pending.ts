@@ -1,7 +1,9 @@
 import {
   pendingWorkersOf,
+  toPlain,
   writePendingWorkers,
   type CredentialRotation,
+  type Input,
   type PendingWorkersRollout,
   type Shoot,
   type ShootStatus,
@@ -19,7 +21,8 @@ import { poolsOf } from './pending-pools.js';
  * ```
  * @source rule S-04
  */
-export function prunePendingPools(shoot: Shoot, vocabulary: Vocabulary = 'shipped'): Shoot {
+export function prunePendingPools(shootInput: Input<Shoot>, vocabulary: Vocabulary = 'shipped'): Shoot {
+  const shoot = toPlain<Shoot>(shootInput);
   const status = shoot?.status ?? undefined;
   const pending = pendingWorkersOf(shoot).value;
   if (status === undefined || (pending === undefined && !status.credentials?.rotation)) return shoot;

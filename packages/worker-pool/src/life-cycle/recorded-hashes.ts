@@ -3,6 +3,9 @@ import {
   isManualInPlace,
   kubeletConfigOf,
   marks,
+  requireOptions,
+  toPlain,
+  type InputOptions,
   type MachineDeployment,
   type Result,
   type WorkerPool,
@@ -12,7 +15,7 @@ import { listOf } from '../list-of.js';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
 import type { Credentials } from '../hash/hash-item.js';
 import { inPlaceHash } from '../hash/in-place-hash.js';
-import { all, fail, map, ok } from '../result.js';
+import { all, map, ok } from '../result.js';
 import { textOf } from '../text.js';
 import { countOf } from '../count.js';
 
@@ -35,9 +38,11 @@ export interface RecordedHashes {
  * ```
  * @source rule S-08
  */
-export function recordedHashes(options: RecordedHashes): Result<Readonly<Record<string, string>>> {
-  if (typeof options !== 'object' || options === null)
-    return fail('NO_OPTIONS', options, 'hashes are recorded of pools and deployments, and there are none');
+export function recordedHashes(
+  input: InputOptions<RecordedHashes, 'pools' | 'machineDeployments' | 'credentials'>,
+): Result<Readonly<Record<string, string>>> {
+  requireOptions('recordedHashes', input, [], ['pools', 'machineDeployments']);
+  const options = toPlain<RecordedHashes>(input);
   const { pools, machineDeployments, credentials, current } = options;
   const outdated = outdatedPools(machineDeployments);
   const credentialsOf = credentialsOfPools(credentials);

@@ -1,8 +1,12 @@
 import {
   isManualInPlace,
   pendingWorkersOf,
+  requireOptions,
+  toPlain,
   writePendingWorkers,
   type CredentialRotation,
+  type Input,
+  type InputOptions,
   type Result,
   type Shoot,
   type Vocabulary,
@@ -35,7 +39,12 @@ export interface ReleaseManualPools {
  * ```
  * @source rule S-05; field report H19
  */
-export function releaseManualPools(shoot: Shoot, worker: Worker | undefined, options: ReleaseManualPools = {}): Result<Shoot> {
+export function releaseManualPools(
+  shootInput: Input<Shoot>,
+  worker: Input<Worker> | undefined,
+  options: ReleaseManualPools = {},
+): Result<Shoot> {
+  const shoot = toPlain<Shoot>(shootInput);
   const { vocabulary = 'shipped', desiredHashes, seedName } = options ?? {};
   const recorded = recordedHashesOf(worker);
   if (!isAbsent(shoot?.metadata?.deletionTimestamp) || recorded === undefined || isElsewhere(shoot, seedName)) return ok(shoot);
@@ -89,8 +98,9 @@ export interface WorkerEvent {
  * ```
  * @source rule S-05, trigger
  */
-export function wakesShootStatus(told: WorkerEvent): boolean {
-  const { event, old, worker }: Partial<WorkerEvent> = told ?? {};
+export function wakesShootStatus(change: InputOptions<WorkerEvent, 'old' | 'worker'>): boolean {
+  requireOptions('wakesShootStatus', change, ['event']);
+  const { event, old, worker } = change;
   if (event === 'create') return recordedHashesOf(worker) !== undefined;
   return event === 'update' && !sameContent(recordedHashesOf(old) ?? {}, recordedHashesOf(worker) ?? {});
 }

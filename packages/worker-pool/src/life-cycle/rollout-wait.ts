@@ -1,4 +1,13 @@
-import { orchestrationTypeOf, marks, type Machine, type MachineDeployment, type MachineSet } from '@gardener-inplace/api';
+import {
+  marks,
+  orchestrationTypeOf,
+  requireOptions,
+  toPlain,
+  type Input,
+  type Machine,
+  type MachineDeployment,
+  type MachineSet,
+} from '@gardener-inplace/api';
 import { isAbsent } from '../absent.js';
 import { countOf } from '../count.js';
 import { listOf } from '../list-of.js';
@@ -39,7 +48,9 @@ export interface RolloutAnswer {
  * ```
  * @source node agent reference, wait for availability
  */
-export function rolloutAnswer(rollouts: readonly DeploymentRollout[]): RolloutAnswer {
+export function rolloutAnswer(rolloutsInput: readonly Input<DeploymentRollout>[]): RolloutAnswer {
+  for (const rollout of listOf(rolloutsInput)) requireOptions('rolloutAnswer', rollout, [], ['machineDeployment']);
+  const rollouts = toPlain<readonly DeploymentRollout[]>(rolloutsInput);
   const known = listOf(rollouts);
   const waitsFor = [...known.flatMap(waitsOf), ...waitsForNumbers(known)];
   return { done: waitsFor.length === 0, failed: waitsFor.some(({ code }) => code === 'MACHINE_FAILED'), waitsFor };

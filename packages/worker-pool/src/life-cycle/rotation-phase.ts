@@ -1,4 +1,12 @@
-import { pendingWorkersOf, type CredentialRotation, type RotationPhase, type Shoot } from '@gardener-inplace/api';
+import {
+  pendingWorkersOf,
+  requireTimestamp,
+  toPlain,
+  type CredentialRotation,
+  type Input,
+  type RotationPhase,
+  type Shoot,
+} from '@gardener-inplace/api';
 import { listOf } from '../list-of.js';
 
 /**
@@ -12,7 +20,9 @@ import { listOf } from '../list-of.js';
  * @param now RFC 3339; recorded as the end of the first half
  * @source rule S-06
  */
-export function advanceRotations(shoot: Shoot, now: string): Shoot {
+export function advanceRotations(shootInput: Input<Shoot>, time: string | Date): Shoot {
+  const now = requireTimestamp(time, 'advanceRotations: now');
+  const shoot = toPlain<Shoot>(shootInput);
   const rotation = shoot?.status?.credentials?.rotation;
   if (!rotation) return shoot;
   const isManualPending = (pendingWorkersOf(shoot).value?.manual.length ?? 0) > 0;

@@ -3,6 +3,7 @@ import {
   isInPlace,
   type CredentialRotation,
   type CredentialsRotation,
+  type Input,
   type OperatingSystemConfigInPlaceUpdates,
   type OperatingSystemConfigSpec,
   type Shoot,
@@ -24,8 +25,8 @@ import { lastInitiationTime } from '../hash/rotation-time.js';
  * @source rule E-01
  */
 export function inPlaceSectionOf(
-  shoot: Shoot,
-  pool: ShootWorker,
+  shoot: Input<Shoot>,
+  pool: Input<ShootWorker>,
   purpose: OperatingSystemConfigSpec['purpose'],
 ): OperatingSystemConfigInPlaceUpdates | undefined {
   if (purpose !== 'reconcile' || !isInPlace(pool?.updateStrategy)) return undefined;
@@ -37,8 +38,8 @@ export function inPlaceSectionOf(
   };
 }
 
-function rotationTimes(credentials: Credentials | undefined, poolName: string): CredentialsRotation | undefined {
-  const timeOf = (rotation: CredentialRotation | undefined) => given({ lastInitiationTime: lastInitiationTime(rotation, poolName) });
+function rotationTimes(credentials: Input<Credentials> | undefined, poolName: string): CredentialsRotation | undefined {
+  const timeOf = (rotation: Input<CredentialRotation> | undefined) => given({ lastInitiationTime: lastInitiationTime(rotation, poolName) });
   const certificateAuthorities = timeOf(credentials?.rotation?.certificateAuthorities);
   const serviceAccountKey = timeOf(credentials?.rotation?.serviceAccountKey);
   const isKnown = certificateAuthorities.lastInitiationTime ?? serviceAccountKey.lastInitiationTime;

@@ -1,4 +1,13 @@
-import { inPlaceSpecOf, marks, writeInPlaceSpec, type OperatingSystemConfig, type Secret, type Vocabulary } from '@gardener-inplace/api';
+import {
+  inPlaceSpecOf,
+  marks,
+  toPlain,
+  writeInPlaceSpec,
+  type Input,
+  type OperatingSystemConfig,
+  type Secret,
+  type Vocabulary,
+} from '@gardener-inplace/api';
 import { given } from '../given.js';
 import { sha256Hex } from '../hash/sha256.js';
 import { shown } from '../shown.js';
@@ -27,7 +36,11 @@ export interface NodeAgentSecret {
  * ```
  * @source node agent reference, API fields
  */
-export function reducedOperatingSystemConfig(osc: OperatingSystemConfig, vocabulary: Vocabulary = 'shipped'): OperatingSystemConfig {
+export function reducedOperatingSystemConfig(
+  oscInput: Input<OperatingSystemConfig>,
+  vocabulary: Vocabulary = 'shipped',
+): OperatingSystemConfig {
+  const osc = toPlain<OperatingSystemConfig>(oscInput);
   const { units, files, criConfig } = osc?.spec ?? {};
   const { extensionUnits, extensionFiles, inPlaceUpdates } = osc?.status ?? {};
   const status = given({ extensionUnits, extensionFiles, inPlaceUpdates });
@@ -51,7 +64,7 @@ export function reducedOperatingSystemConfig(osc: OperatingSystemConfig, vocabul
  * ```
  * @source node agent reference, API fields
  */
-export function nodeAgentSecretOf(osc: OperatingSystemConfig, options: NodeAgentSecret = {}): Secret {
+export function nodeAgentSecretOf(osc: Input<OperatingSystemConfig>, options: NodeAgentSecret = {}): Secret {
   const { name, pool, namespace, text, vocabulary }: NodeAgentSecret = options ?? {};
   const written = text ?? stableJson(reducedOperatingSystemConfig(osc, vocabulary));
   return {

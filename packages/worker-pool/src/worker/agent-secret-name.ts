@@ -1,4 +1,12 @@
-import { effectiveKubelet, effectiveKubernetesVersion, type Result, type Shoot, type ShootWorker } from '@gardener-inplace/api';
+import {
+  effectiveKubelet,
+  effectiveKubernetesVersion,
+  toPlain,
+  type Input,
+  type Result,
+  type Shoot,
+  type ShootWorker,
+} from '@gardener-inplace/api';
 import type { Credentials } from '../hash/hash-item.js';
 import { operatingSystemConfigKey, type OperatingSystemConfigKeyInput } from '../hash/operating-system-config-key.js';
 
@@ -25,5 +33,8 @@ export const keyInputOf = (shoot: Shoot, pool: ShootWorker, credentials: Credent
  * ```
  * @source {@link operatingSystemConfigKey}
  */
-export const agentSecretNameOf = (shoot: Shoot, pool: ShootWorker): Result<string> =>
-  operatingSystemConfigKey(keyInputOf(shoot, pool, shoot?.status?.credentials));
+export function agentSecretNameOf(shootInput: Input<Shoot>, poolInput: Input<ShootWorker>): Result<string> {
+  const shoot = toPlain<Shoot>(shootInput);
+  const pool = toPlain<ShootWorker>(poolInput);
+  return operatingSystemConfigKey(keyInputOf(shoot, pool, shoot?.status?.credentials));
+}

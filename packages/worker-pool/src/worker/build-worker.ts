@@ -3,8 +3,11 @@ import {
   effectiveKubernetesVersion,
   isManualInPlace,
   marks,
+  requireOptions,
+  toPlain,
   writeKubeletConfig,
   type CloudProfile,
+  type InputOptions,
   type MachineType,
   type Result,
   type SecretReference,
@@ -49,7 +52,9 @@ export interface BuildWorker {
  * ```
  * @source Gardener API reference a5
  */
-export function buildWorker(options: BuildWorker): Result<Worker> {
+export function buildWorker(input: InputOptions<BuildWorker, 'shoot' | 'cloudProfile'>): Result<Worker> {
+  requireOptions('buildWorker', input, [], ['shoot']);
+  const options = toPlain<BuildWorker>(input);
   const shoot = options?.shoot;
   // A Worker of no Shoot would ask for no machines at all.
   if (typeof shoot !== 'object' || shoot === null) return fail('NO_SHOOT', shoot, 'a Worker is built of a Shoot, and there is none');

@@ -1,6 +1,6 @@
 import { isTakenUpElsewhere } from '../../node/decode.js';
 import { transitionFor } from '../../node/transitions.js';
-import { isPreserved } from '../../machine/preserved.js';
+import { isPreservedAt } from '../../machine/preserved.js';
 import { isLeaving } from '../budget.js';
 import { type Decision, nameOf } from '../decision.js';
 import { isDrainedElsewhere, markNode, type StepContext } from './context.js';
@@ -35,7 +35,7 @@ export function planCandidates(context: StepContext): readonly Decision[] {
       return decide('release', `Node/${nameOf(node)}`, row.why, markNode(context, member, row.then));
     }
     // machine-controller-manager protects nodes of every set; what it left behind goes with the rollout.
-    if (isUpdated && phase === 'Idle' && !isPreserved(machine, context.now)) {
+    if (isUpdated && phase === 'Idle' && !isPreservedAt(machine, context.now)) {
       return decide(
         'release',
         `Node/${nameOf(node)}`,

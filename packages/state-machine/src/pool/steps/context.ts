@@ -1,3 +1,4 @@
+import type { Input } from '@gardener-inplace/api';
 import { isDrainedByMachineController } from '../../node/decode.js';
 import { encodeOn } from '../../node/encode.js';
 import type { Claim } from '../../node/marks.js';
@@ -24,7 +25,7 @@ export interface StepContext {
   readonly asked: () => Member | undefined;
 }
 
-export function contextOf(snapshot: PoolSnapshot, policy: PoolPolicy, now: string): StepContext {
+export function contextOf(snapshot: Input<PoolSnapshot>, policy: PoolPolicy, now: string): StepContext {
   const view = viewPool(snapshot);
   const resolved = resolvePolicy(policy);
   const facts = { view, policy: resolved, now, isMeltdown: isMeltdown(view, resolved), disruptions: disruptionsOf(view) };

@@ -1,5 +1,5 @@
 import { type Machine, type MachineSet, marks, resources } from '@gardener-inplace/api';
-import { isPreserved } from '../../machine/preserved.js';
+import { isPreservedAt } from '../../machine/preserved.js';
 import { isLeaving, isWorking, maxUnavailableOf, numberLiving, numberOwned, wantedMachines } from '../budget.js';
 import { type Decision, nameOf, setSize, unchanged } from '../decision.js';
 import { numberOf } from '../number-of.js';
@@ -60,7 +60,7 @@ const distinct = (members: readonly Member[]): readonly Member[] => [
 
 /** Failed for good, and neither kept for a person, nor just moved, nor in the hands of the agent. */
 const isLost = ({ machine, machinePhase, phase, isJustMoved }: Member, now: string): boolean =>
-  machinePhase === 'Failed' && phase !== 'Updating' && !isPreserved(machine, now) && !isJustMoved;
+  machinePhase === 'Failed' && phase !== 'Updating' && !isPreservedAt(machine, now) && !isJustMoved;
 
 /** A pause stops rollouts, and no deployment whose machines all have one template, even a former one, from following its number (c.6). */
 const isAtRest = ({ deployment, members }: DeploymentView): boolean =>

@@ -2,7 +2,7 @@ import { type MachineSet, marks } from '@gardener-inplace/api';
 import { isHealthy } from '../../machine/health.js';
 import { taintOfUpdate } from '../../machine/taints.js';
 import { transitionFor } from '../../node/transitions.js';
-import { isPreserved } from '../../machine/preserved.js';
+import { isPreservedAt } from '../../machine/preserved.js';
 import type { ResolvedPolicy } from '../policy.js';
 import { type Decision, machinePatch, machineStatus, nameOf, setPatch, setSize } from '../decision.js';
 import { judgeSuccess } from '../success.js';
@@ -109,7 +109,7 @@ export function planReleases(context: StepContext): readonly Decision[] {
     const row = transitionFor('Succeeded', 'move-seen', 'orchestrator')!;
     const isMarked = machine.status?.currentStatus?.phase?.startsWith('InPlaceUpdat') === true;
     // What preserves a machine for a person also keeps the autoscaler off.
-    const effects = isPreserved(machine, context.now) ? row.then.filter((effect) => effect !== 'release autoscaler') : row.then;
+    const effects = isPreservedAt(machine, context.now) ? row.then.filter((effect) => effect !== 'release autoscaler') : row.then;
     return decide('release', `Node/${nameOf(node)}`, row.why, [
       ...(isMarked ? [running(context, member)] : []),
       ...markNode(context, member, context.policy.taintAfterUpdate ? [...effects, 'taint'] : effects),

@@ -1,5 +1,5 @@
 import type { Condition, FailedMachine, MachineDeployment, MachineSet } from '@gardener-inplace/api';
-import { isPreserved } from '../../machine/preserved.js';
+import { isPreservedAt } from '../../machine/preserved.js';
 import { maxUnavailableOf, numberLiving, numberOwned, numberUpdated } from '../budget.js';
 import { type Decision, deploymentStatus, nameOf, setStatus } from '../decision.js';
 import type { DeploymentView, Member } from '../view.js';
@@ -40,7 +40,7 @@ function deploymentDecision({ view, policy, now }: StepContext, group: Deploymen
     numberOf(members, (member) => !member.isGoing && isRunning(member)),
   );
   const updatedReplicas = numberUpdated(group);
-  const preservedFailed = numberOf(members, ({ machine, machinePhase }) => machinePhase === 'Failed' && isPreserved(machine, now));
+  const preservedFailed = numberOf(members, ({ machine, machinePhase }) => machinePhase === 'Failed' && isPreservedAt(machine, now));
   const share = view.replicas === 0 ? 0 : Math.ceil((maxUnavailableOf(view, policy) * replicas) / view.replicas);
   const isComplete =
     newSet !== undefined && updatedReplicas === replicas && own.replicas === replicas && own.availableReplicas === replicas;

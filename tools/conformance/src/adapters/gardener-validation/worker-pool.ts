@@ -61,7 +61,7 @@ interface HashFields {
   readonly credentials?: Credentials;
 }
 
-const hashOf = ({ pool, ...fields }: HashFields) => inPlaceHash({ poolName: pool, ...fields });
+const hashOf = ({ pool, kubernetesVersion, ...fields }: HashFields) => inPlaceHash({ poolName: pool, kubernetesVersion, ...fields });
 
 const poolHash = area<HashFields & { readonly a?: HashFields; readonly b?: HashFields }>((input) => {
   if (input.a === undefined || input.b === undefined) {

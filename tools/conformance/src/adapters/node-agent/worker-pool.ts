@@ -74,7 +74,12 @@ interface HashFields extends Omit<WorkerPoolHashInput, 'kubelet'> {
   readonly kubeletConfig?: KubeletConfig | null;
 }
 
-const hashInput = ({ kubeletConfig: kubelet, ...fields }: HashFields): WorkerPoolHashInput => ({ ...fields, kubelet });
+const hashInput = ({ kubeletConfig: kubelet, poolName, kubernetesVersion, ...fields }: HashFields): WorkerPoolHashInput => ({
+  ...fields,
+  poolName,
+  kubernetesVersion,
+  kubelet,
+});
 
 interface KeyFields extends Omit<OperatingSystemConfigKeyInput, 'poolName' | 'kubelet' | 'machineImage'> {
   readonly pool: string;

@@ -1,0 +1,68 @@
+import * as api from '@gardener-inplace/api';
+import * as pools from '@gardener-inplace/worker-pool';
+import { type Calls, plain } from './objects.js';
+
+export const apiCalls: Calls<typeof api> = {
+  effectiveKubelet: ({ shoot, pool }) => api.effectiveKubelet(shoot, pool),
+  effectiveKubernetesVersion: ({ shoot, pool }) => api.effectiveKubernetesVersion(shoot, pool),
+  inPlaceConfigOf: ({ image }) => api.inPlaceConfigOf(image),
+  writeInPlaceConfig: ({ image }) => api.writeInPlaceConfig(image, { supported: true }, 'gep'),
+  inPlaceSpecOf: ({ config }) => api.inPlaceSpecOf(config),
+  osUpdateOf: ({ config }) => api.osUpdateOf(config),
+  writeInPlaceSpec: ({ config }) => api.writeInPlaceSpec(config, config?.spec?.inPlaceUpdates, 'gep'),
+  writeOsUpdate: ({ config }) => api.writeOsUpdate(config, { command: 'update' }, 'gep'),
+  pendingWorkersOf: ({ shoot }) => api.pendingWorkersOf(shoot),
+  isUpdateForced: ({ shoot }) => api.isUpdateForced(shoot),
+  writePendingWorkers: ({ shoot }) => api.writePendingWorkers(shoot, undefined, 'gep'),
+  writeForce: ({ shoot }) => api.writeForce(shoot, true, 'gep'),
+  kubeletConfigOf: ({ workerPool }) => api.kubeletConfigOf(workerPool),
+  writeKubeletConfig: ({ workerPool }) => api.writeKubeletConfig(workerPool, {}, 'gep'),
+  orchestrationTypeOf: ({ deployment }) => api.orchestrationTypeOf(deployment),
+  writeOrchestrationType: ({ deployment }) => api.writeOrchestrationType(deployment, 'Manual', 'gep'),
+};
+
+const hashed = { poolName: 'a', kubernetesVersion: '1.36.1' };
+
+export const workerPoolCalls: Calls<typeof pools> = {
+  inPlaceHash: ({ shoot }) => pools.inPlaceHash({ ...hashed, credentials: shoot?.status?.credentials }),
+  inPlaceHashItems: ({ shoot }) => pools.inPlaceHashItems({ ...hashed, credentials: shoot?.status?.credentials }),
+  operatingSystemConfigKey: ({ shoot }) => pools.operatingSystemConfigKey({ ...hashed, credentials: shoot?.status?.credentials }),
+  rollingHashItems: ({ shoot }) => pools.rollingHashItems({ ...hashed, credentials: shoot?.status?.credentials }),
+  workerPoolHash: ({ shoot }) =>
+    pools.workerPoolHash({
+      ...hashed,
+      updateStrategy: 'AutoInPlaceUpdate',
+      nodeAgentSecretName: 's',
+      credentials: shoot?.status?.credentials,
+    }),
+  lastInitiationTime: ({ shoot }) => pools.lastInitiationTime(shoot?.status?.credentials?.rotation?.serviceAccountKey, 'a'),
+  agentSecretNameOf: ({ shoot, pool }) => pools.agentSecretNameOf(shoot, pool),
+  desiredHashOf: ({ shoot, pool }) => pools.desiredHashOf(shoot, pool),
+  buildWorker: ({ shoot, cloudProfile }) => pools.buildWorker({ shoot, cloudProfile }),
+  buildMachineDeployments: ({ worker, workerPool, deployment }) =>
+    pools.buildMachineDeployments({ worker, pool: workerPool, technicalID: 'shoot', existing: [deployment] }),
+  buildOperatingSystemConfig: ({ shoot, pool }) => pools.buildOperatingSystemConfig({ shoot, pool }),
+  inPlaceSectionOf: ({ shoot, pool }) => pools.inPlaceSectionOf(shoot, pool, 'reconcile'),
+  renderKubeletConfig: ({ shoot, pool }) => pools.renderKubeletConfig(api.effectiveKubelet(shoot, pool)),
+  nodeAgentSecretOf: ({ config }) => pools.nodeAgentSecretOf(config),
+  reducedOperatingSystemConfig: ({ config }) => pools.reducedOperatingSystemConfig(config),
+  collectFiles: ({ config }) => pools.collectFiles(config),
+  mergeUnits: ({ config }) => pools.mergeUnits(config),
+  diffOperatingSystemConfig: ({ config }) => pools.diffOperatingSystemConfig(plain.config, config, { runningOsVersion: '1.0.0' }),
+  runningOsVersionFor: ({ config }) => pools.runningOsVersionFor(config, 'PRETTY_NAME=1.0'),
+  rotationChanges: ({ config }) => pools.rotationChanges(plain.config.spec.inPlaceUpdates, config?.spec?.inPlaceUpdates),
+  addPendingPools: ({ shoot, worker }) => pools.addPendingPools(shoot, worker),
+  releaseManualPools: ({ shoot, worker }) => pools.releaseManualPools(shoot, worker),
+  clearPendingAfterWorkerReady: ({ shoot }) => pools.clearPendingAfterWorkerReady(shoot),
+  prunePendingPools: ({ shoot }) => pools.prunePendingPools(shoot),
+  manualConstraint: ({ shoot }) => pools.manualConstraint(shoot),
+  normalizeOperations: ({ shoot }) => pools.normalizeOperations(shoot),
+  wakesShootStatus: ({ worker }) => pools.wakesShootStatus({ event: 'update', old: plain.worker, worker }),
+  advanceRotations: ({ shoot, now }) => pools.advanceRotations(shoot, now),
+  recordedHashes: ({ shoot, workerPool, deployment }) =>
+    pools.recordedHashes({ pools: [workerPool], machineDeployments: [deployment], credentials: shoot?.status?.credentials }),
+  generationChange: ({ shoot }) => pools.generationChange(plain.shoot, shoot),
+  machineDeploymentHealth: ({ deployment }) => pools.machineDeploymentHealth(deployment),
+  rolloutAnswer: ({ deployment, set, machine }) =>
+    pools.rolloutAnswer([{ machineDeployment: deployment, machineSets: [set], oldMachines: [machine] }]),
+};
