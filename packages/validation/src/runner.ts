@@ -27,8 +27,9 @@ export function runRules<Context>(rules: Block<Context>, context: Context, stric
   for (const rule of rules) {
     if (rule.strict && !strict) continue;
     const found = rule.check(context);
+    if (found.length === 0) continue;
     for (const each of found) errors.push(toError(rule, each));
-    if (rule.decisive && found.length > 0) break;
+    if (rule.decisive) break;
   }
   return errors;
 }

@@ -39,6 +39,15 @@ describe('an update of a Shoot', () => {
     });
   });
 
+  it.each([
+    ['1.35.0', 'FieldValueInvalid', 'unknown name', 'a feature or minor that the table does not know passes'],
+    ['1.99.0', 'FieldValueForbidden', '', 'a feature or minor that the table does not know passes'],
+    ['1.35.0', 'FieldValueForbidden', '', 'different'],
+  ])('judges a feature gate that only upstream refuses in %s as %s', (version, type, detail, expected) => {
+    const answer = [{ type, detail, field: 'spec.kubernetes.kubelet.featureGates.A' }];
+    expect(kinds(judgeShoot({ shoot: { old: shoot(version), new: shoot(version), gate: true } }, { answer }))).toEqual([expected]);
+  });
+
   it('explains a crash only by a version that cannot be parsed', () => {
     const unparsable = { shoot: { old: shoot('latest'), new: shoot('1.33.1'), gate: true } };
     expect(kinds(judgeShoot(unparsable, { panic: 'nil' }))).toEqual(['upstream crashes on an unparsable version']);

@@ -1,7 +1,7 @@
 import { isInPlace, isManualInPlace, type UpdateStrategy } from '@gardener-inplace/api';
 import type { FieldPath } from '../field-path.js';
 import type { Reader } from '../reader.js';
-import { memberAt, membersOf, textsOf, type Members } from '../unknown-value.js';
+import { isMembers, memberAt, membersOf, textsOf, type Members } from '../unknown-value.js';
 
 export interface PoolImage {
   readonly name: string;
@@ -44,13 +44,21 @@ export interface Inherited {
   readonly kubelet: unknown;
 }
 
-const imageOf = (machine: unknown, path: FieldPath, read: Reader): PoolImage | undefined => {
-  const image = read.members(machine, path, 'image');
+// Reading pools is a large part of a verdict. Callers load `value` themselves, because a load by a literal name is much faster than
+// one by a variable, and the reader only sees values of the wrong type.
+const text = (value: unknown, parent: Members, name: string, path: FieldPath, read: Reader): string | undefined =>
+  value === undefined || (typeof value === 'string' && Object.hasOwn(parent, name)) ? value : read.text(parent, path, name);
+
+const section = (value: unknown, parent: Members, name: string, path: FieldPath, read: Reader): Members | undefined =>
+  value === undefined || (isMembers(value) && Object.hasOwn(parent, name)) ? value : read.members(parent, path, name);
+
+const imageOf = (machine: Members, path: FieldPath, read: Reader): PoolImage | undefined => {
+  const image = section(machine['image'], machine, 'image', path, read);
   if (!image) return undefined;
   const at = path.child('image');
   return {
-    name: read.text(image, at, 'name') ?? '',
-    version: read.text(image, at, 'version') ?? '',
+    name: text(image['name'], image, 'name', at, read) ?? '',
+    version: text(image['version'], image, 'version', at, read) ?? '',
     providerConfig: memberAt(image, 'providerConfig'),
   };
 };
@@ -58,32 +66,32 @@ const imageOf = (machine: unknown, path: FieldPath, read: Reader): PoolImage | u
 /** Reads one entry of `spec.provider.workers`. */
 export function readPool(entry: unknown, index: number, path: FieldPath, inherited: Inherited, read: Reader): Pool {
   const worker = membersOf(read.object(entry, path));
-  const strategy = read.text(worker, path, 'updateStrategy');
-  const kubernetes = read.members(worker, path, 'kubernetes');
-  const pinnedVersion = kubernetes && read.text(kubernetes, path.child('kubernetes'), 'version');
-  const machine = read.members(worker, path, 'machine');
+  const strategy = text(worker['updateStrategy'], worker, 'updateStrategy', path, read);
+  const kubernetes = section(worker['kubernetes'], worker, 'kubernetes', path, read);
+  const pinnedVersion = kubernetes && text(kubernetes['version'], kubernetes, 'version', path.child('kubernetes'), read);
+  const machine = section(worker['machine'], worker, 'machine', path, read) ?? {};
   const machinePath = path.child('machine');
-  const cri = read.members(worker, path, 'cri');
+  const cri = section(worker['cri'], worker, 'cri', path, read);
   return {
     index,
     path,
-    name: read.text(worker, path, 'name') ?? '',
+    name: text(worker['name'], worker, 'name', path, read) ?? '',
     worker,
     strategy,
     isInPlace: isInPlace(strategy as UpdateStrategy | undefined),
     isManual: isManualInPlace(strategy as UpdateStrategy | undefined),
-    machineType: read.text(machine, machinePath, 'type') ?? '',
-    architecture: read.text(machine, machinePath, 'architecture'),
+    machineType: text(machine['type'], machine, 'type', machinePath, read) ?? '',
+    architecture: text(machine['architecture'], machine, 'architecture', machinePath, read),
     image: imageOf(machine, machinePath, read),
-    cri: cri && (read.text(cri, path.child('cri'), 'name') ?? ''),
-    volume: read.members(worker, path, 'volume'),
-    dataVolumes: read.list(worker, path, 'dataVolumes'),
+    cri: cri && (text(cri['name'], cri, 'name', path.child('cri'), read) ?? ''),
+    volume: section(worker['volume'], worker, 'volume', path, read),
+    dataVolumes: worker['dataVolumes'] === undefined ? [] : read.list(worker, path, 'dataVolumes'),
     maxSurge: memberAt(worker, 'maxSurge'),
     maxUnavailable: memberAt(worker, 'maxUnavailable'),
-    machineControllerManager: read.members(worker, path, 'machineControllerManager'),
+    machineControllerManager: section(worker['machineControllerManager'], worker, 'machineControllerManager', path, read),
     pinnedVersion,
     version: pinnedVersion ?? inherited.version,
-    kubelet: (kubernetes && read.members(kubernetes, path.child('kubernetes'), 'kubelet')) ?? inherited.kubelet,
+    kubelet: (kubernetes && section(kubernetes['kubelet'], kubernetes, 'kubelet', path.child('kubernetes'), read)) ?? inherited.kubelet,
   };
 }
 

@@ -38,7 +38,8 @@ const readPools = (shoot: unknown, version: string, read: Reader): readonly Pool
   });
 };
 
-const indexByName = (pools: readonly Pool[]): ReadonlyMap<string, Pool> => new Map(pools.toReversed().map((pool) => [pool.name, pool]));
+const indexByName = (pools: readonly Pool[]): ReadonlyMap<string, Pool> =>
+  pools.reduceRight((byName, pool) => byName.set(pool.name, pool), new Map<string, Pool>());
 
 /** The readers of `api` trust their input, so they are given only what has the right type. */
 const pendingOf = (root: unknown, pools: readonly Pool[]): Reading<PendingPools | undefined> => {

@@ -22,17 +22,22 @@ export const controlPlaneChange = ({ old, shoot }: ShootUpdate, path: FieldPath)
   isStepwise: true,
 });
 
-const known = new WeakMap<ShootUpdate, readonly VersionChange[]>();
+/** What becomes of each pool's version. A new pool is compared with itself or, if it follows the control plane, with the old control plane. */
+export const poolChanges = (update: ShootUpdate): readonly VersionChange[] => update.pairs.map((pair) => poolChange(update, pair));
 
-/**
- * What becomes of each pool's version. A new pool is compared with itself, or, if it follows the control plane, with the old control
- * plane. Several rules ask; the answer for one update is made once.
- */
-export const poolChanges = (update: ShootUpdate): readonly VersionChange[] => {
-  const changes = known.get(update) ?? update.pairs.map((pair) => poolChange(update, pair));
-  known.set(update, changes);
-  return changes;
-};
+/** The changes other than a step forward by at most one minor. Most pools take the same step, which is compared only once. */
+export function unusualPoolChanges(update: ShootUpdate): readonly VersionChange[] {
+  const unusual: VersionChange[] = [];
+  let usual: VersionChange | undefined;
+  for (const pair of update.pairs) {
+    if (usual && usual.from === pair.before?.version && usual.to === pair.pool.version) continue;
+    const change = poolChange(update, pair);
+    const [lower, skips] = [isVersionLowerThan(change.to, change.from), skipsMinor(change.from, change.to)];
+    if (lower.ok && !lower.value && skips.ok && !skips.value) usual = change;
+    else unusual.push(change);
+  }
+  return unusual;
+}
 
 const poolChange = ({ old }: ShootUpdate, { pool, before }: PoolPair): VersionChange => ({
   path: pool.path.child('kubernetes', 'version'),

@@ -13,16 +13,20 @@ interface ImageChange {
   readonly to: string;
 }
 
-/** A new pool is compared with itself. Gardener does not update the operating system of unmanaged machines. */
-const imageChanges = ({ shoot, pairs }: ShootUpdate): readonly ImageChange[] =>
-  (isUnmanaged(shoot) ? [] : pairs)
-    .filter(({ pool }) => pool.isInPlace)
-    .map(({ pool, before }) => ({
-      path: pool.path.child('machine', 'image', 'version'),
-      pool: pool.name,
-      from: (before ?? pool).image?.version ?? '',
-      to: pool.image?.version ?? '',
-    }));
+/** The changes that are not clearly forward. A new pool is compared with itself. Gardener does not update unmanaged machines' images. */
+function unusualImageChanges({ shoot, pairs }: ShootUpdate): readonly ImageChange[] {
+  const unusual: ImageChange[] = [];
+  let usual: ImageChange | undefined;
+  for (const { pool, before } of isUnmanaged(shoot) ? [] : pairs) {
+    const from = (before ?? pool).image?.version ?? '';
+    const to = pool.image?.version ?? '';
+    if (!pool.isInPlace || (usual?.from === from && usual.to === to)) continue;
+    const change = { path: pool.path.child('machine', 'image', 'version'), pool: pool.name, from, to };
+    if (isImageDowngrade(change) === false) usual = change;
+    else unusual.push(change);
+  }
+  return unusual;
+}
 
 /** Undefined: the two cannot be compared. */
 const isImageDowngrade = ({ from, to }: ImageChange): boolean | undefined => {
@@ -40,7 +44,7 @@ export const imageVersionPresent: Rule<ShootUpdate> = {
   since: '1.136',
   messages: { 'V-SHOOT-14': 'must be set for a pool that is updated in place: use a version from the CloudProfile' },
   check: (update) =>
-    imageChanges(update)
+    unusualImageChanges(update)
       .filter(({ to }) => to === '')
       .map(({ path, pool }) => invalid(path, '', { pool })),
 };
@@ -55,7 +59,7 @@ export const comparableImageVersion: Rule<ShootUpdate> = {
   since: '1.136',
   messages: { 'V-SHOOT-16': 'cannot be compared: "{from}" before, "{to}" now; use a version from the CloudProfile' },
   check: (update) =>
-    imageChanges(update)
+    unusualImageChanges(update)
       .filter((change) => change.to !== '' && isImageDowngrade(change) === undefined)
       .map(({ path, pool, from, to }) => invalid(path, to, { pool, from, to })),
 };
@@ -72,7 +76,7 @@ export const noImageDowngrade: Rule<ShootUpdate> = {
     'V-SHOOT-15': 'cannot go back from {from} to {to}: an operating system is only updated forward in place; use {from} or later',
   },
   check: (update) =>
-    imageChanges(update)
+    unusualImageChanges(update)
       .filter((change) => change.to !== '' && isImageDowngrade(change) === true)
       .map(({ path, pool, from, to }) => forbidden(path, to, { pool, from, to })),
 };

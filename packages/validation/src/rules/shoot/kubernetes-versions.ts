@@ -12,6 +12,7 @@ import {
   isMinorSkip,
   paramsOf,
   poolChanges,
+  unusualPoolChanges,
   type VersionChange,
 } from '../../shoot/version-change.js';
 
@@ -22,7 +23,7 @@ const incomparable = (change: VersionChange): readonly Finding[] => {
 
 const controlPlane = (update: ShootUpdate): readonly Finding[] =>
   incomparable(controlPlaneChange(update, fieldPath('spec', 'kubernetes', 'version')));
-const pools = (update: ShootUpdate): readonly Finding[] => collect(poolChanges(update), incomparable);
+const pools = (update: ShootUpdate): readonly Finding[] => collect(unusualPoolChanges(update), incomparable);
 
 const ruleAbout = (check: Rule<ShootUpdate>['check']): Rule<ShootUpdate> => ({
   id: 'V-SHOOT-13',
@@ -72,7 +73,7 @@ export const noPoolDowngrade: Rule<ShootUpdate> = {
   since: '1.113',
   messages: { 'V-SHOOT-10': 'cannot go back from {from} to {to}: use {from} or later' },
   check: (update) =>
-    poolChanges(update)
+    unusualPoolChanges(update)
       .filter(isDowngrade)
       .map((change) => forbidden(change.path, change.to, paramsOf(change))),
 };
@@ -93,7 +94,7 @@ export const noMinorVersionSkip: Rule<ShootUpdate> = {
     'V-SHOOT-11': 'cannot go from {from} to {to} in one step: a pool that is updated in place takes one Kubernetes minor at a time',
   },
   check: (update) =>
-    poolChanges(update)
+    unusualPoolChanges(update)
       .filter((change) => change.isStepwise && isMinorSkip(change))
       .map((change) => forbidden(change.path, change.to, paramsOf(change))),
 };

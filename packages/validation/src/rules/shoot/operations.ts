@@ -101,6 +101,7 @@ export const compatibleOperations: Rule<ShootState> = {
   },
   check: ({ shoot }) => {
     const [now, later] = [immediateOperations(shoot), maintenanceOperations(shoot)];
+    if (now.length + later.length === 0) return [];
     return [...inBoth(now, later), ...within(now, shoot), ...within(later, shoot), ...across(later, now), ...across(now, later)];
   },
 };
