@@ -25,7 +25,7 @@ function reasonToStay(pod: Pod, cordonedSince?: string): StayReason | undefined 
 }
 
 /** The server states whole seconds, by its own clock. */
-const clocksDifferByMilliseconds = 5000;
+export const clocksDifferByMilliseconds = 5000;
 
 /** Evicted again it would only come back again, as often as it is asked. */
 const hasReturned = ({ metadata, spec }: Pod, cordonedSince: string): boolean =>

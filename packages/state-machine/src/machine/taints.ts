@@ -1,5 +1,6 @@
 import { type MachineDeployment, marks, type Node, type Taint } from '@gardener-inplace/api';
 import type { NodeMarks } from '../node/marks.js';
+import { updateTimes } from '../node/update-times.js';
 
 /** Kubernetes' own taints repeat what the node's conditions and its cordon say. */
 const repeating = 'node.kubernetes.io/';
@@ -33,8 +34,8 @@ export const taintsBefore = (node: Node): string =>
  * wait, for an hour at most.
  */
 export function taintOfUpdate(node: Node, found: NodeMarks, { spec }: MachineDeployment, now: string): string | undefined {
-  const updated = Date.parse(found.attempt?.ended ?? found.claim?.since ?? '');
-  if (!(Date.parse(now) - updated < patienceMilliseconds)) return undefined;
+  const updated = updateTimes(found, found.claim?.since)?.ended;
+  if (updated === undefined || !(Date.parse(now) - updated < patienceMilliseconds)) return undefined;
   const wanted: unknown = spec.template.spec.nodeTemplate?.spec?.taints;
   // An update that an earlier release began has no such note: which of the others came with it can't be told.
   const before = node.metadata?.annotations?.[marks.taintsBefore];

@@ -26,9 +26,25 @@ export function heldByBudget(member: Member, context: StepContext): PassedOver |
       detail: `pod ${short.pod}: its disruption budget ${short.budget} has no room while these nodes are updated: ${away}`,
     };
   }
+  const recovery = short && awaitedRecovery(nameOf(member.node), context);
+  if (recovery !== undefined) return { code: 'BUDGET_IN_USE', detail: recovery };
   const blocked = blockedFor(member, context);
   if (blocked === undefined || context.asked() === member) return undefined;
   return { code: 'DRAIN_IMPOSSIBLE', detail: whyNotAsked(member, blocked, context) };
+}
+
+/** How long after an update its evicted pods may take to become ready again. */
+const recoveryMilliseconds = 30 * 60_000;
+
+/** Pods that are bound to a node only start once it is given back, so an update uses their budget for longer than it holds its slot. */
+function awaitedRecovery(node: string, { disruptions, now }: StepContext): string | undefined {
+  for (const { blocker, since } of disruptions.blockedOn(node)) {
+    const update = blocker.code === 'BUDGET_USED_UP' && since !== undefined ? disruptions.updateAt(since) : undefined;
+    if (update === undefined || Date.parse(now) >= update.ended + recoveryMilliseconds) continue;
+    const until = isoTime(update.ended + recoveryMilliseconds);
+    return `pod ${blocker.pod}: its disruption budget ${blocker.budgets[0]} has not recovered from the update of ${update.node}; the node waits at most until ${until}`;
+  }
+  return undefined;
 }
 
 const isForced = ({ machine }: Member): boolean => machine.metadata?.labels?.[marks.forceDrain]?.toLowerCase() === 'true';

@@ -9,7 +9,8 @@ import {
   indexBudgets,
   passesUnready,
 } from '../drain/budgets.js';
-import { podName } from '../drain/pods.js';
+import { clocksDifferByMilliseconds, podName } from '../drain/pods.js';
+import { lastUpdateTimes } from '../node/update-times.js';
 import { nameOf } from './decision.js';
 import { hasSlot, type Member, type PoolView } from './view.js';
 
@@ -30,6 +31,8 @@ export interface Disruptions {
   /** A pod of the node whose budget has no room left beside `taken` and what nodes that are being emptied ask of it. */
   readonly short: (node: string, taken?: Needs) => { readonly pod: string; readonly budget: string } | undefined;
   readonly needsOf: (node: string) => Needs;
+  /** The finished update that was under way at a time (RFC 3339); of several, the one that ended last. */
+  readonly updateAt: (time: string) => { readonly node: string; readonly ended: number } | undefined;
 }
 
 interface Covered {
@@ -40,7 +43,7 @@ interface Covered {
 
 export function disruptionsOf(view: PoolView): Disruptions {
   const { budgets = [] } = view.snapshot;
-  if (budgets.length === 0) return { blockedOn: () => [], short: () => undefined, needsOf: () => new Map() };
+  if (budgets.length === 0) return { blockedOn: () => [], short: () => undefined, needsOf: () => new Map(), updateAt: () => undefined };
   const budgetsFor = indexBudgets(budgets);
   const claims = new Map(view.members.map(({ node, state }) => [node === undefined ? '' : nameOf(node), state?.marks.claim?.since]));
   const coveredOn = remember((node): readonly Covered[] =>
@@ -62,8 +65,10 @@ export function disruptionsOf(view: PoolView): Disruptions {
       if (phase === 'Draining' || phase === 'Candidate' || phase === 'Selected') add(needs, needsOf(nameOf(node!)));
     return needs;
   });
+  const updatesAt = remember((time) => finishedUpdatesAt(view, Date.parse(time)));
   return {
     needsOf,
+    updateAt: (time) => updatesAt(time)[0],
     blockedOn: (node) =>
       coveredOn(node).flatMap(({ pod, budgets: own, blocker }) =>
         blocker === undefined ? [] : [{ pod, blocker, since: own.length === 1 ? exhaustedSince(own[0]!) : undefined }],
@@ -81,6 +86,15 @@ export function disruptionsOf(view: PoolView): Disruptions {
     },
   };
 }
+
+const finishedUpdatesAt = ({ members }: PoolView, time: number) =>
+  members
+    .flatMap(({ node, state, phase }) => {
+      const times = phase === 'Idle' && state !== undefined ? lastUpdateTimes(state.marks) : undefined;
+      const isWithin = times !== undefined && time >= times.begun - clocksDifferByMilliseconds && time <= times.ended;
+      return isWithin ? [{ node: nameOf(node!), ended: times.ended }] : [];
+    })
+    .sort((a, b) => b.ended - a.ended);
 
 function add(sum: Map<string, number>, needs: Iterable<readonly [string, number]>): void {
   for (const [name, count] of needs) sum.set(name, (sum.get(name) ?? 0) + count);

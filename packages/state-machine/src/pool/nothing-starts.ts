@@ -1,8 +1,9 @@
-import { marks, type Pod } from '@gardener-inplace/api';
+import type { Pod } from '@gardener-inplace/api';
 import { staysBecause } from '../drain/pods.js';
+import { lastUpdateTimes } from '../node/update-times.js';
 import { nameOf } from './decision.js';
-import type { Member, PoolView } from './view.js';
 import { isoTime } from './iso-time.js';
+import type { PoolView } from './view.js';
 
 /** So long after an update the next node waits for pods to run on the updated one. */
 const patienceMilliseconds = 30 * 60_000;
@@ -26,7 +27,7 @@ export interface BarrenNode {
 export const barrenNodes = (view: PoolView, now: string): readonly BarrenNode[] =>
   view.members.flatMap((member) => {
     if (!member.isUpdated || member.phase !== 'Idle' || member.node === undefined) return [];
-    const updated = updatedAt(member);
+    const updated = member.state && lastUpdateTimes(member.state.marks)?.ended;
     const pods = updated === undefined ? [] : failing(view, nameOf(member.node));
     if (updated === undefined || pods.length === 0) return [];
     const end = updated + patienceMilliseconds;
@@ -45,13 +46,6 @@ export const barrenNodes = (view: PoolView, now: string): readonly BarrenNode[] 
 export function whoseAreNotStarting(view: PoolView, now: string): string {
   const { node, pods, waitsUntil } = barrenNodes(view, now).find((each) => each.waitsUntil !== undefined) ?? {};
   return `none of the ${pods} pods on node ${node} runs since its update; the next node waits until one does, and at most until ${waitsUntil}`;
-}
-
-/** The end of the last update; undefined where the node had none that can be dated. */
-function updatedAt({ node, state }: Member): number | undefined {
-  const mark = node?.metadata?.annotations?.[marks.lastUpdate];
-  const moment = Date.parse(state?.marks.attempt?.ended ?? mark?.slice(mark.indexOf('@') + 1) ?? '');
-  return mark === undefined || Number.isNaN(moment) ? undefined : moment;
 }
 
 /** The pods that tell that a node is at fault: all of it, or all that could run elsewhere too. One broken application is no sign of that. */

@@ -73,6 +73,44 @@ describe('a disruption budget that our own updates use up', () => {
   });
 });
 
+describe('a disruption budget that has not recovered when a node is given back', () => {
+  const usedUpAt = (time: string) => ({
+    ...usedUp,
+    conditions: [{ type: 'DisruptionAllowed', status: 'False', lastTransitionTime: `2026-11-30T${time}Z` }],
+  });
+  /** The first node is updated from 12:00 to 12:10. */
+  const afterFirst = (status: object): PoolDriver => {
+    const begun = drive(poolBeforeUpdate({ nodes: 2 }));
+    begun.settle();
+    const pool = drive({ ...begun.world.snapshot(), pods: [daemon('node-02')], budgets: [budget(status)] });
+    pool.pass(10);
+    pool.report('node-01', 'successful');
+    pool.settle();
+    return pool;
+  };
+
+  it.each<[string, object, readonly string[]]>([
+    ['keeps the next node uncordoned if it ran out during that update', usedUpAt('12:00:01'), []],
+    ['does so too if the clock of the server is a little behind', usedUpAt('11:59:58'), []],
+    ['has the next node asked if it ran out before', usedUpAt('11:00:00'), ['node-02']],
+    ['has the next node asked if all its pods are back', { ...usedUpAt('12:00:01'), ...impossible, currentHealthy: 3 }, ['node-02']],
+  ])('%s', (_, status, cordoned) => {
+    expect(afterFirst(status).cordoned()).toEqual(cordoned);
+  });
+
+  it('is waited for half an hour, with the reason', () => {
+    const pool = afterFirst(usedUpAt('12:00:01'));
+    expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[1]).toMatchObject({
+      waitsFor: 'BUDGET_IN_USE',
+      detail:
+        'pod default/osd-node-02: its disruption budget default/osd has not recovered from the update of node-01; the node waits at most until 2026-11-30T12:40:00.000Z',
+    });
+    pool.pass(30);
+    pool.settle();
+    expect(pool.cordoned()).toEqual(['node-02']);
+  });
+});
+
 describe('a disruption budget that allows nothing although no node was taken', () => {
   it.each([
     ['all its pods are healthy', [budget(impossible)]],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { Pod, Taint } from '@gardener-inplace/api';
+import { marks, type Pod, type Taint } from '@gardener-inplace/api';
 import { explain, planRollout, type PoolPolicy } from '../../../src/index.js';
 import { pod, poolBeforeUpdate } from '../pool-builder.js';
 import { drive, type PoolDriver } from '../pool-driver.js';
@@ -107,6 +107,33 @@ describe('a node that is updated and on which nothing starts', () => {
       'none of the 1 pods on node node-01 runs since its update; the next node waits until one does, and at most until 2026-11-30T12:40:00.000Z',
     );
     pool.pass(24);
+    pool.settle();
+    expect(pool.selected()).toEqual(['node-02']);
+  });
+});
+
+describe("after a long update by Gardener's agent, which records no end", () => {
+  /** The first node is claimed at 12:00 and reports at 13:30. */
+  const afterLongUpdate = (taints: readonly Taint[], pods: readonly Pod[]): PoolDriver => {
+    const begun = drive(poolBeforeUpdate({ nodes: 3 }));
+    begun.settle();
+    const pool = drive({ ...begun.world.snapshot(), pods, expected: { checksum: 'new' } });
+    pool.pass(90);
+    const metadata = { labels: { [marks.updateResult]: 'successful' }, annotations: { [marks.appliedChecksum]: 'new' } };
+    pool.patchNode('node-01', { metadata, spec: { taints } });
+    pool.settle();
+    return pool;
+  };
+
+  it.each<[string, number, readonly Taint[], readonly Pod[]]>([
+    ['pods that do not start', 30, [], [pod('web', 'node-01', { status: { phase: 'Pending' } })]],
+    ['a new taint', 60, [taint('example.com/driver-missing')], []],
+  ])('the next node waits for %s, %i minutes from the report', (_, minutes, taints, pods) => {
+    const pool = afterLongUpdate(taints, pods);
+    pool.pass(minutes - 1);
+    pool.settle();
+    expect(pool.selected()).not.toContain('node-02');
+    pool.pass(1);
     pool.settle();
     expect(pool.selected()).toEqual(['node-02']);
   });
