@@ -47,15 +47,17 @@ export const updateOs: Step = {
 async function readFacts(context: StepContext): Promise<OsUpdateFacts> {
   const { ports, run, config } = context;
   const wanted = inPlaceSpecOf(config).value?.operatingSystemVersion ?? '';
+  const command = await lookAtCommand(context);
+  const bootID = await ports.host.bootID();
+  // The version is read last: an old one beside a new boot ID would look like a rollback.
   const running = detectOsVersion(await ports.host.osRelease());
   if (!running.ok) throw new Error(running.error.detail);
   const same = isSameOsVersion(running.value, wanted);
   if (!same.ok) throw new Error(same.error.detail);
-  const command = await lookAtCommand(context);
   return {
     ...command,
     record: run().osUpdate,
-    bootID: await ports.host.bootID(),
+    bootID,
     version: running.value,
     wanted,
     isWanted: same.value,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import { annotationsOf, checksumOf, config, makeReady, runUntilIdle, secretOf, settledNode } from '../fixture.js';
-import { answerOf, boot, reboots, runUntilNoted } from './machine.js';
+import { answerOf, boot, orderedNode, reboots, runUntilNoted } from './machine.js';
 
 describe('a late rollback', () => {
   it.each(['update-os', 'await-kubelet-after-boot', 'await-node-status', 'record-applied', 'list-pods', 'restart-pods'])(
@@ -32,4 +32,16 @@ describe('a late rollback', () => {
     await runUntilIdle(memory);
     expect(annotationsOf(memory)[marks.heldBack]).toBe('operating system');
   });
+});
+
+it('a boot between two readings of the host is not taken for a rollback', async () => {
+  const memory = await orderedNode({ exitCode: 0, output: '' });
+  const { host } = memory.ports;
+  const osRelease = async (): Promise<string | undefined> => {
+    const text = await host.osRelease();
+    if (memory.commands.length > 0 && text?.includes('1.0.0')) boot(memory, '1.1.0', 'boot-2');
+    return text;
+  };
+  await runUntilIdle({ ...memory, ports: { ...memory.ports, host: { ...host, osRelease } } });
+  expect(answerOf(memory)).toEqual(['successful', undefined]);
 });
