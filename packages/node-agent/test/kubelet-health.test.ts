@@ -2,6 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import type { MemoryNode, MemoryNodeOptions, UnitProcess } from '../src/index.js';
 import { annotationsOf, config, labelsOf, makeReady, runUntilIdle, secretOf, settledNode } from './fixture.js';
+import { answerOf, boot, reboots, runUntilNoted } from './reboots/machine.js';
 
 interface Life {
   /** Milliseconds from the order to the first start. */
@@ -64,5 +65,25 @@ describe('a kubelet', () => {
 
   it('need not stay longer than it has time to come', async () => {
     expect(await resultWith({ answers: forEver, pause: 3_600_000 }, true, { kubeletHealth: 3000 })).toEqual(['successful', undefined]);
+  });
+});
+
+describe.each(['await-kubelet-after-boot', 'record-applied', 'restart-pods'])('after another boot that follows %s', (step) => {
+  it.each([
+    ['stays up', 0, ['successful', undefined]],
+    ['is a new process at every look', 1, ['failed', 'KUBELET_UNHEALTHY']],
+  ])('a kubelet that %s is judged again', async (_, restartsPerLook, answer) => {
+    let [mainPID, restarts] = [100, 0];
+    const memory = await settledNode(config(), {
+      command: (__, node) => reboots(node),
+      kubeletProcess: () => ({ mainPID: (mainPID += restarts), restartMilliseconds: 5000 }),
+    });
+    memory.setSecret(secretOf(config({ os: '1.1.0' })));
+    makeReady(memory);
+    await runUntilNoted(memory, `"${step}"\n`);
+    restarts = restartsPerLook;
+    boot(memory, '1.1.0', 'boot-3');
+    await runUntilIdle(memory);
+    expect(answerOf(memory)).toEqual(answer);
   });
 });

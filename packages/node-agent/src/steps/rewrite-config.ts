@@ -40,6 +40,7 @@ export async function noteBoot({ ports, settings, run, config, record }: StepCon
     plan: await withLost(plan, config, ports, settings),
     writtenOn: bootID,
     commanded: [],
-    done: before.filter((name) => !rewriting.includes(name)),
+    // A kubelet that stayed up on the last boot may not on this one.
+    done: before.filter((name) => !rewriting.includes(name) && name !== 'await-kubelet-after-boot'),
   });
 }
