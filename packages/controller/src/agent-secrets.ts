@@ -12,15 +12,23 @@ const freshMilliseconds = 2000;
 /** Rights and missing Secrets take a person. */
 const refusedMilliseconds = 60_000;
 
+interface Reading {
+  readonly checksum: string | undefined;
+  readonly keepMilliseconds: number;
+}
+
 export function createAgentSecrets(target: Pick<KubeClient, 'get'>, log: Pick<Logger, 'warn'>, clock: Clock = systemClock): AgentSecrets {
   const known = new Map<string, { readonly checksum: string | undefined; readonly until: number }>();
   const told = new Set<string>();
-  const read = async (secret: ObjectReference, signal: AbortSignal): Promise<string | undefined> => {
+  const read = async (secret: ObjectReference, signal: AbortSignal): Promise<Reading> => {
     try {
       const { metadata } = await target.get<Secret>(resources.secrets, secret, { signal });
-      return metadata?.annotations?.[marks.secretChecksum];
+      const checksum = metadata?.annotations?.[marks.secretChecksum];
+      return { checksum, keepMilliseconds: checksum === undefined ? refusedMilliseconds : freshMilliseconds };
     } catch (error) {
       if (signal.aborted || !isKubeError(error)) throw error;
+      const isPassing = error.code === 0 || error.code === 429 || error.code >= 500;
+      if (isPassing) return { checksum: undefined, keepMilliseconds: freshMilliseconds };
       const name = `${secret.namespace ?? ''}/${secret.name}`;
       if (!told.has(name))
         log.warn(
@@ -28,7 +36,7 @@ export function createAgentSecrets(target: Pick<KubeClient, 'get'>, log: Pick<Lo
           "Secret of a pool's node agents can't be read: updates by Gardener's own agent stay unconfirmed; allow the controller to get it",
         );
       told.add(name);
-      return undefined;
+      return { checksum: undefined, keepMilliseconds: refusedMilliseconds };
     }
   };
   return {
@@ -36,8 +44,8 @@ export function createAgentSecrets(target: Pick<KubeClient, 'get'>, log: Pick<Lo
       const key = `${secret.namespace ?? ''}/${secret.name}`;
       const last = known.get(key);
       if (last !== undefined && clock.monotonic() < last.until) return last.checksum;
-      const checksum = await read(secret, signal);
-      known.set(key, { checksum, until: clock.monotonic() + (checksum === undefined ? refusedMilliseconds : freshMilliseconds) });
+      const { checksum, keepMilliseconds } = await read(secret, signal);
+      known.set(key, { checksum, until: clock.monotonic() + keepMilliseconds });
       return checksum;
     },
   };
