@@ -55,7 +55,7 @@ async function main(): Promise<number> {
   const names = [...positionals, ...(values.figures ? [figures.name] : [])];
   const isAsked = ({ name, isDefault }: Scene): boolean => (names.length > 0 ? names.includes(name) : values.all === true || isDefault);
   if (values.list) {
-    for (const { name, title, isDefault } of scenes) console.log(`${isDefault ? '*' : ' '} ${name.padEnd(30)} ${title}`);
+    for (const { name, title, isDefault } of scenes) console.log(`${isDefault ? '*' : ' '} ${name.padEnd(35)} ${title}`);
     return 0;
   }
   const asked = scenes.filter(isAsked);

@@ -1,6 +1,6 @@
 import type { Shoot, ShootWorker } from '@gardener-inplace/api';
 
-/** What somebody asks for next; all of it needs empty nodes. */
+/** What somebody asks for next. */
 export interface Change {
   readonly title: string;
   of(shoot: Shoot): Shoot;
@@ -38,6 +38,12 @@ export const reserved = (memory: string): Change => {
     },
   };
 };
+
+/** Another lower limit for the size of each pool: no node is updated. */
+export const minimum = (machines: number): Change => ({
+  title: `a minimum of ${machines}`,
+  of: (shoot) => withPools(shoot, (pool) => ({ ...pool, minimum: machines })),
+});
 
 export const all = (...changes: readonly Change[]): Change => ({
   title: changes.map(({ title }) => title).join(', '),

@@ -21,13 +21,15 @@ const isSuccessful = ({ metadata }: Node): boolean => metadata?.labels?.[marks.u
 /** Until its new set counts it. */
 const isMoved = (machine: Machine | undefined): boolean => machine?.metadata?.labels?.[marks.updateResult] !== undefined;
 
+export const ready: Moment = { name: 'ready', holds: (node) => reasonOf(node) === 'ReadyForUpdate' };
+
 /** In the order in which a node goes through them. */
 export const moments: readonly Moment[] = [
   { name: 'candidate', holds: bears(marks.candidate) },
   // Our controller adds this label in the write that orders the update.
   { name: 'selected', only: 'original', holds: bears(marks.selected) },
   { name: 'cordoned', holds: ({ spec }) => spec?.unschedulable === true },
-  { name: 'ready', holds: (node) => reasonOf(node) === 'ReadyForUpdate' },
+  ready,
   { name: 'reported', holds: isSuccessful },
   { name: 'moved', holds: (node, machine) => isSuccessful(node) && isMoved(machine) },
   { name: 'uncordoned', holds: ({ spec }, machine) => isMoved(machine) && spec?.unschedulable !== true },

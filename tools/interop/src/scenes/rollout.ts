@@ -63,16 +63,21 @@ function onceCheck({ history }: Stage): Check {
   return { title: 'every node was cordoned, ordered and updated once', figures: `${history.countOf(isReported).size} nodes`, problems };
 }
 
-export async function changeCheck({ landscape }: Stage, change: Change): Promise<Check> {
+export async function changeShoot({ landscape }: Stage, change: Change): Promise<void> {
   const { client } = landscape.clusters.control;
   const [shoot] = (await client.list<Shoot>(resources.shoots)).items;
   if (shoot === undefined) throw new Error('there is no Shoot');
-  const classes = async (): Promise<readonly (string | undefined)[]> =>
-    (await client.list<MachineDeployment>(resources.machineDeployments)).items.map(({ spec }) => spec.template.spec.class.name);
-  const before = await classes();
   const { namespace, name = '' } = shoot.metadata ?? {};
   const { spec } = change.of(shoot);
   await client.patch(resources.shoots, { namespace, name }, { type: 'merge', body: { spec } });
+}
+
+export async function changeCheck(stage: Stage, change: Change): Promise<Check> {
+  const { client } = stage.landscape.clusters.control;
+  const classes = async (): Promise<readonly (string | undefined)[]> =>
+    (await client.list<MachineDeployment>(resources.machineDeployments)).items.map(({ spec }) => spec.template.spec.class.name);
+  const before = await classes();
+  await changeShoot(stage, change);
   return eventually(`${change.title} is asked for, and every pool gets another template`, async () => {
     const left = (await classes()).filter((present) => before.includes(present));
     return { problems: left.map((present) => `${present} is still wanted`) };

@@ -1,11 +1,14 @@
 import type { Check } from '@gardener-inplace-tools/e2e/check';
 import type { Ending, Leader } from '../programs/leaders.js';
-import { all, type Change, image, kubernetes, reserved } from './changes.js';
+import { scaleDown } from './autoscaler.js';
+import { all, image, kubernetes, reserved } from './changes.js';
 import { compareWrites } from './figures.js';
 import { moments } from './moments.js';
+import { overtake } from './newer-image.js';
 import { failAndRetry } from './retry.js';
 import { rollout } from './rollout.js';
 import type { Stage } from './stage.js';
+import { eventsCheck, webhookCheck } from './two-clusters.js';
 
 /** A play on a stage of its own. */
 export interface Scene {
@@ -21,11 +24,6 @@ export interface Scene {
 
 const newSystem = all(kubernetes('1.36.2'), image('1592.4.0'));
 const newReserve = reserved('512Mi');
-
-const inTurn = (...changes: readonly Change[]): Scene['play'] =>
-  async function* (stage) {
-    for (const change of changes) yield* rollout(stage, change);
-  };
 
 const other = (leader: Leader): Leader => (leader === 'ours' ? 'original' : 'ours');
 const directions: Readonly<Record<Leader, string>> = { ours: 'from-us', original: 'to-us' };
@@ -58,6 +56,28 @@ const handOvers: readonly Scene[] = (['original', 'ours'] as const).flatMap((lea
     ),
 );
 
+/** Our agents read our claims, which machine-controller-manager neither writes nor removes: one without an order, and one with. */
+const withClaims: readonly string[] = ['from-us-cordoned-killed', 'from-us-ready-killed', 'to-us-ready-killed'];
+
+const handOversWithOurAgents: readonly Scene[] = handOvers
+  .filter(({ name }) => withClaims.includes(name))
+  .map((scene) => ({
+    ...scene,
+    name: `${scene.name}-our-agents`,
+    title: `${scene.title}, with our agents`,
+    agents: 'ours',
+    isDefault: false,
+  }));
+
+const underOurController = (name: string, title: string, play: Scene['play']): Scene => ({
+  name,
+  title,
+  leader: 'ours',
+  agents: 'original',
+  isDefault: false,
+  play,
+});
+
 const retries: readonly Scene[] = (['ours', 'original'] as const).flatMap((leader) =>
   (['ours', 'original'] as const).map((agents) => ({
     name: `retry-${leader}-${agents}`,
@@ -85,7 +105,12 @@ export const scenes: readonly Scene[] = [
     leader: 'ours',
     agents: 'original',
     isDefault: true,
-    play: inTurn(newSystem),
+    play: async function* (stage) {
+      yield* rollout(stage, newSystem);
+      yield await eventsCheck(stage);
+      yield await webhookCheck(stage, 'control');
+      yield await webhookCheck(stage, 'target');
+    },
   },
   {
     name: 'our-agents',
@@ -93,9 +118,17 @@ export const scenes: readonly Scene[] = [
     leader: 'original',
     agents: 'ours',
     isDefault: true,
-    play: inTurn(newSystem),
+    play: (stage) => rollout(stage, newSystem),
   },
+  underOurController('newer-image', 'a newer image is asked for after a node got its order', (stage) =>
+    overtake(stage, image('1592.4.0'), image('1877.2.0')),
+  ),
+  underOurController('scale-down', 'the cluster autoscaler chooses a machine of a pool at rest', (stage) => scaleDown(stage)),
+  underOurController('scale-down-in-rollout', 'the cluster autoscaler chooses a machine during a rollout', (stage) =>
+    scaleDown(stage, newSystem),
+  ),
   ...handOvers,
+  ...handOversWithOurAgents,
   ...retries,
   figures,
 ];
