@@ -9,7 +9,7 @@ interface Chapter {
 const chapters: readonly Chapter[] = [
   { prefix: 'V-SHOOT', title: 'Shoot', intro: 'Asked by `validateShootCreate` and `validateShootUpdate`.' },
   { prefix: 'V-ADM', title: 'Shoot against its CloudProfile', intro: 'Asked by `admitShoot`.' },
-  { prefix: 'M-', title: 'Machine images filled in', intro: 'Asked by `defaultMachineImages`.' },
+  { prefix: 'M-', title: 'Defaults', intro: 'Checked by `judgeShoot` while it fills in defaults; `defaultMachineImages` checks M-01.' },
   { prefix: 'V-CP', title: 'CloudProfile', intro: 'Asked by `validateCloudProfile`, and of the own versions of a NamespacedCloudProfile.' },
   { prefix: 'V-NCP', title: 'NamespacedCloudProfile', intro: 'Asked by `validateNamespacedCloudProfile`.' },
   {

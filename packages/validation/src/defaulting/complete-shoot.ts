@@ -36,7 +36,7 @@ function mutate(shoot: unknown, sources: Sources): Required<Completion> {
  * Fills in what Gardener's API server fills in before it validates, as far as nodes are concerned: the API's defaults, Kubernetes
  * versions, architectures, images and reserved resources.
  *
- * Of `old` it keeps the status, the deletion timestamp and images that the Shoot leaves out. Anything else that is left out is a change.
+ * Of `old` it keeps the status, the server's own metadata and images that the Shoot leaves out. Anything else that is left out is a change.
  * Pass an `old` that may be a manifest through {@link completeStoredShoot} first.
  */
 export function completeShoot(

@@ -36,5 +36,14 @@ export const kubernetesVersionFits: CompletionRule = {
   },
 };
 
+export const machineSizeKnown: CompletionRule = {
+  id: 'M-04',
+  sentence: 'Where reserved resources depend on the size of the machine, the CloudProfile has the machine type of every pool.',
+  condition: 'Invalid at machine.type when the stored Shoot shows that its garden has useGKEFormula, and the type is not listed.',
+  exceptions: 'Shoots that set spec.kubernetes.kubelet.kubeReserved.',
+  source: 'injectResourceReservations; checked while defaults are filled in',
+  messages: { 'M-04': 'the CloudProfile has no machine type "{type}" to compute kubeReserved from; choose one from its spec.machineTypes' },
+};
+
 export const completionErrors = (rule: CompletionRule, path: FieldPath, value: string, params: Params): readonly FieldError[] =>
   runRules([{ ...rule, check: () => [invalid(path, value, params)] }], undefined);

@@ -4,10 +4,10 @@ import { readImageCatalog, type Image } from '../image/image-catalog.js';
 import { machineTypesIn, type MachineType, type MachineTypes } from '../image/machine-types.js';
 import { settingsOf, type Settings, type ValidationOptions } from '../options.js';
 import type { Pool } from '../shoot/pool.js';
+import { isUnmanaged } from '../shoot/self-hosted.js';
 import { readShoot, type ShootView } from '../shoot/shoot-view.js';
 import { memberAt, membersOf } from '../unknown-value.js';
 import { completionErrors, imageFits } from './completion-errors.js';
-import { isUnmanaged } from './default-shoot.js';
 import { gathered, mapPools, withValueAt, type Completion } from './edits.js';
 import { chooseImage, imagePrefixOf } from './image-choice.js';
 import { beginsWith } from './version-prefix.js';
@@ -37,7 +37,7 @@ const imageOf = ({ worker }: Pool): unknown => memberAt(worker, 'machine', 'imag
 
 /** A pool that stays with its image keeps the stored version. Gardener: `ensureMachineImage`. */
 function keptImage(pool: Pool, before: Pool | undefined): Completion | undefined {
-  if (!before?.image?.version) return undefined;
+  if (!before?.image) return undefined;
   if (!pool.image) return { value: imageOf(before) };
   const { name, version } = before.image;
   const isSame = pool.image.name === name && (pool.image.version === '' || pool.image.version === version);
@@ -74,11 +74,13 @@ function assumedImage(pool: Pool, before: Pool | undefined): Completion {
 /** Completes the architecture and the image of every pool. */
 export function completeMachines(shoot: unknown, { sent, old, cloudProfile, settings }: Sources): Required<Completion> {
   const types = machineTypesIn(cloudProfile);
-  const leavesImages = sent.isInDeletion || isUnmanaged(shoot);
+  const leavesImages = sent.isInDeletion || isUnmanaged(sent);
+  const wasUnmanaged = old !== undefined && isUnmanaged(old);
   let images: readonly Image[] | undefined;
   const completeImage = (pool: Pool, before: Pool | undefined): Completion => {
     if (leavesImages) return { value: imageOf(pool) };
-    const kept = keptImage(pool, before);
+    // Only unmanaged machines are stored without a version. Any other such pool comes from a manifest and has nothing to keep.
+    const kept = before?.image?.version || wasUnmanaged ? keptImage(pool, before) : undefined;
     if (kept || cloudProfile === undefined) return kept ?? assumedImage(pool, before);
     images ??= readImageCatalog(cloudProfile, settings).images;
     return offeredImage(pool, types.find(pool.machineType), images, settings);

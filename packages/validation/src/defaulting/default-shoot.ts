@@ -1,4 +1,6 @@
 import { isInPlace, isManualInPlace, toPlain, type Input, type Shoot, type ShootWorker } from '@gardener-inplace/api';
+import { isUnmanaged } from '../shoot/self-hosted.js';
+import { readShoot } from '../shoot/shoot-view.js';
 import { entriesOf, isMembers, memberAt, textOf, type Members } from '../unknown-value.js';
 import { mapPools, withDefaults } from './edits.js';
 
@@ -6,10 +8,6 @@ const poolsOf = (shoot: unknown): readonly unknown[] => entriesOf(memberAt(shoot
 
 const hasBinding = (shoot: unknown): boolean =>
   (memberAt(shoot, 'spec', 'credentialsBindingName') ?? memberAt(shoot, 'spec', 'secretBindingName')) !== undefined;
-
-/** Whether a Shoot hosts its own control plane, on machines that Gardener does not create. */
-export const isUnmanaged = (shoot: unknown): boolean =>
-  !hasBinding(shoot) && poolsOf(shoot).some((pool) => memberAt(pool, 'controlPlane') !== undefined);
 
 /** A section that is filled in only as a whole: in one that is given, an omitted flag is false. */
 const ifAbsent = (parent: unknown, name: string, section: Members): Members =>
@@ -55,7 +53,7 @@ export const defaultShoot = (shoot: Input<Shoot>): Shoot => withPoolDefaults(toP
 
 function withPoolDefaults(shoot: Shoot): Shoot {
   // Machines that Gardener did not create can't be replaced.
-  const strategy = isUnmanaged(shoot) ? 'AutoInPlaceUpdate' : 'AutoRollingUpdate';
+  const strategy = isUnmanaged(readShoot(shoot, 'shipped')) ? 'AutoInPlaceUpdate' : 'AutoRollingUpdate';
   return mapPools(shoot, (pool) => {
     const kubelet = memberAt(pool, 'kubernetes', 'kubelet');
     return withDefaults(pool, {
@@ -85,7 +83,7 @@ function kubeletDefaults(kubelet: unknown): Members {
  */
 function nodeRangeDefaults(shoot: unknown, old: unknown): Members {
   const stored = memberAt(old, 'spec', 'kubernetes', 'kubeControllerManager', 'nodeCIDRMaskSize');
-  if (old !== undefined) return typeof stored === 'number' ? { nodeCIDRMaskSize: stored } : {};
+  if (typeof stored === 'number') return { nodeCIDRMaskSize: stored };
   const families = entriesOf(memberAt(shoot, 'spec', 'networking', 'ipFamilies'));
   const maxPodsIn = (specOrPool: unknown, otherwise: number): number => {
     const maxPods = memberAt(specOrPool, 'kubernetes', 'kubelet', 'maxPods');
@@ -95,20 +93,39 @@ function nodeRangeDefaults(shoot: unknown, old: unknown): Members {
   return most > 0 && (families.length === 0 || families.includes('IPv4')) ? { nodeCIDRMaskSize: 31 - Math.ceil(Math.log2(most)) } : {};
 }
 
-/** {@link defaultShoot}, and the API's defaults outside the pools that affect nodes. Those of the control plane are left out. */
+/** These do not affect nodes. They matter where whole specs are compared: in deletion, in migration, and to see that nothing changed. */
+const controlPlaneDefaults = {
+  purpose: 'evaluation',
+  schedulerName: 'default-scheduler',
+  kubernetes: {
+    kubeAPIServer: {
+      requests: { maxNonMutatingInflight: 400, maxMutatingInflight: 200 },
+      eventTTL: '1h0m0s',
+      logging: { verbosity: 2 },
+      encryptionConfig: { provider: { type: 'aescbc' } },
+    },
+  },
+};
+
+/** {@link defaultShoot}, and the API's defaults outside the pools. Left out: the random maintenance window, tolerations, and optional sections such as autoscalers. */
 export function withApiDefaults(shoot: Shoot, old?: unknown): unknown {
   const spec = memberAt(shoot, 'spec');
   const maintenance = ifAbsent(memberAt(spec, 'maintenance'), 'autoUpdate', { kubernetesVersion: true });
-  const defaulted = withDefaults(withPoolDefaults(shoot), { spec: { maintenance } });
+  const defaulted = withDefaults(withPoolDefaults(shoot), {
+    spec: { ...controlPlaneDefaults, maintenance, networking: { ipFamilies: ['IPv4'] } },
+  });
   if (poolsOf(shoot).length === 0) return defaulted;
   return withDefaults(defaulted, {
     spec: {
       kubernetes: {
         kubelet: kubeletDefaults(memberAt(spec, 'kubernetes', 'kubelet')),
-        kubeControllerManager: nodeRangeDefaults(shoot, old),
+        kubeAPIServer: { defaultNotReadyTolerationSeconds: 300, defaultUnreachableTolerationSeconds: 300 },
+        kubeControllerManager: { nodeMonitorGracePeriod: '40s', ...nodeRangeDefaults(shoot, old) },
+        kubeScheduler: { profile: 'balanced' },
         kubeProxy: { mode: 'IPTables', enabled: true },
       },
       provider: { workersSettings: ifAbsent(memberAt(spec, 'provider', 'workersSettings'), 'sshAccess', { enabled: true }) },
+      systemComponents: { coreDNS: { autoscaling: { mode: 'horizontal' } } },
       ...(hasBinding(shoot) && { maintenance: { autoUpdate: { machineImageVersion: true } } }),
     },
   });

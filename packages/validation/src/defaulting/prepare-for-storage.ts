@@ -41,7 +41,7 @@ const startsReconciliation = (shoot: unknown, old: unknown): boolean =>
  */
 function withoutConsumedOperations(shoot: unknown, old: unknown): unknown {
   const last = memberAt(old, 'status', 'lastOperation');
-  if (last === undefined || memberAt(shoot, ...operationPath) === undefined || startsReconciliation(shoot, old)) return shoot;
+  if (last === undefined) return shoot;
   if (memberAt(last, 'state') === 'Failed')
     return withoutOperations(shoot, operationPath, (each, all) => each === 'retry' && all.size === 1);
   const provider = memberAt(shoot, 'spec', 'provider');
@@ -73,11 +73,27 @@ export function withProfileReference(shoot: unknown, old: unknown): unknown {
   return isLeftOver ? withValueAt(referenced, ['spec', 'cloudProfileName'], undefined) : referenced;
 }
 
+/** Without these, a manifest that changes nothing would differ from the stored Shoot. */
+const withStoredMetadata = (shoot: unknown, old: unknown): unknown =>
+  ['uid', 'resourceVersion', 'creationTimestamp', 'deletionTimestamp'].reduce(
+    (result, name) => withValueAt(result, ['metadata', name], memberAt(old, 'metadata', name) ?? memberAt(shoot, 'metadata', name)),
+    shoot,
+  );
+
+function withGeneration(shoot: unknown, old: unknown, increases: boolean): unknown {
+  const stored = memberAt(old, 'metadata', 'generation');
+  return withValueAt(shoot, ['metadata', 'generation'], increases ? (typeof stored === 'number' ? stored : 0) + 1 : stored);
+}
+
+const asksToReconcile = (shoot: unknown): boolean => /\b(reconcile|retry)\b/.test(textOf(memberAt(shoot, ...operationPath)) ?? '');
+
 /** The last changes before validation. A client can neither set the status nor undo a deletion. Gardener: `PrepareForCreate`, `PrepareForUpdate`. */
 export function prepareForStorage(sent: unknown, old: unknown): unknown {
   const shoot = withValueAt(sent, ['status'], memberAt(old, 'status'));
   if (old === undefined) return withProfileReference(shoot, old);
   const distinct = withoutOperations(withoutOperations(shoot, operationPath), maintenanceOperationPath);
-  const prepared = withProfileReference(withoutConsumedOperations(distinct, old), old);
-  return withValueAt(prepared, deletionPath, memberAt(old, ...deletionPath) ?? memberAt(shoot, ...deletionPath));
+  const hasChanged = startsReconciliation(shoot, old);
+  const consumed = hasChanged ? distinct : withoutConsumedOperations(distinct, old);
+  const prepared = withStoredMetadata(withProfileReference(consumed, old), old);
+  return withGeneration(prepared, old, hasChanged || asksToReconcile(distinct) !== asksToReconcile(consumed));
 }

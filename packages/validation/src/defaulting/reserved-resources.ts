@@ -3,6 +3,7 @@ import { machineTypesIn } from '../image/machine-types.js';
 import type { Pool } from '../shoot/pool.js';
 import type { ShootView } from '../shoot/shoot-view.js';
 import { memberAt, type Members } from '../unknown-value.js';
+import { completionErrors, machineSizeKnown } from './completion-errors.js';
 import type { Sources } from './default-machine-images.js';
 import { gathered, mapPools, withDefaults, type Completion } from './edits.js';
 
@@ -64,10 +65,13 @@ export function reserveResources(shoot: unknown, { sent, old, cloudProfile }: So
 
   const types = machineTypesIn(cloudProfile);
   const amounts = sent.pools.map((pool): Completion<Members> => {
-    const computed = hasAllAmounts(pool) ? {} : amountsFor(types.find(pool.machineType)?.entry);
+    const type = pool.machineType;
+    if (types.areListed && !types.find(type))
+      return { value: {}, errors: completionErrors(machineSizeKnown, pool.path.child('machine', 'type'), type, { pool: pool.name, type }) };
+    const computed = hasAllAmounts(pool) ? {} : amountsFor(types.find(type)?.entry);
     if (computed) return { value: computed };
     const before = old.poolsByName.get(pool.name);
-    const stored = before?.machineType === pool.machineType ? reservedIn(before.worker) : undefined;
+    const stored = before?.machineType === type ? reservedIn(before.worker) : undefined;
     const open = ['cpu', 'memory'].filter((name) => memberAt(reservedIn(pool.worker), name) === undefined);
     const assumed = open.map((name) => [name, memberAt(stored, name)] as const).filter(([, amount]) => typeof amount === 'string');
     return {

@@ -1,4 +1,4 @@
-import { imageFits, kubernetesVersionFits } from '../defaulting/completion-errors.js';
+import { imageFits, kubernetesVersionFits, machineSizeKnown } from '../defaulting/completion-errors.js';
 import { ofRules } from '../messages.js';
 import { structureMessages } from '../structure/check-structure.js';
 import { pathRules } from '../path/path-rule-descriptions.js';
@@ -25,7 +25,7 @@ const allRules = (): readonly Omit<Rule<never>, 'check'>[] =>
   [
     ...shootCreateRules,
     ...shootUpdateRules,
-    [imageFits, kubernetesVersionFits],
+    [imageFits, kubernetesVersionFits, machineSizeKnown],
     ...admissionRules,
     ...cloudProfileRules,
     ...namespacedCloudProfileRules,

@@ -95,6 +95,7 @@ describe('settings', () => {
     const old = live(withPool({ kubernetes: { kubelet: { kubeReserved: stored } } }));
     const reserved = (given?: CloudProfile) => firstPool(complete({}, old, given).shoot)?.kubernetes?.kubelet?.kubeReserved;
     expect([reserved(profile), reserved()]).toEqual([{ cpu: '90m', memory: '2791728742', pid: '20k' }, stored]);
+    expect(summary(complete(withPool(machine({ type: 'huge' })), old, profile))).toBe('M-04 spec.provider.workers[0].machine.type');
   });
 
   it('of the wrong type stay for the rules to report', () => {
@@ -108,6 +109,10 @@ describe('settings', () => {
 describe('what a client cannot set', () => {
   const stored = { deletionTimestamp: '2026-01-01T00:00:00Z', status: { hibernated: true } };
   const owned = ({ metadata, status }: Shoot) => ({ deletionTimestamp: metadata?.deletionTimestamp, status });
+
+  it('makes an unchanged manifest equal the stored Shoot', () => {
+    expect(complete({}, live({})).shoot).toEqual(completeStoredShoot(live({})));
+  });
 
   it('comes from the stored Shoot, and is dropped on creation', () => {
     expect(owned(complete({ status: { hibernated: false } }, live(stored)).shoot)).toEqual(stored);

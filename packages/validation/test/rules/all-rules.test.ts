@@ -36,7 +36,7 @@ describe('every rule', () => {
     const named = new Set<unknown>(Object.values(rules));
     expect([...shootCreateRules, ...shootUpdateRules].flat().filter((rule) => !named.has(rule))).toEqual([]);
     const ids = new Set(Object.values(rules).map(({ id }) => id));
-    const notRules = ['M-01', 'M-03', 'PATH-01', 'PATH-02', 'PATH-03', 'PATH-04', 'STRUCTURE-01'];
+    const notRules = ['M-01', 'M-03', 'M-04', 'PATH-01', 'PATH-02', 'PATH-03', 'PATH-04', 'STRUCTURE-01'];
     expect(ruleDescriptions.map(({ id }) => id).filter((id) => !ids.has(id))).toEqual(notRules);
   });
 });

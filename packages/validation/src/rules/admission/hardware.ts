@@ -14,7 +14,7 @@ const refusedType = (path: FieldPath, type: string, pool: Pool, refusal: TypeRef
 /** NaN unless both are quantities, so that every comparison with the result is false. */
 const order = (a: unknown, b: unknown): number => {
   if (a === undefined || b === undefined) return Number.NaN;
-  const result = compareQuantities(a as string, b as string);
+  const result = compareQuantities((textOf(a)?.trim() ?? a) as string, (textOf(b)?.trim() ?? b) as string);
   return result.ok ? result.value : Number.NaN;
 };
 
