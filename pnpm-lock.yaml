@@ -62,6 +62,9 @@ importers:
       '@gardener-inplace/api':
         specifier: workspace:^
         version: link:../packages/api
+      '@gardener-inplace/cli':
+        specifier: workspace:^
+        version: link:../packages/cli
       '@gardener-inplace/controller':
         specifier: workspace:^
         version: link:../packages/controller

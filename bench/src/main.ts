@@ -4,6 +4,7 @@ import { planRow } from './comparisons/pool-plan.js';
 import { featureMemory, memoryRow } from './comparisons/feature-memory.js';
 import { fleet } from './fleet/fleet.js';
 import { informerCache } from './informer/informer-cache.js';
+import { jsonFile } from './json-file.js';
 import { measure } from './measure.js';
 import { planGrowth } from './plan-growth/plan-growth.js';
 import type { Row } from './row.js';
@@ -46,6 +47,7 @@ async function* rows(): AsyncGenerator<Row> {
   if (isAsked(planRow)) yield* planGrowth(effort, values.smoke ? undefined : 13);
   if (isAsked(memoryRow)) yield featureMemory();
   if (isAsked('informer')) yield* informerCache(values.smoke);
+  if (!values.smoke && isAsked('reading a JSON file')) yield await jsonFile();
   if (!values.smoke && isAsked('fleet')) yield* fleet();
 }
 

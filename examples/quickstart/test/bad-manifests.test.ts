@@ -24,13 +24,13 @@ const nodeDocument = /---\napiVersion: v1\nkind: Node\nmetadata:\n {2}name: work
 
 describe('a bad manifest is told in three lines, and nothing is started', () => {
   it.each<readonly [string, string, Change, string, string, RegExp]>([
-    ['broken YAML', 'shoot.yaml', replaced('spec:', 'spec: ['), 'MANIFEST_NOT_YAML', '', /shoot\.yaml:\d+$/],
+    ['broken YAML', 'shoot.yaml', replaced('spec:', 'spec: ['), 'MANIFEST_NOT_YAML', '', /shoot\.yaml:\d+:\d+$/],
     [
       'an unknown field of a Shoot',
       'shoot.yaml',
       replaced('region: dc-west', 'regoin: dc-west'),
       'MANIFEST_INVALID',
-      'unknown field',
+      'there is no field regoin',
       /shoot\.yaml:2 Shoot\/demo spec\.regoin$/,
     ],
     [
@@ -89,7 +89,7 @@ describe('a bad manifest is told in three lines, and nothing is started', () => 
       'another Node before it has this name',
       /nodes\.yaml:22 Node\/worker-01$/,
     ],
-    ['an empty file', 'nodes.yaml', () => '', 'MANIFEST_MISSING', 'the file holds no objects', /nodes\.yaml$/],
+    ['an empty file', 'nodes.yaml', () => '', 'MANIFEST_MISSING', 'the file holds no object', /nodes\.yaml$/],
     [
       'a Shoot that states no budget',
       'shoot.yaml',

@@ -42,16 +42,6 @@ const workload = (fields: string): Table => ({
 const tables: Readonly<Record<string, Table>> = {
   Deployment: workload('replicas strategy paused progressDeadlineSeconds'),
   DaemonSet: workload('updateStrategy'),
-  Shoot: {
-    spec:
-      'accessRestrictions addons cloudProfile cloudProfileName controlPlane credentialsBindingName dns exposureClassName extensions ' +
-      'hibernation kubernetes maintenance monitoring networking provider purpose region resources schedulerName secretBindingName seedName ' +
-      'seedSelector systemComponents tolerations',
-    'spec.kubernetes':
-      'version clusterAutoscaler enableStaticTokenKubeconfig etcd kubeAPIServer kubeControllerManager kubeProxy kubeScheduler kubelet ' +
-      'verticalPodAutoscaler',
-    'spec.provider': 'type controlPlaneConfig infrastructureConfig workers workersSettings',
-  },
   Node: {
     spec: 'podCIDR podCIDRs providerID unschedulable taints configSource externalID',
     status:

@@ -51,7 +51,7 @@ export async function execute(call: Call): Promise<number> {
 }
 
 const limits =
-  "note: not checked: a Shoot's networking, DNS, control plane settings, extensions, credentials and quotas; kubectl inplace impact -f FILE asks the server";
+  "note: not checked: a Shoot's metadata, networking, DNS, control plane, schedules, extensions and provider configs; impact -f FILE asks the server";
 
 function filesOf({ flags, positionals }: Call): readonly string[] {
   const files = [...(flags.filename ?? []), ...positionals];

@@ -1,4 +1,4 @@
-import { type Document, LineCounter, parseAllDocuments } from 'yaml';
+import { type Document, isScalar, LineCounter, parseAllDocuments } from 'yaml';
 import { Problem } from '../problem/problem.js';
 import { parseJson } from './json-text.js';
 import { kubectlYaml } from './kubectl-yaml.js';
@@ -53,7 +53,16 @@ function countLines(text: string): () => LineCounter {
   };
 }
 
-function fromYaml({ name, text }: TextFile): readonly FileDocument[] {
+/** Traces of pasting from a page or a mail, which the parser's own messages don't name. */
+const slips = [
+  [/^```/, 'the line is a Markdown code fence: remove it'],
+  [/[\u00A0\u2007\u202F]/, 'the line has a non-breaking space: replace it with a plain one'],
+  [/^[\p{L}\d$=][^:]*$/u, 'the line is not "key: value": if it is a title, remove it or start it with #'],
+] as const;
+
+function fromYaml({ name, text: saved }: TextFile): readonly FileDocument[] {
+  // A carriage return alone ends a line in YAML, but not for this parser.
+  const text = saved.replaceAll(/\r(?!\n)/g, '\n');
   const odd = forbidden.exec(text);
   if (odd !== null) {
     const character = `U+${odd[0].charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
@@ -64,8 +73,11 @@ function fromYaml({ name, text }: TextFile): readonly FileDocument[] {
   return ('empty' in documents ? [] : documents).map((document) => {
     const [problem] = document.errors;
     if (problem !== undefined) {
-      const { line, col } = lineCounter.linePos(problem.pos[0]);
-      throw notYaml(`${name}:${line}:${col}`, problem.message);
+      // A title is read as the whole document, and the parser then blames what follows it.
+      const title = isScalar(document.contents) && document.contents.value !== null ? document.contents.range[0] : undefined;
+      const { line, col } = lineCounter.linePos(title ?? problem.pos[0]);
+      const source = text.slice(lineCounter.lineStarts[line - 1], lineCounter.lineStarts[line]);
+      throw notYaml(`${name}:${line}:${col}`, slips.find(([form]) => form.test(source))?.[1] ?? problem.message);
     }
     const line = (field: string): number => lineCounter.linePos(offsetOf(document, field)).line;
     return { value: plain(document, `${name}:${line('')}`), line };

@@ -31,7 +31,7 @@ function candidatesFor({ apiVersion }: Plain): typeof known {
 
 /** Equal but for letter case, blanks around it, and one letter added, dropped, replaced or swapped. */
 function isNear(typed: string, name: string): boolean {
-  const [a, b] = [typed.trim().toLowerCase(), name.toLowerCase()];
+  const [a, b] = [typed.normalize('NFKC').trim().toLowerCase(), name.toLowerCase()];
   let same = 0;
   while (same < a.length && a[same] === b[same]) same += 1;
   const [left, right] = [a.slice(same), b.slice(same)];
@@ -71,7 +71,7 @@ export function ofKind(objects: readonly FileObject[], ...kinds: readonly Struct
   });
 }
 
-const structureProblem = ({ where }: FileObject, { field, detail }: FieldError): Problem =>
+export const structureProblem = ({ where }: FileObject, { field, detail }: FieldError): Problem =>
   new Problem('STRUCTURE', {
     where: `${where(field)} ${field}`,
     detail,

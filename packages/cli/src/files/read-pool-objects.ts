@@ -3,7 +3,8 @@ import type { PoolObjects } from '@gardener-inplace/state-machine';
 import type { StructureKind } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { tell } from '../output/harmless.js';
-import { kindError, kindOf, typed } from './kinds.js';
+import { identityOf } from '../validation/identity.js';
+import { kindError, kindOf, structureProblem, typed } from './kinds.js';
 import { readFiles } from './read-objects.js';
 
 const kinds = [
@@ -34,7 +35,10 @@ export async function readPoolObjects(call: Pick<Call, 'stdin' | 'stderr'>, path
     const kind = kinds.find((name) => name === stated);
     if (kind !== undefined) found[kind].push(typed(object, kind));
     const error = stated === undefined ? kindError(object.value) : undefined;
-    if (error !== undefined) tell(call.stderr, `warning: ${object.where('kind')}: skipping the object: kind: ${error.detail}`);
+    if (error?.type === 'NotSupported') throw structureProblem(object, error);
+    if (error !== undefined) tell(call.stderr, `warning: ${object.where()}: skipping an object without a kind`);
+    if (kind === 'Node' && identityOf(object.value).name === '')
+      tell(call.stderr, `warning: ${object.where()}: the Node has no metadata.name`);
   }
   return {
     deployments: found.MachineDeployment as readonly MachineDeployment[],

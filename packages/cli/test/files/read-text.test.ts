@@ -55,3 +55,22 @@ describe('a folder', () => {
     expect((await runCommand(['lint', '-f', join(folder, 'empty')])).stderr).toMatch(/^error: the folder holds no file that ends in/);
   });
 });
+
+describe('a file as people save or paste it', () => {
+  const node = '# rack 7\nkind: Node\nmetadata:\n  name: a\n';
+
+  it.each(['\r\n', '\r'])('may end its lines with %j', async (end) => {
+    expect((await runCommand(['validate', '-'], { stdin: node.replaceAll('\n', end) })).stdout).toBe('node/a valid\n');
+  });
+
+  it.each([
+    [`\`\`\`yaml\n${node}\`\`\`\n`, 'Markdown code fence'],
+    [`Our nodes\n\n${node}`, 'if it is a title'],
+    [node.replace('kind: ', 'kind:\u00A0'), 'non-breaking space'],
+    [node.replace('Node', 'NODE'), 'did you mean Node?'],
+    [node.replace('Node', 'Ｎｏｄｅ'), 'did you mean Node?'],
+    [node.replace('name: a', 'name:'), 'has no metadata.name'],
+  ])('gets a message that names the cause: %j', async (stdin, cause) => {
+    expect((await runCommand(['lint', '-f', '-'], { stdin })).stderr).toContain(cause);
+  });
+});

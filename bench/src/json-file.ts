@@ -1,0 +1,41 @@
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { readManifests } from '@gardener-inplace/cli';
+import { shootOf } from './comparisons/shoot-update.js';
+import type { Row } from './row.js';
+
+async function processorTime(work: () => Promise<unknown>): Promise<number> {
+  const before = process.cpuUsage();
+  await work();
+  const { user, system } = process.cpuUsage(before);
+  return (user + system) / 1000;
+}
+
+/** Reading a dump of `kubectl get -o json`, against reading the file and `JSON.parse`. The best of five rounds counts. */
+export async function jsonFile(): Promise<Row> {
+  const text = JSON.stringify({ kind: 'List', items: Array.from({ length: 8_000 }, () => shootOf(3, '1.34.1', '1877.1.0')) }, null, 4);
+  const folder = await mkdtemp(join(tmpdir(), 'bench-'));
+  const file = join(folder, 'dump.json');
+  let [ours, floor] = [Infinity, Infinity];
+  try {
+    await writeFile(file, text);
+    for (let round = 0; round < 5; round += 1) {
+      ours = Math.min(ours, await processorTime(() => readManifests(file)));
+      floor = Math.min(floor, await processorTime(async () => JSON.parse(await readFile(file, 'utf8'))));
+    }
+  } finally {
+    await rm(folder, { recursive: true });
+  }
+  const [ratio, goal] = [Number((ours / floor).toFixed(2)), 2];
+  return {
+    name: 'reading a JSON file',
+    input: `a List of ${Math.round(text.length / 1e6)} MB`,
+    unit: 'ms',
+    ours,
+    floor,
+    ratio,
+    goal,
+    met: ratio <= goal,
+  };
+}
