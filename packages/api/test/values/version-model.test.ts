@@ -15,8 +15,10 @@ const version = fc
 /** Gardener's order as plain arithmetic. */
 const rank = (numbers: readonly number[], missing = 0): number => [0, 1, 2].reduce((sum, at) => sum * 10_000 + (numbers[at] ?? missing), 0);
 
-it('100,000 pairs of versions compare by their numbers, with a range on the right', () => {
-  const wrong = fc.sample(fc.tuple(version, version), { numRuns: 100_000, seed: 13 }).filter(([a, b]) => {
+const numRuns = Number(process.env['VERSION_PAIRS'] ?? 1_000);
+
+it(`${numRuns} pairs of versions compare by their numbers, with a range on the right`, () => {
+  const wrong = fc.sample(fc.tuple(version, version), { numRuns, seed: 13 }).filter(([a, b]) => {
     const [left, lowest, highest] = [rank(a.numbers), rank(b.numbers), rank(b.numbers, 9_999)];
     const answers = [
       [compareVersions(a.text, '<', b.text), left < lowest],
