@@ -1,4 +1,5 @@
 import {
+  isInPlace,
   isManualInPlace,
   pendingWorkersOf,
   requireOptions,
@@ -29,15 +30,15 @@ export interface ReleaseManualPools {
 }
 
 /**
- * When the hashes recorded in the Worker changed: pools that people orchestrate leave the pending list once their
- * recorded hash is the desired one. When the last one leaves while a credential rotation waits for it, the Shoot is told
+ * When the hashes recorded in the Worker changed: pools, automatic ones too, leave the pending list once their
+ * recorded hash is the desired one. When the last manual one leaves while a credential rotation waits for it, the Shoot is told
  * to reconcile, because nothing else would wake it.
  * Errors: a pool whose hash can't be computed.
  *
  * ```ts
  * if (wakesShootStatus({ event: 'update', old, worker })) shoot = releaseManualPools(shoot, worker);
  * ```
- * @source rule S-05; field report H19
+ * @source Gardener v1.155, pkg/gardenlet/controller/shoot/status/reconciler.go
  */
 export function releaseManualPools(
   shootInput: Input<Shoot>,
@@ -49,23 +50,24 @@ export function releaseManualPools(
   const recorded = recordedHashesOf(worker);
   if (!isAbsent(shoot?.metadata?.deletionTimestamp) || recorded === undefined || isElsewhere(shoot, seedName)) return ok(shoot);
   const pending = pendingWorkersOf(shoot).value ?? noPools;
-  if (pending.manual.length === 0) return ok(isAwaited(shoot) ? withOperation(shoot, 'reconcile') : shoot);
-
   const hashOf = hashesOfPools(shoot);
-  const hashes = poolsOf(shoot)
-    .filter(({ updateStrategy }) => isManualInPlace(updateStrategy))
-    .map((pool): Result<readonly string[]> => {
-      const reached = entryOf(recorded, pool.name);
-      if (reached === undefined) return ok([pool.name]);
-      const given = entryOf(desiredHashes, pool.name);
-      return map(given === undefined ? hashOf(pool) : ok(given), (hash) => (hash === reached ? [] : [pool.name]));
-    });
-  return map(all<readonly string[]>(hashes), (names) => {
-    const outdated = new Set(names.flat());
-    const manual = pending.manual.filter((name) => outdated.has(name));
-    if (manual.length === pending.manual.length) return shoot;
-    const released = writePendingWorkers(shoot, { auto: pending.auto, manual }, vocabulary);
-    return manual.length === 0 && isAwaited(shoot) ? withOperation(released, 'reconcile') : withdrawForceWhenDone(released, vocabulary);
+  const listed = new Set([...pending.auto, ...pending.manual]);
+  const pools = poolsOf(shoot).filter(({ name, updateStrategy }) => isInPlace(updateStrategy) && listed.has(name));
+  const reached = pools.map((pool): Result<readonly string[]> => {
+    const hash = entryOf(recorded, pool.name);
+    if (hash === undefined) return ok([]);
+    const given = entryOf(desiredHashes, pool.name);
+    return map(given === undefined ? hashOf(pool) : ok(given), (desired) => (desired === hash ? [pool.name] : []));
+  });
+  return map(all<readonly string[]>(reached), (names) => {
+    const updated = new Set(names.flat());
+    const manualPools = new Set(pools.filter(({ updateStrategy }) => isManualInPlace(updateStrategy)).map(({ name }) => name));
+    const auto = pending.auto.filter((name) => !updated.has(name));
+    const manual = pending.manual.filter((name) => manualPools.has(name) && !updated.has(name));
+    const isSame = auto.length === pending.auto.length && manual.length === pending.manual.length;
+    const released = isSame ? shoot : writePendingWorkers(shoot, { auto, manual }, vocabulary);
+    if (manual.length === 0 && isAwaited(shoot)) return withOperation(released, 'reconcile');
+    return isSame ? shoot : withdrawForceWhenDone(released, vocabulary);
   });
 }
 

@@ -20,7 +20,7 @@ const waiting = (manual: readonly string[], auto?: readonly string[], rotation?:
   });
 
 const release = (shoot: Shoot, hashes?: Readonly<Record<string, string>>) => {
-  const released = valueOf(releaseManualPools(shoot, workerWith(hashes), { desiredHashes }));
+  const released = valueOf(releaseManualPools(shoot, workerWith(hashes), { desiredHashes: { ...desiredHashes, a: 'h0' } }));
   return [released.status?.inPlaceUpdates?.pendingWorkerUpdates ?? null, released.metadata?.annotations?.['gardener.cloud/operation']];
 };
 
@@ -56,6 +56,22 @@ describe('S-05: a pool that people orchestrate', () => {
     expect(valueOf(releaseManualPools(waiting(['m']), workerWith({ m: 'other' }))).status?.inPlaceUpdates).toEqual({
       pendingWorkerUpdates: { manualInPlaceUpdate: ['m'] },
     });
+  });
+});
+
+describe('a pool that is updated automatically', () => {
+  it.each<[string, Shoot, string, unknown]>([
+    ['leaves once its hash is reached, and ends the force', waiting([], ['a']), 'h0', [null, undefined]],
+    ['leaves while a manual pool waits', waiting(['m'], ['a']), 'h0', [{ manualInPlaceUpdate: ['m'] }, 'force-in-place-update']],
+    [
+      'stays with another hash',
+      waiting(['m'], ['a']),
+      'old',
+      [{ autoInPlaceUpdate: ['a'], manualInPlaceUpdate: ['m'] }, 'force-in-place-update'],
+    ],
+    ['wakes a rotation', waiting([], ['a'], { phase: 'Preparing' }), 'h0', [null, 'reconcile']],
+  ])('%s', (_, shoot, a, expected) => {
+    expect(release(shoot, { a })).toEqual(expected);
   });
 });
 
