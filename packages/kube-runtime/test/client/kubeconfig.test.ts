@@ -73,8 +73,8 @@ describe('a kubeconfig', () => {
     ['host:port', {}, {}, 'http://127.0.0.1:6443/'],
     ['host:port with an authority', {}, { 'certificate-authority-data': base64(certificates.authority) }, 'https://127.0.0.1:6443/'],
     ['host:port with a client certificate', { 'client-certificate-data': base64(certificates.clientOne) }, {}, 'https://127.0.0.1:6443/'],
-    ['host:port whose certificate is not checked', {}, { 'insecure-skip-tls-verify': true }, 'https://127.0.0.1:6443/'],
-  ])('with the address %s is asked where kubectl asks', async (_, user, cluster, url) => {
+    ['host:port whose certificate is not checked', {}, { 'insecure-skip-tls-verify': true }, 'http://127.0.0.1:6443/'],
+  ])('with the address %s gets its scheme', async (_, user, cluster, url) => {
     const text = kubeconfig('127.0.0.1:6443', user, { 'certificate-authority-data': undefined, ...cluster });
     expect((await openAccess({ kubeconfig: text })).server.href).toBe(url);
   });

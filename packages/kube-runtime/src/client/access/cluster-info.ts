@@ -9,7 +9,7 @@ export interface ClusterInfo {
   readonly server?: string | undefined;
   readonly 'tls-server-name'?: string | undefined;
   readonly 'insecure-skip-tls-verify'?: boolean | undefined;
-  /** Base64 of the PEM text, also where the kubeconfig names a file. */
+  /** Base64 of the PEM text, also where the kubeconfig names a file. Left out above 120 KiB. */
   readonly 'certificate-authority-data'?: string | undefined;
   readonly 'proxy-url'?: string | undefined;
   /** What the kubeconfig holds for the plugin, for example which Shoot it is for. */
@@ -24,10 +24,14 @@ export const clusterInfoOf = async (cluster: DescribedCluster): Promise<ClusterI
   server: cluster.server,
   'tls-server-name': cluster['tls-server-name'],
   'insecure-skip-tls-verify': cluster['insecure-skip-tls-verify'],
-  'certificate-authority-data': cluster['certificate-authority-data'] ?? (await base64Of(cluster['certificate-authority'])),
+  'certificate-authority-data': ifItFits(cluster['certificate-authority-data'] ?? (await base64Of(cluster['certificate-authority']))),
   'proxy-url': cluster['proxy-url'],
   config: cluster.extensions?.find(({ name }) => name === extensionName)?.extension,
 });
+
+/** Linux starts no program with an environment variable over 128 KiB, and the CA bundle of a whole system is larger. */
+const maxAuthorityLength = 120 * 1024;
+const ifItFits = (data: string | undefined): string | undefined => ((data?.length ?? 0) > maxAuthorityLength ? undefined : data);
 
 // A file that can't be read fails the request itself, with a message that names it.
 const base64Of = async (path: string | undefined): Promise<string | undefined> =>

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { dirname, isAbsolute, join } from 'node:path';
+import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { parse } from 'yaml';
 import { isKubeError, KubeError } from '../error.js';
 import { checkTarget } from './check-target.js';
@@ -106,7 +106,7 @@ export const parseKubeconfig = (text: string, directory?: string): Kubeconfig =>
 
 const parseYaml = (text: string): Fields => {
   try {
-    const document: unknown = parse(text, { logLevel: 'error' });
+    const document: unknown = parse(text, { logLevel: 'error', merge: true, uniqueKeys: false });
     if (document === null || isFields(document)) return document ?? {};
   } catch {
     // The parser's message quotes the text, which holds credentials.
@@ -134,9 +134,13 @@ export const loadKubeconfigs = async (paths: readonly string[]): Promise<Kubecon
   return found.length === 0 ? undefined : mergeKubeconfigs(found);
 };
 
+/** Windows PowerShell saves redirected output as UTF-16 with a byte order mark. */
+const decode = (bytes: Buffer): string =>
+  new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8').decode(bytes);
+
 const loadKubeconfig = async (path: string): Promise<Kubeconfig | undefined> => {
   try {
-    return parseKubeconfig(await readFile(path, 'utf8'), dirname(path));
+    return parseKubeconfig(decode(await readFile(path)), dirname(resolve(path)));
   } catch (failure) {
     if ((failure as { code?: unknown }).code === 'ENOENT') return undefined;
     throw unusable(

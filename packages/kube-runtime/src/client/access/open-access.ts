@@ -7,15 +7,9 @@ import { clusterInfoOf } from './cluster-info.js';
 import { createExecCredentialSource, isAttended } from './exec-plugin.js';
 import { inClusterServer } from './in-cluster.js';
 import { accessThroughKubeConfig, isKubeConfigShape, type KubeConfigShape } from './kube-config.js';
-import {
-  type Kubeconfig,
-  type KubeconfigCluster,
-  type KubeconfigTarget,
-  loadKubeconfigs,
-  parseKubeconfig,
-  targetOf,
-} from './kubeconfig.js';
-import { accessToServer, type ServerOptions } from './server.js';
+import { type Kubeconfig, type KubeconfigTarget, type KubeconfigUser, loadKubeconfigs, parseKubeconfig, targetOf } from './kubeconfig.js';
+import { accessToServer, isLoopback, type ServerOptions } from './server.js';
+import { systemRoots } from './system-roots.js';
 
 /** Text of a kubeconfig, or one or more paths separated by the system's path delimiter. */
 export type KubeconfigSource = string;
@@ -57,12 +51,12 @@ const accessFromSurroundings = async (context: string | undefined): Promise<Acce
 };
 
 const accessToTarget = async (found: KubeconfigTarget): Promise<Access> => {
-  const { user } = found;
-  const target = { ...found, cluster: { ...found.cluster, server: addressOf(found) } };
+  const user = withoutUnusedPlugin(found.user);
+  const target = { ...found, user, cluster: { ...found.cluster, server: addressOf(found) } };
   const { cluster } = target;
   const info = () => clusterInfoOf(cluster);
   if (user['auth-provider'] !== undefined || cluster['proxy-url'] !== undefined)
-    return accessThroughKubeConfig(await kubeConfigFromText(textOf(target)), info);
+    return accessThroughKubeConfig(await kubeConfigFromText(textOf(await withSystemRoots(target))), info);
   const direct = serverOf(target);
   const plain = accessToServer(direct);
   if (user.exec === undefined) return plain;
@@ -81,20 +75,37 @@ const accessToTarget = async (found: KubeconfigTarget): Promise<Access> => {
   };
 };
 
+/** A token, password or certificate wins over a plugin, which then doesn't run. client-go: `UpdateTransportConfig`, exec.go. */
+const withoutUnusedPlugin = (user: KubeconfigUser): KubeconfigUser => {
+  const { exec: _, ...rest } = user;
+  const hasCertificate = (user['client-certificate'] ?? user['client-certificate-data']) && (user['client-key'] ?? user['client-key-data']);
+  return user.token || user.tokenFile || user.username || hasCertificate ? rest : user;
+};
+
+/** client-node, which serves proxies and auth providers, trusts only Node's own authorities. */
+const withSystemRoots = async (target: KubeconfigTarget): Promise<KubeconfigTarget> => {
+  const { cluster } = target;
+  const roots = hasAuthority(target) || cluster['insecure-skip-tls-verify'] ? undefined : await systemRoots();
+  return roots === undefined
+    ? target
+    : { ...target, cluster: { ...cluster, 'certificate-authority-data': Buffer.from(roots).toString('base64') } };
+};
+
+const hasAuthority = ({ cluster }: Pick<KubeconfigTarget, 'cluster'>): boolean =>
+  Boolean(cluster['certificate-authority'] ?? cluster['certificate-authority-data']);
+
 /**
- * An address without a scheme is `host:port`: https where the kubeconfig speaks of certificates, else http. client-go:
- * `DefaultServerURL`, rest/url_utils.go.
+ * An address without a scheme is `host:port`. kubectl uses plain HTTP for it and drops the credentials (clientcmd/client_config.go). We
+ * send them, so we use HTTPS if the kubeconfig names a certificate, or skips the check for a host other than this one.
  */
 const addressOf = ({ cluster, user }: KubeconfigTarget): string => {
   const { server = '' } = cluster;
   if (server === '' || /^[a-z][a-z0-9+.-]*:\/\//i.test(server)) return server;
   if (/\/./.test(server)) throw unusable(`the server address ${JSON.stringify(server)} is neither a URL nor host:port`);
-  const speaksOfCertificates =
-    tlsFields.some((field) => cluster[field]) || Boolean(user['client-certificate'] ?? user['client-certificate-data']);
-  return `${speaksOfCertificates ? 'https' : 'http'}://${server}`;
+  const hasCertificate = hasAuthority({ cluster }) || Boolean(user['client-certificate'] ?? user['client-certificate-data']);
+  const isLocal = URL.canParse(`http://${server}`) && isLoopback(new URL(`http://${server}`).hostname);
+  return `${hasCertificate || (cluster['insecure-skip-tls-verify'] && !isLocal) ? 'https' : 'http'}://${server}`;
 };
-
-const tlsFields: readonly (keyof KubeconfigCluster)[] = ['certificate-authority', 'certificate-authority-data', 'insecure-skip-tls-verify'];
 
 const decoded = (data: string | undefined): string | undefined =>
   data === undefined || data === '' ? undefined : Buffer.from(data, 'base64').toString('utf8');

@@ -35,7 +35,7 @@ export interface Impersonation {
 
 const unusable = (message: string): KubeError => new KubeError({ code: 0, reason: 'ClientConfiguration', message });
 
-const isLoopback = (hostname: string): boolean => {
+export const isLoopback = (hostname: string): boolean => {
   const host = hostname.replace(/^\[|\]$/g, '');
   return host === 'localhost' || host.endsWith('.localhost') || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'));
 };
