@@ -60,7 +60,8 @@ export const snapshotOf = ({ deployment, set, newSet, machine, node, pod, budget
 /** The objects before each plan of the node's update. After its eviction the pod is shown as terminating. */
 export function rollout(): readonly Objects[] {
   const world = rehearse(snapshotOf(plain));
-  const terminating = { ...plain.pod, metadata: { ...plain.pod.metadata, deletionTimestamp: now } };
+  const [running] = world.snapshot().pods ?? [];
+  const terminating = { ...running, metadata: { ...running?.metadata, deletionTimestamp: now } };
   return Array.from({ length: 14 }, () => {
     const snapshot = world.snapshot();
     const {

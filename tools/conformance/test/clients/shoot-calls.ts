@@ -1,4 +1,5 @@
 import * as api from '@gardener-inplace/api';
+import * as validation from '@gardener-inplace/validation';
 import * as pools from '@gardener-inplace/worker-pool';
 import { type Calls, plain } from './objects.js';
 
@@ -62,7 +63,46 @@ export const workerPoolCalls: Calls<typeof pools> = {
   recordedHashes: ({ shoot, workerPool, deployment }) =>
     pools.recordedHashes({ pools: [workerPool], machineDeployments: [deployment], credentials: shoot?.status?.credentials }),
   generationChange: ({ shoot }) => pools.generationChange(plain.shoot, shoot),
+  shootImpact: ({ shoot, cloudProfile, now }) => pools.shootImpact(plain.shoot, shoot, cloudProfile, { now }),
+  reviewShoot: ({ shoot, now }) => pools.reviewShoot({ old: shoot, shoot: plain.shoot }, { now }).impact(),
   machineDeploymentHealth: ({ deployment }) => pools.machineDeploymentHealth(deployment),
   rolloutAnswer: ({ deployment, set, machine }) =>
     pools.rolloutAnswer([{ machineDeployment: deployment, machineSets: [set], oldMachines: [machine] }]),
+};
+
+const versions = (kubernetes: string, version: string) => ({ kubernetes, image: { name: 'gardenlinux', version } });
+
+export const validationCalls: Calls<typeof validation> = {
+  validateShootCreate: ({ shoot, now }) => validation.validateShootCreate(shoot, { now }),
+  validateShootUpdate: ({ shoot, now }) => [
+    validation.validateShootUpdate(plain.shoot, shoot, { now }),
+    validation.validateShootUpdate(shoot, plain.shoot, { now }),
+  ],
+  admitShoot: ({ shoot, cloudProfile, now }) => validation.admitShoot({ operation: 'create', shoot, cloudProfile }, { now }),
+  shootVerdict: ({ shoot, cloudProfile, now }) => validation.shootVerdict({ old: plain.shoot, shoot, cloudProfile }, { now }),
+  defaultMachineImages: ({ shoot, cloudProfile, now }) =>
+    validation.defaultMachineImages({ old: plain.shoot, shoot, cloudProfile }, { now }),
+  judgeShoot: ({ shoot, cloudProfile, now }) => [
+    validation.judgeShoot({ shoot, cloudProfile }, { now, defaults: true }),
+    validation.judgeShoot({ old: shoot, shoot: plain.shoot, cloudProfile }, { now, defaults: true }),
+  ],
+  validateCloudProfile: ({ cloudProfile, now }) => validation.validateCloudProfile(cloudProfile, { now }),
+  validateNamespacedCloudProfile: ({ cloudProfile, namespacedProfile, now }) =>
+    validation.validateNamespacedCloudProfile({ profile: namespacedProfile, old: plain.namespacedProfile, parent: cloudProfile }, { now }),
+  mergeCloudProfile: ({ cloudProfile, namespacedProfile }) => validation.mergeCloudProfile(cloudProfile, namespacedProfile),
+  validateMachineDeployment: ({ deployment }) => validation.validateMachineDeployment(deployment),
+  validateOperatingSystemConfig: ({ config }) =>
+    validation.validateOperatingSystemConfig({ operatingSystemConfig: config, old: plain.config }),
+  validateWorkerResource: ({ worker }) => validation.validateWorkerResource({ worker, old: plain.worker }),
+  defaultShoot: ({ shoot }) => validation.defaultShoot(shoot),
+  nextMaintenance: ({ shoot, cloudProfile, now }) => validation.nextMaintenance({ shoot, cloudProfile, now }),
+  defaultPool: ({ pool }) => validation.defaultPool(pool),
+  semanticallyEqual: ({ shoot }) => validation.semanticallyEqual(shoot, plain.shoot),
+  planUpdatePath: ({ cloudProfile, now }) =>
+    validation.planUpdatePath({ current: versions('1.36.0', '0.9.0'), target: versions('1.36.1', '1.1.0'), cloudProfile, now }),
+  checkStructure: ({ node, pod, shoot }) => [
+    validation.checkStructure('Shoot', shoot),
+    validation.checkStructure('Node', node),
+    validation.checkStructure('Pod', pod),
+  ],
 };
