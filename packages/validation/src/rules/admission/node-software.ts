@@ -7,6 +7,7 @@ import { invalid, notSupported, type Finding, type Rule } from '../../rule.js';
 import { semanticallyEqual } from '../../semantic-equality.js';
 import { memberAt } from '../../unknown-value.js';
 import { imageParams, invalidImage } from './machine-images.js';
+import { sameProvider } from './profile-reference.js';
 
 interface VersionChoice {
   readonly path: FieldPath;
@@ -15,12 +16,14 @@ interface VersionChoice {
 }
 
 /** A new pool may take the version that the control plane had, even if that is no longer offered. */
-const changedVersions = ({ old, shoot, pools }: ProfileAdmission): readonly VersionChoice[] => [
-  ...(shoot.version === (old?.version ?? '') ? [] : [{ path: fieldPath('spec'), version: shoot.version, isNew: !old }]),
-  ...pools
+function changedVersions(admission: ProfileAdmission): readonly VersionChoice[] {
+  const { old, shoot, pools } = admission;
+  const ofShoot = shoot.version === (old?.version ?? '') ? [] : [{ path: fieldPath('spec'), version: shoot.version, isNew: !old }];
+  const ofPools = pools
     .filter(({ pool, before }) => pool.pinnedVersion !== undefined && pool.version !== (before ?? old)?.version)
-    .map(({ pool, before }) => ({ path: pool.path, version: pool.version, isNew: !before })),
-];
+    .map(({ pool, before }) => ({ path: pool.path, version: pool.version, isNew: !before }));
+  return sameProvider.check(admission).length > 0 ? ofShoot : [...ofShoot, ...ofPools];
+}
 
 /** Existing clusters may move to any listed version, because forced updates pass through expired ones: gardener/gardener#8854. */
 export const kubernetesOffered: Rule<ProfileAdmission> = {
