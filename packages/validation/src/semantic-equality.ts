@@ -14,6 +14,7 @@ const durations = new Set([
   'scaleDownUnreadyTime',
   'maxNodeProvisionTime',
   'evictionPressureTransitionPeriod',
+  'rotationPeriod',
   'imageMinimumGCAge',
   'imageMaximumGCAge',
   'streamingConnectionIdleTimeout',
@@ -30,6 +31,8 @@ const defaults: Readonly<Record<string, unknown>> = {
   'image.name': '',
   'image.version': '',
   'cri.name': '',
+  'taints[].value': '',
+  'systemComponents.allow': false,
   'nodeLocalDNS.enabled': false,
 };
 /** Below these, members belong to an extension and mean what it likes. */
@@ -38,7 +41,7 @@ const opaque = new Set(['providerConfig', 'infrastructureConfig', 'controlPlaneC
 interface Pair {
   readonly left: unknown;
   readonly right: unknown;
-  /** Member both are under, and the member above that; empty inside a list and where meaning is not ours. */
+  /** Member both are under, and the member above that; empty inside a list (except taints) and where meaning is not ours. */
   readonly name: string;
   readonly parent: string;
   readonly isOpaque: boolean;
@@ -77,7 +80,7 @@ const sameScalar = (pair: Pair): boolean => {
   const fallback = defaultOf(pair);
   const [one, other] = [left ?? fallback, right ?? fallback];
   if (Object.is(one, other)) return true;
-  if (quantityMaps.has(parent)) return sameQuantity(one, other);
+  if (quantityMaps.has(parent) || (name === 'containerLogMaxSize' && !maps.has(parent))) return sameQuantity(one, other);
   return (durations.has(name) || durationMaps.has(parent)) && sameDuration(one, other);
 };
 
@@ -90,7 +93,13 @@ const below = (pair: Pair): readonly Pair[] | undefined => {
   if (Object.is(left, right) || (isEmpty(left, pair) && isEmpty(right, pair))) return [];
   if (Array.isArray(left) && Array.isArray(right)) {
     if (left.length !== right.length) return undefined;
-    return left.map((entry, index) => ({ left: entry, right: right[index], name: '', parent: name, isOpaque }));
+    return left.map((entry, index) => ({
+      left: entry,
+      right: right[index],
+      name: name === 'taints' ? 'taints[]' : '',
+      parent: name,
+      isOpaque,
+    }));
   }
   if (isMembers(left) && isMembers(right)) {
     const names = new Set([...Object.keys(left), ...Object.keys(right)]);

@@ -35,6 +35,7 @@ export const kubelet = (random: Random): Json => ({
     ...random.maybe(0.4, 'memory', () => random.pick(['1Gi', '1024Mi'])),
   })),
   ...random.maybe(0.1, 'featureGates', () => random.pick<object>([{}, { NodeSwap: true }])),
+  ...random.maybe(0.1, 'containerLogMaxSize', () => '1Gi'),
   ...random.maybe(0.1, 'failSwapOn', () => random.chance(0.5)),
 });
 
@@ -67,7 +68,9 @@ const machine = (random: Random): Json => ({
 export const decoration = (random: Random): Json => ({
   ...random.maybe(0.2, 'labels', () => random.pick<object>([{}, { tier: 'a' }, { tier: 'b' }])),
   ...random.maybe(0.1, 'annotations', () => random.pick<object>([{}, { note: 'a' }])),
-  ...random.maybe(0.2, 'taints', () => random.pick<object[]>([[], [{ key: 'dedicated', value: 'a', effect: 'NoSchedule' }]])),
+  ...random.maybe(0.2, 'taints', () =>
+    random.pick<object[]>([[], [{ key: 'dedicated', value: random.pick(['a', '']), effect: 'NoSchedule' }]]),
+  ),
   ...random.maybe(0.3, 'zones', () => random.pick([[], ['z1'], ['z1', 'z2'], ['z2', 'z1']])),
   ...random.maybe(0.1, 'sysctls', () => random.pick<object>([{}, { 'net.core.somaxconn': '1024' }])),
   ...random.maybe(0.1, 'priority', () => random.pick([0, 10])),

@@ -116,10 +116,16 @@ const changeEncryption: Change = (shoot, random) => {
   put(objectAt(shoot, 'status', 'credentials'), 'encryptionAtRest', { resources: random.pick([[], ['configmaps']]) });
 };
 
+/** Other spellings of the same values, which the lock of a running update has to let through. */
+const respell: Change = (shoot) => {
+  const text = JSON.stringify(shoot['spec']).replaceAll('"1Gi"', '"1024Mi"').replaceAll('"30m"', '"0.5h"');
+  shoot['spec'] = JSON.parse(text.replaceAll('"value":"",', '').replaceAll('{"allow":false}', '{}'));
+};
+
 const changes: readonly Change[] = [
   ...[stepKubernetes, stepKubernetes, stepPoolKubernetes, stepPoolKubernetes, pinInherited, changeKubelet, changePoolKubelet],
   ...[stepImage, stepImage, stepImage, changeImageName, dropImage, changeMachineType, changeRuntime, changeVolume, changeSettings],
-  ...[decorate, scale, changeStrategy, changeStrategy, addPool, removePool, renamePool, reorder],
+  ...[decorate, scale, changeStrategy, changeStrategy, addPool, removePool, renamePool, reorder, respell],
   ...[switchNodeLocalDNS, switchNodeLocalDNS, hibernate, changeAnnotations, changeAnnotations, changeStatus, changeEncryption],
 ];
 
