@@ -34,7 +34,7 @@ export {
 export { bindingStays, noEncryptionChangeInRotation, oneBinding, rotationPeriods } from './rules/shoot/credentials.js';
 export { comparableImageVersion, imageVersionPresent, noImageDowngrade } from './rules/shoot/image-versions.js';
 export { addressesForPods, kubeletImages, kubeletSwap, kubeletValues } from './rules/shoot/kubelet.js';
-export { featuresOfMinor, fieldsOfMinor } from './rules/shoot/kubernetes-minors.js';
+export { featuresOfMinor, fieldsOfMinor, knownFeatures } from './rules/shoot/kubernetes-minors.js';
 export {
   comparableControlPlaneVersion,
   comparablePoolVersion,

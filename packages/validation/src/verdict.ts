@@ -5,7 +5,8 @@ import type { FieldError } from './field-error.js';
 import type { ValidationOptions } from './options.js';
 import { admissionRules } from './rules/admission-rules.js';
 import { shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
-import { runBlocks } from './runner.js';
+import { knownFeatures } from './rules/shoot/kubernetes-minors.js';
+import { runBlocks, runRules } from './runner.js';
 import { shootState, shootUpdate } from './shoot/shoot-context.js';
 import { checkShootStructure } from './structure/check-structure.js';
 
@@ -24,7 +25,7 @@ export interface JudgeShootOptions extends ValidationOptions {
   readonly now: string | Date;
   /** `first` stops after the first step that finds errors, as an API server does. Default: `all`. */
   readonly causes?: 'all' | 'first';
-  /** `ignore` accepts the fields of a newer Gardener, for objects that a server has decoded. Default: `error`. */
+  /** `ignore` accepts the fields and feature gates of a newer Gardener, for objects that a server has decoded. Default: `error`. */
   readonly unknownFields?: 'error' | 'ignore';
   /** Whether to fill in what the server would: versions, images, reserved resources, the stored status. Default: true. */
   readonly defaults?: boolean;
@@ -74,7 +75,7 @@ export function judgeShoot(request: ShootRequest, options: JudgeShootOptions): S
   const steps = [
     ['structure', () => checkShootStructure(given.shoot, { unknownFields })],
     ['defaults', () => unfilled],
-    ['rules', () => checks.rules().filter(isKnown)],
+    ['rules', () => [...checks.rules(), ...(unknownFields === 'error' ? checks.unknownNames() : [])].filter(isKnown)],
     ['cloudProfile', () => checks.cloudProfile().filter(isKnown)],
   ] as const;
 
@@ -102,6 +103,7 @@ function checksOf({ old, shoot, cloudProfile }: Objects, options: ValidationOpti
   const { strict } = state.settings;
   return {
     rules: () => (update ? runBlocks(shootUpdateRules, update, strict) : runBlocks(shootCreateRules, state, strict)),
+    unknownNames: () => runRules([knownFeatures], state),
     cloudProfile: () => {
       const errors = cloudProfile === undefined ? [] : runBlocks(admissionRules, admissionOf(state, cloudProfile), strict);
       // Comparing whole Shoots is slow, and only a refusal depends on it.

@@ -40,8 +40,8 @@ describe('an update of a Shoot', () => {
   });
 
   it.each([
-    ['1.35.0', 'FieldValueInvalid', 'unknown name', 'a feature or minor that the table does not know passes'],
-    ['1.99.0', 'FieldValueForbidden', '', 'a feature or minor that the table does not know passes'],
+    ['1.35.0', 'FieldValueInvalid', 'unknown name', 'different'],
+    ['1.99.0', 'FieldValueForbidden', '', 'features of an unknown minor pass'],
     ['1.35.0', 'FieldValueForbidden', '', 'different'],
   ])('judges a feature gate that only upstream refuses in %s as %s', (version, type, detail, expected) => {
     const answer = [{ type, detail, field: 'spec.kubernetes.kubelet.featureGates.A' }];

@@ -8,6 +8,7 @@ import { cloudProfileRules, namespacedCloudProfileRules } from './profile-rules.
 import { machineDeploymentRules } from './machine-deployment-rules.js';
 import { operatingSystemConfigRules, workerRules } from './extension-rules.js';
 import { shootCreateRules, shootUpdateRules } from './shoot-rules.js';
+import { knownFeatures } from './shoot/kubernetes-minors.js';
 
 /** A rule without its check: for tables, help texts and translations. */
 export type RuleDescription = Omit<Rule<never>, 'check' | 'decisive' | 'messages'>;
@@ -26,6 +27,7 @@ const allRules = (): readonly Omit<Rule<never>, 'check'>[] =>
     ...shootCreateRules,
     ...shootUpdateRules,
     [imageFits, kubernetesVersionFits, machineSizeKnown],
+    [knownFeatures],
     ...admissionRules,
     ...cloudProfileRules,
     ...namespacedCloudProfileRules,

@@ -75,14 +75,11 @@ interface Case {
 /** The minors of the generated table of V-SHOOT-54. */
 const knownMinor = /^v?1\.3[0-7](\.\d+)?([-+]|$)/;
 
-const isUnknownFeature = (complaint: string, { current, answer }: Case): boolean => {
+const isOfUnknownMinor = (complaint: string, { current }: Case): boolean => {
   if (!/\.(featureGates|admissionPlugins|runtimeConfig)/.test(complaint)) return false;
   const [ofShoot, ...ofPools] = versionsOf(current);
   const version = ofPools[Number(/workers\[(\d+)\]/.exec(complaint)?.[1])] ?? ofShoot;
-  return (
-    !knownMinor.test(String(version)) ||
-    answer.some(({ field, detail }) => complaint === `Invalid ${field}` && detail?.startsWith('unknown'))
-  );
+  return !knownMinor.test(String(version));
 };
 
 const keepsProfileName = ({ old, current }: Case): boolean => {
@@ -101,10 +98,7 @@ type Sides = readonly [ours: Complaints, theirs: Complaints];
 const explanations: Readonly<Record<string, (sides: Sides, asked: Case) => Sides>> = {
   'upstream repeats an error': ([ours, theirs]) => [once(ours), once(theirs)],
   'a hibernated Shoot is reported at two fields': ([ours, theirs], { current }) => [ours, withoutSecondSaying(theirs, current)],
-  'a feature or minor that the table does not know passes': ([ours, theirs], asked) => [
-    ours,
-    theirs.filter((each) => !isUnknownFeature(each, asked)),
-  ],
+  'features of an unknown minor pass': ([ours, theirs], asked) => [ours, theirs.filter((each) => !isOfUnknownMinor(each, asked))],
   'the server drops an unchanged cloudProfileName before it validates': ([ours, theirs], asked) => [
     ours,
     theirs.filter((each) => each !== 'Forbidden spec.cloudProfileName' || ours.includes(each) || !keepsProfileName(asked)),

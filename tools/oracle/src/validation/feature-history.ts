@@ -61,7 +61,7 @@ function rowsOf(features: readonly Feature[], oldest: number): readonly string[]
   return [...rows].sort(([a], [b]) => (a < b ? -1 : 1)).map(([history, names]) => `  ['${names.sort().join(' ')}', ${history}],`);
 }
 
-/** The module that the rule V-SHOOT-54 reads. */
+/** The module that the rules V-SHOOT-54 and 63 read. */
 export function renderFeatureHistory(history: FeatureHistory, release: string): string {
   const { oldest, newest } = knownMinors(history);
   return [
@@ -79,5 +79,13 @@ export function renderFeatureHistory(history: FeatureHistory, release: string): 
       '];',
       '',
     ]),
+    '/** The other known names. */',
+    'export const alwaysSupported = {',
+    ...Object.entries(history.tables).map(([table, features]) => {
+      const names = features.filter((feature) => rowsOf([feature], oldest).length === 0).map(({ name }) => name);
+      return `  ${table}: '${names.sort().join(' ')}',`;
+    }),
+    '};',
+    '',
   ].join('\n');
 }

@@ -1,5 +1,6 @@
 import { compareVersions, type CloudProfile, type Shoot } from '@gardener-inplace/api';
-import { validateCloudProfile, validateShootCreate, validateShootUpdate } from '@gardener-inplace/validation';
+import { runRules, shootState, validateCloudProfile, validateShootCreate, validateShootUpdate } from '@gardener-inplace/validation';
+import { knownFeatures } from '@gardener-inplace/validation/rules';
 import type { Envelope } from '../harness/trial.js';
 import { compare, different, explained, same, type Verdict } from '../harness/verdict.js';
 import { crashesUpstream, isBeyondOurNumbers, isConstraintList, explainDifference } from './explanations.js';
@@ -27,11 +28,13 @@ export const judgeCreation = ({ creation }: CreationQuestion, envelope: Envelope
 
 const judgeAnswer = (
   about: string,
-  ours: readonly string[],
+  ofRules: readonly string[],
   { answer, panic }: Envelope<Complaints>,
   old: Json,
   current: Json,
 ): readonly Verdict[] => {
+  // As for files, unknown feature names are refused.
+  const ours = [...ofRules, ...written(runRules([knownFeatures], shootState(current, {})))].sort();
   if (answer !== undefined)
     return judgeComplaints(about, ours, answer, (theirs) =>
       explainDifference(ours, theirs, { old: about === 'update' ? old : {}, current, answer }),

@@ -15,6 +15,7 @@ const image = 'spec\\.machineImages\\[\\d+\\]\\.versions\\[\\d+\\]';
 const scope: readonly (readonly [types: string, field: string])[] = [
   ['NotSupported|Forbidden|Required|Invalid|Duplicate', 'metadata\\.annotations(\\[(maintenance\\.)?gardener\\.cloud/operation\\])?'],
   ['Forbidden', 'spec'],
+  ['Invalid', 'spec\\.kubernetes\\.kube\\w+\\.(featureGates|admissionPlugins|runtimeConfig).+'],
   ['Invalid|Forbidden', 'spec\\.kubernetes\\.version'],
   ['Forbidden', 'spec\\.hibernation\\.enabled'],
   ['Forbidden', 'spec\\.systemComponents\\.nodeLocalDNS'],

@@ -1,6 +1,6 @@
 import { fieldPath, type FieldPath } from '../../field-path.js';
-import { forbidden, type Finding, type Rule } from '../../rule.js';
-import { admissionPlugins, apis, featureGates, newestMinor, oldestMinor, type History } from '../../shoot/feature-history.generated.js';
+import { forbidden, invalid, type Finding, type Rule } from '../../rule.js';
+import { admissionPlugins, alwaysSupported, apis, featureGates, newestMinor, oldestMinor } from '../../shoot/feature-history.generated.js';
 import { collect, stringAt, type Findings } from '../../shoot/findings.js';
 import { inKubelets } from '../../shoot/kubelets.js';
 import { minorOf } from '../../shoot/kubernetes-minor.js';
@@ -72,38 +72,48 @@ export const fieldsOfMinor: Rule<ShootState & Partial<ShootUpdate>> = {
   },
 };
 
-const historyFindings = (history: History, name: string, value: unknown, path: FieldPath, version: string): Findings => {
-  const minor = minorOf(version);
-  if (!(minor >= oldestMinor && minor <= newestMinor)) return [];
-  const [, added = 0, removed = 0, locked = 0, lockedTo] =
-    history.find(([names]) => names.includes(name) && names.split(' ').includes(name)) ?? [];
-  if (minor < added) return [forbidden(path, value, { problem: 'early', name, minor: `1.${added}` })];
-  if (removed > 0 && minor >= removed) return [forbidden(path, value, { problem: 'removed', name, minor: `1.${removed}` })];
-  return locked > 0 && minor >= locked && value === !lockedTo
-    ? [forbidden(path, value, { problem: 'locked', name, minor: `1.${locked}`, lockedTo })]
-    : [];
-};
+const histories = { featureGates, admissionPlugins, apis };
 
-const gateFindings = (component: unknown, path: FieldPath, version: string): Findings =>
-  collect(Object.entries(membersOf(memberAt(component, 'featureGates'))), ([name, value]) =>
-    historyFindings(featureGates, name, value, path.child('featureGates', name), version),
-  );
+/** A feature gate, admission plugin or API that a Shoot names, and the minor of the component that gets it. */
+interface Feature {
+  readonly table: keyof typeof histories;
+  readonly name: string;
+  readonly value: unknown;
+  readonly path: FieldPath;
+  readonly minor: number;
+}
 
-const apiServerFindings = (server: unknown, path: FieldPath, version: string): Findings => [
-  ...gateFindings(server, path, version),
-  ...collect(entriesOf(memberAt(server, 'admissionPlugins')), (plugin, index) =>
-    historyFindings(
-      admissionPlugins,
-      stringAt(plugin, 'name'),
-      undefined,
-      path.child('admissionPlugins').index(index).child('name'),
-      version,
-    ),
-  ),
-  ...collect(Object.entries(membersOf(memberAt(server, 'runtimeConfig'))), ([name, value]) =>
-    historyFindings(apis, name, value, path.child('runtimeConfig').key(name), version),
-  ),
-];
+/** Checks the features of every component whose minor the table knows. */
+function inFeatures(shoot: ShootView, check: (feature: Feature) => Findings): Findings {
+  const inComponent = (component: unknown, path: FieldPath, version: string): Findings => {
+    const minor = minorOf(version);
+    if (!(minor >= oldestMinor && minor <= newestMinor)) return [];
+    const entries = (field: string) => Object.entries(membersOf(memberAt(component, field)));
+    const plugins = path.child('admissionPlugins');
+    return [
+      ...collect(entries('featureGates'), ([name, value]) =>
+        check({ table: 'featureGates', name, value, path: path.child('featureGates', name), minor }),
+      ),
+      ...collect(entriesOf(memberAt(component, 'admissionPlugins')), (plugin, index) => {
+        const name = stringAt(plugin, 'name');
+        return check({ table: 'admissionPlugins', name, value: name, path: plugins.index(index).child('name'), minor });
+      }),
+      ...collect(entries('runtimeConfig'), ([name, value]) =>
+        check({ table: 'apis', name, value, path: path.child('runtimeConfig').key(name), minor }),
+      ),
+    ];
+  };
+  const kubernetes = memberAt(shoot.spec, 'kubernetes');
+  const components = ['kubeAPIServer', 'kubeControllerManager', ...(shoot.pools.length > 0 ? ['kubeScheduler', 'kubeProxy'] : [])];
+  const ofComponents = collect(components, (name) => {
+    const component = memberAt(kubernetes, name);
+    return component === undefined ? [] : inComponent(component, fieldPath('spec', 'kubernetes', name), shoot.version);
+  });
+  return [...ofComponents, ...inKubelets(shoot, inComponent)];
+}
+
+const lists = (names: string, name: string): boolean => names.includes(name) && names.split(' ').includes(name);
+const historyOf = ({ table, name }: Feature) => histories[table].find(([names]) => lists(names, name));
 
 /** Names and minors that the table does not know pass, so that a Shoot of a newer Gardener is never blocked. */
 export const featuresOfMinor: Rule<ShootState> = {
@@ -117,13 +127,29 @@ export const featuresOfMinor: Rule<ShootState> = {
     'V-SHOOT-54/removed': '{name} is not supported from Kubernetes {minor} on: remove it',
     'V-SHOOT-54/locked': '{name} is always {lockedTo} from Kubernetes {minor} on: remove it',
   },
-  check: ({ shoot }) => {
-    const kubernetes = memberAt(shoot.spec, 'kubernetes');
-    const components = ['kubeAPIServer', 'kubeControllerManager', ...(shoot.pools.length > 0 ? ['kubeScheduler', 'kubeProxy'] : [])];
-    const ofComponents = collect(components, (name) => {
-      const [component, check] = [memberAt(kubernetes, name), name === 'kubeAPIServer' ? apiServerFindings : gateFindings];
-      return component === undefined ? [] : check(component, fieldPath('spec', 'kubernetes', name), shoot.version);
-    });
-    return [...ofComponents, ...inKubelets(shoot, gateFindings)];
-  },
+  check: ({ shoot }) =>
+    inFeatures(shoot, (feature) => {
+      const { name, value, path, minor } = feature;
+      const [, added = 0, removed = 0, locked = 0, lockedTo] = historyOf(feature) ?? [];
+      if (minor < added) return [forbidden(path, value, { problem: 'early', name, minor: `1.${added}` })];
+      if (removed > 0 && minor >= removed) return [forbidden(path, value, { problem: 'removed', name, minor: `1.${removed}` })];
+      return locked > 0 && minor >= locked && value === !lockedTo
+        ? [forbidden(path, value, { problem: 'locked', name, minor: `1.${locked}`, lockedTo })]
+        : [];
+    }),
+};
+
+/** For people's files, where an unknown name is a typo. In a webhook it may come from a newer Gardener. */
+export const knownFeatures: Rule<ShootState> = {
+  id: 'V-SHOOT-63',
+  sentence: 'Feature gates, admission plugins and the APIs in runtimeConfig are spelled correctly.',
+  condition: 'Invalid for an unknown name. Only judgeShoot asks this, and only when it refuses unknown fields.',
+  exceptions: 'Unknown minors.',
+  source: 'ValidateFeatureGates, ValidateAdmissionPlugins, ValidateAPIGroupVersions',
+  messages: { 'V-SHOOT-63': '"{name}" is not known in Kubernetes {minor}: check its spelling and letter case, or remove it' },
+  check: ({ shoot }) =>
+    inFeatures(shoot, (feature) => {
+      const { table, name, path, minor } = feature;
+      return historyOf(feature) || lists(alwaysSupported[table], name) ? [] : [invalid(path, name, { name, minor: `1.${minor}` })];
+    }),
 };

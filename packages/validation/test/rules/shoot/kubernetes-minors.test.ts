@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { validateShootCreate } from '../../../src/index.js';
-import { shoot, type ShootPart } from '../../builders.js';
+import { judgeShoot, validateShootCreate } from '../../../src/index.js';
+import { pool, shoot, type ShootPart } from '../../builders.js';
 import { errorsOf } from './errors.js';
 
 describe('what a Kubernetes minor no longer or not yet supports', () => {
@@ -47,6 +47,19 @@ describe('what a Kubernetes minor no longer or not yet supports', () => {
   ])('an update to 1.34 that keeps cloudProfileName beside the cloudProfile %j gives %j', (cloudProfile, expected) => {
     const spec = { cloudProfileName: 'a', cloudProfile };
     expect(errorsOf(shoot({ version: '1.34.0', spec }), shoot({ spec }))).toEqual(expected);
+  });
+
+  it.each([
+    ['1.35.0', 'error', { kubelet: { featureGates: { Nodeswap: true } } }, ['V-SHOOT-63']],
+    ['1.35.0', 'error', { kubeAPIServer: { admissionPlugins: [{ name: 'NodeSwap' }] } }, ['V-SHOOT-63']],
+    ['1.35.0', 'error', { kubeAPIServer: { runtimeConfig: { 'apps/v1': true, 'app/v1': true } } }, ['V-SHOOT-63']],
+    ['1.35.0', 'error', { kubelet: { featureGates: { NodeSwap: true, AllAlpha: false } } }, []],
+    ['1.35.0', 'ignore', { kubelet: { featureGates: { Nodeswap: true } } }, []],
+    ['1.99.0', 'error', { kubelet: { featureGates: { Nodeswap: true } } }, []],
+  ] as const)('in %s with unknown fields set to %s, %j gives %j', (version, unknownFields, kubernetes, expected) => {
+    const spec = { region: 'a', provider: { type: 'a', workers: [pool({ minimum: 1, maximum: 1 })] } };
+    const { errors } = judgeShoot({ shoot: shoot({ version, kubernetes, spec }) }, { now: '2026-01-01T00:00:00Z', unknownFields });
+    expect(errors.map(({ rule }) => rule)).toEqual(expected);
   });
 
   it('names the minor and the successor', () => {
