@@ -1,4 +1,4 @@
-import type { Input, Shoot } from '@gardener-inplace/api';
+import { toPlain, type Input, type Shoot } from '@gardener-inplace/api';
 import { withValueAt } from './defaulting/edits.js';
 import { memberAt, membersOf, type Members } from './unknown-value.js';
 
@@ -35,5 +35,5 @@ export function asUpdateOf(stored: Input<Shoot>, manifest: Input<Shoot>): Shoot 
   const [before, after] = [membersOf(memberAt(stored, 'metadata')), membersOf(memberAt(manifest, 'metadata'))];
   const merged = (name: string): Members => ({ ...membersOf(before[name]), ...membersOf(after[name]) });
   const metadata = { ...after, ...before, labels: merged('labels'), annotations: merged('annotations') };
-  return { ...membersOf(stored), ...membersOf(manifest), metadata, spec, status: memberAt(stored, 'status') } as unknown as Shoot;
+  return toPlain<unknown>({ ...membersOf(stored), ...membersOf(manifest), metadata, spec, status: memberAt(stored, 'status') }) as Shoot;
 }

@@ -3,6 +3,7 @@ import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { parseDocument } from 'yaml';
 import type { Call } from '../command-line/command.js';
+import { decodeText } from '../files/decode-text.js';
 
 interface NamedContext {
   readonly name?: unknown;
@@ -25,7 +26,7 @@ export async function contextNamespace({ flags, env }: Pick<Call, 'flags' | 'env
 
 async function readConfig(path: string): Promise<Readonly<Record<string, unknown>>> {
   try {
-    const value: unknown = parseDocument(await readFile(path, 'utf8')).toJS({ maxAliasCount: 100 });
+    const value: unknown = parseDocument(decodeText(path, await readFile(path)), { merge: true }).toJS({ maxAliasCount: 100 });
     return typeof value === 'object' && value !== null ? (value as Readonly<Record<string, unknown>>) : {};
   } catch {
     return {};

@@ -1,4 +1,12 @@
-import { compareVersions, inPlaceConfigOf, isInPlace, type MachineImageVersion, type ShootWorker } from '@gardener-inplace/api';
+import {
+  compareVersions,
+  inPlaceConfigOf,
+  isInPlace,
+  toPlain,
+  type Input,
+  type MachineImageVersion,
+  type ShootWorker,
+} from '@gardener-inplace/api';
 import { isAbsent } from '../absent.js';
 import { listOf } from '../list-of.js';
 
@@ -23,12 +31,12 @@ export interface MaintenanceVersions {
  * @source rule MT-01; field report V02
  */
 export function maintenanceVersions(
-  pool: Pick<ShootWorker, 'updateStrategy' | 'machine'>,
-  versions: readonly MachineImageVersion[],
+  pool: Input<Pick<ShootWorker, 'updateStrategy' | 'machine'>>,
+  versions: readonly Input<MachineImageVersion>[],
   options: { readonly strict?: boolean | undefined } = {},
 ): MaintenanceVersions {
   const current = pool?.machine?.image?.version ?? '';
-  const offered = listOf(versions);
+  const offered = listOf(toPlain<readonly MachineImageVersion[]>(versions));
   const kept = isInPlace(pool?.updateStrategy) ? offered.filter((version) => isReachable(version, current)) : offered;
   return { versions: kept, currentCountsAsExpired: !options?.strict && !kept.some(({ version }) => version === current) };
 }

@@ -65,6 +65,7 @@ export const workerPoolCalls: Calls<typeof pools> = {
   generationChange: ({ shoot }) => pools.generationChange(plain.shoot, shoot),
   shootImpact: ({ shoot, cloudProfile, now }) => pools.shootImpact(plain.shoot, shoot, cloudProfile, { now }),
   reviewShoot: ({ shoot, now }) => pools.reviewShoot({ old: shoot, shoot: plain.shoot }, { now }).impact(),
+  maintenanceVersions: ({ pool, image }) => pools.maintenanceVersions(pool, [image]),
   machineDeploymentHealth: ({ deployment }) => pools.machineDeploymentHealth(deployment),
   rolloutAnswer: ({ deployment, set, machine }) =>
     pools.rolloutAnswer([{ machineDeployment: deployment, machineSets: [set], oldMachines: [machine] }]),
@@ -96,6 +97,7 @@ export const validationCalls: Calls<typeof validation> = {
   validateWorkerResource: ({ worker }) => validation.validateWorkerResource({ worker, old: plain.worker }),
   defaultShoot: ({ shoot }) => validation.defaultShoot(shoot),
   nextMaintenance: ({ shoot, cloudProfile, now }) => validation.nextMaintenance({ shoot, cloudProfile, now }),
+  asUpdateOf: ({ shoot }) => [validation.asUpdateOf(shoot, plain.shoot), validation.asUpdateOf(plain.shoot, shoot)],
   defaultPool: ({ pool }) => validation.defaultPool(pool),
   semanticallyEqual: ({ shoot }) => validation.semanticallyEqual(shoot, plain.shoot),
   planUpdatePath: ({ cloudProfile, now }) =>
