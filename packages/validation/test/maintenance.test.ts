@@ -77,6 +77,7 @@ describe('the next image version', () => {
     ['major', higher, '13.0.0'],
     ['major', { ...higher, '10.1.1': {} }, '10.1.1'],
     ['patch', { ...higher, '10.1.0': expired }, '10.3.0'],
+    ['minor', { '10.1.0': expired, '11.0.0': { classification: 'preview' }, '12.0.0': {}, '12.1.0': expired }, '12.1.0'],
     ['minor', { '10.1.0': expired, '12.0.0': expired, '13.0.0': {} }, '12.0.0'],
     ['major', { '11.0.0': {}, '12.0.0': { architectures: ['arm64'] }, '13.0.0': { kubeletVersionConstraint: '>= 1.34' } }, '11.0.0'],
   ])('follows the strategy %s among %j', (strategy, images, to) => {

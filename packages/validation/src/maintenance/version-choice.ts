@@ -35,15 +35,15 @@ function automatic(higher: readonly Candidate[], current: Version, strategy: str
 }
 
 /** An expired version with no automatic update moves to the nearest line of releases, even if that has expired too. */
-function forced(higher: readonly Candidate[], current: Version, strategy: string): string | undefined {
+function forced(higher: readonly Candidate[], current: Version, strategy: string, listed: readonly Candidate[]): string | undefined {
   if (!['kubernetes', 'patch', 'minor'].includes(strategy)) return undefined;
   const part = strategy === 'minor' ? 'major' : 'minor';
   const beyond = higher.filter((each) => each[part] > current[part] && (part === 'major' || each.major === current.major));
   const line = strategy === 'kubernetes' ? current.minor + 1 : beyond.reduce((lowest, each) => Math.min(lowest, each[part]), Infinity);
-  return highestAvoiding(
-    'expired',
-    beyond.filter((each) => each[part] === line),
-  );
+  const nearest = beyond.filter((each) => each[part] === line);
+  // After passing over a line, such as one of previews, Gardener no longer avoids expired versions: `getVersionForMachineImageForceUpdate`.
+  const passesOver = listed.some((each) => each[part] > current[part] && each[part] < line);
+  return passesOver ? highestVersion(nearest) : highestAvoiding('expired', nearest);
 }
 
 /**
@@ -60,11 +60,12 @@ export function chooseVersion(
   const isForced = own === undefined || stageOf(own, time) === 'expired';
   if (!isForced && !autoUpdate) return undefined;
   const current = parseVersion(version);
-  const higher = offers.flatMap((offer): readonly Candidate[] => {
+  const listed = offers.flatMap((offer): readonly Candidate[] => {
     const [parsed, stage] = [parseVersion(offer.version), stageOf(offer, time)];
-    return parsed.ok && stage !== 'preview' && isHigher(offer.version, version) ? [{ ...parsed.value, version: offer.version, stage }] : [];
+    return parsed.ok ? [{ ...parsed.value, version: offer.version, stage }] : [];
   });
-  const by = (way: typeof forced): string | undefined => (current.ok ? way(higher, current.value, strategy) : undefined);
+  const higher = listed.filter((each) => each.stage !== 'preview' && isHigher(each.version, version));
+  const by = (way: typeof forced): string | undefined => (current.ok ? way(higher, current.value, strategy, listed) : undefined);
   const to = by(automatic);
   if (isForced) return { reason: own === undefined ? 'notOffered' : 'expired', to: to ?? by(forced) };
   return to === undefined ? undefined : { reason: 'autoUpdate', to };
