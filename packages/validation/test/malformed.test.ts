@@ -6,6 +6,7 @@ import {
   defaultMachineImages,
   defaultPool,
   defaultShoot,
+  mergeCloudProfile,
   planUpdatePath,
   shootVerdict,
   toStatus,
@@ -19,6 +20,7 @@ import {
   type FieldError,
   type StructureKind,
 } from '../src/index.js';
+import { completeShoot, completeStoredShoot } from '../src/defaulting/complete-shoot.js';
 import { anything, broken } from './any-input.js';
 import { cloudProfile, inPlacePool, shoot } from './builders.js';
 
@@ -75,6 +77,8 @@ const questions: Readonly<Record<string, Ask>> = {
   validateWorkerResource: (a, b, _c, o) => validateWorkerResource({ worker: a, old: b }, o),
   validateOperatingSystemConfig: (a, b, _c, o) => validateOperatingSystemConfig({ operatingSystemConfig: a, old: b }, o),
   checkStructure: (a) => kinds.flatMap((kind: StructureKind) => checkStructure(kind, a)),
+  completeShoot: (a, b, c, o) =>
+    completeShoot({ shoot: a, old: completeStoredShoot(b, c, o), cloudProfile: mergeCloudProfile(c, b) }, o).errors,
   defaultMachineImages: (a, b, c, o) => defaultMachineImages({ shoot: a, old: b, cloudProfile: c }, o).errors,
 };
 

@@ -1,5 +1,5 @@
 import { contradictionAt, type Input } from '../input.js';
-import { byName, machineTypesIn, type MachineType, type MachineTypes } from '../image/machine-types.js';
+import { byName, capabilitiesIn, machineTypesIn, type MachineType, type MachineTypes } from '../image/machine-types.js';
 import { findImageVersion } from '../image/find-image-version.js';
 import type { ImageVersion } from '../image/image-version.js';
 import { createReader } from '../reader.js';
@@ -65,7 +65,8 @@ const keepsImage = (pool: Pool, before: Pool | undefined): boolean =>
 export const isSameImage = (before: PoolImage | undefined, image: PoolImage | undefined): boolean =>
   before?.name === image?.name &&
   before?.version === image?.version &&
-  semanticallyEqual(before && { providerConfig: before.providerConfig }, image && { providerConfig: image.providerConfig });
+  (before?.providerConfig === image?.providerConfig ||
+    semanticallyEqual({ providerConfig: before?.providerConfig }, { providerConfig: image?.providerConfig }));
 
 /** An update that changes neither spec nor metadata chooses nothing. */
 export const isTouched = (old: unknown, shoot: unknown): boolean =>
@@ -87,11 +88,12 @@ export function shootAdmission(request: Partial<AdmissionRequest>, options: Vali
 function imageFinder(cloudProfile: unknown): (pool: Pool) => ImageVersion | undefined {
   // What is wrong in the profile is not this Shoot's fault.
   const profile = createReader();
+  const capabilities = capabilitiesIn(cloudProfile);
   const offers = new Map<string, ImageVersion | undefined>();
   return ({ image }) => {
     const [name, version] = [image?.name ?? '', image?.version ?? ''];
     const key = `${name}\n${version}`;
-    if (!offers.has(key)) offers.set(key, findImageVersion(cloudProfile, name, version, profile));
+    if (!offers.has(key)) offers.set(key, findImageVersion(cloudProfile, name, version, profile, capabilities));
     return offers.get(key);
   };
 }

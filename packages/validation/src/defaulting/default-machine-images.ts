@@ -10,7 +10,7 @@ import { memberAt, membersOf } from '../unknown-value.js';
 import { completionErrors, imageFits } from './completion-errors.js';
 import { gathered, mapPools, withValueAt, type Completion } from './edits.js';
 import { chooseImage, imagePrefixOf } from './image-choice.js';
-import { beginsWith } from './version-prefix.js';
+import { beginsWith, isTooOpen } from './version-prefix.js';
 
 /** The Shoot with every architecture and image completed. Where there are errors, those pools are as they were. */
 export interface DefaultedImages {
@@ -62,7 +62,7 @@ function assumedImage(pool: Pool, before: Pool | undefined): Completion {
   // An old manifest that left its image to the server can't be compared with.
   if (before && !before.image?.name) return { value, unresolved: [path.toString()] };
   const unresolved = [(name === '' ? path : path.child('version')).toString()];
-  if (before?.image?.version === '') return { value, unresolved };
+  if (before?.image && isTooOpen(before.image.version)) return { value, unresolved };
   if (typeof prefix === 'string') return { value };
   if (!before?.image || (name !== '' && name !== before.image.name)) return { value, unresolved };
   const stored = { ...membersOf(value), name: before.image.name, version: before.image.version };
@@ -80,7 +80,8 @@ export function completeMachines(shoot: unknown, { sent, old, cloudProfile, sett
   const completeImage = (pool: Pool, before: Pool | undefined): Completion => {
     if (leavesImages) return { value: imageOf(pool) };
     // Only unmanaged machines are stored without a version. Any other such pool comes from a manifest and has nothing to keep.
-    const kept = before?.image?.version || wasUnmanaged ? keptImage(pool, before) : undefined;
+    const isKnown = before?.image?.name && !isTooOpen(before.image.version);
+    const kept = isKnown || wasUnmanaged ? keptImage(pool, before) : undefined;
     if (kept || cloudProfile === undefined) return kept ?? assumedImage(pool, before);
     images ??= readImageCatalog(cloudProfile, settings).images;
     return offeredImage(pool, types.find(pool.machineType), images, settings);

@@ -5,7 +5,7 @@ import type { Pool } from '../shoot/pool.js';
 import { completionErrors, kubernetesVersionFits } from './completion-errors.js';
 import type { Sources } from './default-machine-images.js';
 import { gathered, mapPools, withValueAt, type Completion } from './edits.js';
-import { beginsWith, highestVersion, prefixOf, type Prefix } from './version-prefix.js';
+import { beginsWith, highestVersion, isTooOpen, prefixOf, type Prefix } from './version-prefix.js';
 
 interface VersionField {
   readonly path: FieldPath;
@@ -16,7 +16,7 @@ interface VersionField {
 /** The best guess without a list of versions. */
 function assumedVersion({ path, version, stored }: VersionField, prefix: Prefix): Completion<string> {
   const unresolved = [path.toString()];
-  if (!stored) return { value: version, unresolved };
+  if (stored === undefined || isTooOpen(stored)) return { value: version, unresolved };
   // Another minor is a step forward, a skip or a step back whatever its patch, so the rules can judge it.
   return beginsWith(stored, prefix) ? { value: stored, unresolved } : { value: version };
 }
@@ -44,8 +44,9 @@ export function completeKubernetesVersions(shoot: unknown, { sent, old, cloudPro
   const open = prefixOf(controlPlane.value);
 
   const completePool = (pool: Pool): Completion => {
-    if (pool.pinnedVersion === undefined) return { value: undefined };
     const path = pool.path.child('kubernetes', 'version');
+    // A pool that inherits its version is judged at this path too.
+    if (pool.pinnedVersion === undefined) return { value: undefined, unresolved: old && isTooOpen(old.version) ? [path.toString()] : [] };
     const own = complete({ path, version: pool.pinnedVersion, stored: old?.poolsByName.get(pool.name)?.version });
     if (own.errors || offers.length > 0) return own;
     // Whether the pool is ahead of the control plane depends on the part that is still open.

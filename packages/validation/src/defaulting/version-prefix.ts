@@ -14,6 +14,9 @@ export function prefixOf(version: string): Prefix | 'complete' | 'not-a-number' 
   return isReadable ? wanted.map((part) => (part === '' ? undefined : Number(part))) : 'not-a-number';
 }
 
+/** Whether a version is left so open, like an empty one, that the rules can't compare it. */
+export const isTooOpen = (version: string): boolean => typeof prefixOf(version) !== 'string' && !parseVersion(version).ok;
+
 export function beginsWith(version: string, [major, minor]: Prefix): boolean {
   const parsed = parseVersion(version);
   return parsed.ok && (major === undefined || parsed.value.major === major) && (minor === undefined || parsed.value.minor === minor);

@@ -42,6 +42,7 @@ const section = (entry: unknown, path: FieldPath, name: string, read: Reader): o
 export function readImageVersion(given: unknown, image: string, path: FieldPath, read: Reader, capabilities: Capabilities): ImageVersion {
   const entry = read.object(given, path);
   const version = read.text(entry, path, 'version') ?? '';
+  const { expirationDate, classification, lifecycle } = lifeCycleOf(entry);
   const config = inPlaceConfigOf({
     version,
     inPlaceUpdates: section(entry, path, 'inPlaceUpdates', read),
@@ -54,7 +55,9 @@ export function readImageVersion(given: unknown, image: string, path: FieldPath,
     entry: membersOf(entry),
     inPlace: config.value && { supported: config.value.supported, minimum: config.value.minVersionForUpdate },
     architectures: imageArchitectures(entry, capabilities),
-    ...lifeCycleOf(entry),
+    expirationDate,
+    classification,
+    lifecycle,
     kubeletVersionConstraint: read.text(entry, path, 'kubeletVersionConstraint'),
     conflicts: config.conflicts,
   };
@@ -68,7 +71,7 @@ export const runsKubelet = ({ kubeletVersionConstraint }: ImageVersion, version:
 
 /** The types in the `containerRuntimes` of a `cri` section. */
 export const runtimeTypesOf = (cri: unknown): readonly string[] =>
-  Array.from(entriesOf(memberAt(cri, 'containerRuntimes')), (runtime) => textOf(memberAt(runtime, 'type')) ?? '');
+  entriesOf(memberAt(cri, 'containerRuntimes')).map((runtime) => textOf(memberAt(runtime, 'type')) ?? '');
 
 /** The additional runtimes that a version has for a CRI; undefined if it lacks the CRI. A version that lists none has plain containerd. */
 export function runtimesOf({ entry }: ImageVersion, name: string): readonly string[] | undefined {

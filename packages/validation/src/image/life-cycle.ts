@@ -25,7 +25,7 @@ const timeAt = (parent: unknown, name: string): string | undefined => {
 export const lifeCycleOf = (entry: unknown): Expirable => ({
   expirationDate: timeAt(entry, 'expirationDate'),
   classification: textOf(memberAt(entry, 'classification')),
-  lifecycle: entriesOf(memberAt(entry, 'lifecycle')).map((stage) => ({
+  lifecycle: [...entriesOf(memberAt(entry, 'lifecycle'))].map((stage) => ({
     classification: textOf(memberAt(stage, 'classification')) ?? '',
     start: timeAt(stage, 'startTime'),
   })),
@@ -67,8 +67,6 @@ export function stageOf(version: Expirable, now: number | undefined): string {
   const stage = lifecycle.length === 0 ? classification : (begun.at(-1)?.classification ?? 'unavailable');
   return now === undefined && (stage === 'expired' || stage === 'unavailable') ? 'supported' : stage;
 }
-
-export const isExpired = (version: Expirable, now: number | undefined): boolean => stageOf(version, now) === 'expired';
 
 /** Why new Shoots and pools can't choose a version; undefined if they can. */
 export function whyInactive(version: Expirable, now: number | undefined): 'expired' | 'unreadable-expiry' | 'unavailable' | undefined {

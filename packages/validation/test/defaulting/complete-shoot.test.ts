@@ -139,6 +139,11 @@ describe('an old Shoot that is a manifest', () => {
     },
   );
 
+  it('leaves versions that it omits unresolved without a profile, for inheriting pools too', () => {
+    const part = { version: '', ...noImage };
+    expect(summary(complete(part, shoot(part)))).toBe(' - spec.kubernetes.version? pool.kubernetes.version? pool.machine.image?');
+  });
+
   it('gets the last patch of a minor that is no longer supported', () => {
     expect(completeStoredShoot(shoot({ version: '1.32' }), profile, options).spec.kubernetes.version).toBe('1.32.9');
   });

@@ -16,6 +16,7 @@ describe('the stage of a version, with and without the time', () => {
     [{ expirationDate: new Date(past) }, 'expired', 'supported'],
     [{ expirationDate: new Date(future) }, 'supported', 'supported'],
     [stages({ preview: undefined, supported: new Date(past), expired: new Date(future) }), 'supported', 'preview'],
+    [{ lifecycle: Object.assign([], { 1: { classification: 'preview' } }) }, 'preview', 'preview'],
     [stages({ preview: future }), 'unavailable', 'supported'],
     [stages({ unavailable: undefined, supported: future }), 'unavailable', 'supported'],
     [stages({ supported: 'soon' }), 'unavailable', 'supported'],

@@ -91,6 +91,7 @@ export const volumeOffered: Rule<ProfileAdmission> = {
   },
   check: (admission) => {
     const types = volumeTypesIn(admission);
+    if (!types && !admission.machineTypes.areListed) return [];
     return admission.pools.flatMap((admitted) => {
       const { pool, before } = admitted;
       const type = volumeTypeOf(pool);

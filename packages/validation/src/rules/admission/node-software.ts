@@ -77,6 +77,7 @@ function missingRuntimes({ pool, before, offer, refused }: AdmittedPool): readon
   if (refused || !offer || pool.cri === undefined) return [];
   const [cri, path] = [memberAt(pool.worker, 'cri'), pool.path.child('cri')];
   const offered = runtimesOf(offer, pool.cri);
+  if (offered && memberAt(cri, 'containerRuntimes') === undefined) return [];
   const missing = (at: FieldPath, runtime: string): Finding => invalid(at, runtime, { ...imageParams(pool), runtime });
   const findings = offered
     ? runtimeTypesOf(cri).flatMap((type, index) =>

@@ -1,4 +1,4 @@
-import { regionOf, type ProfileAdmission } from '../../admission/admission-context.js';
+import { regionOf, type AdmittedPool, type ProfileAdmission } from '../../admission/admission-context.js';
 import { zonesOf } from '../../admission/refusals.js';
 import { fieldPath } from '../../field-path.js';
 import { duplicate, forbidden, invalid, notSupported, type Finding, type Rule } from '../../rule.js';
@@ -21,8 +21,7 @@ export const regionOffered: Rule<ProfileAdmission> = {
   },
 };
 
-function refusedZones(pool: Pool, { shoot, regions, zones }: ProfileAdmission): readonly Finding[] {
-  const region = regionOf(shoot);
+function refusedZones(pool: Pool, region: string, { regions, zones }: ProfileAdmission): readonly Finding[] {
   const seen = new Set<string>();
   return zonesOf(pool).flatMap((zone, index) => {
     const [path, params] = [pool.path.child('zones').index(index), { pool: pool.name, region, zone }];
@@ -32,6 +31,11 @@ function refusedZones(pool: Pool, { shoot, regions, zones }: ProfileAdmission): 
     if (zones.size === 0) return [invalid(path, zone, { ...params, problem: 'no-zones' }), ...repeated];
     return [notSupported(path, zone, { ...params, problem: 'unknown', offered: [...zones.keys()] }), ...repeated];
   });
+}
+
+function keepsZones({ pool, before }: AdmittedPool): boolean {
+  const [current, earlier] = [zonesOf(pool), zonesOf(before)];
+  return current.length === earlier.length && current.every((zone, index) => zone === earlier[index]);
 }
 
 /** When a pool's list of zones changes, all of it is checked. */
@@ -46,12 +50,11 @@ export const zonesOffered: Rule<ProfileAdmission> = {
     'V-ADM-14/no-zones': 'the CloudProfile lists no zones for region {region}; remove the zones of this pool',
     'V-ADM-14/repeated': 'zone {zone} is listed more than once; remove this entry',
   },
-  check: (admission) =>
-    admission.pools.flatMap(({ pool, before }) => {
-      const findings = refusedZones(pool, admission);
-      if (findings.length === 0 || regionOf(admission.old) !== regionOf(admission.shoot)) return findings;
-      return semanticallyEqual(zonesOf(before), zonesOf(pool)) ? [] : findings;
-    }),
+  check: (admission) => {
+    const region = regionOf(admission.shoot);
+    const keepsRegion = region === regionOf(admission.old);
+    return admission.pools.filter((each) => !keepsRegion || !keepsZones(each)).flatMap(({ pool }) => refusedZones(pool, region, admission));
+  },
 };
 
 /** The maximums may add up to more: the cluster autoscaler enforces the limit. */
