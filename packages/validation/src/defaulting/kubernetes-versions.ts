@@ -41,7 +41,7 @@ export function completeKubernetesVersions(shoot: unknown, { sent, old, cloudPro
   const offers = kubernetesOffersIn(cloudProfile);
   const complete = (field: VersionField): Completion<string> => completeVersion(field, offers, settings.now);
   const controlPlane = complete({ path: fieldPath('spec', 'kubernetes', 'version'), version: sent.version, stored: old?.version });
-  const open = prefixOf(controlPlane.value);
+  const open = prefixOf(sent.version);
 
   const completePool = (pool: Pool): Completion => {
     const path = pool.path.child('kubernetes', 'version');
@@ -50,7 +50,8 @@ export function completeKubernetesVersions(shoot: unknown, { sent, old, cloudPro
     const own = complete({ path, version: pool.pinnedVersion, stored: old?.poolsByName.get(pool.name)?.version });
     if (own.errors || offers.length > 0) return own;
     // Whether the pool is ahead of the control plane depends on the part that is still open.
-    if (typeof open !== 'string' && beginsWith(own.value, open)) return { ...own, unresolved: [path.toString()] };
+    const isBehind = highestVersion([{ version: own.value }, { version: controlPlane.value }]) !== own.value;
+    if (typeof open !== 'string' && beginsWith(own.value, open) && !isBehind) return { ...own, unresolved: [path.toString()] };
     // The skew between two minors does not depend on the patch, and must not be excused by it.
     const isUnchanged = own.value !== pool.pinnedVersion && controlPlane.value === old?.version;
     const prefix = prefixOf(pool.pinnedVersion);

@@ -66,8 +66,11 @@ export function readImageVersion(given: unknown, image: string, path: FieldPath,
 export const isOfferedFor = ({ architectures }: ImageVersion, architecture: string): boolean =>
   architectures.includes(architecture) || architectures.includes('*');
 
-export const runsKubelet = ({ kubeletVersionConstraint }: ImageVersion, version: string): boolean =>
-  !kubeletVersionConstraint || meetsConstraint(version, kubeletVersionConstraint);
+const prerelease = /^[^+]*\d-\w/;
+
+/** As on the server, a pre-release meets only a constraint that names a pre-release itself. */
+export const runsKubelet = ({ kubeletVersionConstraint: constraint }: ImageVersion, version: string): boolean =>
+  !constraint || (meetsConstraint(version, constraint) && (!prerelease.test(version) || prerelease.test(constraint)));
 
 /** The types in the `containerRuntimes` of a `cri` section. */
 export const runtimeTypesOf = (cri: unknown): readonly string[] =>

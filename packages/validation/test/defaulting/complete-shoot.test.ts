@@ -48,6 +48,12 @@ describe('versions, with and without a CloudProfile', () => {
 
   it.each<[string, ShootPart, string, string]>([
     ['the same minor', { version: '1.33' }, '1.33.10 1.0.0', '1.33.2 1.0.0 spec.kubernetes.version?'],
+    [
+      'a pool ahead of the stored patch',
+      { version: '1.33', ...withPool(pinned('1.33.10')) },
+      '1.33.10 1.0.0',
+      '1.33.10 1.0.0 spec.kubernetes.version? pool.kubernetes.version?',
+    ],
     ['the next minor', { version: '1.34' }, '1.34.1 1.0.0', '1.34 1.0.0'],
     ['no image', noImage, '1.33.2 1.0.0', '1.33.2 1.0.0'],
     ['the same image major', withPool(imageVersion('1')), '1.33.2 1.1.0', '1.33.2 1.0.0 pool.machine.image.version?'],

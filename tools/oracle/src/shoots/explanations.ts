@@ -45,7 +45,7 @@ const exemptions: Readonly<Record<string, (error: string, difference: Difference
   'an omitted nodeCIDRMaskSize is kept, as with kubectl apply': (error, { request, causes }) =>
     error.endsWith('.nodeCIDRMaskSize') &&
     maskSizeOf(request.shoot) === undefined &&
-    causes.some(({ field, detail }) => error.endsWith(field) && detail?.endsWith('immutable')),
+    causes.some(({ field, detail }) => (error.endsWith(field) && detail?.endsWith('immutable')) || detail?.includes('.NodeCIDRMaskSize: ')),
 };
 
 /** The scope and the explanations of `pnpm oracle validation` apply here too. */
@@ -92,6 +92,9 @@ export function explainRefusal(difference: Difference): string | undefined {
   if (ours.step === 'structure') return explainStructure(difference);
   if (ours.step === 'mutation') return explainMutation(difference);
   if (theirs.step === 'validation') return explainValidation(difference);
+  const spec = difference.completed['spec'];
+  const hasRedundant = valueAt(spec, 'addons') || valueAt(spec, 'kubernetes', 'kubeAPIServer', 'enableAnonymousAuthentication') === false;
+  if (ours.step === 'admission' && difference.hasSameSpec && hasRedundant) return 'upstream drops a redundant setting and sees no change';
   const errors = ours.step === undefined && theirs.step === 'admission' ? errorsIfChanged() : undefined;
   const isMigrating = areEqual(theirs.errors, ['Forbidden spec']) && ours.step !== 'validation' && difference.hasSameSpec;
   const isRespelled = isMigrating || (difference.hasSameSpec && errors !== undefined && areEqual(errors, theirs.errors));

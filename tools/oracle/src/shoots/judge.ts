@@ -40,6 +40,15 @@ function errorsIfChanged(request: ShootRequest): readonly string[] {
   return written(ourAnswer({ ...request, shoot }).errors);
 }
 
+/** Between validation and admission, the server drops two settings that only repeat a default. */
+function canonicalSpec(given: object): Json {
+  const spec = structuredClone(given) as Json;
+  const apiServer = objectAt(spec, 'kubernetes', 'kubeAPIServer');
+  if (apiServer['enableAnonymousAuthentication'] === false) delete apiServer['enableAnonymousAuthentication'];
+  if (semanticallyEqual(spec['addons'], { kubernetesDashboard: { enabled: false } })) delete spec['addons'];
+  return spec;
+}
+
 function compareShoots(about: string, ours: unknown, theirs: unknown): Verdict {
   const [left, right] = [completedFields(ours), completedFields(theirs)];
   const [onlyOurs, onlyTheirs] = [left.filter((each) => !right.includes(each)), right.filter((each) => !left.includes(each))];
@@ -62,7 +71,7 @@ export function judgeRequest(
     const rules = new Set(judgement.errors.map(({ rule }) => rule));
     return [same(about, `refused by ${ours.step}`), ...[...rules].map((rule) => same('rules reached', rule))];
   }
-  const hasSameSpec = semanticallyEqual(judgement.shoot.spec, judgement.old?.spec);
+  const hasSameSpec = semanticallyEqual(canonicalSpec(judgement.shoot.spec), judgement.old?.spec);
   const difference = {
     request,
     hasSameSpec,

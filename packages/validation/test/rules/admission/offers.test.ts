@@ -112,6 +112,7 @@ describe('an update', () => {
     ["adds a pool on the Shoot's expired Kubernetes", { version: '1.34.0' }, { version: '1.34.0', ...pools(pinned('1.34.0')) }, ''],
     ['goes to a future image', pools({}), pools(imageVersion('3.0.0')), 'V-ADM-05 pools[0].machine.image unavailable'],
     ['outgrows the image', {}, { version: '1.36.0' }, 'V-ADM-07 pools[0].machine.image'],
+    ['keeps a pre-release under a constraint', { version: '1.33.0-rc.1' }, { version: '1.33.0-rc.1' }, 'V-ADM-07 pools[0].machine.image'],
     ['takes the image along', pools({}), { version: '1.36.0', ...pools(imageVersion('2.0.0')) }, ''],
     ['leaves the pool behind', pools({}), { version: '1.36.0', ...pools(pinned('1.33.2')) }, ''],
     [
