@@ -2,11 +2,12 @@ import type { IntOrString } from '../kinds/meta.js';
 import { longestText } from './longest-text.js';
 import { fail, ok, type Result } from './result.js';
 
-const percent = /^\d+%$/;
+/** Without repetition in the pattern: on megabytes of digits, `\d+` can overflow the stack. */
+const isPercent = (text: string): boolean => text.length > 1 && text.endsWith('%') && text.search(/\D/) === text.length - 1;
 
 /** Whether a value is an integer or a text of digits and `%`. Says nothing about its size. */
 export const isIntOrPercent = (value: unknown): value is IntOrString =>
-  typeof value === 'string' ? percent.test(value) : Number.isSafeInteger(value);
+  typeof value === 'string' ? isPercent(value) : Number.isSafeInteger(value);
 
 /**
  * Resolves an absolute number or a percentage of a total. Integers come back as they are, negative ones too; percentages above 100

@@ -15,7 +15,7 @@ const version = fc
 /** Gardener's order as plain arithmetic. */
 const rank = (numbers: readonly number[], missing = 0): number => [0, 1, 2].reduce((sum, at) => sum * 10_000 + (numbers[at] ?? missing), 0);
 
-const numRuns = Number(process.env['VERSION_PAIRS'] ?? 1_000);
+const numRuns = 100_000;
 
 it(`${numRuns} pairs of versions compare by their numbers, with a range on the right`, () => {
   const wrong = fc.sample(fc.tuple(version, version), { numRuns, seed: 13 }).filter(([a, b]) => {
