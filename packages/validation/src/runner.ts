@@ -35,5 +35,8 @@ export function runRules<Context>(rules: Block<Context>, context: Context, stric
 }
 
 /** Asks several blocks; a decisive complaint ends its own block only. */
-export const runBlocks = <Context>(blocks: readonly Block<Context>[], context: Context, strict: boolean): readonly FieldError[] =>
-  blocks.flatMap((rules) => runRules(rules, context, strict));
+export function runBlocks<Context>(blocks: readonly Block<Context>[], context: Context, strict: boolean): readonly FieldError[] {
+  const errors: FieldError[] = [];
+  for (const rules of blocks) for (const error of runRules(rules, context, strict)) errors.push(error);
+  return errors;
+}

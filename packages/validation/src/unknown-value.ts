@@ -20,8 +20,8 @@ export const membersOf = (value: unknown): Members => (isMembers(value) ? value 
 export function memberAt(value: unknown, ...names: readonly string[]): unknown {
   let current = value;
   for (const name of names) {
-    if (!isMembers(current) || !Object.hasOwn(current, name)) return undefined;
-    current = current[name];
+    if (typeof current !== 'object' || current === null || Array.isArray(current) || !Object.hasOwn(current, name)) return undefined;
+    current = (current as Members)[name];
   }
   return current ?? undefined;
 }

@@ -1,11 +1,12 @@
-import type {
-  CloudProfile,
-  Input,
-  MachineDeployment,
-  NamespacedCloudProfile,
-  OperatingSystemConfig,
-  Shoot,
-  Worker,
+import {
+  requireOptions,
+  type CloudProfile,
+  type Input,
+  type MachineDeployment,
+  type NamespacedCloudProfile,
+  type OperatingSystemConfig,
+  type Shoot,
+  type Worker,
 } from '@gardener-inplace/api';
 import { shootAdmission, type AdmissionRequest } from './admission/admission-context.js';
 import { extensionState } from './extension/extension-context.js';
@@ -65,7 +66,8 @@ export function admitShoot(
   request: Pick<ShootAdmissionRequest, 'operation'> & Input<Omit<ShootAdmissionRequest, 'operation'>>,
   options: ValidationOptions = {},
 ): readonly FieldError[] {
-  const admission = shootAdmission(request ?? {}, options);
+  if (request?.operation !== 'delete') requireOptions('admitShoot', request, [], ['shoot', 'cloudProfile']);
+  const admission = shootAdmission(request, options);
   return runBlocks(admissionRules, admission, admission.settings.strict);
 }
 
@@ -92,7 +94,8 @@ export function validateNamespacedCloudProfile(
   },
   options: ValidationOptions = {},
 ): readonly FieldError[] {
-  const state = namespacedProfileState(request ?? {}, options);
+  requireOptions('validateNamespacedCloudProfile', request, [], ['profile', 'parent']);
+  const state = namespacedProfileState(request, options);
   return runBlocks(namespacedCloudProfileRules, state, state.settings.strict);
 }
 
@@ -118,7 +121,8 @@ export function validateWorkerResource(
   request: { readonly worker: Input<Worker>; readonly old?: Input<Worker> },
   options: ValidationOptions = {},
 ): readonly FieldError[] {
-  const state = extensionState(request?.old, request?.worker, options);
+  requireOptions('validateWorkerResource', request, [], ['worker']);
+  const state = extensionState(request.old, request.worker, options);
   return runBlocks(workerRules, state, state.settings.strict);
 }
 
@@ -131,6 +135,7 @@ export function validateOperatingSystemConfig(
   request: { readonly operatingSystemConfig: Input<OperatingSystemConfig>; readonly old?: Input<OperatingSystemConfig> },
   options: ValidationOptions = {},
 ): readonly FieldError[] {
-  const state = extensionState(request?.old, request?.operatingSystemConfig, options);
+  requireOptions('validateOperatingSystemConfig', request, [], ['operatingSystemConfig']);
+  const state = extensionState(request.old, request.operatingSystemConfig, options);
   return runBlocks(operatingSystemConfigRules, state, state.settings.strict);
 }

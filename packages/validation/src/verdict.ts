@@ -1,8 +1,9 @@
-import { type CloudProfile, type Input, requireTime, type Shoot, toPlain } from '@gardener-inplace/api';
+import { type CloudProfile, type Input, requireOptions, requireTime, type Shoot, toPlain } from '@gardener-inplace/api';
 import { admissionOf, isTouched } from './admission/admission-context.js';
 import { completeShoot, completeStoredShoot } from './defaulting/complete-shoot.js';
 import type { FieldError } from './field-error.js';
 import type { ValidationOptions } from './options.js';
+import { forAnyRelease } from './other-releases.js';
 import { admissionRules } from './rules/admission-rules.js';
 import { shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
 import { knownFeatures } from './rules/shoot/kubernetes-minors.js';
@@ -25,7 +26,7 @@ export interface JudgeShootOptions extends ValidationOptions {
   readonly now: string | Date;
   /** `first` stops after the first step that finds errors, as an API server does. Default: `all`. */
   readonly causes?: 'all' | 'first';
-  /** `ignore` accepts the fields and feature gates of a newer Gardener, for objects that a server has decoded. Default: `error`. */
+  /** `ignore` is for objects that a server has accepted: the fields and values of other Gardener releases pass. Default: `error`. */
   readonly unknownFields?: 'error' | 'ignore';
   /** Whether to fill in what the server would: versions, images, reserved resources, the stored status. Default: true. */
   readonly defaults?: boolean;
@@ -67,15 +68,22 @@ export function judgeShoot(request: ShootRequest, options: JudgeShootOptions): S
     old: toPlain(request.old) ?? undefined,
     cloudProfile: request.cloudProfile ?? undefined,
   } as Objects;
-  const { shoot, old, unresolved, errors: unfilled } = defaults ? withDefaults(given, options) : { ...given, unresolved: [], errors: [] };
-  const checks = checksOf({ ...given, shoot, old }, options);
+  const {
+    shoot,
+    old,
+    unresolved,
+    errors: unfilled,
+  } = defaults ? withDefaults(given, options) : { shoot: given.shoot, old: given.old, unresolved: [], errors: [] };
+  const checks = checksOf({ shoot, old, cloudProfile: given.cloudProfile }, options);
   // A field that could not be filled in would fail every rule about it, for the same cause.
   const open = [...unresolved, ...unfilled.map(({ rule, field }) => (rule === 'M-01' ? `${field}.machine.image` : field))];
   const isKnown = ({ field }: FieldError): boolean => !open.some((path) => field === path || field.startsWith(`${path}.`));
+  const stored = () => (old === undefined ? [] : checksOf({ ...given, shoot: old, old }, options).rules());
+  const rules = () => (unknownFields === 'error' ? [...checks.rules(), ...checks.unknownNames()] : forAnyRelease(checks.rules(), stored));
   const steps = [
-    ['structure', () => checkShootStructure(given.shoot, { unknownFields })],
+    ['structure', () => checkShootStructure(given.shoot, { unknownFields }).filter((error) => !isNewInStatus(error))],
     ['defaults', () => unfilled],
-    ['rules', () => [...checks.rules(), ...(unknownFields === 'error' ? checks.unknownNames() : [])].filter(isKnown)],
+    ['rules', () => rules().filter(isKnown)],
     ['cloudProfile', () => checks.cloudProfile().filter(isKnown)],
   ] as const;
 
@@ -90,6 +98,9 @@ export function judgeShoot(request: ShootRequest, options: JudgeShootOptions): S
   }
   return { allowed: errors.length === 0, errors, refusedBy, shoot, old, unresolved };
 }
+
+/** People don't write a status, so an unknown field there comes from a newer server. */
+const isNewInStatus = ({ field, params }: FieldError): boolean => field.startsWith('status.') && params['name'] !== undefined;
 
 function withDefaults({ shoot, old: manifest, cloudProfile }: Objects, options: ValidationOptions) {
   const old = manifest && completeStoredShoot(manifest, cloudProfile, options);
@@ -121,8 +132,9 @@ export function shootVerdict(
   request: { readonly old?: Input<Shoot>; readonly shoot: Input<Shoot>; readonly cloudProfile: Input<CloudProfile> },
   options: ValidationOptions = {},
 ): readonly FieldError[] {
+  requireOptions('shootVerdict', request, [], ['shoot', 'cloudProfile']);
   const checks = checksOf(
-    { old: request?.old ?? undefined, shoot: request?.shoot, cloudProfile: request?.cloudProfile ?? {} } as Objects,
+    { old: request.old ?? undefined, shoot: request.shoot, cloudProfile: request.cloudProfile ?? {} } as Objects,
     options,
   );
   const errors = checks.rules();

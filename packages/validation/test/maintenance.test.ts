@@ -13,7 +13,7 @@ interface Given {
   readonly kubernetes?: Versions;
   readonly images?: Versions;
   readonly strategy?: string;
-  readonly auto?: boolean;
+  readonly auto?: boolean | null;
   readonly pool?: object;
   readonly shoot?: object;
   readonly at?: string;
@@ -112,6 +112,7 @@ describe('the time of an update', () => {
     ['the window that is open', { kubernetes: patch, at: '2027-01-11T00:10:00Z' }, '2027-01-11T00:10:00Z'],
     ['not in the last 15 minutes of a window', { kubernetes: patch, at: '2027-01-11T00:20:00Z' }, '2027-01-11T23:30:00Z'],
     ['the expiry, without automatic updates', { kubernetes: { ...patch, '1.33.1': inMarch }, auto: false }, '2027-03-31T23:59:59Z'],
+    ['never, if autoUpdate leaves Kubernetes out', { kubernetes: patch, auto: null }, undefined],
     ['never, without either', { kubernetes: patch, auto: false }, undefined],
     ['the window after a preview has ended', { kubernetes: { '1.33.2': { lifecycle } } }, '2027-02-01T23:30:00Z'],
     ['now, on request', { kubernetes: patch, shoot: { metadata: { annotations: { 'gardener.cloud/operation': 'maintain' } } } }, now],

@@ -165,7 +165,7 @@ describe('input of any shape', () => {
     ).toContain('SHAPE-01 spec.provider.workers[0]');
   });
 
-  it('may be a request or options that are not there', () => {
+  it('may be objects or options that are not there, but not a request that names none', () => {
     const nothing = null as never;
     for (const ask of Object.values(questions)) expect(() => ask(nothing, nothing, nothing, nothing)).not.toThrow();
     for (const ask of [
@@ -176,7 +176,8 @@ describe('input of any shape', () => {
       validateWorkerResource,
       validateOperatingSystemConfig,
     ])
-      for (const request of [undefined, null, 'x', 7]) expect(() => ask(request as never, nothing)).not.toThrow();
+      for (const request of [undefined, null, 'x', 7, { cloudprofile: {} }])
+        expect(() => ask(request as never, nothing)).toThrow(/required/);
     expect(() => checkStructure('Shoot', good, nothing)).not.toThrow();
     expect(checkStructure(JSON.parse('{"toString": 1, "valueOf": 1}'), good).map(({ type, field }) => `${type} ${field}`)).toEqual([
       'NotSupported kind',

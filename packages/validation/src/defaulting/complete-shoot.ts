@@ -5,7 +5,7 @@ import { readShoot } from '../shoot/shoot-view.js';
 import { isMembers, memberAt } from '../unknown-value.js';
 import { completeMachines, type Sources } from './default-machine-images.js';
 import { withApiDefaults } from './default-shoot.js';
-import { gathered, withValueAt, type Completion } from './edits.js';
+import { gathered, mapPools, withDefaults, withValueAt, type Completion } from './edits.js';
 import { completeKubernetesVersions } from './kubernetes-versions.js';
 import { deletionPath, prepareForStorage, withProfileReference } from './prepare-for-storage.js';
 import { isFromServer, reserveResources } from './reserved-resources.js';
@@ -21,6 +21,10 @@ export interface CompletedShoot {
    */
   readonly unresolved: readonly string[];
 }
+
+/** The server reads a maximum that is left out as 0. */
+const withMaximum = (shoot: Shoot): Shoot =>
+  mapPools(shoot, (pool) => (memberAt(pool, 'minimum') ? withDefaults(pool, { maximum: 0 }) : pool)) as Shoot;
 
 /** Gardener's mutating admission plugins, in their order. */
 function mutate(shoot: unknown, sources: Sources): Required<Completion> {
@@ -46,7 +50,7 @@ export function completeShoot(
   const settings = settingsOf(options);
   if (!isMembers(memberAt(request.shoot, 'spec'))) return { shoot: request.shoot, errors: [], unresolved: [] };
   const old = request.old ? readShoot(request.old, settings.vocabulary) : undefined;
-  const defaulted = withApiDefaults(request.shoot, old?.object);
+  const defaulted = withApiDefaults(withMaximum(request.shoot), old?.object);
   const shoot = old ? defaulted : withValueAt(defaulted, deletionPath, undefined);
   const sent = readShoot(shoot, settings.vocabulary);
   const { value, errors, unresolved } = mutate(shoot, { sent, old, cloudProfile: request.cloudProfile ?? undefined, settings });

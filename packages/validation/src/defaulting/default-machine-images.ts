@@ -1,4 +1,4 @@
-import { toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
+import { requireOptions, toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
 import type { FieldError } from '../field-error.js';
 import { readImageCatalog, type Image } from '../image/image-catalog.js';
 import { machineTypesIn, type MachineType, type MachineTypes } from '../image/machine-types.js';
@@ -116,10 +116,10 @@ export function defaultMachineImages(
   options: ValidationOptions = {},
 ): DefaultedImages {
   const settings = settingsOf(options);
-  const given: Partial<typeof request> = request ?? {};
-  const sent = readShoot(given.shoot, settings.vocabulary);
-  if (sent.isInDeletion || sent.pools.length === 0) return { shoot: toPlain<Shoot>(given.shoot as Shoot), errors: [] };
-  const old = given.old ? readShoot(given.old, settings.vocabulary) : undefined;
-  const { value, errors } = completeMachines(given.shoot, { sent, old, cloudProfile: given.cloudProfile ?? {}, settings });
+  requireOptions('defaultMachineImages', request, [], ['shoot', 'cloudProfile']);
+  const sent = readShoot(request.shoot, settings.vocabulary);
+  if (sent.isInDeletion || sent.pools.length === 0) return { shoot: toPlain<Shoot>(request.shoot), errors: [] };
+  const old = request.old ? readShoot(request.old, settings.vocabulary) : undefined;
+  const { value, errors } = completeMachines(request.shoot, { sent, old, cloudProfile: request.cloudProfile ?? {}, settings });
   return { shoot: toPlain<Shoot>(value as Shoot), errors };
 }

@@ -3,7 +3,7 @@ import { parseVersion, type Version } from '@gardener-inplace/api';
 /** The major and minor that a version must have; undefined is any. */
 export type Prefix = readonly (number | undefined)[];
 
-const digits = /^\d+$/;
+const digits = /^\d{1,1000}$/;
 
 /** Three parts are complete and two name a minor. One names a major, and in Gardener so do four and more. An empty part names nothing. */
 export function prefixOf(version: string): Prefix | 'complete' | 'not-a-number' {

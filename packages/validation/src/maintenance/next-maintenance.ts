@@ -3,15 +3,15 @@ import { completeStoredShoot } from '../defaulting/complete-shoot.js';
 import { withValueAt } from '../defaulting/edits.js';
 import type { FieldError } from '../field-error.js';
 import { type ImageCatalog, readImageCatalog } from '../image/image-catalog.js';
-import { type ImageVersion, isOfferedFor, runsKubelet, runtimesOf } from '../image/image-version.js';
+import { type ImageVersion, isOfferedFor, runsKubelet, runtimesOf, runtimeTypesOf } from '../image/image-version.js';
 import { isReachableFrom, isUsableInPlace } from '../image/in-place-support.js';
 import { instantOf } from '../image/life-cycle.js';
-import { byName, type MachineType, machineTypesIn } from '../image/machine-types.js';
+import { byName, type MachineTypes, machineTypesIn } from '../image/machine-types.js';
 import { immediateOperations } from '../shoot/operations.js';
 import type { Pool } from '../shoot/pool.js';
 import { isUnmanaged } from '../shoot/self-hosted.js';
 import { readShoot, type ShootView } from '../shoot/shoot-view.js';
-import { entriesOf, memberAt, textOf } from '../unknown-value.js';
+import { memberAt, membersOf, textOf } from '../unknown-value.js';
 import { judgeShoot } from '../verdict.js';
 import { type Choice, chooseVersion, isHigher, type MaintenanceReason } from './version-choice.js';
 import { type Window, windowFrom } from './window.js';
@@ -109,10 +109,13 @@ const datesIn = ({ kubernetes, versions }: ImageCatalog): readonly number[] =>
 
 /** One maintenance: its choices in the order of `versionsOf`, and the Shoot with them applied. */
 function maintain(shoot: ShootView, cloudProfile: CloudProfile, catalog: ImageCatalog, time: number) {
-  const isAutomatic = (name: string): boolean => memberAt(shoot.spec, 'maintenance', 'autoUpdate', name) !== false;
+  // In an autoUpdate section that is given, an omitted kubernetesVersion is false and an omitted machineImageVersion is true.
+  const automatic = membersOf(memberAt(shoot.spec, 'maintenance', 'autoUpdate'));
   const [types, images] = [machineTypesIn(cloudProfile), byName(memberAt(cloudProfile, 'spec', 'machineImages'))];
   const kubernetes = (version: string): Choice | undefined =>
-    chooseVersion(version, catalog.kubernetes, { strategy: 'kubernetes', autoUpdate: isAutomatic('kubernetesVersion'), time });
+    catalog.kubernetes.length === 0
+      ? undefined
+      : chooseVersion(version, catalog.kubernetes, { strategy: 'kubernetes', autoUpdate: automatic['kubernetesVersion'] === true, time });
   const controlPlane = kubernetes(shoot.version);
   const ceiling = controlPlane?.to ?? shoot.version;
   const pinned = (version: string): Choice | undefined => {
@@ -122,9 +125,9 @@ function maintain(shoot: ShootView, cloudProfile: CloudProfile, catalog: ImageCa
   };
   const image = (pool: Pool): Choice | undefined => {
     const { name = '', version = '' } = pool.image ?? {};
-    const offers = catalog.versions.filter((offer) => offer.image === name && fits(offer, pool, types.find(pool.machineType)));
+    const offers = catalog.versions.filter((offer) => offer.image === name && fits(offer, pool, types));
     const strategy = textOf(memberAt(images.get(name), 'updateStrategy')) ?? 'major';
-    return chooseVersion(version, offers, { strategy, autoUpdate: isAutomatic('machineImageVersion'), time });
+    return chooseVersion(version, offers, { strategy, autoUpdate: automatic['machineImageVersion'] !== false, time });
   };
   const hasImages = !isUnmanaged(shoot);
   const pools = shoot.pools.map((pool) => {
@@ -147,13 +150,13 @@ const applied = (object: unknown, path: readonly string[], choice: Choice | unde
   choice?.to === undefined ? object : withValueAt(object, path, choice.to);
 
 /** Gardener: `FilterMachineImageVersions`. */
-function fits(offer: ImageVersion, pool: Pool, type: MachineType | undefined): boolean {
+function fits(offer: ImageVersion, pool: Pool, types: MachineTypes): boolean {
   const current = pool.image?.version ?? '';
   const runtimes = runtimesOf(offer, pool.cri ?? 'containerd');
-  const wanted = entriesOf(memberAt(pool.worker, 'cri', 'containerRuntimes')).map((runtime) => textOf(memberAt(runtime, 'type')) ?? '');
+  const wanted = runtimeTypesOf(memberAt(pool.worker, 'cri'));
   return (
     isOfferedFor(offer, pool.architecture ?? 'amd64') &&
-    (type?.canRun(offer) ?? true) &&
+    (types.find(pool.machineType)?.canRun(offer) ?? !types.areListed) &&
     runtimes !== undefined &&
     wanted.every((runtime) => runtimes.includes(runtime)) &&
     runsKubelet(offer, pool.version) &&
@@ -161,8 +164,11 @@ function fits(offer: ImageVersion, pool: Pool, type: MachineType | undefined): b
   );
 }
 
-/** Only errors about versions and pools count: maintenance itself removes the fields and gates that a new minor no longer takes. */
+/** What maintenance itself removes or migrates when a new minor no longer takes it. */
+const migrated =
+  /^metadata|featureGates|admissionPlugins|secretBindingName|cloudProfileName|addons|secretName|Anonymous|watchCacheSizes|kubeMaxPDVols/;
+
 function refusals(old: unknown, shoot: unknown, cloudProfile: CloudProfile, time: number): readonly FieldError[] {
   const { errors } = judgeShoot({ old, shoot, cloudProfile }, { now: new Date(time), unknownFields: 'ignore', defaults: false });
-  return errors.filter(({ field }) => /^spec\.(provider\.workers|kubernetes\.version)/.test(field) && !field.includes('featureGates'));
+  return errors.filter(({ field }) => !migrated.test(field));
 }

@@ -1,6 +1,6 @@
 import { compareVersions, isVersionLowerThan, skipsMinor } from '@gardener-inplace/api';
 import type { ImageCatalog } from '../image/image-catalog.js';
-import { runsKubelet } from '../image/image-version.js';
+import { runsKubelet, type ImageVersion } from '../image/image-version.js';
 import { isReachableFrom } from '../image/in-place-support.js';
 import type { Expirable } from '../image/life-cycle.js';
 import type { PoolVersions } from './update-path.js';
@@ -42,6 +42,11 @@ export function kubernetesBroken(from: string, to: string, { target, catalog, st
   return broken;
 }
 
+function needsOf({ inPlace }: ImageVersion): string {
+  if (!inPlace?.supported) return 'it does not support in-place updates';
+  return inPlace.minimum === undefined ? 'it has no minVersionForUpdate' : `it needs ${inPlace.minimum} or later`;
+}
+
 /** What is wrong with a step to another image version. */
 export function imageBroken(
   from: PoolVersions['image'],
@@ -58,7 +63,10 @@ export function imageBroken(
   const isBack = holds(lower);
   if (isBack) broken.push({ rule: 'V-SHOOT-15', detail: `the image cannot go back from ${from.version} to ${to.version}` });
   if (!isReachableFrom(offer, from.version))
-    broken.push({ rule: 'V-ADM-03', detail: `image version ${to.version} cannot be reached in place from ${from.version}` });
+    broken.push({
+      rule: 'V-ADM-03',
+      detail: `image version ${to.version} cannot be reached in place from ${from.version}: ${needsOf(offer)}`,
+    });
   const stage = stageOf(offer);
   if (stage === 'unavailable') broken.push({ rule: 'V-ADM-05', detail: `image version ${to.version} is not available yet` });
   if (isBack && stage === 'expired') broken.push({ rule: 'V-ADM-05', detail: `image version ${to.version} has expired` });

@@ -1,4 +1,5 @@
 import type { Input } from '@gardener-inplace/api';
+import { beginsWith, highestVersion, prefixOf } from '../defaulting/version-prefix.js';
 import { readImageCatalog, type ImageCatalog } from '../image/image-catalog.js';
 import { stageOf, type Expirable } from '../image/life-cycle.js';
 import { settingsOf } from '../options.js';
@@ -73,12 +74,25 @@ function versionsOf(given: unknown, end: 'current' | 'target', catalog: ImageCat
   };
 }
 
+/** A target such as `1.35` means the highest version that begins so, a supported one if there is any. */
+function completed(version: string, offers: readonly (Expirable & { readonly version: string })[], now: number | undefined): string {
+  const prefix = /^\d{1,15}(\.\d{1,15})?$/.test(version) ? prefixOf(version) : 'complete';
+  if (typeof prefix === 'string' || offers.some((offer) => offer.version === version)) return version;
+  const fitting = offers.filter((offer) => beginsWith(offer.version, prefix));
+  return highestVersion(fitting.filter((offer) => stageOf(offer, now) === 'supported')) ?? highestVersion(fitting) ?? version;
+}
+
 function contextOf(request: Input<UpdatePathRequest>): PathContext & { readonly current: PoolVersions } {
   const given: Partial<typeof request> = request ?? {};
   const { now } = settingsOf(given.now === undefined ? {} : { now: given.now });
   const catalog = readImageCatalog(given.cloudProfile, { vocabulary: 'shipped' });
-  const [current, target] = [versionsOf(given.current, 'current', catalog), versionsOf(given.target, 'target', catalog)];
+  const [current, typed] = [versionsOf(given.current, 'current', catalog), versionsOf(given.target, 'target', catalog)];
   if (given.cloudProfile === undefined || given.cloudProfile === null) throw missing('cloudProfile');
+  const images = catalog.versions.filter(({ image }) => image === typed.image.name);
+  const target = {
+    kubernetes: typed.kubernetes === current.kubernetes ? typed.kubernetes : completed(typed.kubernetes, catalog.kubernetes, now),
+    image: isSameImage(typed.image, current.image) ? typed.image : { ...typed.image, version: completed(typed.image.version, images, now) },
+  };
   // Every pair of versions is compared, so the dates of each are parsed only once.
   const stages = new Map<Expirable, string>([...catalog.kubernetes, ...catalog.versions].map((offer) => [offer, stageOf(offer, now)]));
   return { current, target, catalog, stageOf: (offer) => stages.get(offer) ?? stageOf(offer, now), apiServers: textsOf(given.apiServers) };

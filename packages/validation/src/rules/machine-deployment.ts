@@ -31,7 +31,7 @@ export const knownStrategy: Rule<MachineDeploymentState> = {
 /** The number of machines that a bound means; NaN if it is neither a number nor a percentage. */
 const machinesOf = (given: unknown, total: unknown): number => {
   if (typeof given === 'number') return given;
-  if (typeof given !== 'string' || !/^[+-]?\d+%$/.test(given)) return Number.NaN;
+  if (typeof given !== 'string' || !/^[+-]?\d{1,1000}%$/.test(given)) return Number.NaN;
   return Math.ceil((Number.parseFloat(given) * (typeof total === 'number' ? total : 0)) / 100);
 };
 

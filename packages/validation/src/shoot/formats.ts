@@ -48,7 +48,8 @@ const base64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/
 
 /** Whether the first PEM block is a certificate that is as long as it declares. Its fields are not decoded. */
 export function isPemCertificate(text: string): boolean {
-  const block = text.slice(text.search(/^-----BEGIN /m));
+  // The length of a certificate is read from two bytes, so a longer block can't match.
+  const block = text.slice(text.search(/^-----BEGIN /m)).slice(0, 200_000);
   const body = /^-----BEGIN CERTIFICATE-----[ \t\r]*\n([^-]*)\n-----END CERTIFICATE-----/.exec(block)?.[1]?.replace(/\s/g, '') ?? '';
   if (body.length % 4 !== 0 || !/^MI[A-Za-z\d+/]+={0,2}$/.test(body)) return false;
   // The first four bytes: 30 82 and a length of two bytes, or 30 81 and a length of one.

@@ -18,7 +18,7 @@ export function secondsOf(value: unknown): number {
 
 /** Whether a value is a quantity of zero or more. The server reads one without digits, such as `Mi`, as zero. */
 export function isAmount(value: unknown): boolean {
-  if (typeof value === 'string' && /^(?=.)(?:\d+|[+-]?\.?)(?:[numkMGTPE]|[KMGT]i)?$/.test(value)) return true;
+  if (typeof value === 'string' && /^(?=.)(?:\d{1,1000}|[+-]?\.?)(?:[numkMGTPE]|[KMGT]i)?$/.test(value)) return true;
   const quantity = parseQuantity(value as string);
   return quantity.ok && quantity.value.nano >= 0n;
 }

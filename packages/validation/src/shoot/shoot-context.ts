@@ -44,8 +44,12 @@ export function shootState(shoot: unknown, options: ValidationOptions): ShootSta
 export function shootUpdate(old: unknown, shoot: unknown, options: ValidationOptions): ShootUpdate {
   const settings = settingsOf(options);
   const [before, after] = [readShoot(old, settings.vocabulary), readShoot(shoot, settings.vocabulary)];
+  const { defects, contradictions } = stateOf(after, settings);
   return {
-    ...stateOf(after, settings),
+    shoot: after,
+    settings,
+    defects,
+    contradictions,
     old: before,
     pairs: after.pools.map((pool) => ({ pool, before: before.poolsByName.get(pool.name) })),
   };

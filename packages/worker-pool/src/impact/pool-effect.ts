@@ -2,6 +2,7 @@ import { isInPlace, isManualInPlace, type Shoot, type ShootWorker, type ValueErr
 import { semanticallyEqual } from '@gardener-inplace/validation';
 import { atOnceChanges } from './at-once-changes.js';
 import { hashTriggers, unreachedChanges, type PlacedPool } from './hash-triggers.js';
+import { shrinkingChanges } from './shrinking.js';
 import { trigger, type Trigger } from './trigger.js';
 
 /** `undecided`: a version, time or quantity can't be parsed, so that the pool has no hash. */
@@ -18,7 +19,9 @@ export interface PoolEffect {
   readonly unreached: readonly Trigger[];
   /** Paths of changed fields whose effect depends on the provider extension, which may replace the machines. Absent if there are none. */
   readonly providerDecides?: readonly string[];
-  /** Whether machines will be drained; of an `inPlaceManual` pool, once a person selects them. */
+  /** Paths of changes that delete machines which no longer fit: a lower maximum, other zones, hibernation. Absent if there are none. */
+  readonly shrinks?: readonly string[];
+  /** Whether machines will be drained for the update; of an `inPlaceManual` pool, once a person selects them. */
   readonly drains: boolean;
   /** Only with `undecided`. */
   readonly error?: ValueError;
@@ -53,7 +56,12 @@ export function changedPool(
     ...operationTriggers,
   ];
   const providerDecides = providerData && !isInPlace(after.pool.updateStrategy) ? [] : providerChanges(before, after);
-  const rest = { unreached: unreached.value, ...(providerDecides.length > 0 && { providerDecides }) };
+  const shrinks = shrinkingChanges(before, after);
+  const rest = {
+    unreached: unreached.value,
+    ...(shrinks.length > 0 && { shrinks }),
+    ...(providerDecides.length > 0 && { providerDecides }),
+  };
   if (triggers.length === 0) return { fate: 'untouched', triggers, atOnce: atOnceChanges(before, after), ...rest, drains: false };
   return { fate: fateOf(after.pool), triggers, atOnce: [], ...rest, drains: hasMachines(before.pool) };
 }
@@ -61,6 +69,7 @@ export function changedPool(
 /** Fields that Gardener leaves out of a pool's hash and extensions add to it; for AWS see `ComputeAdditionalHashDataV2`. */
 const providerFields: Readonly<Record<string, (pool: ShootWorker) => object>> = {
   providerConfig: ({ providerConfig }) => ({ providerConfig }),
+  'machine.image.providerConfig': ({ machine }) => ({ providerConfig: machine?.image?.providerConfig }),
   dataVolumes: ({ dataVolumes }) => ({ dataVolumes }),
   'volume.encrypted': ({ volume }) => ({ encrypted: volume?.encrypted }),
 };

@@ -26,6 +26,7 @@ export interface ShootReview extends ShootJudgement {
  * @throws TypeError if `shoot` or `now` is missing, or `now` is not a time. Never because of what the objects hold.
  */
 export function reviewShoot(request: ShootRequest, options: ReviewShootOptions): ShootReview {
-  const judgement = judgeShoot(request, options);
-  return { ...judgement, impact: (errors = judgement.errors) => impactOf(judgement.old, judgement.shoot, errors, options.providerData) };
+  const { allowed, errors, refusedBy, shoot, old, unresolved } = judgeShoot(request, options);
+  const impact: ShootReview['impact'] = (verdict = errors) => impactOf(old, shoot, verdict, options.providerData);
+  return { allowed, errors, refusedBy, shoot, old, unresolved, impact };
 }

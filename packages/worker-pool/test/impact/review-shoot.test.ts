@@ -31,6 +31,12 @@ describe('reviewShoot', () => {
     ['a value of the wrong type', shootWith({ version: 1.34 }), 'structure', 'structure'],
     ['a version that is not offered', shootWith({ version: '1.34.9' }), 'cloudProfile', 'cloudProfile'],
     ['a patch that is left to the server', shootWith({ version: '1.34' }), undefined, 'cloudProfile'],
+    ['a value of a newer Gardener', shootWith({ kubelet: { cpuManagerPolicy: 'dynamic' } }), 'rules', undefined],
+    ['an unknown strategy', shootWith({}, { updateStrategy: 'Later' }), 'structure', 'rules'],
+    ['an unknown field of the status', { ...shootWith(), status: { newFeature: true } }, undefined, undefined],
+    ['a minimum without a maximum', shootWith({}, { maximum: undefined }), 'rules', undefined],
+    ['a kubelet setting that was removed', shootWith({ kubelet: { systemReserved: { cpu: '1' } } }), 'rules', undefined],
+    ['a field that was removed', shootWith({ kubeAPIServer: { oidcConfig: {} } }), 'rules', undefined],
     ['no object', null, 'structure', 'structure'],
   ])('judges %s in a file and in a webhook', (_, shoot, ofFile, ofWebhook) => {
     expect([review(shoot).refusedBy, review(shoot, webhook).refusedBy]).toEqual([ofFile, ofWebhook]);
@@ -41,6 +47,24 @@ describe('reviewShoot', () => {
       review(shootWith({ version: '1.34.9' }, { maxSurge: -1 }), options).errors.map(({ field }) => field);
     expect(fields(file)).toEqual(['spec.provider.workers[0].maxSurge', 'spec.kubernetes.version']);
     expect(fields(webhook)).toEqual(['spec.provider.workers[0].maxSurge']);
+  });
+
+  it('lets a webhook pass a setting that an older Gardener stored, but not a new one', () => {
+    const old = shootWith({}, { priority: -5 });
+    const shoot = shootWith({ version: '1.34.2' }, { priority: -5 });
+    expect([reviewShoot({ old, shoot }, webhook).allowed, review(shoot, webhook).allowed]).toEqual([true, false]);
+  });
+
+  it.each([
+    [{ maximum: 3 }, 'maximum'],
+    [{ zones: ['a', 'b', 'c'] }, 'zones'],
+    [{ zones: ['b', 'a'] }, 'zones'],
+    [{ zones: ['a'] }, 'zones'],
+    [{ zones: ['a', 'b', 'c'], maximum: 6 }, undefined],
+  ])('says whether %j deletes machines of a pool with 4 in two zones', (change, field) => {
+    const pool = { zones: ['a', 'b'], maximum: 4 };
+    const { impact } = reviewShoot({ old: shootWith({}, pool), shoot: shootWith({}, { ...pool, ...change }) }, file);
+    expect(impact().pools[0]?.shrinks).toEqual(field && [`spec.provider.workers[0].${field}`]);
   });
 
   it('leaves open what only a CloudProfile could tell', () => {

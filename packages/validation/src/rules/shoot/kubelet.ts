@@ -1,5 +1,6 @@
 import { fieldPath, type FieldPath } from '../../field-path.js';
 import { forbidden, invalid, type Rule } from '../../rule.js';
+import { newestMinor } from '../../shoot/feature-history.generated.js';
 import { collect, numberAt, oneOf, type Findings } from '../../shoot/findings.js';
 import { isImageName } from '../../shoot/formats.js';
 import { inKubelets } from '../../shoot/kubelets.js';
@@ -37,7 +38,7 @@ const sections: readonly (readonly [string, Limits])[] = [
 const thresholdFindings = (thresholds: unknown, path: FieldPath): Findings =>
   collect(signals, (signal) => {
     const value = textOf(memberAt(thresholds, signal));
-    if (value === undefined || /^0*(?:\d?\d|100)%$/.test(value) || isAmount(value)) return [];
+    if (value === undefined || /^0{0,1000}(?:\d?\d|100)%$/.test(value) || isAmount(value)) return [];
     return [invalid(path.child(spelledInErrors(signal)), value, { problem: 'threshold' })];
   });
 
@@ -81,10 +82,12 @@ export const kubeletSwap: Rule<ShootState> = {
     'V-SHOOT-50/unknown': '"{value}" is not supported: use one of {supported}',
   },
   check: ({ shoot }) =>
-    inKubelets(shoot, (kubelet, parent) => {
+    inKubelets(shoot, (kubelet, parent, version) => {
       if (memberAt(kubelet, 'memorySwap') === undefined) return [];
       const [behavior, path] = [memberAt(kubelet, 'memorySwap', 'swapBehavior'), parent.child('memorySwap')];
-      const lacksGate = behavior !== undefined && memberAt(kubelet, 'featureGates', 'NodeSwap') !== true;
+      // The gate is locked, so a later minor may no longer have it.
+      const lacksGate =
+        behavior !== undefined && !(minorOf(version) > newestMinor) && memberAt(kubelet, 'featureGates', 'NodeSwap') !== true;
       return [
         ...(memberAt(kubelet, 'failSwapOn') === true ? [forbidden(path, undefined, { problem: 'off' })] : []),
         ...(lacksGate ? [forbidden(path, undefined, { problem: 'gate' })] : []),
@@ -113,7 +116,7 @@ const allowlistFindings = (kubelet: unknown, parent: FieldPath): Findings => {
   if (allowlist === undefined) return [];
   if (memberAt(kubelet, policyField) !== 'NeverVerifyAllowlistedImages') return [forbidden(path, undefined, { problem: 'policy' })];
   return collect(entriesOf(allowlist), (entry, index) =>
-    typeof entry !== 'string' || /^(?!\s)[^*]+\/\*$/.test(entry) || isImageName(entry)
+    typeof entry !== 'string' || /^(?!\s)[^*]{1,1000}\/\*$/.test(entry) || isImageName(entry)
       ? []
       : [invalid(path.index(index), entry, { problem: 'pattern' })],
   );

@@ -139,17 +139,43 @@ export const featuresOfMinor: Rule<ShootState> = {
     }),
 };
 
+/** Fields that only older Gardener releases know, each with the minor from which those refuse it too. */
+const removedFields = [
+  ['kubeAPIServer', 'oidcConfig', 32, 'structuredAuthentication'],
+  ['kubeControllerManager', 'podEvictionTimeout', 33, "the API server's default toleration seconds"],
+  ['clusterAutoscaler', 'maxEmptyBulkDelete', 33, 'maxScaleDownParallelism'],
+] as const;
+
+const removedSettings = (shoot: ShootView): Findings => [
+  ...collect(removedFields, ([component, name, minor, successor]) =>
+    minorOf(shoot.version) >= minor && memberAt(shoot.spec, 'kubernetes', component, name) !== undefined
+      ? [gone(`kubernetes.${component}.${name}`, minor, successor)]
+      : [],
+  ),
+  ...inKubelets(shoot, (kubelet, path, version) =>
+    minorOf(version) >= 31 && memberAt(kubelet, 'systemReserved') !== undefined
+      ? [forbidden(path.child('systemReserved'), undefined, { problem: 'replaced', minor: '1.31', successor: 'kubeReserved' })]
+      : [],
+  ),
+];
+
 /** For people's files, where an unknown name is a typo. In a webhook it may come from a newer Gardener. */
 export const knownFeatures: Rule<ShootState> = {
   id: 'V-SHOOT-63',
-  sentence: 'Feature gates, admission plugins and the APIs in runtimeConfig are spelled correctly.',
-  condition: 'Invalid for an unknown name. Only judgeShoot asks this, and only when it refuses unknown fields.',
+  sentence: 'Feature gates, admission plugins and the APIs in runtimeConfig are spelled correctly, and no removed field is set.',
+  condition:
+    'Invalid for an unknown name, Forbidden for a removed field. Only judgeShoot asks this, and only when it refuses unknown fields.',
   exceptions: 'Unknown minors.',
   source: 'ValidateFeatureGates, ValidateAdmissionPlugins, ValidateAPIGroupVersions',
-  messages: { 'V-SHOOT-63': '"{name}" is not known in Kubernetes {minor}: check its spelling and letter case, or remove it' },
-  check: ({ shoot }) =>
-    inFeatures(shoot, (feature) => {
+  messages: {
+    'V-SHOOT-63': '"{name}" is not known in Kubernetes {minor}: check its spelling and letter case, or remove it',
+    'V-SHOOT-63/replaced': 'is not supported from Kubernetes {minor} on: use {successor}',
+  },
+  check: ({ shoot }) => [
+    ...removedSettings(shoot),
+    ...inFeatures(shoot, (feature) => {
       const { table, name, path, minor } = feature;
       return historyOf(feature) || lists(alwaysSupported[table], name) ? [] : [invalid(path, name, { name, minor: `1.${minor}` })];
     }),
+  ],
 };

@@ -80,7 +80,8 @@ export const knownContainerRuntime: Rule<ShootState> = {
 
 const volumeFindings = (volume: unknown, name: unknown, path: FieldPath, pool: string): Findings => {
   const size = memberAt(volume, 'size') ?? '';
-  const ofSize = typeof size === 'string' && /^\d+Gi$/.test(size) ? [] : [invalid(path.child('size'), size, { problem: 'size', pool })];
+  const ofSize =
+    typeof size === 'string' && /^\d{1,1000}Gi$/.test(size) ? [] : [invalid(path.child('size'), size, { problem: 'size', pool })];
   if (typeof name !== 'string' || (name.length <= 15 && isDnsLabel(name))) return ofSize;
   return [(name === '' ? required : invalid)(path.child('name'), name, { problem: 'name', pool }), ...ofSize];
 };
