@@ -6,7 +6,7 @@ const { version } = JSON.parse(readFileSync(new URL('../package.json', import.me
 
 const interrupted = new AbortController();
 // A handler would wait for a computation or for stdin, so commands with nothing to finish keep the default and end at once.
-const endsAtOnce = ['validate', 'path', 'impact', 'next'].includes(process.argv[2] ?? '');
+const endsAtOnce = ['validate', 'path', 'impact', 'next'].includes(process.argv[2] ?? '') || process.argv.includes('-');
 // A second Ctrl-C ends the process at once, as without us.
 for (const name of endsAtOnce ? [] : ['SIGINT', 'SIGTERM']) process.once(name, () => interrupted.abort());
 // A reader that has seen enough, such as `head`, is no failure.

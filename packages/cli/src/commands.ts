@@ -18,7 +18,7 @@ export const commands: readonly Command[] = [
     summary: 'whether objects may be created, or become what a file says',
     about:
       'Checks field names and types, versions, pools, images, kubelet settings and rotations, offline. --old checks an update, --cloudprofile what is offered.',
-    flags: ['filename', 'old', ...rules],
+    flags: ['filename', 'old', 'namespace', ...rules],
     example: 'kubectl inplace validate -f new.yaml --old shoot.yaml --cloudprofile cloudprofile.yaml',
     exitCodes: { 1: 'an object is not valid' },
     load: () => import('./commands/validate.js'),

@@ -10,7 +10,8 @@ import { tell } from '../output/harmless.js';
 import { formatOf, print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
 import { readProfiles } from '../shoots/profiles.js';
-import { chooseShoot, earlierShoot, withoutProfile } from '../shoots/shoot-files.js';
+import { assumedVersions, chooseShoot, earlierShoot, versionsIn, withoutProfile } from '../shoots/shoot-files.js';
+import { nameOf } from '../validation/identity.js';
 import { ruleOptions } from '../validation/rule-options.js';
 
 /** What changing a Shoot causes, pool by pool; exit code 1 where the change is not allowed. */
@@ -34,7 +35,10 @@ async function fromFiles(call: Call, objects: readonly FileObject[], options: Ju
   const old = typedWithWarning<Shoot>(call, earlierShoot(call, await readObjects(call, required(call, 'old')), manifest), 'Shoot');
   const shoot = typed<Shoot>(manifest, 'Shoot');
   const cloudProfile = (await readProfiles(call, objects)).ofShoot(manifest.value);
-  const { impact, unresolved } = reviewShoot({ old, shoot, cloudProfile }, options);
+  const { impact, unresolved, old: completed } = reviewShoot({ old, shoot, cloudProfile }, options);
+  const assumed = assumedVersions(old, versionsIn(completed));
+  if (assumed !== undefined) tell(call.stderr, `note: ${assumed}`);
+  if (nameOf(old) !== nameOf(shoot)) tell(call.stderr, `warning: comparing two different Shoots, ${nameOf(old)} and ${nameOf(shoot)}`);
   if (cloudProfile === undefined) tell(call.stderr, `note: ${withoutProfile(unresolved)}`);
   return impact();
 }
@@ -54,18 +58,23 @@ async function fromServer(call: Call, objects: readonly FileObject[], options: J
 }
 
 function blocksOf({ pools, errors }: ShootImpact, isWide: boolean): readonly Block[] {
+  const concernsAll = errors.length > pools.flatMap(({ blockedBy }) => blockedBy).length;
   const rows = pools.map((pool) => [
     pool.pool,
     pool.fate,
     String(pool.drains),
-    String(pool.blockedBy.length === 0),
+    String(pool.blockedBy.length === 0 && !concernsAll),
     reasonOf(pool, isWide ? detailed : brief),
   ]);
   const impact = table(['NAME', 'FATE', 'DRAINS', 'ALLOWED', 'BECAUSE'], rows);
   const open = pools.flatMap(({ pool, providerDecides = [] }) => providerDecides.map((path) => `  pool ${pool}: ${path}`));
   const reasons = errors.map(({ field, detail, rule }) => `  ${field}: ${detail} (${rule})`);
+  const shrinking = pools.flatMap(({ pool, shrinks = [] }) => shrinks.map((path) => `  pool ${pool}: ${path}`));
+  // A misspelt field reads as absent, so the table would show effects that the author never meant.
+  if (errors.some(({ rule }) => rule === 'STRUCTURE-01')) return section('The change is not allowed:', reasons);
   return [
     impact,
+    ...section('Machines that no longer fit these settings are deleted, in in-place pools too:', shrinking),
     ...section(
       'The provider extension decides about these changes. It may replace the machines, or refuse them in an in-place pool:',
       open,
@@ -74,9 +83,9 @@ function blocksOf({ pools, errors }: ShootImpact, isWide: boolean): readonly Blo
   ];
 }
 
-function reasonOf({ triggers, atOnce, error, providerDecides }: PoolImpact, show: (trigger: Trigger) => string): string {
+function reasonOf({ triggers, atOnce, error, providerDecides, shrinks }: PoolImpact, show: (trigger: Trigger) => string): string {
   if (error !== undefined) return `${error.detail} (${error.code})`;
-  const open = providerDecides === undefined ? [] : ['the provider extension decides'];
+  const open = [...(shrinks ? ['machines may be deleted'] : []), ...(providerDecides ? ['the provider extension decides'] : [])];
   return [...triggers.map(show), ...atOnce.map((trigger) => `${show(trigger)} at once`), ...open].join(', ');
 }
 

@@ -8,7 +8,7 @@ import { tell } from '../output/harmless.js';
 import { formatOf, print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
 import { readProfiles } from '../shoots/profiles.js';
-import { chooseShoot } from '../shoots/shoot-files.js';
+import { assumedVersions, chooseShoot } from '../shoots/shoot-files.js';
 import { nowOf } from '../surroundings.js';
 
 interface Objects {
@@ -23,6 +23,11 @@ export async function execute(call: Call): Promise<void> {
   if (!shoot.spec.maintenance?.timeWindow)
     tell(call.stderr, 'note: the Shoot names no maintenance window, so Gardener picks an hour of the day');
   const versions = nextMaintenance({ shoot, cloudProfile, now: nowOf(call) });
+  const assumed = assumedVersions(
+    shoot,
+    versions.map(({ version }) => version),
+  );
+  if (assumed !== undefined) tell(call.stderr, `note: ${assumed}`);
   print(call, { data: { shoot: shoot.metadata?.name, versions }, blocks: () => blocksOf(versions) });
 }
 

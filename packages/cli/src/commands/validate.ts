@@ -1,7 +1,8 @@
-import type { FieldError } from '@gardener-inplace/validation';
+import { checkStructure, type FieldError } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { tell } from '../output/harmless.js';
-import { readFiles, readObjects } from '../files/read-objects.js';
+import { kindOf } from '../files/kinds.js';
+import { type FileObject, readFiles, readObjects } from '../files/read-objects.js';
 import { formatOf, print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
 import { readProfiles } from '../shoots/profiles.js';
@@ -26,9 +27,10 @@ export async function execute(call: Call): Promise<number> {
   const profiles = await readProfiles(call, objects);
   const unmatched = new Set(before);
   const lines = objects.map((object): Line => {
-    const old = findObject(before, identityOf(object.value));
+    const old = earlierForm(call, before, object);
     if (old !== undefined) unmatched.delete(old);
-    const { errors, depth, note } = checkObject(object.value, old, profiles, options);
+    const { errors, depth, note } = checkObject(object.value, old?.value, profiles, options);
+    if (depth !== 'nothing' && !object.value['apiVersion']) tell(call.stderr, `warning: ${object.where()}: kubectl needs an apiVersion`);
     if (note !== undefined) tell(call.stderr, `note: ${object.where()}: ${nameOf(object.value)}: ${note}`);
     return {
       where: object.where(),
@@ -52,6 +54,28 @@ export async function execute(call: Call): Promise<number> {
 
 const limits =
   "note: not checked: a Shoot's metadata, networking, DNS, control plane, schedules, extensions and provider configs; impact -f FILE asks the server";
+
+/** The old object of the same name. Its own mistakes only cause a warning: the new file may be what mends them. */
+function earlierForm(call: Call, before: readonly FileObject[], { value, where }: FileObject): FileObject | undefined {
+  const identity = identityOf(value);
+  const namespace = identity.namespace || (call.flags.namespace ?? '');
+  const old = findObject(before, { ...identity, namespace });
+  const kind = kindOf(value);
+  if (kind === undefined) return old;
+  if (old === undefined && namespace === '' && before.some((each) => nameOf(each.value) === nameOf(value))) {
+    throw new Problem('SEVERAL_OBJECTS', {
+      where: where(),
+      detail: `no single old object matches ${nameOf(value)}`,
+      help: 'name its namespace with -n',
+    });
+  }
+  if (old === undefined && before.some((each) => each.value['kind'] === kind)) {
+    tell(call.stderr, `warning: ${where()}: ${nameOf(value)}: no old object has this name and namespace, so its creation is checked`);
+  }
+  const [error] = old === undefined ? [] : checkStructure(kind, old.value, { unknownFields: 'ignore' });
+  if (error !== undefined) tell(call.stderr, `warning: ${old?.where(error.field)}: ignoring ${error.field}: ${error.detail}`);
+  return old;
+}
 
 function filesOf({ flags, positionals }: Call): readonly string[] {
   const files = [...(flags.filename ?? []), ...positionals];

@@ -26,11 +26,11 @@ export function decodeText(name: string, bytes: Uint8Array): string {
   throw new Problem('NOT_TEXT', {
     where: `${name}:${line}`,
     detail: lenient.includes('\0')
-      ? 'there is a NUL character, so the file is UTF-16 without a byte order mark, or no text'
+      ? 'there is a NUL character, so the file is UTF-16 without a byte order mark, or binary'
       : 'the text is not UTF-8',
     help: 'save the file as UTF-8',
   });
 }
 
 const tooLong = (name: string): Problem =>
-  new Problem('NOT_TEXT', { where: name, detail: 'the file is too long to be read as one text', help: 'split it' });
+  new Problem('NOT_TEXT', { where: name, detail: 'the file is too large to read', help: 'split it' });

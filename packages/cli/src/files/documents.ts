@@ -1,4 +1,4 @@
-import { type Document, isScalar, LineCounter, parseAllDocuments } from 'yaml';
+import { type Document, isScalar, LineCounter, parseAllDocuments, type YAMLError } from 'yaml';
 import { Problem } from '../problem/problem.js';
 import { parseJson } from './json-text.js';
 import { kubectlYaml } from './kubectl-yaml.js';
@@ -60,6 +60,12 @@ const slips = [
   [/^[\p{L}\d$=][^:]*$/u, 'the line is not "key: value": if it is a title, remove it or start it with #'],
 ] as const;
 
+function messageOf({ code, message }: YAMLError, line: string): string {
+  if (code === 'DUPLICATE_KEY')
+    return `the key ${line.split(':')[0]?.trim().slice(0, 80)} is given twice: remove one, or put --- between two objects`;
+  return message.includes('call stack') ? 'the YAML is nested too deeply' : message;
+}
+
 function fromYaml({ name, text: saved }: TextFile): readonly FileDocument[] {
   // A carriage return alone ends a line in YAML, but not for this parser.
   const text = saved.replaceAll(/\r(?!\n)/g, '\n');
@@ -69,7 +75,7 @@ function fromYaml({ name, text: saved }: TextFile): readonly FileDocument[] {
     throw notYaml(`${name}:${countLines(text)().linePos(odd.index).line}`, `YAML forbids the invisible character ${character}`);
   }
   const lineCounter = new LineCounter();
-  const documents = parseAllDocuments(text, { ...kubectlYaml, lineCounter });
+  const documents = parseAllDocuments(text, { ...kubectlYaml, lineCounter, logLevel: 'error' });
   return ('empty' in documents ? [] : documents).map((document) => {
     const [problem] = document.errors;
     if (problem !== undefined) {
@@ -77,7 +83,7 @@ function fromYaml({ name, text: saved }: TextFile): readonly FileDocument[] {
       const title = isScalar(document.contents) && document.contents.value !== null ? document.contents.range[0] : undefined;
       const { line, col } = lineCounter.linePos(title ?? problem.pos[0]);
       const source = text.slice(lineCounter.lineStarts[line - 1], lineCounter.lineStarts[line]);
-      throw notYaml(`${name}:${line}:${col}`, slips.find(([form]) => form.test(source))?.[1] ?? problem.message);
+      throw notYaml(`${name}:${line}:${col}`, slips.find(([form]) => form.test(source))?.[1] ?? messageOf(problem, source));
     }
     const line = (field: string): number => lineCounter.linePos(offsetOf(document, field)).line;
     return { value: plain(document, `${name}:${line('')}`), line };

@@ -24,9 +24,11 @@ const known = [
 ];
 
 /** Other projects have a Machine or a Node too. A group that resembles ours is a typo, which the structure check reports. */
-function candidatesFor({ apiVersion }: Plain): typeof known {
+function candidatesFor({ apiVersion, kind: stated }: Plain): typeof known {
   if (typeof apiVersion !== 'string' || !apiVersion.includes('/') || /garden|sapcloud/i.test(apiVersion)) return known;
-  return known.filter(({ group }) => group === 'core.gardener.cloud' || isNear(apiVersion.split('/')[0] ?? '', group));
+  return known.filter(
+    ({ group, kind }) => (group === 'core.gardener.cloud' && kind === stated) || isNear(apiVersion.split('/')[0] ?? '', group),
+  );
 }
 
 /** Equal but for letter case, blanks around it, and one letter added, dropped, replaced or swapped. */

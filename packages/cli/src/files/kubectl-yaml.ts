@@ -33,7 +33,7 @@ function numberOf(text: string): number | undefined {
 /** What a scalar without quotes means. Times stay strings: Kubernetes objects have no other. */
 function plainValue(text: string, onError: (message: string) => void): unknown {
   if (nulls.has(text)) return null;
-  if (notFinite.test(text)) onError(`${text} is no value that a Kubernetes object can have`);
+  if (notFinite.test(text)) onError(`${text} is not a value that a Kubernetes object can have`);
   return booleans.get(text) ?? numberOf(text) ?? text;
 }
 

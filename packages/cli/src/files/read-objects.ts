@@ -35,7 +35,7 @@ export async function readObjects(source: Source, path: string): Promise<readonl
   throw new Problem('NO_OBJECT', {
     where: path === '-' ? 'stdin' : path,
     detail: 'the file holds no object',
-    help: 'give a YAML or JSON file with Kubernetes objects',
+    help: `give a YAML or JSON file with Kubernetes objects${path === '-' ? '; stdin can be read only once' : ''}`,
   });
 }
 
@@ -73,6 +73,7 @@ function opened(value: unknown, at: string, places: Places): readonly FileObject
     return [{ value, where: (field) => placeOf(places, inFile(field)), line: (field) => places.line(inFile(field)) }];
   }
   // Items of a typed list need not repeat their kind.
-  const common = kind === 'List' ? {} : { kind: kind.slice(0, -'List'.length) };
+  const common =
+    kind === 'List' ? {} : { ...('apiVersion' in value && { apiVersion: value['apiVersion'] }), kind: kind.slice(0, -'List'.length) };
   return items.flatMap((item: unknown, index) => opened(isRecord(item) ? { ...common, ...item } : item, `${at}items[${index}]`, places));
 }

@@ -34,7 +34,7 @@ export const dryRun = (call: Call, name: string, manifest: Shoot): Promise<DryRu
         const completed = await (old === undefined
           ? cluster.control.create<Shoot>(resources.shoots, shoot, options)
           : cluster.control.replace(resources.shoots, asUpdateOf(old, shoot), options));
-        return { namespace, old, shoot: completed, errors: [] };
+        return { namespace, old, shoot: withSpec(completed), errors: [] };
       } catch (error) {
         if (!isKubeError(error)) throw error;
         if (error.code === 409 && attempt < attempts) continue;
@@ -58,20 +58,32 @@ export const profileFromGarden = (call: Call, shoot: Shoot): Promise<CloudProfil
   withCluster(call, (cluster) => profileOf(cluster, shoot));
 
 const storedShoot = ({ control, options }: Cluster, namespace: string, name: string): Promise<Shoot | undefined> =>
-  control.get<Shoot>(resources.shoots, { namespace, name }, options).catch((error: unknown) => {
-    if (isKubeError(error) && error.code === 404) return undefined;
-    throw error;
-  });
+  control
+    .get<Shoot>(resources.shoots, { namespace, name }, options)
+    .then(withSpec)
+    .catch((error: unknown) => {
+      if (isKubeError(error) && error.code === 404) return undefined;
+      throw error;
+    });
 
 async function profileOf({ control, options }: Cluster, shoot: Shoot): Promise<CloudProfile> {
   const { kind, namespace, name } = profileReference(shoot);
-  if (kind !== 'NamespacedCloudProfile') return control.get<CloudProfile>(resources.cloudProfiles, { name }, options);
+  if (kind !== 'NamespacedCloudProfile') return withSpec(await control.get<CloudProfile>(resources.cloudProfiles, { name }, options));
   const { status } = await control.get<NamespacedCloudProfile>(resources.namespacedCloudProfiles, { namespace, name }, options);
   if (status?.cloudProfileSpec) return { spec: status.cloudProfileSpec };
   throw new Problem('PROFILE_UNKNOWN', {
     where: `namespacedcloudprofile ${namespace}/${name}`,
     detail: 'Gardener has not merged the profile with its parent yet',
     help: 'try again in a moment',
+  });
+}
+
+function withSpec<T extends { readonly spec?: unknown }>(answer: T): T {
+  if (answer.spec) return answer;
+  throw new Problem('STRUCTURE', {
+    where: 'API server',
+    detail: 'the answer is not the object that was asked for',
+    help: 'check the server of the kubeconfig, and any proxy before it',
   });
 }
 

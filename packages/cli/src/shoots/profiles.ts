@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { CloudProfile, NamespacedCloudProfile } from '@gardener-inplace/api';
 import { checkStructure, mergeCloudProfile } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
@@ -33,7 +34,7 @@ const kinds = ['CloudProfile', 'NamespacedCloudProfile'] as const;
 const isNamespaced = ({ value }: FileObject): boolean => value['kind'] === 'NamespacedCloudProfile';
 const titleOf = ({ kind, name }: Identity): string => `${kind} ${name}`.trim();
 const isSoundProfile = ({ value }: FileObject): boolean =>
-  kinds.some((kind) => kind === value['kind'] && checkStructure(kind, value).length === 0);
+  kinds.some((kind) => kind === value['kind'] && checkStructure(kind, value, { unknownFields: 'ignore' }).length === 0);
 
 /** @param beside the other objects of the call: a folder or a file often holds the profile too */
 export async function readProfiles(call: Call, beside: readonly FileObject[] = []): Promise<Profiles> {
@@ -74,6 +75,8 @@ export async function readProfiles(call: Call, beside: readonly FileObject[] = [
   };
   const lookUp = (wanted: Identity): CloudProfile | undefined => {
     const found = findObject(all, wanted);
+    const twin = found && given.find((other) => other !== found && isDeepStrictEqual(identityOf(other.value), identityOf(found.value)));
+    if (twin) tell(call.stderr, `warning: ${twin.where()}: ignoring a second ${titleOf(wanted)}`);
     if (given.length === 0) return found && tryResolve(found);
     if (found !== undefined) return resolve(found);
     if (only === undefined) throw missing(`${titleOf(wanted)} was not found`, 'add it with --cloudprofile, or correct its name');

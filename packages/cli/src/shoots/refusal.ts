@@ -27,12 +27,12 @@ function errorsIn(message: string): readonly FieldError[] {
   });
 }
 
-/** Why the server refused an object. Undefined if the failure says nothing about the object: a missing right, an outage. */
+/** Why the server refused an object. Undefined if the failure says nothing about the object: a missing right, a proxy, an outage. */
 export function refusalOf({
   code,
   message,
   causes,
 }: Pick<KubeErrorFacts, 'code' | 'message' | 'causes'>): readonly FieldError[] | undefined {
-  if (![400, 403, 422].includes(code) || /cannot \S+ resource "|does not support dry run/.test(message)) return undefined;
+  if (![400, 403, 422].includes(code) || /^(PUT|POST) |cannot \S+ resource "|does not support dry run/.test(message)) return undefined;
   return causes.length === 0 ? errorsIn(message) : causes.map((cause) => errorAt(cause.field || 'Shoot', cause.message ?? message));
 }

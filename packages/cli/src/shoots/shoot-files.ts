@@ -1,8 +1,9 @@
+import type { Shoot } from '@gardener-inplace/api';
 import type { Call } from '../command-line/command.js';
 import { ofKind } from '../files/kinds.js';
 import type { FileObject } from '../files/read-objects.js';
 import { Problem } from '../problem/problem.js';
-import { findObject, identityOf } from '../validation/identity.js';
+import { findObject, identityOf, stringAt } from '../validation/identity.js';
 
 const namesOf = (shoots: readonly FileObject[]): string =>
   shoots
@@ -51,4 +52,22 @@ export function withoutProfile(unresolved: readonly string[]): string {
   const fields = `${unresolved.slice(0, 3).join(', ')}${unresolved.length > 3 ? ` and ${unresolved.length - 3} more` : ''}`;
   const filled = unresolved.length === 0 ? '' : `the server completes ${fields} from the CloudProfile; `;
   return `${filled}add --cloudprofile to check that the versions, images and machine types are offered`;
+}
+
+/** The Kubernetes version of a Shoot, then the Kubernetes and image versions of each pool. */
+export function versionsIn(shoot: Shoot | undefined): readonly string[] {
+  const version = stringAt(shoot, 'spec', 'kubernetes', 'version');
+  const pools = [shoot?.spec?.provider?.workers ?? []].flat();
+  return [
+    version,
+    ...pools.flatMap((pool) => [stringAt(pool, 'kubernetes', 'version') || version, stringAt(pool, 'machine', 'image', 'version')]),
+  ];
+}
+
+/** A manifest that leaves versions to the server doesn't say what runs today. */
+export function assumedVersions(manifest: Shoot | undefined, completed: readonly string[]): string | undefined {
+  const stated = versionsIn(manifest);
+  const assumed = new Set(completed.filter((version, index) => version !== stated[index]));
+  if (assumed.size === 0) return undefined;
+  return `assuming that the Shoot runs ${[...assumed].join(', ')} today, which its file leaves open; give the stored Shoot to be sure`;
 }

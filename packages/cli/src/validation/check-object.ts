@@ -3,6 +3,7 @@ import {
   type MachineDeployment,
   type NamespacedCloudProfile,
   type OperatingSystemConfig,
+  type Shoot,
   type Worker,
 } from '@gardener-inplace/api';
 import {
@@ -17,10 +18,9 @@ import {
   type JudgeShootOptions,
 } from '@gardener-inplace/validation';
 import { reviewShoot } from '@gardener-inplace/worker-pool';
-import { kindError, kindOf, typed } from '../files/kinds.js';
-import type { FileObject } from '../files/read-objects.js';
+import { kindError, kindOf } from '../files/kinds.js';
 import type { Profiles } from '../shoots/profiles.js';
-import { withoutProfile } from '../shoots/shoot-files.js';
+import { assumedVersions, versionsIn, withoutProfile } from '../shoots/shoot-files.js';
 
 type Plain = Readonly<Record<string, unknown>>;
 
@@ -29,7 +29,7 @@ export interface Checked {
   readonly depth: 'nothing' | 'structure' | 'rules';
   readonly errors: readonly FieldError[];
   /** What was not checked, and why. */
-  readonly note?: string;
+  readonly note?: string | undefined;
 }
 
 interface Request {
@@ -60,17 +60,17 @@ const rules: Partial<Readonly<Record<StructureKind, Check>>> = {
 };
 
 /** Structure first, then rules: a rule reads a field of the wrong type as absent. Unknown fields are reported. */
-export function checkObject(object: Plain, stored: FileObject | undefined, profiles: Profiles, options: JudgeShootOptions): Checked {
+export function checkObject(object: Plain, old: Plain | undefined, profiles: Profiles, options: JudgeShootOptions): Checked {
   const kind = kindOf(object);
   if (kind === undefined) {
     const error = kindError(object);
     return error ? { depth: 'nothing', errors: [error] } : { depth: 'nothing', errors: [], note: 'this kind is not checked' };
   }
-  const old: unknown = stored && typed(stored, kind);
   if (kind === 'Shoot') {
     const cloudProfile = profiles.ofShoot(object);
-    const { allowed, errors, unresolved } = reviewShoot({ old, shoot: object, cloudProfile }, options);
-    return { depth: 'rules', errors, ...(allowed && cloudProfile === undefined && { note: withoutProfile(unresolved) }) };
+    const { allowed, errors, unresolved, old: completed } = reviewShoot({ old, shoot: object, cloudProfile }, options);
+    if (allowed && cloudProfile === undefined) return { depth: 'rules', errors, note: withoutProfile(unresolved) };
+    return { depth: 'rules', errors, note: assumedVersions(old as Shoot | undefined, versionsIn(completed)) };
   }
   const structure = checkStructure(kind, object);
   if (structure.length > 0) return { depth: 'rules', errors: structure };

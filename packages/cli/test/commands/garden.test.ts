@@ -76,6 +76,10 @@ describe('impact with a garden', () => {
     expect(await impact(stored, denied)).toMatchObject({ code: 1, stdout: '', stderr: expect.stringContaining('verbs: ["update"]') });
   });
 
+  it.each([{}, { code: 403 }])('gives no verdict when a proxy answers %j', async (answer) => {
+    expect(await impact(stored, answer)).toMatchObject({ code: 1, stdout: '' });
+  });
+
   it('says when the cluster is not a garden', async () => {
     expect((await impact()).stderr).toContain('use the kubeconfig of the garden');
   });

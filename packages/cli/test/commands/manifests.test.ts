@@ -28,6 +28,8 @@ describe('validate and impact', () => {
 
 describe('impact', () => {
   it.each([
+    ['hibernation', shoot(), shoot({ hibernation: { enabled: true } }), /are deleted.*\n.*spec\.hibernation\.enabled/],
+    ['a typo without a table', shoot(), shoot({}, { maxUnavailabel: 1 }), /^The change is not allowed/],
     ['defaults of the server', stored(), shoot(), /untouched +false +true +<none>/],
     ['a setting that is taken out', stored({ cpuManagerPolicy: 'static' }), shoot(), /inPlaceAuto +true +true +cpuManagerPolicy$/m],
     ["the provider's settings", shoot(), shoot({}, { providerConfig: { iops: 1 } }), /extension decides[^]*workers\[0\]\.providerConfig/],
@@ -39,6 +41,25 @@ describe('impact', () => {
     const files = ['--old', [shoot(), other], '--new', [shoot(minor), other]];
     expect((await withFiles('impact', ...files)).stderr).toContain('several Shoots; the files hold garden-dev/shop, garden-dev/blog');
     expect((await withFiles('impact', 'shop', ...files)).stdout).toContain('kubernetesMinor');
+  });
+});
+
+describe('an old file', () => {
+  it.each(['validate', 'impact'])('that leaves the image open makes %s say what it assumes', async (command) => {
+    const { stderr } = await withFiles(command, '-f', [shoot(), profile()], '--old', [shoot({}, { machine: { type: 'large' } })]);
+    expect(stderr).toContain('assuming that the Shoot runs 11.0.0 today');
+  });
+
+  it.each(['validate', 'impact'])('with namesakes makes %s ask for the namespace', async (command) => {
+    const within = (namespace?: string) => ({ ...shoot(), metadata: { name: 'shop', namespace } });
+    const words = [command, '-f', [within()], '--old', [within('dev'), within('live')]];
+    expect(await withFiles(...words)).toMatchObject({ code: 1, stderr: expect.stringContaining('namespace with -n') });
+    expect(await withFiles(...words, '-n', 'dev')).toMatchObject({ code: 0 });
+  });
+
+  it('may have the mistake that the new one mends', async () => {
+    const answer = await withFiles('validate', [shoot()], '--old', [shoot({}, { labels: { gpu: true } })]);
+    expect(answer).toMatchObject({ code: 0, stderr: expect.stringContaining('warning: ') });
   });
 });
 
@@ -66,11 +87,11 @@ describe('profiles', () => {
   });
 
   it('are found beside the Shoot', async () => {
-    expect((await withFiles('validate', [profile(), shoot({}, onImage('9.0.0'))])).stdout).toContain('expired');
+    expect((await withFiles('validate', [{ ...profile(), newFeature: true }, shoot({}, onImage('9.0.0'))])).stdout).toContain('expired');
   });
 
   it('are chosen by name for a path, whose versions may be typed as kubectl prints them', async () => {
-    const words = ['--cloudprofile', [profile('aws'), profile()], '--from', 'v1.33.4, os:10.1.0', '--to', ' v1.34.2 ,os: 11.0.0'];
+    const words = ['--cloudprofile', [profile('aws'), profile()], '--from', 'v1.33.4, os:10.1.0', '--to', ' v1.34 ,os: 11'];
     expect((await withFiles('path', ...words)).stderr).toContain('there are several profiles');
     expect((await withFiles('path', 'metal', ...words)).stdout).toMatch(/^1 +1\.34\.2 +os:11\.0\.0 .* true$/m);
   });

@@ -67,6 +67,7 @@ describe('a file as people save or paste it', () => {
     [`\`\`\`yaml\n${node}\`\`\`\n`, 'Markdown code fence'],
     [`Our nodes\n\n${node}`, 'if it is a title'],
     [node.replace('kind: ', 'kind:\u00A0'), 'non-breaking space'],
+    [node + node, 'the key kind is given twice'],
     [node.replace('Node', 'NODE'), 'did you mean Node?'],
     [node.replace('Node', 'Ｎｏｄｅ'), 'did you mean Node?'],
     [node.replace('name: a', 'name:'), 'has no metadata.name'],

@@ -6,6 +6,8 @@ import type { Reason } from './drain-reason.js';
 import type { ResolvedPolicy } from './policy.js';
 import { hasSlot, type Member, type PoolView } from './view.js';
 
+const holders: Partial<Record<Member['phase'], string>> = { Failed: 'failed', Idle: 'its slot is freed next' };
+
 /** So many are named. */
 const namedAtMost = 5;
 
@@ -20,7 +22,7 @@ export function whoIsAway(view: PoolView, policy: ResolvedPolicy): string {
   const updating = view.members.filter((member) => hasSlot(view, member));
   const down = view.members.filter((member) => !member.isAvailable && !updating.includes(member));
   const named = [
-    ...updating.map(({ node, phase }) => `${nameOf(node!)} (${phase === 'Failed' ? 'failed' : 'being updated'})`),
+    ...updating.map(({ node, phase }) => `${nameOf(node!)} (${holders[phase] ?? 'being updated'})`),
     ...down.map((member) => `${nameOf(member.node ?? member.machine)} (${whyDown(member)})`),
   ];
   const rest = named.length > namedAtMost ? ` and ${named.length - namedAtMost} more` : '';
