@@ -11,7 +11,7 @@ const byteOrderMarks = [
 /**
  * Bytes as text, without a byte order mark.
  *
- * @throws Problem `NOT_TEXT` for another encoding, and for what is no text at all.
+ * @throws Problem `NOT_TEXT` for another encoding, and for binary data.
  */
 export function decodeText(name: string, bytes: Uint8Array): string {
   const [encoding] = byteOrderMarks.find(([, mark]) => mark.every((byte, index) => bytes[index] === byte)) ?? ['utf-8'];

@@ -1,6 +1,6 @@
 import { stepsOf } from './steps.js';
 
-/** The values that stand one after another in a text, as `jq -c` or two answers of kubectl in one file make them. */
+/** Consecutive JSON values in a string, as `jq -c` or two answers of kubectl in one file make them. */
 export interface JsonValue {
   readonly value: unknown;
   /** Offset of a field, or of the nearest one above it that is there. */
@@ -91,7 +91,7 @@ function offsets(text: string, start: number): JsonValue['offset'] {
 }
 
 /**
- * The JSON values of a text.
+ * The JSON values in a string.
  *
  * @throws SyntaxError where there is anything else.
  */
