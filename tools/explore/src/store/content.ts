@@ -73,6 +73,11 @@ function plainStatus({ kind, status = {} }: Stored): Row {
     const conditions = (status['conditions'] ?? []) as readonly Row[];
     return { ...status, conditions: conditions.map(({ type, status: is, reason }) => ({ type, status: is, reason })) };
   }
-  if (kind === 'Machine') return { currentStatus: { phase: (status['currentStatus'] as Row | undefined)?.['phase'] } };
+  if (kind === 'Machine') {
+    const { type, state } = (status['lastOperation'] ?? {}) as Row;
+    // The decider reads whether an update is under way, and writing that is what makes a former leader's move too late.
+    const operation = type === 'InPlaceUpdate' && state === 'Processing' ? { lastOperation: { type, state } } : {};
+    return { currentStatus: { phase: (status['currentStatus'] as Row | undefined)?.['phase'] }, ...operation };
+  }
   return kind === 'Pod' ? { phase: status['phase'] } : {};
 }
