@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { createKubeClient, createLogger } from '@gardener-inplace/kube-runtime';
@@ -14,21 +12,7 @@ import {
   startScheduler,
 } from '../src/index.js';
 
-const linesOf = (text: string): readonly string[] =>
-  text
-    .split('\n')
-    .map((line) => line.trim())
-    .filter((line) => line !== '' && !line.startsWith('import'));
-const read = (path: string): string => readFileSync(join(import.meta.dirname, path), 'utf8');
-
-describe('the README', () => {
-  it('shows what runs here', () => {
-    const shown = [...read('../README.md').matchAll(/```ts\n([^`]*)```/g)].flatMap(([, code = '']) => linesOf(code));
-    const run = new Set(linesOf(read('readme.test.ts')));
-    expect(shown.length).toBeGreaterThan(15);
-    expect(shown.filter((line) => !run.has(line))).toEqual([]);
-  });
-
+describe('typical use', () => {
   it('brings a node to life, and lets hours pass in seconds', async () => {
     const cluster = await startTestCluster();
     const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'simulation' });

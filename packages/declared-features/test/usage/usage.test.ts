@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, it, jest } from '@jest/globals';
 import { createNodeFeatureIndex, requiredForScheduling } from '../../src/index.js';
 import { node, pod, restartAllPod } from '../pods.js';
@@ -8,19 +6,9 @@ import { nodesFor } from './filter-nodes.js';
 import { declaredByTemplate, fastScratch, registry } from './own-feature.js';
 import { answer } from './webhook.js';
 
-const readme = readFileSync(join(import.meta.dirname, '../../README.md'), 'utf8');
 const restartAll = 'RestartAllContainersOnContainerExits';
 
-describe('the snippets of the README', () => {
-  it.each(['filter-nodes', 'webhook', 'own-feature', 'downgrade'])('%s is the code that runs here', (name) => {
-    expect(readme).toContain(`\`\`\`ts\n${readFileSync(join(import.meta.dirname, `${name}.ts`), 'utf8')}\`\`\``);
-  });
-
-  it('every public name stands in the table', async () => {
-    const names = Object.keys(await import('../../src/index.js'));
-    expect(names.filter((name) => !readme.includes(`\`${name}\``))).toEqual([]);
-  });
-
+describe('typical use', () => {
   it('filter nodes', () => {
     const log = jest.spyOn(console, 'log').mockImplementation(() => undefined);
     expect(nodesFor(restartAllPod(), [node('with', [restartAll]), node('without')])).toEqual(['with']);

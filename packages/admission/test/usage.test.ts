@@ -7,7 +7,7 @@ import { reviewRoute, shootHandler, startAdmissionServer } from '../src/index.js
 import { writeCertificate } from './certificates.js';
 import { cloudProfile } from './objects.js';
 
-describe('the README', () => {
+describe('typical use', () => {
   it('serves the rules for Shoots', async () => {
     const directory = await mkdtemp(join(tmpdir(), 'admission-'));
     const { certificateFile, keyFile } = await writeCertificate(directory);

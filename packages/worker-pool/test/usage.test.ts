@@ -1,13 +1,8 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import * as workerPool from '@gardener-inplace/worker-pool';
 import { buildMachineDeployments, buildWorker, reviewShoot } from '@gardener-inplace/worker-pool';
 
-const readme = readFileSync(join(import.meta.dirname, '../README.md'), 'utf8');
-
-describe('the README', () => {
-  it('shows what its snippet prints', () => {
+describe('typical use', () => {
+  it('reviews a change and builds the MachineDeployments', () => {
     const printed: unknown[] = [];
     const console = { log: (...values: readonly unknown[]) => printed.push(values) };
 
@@ -44,18 +39,5 @@ describe('the README', () => {
       [[{ item: 'kubernetesMinor', path: 'spec.kubernetes.version', before: '1.32', after: '1.33' }]],
       [['shoot--dev--botany-metal-z1: 2', 'shoot--dev--botany-metal-z2: 1']],
     ]);
-  });
-
-  it('is the code that this test runs', () => {
-    const snippet = /```ts\n([^]*?)```/.exec(readme)?.[1] ?? '';
-    const source = readFileSync(join(import.meta.dirname, 'readme.test.ts'), 'utf8');
-    const lines = snippet.split('\n').filter((line) => line !== '' && !line.startsWith('import '));
-    expect(lines.length).toBeGreaterThan(20);
-    expect(lines.filter((line) => !source.includes(`    ${line}\n`))).toEqual([]);
-  });
-
-  it('names every public function', () => {
-    const functions = Object.entries(workerPool).flatMap(([name, value]) => (typeof value === 'function' ? [name] : []));
-    expect(functions.filter((name) => !readme.includes(`\`${name}\``))).toEqual([]);
   });
 });

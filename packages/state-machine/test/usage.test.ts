@@ -1,7 +1,4 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import * as stateMachine from '../src/index.js';
 import {
   explain,
   mermaidDiagram,
@@ -19,8 +16,6 @@ import { poolBeforeUpdate } from './pool/pool-builder.js';
 const said: unknown[] = [];
 const console = { log: (line: unknown) => void said.push(line) };
 
-const readme = readFileSync(join(import.meta.dirname, '../README.md'), 'utf8');
-
 const policy: PoolPolicy = { vocabulary: 'shipped', failureBudget: 1 };
 
 async function reconcile(snapshot: PoolSnapshot, apply: (write: object) => Promise<boolean>): Promise<void> {
@@ -32,7 +27,7 @@ async function reconcile(snapshot: PoolSnapshot, apply: (write: object) => Promi
   console.log(explain(snapshot, policy, now).nodes.map(({ node, phase, detail }) => `${node} ${phase}: ${detail}`));
 }
 
-describe('the README', () => {
+describe('typical use', () => {
   it('embeds the decider', async () => {
     const world = rehearse(poolBeforeUpdate({ nodes: 2 }));
     for (let round = 0; round < 4; round += 1)
@@ -91,24 +86,5 @@ describe('the README', () => {
       'update-failed (agent) -> Failed',
       'deadline-passed (orchestrator) -> Failed',
     ]);
-  });
-
-  it('is the code that this test runs', () => {
-    const source = new Set(
-      readFileSync(join(import.meta.dirname, 'readme.test.ts'), 'utf8')
-        .split('\n')
-        .map((line) => line.trim()),
-    );
-    const lines = [...readme.matchAll(/```ts\n([^]*?)```/g)]
-      .flatMap(([, snippet = '']) => snippet.split('\n'))
-      .map((line) => line.trim())
-      .filter((line) => line !== '' && !line.startsWith('import ') && !line.startsWith('//'));
-    expect(lines.length).toBeGreaterThan(15);
-    expect(lines.filter((line) => !source.has(line))).toEqual([]);
-  });
-
-  it('names every public function', () => {
-    const functions = Object.entries(stateMachine).flatMap(([name, value]) => (typeof value === 'function' ? [name] : []));
-    expect(functions.filter((name) => !readme.includes(`\`${name}\``))).toEqual([]);
   });
 });

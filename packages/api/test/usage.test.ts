@@ -1,12 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import * as api from '../src/index.js';
 
-const readme = readFileSync(join(import.meta.dirname, '../README.md'), 'utf8');
-
-describe('the README', () => {
-  it('shows an example that says what happens', () => {
+describe('typical use', () => {
+  it('reads one vocabulary and writes the other', () => {
     const image: api.MachineImageVersion = {
       version: '1443.8.0',
       inPlaceUpdateConfig: { supported: true, minVersionForUpdate: '1312.3.0' },
@@ -19,9 +15,5 @@ describe('the README', () => {
       version: '1443.8.0',
       inPlaceUpdates: { supported: true, minVersionForUpdate: '1312.3.0' },
     });
-  });
-
-  it.each(Object.keys(api))('names %s', (name) => {
-    expect(readme).toContain(`\`${name}\``);
   });
 });

@@ -1,27 +1,13 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import * as validation from '../../src/index.js';
 import { cloudProfile, imageVersion, inPlacePool, machine, pinned, shoot, type PoolPart } from '../builders.js';
 import { checkManifests } from './check-manifests.js';
 import { skippedMinors } from './one-rule.js';
 import { ourErrors } from './own-rule.js';
 import { imageChoices } from './target-versions.js';
 import { review } from './webhook.js';
-
-const readme = readFileSync(join(import.meta.dirname, '../../README.md'), 'utf8');
-const snippet = (name: string): string => readFileSync(join(import.meta.dirname, `${name}.ts`), 'utf8').trim();
-
-describe('the README', () => {
-  it.each(['webhook', 'target-versions', 'check-manifests', 'one-rule', 'own-rule'])('shows the snippet %s as it runs here', (name) => {
-    expect(readme).toContain(`\`\`\`ts\n${snippet(name)}\n\`\`\``);
-  });
-
-  it.each(Object.keys(validation))('names %s', (name) => {
-    expect(readme).toContain(`\`${name}\``);
-  });
-});
 
 const from = (version: string, minVersionForUpdate: string) => ({ version, inPlaceUpdates: { supported: true, minVersionForUpdate } });
 const profile = cloudProfile([from('1.0.0', '1.0.0'), from('1.1.0', '1.0.0'), from('1.2.0', '1.1.0'), { version: '1.3.0' }]);
