@@ -54,3 +54,4 @@ export { hashOfSet, isSameTemplate, machineNameOf, setNameOf, templateHashOf } f
 export { viewPool, type DeploymentView, type Member, type PoolView } from './pool/view.js';
 export type { ObjectName, Store, Write } from './pool/write.js';
 export type { Unreadable } from './readable/shape.js';
+export { conductorLease, readConductorRecord, type ConductedUpdate, type ConductorRecord } from './conductor/record.js';
