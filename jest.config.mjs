@@ -1,6 +1,7 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { workspacesIn } from './scripts/stages/root.mjs';
 
 const root = import.meta.dirname;
 const loopbackOnly = join(root, 'scripts/loopback-only.mjs');
@@ -9,9 +10,7 @@ const loopbackOnly = join(root, 'scripts/loopback-only.mjs');
 process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import=${pathToFileURL(loopbackOnly).href}`.trim();
 
 /** Every workspace folder that has tests. */
-const tested = ['packages', 'tools', 'examples']
-  .flatMap((parent) => (existsSync(join(root, parent)) ? readdirSync(join(root, parent)).map((name) => join(parent, name)) : []))
-  .filter((folder) => existsSync(join(root, folder, 'test')));
+const tested = ['packages', 'tools', 'examples'].flatMap(workspacesIn).filter((folder) => existsSync(join(root, folder, 'test')));
 
 const swc = [
   '@swc/jest',

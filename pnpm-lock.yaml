@@ -58,7 +58,7 @@ importers:
     dependencies:
       '@gardener-inplace-tools/oracle':
         specifier: workspace:^
-        version: link:../tools/oracle
+        version: link:../tools/upstream/oracle
       '@gardener-inplace/api':
         specifier: workspace:^
         version: link:../packages/api
@@ -366,23 +366,23 @@ importers:
         specifier: ^8.20.0
         version: 8.20.0
 
-  tools/browser:
+  tools/checks/browser:
     dependencies:
       '@gardener-inplace/api':
         specifier: workspace:^
-        version: link:../../packages/api
+        version: link:../../../packages/api
       '@gardener-inplace/declared-features':
         specifier: workspace:^
-        version: link:../../packages/declared-features
+        version: link:../../../packages/declared-features
       '@gardener-inplace/state-machine':
         specifier: workspace:^
-        version: link:../../packages/state-machine
+        version: link:../../../packages/state-machine
       '@gardener-inplace/validation':
         specifier: workspace:^
-        version: link:../../packages/validation
+        version: link:../../../packages/validation
       '@gardener-inplace/worker-pool':
         specifier: workspace:^
-        version: link:../../packages/worker-pool
+        version: link:../../../packages/worker-pool
       esbuild:
         specifier: 0.27.7
         version: 0.27.7
@@ -390,44 +390,44 @@ importers:
         specifier: 1.65.1
         version: 1.65.1
 
-  tools/conformance:
+  tools/checks/conformance:
     dependencies:
       '@gardener-inplace/admission':
         specifier: workspace:^
-        version: link:../../packages/admission
+        version: link:../../../packages/admission
       '@gardener-inplace/api':
         specifier: workspace:^
-        version: link:../../packages/api
+        version: link:../../../packages/api
       '@gardener-inplace/cli':
         specifier: workspace:^
-        version: link:../../packages/cli
+        version: link:../../../packages/cli
       '@gardener-inplace/controller':
         specifier: workspace:^
-        version: link:../../packages/controller
+        version: link:../../../packages/controller
       '@gardener-inplace/declared-features':
         specifier: workspace:^
-        version: link:../../packages/declared-features
+        version: link:../../../packages/declared-features
       '@gardener-inplace/kube-runtime':
         specifier: workspace:^
-        version: link:../../packages/kube-runtime
+        version: link:../../../packages/kube-runtime
       '@gardener-inplace/node-agent':
         specifier: workspace:^
-        version: link:../../packages/node-agent
+        version: link:../../../packages/node-agent
       '@gardener-inplace/simulation':
         specifier: workspace:^
-        version: link:../../packages/simulation
+        version: link:../../../packages/simulation
       '@gardener-inplace/state-machine':
         specifier: workspace:^
-        version: link:../../packages/state-machine
+        version: link:../../../packages/state-machine
       '@gardener-inplace/test-cluster':
         specifier: workspace:^
-        version: link:../../packages/test-cluster
+        version: link:../../../packages/test-cluster
       '@gardener-inplace/validation':
         specifier: workspace:^
-        version: link:../../packages/validation
+        version: link:../../../packages/validation
       '@gardener-inplace/worker-pool':
         specifier: workspace:^
-        version: link:../../packages/worker-pool
+        version: link:../../../packages/worker-pool
     devDependencies:
       '@kubernetes/client-node':
         specifier: ^1.4.0
@@ -439,7 +439,7 @@ importers:
         specifier: ^4.3.2
         version: 4.3.2
 
-  tools/control-plane:
+  tools/cluster/control-plane:
     dependencies:
       '@peculiar/x509':
         specifier: ^2.2.0
@@ -451,41 +451,41 @@ importers:
         specifier: ^2.9.1
         version: 2.9.1
 
-  tools/e2e:
+  tools/cluster/e2e:
     dependencies:
       '@gardener-inplace-examples/quickstart':
         specifier: workspace:^
-        version: link:../../examples/quickstart
+        version: link:../../../examples/quickstart
       '@gardener-inplace-tools/control-plane':
         specifier: workspace:^
         version: link:../control-plane
       '@gardener-inplace-tools/oracle':
         specifier: workspace:^
-        version: link:../oracle
+        version: link:../../upstream/oracle
       '@gardener-inplace/admission':
         specifier: workspace:^
-        version: link:../../packages/admission
+        version: link:../../../packages/admission
       '@gardener-inplace/api':
         specifier: workspace:^
-        version: link:../../packages/api
+        version: link:../../../packages/api
       '@gardener-inplace/controller':
         specifier: workspace:^
-        version: link:../../packages/controller
+        version: link:../../../packages/controller
       '@gardener-inplace/declared-features':
         specifier: workspace:^
-        version: link:../../packages/declared-features
+        version: link:../../../packages/declared-features
       '@gardener-inplace/kube-runtime':
         specifier: workspace:^
-        version: link:../../packages/kube-runtime
+        version: link:../../../packages/kube-runtime
       '@gardener-inplace/node-agent':
         specifier: workspace:^
-        version: link:../../packages/node-agent
+        version: link:../../../packages/node-agent
       '@gardener-inplace/simulation':
         specifier: workspace:^
-        version: link:../../packages/simulation
+        version: link:../../../packages/simulation
       '@gardener-inplace/worker-pool':
         specifier: workspace:^
-        version: link:../../packages/worker-pool
+        version: link:../../../packages/worker-pool
       yaml:
         specifier: ^2.9.1
         version: 2.9.1
@@ -502,17 +502,17 @@ importers:
         specifier: 1.16.22
         version: 1.16.22
 
-  tools/floors:
+  tools/checks/floors:
     dependencies:
       '@swc/core':
         specifier: 1.16.22
         version: 1.16.22
 
-  tools/interop:
+  tools/cluster/interop:
     dependencies:
       '@gardener-inplace-examples/quickstart':
         specifier: workspace:^
-        version: link:../../examples/quickstart
+        version: link:../../../examples/quickstart
       '@gardener-inplace-tools/control-plane':
         specifier: workspace:^
         version: link:../control-plane
@@ -521,60 +521,60 @@ importers:
         version: link:../e2e
       '@gardener-inplace-tools/oracle':
         specifier: workspace:^
-        version: link:../oracle
+        version: link:../../upstream/oracle
       '@gardener-inplace/admission':
         specifier: workspace:^
-        version: link:../../packages/admission
+        version: link:../../../packages/admission
       '@gardener-inplace/api':
         specifier: workspace:^
-        version: link:../../packages/api
+        version: link:../../../packages/api
       '@gardener-inplace/cli':
         specifier: workspace:^
-        version: link:../../packages/cli
+        version: link:../../../packages/cli
       '@gardener-inplace/controller':
         specifier: workspace:^
-        version: link:../../packages/controller
+        version: link:../../../packages/controller
       '@gardener-inplace/declared-features':
         specifier: workspace:^
-        version: link:../../packages/declared-features
+        version: link:../../../packages/declared-features
       '@gardener-inplace/kube-runtime':
         specifier: workspace:^
-        version: link:../../packages/kube-runtime
+        version: link:../../../packages/kube-runtime
       '@gardener-inplace/node-agent':
         specifier: workspace:^
-        version: link:../../packages/node-agent
+        version: link:../../../packages/node-agent
       '@gardener-inplace/simulation':
         specifier: workspace:^
-        version: link:../../packages/simulation
+        version: link:../../../packages/simulation
       '@gardener-inplace/state-machine':
         specifier: workspace:^
-        version: link:../../packages/state-machine
+        version: link:../../../packages/state-machine
       '@gardener-inplace/test-cluster':
         specifier: workspace:^
-        version: link:../../packages/test-cluster
+        version: link:../../../packages/test-cluster
       '@gardener-inplace/worker-pool':
         specifier: workspace:^
-        version: link:../../packages/worker-pool
+        version: link:../../../packages/worker-pool
       yaml:
         specifier: ^2.9.1
         version: 2.9.1
 
-  tools/oracle:
+  tools/upstream/oracle:
     dependencies:
       '@gardener-inplace/api':
         specifier: workspace:^
-        version: link:../../packages/api
+        version: link:../../../packages/api
       '@gardener-inplace/cli':
         specifier: workspace:^
-        version: link:../../packages/cli
+        version: link:../../../packages/cli
       '@gardener-inplace/declared-features':
         specifier: workspace:^
-        version: link:../../packages/declared-features
+        version: link:../../../packages/declared-features
       '@gardener-inplace/validation':
         specifier: workspace:^
-        version: link:../../packages/validation
+        version: link:../../../packages/validation
 
-  tools/public-api:
+  tools/checks/public-api:
     dependencies:
       typescript:
         specifier: 7.0.2
@@ -583,17 +583,17 @@ importers:
         specifier: ^2.9.1
         version: 2.9.1
 
-  tools/rules-table:
+  tools/generate/rules-table:
     dependencies:
       '@gardener-inplace/validation':
         specifier: workspace:^
-        version: link:../../packages/validation
+        version: link:../../../packages/validation
 
-  tools/schemas:
+  tools/generate/schemas:
     dependencies:
       '@gardener-inplace/api':
         specifier: workspace:^
-        version: link:../../packages/api
+        version: link:../../../packages/api
       ajv:
         specifier: 8.20.0
         version: 8.20.0
@@ -608,41 +608,41 @@ importers:
         specifier: 5.9.3
         version: 5.9.3
 
-  tools/server-conformance:
+  tools/cluster/server-conformance:
     dependencies:
       '@gardener-inplace-tools/control-plane':
         specifier: workspace:^
         version: link:../control-plane
       '@gardener-inplace/api':
         specifier: workspace:^
-        version: link:../../packages/api
+        version: link:../../../packages/api
       '@gardener-inplace/controller':
         specifier: workspace:^
-        version: link:../../packages/controller
+        version: link:../../../packages/controller
       '@gardener-inplace/kube-runtime':
         specifier: workspace:^
-        version: link:../../packages/kube-runtime
+        version: link:../../../packages/kube-runtime
       '@gardener-inplace/simulation':
         specifier: workspace:^
-        version: link:../../packages/simulation
+        version: link:../../../packages/simulation
       '@gardener-inplace/state-machine':
         specifier: workspace:^
-        version: link:../../packages/state-machine
+        version: link:../../../packages/state-machine
       '@gardener-inplace/test-cluster':
         specifier: workspace:^
-        version: link:../../packages/test-cluster
+        version: link:../../../packages/test-cluster
       '@gardener-inplace/worker-pool':
         specifier: workspace:^
-        version: link:../../packages/worker-pool
+        version: link:../../../packages/worker-pool
       yaml:
         specifier: ^2.9.1
         version: 2.9.1
 
-  tools/state-machine-docs:
+  tools/generate/state-machine-docs:
     dependencies:
       '@gardener-inplace/state-machine':
         specifier: workspace:^
-        version: link:../../packages/state-machine
+        version: link:../../../packages/state-machine
 
 packages:
 

@@ -1,7 +1,11 @@
 packages:
   - packages/*
   - examples/*
-  - tools/*
+  - tools/checks/*
+  - tools/cluster/*
+  - tools/explore
+  - tools/generate/*
+  - tools/upstream/*
   - bench
 # `npm start`/`npm test` bring the exact pnpm through npx; by default pnpm also resolves the
 # packageManager pin for every platform, which warns or fails where a platform package is missing.

@@ -1,14 +1,11 @@
-// Lets every tool that generates files compare them with what it would write now: `tools/NAME` with a `check` script.
-import { existsSync, readdirSync } from 'node:fs';
-import { inRoot, readJson } from './stages/root.mjs';
+// Lets every tool that generates files compare them with what it would write now: each tool with a `check` script.
+import { inRoot, readJson, workspacesIn } from './stages/root.mjs';
 import { node } from './stages/stage.mjs';
 
-const generators = readdirSync(inRoot('tools'))
-  .filter((name) => existsSync(inRoot('tools', name, 'package.json')))
-  .filter((name) => readJson(inRoot('tools', name, 'package.json')).scripts?.check !== undefined);
+const generators = workspacesIn('tools').filter((folder) => readJson(inRoot(folder, 'package.json')).scripts?.check !== undefined);
 
-for (const name of generators) {
-  const compiled = await node([inRoot('node_modules/typescript/bin/tsc'), '-b', inRoot('tools', name)]);
-  const code = compiled || (await node([inRoot('tools', name, 'dist/main.js'), '--check']));
+for (const folder of generators) {
+  const compiled = await node([inRoot('node_modules/typescript/bin/tsc'), '-b', inRoot(folder)]);
+  const code = compiled || (await node([inRoot(folder, 'dist/main.js'), '--check']));
   process.exitCode ||= code;
 }

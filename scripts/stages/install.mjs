@@ -1,18 +1,13 @@
-import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { contentHash } from './content-hash.mjs';
-import { inRoot, readJson } from './root.mjs';
+import { inRoot, readJson, workspacesIn } from './root.mjs';
 import { run } from './stage.mjs';
 
 // The stamp lies in node_modules, so that deleting the folder also forgets the installation.
 const stamp = () => inRoot('node_modules/.installed');
 
 /** Folders with a package.json of their own. */
-const workspaces = () =>
-  ['packages', 'examples', 'tools']
-    .filter((parent) => existsSync(inRoot(parent)))
-    .flatMap((parent) => readdirSync(inRoot(parent)).map((name) => `${parent}/${name}`))
-    .concat('bench', '.')
-    .filter((folder) => existsSync(inRoot(folder, 'package.json')));
+const workspaces = () => ['packages', 'examples', 'tools', 'bench', '.'].flatMap(workspacesIn);
 
 const wanted = () =>
   contentHash([inRoot('pnpm-lock.yaml'), inRoot('pnpm-workspace.yaml'), ...workspaces().map((folder) => inRoot(folder, 'package.json'))]);

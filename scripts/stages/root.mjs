@@ -1,4 +1,4 @@
-import { readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -10,3 +10,12 @@ export const readJson = (file) => JSON.parse(readFileSync(file, 'utf8'));
 
 /** Names of the published packages. */
 export const packageNames = () => readdirSync(inRoot('packages'));
+
+/** The folders at or below `folder` that have a package.json, as paths from the root. */
+export const workspacesIn = (folder) => {
+  if (!existsSync(inRoot(folder))) return [];
+  if (existsSync(inRoot(folder, 'package.json'))) return [folder];
+  return readdirSync(inRoot(folder), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory() && entry.name !== 'node_modules')
+    .flatMap(({ name }) => workspacesIn(`${folder}/${name}`));
+};

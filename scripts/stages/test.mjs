@@ -9,9 +9,9 @@ const script = (name, ...args) => node([inRoot('scripts', name), ...args]);
 const checks = [
   ['format', () => node([bin('oxfmt/bin/oxfmt'), '--check', '.'])],
   ['lint', () => node([bin('oxlint/bin/oxlint')])],
-  ['floors', () => node([inRoot('tools/floors/dist/main.js'), '--check'])],
+  ['floors', () => node([inRoot('tools/checks/floors/dist/main.js'), '--check'])],
   ['generated files', () => script('check-generated.mjs')],
-  ['public API', () => node([inRoot('tools/public-api/dist/main.js')])],
+  ['public API', () => node([inRoot('tools/checks/public-api/dist/main.js')])],
   ['time budget', () => script('ci-budget.mjs', '--check')],
   ['leaks', () => script('check-leaks.mjs')],
 ];
@@ -21,7 +21,7 @@ const packages = [['packages', () => script('check-packages.mjs')]];
 const deeperChecks = [
   ['node matrix', () => script('node-matrix.mjs')],
   ['conformance', () => script('check-conformance.mjs')],
-  ['browser', () => node([inRoot('tools/browser/dist/main.js')])],
+  ['browser', () => node([inRoot('tools/checks/browser/dist/main.js')])],
   ['explorer', () => node([inRoot('tools/explore/dist/main.js'), '--minutes', '6'])],
   ['bench smoke', () => node([inRoot('bench/dist/main.js'), '--smoke'])],
 ];
