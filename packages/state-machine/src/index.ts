@@ -30,6 +30,10 @@ export {
 export { planDrain, type DrainInput, type DrainPlan, type WaitingPod } from './drain/plan.js';
 export { podsToDrain, staysBecause } from './drain/pods.js';
 export { exclusiveClaims, leftAttached } from './drain/volumes.js';
+export { checkDrain, type DrainCheckOptions } from './drain-check/drain-check.js';
+export type { DrainRisk } from './drain-check/risks.js';
+export type { NodeObjects } from './node-pool/node-objects.js';
+export { nodePools, type AwayReason, type NodePool, type PoolNode } from './node-pool/node-pool.js';
 export { isHealthy, judgeHealth, type HealthInput, type HealthVerdict } from './machine/health.js';
 export { isPreserved } from './machine/preserved.js';
 export { agentSecretOf, needsChecksum } from './pool/agent-secret.js';

@@ -1,0 +1,170 @@
+import type { OwnerReference, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import { blockerOf } from '../drain/budgets.js';
+import { graceOf } from '../drain/grace.js';
+import { doNotDisturbMark } from './do-not-disturb.js';
+
+/** A pod that a drain will disrupt, or that will hold the drain up. */
+export interface DrainRisk {
+  readonly node: string;
+  /** `namespace/name`. */
+  readonly pod: string;
+  readonly kind:
+    | 'IMPOSSIBLE_BUDGET'
+    | 'SEVERAL_BUDGETS'
+    | 'BUDGET_USED_UP'
+    | 'DO_NOT_DISTURB'
+    | 'FINALIZER'
+    | 'LONG_GRACE_PERIOD'
+    | 'BARE_POD'
+    | 'SINGLE_REPLICA'
+    | 'LOCAL_DATA'
+    | 'MISSING_FEATURES';
+  /** `blocks`: waiting does not help. `delays`: the node takes longer. `disrupts`: the workload loses data or availability. */
+  readonly effect: 'blocks' | 'delays' | 'disrupts';
+  /** The reason, as a phrase that follows the pod's name. */
+  readonly detail: string;
+  /** What to do about it. */
+  readonly help: string;
+}
+
+/** What the checks need to know about the rest of the cluster. */
+export interface DrainFacts {
+  readonly drainTimeoutMilliseconds: number | undefined;
+  readonly budgetsOf: (pod: Pod) => readonly PodDisruptionBudget[];
+  /** Where the ready pods of the pod's workload run. Undefined if not all pods of the cluster are known. */
+  readonly replicasOf: (pod: Pod) => { readonly count: number; readonly nodes: ReadonlySet<string> } | undefined;
+  /** The features that the pod needs, if no other available node declares all of them. */
+  readonly missingFeatures: (pod: Pod) => readonly string[];
+}
+
+type Check = (pod: Pod, facts: DrainFacts) => Omit<DrainRisk, 'node' | 'pod'> | undefined;
+
+export const controllerOf = ({ metadata }: Pod): OwnerReference | undefined =>
+  metadata?.ownerReferences?.find(({ controller }) => controller === true);
+
+const budget: Check = (pod, { budgetsOf }) => {
+  const blocker = blockerOf(pod, budgetsOf(pod));
+  if (blocker === undefined) return undefined;
+  const names = blocker.budgets.join(', ');
+  const details = {
+    IMPOSSIBLE_BUDGET: `is covered by disruption budget ${names}, which allows no eviction even with all pods healthy`,
+    SEVERAL_BUDGETS: `is covered by several disruption budgets (${names}), so every eviction fails`,
+    BUDGET_USED_UP: `is covered by disruption budget ${names}, which allows no eviction right now`,
+  };
+  const { code: kind, help } = blocker;
+  return { kind, effect: kind === 'BUDGET_USED_UP' ? 'delays' : 'blocks', detail: details[kind], help };
+};
+
+const doNotDisturb: Check = (pod) => {
+  const mark = doNotDisturbMark(pod);
+  if (mark === undefined) return undefined;
+  return {
+    kind: 'DO_NOT_DISTURB',
+    effect: 'disrupts',
+    detail: `asks not to be evicted (${mark}), but a drain that has started evicts it anyway`,
+    help: 'let it finish first: hold the node, or have the policy wait for such pods',
+  };
+};
+
+/** Every pod of a Job has this finalizer, and the Job controller removes it promptly. */
+const jobTracking = 'batch.kubernetes.io/job-tracking';
+
+const finalizer: Check = ({ metadata }) => {
+  const names = metadata?.finalizers?.filter((name) => name !== jobTracking) ?? [];
+  if (names.length === 0) return undefined;
+  return {
+    kind: 'FINALIZER',
+    effect: 'delays',
+    detail: `cannot be deleted until its finalizers are removed (${names.join(', ')})`,
+    help: 'check that the controller responsible for them is running',
+  };
+};
+
+const longGraceMilliseconds = 10 * 60_000;
+
+const gracePeriod: Check = (pod, { drainTimeoutMilliseconds: timeout }) => {
+  const grace = graceOf(pod);
+  if (timeout !== undefined && grace > timeout) {
+    return {
+      kind: 'LONG_GRACE_PERIOD',
+      effect: 'disrupts',
+      detail: `has a grace period of ${inWords(grace)}, but is killed when the drain times out after ${inWords(timeout)}`,
+      help: 'raise the drain timeout or lower terminationGracePeriodSeconds',
+    };
+  }
+  if (grace <= longGraceMilliseconds) return undefined;
+  return {
+    kind: 'LONG_GRACE_PERIOD',
+    effect: 'delays',
+    detail: `may take up to ${inWords(grace)} to terminate`,
+    help: `allow for that time${timeout === undefined ? " in the pool's drain timeout" : ''}, or lower terminationGracePeriodSeconds`,
+  };
+};
+
+const barePod: Check = (pod) => {
+  if (controllerOf(pod) !== undefined) return undefined;
+  return {
+    kind: 'BARE_POD',
+    effect: 'disrupts',
+    detail: 'has no controller, so it is not recreated after eviction',
+    help: 'save its work, or run it from a Deployment, StatefulSet or Job',
+  };
+};
+
+const singleReplica: Check = (pod, { replicasOf }) => {
+  const [owner, replicas] = [controllerOf(pod), replicasOf(pod)];
+  if (owner === undefined || owner.kind === 'Job' || replicas?.nodes.size !== 1) return undefined;
+  const isAlone = replicas.count === 1;
+  const role = isAlone ? 'is the only ready replica' : 'shares its node with every other ready replica';
+  return {
+    kind: 'SINGLE_REPLICA',
+    effect: 'disrupts',
+    detail: `${role} of ${owner.kind} ${owner.name}, which ${isAlone ? 'is' : 'may be'} down until a replacement is ready`,
+    help: isAlone ? 'add a replica, or plan for the downtime' : 'spread the replicas over several nodes',
+  };
+};
+
+const emptyDir: Check = ({ spec }) => {
+  const names = spec?.volumes?.filter((volume) => volume.emptyDir !== undefined).map(({ name }) => name) ?? [];
+  if (names.length === 0) return undefined;
+  return {
+    kind: 'LOCAL_DATA',
+    effect: 'disrupts',
+    detail: `loses the data in its emptyDir volumes (${names.join(', ')})`,
+    help: 'copy what you need, or use a persistent volume',
+  };
+};
+
+const hostPath: Check = ({ spec }) => {
+  const names = spec?.volumes?.filter((volume) => volume['hostPath'] !== undefined).map(({ name }) => name) ?? [];
+  if (names.length === 0) return undefined;
+  return {
+    kind: 'LOCAL_DATA',
+    effect: 'disrupts',
+    detail: `leaves the data in its hostPath volumes (${names.join(', ')}) behind on the node`,
+    help: 'check that it can start elsewhere without that data',
+  };
+};
+
+const features: Check = (pod, { missingFeatures }) => {
+  const missing = missingFeatures(pod);
+  if (missing.length === 0) return undefined;
+  return {
+    kind: 'MISSING_FEATURES',
+    effect: 'disrupts',
+    detail: `needs ${missing.join(' and ')}, which no other available node declares`,
+    help: 'first update or add another node that declares what it needs',
+  };
+};
+
+const allChecks = [budget, doNotDisturb, finalizer, gracePeriod, barePod, singleReplica, emptyDir, hostPath, features];
+
+/** A drain cannot harm a pod that is already terminating, but still has to wait for it. */
+export const checksFor = ({ metadata }: Pod): readonly Check[] =>
+  metadata?.deletionTimestamp === undefined ? allChecks : [finalizer, gracePeriod];
+
+function inWords(milliseconds: number): string {
+  const seconds = Math.round(milliseconds / 1000);
+  if (seconds === 0 || seconds % 60 !== 0) return `${seconds} s`;
+  return seconds % 3600 === 0 ? `${seconds / 3600} h` : `${seconds / 60} min`;
+}

@@ -1,0 +1,46 @@
+import { requireOptions, type Input, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
+import { readableBudget, readableNode, readablePod } from '../readable/objects.js';
+
+/** What the owner of a Shoot can read in its cluster. */
+export interface NodeObjects {
+  readonly nodes: readonly Node[];
+  /** Pods of all namespaces. Default: none. */
+  readonly pods?: readonly Pod[];
+  /** PodDisruptionBudgets of all namespaces. Default: none. */
+  readonly budgets?: readonly PodDisruptionBudget[];
+}
+
+/** Checks a caller's objects. Malformed fields count as absent, and nodes without a name are left out. */
+export function readNodeObjects(caller: string, objects: Input<NodeObjects>): Required<NodeObjects> {
+  requireOptions(caller, objects, ['nodes']);
+  const { nodes = [], pods = [], budgets = [] } = objects;
+  for (const [name, list] of Object.entries({ nodes, pods, budgets })) {
+    if (!Array.isArray(list)) throw new TypeError(`${caller}: "${name}" must be an array. For a Kubernetes list, pass its items.`);
+  }
+  return {
+    nodes: distinct(nodes.map(readableNode).filter(({ metadata }) => metadata?.name)),
+    pods: distinct(pods.map(readablePod)),
+    budgets: distinct(budgets.map(readableBudget)),
+  };
+}
+
+/** Overlapping dumps list an object twice, which would make one replica look like two. The later copy wins. */
+const distinct = <T extends Node | Pod | PodDisruptionBudget>(objects: readonly T[]): readonly T[] => [
+  ...new Map(objects.map((each, index) => [`${each.metadata?.namespace ?? ''}/${each.metadata?.name ?? `/${index}`}`, each])).values(),
+];
+
+export const isReady = ({ status }: Node): boolean =>
+  status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True') === true;
+
+/** Items without a key are left out. */
+export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string | undefined): ReadonlyMap<string, readonly T[]> {
+  const groups = new Map<string, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (!key) continue;
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
+  }
+  return groups;
+}
