@@ -1,4 +1,4 @@
 export { run } from './run.js';
 export { readManifests } from './read-manifests.js';
 export type { FileObject } from './files/read-objects.js';
-export type { Input, Output, Surroundings } from './surroundings.js';
+export type { Input, Output, RunOptions, Surroundings } from './run-options.js';

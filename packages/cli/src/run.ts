@@ -4,7 +4,7 @@ import { explainFailure } from './problem/explain-failure.js';
 import { completions } from './help/completion.js';
 import { commandHelp, overview } from './help/help.js';
 import { describeProblem } from './problem/problem.js';
-import type { Surroundings } from './surroundings.js';
+import type { RunOptions } from './run-options.js';
 
 /** Exit code of a program that was interrupted. */
 const interrupted = 130;
@@ -18,35 +18,35 @@ const interrupted = 130;
  *   stdout: process.stdout, stderr: process.stderr, env: process.env,
  * });
  */
-export async function run(argv: readonly string[], surroundings: Surroundings): Promise<number> {
+export async function run(argv: readonly string[], options: RunOptions): Promise<number> {
   try {
-    return await dispatch(argv, surroundings);
+    return await dispatch(argv, options);
   } catch (error) {
-    if (surroundings.signal?.aborted) return interrupted;
-    surroundings.stderr.write(describeProblem(explainFailure(error)));
+    if (options.signal?.aborted) return interrupted;
+    options.stderr.write(describeProblem(explainFailure(error)));
     return 1;
   }
 }
 
-async function dispatch([name, ...words]: readonly string[], surroundings: Surroundings): Promise<number> {
+async function dispatch([name, ...words]: readonly string[], options: RunOptions): Promise<number> {
   if (name === undefined || name === '--help' || name === '-h') {
-    surroundings.stdout.write(overview(commands));
+    options.stdout.write(overview(commands));
     return 0;
   }
   if (name === '--version') {
-    surroundings.stdout.write(`kubectl-inplace ${surroundings.version ?? 'unknown'}\n`);
+    options.stdout.write(`kubectl-inplace ${options.version ?? 'unknown'}\n`);
     return 0;
   }
   if (name === '__complete') {
-    surroundings.stdout.write(completions(words, commands));
+    options.stdout.write(completions(words, commands));
     return 0;
   }
   const command = commandNamed(name);
   const { positionals, flags } = readArguments(command, words);
   if (flags.help) {
-    surroundings.stdout.write(commandHelp(command));
+    options.stdout.write(commandHelp(command));
     return 0;
   }
   const { execute } = await command.load();
-  return (await execute({ ...surroundings, command: name, positionals, flags })) ?? 0;
+  return (await execute({ ...options, command: name, positionals, flags })) ?? 0;
 }

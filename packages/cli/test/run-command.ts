@@ -1,4 +1,4 @@
-import { run, type Input, type Surroundings } from '../src/index.js';
+import { run, type Input, type RunOptions } from '../src/index.js';
 
 export interface Outcome {
   readonly code: number;
@@ -7,7 +7,7 @@ export interface Outcome {
 }
 
 /** What a command is given besides its words. */
-export interface Given extends Partial<Omit<Surroundings, 'stdin'>> {
+export interface Given extends Partial<Omit<RunOptions, 'stdin'>> {
   readonly stdin?: string | Input;
 }
 

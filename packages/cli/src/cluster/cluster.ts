@@ -9,7 +9,7 @@ import {
 import type { Call } from '../command-line/command.js';
 import { tell } from '../output/harmless.js';
 import { Problem } from '../problem/problem.js';
-import { nowOf } from '../surroundings.js';
+import { nowOf } from '../run-options.js';
 import { contextNamespace } from './context-namespace.js';
 
 /** The clusters that a command talks to; they are one, unless machines and nodes live apart. */

@@ -1,12 +1,15 @@
 import type { Node, Pod } from '@gardener-inplace/api';
 import type { leadersOf, NamedPool } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
+import type { LoadedPools } from '../pools/find-pool.js';
 import { withCluster } from './cluster.js';
 import { readLeaders } from './pool-facts.js';
-import { listNodes, listPods, readPools } from './read-pools.js';
+import { listNodes, listPods, readPools, readVisiblePools } from './read-pools.js';
 
 /** The pools of the cluster that the flags name. */
 export const poolsFromCluster = (call: Call): Promise<readonly NamedPool[]> => withCluster(call, readPools);
+
+export const visiblePoolsFromCluster = (call: Call): Promise<LoadedPools> => withCluster(call, readVisiblePools);
 
 /** Who works on the pools of the namespace that the flags name. */
 export const leadersFromCluster = (call: Call): Promise<ReturnType<typeof leadersOf>> =>

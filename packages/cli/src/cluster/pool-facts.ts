@@ -6,7 +6,9 @@ import type { Cluster } from './cluster.js';
 /** Who works on the pools of a namespace; nothing where the Leases can't be read. */
 export async function readLeaders(cluster: Cluster, namespace: string): Promise<ReturnType<typeof leadersOf>> {
   const leases = await Promise.all(
-    leaderLeases.map((name) => read(cluster.control.get<KubeObject & LeaseFacts>(resources.leases, { namespace, name }, cluster.options))),
+    leaderLeases.map((name) =>
+      ifVisible(cluster.control.get<KubeObject & LeaseFacts>(resources.leases, { namespace, name }, cluster.options)),
+    ),
   );
   return leadersOf(
     leases.flatMap((lease) => lease ?? []),
@@ -29,12 +31,12 @@ export async function withFacts(cluster: Cluster, pools: readonly NamedPool[]): 
 
 async function checksumOf({ target, options }: Cluster, { snapshot }: NamedPool): Promise<string | undefined> {
   const secret = needsChecksum(snapshot) ? agentSecretOf(snapshot) : undefined;
-  const found = secret && (await read(target.get<Secret>(resources.secrets, secret, options)));
+  const found = secret && (await ifVisible(target.get<Secret>(resources.secrets, secret, options)));
   return found?.metadata?.annotations?.[marks.secretChecksum];
 }
 
-/** A person who may not read it, or a cluster without it, gets an answer all the same. */
-async function read<T>(answer: Promise<T>): Promise<T | undefined> {
+/** Undefined if the user may not read it or the cluster does not have it. */
+export async function ifVisible<T>(answer: Promise<T>): Promise<T | undefined> {
   try {
     return await answer;
   } catch (error) {

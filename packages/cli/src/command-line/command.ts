@@ -1,8 +1,8 @@
 import type { FlagName, FlagValues } from './flags.js';
-import type { Surroundings } from '../surroundings.js';
+import type { RunOptions } from '../run-options.js';
 
 /** One call of a command. */
-export interface Call extends Surroundings {
+export interface Call extends RunOptions {
   readonly command: string;
   readonly positionals: readonly string[];
   readonly flags: FlagValues;

@@ -8,7 +8,7 @@ import {
 } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
-import { nowOf } from '../surroundings.js';
+import { nowOf } from '../run-options.js';
 import { formatOf, print } from '../output/print.js';
 import { reportPool } from '../output/pool-report.js';
 import { knownPools } from '../pools/find-pool.js';

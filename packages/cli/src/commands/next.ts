@@ -9,7 +9,7 @@ import { formatOf, print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
 import { readProfiles } from '../shoots/profiles.js';
 import { assumedVersions, chooseShoot } from '../shoots/shoot-files.js';
-import { nowOf } from '../surroundings.js';
+import { nowOf } from '../run-options.js';
 
 interface Objects {
   readonly shoot: Shoot;

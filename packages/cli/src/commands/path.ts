@@ -1,7 +1,7 @@
 import { planUpdatePath, type PoolVersions, type UpdatePath } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { readProfiles } from '../shoots/profiles.js';
-import { nowOf } from '../surroundings.js';
+import { nowOf } from '../run-options.js';
 import { formatOf, print } from '../output/print.js';
 import { type Block, table } from '../output/block.js';
 import { Problem } from '../problem/problem.js';

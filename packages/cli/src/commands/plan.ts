@@ -1,7 +1,7 @@
 import { type Decision, type Leader, planPool, type Write } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
-import { nowOf } from '../surroundings.js';
+import { nowOf } from '../run-options.js';
 import { tell } from '../output/harmless.js';
 import { formatOf, print } from '../output/print.js';
 import { type Block, table } from '../output/block.js';

@@ -2,7 +2,7 @@ import { withCluster } from '../cluster/cluster.js';
 import { readPools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
 import { tell } from '../output/harmless.js';
-import { nowOf } from '../surroundings.js';
+import { nowOf } from '../run-options.js';
 import { confirm } from '../steering/confirm.js';
 import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';

@@ -3,7 +3,7 @@ import { type Cluster, withCluster } from '../cluster/cluster.js';
 import { readPools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
 import { tell } from '../output/harmless.js';
-import { nowOf } from '../surroundings.js';
+import { nowOf } from '../run-options.js';
 import { onlyPool } from '../pools/find-pool.js';
 import { Problem } from '../problem/problem.js';
 import { confirm } from '../steering/confirm.js';

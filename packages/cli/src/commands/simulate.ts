@@ -2,7 +2,7 @@ import { planRollout, type Rollout } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { tell } from '../output/harmless.js';
 import { readPolicy } from '../files/read-policy.js';
-import { nowOf } from '../surroundings.js';
+import { nowOf } from '../run-options.js';
 import { formatOf, print } from '../output/print.js';
 import { type Block, table } from '../output/block.js';
 import { onlyPool } from '../pools/find-pool.js';

@@ -1,7 +1,7 @@
 import type { NamedPool, PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
-import { nowOf } from '../surroundings.js';
+import { nowOf } from '../run-options.js';
 import { reportPool, statusBlocks } from '../output/pool-report.js';
 import { type Answer, formatOf, print } from '../output/print.js';
 import { onlyPool } from '../pools/find-pool.js';

@@ -1,4 +1,4 @@
-import type { Node } from '@gardener-inplace/api';
+import { type Node, orderVersions } from '@gardener-inplace/api';
 
 /** Nodes and the features they have, or lack, in common. */
 export interface Group {
@@ -20,3 +20,15 @@ export function groupsOf(nodes: readonly Node[]): readonly Group[] {
 }
 
 export const nameOf = (node: Node): string => node.metadata?.name ?? '';
+
+/** The control plane is never older than the newest kubelet. */
+export const newestKubelet = (nodes: readonly Node[]): string | undefined =>
+  nodes
+    .map(({ status }) => status?.nodeInfo?.kubeletVersion)
+    .filter((version) => version !== undefined)
+    .reduce<string | undefined>((newest, version) => (newest === undefined || isLater(version, newest) ? version : newest), undefined);
+
+function isLater(a: string, b: string): boolean {
+  const order = orderVersions(a, b);
+  return order.ok && order.value > 0;
+}

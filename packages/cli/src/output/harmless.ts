@@ -1,4 +1,4 @@
-import type { Output } from '../surroundings.js';
+import type { Output } from '../run-options.js';
 
 /** Control characters of both sets, line separators, and what reorders the text around it. */
 const harmful = /[\p{Cc}\u061C\u200E\u200F\u2028-\u202E\u2066-\u2069]/gu;

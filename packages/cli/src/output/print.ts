@@ -14,6 +14,8 @@ export interface Answer {
   readonly blocks: (options: { readonly isWide: boolean }) => readonly Block[];
   /** What `-o name` prints; absent where the answer names nothing. */
   readonly names?: readonly string[];
+  /** A page of its own for `-o html`. Default: the blocks as a page. */
+  readonly html?: () => string;
 }
 
 /** Formats that `-o` takes. */
@@ -34,12 +36,12 @@ export function formatOf({ flags, command }: Pick<Call, 'flags' | 'command'>): F
 }
 
 /** Prints an answer in the form that was asked for. */
-export function print(call: Call, { data, blocks, names }: Answer): void {
+export function print(call: Call, { data, blocks, names, html }: Answer): void {
   const format = formatOf(call);
   if (format === 'json') call.stdout.write(jsonOf(data));
   else if (format === 'yaml') call.stdout.write(yamlOf(data));
   else if (format === 'name') (names ?? noNames(call)).forEach((name) => tell(call.stdout, name));
-  else if (format === 'html') call.stdout.write(htmlOf(titleOf(call), blocks({ isWide: true })));
+  else if (format === 'html') call.stdout.write(html?.() ?? htmlOf(titleOf(call), blocks({ isWide: true })));
   else call.stdout.write(textOf(blocks({ isWide: format === 'wide' })));
 }
 

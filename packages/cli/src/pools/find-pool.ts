@@ -1,8 +1,29 @@
-import type { NamedPool } from '@gardener-inplace/state-machine';
+import { type NamedPool, type NodePool, nodePools, type PoolObjects, poolSnapshots } from '@gardener-inplace/state-machine';
+import { someOf } from '../output/summarize.js';
 import { Problem } from '../problem/problem.js';
 
-/** Only the pool of that name, where one is named. */
-export function onlyPool(pools: readonly NamedPool[], name: string | undefined): readonly NamedPool[] {
+/** The pools that a user can see. At most one of the two lists has entries. */
+export interface LoadedPools {
+  /** In-place pools, with their machines. */
+  readonly pools: readonly NamedPool[];
+  /** Pools read from their nodes alone, when no MachineDeployment is visible. */
+  readonly nodePools: readonly NodePool[];
+  readonly objects: PoolObjects;
+}
+
+export const poolsIn = (objects: PoolObjects): LoadedPools =>
+  objects.deployments.length === 0
+    ? { pools: [], nodePools: nodePools(objects), objects }
+    : { pools: poolSnapshots(objects), nodePools: [], objects };
+
+/** Keeps only the named pool, if a name is given. */
+export const narrowPools = (loaded: LoadedPools, name: string | undefined): LoadedPools =>
+  loaded.nodePools.length > 0
+    ? { ...loaded, nodePools: onlyPool(loaded.nodePools, name) }
+    : { ...loaded, pools: onlyPool(loaded.pools, name) };
+
+/** The same for one list of pools. */
+export function onlyPool<Pool extends { readonly name: string }>(pools: readonly Pool[], name: string | undefined): readonly Pool[] {
   if (name === undefined) return pools;
   const found = pools.filter((pool) => pool.name === name);
   if (found.length > 0) return found;
@@ -13,8 +34,10 @@ export function onlyPool(pools: readonly NamedPool[], name: string | undefined):
   });
 }
 
-/** What could have been meant. */
-export const knownPools = (pools: readonly NamedPool[]): string =>
-  pools.length === 0
+/** Help for a name that was not found. */
+export function knownPools(pools: readonly { readonly name: string }[]): string {
+  const names = pools.map(({ name }) => name);
+  return names.length === 0
     ? 'there is no pool with strategy InPlaceUpdate; check the namespace (-n) and the context (--context)'
-    : `pools updated in place: ${pools.map(({ name }) => name).join(', ')}`;
+    : `pools updated in place: ${someOf(names, 20)}`;
+}

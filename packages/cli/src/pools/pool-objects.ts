@@ -3,6 +3,7 @@ import { type Leader, type NamedPool, type PoolObjects, poolSnapshots } from '@g
 import type { Call } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
 import { tell } from '../output/harmless.js';
+import { type LoadedPools, poolsIn } from './find-pool.js';
 
 /** The client is loaded only where a cluster is asked. */
 const cluster = () => import('../cluster/from-cluster.js');
@@ -20,6 +21,17 @@ export async function poolsOf(call: Call): Promise<readonly NamedPool[]> {
   if (missing !== undefined) tell(call.stderr, `note: ${missing}`);
   else if (pools.length === 0) call.stderr.write('no pool is updated in place here\n');
   return pools;
+}
+
+/** Like `poolsOf`, but falls back to the nodes alone when no machines are visible. */
+export async function loadPools(call: Call): Promise<LoadedPools> {
+  const { filename } = call.flags;
+  const loaded = filename ? poolsIn(await readPoolObjects(call, filename)) : await (await cluster()).visiblePoolsFromCluster(call);
+  if (loaded.nodePools.length > 0) return loaded;
+  const missing = filename && whatIsMissing(loaded.objects);
+  if (missing !== undefined) tell(call.stderr, `note: ${missing}`);
+  else if (loaded.pools.length === 0) call.stderr.write('no pool is updated in place here\n');
+  return loaded;
 }
 
 const whereNodesAre = "Nodes are in the Shoot's cluster: add `kubectl get nodes,pods,pdb -A -o yaml` from there with another -f";

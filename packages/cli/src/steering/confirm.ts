@@ -1,7 +1,7 @@
 import type { Call } from '../command-line/command.js';
 import { harmless } from '../output/harmless.js';
 import { Problem } from '../problem/problem.js';
-import type { Input } from '../surroundings.js';
+import type { Input } from '../run-options.js';
 
 /**
  * Asks before something is done to a cluster: names what it touches, and goes on only on yes. With `--yes` nothing is asked; without

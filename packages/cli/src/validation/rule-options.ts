@@ -2,7 +2,7 @@ import type { Vocabulary } from '@gardener-inplace/api';
 import type { JudgeShootOptions } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import type { FlagName } from '../command-line/flags.js';
-import { nowOf } from '../surroundings.js';
+import { nowOf } from '../run-options.js';
 import { Problem } from '../problem/problem.js';
 
 /** How the rules are to be applied, from the flags. */

@@ -1,0 +1,52 @@
+import type { Output } from '../run-options.js';
+import { harmless } from './harmless.js';
+
+/** Progress that is redrawn in place on a terminal, and appended anywhere else. */
+export interface LiveView {
+  /** Shows these lines instead of the previous ones. Does nothing if they are the same. */
+  update(text: string): void;
+  /** Prints a permanent line above the view, optionally through another stream such as stderr. */
+  log(line: string, to?: Output): void;
+}
+
+/** Lines available to a view. The last line of the terminal holds the cursor. A terminal of unknown size reports 0. */
+export const heightOf = ({ rows }: Output): number => Math.max(1, (rows || 24) - 1);
+
+const csi = '\u001B[';
+
+/** Every write leaves the terminal in its normal mode, so nothing has to be restored when the process is killed. */
+export function createLiveView(output: Output): LiveView {
+  let shown: readonly string[] = [];
+  const erase = (): string => (shown.length === 0 ? '' : `${csi}${shown.length}F${csi}J`);
+  // With wrapping off, double-width characters cannot spill onto a line that `erase` does not know about.
+  const draw = (lines: readonly string[]): string => `${csi}?7l${joined(lines)}${csi}?7h`;
+  return {
+    update(text) {
+      const all = text === '' ? [] : text.replace(/\n$/, '').split('\n').map(harmless);
+      const lines = output.isTTY ? clipped(all, output) : all;
+      if (joined(lines) === joined(shown)) return;
+      output.write(output.isTTY ? erase() + draw(lines) : `${shown.length > 1 ? '\n' : ''}${joined(lines)}`);
+      shown = lines;
+    },
+    log(line, to = output) {
+      if (output.isTTY) output.write(erase());
+      to.write(`${harmless(line)}\n`);
+      if (output.isTTY) output.write(draw(shown));
+    },
+  };
+}
+
+const joined = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
+
+/** The cursor cannot return to lines that have scrolled off the screen. */
+function clipped(lines: readonly string[], output: Output): readonly string[] {
+  const [height, width] = [heightOf(output), output.columns || 80];
+  const visible = lines.length <= height ? lines : [...lines.slice(0, height - 1), `… ${lines.length - height + 1} more lines`];
+  return visible.map((line) => (line.length <= width ? line : `${line.slice(0, width - 1)}…`));
+}
+
+/** @example progressBar(1, 4) // '[#####---------------]' */
+export function progressBar(done: number, total: number, width = 20): string {
+  const filled = done >= total ? width : Math.floor((width * done) / total);
+  return `[${'#'.repeat(filled).padEnd(width, '-')}]`;
+}

@@ -1,0 +1,50 @@
+import type { Pod } from '@gardener-inplace/api';
+import { requiredForScheduling } from '@gardener-inplace/declared-features';
+import { checkDrain, type DrainRisk, type NodeObjects } from '@gardener-inplace/state-machine';
+import type { Call } from '../command-line/command.js';
+import { newestKubelet } from '../features/groups.js';
+import type { Block } from '../output/block.js';
+import { tell } from '../output/harmless.js';
+import { counted, grouped } from '../output/summarize.js';
+
+/** The drain check for some nodes, with declared features judged as the cluster's scheduler judges them. */
+export function drainRisks(
+  call: Pick<Call, 'flags' | 'stderr'>,
+  { nodes, pods = [], budgets = [] }: NodeObjects,
+  nodeNames: readonly string[],
+  drainTimeoutMilliseconds?: number,
+): readonly DrainRisk[] {
+  const version = call.flags['kubernetes-version'] ?? newestKubelet(nodes);
+  // If no node declares anything the mechanism is off, and the scheduler ignores what pods need.
+  const isDeclaring = nodes.some(({ status }) => (status?.declaredFeatures?.length ?? 0) > 0);
+  const errors: string[] = [];
+  const requiredFeatures = (pod: Pod): readonly string[] => {
+    const required = requiredForScheduling(pod, version);
+    if (!required.ok) errors.push(required.error.detail);
+    return required.ok ? required.value : [];
+  };
+  const risks = checkDrain({ nodes, pods, budgets }, { nodeNames, drainTimeoutMilliseconds, ...(isDeclaring && { requiredFeatures }) });
+  if (errors.length > 0)
+    tell(call.stderr, `warning: declared features were not checked for ${counted(errors.length, 'pod')}: ${errors[0]}`);
+  return risks;
+}
+
+const effects = { blocks: 'blocks the drain', disrupts: 'disrupts the workload', delays: 'delays the drain' } as const;
+const podsPerGroup = 10;
+
+/** One paragraph per kind of risk, the most serious first. */
+export const riskBlocks = (risks: readonly DrainRisk[], isWide: boolean): readonly Block[] =>
+  Object.entries(effects).flatMap(([effect, title]) =>
+    grouped(
+      risks.filter((risk) => risk.effect === effect),
+      ({ kind, help }) => kind + help,
+    ).map((group) => {
+      const shown = isWide ? group : group.slice(0, podsPerGroup);
+      return [
+        `${group[0].kind}: ${title}`,
+        ...shown.map(({ pod, node, detail }) => `  ${pod} on ${node} ${detail}`),
+        ...(shown.length < group.length ? [`  and ${group.length - shown.length} more; drain-check -o wide lists them all`] : []),
+        `  help: ${group[0].help}`,
+      ];
+    }),
+  );
