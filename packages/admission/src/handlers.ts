@@ -129,7 +129,7 @@ export interface DeclaredFeaturesHandlerOptions {
   readonly server: Component;
 }
 
-/** Updates of running pods, and from 1.37 on ResourceSlices, that their node can't carry out. @source KEP-5328; declared-features (f) */
+/** Updates of running pods, and from 1.37 on ResourceSlices, that their node can't carry out. @source KEP-5328 */
 export const declaredFeaturesHandler =
   ({ nodes, isReady, server }: DeclaredFeaturesHandlerOptions): Handler =>
   ({ operation, resource, subResource, object, oldObject }) => {

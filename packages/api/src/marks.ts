@@ -1,7 +1,7 @@
 /**
  * Labels, annotations, conditions and taints that the actors of an in-place update exchange, in both vocabularies.
  *
- * @source spec of machine-controller-manager and gardener-node-agent; GEP-0031
+ * @source machine-controller-manager and gardener-node-agent; GEP-0031
  */
 export const marks = {
   /** Both vocabularies: node label; the node is to be updated. Presence counts, whatever the value. */

@@ -62,7 +62,7 @@ function answerOf(result: EvictionOutcome): Answer | undefined {
         seconds: result.retryAfterSeconds,
       };
     case 'throttled':
-      // Also what a webhook answers that moves the pod in its own time; asking it often may begin a second move (D17).
+      // Also what a webhook answers that moves the pod in its own time; asking it often may begin a second move.
       return {
         outcome: 'throttled',
         detail: 'the API server, or a webhook of it, does not want to be asked now',

@@ -19,10 +19,10 @@ describe('what is remembered of evictions', () => {
   });
 
   it.each([
-    ['D16, D17', { outcome: 'throttled', retryAfterSeconds: 5 }, 'throttled', '2026-11-30T12:00:30.000Z'],
-    ['D16', { outcome: 'throttled', retryAfterSeconds: 120 }, 'throttled', '2026-11-30T12:02:00.000Z'],
-    ['D14', { outcome: 'forbidden', message: 'no' }, 'forbidden', '2026-11-30T12:00:30.000Z'],
-  ] as const)('%s: an answer that was not the pod’s is no attempt, and is asked for again slowly: %j', (_, answer, outcome, retryAt) => {
+    [{ outcome: 'throttled', retryAfterSeconds: 5 }, 'throttled', '2026-11-30T12:00:30.000Z'],
+    [{ outcome: 'throttled', retryAfterSeconds: 120 }, 'throttled', '2026-11-30T12:02:00.000Z'],
+    [{ outcome: 'forbidden', message: 'no' }, 'forbidden', '2026-11-30T12:00:30.000Z'],
+  ] as const)('an answer that was not the pod’s is no attempt, and is asked for again slowly: %j', (answer, outcome, retryAt) => {
     const memory = createEvictionMemory(() => new Date(start));
     memory.remember('a', answer);
     expect(memory.answers(new Date(start))['a']).toMatchObject({ outcome, attempts: 0, retryAt });

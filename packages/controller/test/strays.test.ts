@@ -10,7 +10,7 @@ const isGivenBack = ({ metadata, spec }: Node): boolean =>
 
 const isCandidate = ({ metadata }: Node): boolean => metadata?.labels?.[marks.candidate] !== undefined;
 
-it('H09: nodes whose machines were deleted are given back, whether the record knows them or only their label', async () => {
+it('nodes whose machines were deleted are given back, whether the record knows them or only their label', async () => {
   world = await startPoolWorld({ replicas: 2, agents: false });
   const stop = world.startController();
   await world.until(() => world.deployment().status?.availableReplicas === 2);

@@ -24,7 +24,7 @@ const isDeclaredBy = (feature: Feature, configuration: NodeConfiguration): boole
  * // ['RestartAllContainersOnContainerExits']
  * ```
  * @param registry which features the kubelet knows; by default those of its version, and the latest without one
- * @source KEP-5328 "Discovery"; declared-features (a)
+ * @source KEP-5328 "Discovery"
  */
 export function discover(
   configuration: NodeConfiguration,

@@ -43,7 +43,7 @@ const infer = (registry: Registry, targetVersion: Version, isNeeded: (feature: F
  * @param targetVersion the version of whoever asks (your scheduler, your kubelet), not of the node. Features past their `maxVersion`
  * at that version are taken as present everywhere. Missing: error `TARGET_VERSION_MISSING`; unreadable: `VERSION_UNPARSABLE`.
  * @param registry by default what a component of that version knows
- * @source KEP-5328 "Inference"; declared-features (c)
+ * @source KEP-5328 "Inference"
  */
 export function requiredForScheduling(
   pod: Input<Pod>,
@@ -63,7 +63,7 @@ export function requiredForScheduling(
  * // { ok: true, value: ['InPlacePodLevelResourcesVerticalScaling'] }
  * ```
  * @param targetVersion and `registry`: as for `requiredForScheduling`
- * @source KEP-5328 "Inference"; declared-features (c)
+ * @source KEP-5328 "Inference"
  */
 export function requiredForUpdate(
   oldPod: Input<Pod>,

@@ -10,7 +10,7 @@ import { textOf } from './text.js';
  * ```ts
  * knownNames(forVersion('1.36'), node.status?.declaredFeatures);
  * ```
- * @source declared-features (d)
+ * @source k8s.io/component-helpers/nodedeclaredfeatures
  */
 export function knownNames(registry: Registry, names: readonly string[] | null | undefined): readonly string[] {
   return Array.isArray(names) ? sortedNames(names).filter((name) => registry.positions.has(name)) : [];
@@ -23,7 +23,7 @@ export function knownNames(registry: Registry, names: readonly string[] | null |
  * ```ts
  * registeredNames(forVersion('1.36'), ['Misspelt']); // { ok: false, error: { code: 'FEATURE_UNKNOWN', … } }
  * ```
- * @source declared-features (d)
+ * @source k8s.io/component-helpers/nodedeclaredfeatures
  */
 export function registeredNames(registry: Registry, names: readonly string[]): Result<readonly string[]> {
   let previous: string | undefined;

@@ -14,12 +14,12 @@ const fewNames = 16;
  * Whether every required feature is declared. A missing list declares nothing; no requirement is always met.
  *
  * The order of the declared names and repeated ones play no part. Upstream loses names in a list that is not sorted and would refuse
- * nodes for no visible reason (field report N08). Names nobody knows are harmless on either side: they are compared as they stand.
+ * nodes for no visible reason. Names nobody knows are harmless on either side: they are compared as they stand.
  *
  * ```ts
  * match(['A', 'B'], ['B', 'C']); // { isMatch: false, unsatisfied: ['A'] }
  * ```
- * @source KEP-5328 "Matching"; declared-features (d)
+ * @source KEP-5328 "Matching"
  */
 export function match(required: readonly string[], declared: readonly string[] | null | undefined): Match {
   if (required.length === 0) return matched;

@@ -34,7 +34,7 @@ describe('the target version', () => {
   });
 });
 
-describe('N04: maxVersion is inclusive and measured against who asks', () => {
+describe('maxVersion is inclusive and measured against who asks', () => {
   const registry = createRegistry([{ ...always, maxVersion: '1.36.0' }]);
 
   it.each([

@@ -41,7 +41,7 @@ describe('matching', () => {
     expect(match(required, declared)).toEqual({ isMatch: false, unsatisfied: ['F0'] });
   });
 
-  it('N08: an unsorted list loses no name', () => {
+  it('an unsorted list loses no name', () => {
     expect(match(['A', 'Z'], ['Z', 'A'])).toEqual({ isMatch: true });
     expect(knownNames(registry, ['b', 'a'])).toEqual(['a', 'b']);
   });

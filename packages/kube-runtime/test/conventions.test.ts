@@ -8,7 +8,7 @@ const read = (path: string) => readFileSync(join(root, path), 'utf8');
 /** Every row of the page: line, demand, who shows it: packages and quoted tests, apart by semicolons. */
 const rows = read('docs/conventions.md')
   .split('\n')
-  .map((line) => /^\| (\d+\.\w+|[A-Z]\d+) \| (.+) \| (.+) \|$/.exec(line))
+  .map((line) => /^\| (\d+\.\w+) \| (.+) \| (.+) \|$/.exec(line))
   .filter((match) => match !== null)
   .map(([, id = '', demand = '', shownBy = '']) => ({ id, demand, shownBy: shownBy.split('; ') }));
 
@@ -22,10 +22,7 @@ const titlesOf = (packageName: string): readonly string[] =>
     .map(([, , title = '']) => title);
 
 const titles = new Map(['kube-runtime', 'test-cluster'].map((name) => [name, titlesOf(name)]));
-const idsIn = (title: string): readonly string[] => [
-  ...[...title.matchAll(/§(\d+\.\w+)/g)].map(([, id = '']) => id),
-  ...[...title.matchAll(/\b([WLB]\d+)\b/g)].map(([id]) => id),
-];
+const idsIn = (title: string): readonly string[] => [...title.matchAll(/§(\d+\.\w+)/g)].map(([, id = '']) => id);
 const named = (packageName: string): ReadonlySet<string> => new Set((titles.get(packageName) ?? []).flatMap(idsIn));
 
 describe('docs/conventions.md', () => {

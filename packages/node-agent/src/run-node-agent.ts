@@ -21,7 +21,7 @@ export type NodeAgentEnd = 'stopped' | 'restart';
  * Keeps one node as its OperatingSystemConfig wants it, and updates it in place when the orchestrator says that it may. Ends with
  * the signal; a process that is killed instead goes on where its journal says. However it ends, no watch, call or timer of it goes on.
  *
- * @source GEP-0031 "Gardener Node Agent"; node-agent (c)
+ * @source GEP-0031 "Gardener Node Agent"
  * @example await runNodeAgent({ ports, nodeName: 'node-1', signal: controller.signal });
  */
 export async function runNodeAgent({ ports, timeouts, signal, ...settings }: NodeAgentOptions): Promise<NodeAgentEnd> {

@@ -62,7 +62,7 @@ describe('a config that needs an empty node', () => {
     expect(memory.log.at(-1)).toBe('waiting {"for":"ready: kubelet minor version"}');
   });
 
-  it('is said on the Node to be held back, until it is begun or given up (W13)', async () => {
+  it('is said on the Node to be held back, until it is begun or given up', async () => {
     const memory = await settledNode();
     memory.setSecret(secretOf(config({ kubelet: '1.32.0', os: '1.1.0' })));
     await runUntilIdle(memory);
@@ -110,7 +110,7 @@ describe('a config that needs an empty node', () => {
     expect(labelsOf(memory)).not.toHaveProperty([marks.updateResult]);
   });
 
-  it('is answered with success when the node already is as ordered (W9)', async () => {
+  it('is answered with success when the node already is as ordered', async () => {
     const memory = await settledNode();
     makeReady(memory);
     await runUntilIdle(memory);
@@ -172,7 +172,7 @@ describe('an operating system that does not come up as ordered', () => {
     );
   });
 
-  it('was installed but not booted when the boot id stays (A04)', async () => {
+  it('was installed but not booted when the boot id stays', async () => {
     const memory = await failedNode(() => ({ exitCode: 0, output: '' }));
     expect(annotationsOf(memory)[marks.updateFailedReason]).toBe(
       'OS_NOT_REBOOTED: 1.1.0 is installed, but the node was not rebooted within 60 s and runs 1.0.0',
@@ -195,7 +195,7 @@ describe('an operating system that does not come up as ordered', () => {
     );
   });
 
-  it('is not tried again while the same order stands (H20)', async () => {
+  it('is not tried again while the same order stands', async () => {
     const memory = await failedNode(() => ({ exitCode: 3, output: '' }));
     await runUntilIdle(memory);
     expect(memory.commands).toHaveLength(1);
@@ -223,7 +223,7 @@ describe('an operating system that does not come up as ordered', () => {
     expect(memory.commands).toHaveLength(2);
   });
 
-  it('gives way to the previous config without calling that a success for the order (W8)', async () => {
+  it('gives way to the previous config without calling that a success for the order', async () => {
     const memory = await settledNode(config(), { command: () => ({ exitCode: 3, output: '' }) });
     memory.setSecret(secretOf(config({ os: '1.1.0', files: [textFile('/etc/motd', 'half applied')] })));
     makeReady(memory);

@@ -40,7 +40,7 @@ const withPorts = (memory: MemoryNode, ports: (ports: Ports) => Partial<Ports>):
 describe('units', () => {
   const unit = { name: 'extra.service', content: '[Service]', enable: true, dropIns: [{ name: '10.conf', content: 'x' }] };
 
-  it('come, are switched off, and go with their drop-ins; those of others stay (W5)', async () => {
+  it('come, are switched off, and go with their drop-ins; those of others stay', async () => {
     const memory = await settledNode(config({ units: [unit] }), { files: { [`${paths.units}/extra.service.d/99-theirs.conf`]: 'theirs' } });
     expect(memory.files.get(`${paths.units}/extra.service.d/10.conf`)).toEqual({ content: 'x', mode: 0o600 });
     memory.setSecret(secretOf(config({ units: [{ name: 'extra.service', content: '[Service]', enable: false }] })));
@@ -54,7 +54,7 @@ describe('units', () => {
     expect([...memory.files.keys()].filter((path) => path.includes('extra'))).toEqual([`${paths.units}/extra.service.d/99-theirs.conf`]);
   });
 
-  it('of somebody else run on without our drop-ins once systemd has read them anew (W17)', async () => {
+  it('of somebody else run on without our drop-ins once systemd has read them anew', async () => {
     const foreign = { name: 'theirs.service', dropIns: [{ name: '10.conf', content: 'x' }] };
     const memory = await settledNode(config({ units: [foreign] }), { files: { [`${paths.units}/theirs.service`]: '[Service]' } });
     memory.setSecret(secretOf(config()));
@@ -118,7 +118,7 @@ describe('files', () => {
 });
 
 describe('the kubelet', () => {
-  it('is stopped before the state of its old CPU manager policy is removed (W6)', async () => {
+  it('is stopped before the state of its old CPU manager policy is removed', async () => {
     const { memory, jobs } = await updated(config(), config({ policy: 'static' }), {
       files: { '/var/lib/kubelet/cpu_manager_state': '{}' },
     });
@@ -127,7 +127,7 @@ describe('the kubelet', () => {
     expect(labelsOf(memory)[marks.updateResult]).toBe('successful');
   });
 
-  it('that does not come back fails the attempt, in time and by name (W1)', async () => {
+  it('that does not come back fails the attempt, in time and by name', async () => {
     const { memory } = await updated(config(), config({ reserved: '2Gi' }), {
       kubelet: () => ({ healthy: false, detail: 'connection refused' }),
     });
@@ -174,7 +174,7 @@ describe('trouble', () => {
     expect(labelsOf(memory)[marks.updateResult]).toBe('successful');
   });
 
-  it('with the API server never loses a result (H03)', async () => {
+  it('with the API server never loses a result', async () => {
     const memory = await settledNode();
     memory.setSecret(secretOf(config({ kubelet: '1.32.0' })));
     makeReady(memory);
@@ -229,7 +229,7 @@ describe('trouble', () => {
     expect(memory.files.get('/opt/bin/kubelet')?.content).toBe('kubelet:1.31.1:kubelet');
   });
 
-  it('with a command that died with its agent is met by another run of it (W3)', async () => {
+  it('with a command that died with its agent is met by another run of it', async () => {
     let runs = 0;
     const memory = await settledNode(config(), {
       command: (_, node) => {

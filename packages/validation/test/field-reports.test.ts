@@ -3,13 +3,13 @@ import { describe, expect, it } from '@jest/globals';
 import { planUpdatePath, validateNamespacedCloudProfile, validateShootUpdate, type ValidationOptions } from '../src/index.js';
 import { cloudProfile, inPlacePool, machine, manualPool, shoot, type PoolPart, type ShootPart } from './builders.js';
 
-/** Faults that people met, by the id under which the reference of field reports lists them. */
+/** Faults that people met. */
 const complaints = (old: Shoot, current: Shoot, options?: ValidationOptions): readonly string[] =>
   validateShootUpdate(old, current, options).map(({ rule, type, field }) => `${rule} ${type} ${field}`);
 
 const first = 'spec.provider.workers[0]';
 
-describe('V03: bounds of a manual pool, and patches', () => {
+describe('bounds of a manual pool, and patches', () => {
   it('a pool whose nodes people select has no bounds', () => {
     expect(complaints(shoot({ pools: [manualPool()] }), shoot({ pools: [manualPool({ maxUnavailable: 2 })] }))).toEqual([
       `V-SHOOT-21 Invalid ${first}.maxUnavailable`,
@@ -24,7 +24,7 @@ describe('V03: bounds of a manual pool, and patches', () => {
   });
 });
 
-describe('V05: in-place settings on versions that a namespaced profile extends', () => {
+describe('in-place settings on versions that a namespaced profile extends', () => {
   it('are forbidden', () => {
     const extended = { version: '1.0.0', expirationDate: '2099-01-01T00:00:00Z', inPlaceUpdates: { supported: true } };
     const profile = cloudProfile([extended]) as unknown as NamespacedCloudProfile;
@@ -35,7 +35,7 @@ describe('V05: in-place settings on versions that a namespaced profile extends',
   });
 });
 
-describe('V06: a kubelet newer than an API server behind the balancer', () => {
+describe('a kubelet newer than an API server behind the balancer', () => {
   it('is refused by the oldest of all servers', () => {
     const image = { name: 'gardenlinux', version: '1.0.0' };
     const path = planUpdatePath({
@@ -48,7 +48,7 @@ describe('V06: a kubelet newer than an API server behind the balancer', () => {
   });
 });
 
-describe('V07: the verdicts and fields of Gardener, with and without force', () => {
+describe('the verdicts and fields of Gardener, with and without force', () => {
   const pending = { status: { inPlaceUpdates: { pendingWorkerUpdates: { autoInPlaceUpdate: ['a'] } } } };
   const rolled = { updateStrategy: 'AutoRollingUpdate' };
   const nodeLocalDNS = { spec: { systemComponents: { nodeLocalDNS: { enabled: true } } } };
@@ -88,7 +88,7 @@ describe('V07: the verdicts and fields of Gardener, with and without force', () 
   });
 });
 
-describe('X11: automatic to manual together with another machine type', () => {
+describe('automatic to manual together with another machine type', () => {
   it('passes as upstream lets it pass, and is refused where gaps are closed', () => {
     const [before, after] = [shoot({ pools: [inPlacePool()] }), shoot({ pools: [manualPool(machine({ type: 'm5.xlarge' }))] })];
     expect(complaints(before, after)).toEqual([]);

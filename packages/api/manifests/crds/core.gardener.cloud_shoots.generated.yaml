@@ -261,8 +261,7 @@ spec:
                             type: boolean
                           nullable: true
                         failSwapOn:
-                          description: Whether the kubelet refuses to run on a node with swap. Default true, set by the server where a pool has its own section
-                            (D-01).
+                          description: Whether the kubelet refuses to run on a node with swap. Default true, set by the server where a pool has its own section.
                           type: boolean
                           nullable: true
                         memorySwap:
@@ -684,8 +683,7 @@ spec:
                                       type: boolean
                                     nullable: true
                                   failSwapOn:
-                                    description: Whether the kubelet refuses to run on a node with swap. Default true, set by the server where a pool has its own section
-                                      (D-01).
+                                    description: Whether the kubelet refuses to run on a node with swap. Default true, set by the server where a pool has its own section.
                                     type: boolean
                                     nullable: true
                                   memorySwap:
@@ -1050,7 +1048,7 @@ spec:
                       x-kubernetes-preserve-unknown-fields: true
                   nullable: true
                 hibernation:
-                  description: A hibernated cluster has no nodes; pending updates are forgotten (S-04).
+                  description: A hibernated cluster has no nodes; pending updates are forgotten.
                   type: object
                   properties:
                     enabled:
@@ -1139,7 +1137,7 @@ spec:
                               nullable: true
                               description: "Absent or empty: never rotated."
                             lastInitiationTime:
-                              description: When it was last started. Part of the in-place hash of every pool that is not parked (S-01).
+                              description: When it was last started. Part of the in-place hash of every pool that is not parked.
                               type: string
                               pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
                               nullable: true
@@ -1191,7 +1189,7 @@ spec:
                               nullable: true
                               description: "Absent or empty: never rotated."
                             lastInitiationTime:
-                              description: When it was last started. Part of the in-place hash of every pool that is not parked (S-01).
+                              description: When it was last started. Part of the in-place hash of every pool that is not parked.
                               type: string
                               pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
                               nullable: true
@@ -1243,7 +1241,7 @@ spec:
                               nullable: true
                               description: "Absent or empty: never rotated."
                             lastInitiationTime:
-                              description: When it was last started. Part of the in-place hash of every pool that is not parked (S-01).
+                              description: When it was last started. Part of the in-place hash of every pool that is not parked.
                               type: string
                               pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
                               nullable: true
@@ -1315,7 +1313,7 @@ spec:
                       nullable: true
                   nullable: true
                 constraints:
-                  description: Among them `ManualInPlaceWorkersUpdated`, listed only while manual pools are pending (S-07).
+                  description: Among them `ManualInPlaceWorkersUpdated`, listed only while manual pools are pending.
                   type: array
                   items:
                     description: A named entry in `status.conditions`.

@@ -96,7 +96,7 @@ spec:
                           - type: string
                         x-kubernetes-int-or-string: true
                       machineImage:
-                        description: Operating system; the version is part of the in-place hash (S-01).
+                        description: Operating system; the version is part of the in-place hash.
                         type: object
                         properties:
                           name:
@@ -343,8 +343,7 @@ spec:
                               type: boolean
                             nullable: true
                           failSwapOn:
-                            description: Whether the kubelet refuses to run on a node with swap. Default true, set by the server where a pool has its own section
-                              (D-01).
+                            description: Whether the kubelet refuses to run on a node with swap. Default true, set by the server where a pool has its own section.
                             type: boolean
                             nullable: true
                           memorySwap:
@@ -665,8 +664,7 @@ spec:
                               type: boolean
                             nullable: true
                           failSwapOn:
-                            description: Whether the kubelet refuses to run on a node with swap. Default true, set by the server where a pool has its own section
-                              (D-01).
+                            description: Whether the kubelet refuses to run on a node with swap. Default true, set by the server where a pool has its own section.
                             type: boolean
                             nullable: true
                           memorySwap:

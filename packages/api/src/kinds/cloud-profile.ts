@@ -7,7 +7,7 @@ export type VersionClassification = 'preview' | 'supported' | 'deprecated';
  * Whether, and from where, an image version can be reached in place.
  *
  * @since Gardener 1.113 as `inPlaceUpdates`; GEP-0031 names it `inPlaceUpdateConfig`
- * @source spec gardener-api a1, a7
+ * @source Gardener, pkg/apis/core/v1beta1/types_cloudprofile.go
  */
 export interface ImageInPlaceUpdates {
   /**
@@ -20,7 +20,7 @@ export interface ImageInPlaceUpdates {
    * Lowest current image version from which an existing pool may move to this one. Absent: only new pools may choose it. Compared
    * as `compareVersions(minimum, '<=', current)`: a current version of two parts satisfies every minimum of that minor.
    *
-   * @source rules V-ADM-03, C-02
+   * @source Gardener, `validateMachineImageVersionInPlaceUpdate`
    */
   readonly minVersionForUpdate?: string;
   /** Spelling of the minimum in a comment of GEP-0031; read, never written. */
@@ -50,7 +50,7 @@ export interface VersionLifecycleStage {
 /**
  * One version of an operating system image.
  *
- * @source spec gardener-api a1
+ * @source Gardener, pkg/apis/core/v1beta1/types_cloudprofile.go
  */
 export interface MachineImageVersion extends ExpirableVersion {
   /** CPU architectures that the image exists for. Default `amd64`. */
@@ -114,7 +114,7 @@ export interface MachineType {
 /**
  * What a landscape offers.
  *
- * @source spec gardener-api a1
+ * @source Gardener, pkg/apis/core/v1beta1/types_cloudprofile.go
  */
 export interface CloudProfileSpec {
   /** Infrastructure provider, such as `metal`. */

@@ -1,7 +1,7 @@
 /**
  * Where containerd looks for an image first.
  *
- * @source spec node-agent (a)
+ * @source Gardener, pkg/apis/extensions/v1alpha1/types_operatingsystemconfig.go
  */
 export interface RegistryHost {
   /** Where the mirror answers. */

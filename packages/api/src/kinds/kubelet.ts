@@ -3,7 +3,7 @@ import type { DurationString, Integer, QuantityString } from './meta.js';
 /**
  * Resources kept for Kubernetes components. A change of `kubeReserved` updates nodes in place.
  *
- * @source rule S-01
+ * @source Gardener, `CalculateWorkerPoolHashForInPlaceUpdate`
  */
 export interface KubeletReserved {
   /** CPU cores, such as `80m`. */
@@ -19,7 +19,7 @@ export interface KubeletReserved {
 /**
  * Eviction thresholds: each a quantity or a percentage. A change of `evictionHard` updates nodes in place.
  *
- * @source rule S-01
+ * @source Gardener, `CalculateWorkerPoolHashForInPlaceUpdate`
  */
 export interface KubeletEviction {
   /** Free memory. Default 100Mi as a hard threshold, 200Mi as a soft one. */
@@ -66,7 +66,7 @@ export interface KubeletEvictionMinimumReclaim {
  * Kubelet settings of a pool or a Shoot. Only `kubeReserved`, `evictionHard` and `cpuManagerPolicy` start an in-place update; all
  * others are applied at once.
  *
- * @source spec gardener-api a2, S-01
+ * @source Gardener, pkg/apis/core/v1beta1/types_shoot.go
  */
 export interface KubeletConfig {
   /** Kept for Kubernetes components. A change updates nodes in place. */
@@ -89,7 +89,7 @@ export interface KubeletConfig {
   readonly cpuManagerPolicy?: string;
   /** Features of the kubelet by name, on or off. */
   readonly featureGates?: Readonly<Record<string, boolean>>;
-  /** Whether the kubelet refuses to run on a node with swap. Default true, set by the server where a pool has its own section (D-01). */
+  /** Whether the kubelet refuses to run on a node with swap. Default true, set by the server where a pool has its own section. */
   readonly failSwapOn?: boolean;
   /** How pods may use swap. */
   readonly memorySwap?: {

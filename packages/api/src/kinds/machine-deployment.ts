@@ -7,7 +7,7 @@ export type OrchestrationType = 'Auto' | 'Manual' | 'auto' | 'manual';
 /**
  * How a changed template reaches the machines. There is no default: a deployment without a strategy is never acted on.
  *
- * @source spec machine-controller a.1
+ * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */
 export interface MachineDeploymentStrategy {
   /** Required; anything else fails validation (V-MD-01). */
@@ -33,7 +33,7 @@ export interface MachineDeploymentStrategy {
 /**
  * How many machines are wanted, and which.
  *
- * @source spec machine-controller a.1
+ * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */
 export interface MachineDeploymentSpec {
   /** Wanted machines. Default 0. */
@@ -64,7 +64,7 @@ export interface MachineDeploymentSpec {
 /**
  * What was counted.
  *
- * @source spec machine-controller a.1
+ * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */
 export interface MachineDeploymentStatus {
   /** Generation that the controller saw last. */

@@ -4,7 +4,7 @@ import type { Condition, Integer, KubernetesObject, LabelSelector } from './meta
 /**
  * How many machines of one template are wanted.
  *
- * @source spec machine-controller a.2
+ * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */
 export interface MachineSetSpec {
   /** Wanted machines. Default 0. */
@@ -24,7 +24,7 @@ export interface MachineSetSpec {
 /**
  * What was counted.
  *
- * @source spec machine-controller a.2
+ * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */
 export interface MachineSetStatus {
   /** Machines that there are. */
@@ -53,7 +53,7 @@ export interface MachineSetStatus {
  * The machines of one template. The label `machine-template-hash` tells sets of a deployment apart; the label
  * `node.machine.sapcloud.io/scale-up-disabled` stops a set from creating machines.
  *
- * @source spec machine-controller a.2
+ * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */
 export interface MachineSet extends KubernetesObject<'machine.sapcloud.io/v1alpha1', 'MachineSet'> {
   /** What is wanted. */

@@ -14,7 +14,7 @@ export interface ClassSpec {
 /**
  * Machine configuration. Changes are copied down to sets and machines and never start an update.
  *
- * @source spec machine-controller a.1, a.5
+ * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */
 export interface MachineConfiguration {
   /** How long draining may take before the machine is deleted all the same. Default 2h. */
@@ -50,7 +50,7 @@ export interface NodeTemplate {
 /**
  * What a machine is made of.
  *
- * @source spec machine-controller a.3
+ * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */
 export interface MachineSpec extends MachineConfiguration {
   /** The recipe it is made by. */
@@ -100,7 +100,7 @@ export interface MachineLastOperation {
 /**
  * How a machine is.
  *
- * @source spec machine-controller a.3
+ * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */
 export interface MachineStatus {
   /** Copy of the node's conditions. */
@@ -132,7 +132,7 @@ export interface MachineStatus {
 /**
  * One machine: what stands behind one node. Its label `node` names the node.
  *
- * @source spec machine-controller a.3
+ * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */
 export interface Machine extends KubernetesObject<'machine.sapcloud.io/v1alpha1', 'Machine'> {
   /** What it is made of. */

@@ -5,7 +5,7 @@ import type { Condition, GardenerLastError, GardenerLastOperation, Integer, Kube
  * When the pool's credentials were last asked to rotate. A changed time makes the node agent take the new ones. Both sections are
  * present as soon as one time is known; a time that is not known stays empty.
  *
- * @source rule E-01
+ * @source Gardener, pkg/apis/extensions/v1alpha1/types_operatingsystemconfig.go
  */
 export interface CredentialsRotation {
   /** Of the cluster: the node gets new client certificates. */
@@ -25,7 +25,7 @@ export interface CredentialsRotation {
  * feature on for the node agent.
  *
  * @since Gardener 1.113
- * @source rule E-01
+ * @source Gardener, pkg/apis/extensions/v1alpha1/types_operatingsystemconfig.go
  */
 export interface OperatingSystemConfigInPlaceUpdates {
   /** Wanted OS version; may be empty. GEP-0031: `spec.osVersion`. */
@@ -96,7 +96,7 @@ export interface File {
 /**
  * A program that updates the operating system: run without a shell.
  *
- * @source GEP-0031 "OperatingSystemConfig API"; spec gardener-api a6
+ * @source GEP-0031 "OperatingSystemConfig API"
  */
 export interface OSUpdate {
   /** Program to run; required (V-EXT-01). */
@@ -108,7 +108,7 @@ export interface OSUpdate {
 /**
  * What the control plane wants of a node.
  *
- * @source spec gardener-api a6, node-agent (a)
+ * @source Gardener, pkg/apis/extensions/v1alpha1/types_operatingsystemconfig.go
  */
 export interface OperatingSystemConfigSpec {
   /** The OS extension that is responsible; never changes. */

@@ -37,7 +37,7 @@ export interface MachineControllerManagerSettings {
    * Never declare an unhealthy machine failed. Default true for pools that are updated in place, and only allowed there.
    *
    * @since Gardener 1.115
-   * @source rules V-SHOOT-26, D-01
+   * @source Gardener, `SetDefaults_Worker`
    */
   readonly disableHealthTimeout?: boolean;
 }
@@ -79,7 +79,7 @@ export interface Taint {
 /**
  * A worker pool of a Shoot. While its in-place update is pending, nothing in it can be changed (V-SHOOT-18).
  *
- * @source spec gardener-api a2
+ * @source Gardener, pkg/apis/core/v1beta1/types_shoot.go
  */
 export interface ShootWorker {
   /** Unique among the pools; pools are matched by it everywhere (V-SHOOT-36). */

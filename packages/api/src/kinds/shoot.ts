@@ -78,7 +78,7 @@ export interface ShootSpec {
   readonly secretBindingName?: string;
   /** Automatic updates and their time window. */
   readonly maintenance?: ShootMaintenance;
-  /** A hibernated cluster has no nodes; pending updates are forgotten (S-04). */
+  /** A hibernated cluster has no nodes; pending updates are forgotten. */
   readonly hibernation?: {
     /** Whether the cluster sleeps. Default false. Refused while a service account key rotates (V-SHOOT-39). */
     readonly enabled?: boolean;
@@ -101,7 +101,7 @@ export interface ShootSpec {
 /**
  * Phase of a credential's rotation.
  *
- * @source rule S-06
+ * @source Gardener, pkg/apis/core/v1beta1/types_shoot.go
  */
 export type RotationPhase =
   | 'Preparing'
@@ -123,7 +123,7 @@ export interface PendingWorkersRollout {
 export interface CredentialRotation {
   /** Absent or empty: never rotated. */
   readonly phase?: RotationPhase | '';
-  /** When it was last started. Part of the in-place hash of every pool that is not parked (S-01). */
+  /** When it was last started. Part of the in-place hash of every pool that is not parked. */
   readonly lastInitiationTime?: Timestamp;
   /** When every node had the new credential. */
   readonly lastInitiationFinishedTime?: Timestamp;
@@ -141,7 +141,7 @@ export interface CredentialRotation {
  * Pools whose in-place update is running. Removed entirely when nothing is pending.
  *
  * @since Gardener 1.118
- * @source rules S-02 to S-05
+ * @source Gardener, pkg/apis/core/v1beta1/types_shoot.go
  */
 export interface ShootInPlaceUpdatesStatus {
   /** Pool names in order of first appearance. */
@@ -180,7 +180,7 @@ export interface ShootStatus {
     /** Pools whose nodes are still to be replaced. */
     readonly pendingWorkersRollouts?: readonly PendingWorkersRollout[];
   };
-  /** Among them `ManualInPlaceWorkersUpdated`, listed only while manual pools are pending (S-07). */
+  /** Among them `ManualInPlaceWorkersUpdated`, listed only while manual pools are pending. */
   readonly constraints?: readonly Condition[];
   /** Health of the cluster. */
   readonly conditions?: readonly Condition[];

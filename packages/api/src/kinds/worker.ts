@@ -15,7 +15,7 @@ import type { MachineControllerManagerSettings, Taint, UpdateStrategy, Volume } 
 /**
  * A pool as the provider extension sees it: every inherited value filled in.
  *
- * @source spec gardener-api a5
+ * @source Gardener, pkg/apis/extensions/v1alpha1/types_worker.go
  */
 export interface WorkerPool {
   /** Name of the pool in the Shoot. */
@@ -30,7 +30,7 @@ export interface WorkerPool {
   readonly maxSurge: IntOrString;
   /** Required here: pools of strategy `ManualInPlaceUpdate` arrive as 0. */
   readonly maxUnavailable: IntOrString;
-  /** Operating system; the version is part of the in-place hash (S-01). */
+  /** Operating system; the version is part of the in-place hash. */
   readonly machineImage: {
     /** Name of an image of the CloudProfile. */
     readonly name: string;
@@ -100,7 +100,7 @@ export interface WorkerPool {
 /**
  * What gardenlet asks a provider extension for.
  *
- * @source spec gardener-api a5
+ * @source Gardener, pkg/apis/extensions/v1alpha1/types_worker.go
  */
 export interface WorkerSpec {
   /** Infrastructure provider; never changes. */
@@ -124,7 +124,7 @@ export interface WorkerSpec {
 /**
  * What the provider extension answers.
  *
- * @source spec gardener-api a5
+ * @source Gardener, pkg/apis/extensions/v1alpha1/types_worker.go
  */
 export interface WorkerStatus {
   /** Health of the machines. */
@@ -160,7 +160,7 @@ export interface WorkerStatus {
    * Per pool the in-place hash (16 hex digits) last known as fully rolled out.
    *
    * @since Gardener 1.118
-   * @source rules S-01, S-08
+   * @source Gardener, `updateWorkerStatusInPlaceUpdateWorkerPoolHash`
    */
   readonly inPlaceUpdates?: {
     /** By name of the pool. Rolling pools have no entry. */

@@ -6,7 +6,7 @@ import type { ShootWorker } from '../kinds/shoot-worker.js';
 /**
  * The Kubernetes version that a pool runs: its own, or else that of the Shoot. Empty when neither names one.
  *
- * @source rule C-05
+ * @source Gardener, `CalculateEffectiveKubernetesVersion`
  */
 export const effectiveKubernetesVersion = (shoot: Input<Shoot>, worker: Input<ShootWorker>): string =>
   worker?.kubernetes?.version ?? shoot?.spec?.kubernetes?.version ?? '';
@@ -15,7 +15,7 @@ export const effectiveKubernetesVersion = (shoot: Input<Shoot>, worker: Input<Sh
  * The kubelet settings that a pool runs with: its own section as a whole, even an empty one, or else that of the Shoot. Sections
  * are never merged.
  *
- * @source rule C-05
+ * @source Gardener, `CalculateEffectiveKubeletConfiguration`
  */
 export const effectiveKubelet = (shoot: Input<Shoot>, worker: Input<ShootWorker>): KubeletConfig | undefined =>
   toPlain<KubeletConfig | undefined>(worker?.kubernetes?.kubelet ?? shoot?.spec?.kubernetes?.kubelet ?? undefined);

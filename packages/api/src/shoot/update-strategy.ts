@@ -1,7 +1,7 @@
 /**
  * Whether a pool of this strategy is updated in place. An absent, rolling or unknown strategy is not.
  *
- * @source rule H-01
+ * @source Gardener, `IsUpdateStrategyInPlace`
  */
 export const isInPlace = (strategy: string | null | undefined): strategy is 'AutoInPlaceUpdate' | 'ManualInPlaceUpdate' =>
   strategy === 'AutoInPlaceUpdate' || strategy === 'ManualInPlaceUpdate';
@@ -9,7 +9,7 @@ export const isInPlace = (strategy: string | null | undefined): strategy is 'Aut
 /**
  * Whether people select the nodes of a pool of this strategy themselves.
  *
- * @source rule H-01
+ * @source Gardener, `IsUpdateStrategyManualInPlace`
  */
 export const isManualInPlace = (strategy: string | null | undefined): strategy is 'ManualInPlaceUpdate' =>
   strategy === 'ManualInPlaceUpdate';

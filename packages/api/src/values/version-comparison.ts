@@ -73,7 +73,7 @@ const holds: Readonly<Record<VersionOperator, (version: SemVer, bound: Bound) =>
  * compareVersions('1592.1.9', '<=', '1592.1'); // { ok: true, value: true }
  * compareVersions('1592.1.9', '<=', '1592.1.0'); // { ok: true, value: false }
  * ```
- * @source rules C-01, C-02
+ * @source Gardener, `CompareVersions`
  */
 export function compareVersions(a: string, operator: VersionOperator, b: string): Result<boolean> {
   if (typeof operator !== 'string' || !Object.hasOwn(holds, operator))
@@ -87,7 +87,7 @@ export function compareVersions(a: string, operator: VersionOperator, b: string)
 /**
  * Whether `a` is lower than `b`: `compareVersions(a, '<', b)`.
  *
- * @source rules C-01, C-06
+ * @source Gardener, `CompareVersions`
  */
 export const isVersionLowerThan = (a: string, b: string): Result<boolean> => compareVersions(a, '<', b);
 
@@ -98,7 +98,7 @@ export const isVersionLowerThan = (a: string, b: string): Result<boolean> => com
  * ```ts
  * skipsMinor('1.31.4', '1.33.0'); // { ok: true, value: true }
  * ```
- * @source rule C-03
+ * @source Gardener, `ValidateKubernetesVersionUpdate`
  */
 export function skipsMinor(from: string, to: string): Result<boolean> {
   const old = parseVersion(from);
@@ -115,7 +115,7 @@ export function skipsMinor(from: string, to: string): Result<boolean> {
  * ```ts
  * orderVersions('1592.1', '1592.1.3'); // { ok: true, value: -1 }
  * ```
- * @source the normal form of rule C-01, without its range effect
+ * @source Gardener, `Normalize` in pkg/utils/version
  */
 export function orderVersions(a: string, b: string): Result<Order> {
   const left = toSemVer(a);

@@ -57,7 +57,7 @@ const readVersion = /* @__PURE__ */ cached((text): Result<Version> => {
  * ```ts
  * parseVersion('v1.31'); // { ok: true, value: { major: 1, minor: 31, patch: 0, prerelease: '', build: '' } }
  * ```
- * @source Gardener's loose parse, rule C-04
+ * @source Masterminds/semver, `NewVersion`, which Gardener uses
  */
 export function parseVersion(text: string): Result<Version> {
   const version = readVersion(text);
@@ -70,7 +70,7 @@ export function parseVersion(text: string): Result<Version> {
  * ```ts
  * normalizeVersion('v1592.1.0-dev~3'); // '1592.1.0'
  * ```
- * @source rule C-01
+ * @source Gardener, `Normalize` in pkg/utils/version
  */
 export const normalizeVersion = (text: string): string =>
   typeof text === 'string' ? (/^[^-+~]*/.exec(text.replaceAll('v', ''))?.[0] ?? '') : '';
@@ -78,7 +78,7 @@ export const normalizeVersion = (text: string): string =>
 /**
  * `1.31` of `v1.31.4-rc.1`.
  *
- * @source rules C-04, S-01
+ * @source Gardener, `CalculateWorkerPoolHashForInPlaceUpdate`
  */
 export function majorMinor(text: string): Result<string> {
   const version = parseVersion(text);

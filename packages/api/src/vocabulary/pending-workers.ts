@@ -42,7 +42,7 @@ const nameSet = ({ auto, manual }: PendingWorkers): string => JSON.stringify([..
  * The pools whose in-place update is running. Undefined: none was recorded. GEP-0031 keeps one list, which is split here by the
  * strategy that each pool has now.
  *
- * @source rule S-02; GEP-0031 "ManualInPlaceUpdate strategy"
+ * @source Gardener, `SetInPlaceUpdatePendingWorkers`
  */
 export function pendingWorkersOf(shoot: Input<Shoot>): Reading<PendingWorkers | undefined> {
   const gep = readGep(shoot);
@@ -60,7 +60,7 @@ const list = <Key extends string>(key: Key, value: readonly string[]) => (value.
  * The Shoot with its pending pools in one spelling only. Undefined, or two empty lists, removes the record: an empty one would
  * still count as an update in progress for some readers.
  *
- * @source rules S-03, S-04
+ * @source Gardener, `removeNonExistentPoolsFromPendingWorkersRollouts`
  */
 export function writePendingWorkers(shootInput: Input<Shoot>, value: PendingWorkers | undefined, vocabulary: Vocabulary): Shoot {
   const shoot = toPlain<Shoot>(shootInput);

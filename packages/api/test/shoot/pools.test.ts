@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { effectiveKubelet, effectiveKubernetesVersion, isInPlace, isManualInPlace, type Shoot, type ShootWorker } from '../../src/index.js';
 
-describe('H-01: which strategies update in place', () => {
+describe('which strategies update in place', () => {
   it.each([
     ['AutoRollingUpdate', false, false],
     ['AutoInPlaceUpdate', true, false],
@@ -16,7 +16,7 @@ describe('H-01: which strategies update in place', () => {
   });
 });
 
-describe('C-05: what a pool inherits from its Shoot', () => {
+describe('what a pool inherits from its Shoot', () => {
   const shoot: Shoot = { spec: { kubernetes: { version: '1.32.0', kubelet: { maxPods: 110 } }, provider: {} } };
   const worker = (kubernetes?: ShootWorker['kubernetes']): ShootWorker => ({
     name: 'pool',

@@ -9,7 +9,7 @@ const holds = (a: string, operator: VersionOperator, b: string): boolean => {
   return result.value;
 };
 
-describe('compareVersions looks at numbers alone (C-01)', () => {
+describe('compareVersions looks at numbers alone', () => {
   it.each([
     ['1.2.3-foo.12', '>', 'v1.2.4-foo.34', false],
     ['1.2.3', '<', '1.2.3-rc.1', false],
@@ -34,7 +34,7 @@ describe('spaces around a version', () => {
   });
 });
 
-describe('a right side with missing parts is a range (C-01)', () => {
+describe('a right side with missing parts is a range', () => {
   it.each([
     ['1592.1.9', '<=', '1592.1', true],
     ['1592.2.0', '<=', '1592.1', false],
@@ -130,7 +130,7 @@ describe('laws of comparison', () => {
   });
 });
 
-describe('isVersionLowerThan counts a pre-release as the release (C-06)', () => {
+describe('isVersionLowerThan counts a pre-release as the release', () => {
   it.each([
     ['1.33.9', '1.34', true],
     ['1.34.0-beta.1', '1.34', false],
@@ -139,7 +139,7 @@ describe('isVersionLowerThan counts a pre-release as the release (C-06)', () => 
   });
 });
 
-describe('skipsMinor (C-03)', () => {
+describe('skipsMinor', () => {
   it.each([
     ['same minor', '1.31.1', '1.31.9', false],
     ['next minor with any patch', '1.31.1', '1.32.17', false],

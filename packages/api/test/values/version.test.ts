@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { majorMinor, normalizeVersion, orderVersions, parseVersion } from '../../src/index.js';
 import { anyVersion } from './any-version.js';
 
-describe('parseVersion reads loosely (C-04)', () => {
+describe('parseVersion reads loosely', () => {
   it.each([
     ['1', [1, 0, 0, '', '']],
     ['1.31', [1, 31, 0, '', '']],
@@ -47,7 +47,7 @@ describe('parseVersion reads loosely (C-04)', () => {
   });
 });
 
-describe('normalizeVersion keeps what comparisons look at (C-01)', () => {
+describe('normalizeVersion keeps what comparisons look at', () => {
   it.each([
     ['v1592.1.0-dev~3', '1592.1.0'],
     ['v1.2v3', '1.23'],

@@ -37,7 +37,7 @@ export interface AdmissionState<N = Node> {
  * ```ts
  * const verdict = admit(review.request, { nodes: index }, { version: '1.36.2' });
  * ```
- * @source declared-features (f)
+ * @source KEP-5328; kube-apiserver, `NodeDeclaredFeatureValidator`
  */
 export function admit(request: AdmissionRequest, state: AdmissionState<Input<Node>>, server: Component): AdmissionVerdict {
   requireOptions('admit', state, ['nodes']);

@@ -29,7 +29,7 @@ const unavailable = (names: readonly string[]): string => `Pod requires node fea
  * ```ts
  * admitPod(pod, { version: '1.36.2', declaredFeatures: [] }); // { admit: false, reason: 'PodFeatureUnsupported', … }
  * ```
- * @source declared-features (g)
+ * @source KEP-5328 "Kubelet admission"
  */
 export function admitPod(pod: Input<Pod>, kubelet: Kubelet): PodAdmission {
   requireOptions('admitPod', kubelet, [], ['declaredFeatures']);
@@ -58,7 +58,7 @@ export interface PodUpdate {
  * A pod that runs on the node was changed. Without a remembered old pod there is nothing to compare; 1.35 doesn't guard against that,
  * here it is skipped in every release.
  *
- * @source declared-features (g)
+ * @source KEP-5328 "Kubelet admission"
  */
 export function updatePod(oldPod: Input<Pod> | null | undefined, newPod: Input<Pod>, kubelet: Kubelet): PodUpdate {
   requireOptions('updatePod', kubelet, [], ['declaredFeatures']);

@@ -10,7 +10,7 @@ import { settle, type Component } from '../component.js';
  * reportedFeatures(found.length > 0 ? found : undefined, node.status?.declaredFeatures, { version: '1.36.2' });
  * reportedFeatures(undefined, ['A'], { version: '1.36.2' }); // ['A']: stale, and nobody will remove it
  * ```
- * @source declared-features (g)
+ * @source KEP-5328 "Discovery"
  */
 export function reportedFeatures(
   discovered: readonly string[] | null | undefined,

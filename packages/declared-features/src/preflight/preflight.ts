@@ -53,7 +53,7 @@ export interface Preflight {
  * ```ts
  * const { refused, order, blocked } = preflight({ nodes, pods, change: { kubeletVersion: '1.35.4' } });
  * ```
- * @source KEP-5328 "Kubelet admission"; declared-features (g); field report N05
+ * @source KEP-5328 "Kubelet admission"
  */
 export function preflight(input: PreflightInput<Input<Node>, Input<Pod>>): Preflight {
   requireOptions('preflight', input, ['nodes', 'pods', 'change']);

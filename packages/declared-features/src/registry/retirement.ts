@@ -7,7 +7,7 @@ import { registryFor } from './releases.js';
  * Features a component of this version treats as present everywhere: they are neither declared nor required any more. None for a
  * version that can't be read. No built-in feature has reached that point yet.
  *
- * @source KEP-5328 "Post-GA clean-up"; declared-features (a)
+ * @source KEP-5328 "Post-GA clean-up"
  */
 export function retiredFeatures(version: string, registry: Registry = registryFor(version)): readonly string[] {
   const read = readVersion(version);

@@ -27,7 +27,7 @@ export const nodeView = (node: Input<Node>, scheduler: Scheduler): readonly stri
  * filter(['A'], node, { version: '1.36.2' }); // { status: 'UnschedulableAndUnresolvable', reasons: […], missing: ['A'] }
  * ```
  * @param required what `preFilter` found; undefined if it never ran
- * @source declared-features (e)
+ * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */
 export function filter(required: readonly string[] | null | undefined, node: Input<Node>, scheduler: Scheduler): FilterResult {
   const { isOn, release, registry } = settleScheduler(scheduler);

@@ -21,7 +21,7 @@ export const preFilterStateKey = 'PreFilterNodeDeclaredFeatures';
  * ```ts
  * preFilter(pod, { version: '1.36.2' }); // { status: 'Success', required: ['RestartAllContainersOnContainerExits'] }
  * ```
- * @source declared-features (e)
+ * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */
 export function preFilter(pod: Input<Pod>, scheduler: Scheduler): PreFilterResult {
   const { isOn, release, version, registry } = settleScheduler(scheduler);

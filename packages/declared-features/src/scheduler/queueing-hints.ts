@@ -40,7 +40,7 @@ export const classifyNodeUpdate = (
  * A node was added (no old node) or changed. As upstream, it isn't checked whether the change helps: an added node always queues, and
  * so does a node that lost or merely reordered its features. `isHelpful` answers more sharply.
  *
- * @source declared-features (e)
+ * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */
 export const nodeQueueingHint = (oldNode: Input<Node> | null | undefined, newNode: Input<Node>): QueueingHint =>
   oldNode && haveSameList(oldNode, newNode) ? queueSkip : queue;
@@ -57,7 +57,7 @@ const uidOf = (pod: Input<Pod>): unknown => readable(() => pod.metadata?.uid);
 /**
  * The pod itself changed: queued if it now requires something else. Up to 1.36 updates of other pods arrive too and are skipped.
  *
- * @source declared-features (e)
+ * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */
 export function podQueueingHint(pod: Input<Pod>, oldPod: Input<Pod>, newPod: Input<Pod>, scheduler: Scheduler): QueueingHint {
   const { version, release, registry } = settleScheduler(scheduler);

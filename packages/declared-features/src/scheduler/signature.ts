@@ -13,7 +13,7 @@ import { settleScheduler, type Scheduler } from './scheduler.js';
  * ```ts
  * podSignature(pod, { version: '1.36.2' }); // { ok: true, value: '00010' }
  * ```
- * @source declared-features (e)
+ * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */
 export function podSignature(pod: Input<Pod>, scheduler: Scheduler): Result<string | readonly string[]> {
   const { version, release, registry } = settleScheduler(scheduler);

@@ -10,7 +10,7 @@ type List = readonly string[] | null | undefined;
  * ```ts
  * storedFeatures('create', { new: ['A'] }, { version: '1.35.2' }); // undefined: the gate is off by default
  * ```
- * @source declared-features (h)
+ * @source KEP-5328, `Node.status.declaredFeatures`
  */
 export function storedFeatures(
   operation: 'create' | 'update' | 'updateStatus',

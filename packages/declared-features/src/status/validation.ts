@@ -29,7 +29,7 @@ export const isFeatureName = (name: unknown): name is string =>
  * ```ts
  * validateDeclaredFeatures(['B', 'A']); // [{ type: 'Invalid', field: 'status.declaredFeatures[1]', … }]
  * ```
- * @source declared-features (h)
+ * @source KEP-5328, `Node.status.declaredFeatures`
  */
 export function validateDeclaredFeatures(list: readonly string[] | null | undefined): readonly DeclaredFeaturesError[] {
   if (list === null || list === undefined) return [];

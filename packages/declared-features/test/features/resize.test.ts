@@ -65,13 +65,13 @@ describe('resizing a plain init container: InPlacePodVerticalScalingInitContaine
     expect(required(before, after)).toEqual(expected);
   });
 
-  it('N07: fewer init containers than before are a change, where upstream reads past the end', () => {
+  it('fewer init containers than before are a change, where upstream reads past the end', () => {
     expect(required(withInit(one, two), withInit(one))).toEqual([name]);
     expect(required(withInit(one, two), withInit(two))).toEqual([name]);
     expect(required(withInit(one), pod())).toEqual([name]);
   });
 
-  it('N07: a sidecar that is gone is none', () => {
+  it('a sidecar that is gone is none', () => {
     expect(required(withInit(one, { ...two, restartPolicy: 'Always' }), withInit(one))).toEqual([]);
   });
 });

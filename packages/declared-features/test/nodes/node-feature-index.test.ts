@@ -126,7 +126,7 @@ describe('someone changes nodes behind or during an answer', () => {
 });
 
 describe('why nodes will not do', () => {
-  it('N01: names what a template node lacks', () => {
+  it('names what a template node lacks', () => {
     const index = createNodeFeatureIndex([node('template')]);
     const { feasible, message, lacking } = index.explain(['RestartAllContainersOnContainerExits']);
     expect(feasible).toBe(0);

@@ -24,7 +24,7 @@ const daemon = (subject: Pod): Pod => ({
   },
 });
 
-describe('N05: a gate is switched off', () => {
+describe('a gate is switched off', () => {
   const nodes = [node('n1', defaults136, 'v1.36.2'), node('n2', defaults136, 'v1.36.2')];
   const change = { nodes: ['n1'], featureGates: { [restartAll]: false } };
 

@@ -165,12 +165,12 @@ describe('errors', () => {
     ['bind', (client, options) => client.bind(cart, 'a', options)],
   ];
 
-  it.each(calls)('§9.b W06: %s that gets no answer ends at its limit', async (_, call) => {
+  it.each(calls)('§9.b §13.7 %s that gets no answer ends at its limit', async (_, call) => {
     const { client } = await start(() => undefined);
     expect(await failureOf(call(client, { timeoutMilliseconds: 20 }))).toMatchObject({ code: 0, reason: 'ClientTimeout' });
   });
 
-  it.each(calls)('§9.b W06: %s ends with the caller’s signal, and does not begin after it', async (_, call) => {
+  it.each(calls)('§9.b §13.7 %s ends with the caller’s signal, and does not begin after it', async (_, call) => {
     const { client, server } = await start(() => undefined);
     const controller = new AbortController();
     const failure = failureOf(call(client, { signal: controller.signal }));

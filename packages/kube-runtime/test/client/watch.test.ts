@@ -114,7 +114,7 @@ describe('§2.d §9.l what a watch brings', () => {
     expect(await read(client)).toEqual({ events: ['ADDED knötchen'] });
   });
 
-  it('W11: a line that was cut off is dropped', async () => {
+  it('§13.11 a line that was cut off is dropped', async () => {
     const { client } = await start((response) => response.end(line('ADDED', node('a')) + line('ADDED', node('b')).slice(0, 20)));
     expect(await read(client)).toEqual({ events: ['ADDED a'] });
   });
@@ -130,7 +130,7 @@ describe('§2.d §9.l what a watch brings', () => {
     expect(await read(client)).toMatchObject({ events: [], error: { reason: 'ClientResponse' } });
   });
 
-  it('W07: a 410 inside the stream is the error it says', async () => {
+  it('§13.8 a 410 inside the stream is the error it says', async () => {
     const { client } = await start((response) => response.end(line('ERROR', status(410, 'Expired', 'too old resource version: 1 (7)'))));
     expect(await read(client)).toMatchObject({
       events: [],
@@ -138,7 +138,7 @@ describe('§2.d §9.l what a watch brings', () => {
     });
   });
 
-  it('W07: a 410 instead of a stream', async () => {
+  it('§13.8 a 410 instead of a stream', async () => {
     const { client } = await start(
       () => undefined,
       (_, response) => json(response, 410, status(410, 'Gone', 'gone')),
@@ -146,7 +146,7 @@ describe('§2.d §9.l what a watch brings', () => {
     expect(await read(client)).toMatchObject({ events: [], error: { code: 410, reason: 'Gone' } });
   });
 
-  it('W05: headers, then a reset: one error', async () => {
+  it('§13.6 headers, then a reset: one error', async () => {
     const { client } = await start((response) => {
       response.write(line('ADDED', node('a')));
       setImmediate(() => response.socket?.destroy());
@@ -155,7 +155,7 @@ describe('§2.d §9.l what a watch brings', () => {
   });
 });
 
-describe('W05: a reused connection', () => {
+describe('§13.6 a reused connection', () => {
   it('that is reset after the answer began is not asked again behind the caller’s back', async () => {
     const { client, server } = await start((response, sequence) => {
       if (sequence === 1) response.end();
@@ -170,7 +170,7 @@ describe('W05: a reused connection', () => {
 });
 
 describe('§2.j limits of a watch', () => {
-  it('W01: a connection on which nothing arrives ends a little after the server should have ended it', async () => {
+  it('§13.4 a connection on which nothing arrives ends a little after the server should have ended it', async () => {
     const { client, clock, server } = await start((response) => response.write(line('ADDED', node('a'))));
     const events: string[] = [];
     const watching = read(client, { timeoutSeconds: 300 }, events);
@@ -183,7 +183,7 @@ describe('§2.j limits of a watch', () => {
     await until(() => server.connections().open === 0);
   });
 
-  it('W01: with a limit on silence, a half-open connection is noticed that soon; every event and bookmark begins it anew', async () => {
+  it('§13.4 with a limit on silence, a half-open connection is noticed that soon; every event and bookmark begins it anew', async () => {
     const { client, clock } = await start((response) => response.write(line('ADDED', node('a'))));
     const events: string[] = [];
     const watching = read(client, { timeoutSeconds: 600, idleMilliseconds: 150_000 }, events);
@@ -195,7 +195,7 @@ describe('§2.j limits of a watch', () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
-  it('W01: a bookmark a minute keeps a quiet watch open', async () => {
+  it('§13.4 a bookmark a minute keeps a quiet watch open', async () => {
     let bookmark: () => void = () => undefined;
     const { client, clock } = await start((response) => {
       bookmark = () => void response.write(line('BOOKMARK', { metadata: { resourceVersion: '9' } }));
@@ -254,7 +254,7 @@ describe('§2.j limits of a watch', () => {
     await until(() => server.connections().open === 0);
   });
 
-  it('W04: a thousand reconnects keep a handful of sockets', async () => {
+  it('§13.5 a thousand reconnects keep a handful of sockets', async () => {
     const { client, server, clock } = await start((response) => response.end(line('ADDED', node('a'))));
     for (let watch = 0; watch < 1000; watch++) await read(client);
     expect(server.seen).toHaveLength(1000);

@@ -75,12 +75,12 @@ describe('§2.g §9.f over the wire', () => {
     }));
 
   it.each<[string, FaultEffect, boolean]>([
-    ['ends cleanly (W08)', { type: 'watch', end: 'close', afterEvents: 1 }, false],
+    ['ends cleanly (§13.9)', { type: 'watch', end: 'close', afterEvents: 1 }, false],
     ['is reset', { type: 'watch', end: 'reset', afterEvents: 1 }, false],
-    ['is cut inside a line (W11)', { type: 'watch', end: 'cut', afterEvents: 1 }, false],
-    ['goes silent (W01)', { type: 'watch', end: 'silence', afterEvents: 1 }, false],
-    ['says 410 (W07)', { type: 'watch', end: 'expired', afterEvents: 1 }, true],
-    ['is answered 429 (W10)', { type: 'error', code: 429, retryAfterSeconds: 1 }, false],
+    ['is cut inside a line (§13.11)', { type: 'watch', end: 'cut', afterEvents: 1 }, false],
+    ['goes silent (§13.4)', { type: 'watch', end: 'silence', afterEvents: 1 }, false],
+    ['says 410 (§13.8)', { type: 'watch', end: 'expired', afterEvents: 1 }, true],
+    ['is answered 429 (§13.10)', { type: 'error', code: 429, retryAfterSeconds: 1 }, false],
     ['is answered 500', { type: 'error', code: 500 }, false],
     ['hangs before it begins', { type: 'hang' }, false],
     ['is refused by a replica that is behind', { type: 'behind' }, true],
@@ -104,7 +104,7 @@ describe('§2.g §9.f over the wire', () => {
     }),
   );
 
-  it('a first list that is refused five times (W10), then works', async () => {
+  it('a first list that is refused five times (§13.10), then works', async () => {
     seed('a');
     cluster.faults.add({ match: { verb: 'list' }, times: 5, effect: { type: 'error', code: 429, retryAfterSeconds: 1 } });
     await run(async (informer) => expect(informer.list()).toHaveLength(1));

@@ -33,7 +33,7 @@ const candidate = async (identity: string) => {
 const lease = () =>
   cluster.store.get(resources.leases, { namespace: 'default', name: 'spec' }) as { spec: Record<string, unknown> } | undefined;
 
-describe('L06: two replicas over the wire', () => {
+describe('§13.3 two replicas over the wire', () => {
   it('one leads; on SIGTERM it releases and the other follows', async () => {
     const a = await candidate('a');
     await until(() => a.state() === 'leading');

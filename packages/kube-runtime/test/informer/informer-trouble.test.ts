@@ -5,10 +5,10 @@ import { node } from '../support/resources.js';
 
 describe('§2 §9.f trouble', () => {
   it.each<[string, KubeError]>([
-    ['429 with Retry-After (W10)', failure(429, 'TooManyRequests', { retryAfterSeconds: 5 })],
+    ['429 with Retry-After (§13.10)', failure(429, 'TooManyRequests', { retryAfterSeconds: 5 })],
     ['500', failure(500, 'InternalError')],
-    ['connection reset (W05)', failure(0, 'ClientNetwork')],
-    ['client limit on a silent connection (W01)', failure(0, 'ClientTimeout')],
+    ['connection reset (§13.6)', failure(0, 'ClientNetwork')],
+    ['client limit on a silent connection (§13.4)', failure(0, 'ClientTimeout')],
     ['a line that is no event', failure(0, 'ClientResponse')],
   ])('§2.g %s: resumes the watch from the last version, once, without a list', async (_, error) => {
     const { source, clock, current } = await play([page('10')]);
@@ -33,7 +33,7 @@ describe('§2 §9.f trouble', () => {
     ]);
   });
 
-  it('§2.g W10: waits at least as long as Retry-After says', async () => {
+  it('§2.g §13.10 waits at least as long as Retry-After says', async () => {
     const { source, clock } = await play([failure(429, 'TooManyRequests', { retryAfterSeconds: 5 }), page('10')]);
     await clock.advance(4999);
     expect(source.lists).toHaveLength(1);
@@ -41,7 +41,7 @@ describe('§2 §9.f trouble', () => {
     expect(source.lists).toHaveLength(2);
   });
 
-  it('§2.g W10: a watch that is refused waits as long as a list', async () => {
+  it('§2.g §13.10 a watch that is refused waits as long as a list', async () => {
     const { source, clock, current } = await play([page('10')]);
     current().fail(failure(429, 'TooManyRequests', { retryAfterSeconds: 5 }));
     await clock.advance(4999);
@@ -50,7 +50,7 @@ describe('§2 §9.f trouble', () => {
     expect(source.watches).toHaveLength(2);
   });
 
-  it('W10: five refused lists, then it converges', async () => {
+  it('§13.10 five refused lists, then it converges', async () => {
     const refused = failure(429, 'TooManyRequests', { retryAfterSeconds: 1 });
     const { informer, clock } = await play([refused, refused, refused, refused, refused, page('10', node('a'))]);
     await clock.advance(120_000);
@@ -58,7 +58,7 @@ describe('§2 §9.f trouble', () => {
     expect(informer.list()).toHaveLength(1);
   });
 
-  it.each(['Expired', 'Gone'])('§2.e W07: %s relists from the last version, then with it unset', async (reason) => {
+  it.each(['Expired', 'Gone'])('§2.e §13.8 %s relists from the last version, then with it unset', async (reason) => {
     const { source, clock, current } = await play([page('10', node('a')), failure(410, reason), page('30', node('a', '25'))]);
     current().fail(failure(410, reason));
     await clock.advance(10_000);
@@ -182,7 +182,7 @@ describe('§2 §9.f trouble', () => {
     expect(informer.list()).toEqual([]);
   });
 
-  it('§2.4 W16: lists anew as a safety net when a watch ends after the relist time', async () => {
+  it('§2.4 §13.14 lists anew as a safety net when a watch ends after the relist time', async () => {
     const { source, clock, current } = await play([page('10'), page('50')], { relistMilliseconds: 60_000 });
     await clock.advance(59_000);
     current().end();
@@ -211,7 +211,7 @@ describe('§2 §9.f trouble', () => {
     expect(source.lists).toHaveLength(2);
   });
 
-  it('W16: a safety-net list tells what the watch missed, counts it, and the watch starts anew from it', async () => {
+  it('§13.14 a safety-net list tells what the watch missed, counts it, and the watch starts anew from it', async () => {
     const answers = [page('10', node('a'), node('b')), page('50', node('a'), node('c', '42'))];
     const { source, told, informer, clock, current } = await play(answers, { relistMilliseconds: 60_000 });
     await clock.advance(120_000);

@@ -43,7 +43,7 @@ describe('§2.a first list', () => {
     expect(source.watches[0]?.options.resourceVersion).toBe('12');
   });
 
-  it('§2.3 W12: narrows list and watch by the same selection', async () => {
+  it('§2.3 §13.12 narrows list and watch by the same selection', async () => {
     const { source } = await play([page('10')], { fieldSelector: 'metadata.name=a', labelSelector: 'x=y' });
     expect(source.lists[0]).toMatchObject({ fieldSelector: 'metadata.name=a', labelSelector: 'x=y' });
     expect(source.watches[0]?.options).toMatchObject({ fieldSelector: 'metadata.name=a', labelSelector: 'x=y' });
@@ -78,7 +78,7 @@ describe('§2.c §2.d watch', () => {
     expect(told.slice(1)).toEqual(['updated a 1→11', 'added b@12', 'deleted a@13']);
   });
 
-  it('W08: a clean end resumes from the last version, without a list', async () => {
+  it('§13.9 a clean end resumes from the last version, without a list', async () => {
     const { source, clock, current } = await play([page('10', node('a'))]);
     current().send({ type: 'MODIFIED', object: node('a', '11') });
     await clock.advance(5000);

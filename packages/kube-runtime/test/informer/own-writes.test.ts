@@ -9,7 +9,7 @@ const open = (...cached: Node[]) => {
 };
 
 describe('§1.5 not acting twice on one stale read', () => {
-  it('B26: a cache that is blind to what was just created is not decided on', () => {
+  it('§13.2 a cache that is blind to what was just created is not decided on', () => {
     const { cache, writes } = open();
     writes.note(undefined, node('a', '5'));
     expect([writes.isBehind('a'), writes.isBehind('a'), writes.isBehind('a')]).toEqual([true, true, true]);
@@ -39,7 +39,7 @@ describe('§1.5 not acting twice on one stale read', () => {
   });
 });
 
-describe('B25: a stale copy', () => {
+describe('§13.1 a stale copy', () => {
   it('changes only fields that we changed, and only on the version that was read', async () => {
     const sent: object[] = [];
     const client = {

@@ -39,7 +39,7 @@ describe('§4 §12.3 taking the lease', () => {
     await a.ended;
   });
 
-  it('L06: of two candidates one leads; the other follows when the record stood still for its whole duration', async () => {
+  it('§13.3 of two candidates one leads; the other follows when the record stood still for its whole duration', async () => {
     const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
     let isDown = false;
     const a = candidate(server, clock, 'a', { client: server.client(() => (isDown ? refused : undefined)) });

@@ -79,7 +79,7 @@ describe('§7.b §7.1 metrics under the names of the ecosystem', () => {
     expect(await sample(metrics, 'leader_election_master_status{')).toEqual(['leader_election_master_status{name="spec"} 1']);
   });
 
-  it('W01: follows a cache: lists, watches, failures, silence', async () => {
+  it('§13.4 follows a cache: lists, watches, failures, silence', async () => {
     const metrics = open();
     const health = {
       hasSynced: true,

@@ -19,7 +19,7 @@ const lifetimeSeconds = 720 * 3600;
 /**
  * Client certificates by CertificateSigningRequest of the cluster's own signer; somebody else approves.
  *
- * @source node-agent (c) executor 5
+ * @source gardener-node-agent, `RequestAndStoreKubeconfig`
  */
 export const createCertificateRequester = (client: KubeClient, clock: Clock): CertificateRequester => ({
   request: async (subject, signal) => {

@@ -10,7 +10,7 @@ import { readTrace, supervised, unsupervised } from './command-trace.js';
 export interface CommandRunnerOptions {
   /** Default `/`. The command itself is looked up below it first. */
   readonly root?: string;
-  /** Put before the command, such as `systemd-run --scope --quiet`: it then outlives the agent's own unit (W25). */
+  /** Put before the command, such as `systemd-run --scope --quiet`: it then outlives the agent's own unit. */
   readonly prefix?: readonly string[];
   /**
    * Runs the command under a small Node.js program that notes how it ended, for the next agent. Without it, a command that ended while

@@ -22,7 +22,7 @@ export async function observe(journal: Journal, ports: Ports, settings: Settings
   const secret = secretName === undefined ? undefined : await ports.api.getSecret(secretName);
   const data = secret?.data?.['osc.yaml'];
   const text = data === undefined ? undefined : Buffer.from(data, 'base64');
-  // An absent checksum would equal the absent annotation of a node that never applied anything (W16).
+  // An absent checksum would equal the absent annotation of a node that never applied anything.
   const checksum =
     text === undefined ? undefined : (secret?.metadata?.annotations?.[marks.secretChecksum] ?? secretChecksum(text.toString('utf8')));
   const config = text === undefined ? undefined : await readConfig(text);

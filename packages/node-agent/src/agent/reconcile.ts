@@ -171,7 +171,7 @@ async function reportApplied({ node, checksum, config }: Observation, { api }: P
   return (await api.patchNode(appliedPatch(node, checksum, config))) !== undefined;
 }
 
-/** A gate that opens again is a new order (H20); it may open and close while the agent is down, so it is written down. */
+/** A gate that opens again is a new order; it may open and close while the agent is down, so it is written down. */
 async function noteClosedGate({ journal, node }: Observation, { files }: Ports): Promise<void> {
   if (journal.answered === undefined || node === undefined || readiness(node).ready) return;
   const { answered: _, ...rest } = journal;

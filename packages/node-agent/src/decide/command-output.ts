@@ -6,7 +6,7 @@ export type CommandVerdict = 'installed' | 'retriable' | 'final';
  * What the end of an OS update command means. A network problem is worth another run, also where the output names a fatal problem
  * besides; every other failure is final.
  *
- * @source node-agent (c) "OS-update command protocol"
+ * @source gardener-node-agent, `updateOSInPlace`
  * @example classifyCommand({ exitCode: 1, output: 'Network problems: timeout' }) // 'retriable'
  */
 export function classifyCommand({ exitCode, output }: CommandResult): CommandVerdict {

@@ -22,7 +22,7 @@ export type Next =
   /** A newer config replaces one that needed no order and is not through yet. */
   | { readonly do: 'abandon'; readonly run: Run }
   | { readonly do: 'start'; readonly plan: Plan; readonly order: Readiness | undefined }
-  /** The Node does not say what was applied: said again from the disk (H04). */
+  /** The Node does not say what was applied: said again from the disk. */
   | { readonly do: 'report-applied' }
   | { readonly do: 'wait'; readonly for: WaitReason; readonly problem?: PlanProblem; readonly plan?: Plan };
 
@@ -31,7 +31,7 @@ export type WaitReason = 'config' | 'retry' | 'change' | 'corrected-config' | 'n
 /**
  * What the agent does next. Level-driven: the same facts give the same answer, however the process came to them.
  *
- * @source node-agent (c) steps 3–11; GEP-0031 "Gardener Node Agent"
+ * @source gardener-node-agent, `Reconcile` and `performInPlaceUpdate`
  */
 export function decideNext({ journal, checksum, node, isInPlace, isOtherOs = false, plan }: Facts): Next {
   const { run } = journal;
@@ -65,13 +65,13 @@ export const needsPlan = (journal: Journal, checksum: string | undefined): boole
 
 const isApplied = (journal: Journal, checksum: string): boolean => journal.applied === checksum && journal.leftovers === undefined;
 
-/** One answer to one order. It is asked again by another claim, by closing and opening the gate (H20), or by taking the answer away. */
+/** One answer to one order. It is asked again by another claim, by closing and opening the gate, or by taking the answer away. */
 const isAnswered = ({ answered }: Journal, node: Node, { claim }: Readiness): boolean =>
   answered !== undefined && answered === claim && readMarks(node).results.length > 0;
 
 function answer(checksum: string, node: Node | undefined, order: Readiness | undefined, isOtherOs: boolean): Next {
   if (node === undefined) return { do: 'wait', for: 'node' };
-  // An order for what is applied already is carried out and so answered, instead of passed over (W9). Files and kubelet are as the
+  // An order for what is applied already is carried out and so answered, instead of passed over. Files and kubelet are as the
   // journal says; the operating system is looked at, because nobody else vouches for it.
   const plan = isOtherOs ? { ...emptyPlan, flags: { ...noFlags, operatingSystem: true } } : emptyPlan;
   if (order !== undefined && (isOtherOs || !readMarks(node).results.includes('successful'))) return { do: 'start', plan, order };

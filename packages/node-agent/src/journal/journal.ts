@@ -5,18 +5,18 @@ import type { StepName } from '../steps/step.js';
 
 /**
  * What the agent did and what it is about to do, on disk before it happens. One file, replaced as a whole: there is no torn
- * state to read, and a process that was killed anywhere goes on from here (W3, W7).
+ * state to read, and a process that was killed anywhere goes on from here.
  */
 export interface Journal {
   readonly format: 1;
   /** Checksum of the config that was applied completely; its text is the last-applied file. */
   readonly applied?: string;
   readonly run?: Run;
-  /** Claim of the order that was answered last; forgotten when the gate is seen closed, because an open one is a new order then (H20). */
+  /** Claim of the order that was answered last; forgotten when the gate is seen closed, because an open one is a new order then. */
   readonly answered?: string;
   /** The boot on which the agent last looked whether the applied config is still there. */
   readonly seenBoot?: string;
-  /** What abandoned runs touched: compared with nothing, simply done again or undone (W8). */
+  /** What abandoned runs touched: compared with nothing, simply done again or undone. */
   readonly leftovers?: Plan;
 }
 
@@ -36,7 +36,7 @@ export interface Run {
   /** Units that were restarted or stopped, while others failed. */
   readonly commanded?: readonly string[];
   readonly osUpdate?: OsUpdateRecord;
-  /** Listed before the first one is deleted: those that follow them are never touched (W19). */
+  /** Listed before the first one is deleted: those that follow them are never touched. */
   readonly pods?: readonly PodReference[];
   readonly failure?: Failure;
   /** Nothing is left to do: the result, if any, is on the Node. */

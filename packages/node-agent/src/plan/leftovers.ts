@@ -10,7 +10,7 @@ export interface Wanted {
 /**
  * What a new plan must do besides, because an abandoned run may have done part of the old one. Against the last applied config a
  * revert is no change at all, so the places that the old plan touched are gone through again: wanted ones are written, others
- * removed (W8).
+ * removed.
  */
 export function withLeftovers(plan: Plan, leftovers: Plan, wanted: Wanted): Plan {
   const files = split([...leftovers.files.changed, ...leftovers.files.removed], (path) => path, wanted.files);

@@ -27,7 +27,7 @@ const commandsOf = (plan: Plan): readonly UnitCommand[] =>
 async function carryOut({ unit, command }: UnitCommand, { ports, run }: StepContext): Promise<void> {
   if (command === 'stop') return ports.services.stop(unit);
   if (unit === kubeletUnit && run().plan.flags.kubelet.cpuManagerPolicy) {
-    // A running kubelet would write its state again, and refuses to start with that of another policy (W6).
+    // A running kubelet would write its state again, and refuses to start with that of another policy.
     await ports.services.stop(unit);
     await ports.files.remove(paths.cpuManagerState);
   }

@@ -33,7 +33,7 @@ export const appliedPatch = (node: Node, checksum: string, config: OperatingSyst
 /** Nothing is held back any more: it is being done. */
 export const withoutHeldBack = (body: object): object => withMetadata(body, {}, { [marks.heldBack]: null });
 
-/** Tells people what waits and for what (W13); undefined when the node says so already. */
+/** Tells people what waits and for what; undefined when the node says so already. */
 export function heldBackPatch(node: Node, why: string | undefined): object | undefined {
   if (node.metadata?.annotations?.[marks.heldBack] === why) return undefined;
   return withMetadata(precondition(node), {}, { [marks.heldBack]: why ?? null });

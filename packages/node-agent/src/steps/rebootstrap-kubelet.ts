@@ -10,7 +10,7 @@ import { done, failed, type Step, type StepContext, type StepOutcome } from './s
  * After a rotation of the certificate authorities the kubelet asks for new certificates, with its present one as the way in.
  * Killed anywhere, it is simply done again: once the kubelet's kubeconfig is gone, the bootstrap one is what counts.
  *
- * @source node-agent (c) executor 6; GEP-0031 "Gardener Node Agent"
+ * @source gardener-node-agent, `rebootstrapKubelet`
  */
 export const rebootstrapKubelet: Step = {
   name: 'rebootstrap-kubelet',

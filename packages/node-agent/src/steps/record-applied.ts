@@ -1,7 +1,7 @@
 import { paths } from '../paths.js';
 import { done, type Step } from './step.js';
 
-/** On disk before anyone is told (W19). The journal's own note of it is written by the caller, with the step. */
+/** On disk before anyone is told. The journal's own note of it is written by the caller, with the step. */
 export const recordApplied: Step = {
   name: 'record-applied',
   isNeeded: () => true,

@@ -5,7 +5,7 @@ import { done, failed, type Step } from './step.js';
  * The agent's own half of a certificate authority rotation: a new client certificate, asked for with the old one. An agent that
  * speaks with a token has no certificate to renew.
  *
- * @source node-agent (c) executor 5
+ * @source gardener-node-agent, `performCredentialsRotationInPlace`
  */
 export const renewAgentCredentials: Step = {
   name: 'renew-agent-credentials',

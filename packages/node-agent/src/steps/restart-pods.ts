@@ -8,7 +8,7 @@ const mirrorAnnotation = 'kubernetes.io/config.mirror';
  * Pods that are left after the drain, those of DaemonSets too, start anew on the updated node. Mirror pods only reflect files on
  * the node; their kubelet was restarted.
  *
- * @source GEP-0031 "Gardener Node Agent"; node-agent (c) executor 7, W19
+ * @source gardener-node-agent, `deleteRemainingPods`
  */
 export const podsToRestart = (pods: readonly Pod[]): readonly PodReference[] =>
   pods

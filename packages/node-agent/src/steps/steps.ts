@@ -27,7 +27,7 @@ const reloadRenewedCredentials: Step = {
  * wants it, and the new one begins with credentials that last. After its boot the whole config is written again. What was applied is on
  * disk before pods restart, and pods restart before the result is told.
  *
- * @source node-agent (c) steps 12–28 and "In-place executor"; architecture "Steps of more than one write"
+ * @source gardener-node-agent, `Reconcile` and `performInPlaceUpdate`
  */
 export const steps: readonly Step[] = [
   recordAttempt,

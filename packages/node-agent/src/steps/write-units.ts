@@ -9,7 +9,7 @@ const unitMode = 0o600;
 const unitPath = (unit: string): string => `${paths.units}/${unit}`;
 const dropInFolder = (unit: string): string => `${unitPath(unit)}.d`;
 
-/** Unit files, drop-ins and enablement; nothing is restarted yet. Only drop-ins of ours are ever removed (W5). */
+/** Unit files, drop-ins and enablement; nothing is restarted yet. Only drop-ins of ours are ever removed. */
 export const writeUnits: Step = {
   name: 'write-units',
   // A file may lie where units are looked for.
@@ -23,7 +23,7 @@ export const writeUnits: Step = {
     const foreign = [];
     for (const unit of units.removed) if (await removeUnit(unit, ports)) foreign.push(unit.name);
     await ports.services.daemonReload();
-    // Only now does a unit run without its removed drop-ins (W17).
+    // Only now does a unit run without its removed drop-ins.
     for (const unit of foreign) await ports.services.restart(unit);
     return done;
   },

@@ -198,7 +198,7 @@ describe('systemctl', () => {
     );
   });
 
-  it('does not wait for ever (W18)', async () => {
+  it('does not wait for ever', async () => {
     const program = join(root, script('systemctl', 'exec sleep 30'));
     await expect(createSystemctl({ program: [program], deadlineMilliseconds: 200 }).stop('a.service')).rejects.toThrow(
       'stopped at its deadline',

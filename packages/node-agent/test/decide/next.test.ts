@@ -38,8 +38,8 @@ describe('what an agent does next', () => {
     ['starts at once what needs no empty node', {}, 'start'],
     ['starts at once on a machine that is no Node yet', { node: undefined }, 'start'],
     ['starts what needs an empty node when told', { plan: kubelet, node: readyNode() }, 'start'],
-    ['answers an order that is fulfilled already (W9)', { checksum: 'old', node: readyNode() }, 'start'],
-    ['says again what is applied when the Node forgot (H04)', { checksum: 'old' }, 'report-applied'],
+    ['answers an order that is fulfilled already', { checksum: 'old', node: readyNode() }, 'start'],
+    ['says again what is applied when the Node forgot', { checksum: 'old' }, 'report-applied'],
     [
       'tries again for another claim',
       {
@@ -55,7 +55,7 @@ describe('what an agent does next', () => {
       'start',
     ],
     [
-      'tries again when the gate was closed and opened (H20)',
+      'tries again when the gate was closed and opened',
       { journal: journal({ run: failedRun }), plan: kubelet, node: withResult(readyNode(), 'failed') },
       'start',
     ],
@@ -66,11 +66,11 @@ describe('what an agent does next', () => {
   it.each([
     ['a config', { checksum: undefined }, 'config'],
     ['an empty node', { plan: kubelet }, 'ready'],
-    ['a Node (W15)', { plan: kubelet, node: undefined }, 'node'],
-    ['an empty node, also where an earlier attempt failed (W20)', { plan: kubelet, node: withResult(plainNode, 'failed') }, 'ready'],
+    ['a Node', { plan: kubelet, node: undefined }, 'node'],
+    ['an empty node, also where an earlier attempt failed', { plan: kubelet, node: withResult(plainNode, 'failed') }, 'ready'],
     ['a config that can be carried out', { plan: { code: 'OS_COMMAND_MISSING', detail: '' } }, 'corrected-config'],
     [
-      'another order after a failure (H20)',
+      'another order after a failure',
       { journal: journal({ run: failedRun, answered: order.claim }), plan: kubelet, node: withResult(readyNode(), 'failed') },
       'retry',
     ],

@@ -36,7 +36,7 @@ describe('an OS update before its command', () => {
 describe('an OS update whose command runs or ran', () => {
   it.each([
     [
-      'waits for a command that outlived its agent (W3)',
+      'waits for a command that outlived its agent',
       { record: record('running'), isCommandAlive: true, now: 60 * second },
       { do: 'wait', for: 'command' },
     ],

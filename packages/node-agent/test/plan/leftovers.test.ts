@@ -24,7 +24,7 @@ const touched: Plan = {
   restartsAgent: false,
 };
 
-describe('what an abandoned run touched (W8)', () => {
+describe('what an abandoned run touched', () => {
   const wanted: Wanted = {
     files: ['/changed', '/removed'],
     units: [

@@ -67,13 +67,13 @@ describe('the phase of a node', () => {
     expect(decodeNode(node(marks)).phase).toBe(phase);
   });
 
-  it('H2: a ready mark of an earlier update never lets an agent act before the drain', () => {
+  it('a ready mark of an earlier update never lets an agent act before the drain', () => {
     const stale = { ...claim, [`${own}/ready-for`]: 'h1@2026-10-01T00:00:00Z' };
     expect(decodeNode(node({ labels: selected, annotations: stale, reason: 'ReadyForUpdate' })).phase).toBe('Draining');
     expect(decodeNode(node({ labels: selected, annotations: claim, reason: 'ReadyForUpdate' })).phase).toBe('Draining');
   });
 
-  it('H25: results are read leniently', () => {
+  it('results are read leniently', () => {
     expect(decodeNode(node({ labels: { ...selected, [`${prefix}/update-result`]: 'Successful' }, annotations: current })).phase).toBe(
       'Succeeded',
     );

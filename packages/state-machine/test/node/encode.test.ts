@@ -92,7 +92,7 @@ describe.each(['gep', 'shipped'] as const)('the codec of the %s vocabulary', (vo
     expect(done.status?.conditions?.[0]).toEqual({ type: 'Ready', status: 'True' });
   });
 
-  it('keeps a cordon that stood before ours (C01, H24)', () => {
+  it('keeps a cordon that stood before ours', () => {
     const cordoned: Node = { ...bare, spec: { unschedulable: true } };
     const done = after(
       vocabulary,
@@ -104,7 +104,7 @@ describe.each(['gep', 'shipped'] as const)('the codec of the %s vocabulary', (vo
     expect(done.metadata?.annotations?.['inplace.gardener.cloud/cordoned-by']).toBeUndefined();
   });
 
-  it("gives a user's autoscaler annotation back (H24)", () => {
+  it("gives a user's autoscaler annotation back", () => {
     const key = 'cluster-autoscaler.kubernetes.io/scale-down-disabled';
     const protectedByUser: Node = { ...bare, metadata: { ...bare.metadata, annotations: { [key]: 'false' } } };
     const candidate = after(vocabulary, protectedByUser, 'template-changed');

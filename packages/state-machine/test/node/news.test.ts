@@ -54,18 +54,15 @@ describe('whether a change of a node may change a decision', () => {
     ['candidate-for-update', false],
     ['selected-for-update', false],
     ['update-result', true],
-  ])('b.4: another value of %s: %s, of the first two presence counts', (name, expected) => {
+  ])('another value of %s: %s, of the first two presence counts', (name, expected) => {
     const labelled = (value: string): Node => ({ metadata: { labels: { [`node.machine.sapcloud.io/${name}`]: value } } });
     expect(isNews(labelled('true'), labelled('false'))).toBe(expected);
   });
 
-  it.each(['candidate-for-update', 'selected-for-update', 'update-result'])(
-    'H04: %s taken away is news: it may have to be put back',
-    (name) => {
-      const labels = { [`node.machine.sapcloud.io/${name}`]: 'successful' };
-      expect(isNews({ ...node, metadata: { ...node.metadata, labels } }, node)).toBe(true);
-    },
-  );
+  it.each(['candidate-for-update', 'selected-for-update', 'update-result'])('%s taken away is news: it may have to be put back', (name) => {
+    const labels = { [`node.machine.sapcloud.io/${name}`]: 'successful' };
+    expect(isNews({ ...node, metadata: { ...node.metadata, labels } }, node)).toBe(true);
+  });
 
   it('of the condition InPlaceUpdate the reason is news', () => {
     expect(isNews(condition('InPlaceUpdate', 'True', 'ReadyForUpdate'), condition('InPlaceUpdate', 'True', 'UpdateFailed'))).toBe(true);

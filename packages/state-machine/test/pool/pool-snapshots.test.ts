@@ -83,7 +83,7 @@ describe('objects sorted into pools', () => {
     expect(pools.map(({ snapshot }) => snapshot.awayElsewhere)).toEqual([undefined, expected]);
   });
 
-  it('H09: have the nodes that no machine names and that the label or the record gives to the pool', () => {
+  it('have the nodes that no machine names and that the label or the record gives to the pool', () => {
     const start = poolBeforeUpdate({ nodes: 4 });
     const label = (node: Node, pool: string): Node => ({
       ...node,

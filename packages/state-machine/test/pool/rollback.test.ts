@@ -91,7 +91,7 @@ describe('progressDeadlineSeconds', () => {
     expect(progressing(pool)).toBe('MachineSetUpdated');
   });
 
-  it('c.6: starts anew when a pause ends, which is told while it lasts', () => {
+  it('starts anew when a pause ends, which is told while it lasts', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 3 }));
     pool.patchDeployment({ spec: { progressDeadlineSeconds: 600, paused: true } });
     pool.settle();
@@ -105,7 +105,7 @@ describe('progressDeadlineSeconds', () => {
     expect(progressing(pool)).toBe('ProgressDeadlineExceeded');
   });
 
-  it('c.8: does not run while people choose', () => {
+  it('does not run while people choose', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2, orchestrationType: 'Manual' }));
     pool.patchDeployment({ spec: { progressDeadlineSeconds: 600 } });
     pool.settle();

@@ -87,7 +87,7 @@ describe('what has failed', () => {
     expect(pool.world.snapshot().machines.map(({ metadata }) => metadata?.labels?.['node'])).toEqual(left);
   });
 
-  it('D06: is drained anew on a retry hours later, with a deadline of its own: no pod is deleted at once', () => {
+  it('is drained anew on a retry hours later, with a deadline of its own: no pod is deleted at once', () => {
     const start = poolBeforeUpdate({ nodes: 1 });
     const pool = drive(start);
     pool.settle();
@@ -115,7 +115,7 @@ describe('times that nobody can read', () => {
     expect(judgeHealth({ machine: unknown, now: '2026-11-30T12:00:00Z', ...facts })).toBeUndefined();
   });
 
-  it.each([null, 'yesterday'])('H04: since when an agent is waited for, if it is %j, is told anew, so that the wait ends', (since) => {
+  it.each([null, 'yesterday'])('since when an agent is waited for, if it is %j, is told anew, so that the wait ends', (since) => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
     pool.patchNode('node-01', { metadata: { annotations: { [marks.readySince]: since } } });

@@ -144,7 +144,7 @@ describe('what a pool is told when something can not be read', () => {
     expect(planRollout(unclear, {}, { now })).toMatchObject({ waves: [], isComplete: false });
   });
 
-  it('a.1, H5: a negative number of machines is none: no machine is deleted for it', () => {
+  it('a negative number of machines is none: no machine is deleted for it', () => {
     const negative = { ...start, deployments: [{ ...deployment!, spec: { ...deployment!.spec, replicas: -1 } }] };
     expect(planPool(negative, {}, now)).toEqual([]);
     expect(explain(negative, {}, now).unreadable).toEqual([

@@ -6,7 +6,7 @@ export const isUsableInPlace = ({ inPlace }: ImageVersion): boolean => inPlace?.
 
 /**
  * Whether an existing pool may move in place from `current` to this version. What can't be compared is refused. The current
- * version is the right side of the comparison, so a partial one (`1592.1`) stands for every version it covers (C-02).
+ * version is the right side of the comparison, so a partial one (`1592.1`) stands for every version it covers.
  */
 export function isReachableFrom({ inPlace }: ImageVersion, current: string): boolean {
   if (inPlace?.supported !== true || inPlace.minimum === undefined) return false;

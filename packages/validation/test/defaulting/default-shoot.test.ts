@@ -6,7 +6,7 @@ import { shoot } from '../builders.js';
 const pool = (part: object) => defaultPool({ name: 'a', machine: { type: 'm' }, ...part } as never);
 const rest = { name: 'a', machine: { type: 'm' }, systemComponents: { allow: true } };
 
-describe('D-01: what a pool without values gets', () => {
+describe('what a pool without values gets', () => {
   it.each([
     ['no strategy', {}, { updateStrategy: 'AutoRollingUpdate', maxSurge: 1, maxUnavailable: 0 }],
     [

@@ -28,7 +28,7 @@ export interface OperatingSystemConfigChanges {
  * Errors: `OS_VERSION_UNKNOWN`, `OS_VERSION_INCOMPARABLE`, `VERSION_UNPARSABLE`, `KUBELET_CONFIG_MISSING`,
  * `KUBELET_CONFIG_UNREADABLE`, or a reserved resource that is no quantity.
  *
- * @source node agent reference, change classification; trap W11
+ * @source gardener-node-agent, `computeOperatingSystemConfigChanges`
  */
 export function diffOperatingSystemConfig(
   appliedInput: Input<OperatingSystemConfig> | undefined,

@@ -10,7 +10,7 @@ import { sameContent } from '../same-content.js';
  * collectFiles(osc, 'node-1').map(({ path }) => path);
  * ```
  * @param hostName undefined before the host name is known: only files for every host
- * @source node agent reference, change classification
+ * @source gardener-node-agent, `CollectAllFiles`
  */
 export function collectFiles(oscInput: Input<OperatingSystemConfig>, hostName?: string): readonly File[] {
   const osc = toPlain<OperatingSystemConfig>(oscInput);
@@ -29,7 +29,7 @@ export interface FileChanges {
  * ```ts
  * const { changed, deleted } = diffFiles(collectFiles(applied, host), collectFiles(desired, host));
  * ```
- * @source node agent reference, change classification
+ * @source gardener-node-agent, `computeFileDiffs`
  */
 export function diffFiles(applied: readonly File[], desired: readonly File[]): FileChanges {
   const [before, after] = [byPath(listOf(applied)), byPath(listOf(desired))];

@@ -52,7 +52,7 @@ export const noFlags: InPlaceFlags = {
  * needsEmptyNode(noFlags); // false
  * needsEmptyNode({ ...noFlags, operatingSystem: true }); // true
  * ```
- * @source node agent reference, change classification
+ * @source gardener-node-agent, `isInPlaceUpdate`
  */
 export const needsEmptyNode = (flags: InPlaceFlags): boolean => {
   const { operatingSystem, kubelet, certificateAuthoritiesRotation: ca, serviceAccountKeyRotation }: Partial<InPlaceFlags> = flags ?? {};

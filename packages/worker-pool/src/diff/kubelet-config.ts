@@ -29,7 +29,7 @@ const reservedResources = ['cpu', 'memory', 'ephemeral-storage', 'pid'];
  * compareKubeletConfig({ cpuManagerPolicy: 'none' }, { cpuManagerPolicy: 'static' });
  * // { configChanged: false, cpuManagerPolicyChanged: true }
  * ```
- * @source node agent reference, change classification
+ * @source gardener-node-agent, `ComputeKubeletConfigChange`
  */
 export function compareKubeletConfig(applied: KubeletConfiguration, desired: KubeletConfiguration): KubeletConfigChange {
   const cpuManagerPolicyChanged = (applied?.cpuManagerPolicy ?? '') !== (desired?.cpuManagerPolicy ?? '');

@@ -10,7 +10,7 @@ import { ok } from '../result.js';
  * ```
  * Errors: a version that can't be parsed.
  *
- * @source node agent reference, change classification
+ * @source gardener-node-agent, `CheckIfMinorVersionUpdate`
  */
 export function isMinorUpdate(from: string, to: string): Result<boolean> {
   if (from === to) return ok(false);

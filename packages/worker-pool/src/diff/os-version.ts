@@ -25,7 +25,7 @@ const longest = 1_000;
  * Errors: `OS_RELEASE_MISSING` (no file), `OS_VERSION_NOT_FOUND`.
  *
  * @param osRelease text of `/etc/os-release`, undefined if there is no such file
- * @source node agent reference, change classification; trap W28
+ * @source gardener-node-agent, `GetOSVersion`
  */
 export function detectOsVersion(osRelease: string | null | undefined): Result<string> {
   if (typeof osRelease !== 'string') return fail('OS_RELEASE_MISSING', osRelease, '/etc/os-release does not exist');
@@ -44,7 +44,7 @@ export function detectOsVersion(osRelease: string | null | undefined): Result<st
  * const running = runningOsVersionFor(desired, osRelease);
  * if (running.ok) diffOperatingSystemConfig(applied, desired, { runningOsVersion: running.value });
  * ```
- * @source node agent reference, change classification
+ * @source gardener-node-agent, `computeOperatingSystemConfigChanges`
  */
 export const runningOsVersionFor = (
   desired: Input<OperatingSystemConfig>,
@@ -69,7 +69,7 @@ export interface CompareOsVersions {
  * ```
  * Errors: `OS_VERSION_UNKNOWN` (nothing is running), `OS_VERSION_INCOMPARABLE`.
  *
- * @source node agent reference, version equality; trap W12
+ * @source gardener-node-agent, `IsOsVersionUpToDate`
  */
 export function isSameOsVersion(current: string | null | undefined, desired: string, options: CompareOsVersions = {}): Result<boolean> {
   if (typeof current !== 'string') return fail('OS_VERSION_UNKNOWN', current, 'the version of the running operating system is not known');

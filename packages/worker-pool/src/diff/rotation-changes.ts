@@ -14,7 +14,7 @@ export interface RotationChanges {
  * ```ts
  * rotationChanges(applied.spec.inPlaceUpdates, desired.spec.inPlaceUpdates).serviceAccountKey;
  * ```
- * @source node agent reference, change classification
+ * @source gardener-node-agent, `ComputeCredentialsRotationChanges`
  */
 export function rotationChanges(
   applied: Input<Pick<OperatingSystemConfigInPlaceUpdates, 'credentialsRotation'>> | undefined,

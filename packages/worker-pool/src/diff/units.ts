@@ -34,7 +34,7 @@ export interface UnitChanges {
  * mergeUnits({ spec: { units: [{ name: 'a', enable: true }] }, status: { extensionUnits: [{ name: 'a', content: '#' }] } });
  * // [{ name: 'a', enable: true, content: '#' }]
  * ```
- * @source node agent reference, procedure step 8
+ * @source gardener-node-agent, `mergeUnits`
  */
 export function mergeUnits(oscInput: Input<OperatingSystemConfig>): readonly Unit[] {
   const osc = toPlain<OperatingSystemConfig>(oscInput);
@@ -62,7 +62,7 @@ const mergeUnit = (base: Unit, extension: Unit): Unit => {
  * diffUnits(mergeUnits(applied), mergeUnits(desired), files.changed.map(({ path }) => path));
  * ```
  * @param changedPaths paths of files that change in the same step
- * @source node agent reference, change classification
+ * @source gardener-node-agent, `computeUnitDiffs`
  */
 export function diffUnits(applied: readonly Unit[], desired: readonly Unit[], changedPaths: readonly string[]): UnitChanges {
   const before = new Map(listOf(applied).map((unit) => [unit.name, unit]));

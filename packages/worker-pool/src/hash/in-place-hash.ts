@@ -26,7 +26,7 @@ export interface InPlaceHashInput {
  * inPlaceHashItems({ poolName: 'a', kubernetesVersion: '1.32.0' });
  * // { ok: true, value: [{ name: 'kubernetesMinor', text: '1.32' }, { name: 'machineImageVersion', text: '' }] }
  * ```
- * @source rule S-01
+ * @source Gardener, `CalculateWorkerPoolHashForInPlaceUpdate`
  */
 export function inPlaceHashItems(options: InputOptions<InPlaceHashInput, 'credentials' | 'kubelet'>): Result<readonly HashItem[]> {
   requireOptions('inPlaceHash', options, [], ['poolName', 'kubernetesVersion']);
@@ -45,7 +45,7 @@ export function inPlaceHashItems(options: InputOptions<InPlaceHashInput, 'creden
  * ```ts
  * inPlaceHash({ poolName: 'a', kubernetesVersion: '1.32.0' }); // { ok: true, value: '89e7871a154fd3d0' }
  * ```
- * @source rule S-01
+ * @source Gardener, `CalculateWorkerPoolHashForInPlaceUpdate`
  */
 export const inPlaceHash = (input: InputOptions<InPlaceHashInput, 'credentials' | 'kubelet'>): Result<string> =>
   chain(inPlaceHashItems(input), (items) => combinedHash(textsOf(items), 16));

@@ -41,7 +41,7 @@ export interface OperatingSystemConfigKeyInput {
  * rollingHashItems({ poolName: 'a', kubernetesVersion: '1.32.0', machineType: 'large' });
  * // { ok: true, value: [{ name: 'kubernetesMinor', text: '1.32' }, { name: 'machineType', text: 'large' }] }
  * ```
- * @source node agent reference, OperatingSystemConfig key
+ * @source Gardener, pkg/component/extensions/operatingsystemconfig/operatingsystemconfig.go
  */
 export function rollingHashItems(
   options: InputOptions<OperatingSystemConfigKeyInput, 'credentials' | 'kubelet'>,
@@ -90,7 +90,7 @@ function nodeLocalDNSItems({ nodeLocalDNS, kubernetesVersion, kubeProxy }: Opera
  * operatingSystemConfigKey({ poolName: 'a', updateStrategy: 'AutoInPlaceUpdate', kubernetesVersion: '1.32.0' });
  * // { ok: true, value: 'gardener-node-agent-a' }
  * ```
- * @source node agent reference, OperatingSystemConfig key
+ * @source Gardener, pkg/component/extensions/operatingsystemconfig/operatingsystemconfig.go
  */
 export function operatingSystemConfigKey(input: InputOptions<OperatingSystemConfigKeyInput, 'credentials' | 'kubelet'>): Result<string> {
   requireOptions('operatingSystemConfigKey', input, [], ['poolName']);

@@ -9,7 +9,7 @@ import { fail, ok } from '../result.js';
  * ```ts
  * lastInitiationTime({ lastInitiationTime: '2024-05-01T10:00:00Z', pendingWorkersRollouts: [{ name: 'a' }] }, 'a'); // undefined
  * ```
- * @source rule H-02
+ * @source Gardener, `LastInitiationTimeForWorkerPool`
  */
 export function lastInitiationTime(rotationInput: Input<CredentialRotation> | undefined, poolName: string): string | undefined {
   const rotation = toPlain<CredentialRotation | undefined>(rotationInput);

@@ -24,7 +24,7 @@ export interface WorkerPoolHashInput extends InPlaceHashInput {
  * ```ts
  * workerPoolHash({ poolName: 'a', kubernetesVersion: '1.32.0', nodeAgentSecretName: 'gardener-node-agent-a-0011223344556677' });
  * ```
- * @source node agent reference, pool hash
+ * @source Gardener, `WorkerPoolHash`
  */
 export function workerPoolHash(input: InputOptions<WorkerPoolHashInput, 'credentials' | 'kubelet'>): Result<string> {
   // The hash of a rolling pool needs the name of the Secret only, and its absence is an error about the pool.

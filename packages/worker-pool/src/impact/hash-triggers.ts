@@ -29,7 +29,7 @@ export const hashTriggers = (before: PlacedPool, after: PlacedPool): Result<read
  * Changes of a pool that is updated in place which its nodes never get: what they were made with. Validation forbids
  * most of them, but a switch between the two ways of updating in place lets them pass.
  *
- * @source field report X11
+ * @source Gardener, `ValidateProviderUpdate`, which skips these fields when the strategy changes too
  * @internal
  */
 export const unreachedChanges = (before: PlacedPool, after: PlacedPool): Result<readonly Trigger[]> =>

@@ -24,7 +24,7 @@ const expectations = [
  * ```ts
  * machineDeploymentHealth(deployment).problems; // ['condition Available is missing']
  * ```
- * @source node agent reference, health of a deployment
+ * @source Gardener, `CheckMachineDeployment`
  */
 export function machineDeploymentHealth(deploymentInput: Input<MachineDeployment>): DeploymentHealth {
   const deployment = toPlain<MachineDeployment>(deploymentInput);

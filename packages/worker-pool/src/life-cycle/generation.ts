@@ -21,7 +21,7 @@ const startsReconciliation = /^(?:rotate-|rollout-workers)/;
  * ```ts
  * generationChange(old, { ...old, metadata: { annotations: { 'gardener.cloud/operation': 'reconcile' } } }).increased; // true
  * ```
- * @source rule D-02
+ * @source Gardener, `mustIncreaseGeneration`
  */
 export function generationChange(oldInput: Input<Shoot>, shoot: Input<Shoot>): GenerationChange {
   const old = toPlain<Shoot>(oldInput);

@@ -28,7 +28,7 @@ export interface MaintenanceVersions {
  * maintenanceVersions(pool, image.versions).versions.map(({ version }) => version);
  * ```
  * @param options `strict`: a current version that was filtered out is left alone instead of being replaced
- * @source rule MT-01; field report V02
+ * @source Gardener, `filterForInPlaceUpdateConstraint`
  */
 export function maintenanceVersions(
   pool: Input<Pick<ShootWorker, 'updateStrategy' | 'machine'>>,

@@ -19,7 +19,7 @@ export interface ManualConstraint {
  * ```ts
  * manualConstraint(shoot)?.message;
  * ```
- * @source rule S-07
+ * @source Gardener, `checkIfManualInPlaceWorkersUpdated`
  */
 export function manualConstraint(shootInput: Input<Shoot>): ManualConstraint | undefined {
   const shoot = toPlain<Shoot>(shootInput);

@@ -7,7 +7,7 @@ import { isAbsent } from '../absent.js';
  * ```ts
  * operationsIn(' retry ;retry; '); // ['retry']
  * ```
- * @source Gardener API reference a4, rule D-02
+ * @source Gardener, `mustIncreaseGeneration`
  */
 export const operationsIn = (annotation: string | undefined): readonly string[] => [
   ...new Set(
@@ -35,7 +35,7 @@ export function withOperation(shoot: Shoot, operation: string | undefined, key: 
  * ```ts
  * normalizeOperations(shoot).metadata?.annotations?.['gardener.cloud/operation']; // 'reconcile' for ' reconcile;reconcile '
  * ```
- * @source rule D-02
+ * @source Gardener, `mustIncreaseGeneration`
  */
 export function normalizeOperations(shootInput: Input<Shoot>): Shoot {
   const shoot = toPlain<Shoot>(shootInput);

@@ -30,7 +30,7 @@ import { all, map } from '../result.js';
  * ```ts
  * desiredHashOf(shoot, pool); // { ok: true, value: '89e7871a154fd3d0' }
  * ```
- * @source rule S-01 with effective values, C-05
+ * @source Gardener, `CalculateWorkerPoolHashForInPlaceUpdate`
  */
 export const desiredHashOf = (shoot: Input<Shoot>, pool: Input<ShootWorker>): Result<string> =>
   hashOfPool(shoot, pool, shoot?.status?.credentials);
@@ -69,7 +69,7 @@ export const noPools: PendingWorkers = { auto: [], manual: [] };
  * const pending = addPendingPools(shoot, worker);
  * ```
  * @param worker undefined if there is none yet
- * @source rule S-02
+ * @source Gardener, `SetInPlaceUpdatePendingWorkers`
  */
 export function addPendingPools(
   shootInput: Input<Shoot>,
@@ -108,7 +108,7 @@ const union = (names: readonly string[], more: readonly string[]): readonly stri
  * ```ts
  * if (isReady(worker)) shoot = clearPendingAfterWorkerReady(shoot);
  * ```
- * @source rule S-03
+ * @source Gardener, pkg/gardenlet/controller/shoot/shoot/reconciler_reconcile.go
  */
 export function clearPendingAfterWorkerReady(shootInput: Input<Shoot>, vocabulary: Vocabulary = 'shipped'): Shoot {
   const shoot = toPlain<Shoot>(shootInput);

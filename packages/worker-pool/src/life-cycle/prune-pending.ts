@@ -19,7 +19,7 @@ import { poolsOf } from './pending-pools.js';
  * ```ts
  * prunePendingPools({ ...shoot, spec: { ...shoot.spec, hibernation: { enabled: true } } }).status?.inPlaceUpdates; // undefined
  * ```
- * @source rule S-04
+ * @source Gardener, `removeNonExistentPoolsFromPendingWorkersRollouts`
  */
 export function prunePendingPools(shootInput: Input<Shoot>, vocabulary: Vocabulary = 'shipped'): Shoot {
   const shoot = toPlain<Shoot>(shootInput);

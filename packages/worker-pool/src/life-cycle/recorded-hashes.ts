@@ -36,7 +36,7 @@ export interface RecordedHashes {
  * ```ts
  * const workerPoolToHashMap = recordedHashes({ pools: worker.spec.pools, machineDeployments, current });
  * ```
- * @source rule S-08
+ * @source Gardener, `updateWorkerStatusInPlaceUpdateWorkerPoolHash`
  */
 export function recordedHashes(
   input: InputOptions<RecordedHashes, 'pools' | 'machineDeployments' | 'credentials'>,

@@ -98,7 +98,7 @@ export interface WorkerEvent {
  * ```ts
  * wakesShootStatus({ event: 'update', old, worker });
  * ```
- * @source rule S-05, trigger
+ * @source Gardener, pkg/gardenlet/controller/shoot/status/add.go
  */
 export function wakesShootStatus(change: InputOptions<WorkerEvent, 'old' | 'worker'>): boolean {
   requireOptions('wakesShootStatus', change, ['event']);

@@ -46,7 +46,7 @@ export interface RolloutAnswer {
  * ```ts
  * rolloutAnswer([{ machineDeployment, machineSets, oldMachines }]).waitsFor.map(({ detail }) => detail);
  * ```
- * @source node agent reference, wait for availability
+ * @source Gardener, `waitUntilWantedMachineDeploymentsAvailable`
  */
 export function rolloutAnswer(rolloutsInput: readonly Input<DeploymentRollout>[]): RolloutAnswer {
   for (const rollout of listOf(rolloutsInput)) requireOptions('rolloutAnswer', rollout, [], ['machineDeployment']);

@@ -18,7 +18,7 @@ import { listOf } from '../list-of.js';
  * const shoot = advanceRotations(current, '2025-01-01T00:00:00Z');
  * ```
  * @param now RFC 3339; recorded as the end of the first half
- * @source rule S-06
+ * @source Gardener, `patchShootStatusOperationSuccess`
  */
 export function advanceRotations(shootInput: Input<Shoot>, time: string | Date): Shoot {
   const now = requireTimestamp(time, 'advanceRotations: now');

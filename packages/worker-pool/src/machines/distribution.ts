@@ -7,7 +7,7 @@ import type { IntOrString } from '@gardener-inplace/api';
  * ```ts
  * [0, 1, 2].map((zone) => shareOf(5, zone, 3)); // [2, 2, 1]
  * ```
- * @source node agent reference, distribution over zones
+ * @source Gardener, `DistributeOverZones`
  */
 export const shareOf = (total: number, zone: number, zones: number): number => Math.floor(total / zones) + (zone < total % zones ? 1 : 0);
 
@@ -20,7 +20,7 @@ export const shareOf = (total: number, zone: number, zones: number): number => M
  * [0, 1].map((zone) => shareOfBudget('50%', 3, zone, 2)); // ['67%', '34%']
  * ```
  * @param total the number the percentage refers to: the pool's maximum for surge, its minimum for unavailable machines
- * @source node agent reference, distribution over zones
+ * @source Gardener, `DistributePositiveIntOrPercent`
  */
 export function shareOfBudget(budget: IntOrString, total: number, zone: number, zones: number): IntOrString {
   if (typeof budget === 'number') return shareOf(budget, zone, zones);

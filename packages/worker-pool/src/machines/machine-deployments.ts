@@ -62,7 +62,7 @@ export interface MachineDeployments {
  * ```ts
  * const built = worker.spec.pools.map((pool) => buildMachineDeployments({ worker, pool, technicalID: 'shoot--dev--a' }));
  * ```
- * @source node agent reference, Worker extension flow; machine controller reference a.1, a.6
+ * @source Gardener, `GenerateMachineDeployments` of a provider extension
  */
 export function buildMachineDeployments(
   input: InputOptions<BuildMachineDeployments, 'worker' | 'pool' | 'credentials' | 'existing'>,

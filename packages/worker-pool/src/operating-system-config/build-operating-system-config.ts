@@ -53,7 +53,7 @@ export interface BuildOperatingSystemConfig {
  * ```ts
  * const osc = buildOperatingSystemConfig({ shoot, pool, purpose: 'reconcile' });
  * ```
- * @source rule E-01
+ * @source Gardener, pkg/component/extensions/operatingsystemconfig/operatingsystemconfig.go
  */
 export function buildOperatingSystemConfig(
   input: InputOptions<BuildOperatingSystemConfig, 'shoot' | 'pool'>,

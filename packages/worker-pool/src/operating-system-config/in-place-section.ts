@@ -22,7 +22,7 @@ import { lastInitiationTime } from '../hash/rotation-time.js';
  * inPlaceSectionOf(shoot, pool, 'reconcile'); // { operatingSystemVersion: '1592.1.0', kubelet: '1.32.3' }
  * inPlaceSectionOf(shoot, pool, 'provision'); // undefined
  * ```
- * @source rule E-01
+ * @source Gardener, pkg/component/extensions/operatingsystemconfig/operatingsystemconfig.go
  */
 export function inPlaceSectionOf(
   shoot: Input<Shoot>,

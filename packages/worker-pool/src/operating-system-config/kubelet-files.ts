@@ -15,7 +15,7 @@ const kubeletPath = '/opt/bin/kubelet';
  * ```ts
  * renderKubeletConfig({ cpuManagerPolicy: 'static' });
  * ```
- * @source node agent reference, traps W9 and W10
+ * @source gardener-node-agent, `ComputeKubeletConfigChange`
  */
 export function renderKubeletConfig(kubelet?: KubeletConfig | null): Result<string> {
   const { kubeReserved, systemReserved, evictionHard, evictionSoft, evictionSoftGracePeriod, evictionMinimumReclaim, memorySwap, ...rest } =

@@ -34,7 +34,7 @@ export interface NodeAgentSecret {
  * ```ts
  * const secret = nodeAgentSecretOf(osc, { text: stringify(reducedOperatingSystemConfig(osc)) }); // your own YAML
  * ```
- * @source node agent reference, API fields
+ * @source Gardener, `OperatingSystemConfigSecret`
  */
 export function reducedOperatingSystemConfig(
   oscInput: Input<OperatingSystemConfig>,
@@ -62,7 +62,7 @@ export function reducedOperatingSystemConfig(
  * const secret = nodeAgentSecretOf(osc);
  * secret.metadata?.annotations?.['checksum/data-script']; // 64 hexadecimal digits
  * ```
- * @source node agent reference, API fields
+ * @source Gardener, `OperatingSystemConfigSecret`
  */
 export function nodeAgentSecretOf(osc: Input<OperatingSystemConfig>, options: NodeAgentSecret = {}): Secret {
   const { name, pool, namespace, text, vocabulary }: NodeAgentSecret = options ?? {};
@@ -88,7 +88,7 @@ export function nodeAgentSecretOf(osc: Input<OperatingSystemConfig>, options: No
  * ```ts
  * secretChecksum(''); // 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855'
  * ```
- * @source node agent reference, API fields
+ * @source Gardener, `OperatingSystemConfigSecret`
  */
 export const secretChecksum = (text: string): string => {
   // Any checksum would tell a node that it has applied something.

@@ -50,7 +50,7 @@ export interface BuildWorker {
  * ```ts
  * const worker = buildWorker({ shoot, namespace: 'shoot--dev--a' });
  * ```
- * @source Gardener API reference a5
+ * @source Gardener, pkg/component/extensions/worker/worker.go
  */
 export function buildWorker(input: InputOptions<BuildWorker, 'shoot' | 'cloudProfile'>): Result<Worker> {
   requireOptions('buildWorker', input, [], ['shoot']);
@@ -137,7 +137,7 @@ function buildPool(
   return kubelet === undefined ? built : writeKubeletConfig(built, kubelet, vocabulary);
 }
 
-/** Pools whose nodes a person selects have no budget; others get the defaults of rule D-01 where nothing is set. */
+/** Pools whose nodes a person selects have no budget; others get the defaults of `SetDefaults_Worker` where nothing is set. */
 function budgetOf({ updateStrategy, maxSurge, maxUnavailable }: ShootWorker): Pick<WorkerPool, 'maxSurge' | 'maxUnavailable'> {
   if (isManualInPlace(updateStrategy)) return { maxSurge: 0, maxUnavailable: 0 };
   const isAuto = updateStrategy === 'AutoInPlaceUpdate';

@@ -149,7 +149,7 @@ describe('what a node has to do for a new configuration', () => {
   });
 });
 
-describe('W11: a node whose operating system drifted', () => {
+describe('a node whose operating system drifted', () => {
   const desired = configOf({ files: [motd('urgent')] });
   const facts = { runningOsVersion: '1592.1.7-custom' };
   const drifted = { runningOsVersion: '1600.0' };

@@ -22,7 +22,7 @@ const hashOf = (change: Partial<InPlaceHashInput> = {}) => {
   return hash.ok ? hash.value : hash.error.code;
 };
 
-describe('S-01: the in-place hash of a pool', () => {
+describe('the in-place hash of a pool', () => {
   it.each([
     ['a Kubernetes version alone', { kubernetesVersion: '1.32.0' }, '89e7871a154fd3d0'],
     ['an older minor', { kubernetesVersion: '1.31.0' }, '04863233bf6b9bb0'],
@@ -66,7 +66,7 @@ describe('S-01: the in-place hash of a pool', () => {
     expect(hashOf(change)).toBe(expected);
   });
 
-  it('H-02: keeps the time a pool was parked with while a rotation leaves it out', () => {
+  it('keeps the time a pool was parked with while a rotation leaves it out', () => {
     const certificateAuthorities = {
       lastInitiationTime: '0001-01-01T01:00:00Z',
       pendingWorkersRollouts: [{ name: 'worker', lastInitiationTime: '0001-01-01T00:00:00Z' }],

@@ -58,7 +58,7 @@ describe('what changing a Shoot causes', () => {
     expect([pool?.fate, pool?.atOnce]).toEqual(['untouched', []]);
   });
 
-  it('X11: tells which changes of a pool that is updated in place its nodes never get', () => {
+  it('tells which changes of a pool that is updated in place its nodes never get', () => {
     const after = {
       ...manualPool('a'),
       machine: { type: 'm5.xlarge', image: { name: 'other', version: '1592.1.0' } },

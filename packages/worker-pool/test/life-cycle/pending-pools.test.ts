@@ -26,7 +26,7 @@ const finishedWorker = (shoot: Shoot): Worker => {
 
 const pools = [poolWith(), manualPool(), rollingPool()];
 
-describe('S-02: before a Worker is touched', () => {
+describe('before a Worker is touched', () => {
   it('every pool that is updated in place is pending while there is no Worker', () => {
     expect(pendingOf(valueOf(addPendingPools(shootWith({ pools }), undefined)))).toEqual(
       pending({ autoInPlaceUpdate: ['a'], manualInPlaceUpdate: ['m'] }),
@@ -93,7 +93,7 @@ describe('S-02: before a Worker is touched', () => {
   });
 });
 
-describe('S-03: after the Worker became ready', () => {
+describe('after the Worker became ready', () => {
   it('pools that the controller orchestrates are done', () => {
     const shoot = clearPendingAfterWorkerReady(shootWith({ pools, status: pendingStatus({ auto: ['a'], manual: ['m'] }) }));
     expect(pendingOf(shoot)).toEqual(pending({ manualInPlaceUpdate: ['m'] }));
@@ -129,7 +129,7 @@ describe('S-03: after the Worker became ready', () => {
   });
 });
 
-describe('S-04: at the start of an operation', () => {
+describe('at the start of an operation', () => {
   const parked = { pendingWorkersRollouts: [{ name: 'a' }, { name: 'gone' }] };
   const status: Shoot['status'] = {
     ...pendingStatus({ auto: ['a', 'gone'], manual: ['left'] }),

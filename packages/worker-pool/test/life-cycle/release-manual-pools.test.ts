@@ -24,7 +24,7 @@ const release = (shoot: Shoot, hashes?: Readonly<Record<string, string>>) => {
   return [released.status?.inPlaceUpdates?.pendingWorkerUpdates ?? null, released.metadata?.annotations?.['gardener.cloud/operation']];
 };
 
-describe('S-05: a pool that people orchestrate', () => {
+describe('a pool that people orchestrate', () => {
   it('leaves once its recorded hash is the desired one', () => {
     expect(release(waiting(['n', 'm'], ['a']), { m: 'h1', n: 'old' })).toEqual([
       { autoInPlaceUpdate: ['a'], manualInPlaceUpdate: ['n'] },
@@ -75,7 +75,7 @@ describe('a pool that is updated automatically', () => {
   });
 });
 
-describe('H19: a credential rotation that waits for people', () => {
+describe('a credential rotation that waits for people', () => {
   it.each<[string, CredentialRotation, string | undefined]>([
     ['is woken while preparing', { phase: 'Preparing' }, 'reconcile'],
     ['is woken while waiting for pools, if none is parked', { phase: 'WaitingForWorkersRollout' }, 'reconcile'],

@@ -103,7 +103,7 @@ describe('waiting for machine deployments', () => {
   });
 });
 
-describe('S-08: the hashes that a Worker records', () => {
+describe('the hashes that a Worker records', () => {
   const pool = (name: string, updateStrategy: WorkerPool['updateStrategy'], kubernetesVersion: string) =>
     ({ name, updateStrategy, kubernetesVersion, machineImage: { name: '', version: '' } }) as WorkerPool;
   const current = { p: '04863233bf6b9bb0', gone: 'x' };
@@ -132,7 +132,7 @@ describe('S-08: the hashes that a Worker records', () => {
   });
 });
 
-describe('MT-01: the image versions that maintenance chooses from', () => {
+describe('the image versions that maintenance chooses from', () => {
   const at = (version: string) => poolWith({ machine: { type: 't', image: { name: 'i', version } } });
   const versions = [
     { version: '1.0.0' },
@@ -161,7 +161,7 @@ describe('MT-01: the image versions that maintenance chooses from', () => {
     expect(choiceOf(pool)).toEqual([choice, isExpired]);
   });
 
-  it('V02: a current version without support never counts as expired, if strict', () => {
+  it('a current version without support never counts as expired, if strict', () => {
     expect(choiceOf(at('1.0.0'), true)).toEqual([[], false]);
   });
 });

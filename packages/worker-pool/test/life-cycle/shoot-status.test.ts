@@ -5,7 +5,7 @@ import { manualPool, pendingStatus, poolWith, rollingPool, shootWith } from '../
 
 const now = '2025-03-01T00:00:00Z';
 
-describe('S-06: a credential rotation after a successful operation', () => {
+describe('a credential rotation after a successful operation', () => {
   const advance = (rotation: CredentialRotation, manual: readonly string[] = []) => {
     const status = {
       ...pendingStatus({ auto: ['a'], manual }),
@@ -43,7 +43,7 @@ describe('S-06: a credential rotation after a successful operation', () => {
   });
 });
 
-describe('S-07: the constraint that asks people to select nodes', () => {
+describe('the constraint that asks people to select nodes', () => {
   const pools = [manualPool('m'), manualPool('n')];
   const waiting = (status: Partial<NonNullable<Shoot['status']>>, spec: Partial<Shoot['spec']> = {}) =>
     manualConstraint(shootWith({ pools, spec, status: { ...pendingStatus({ manual: ['n', 'm'] }), ...status } }));
@@ -83,7 +83,7 @@ describe('S-07: the constraint that asks people to select nodes', () => {
   });
 });
 
-describe('D-02: whether a write makes a Shoot reconcile', () => {
+describe('whether a write makes a Shoot reconcile', () => {
   const change = (shoot: Shoot, state = 'Succeeded') => {
     const old = shootWith({ status: { lastOperation: { type: 'Reconcile', state } } });
     const { increased, shoot: stored } = generationChange(old, { ...shoot, status: old.status ?? {} });

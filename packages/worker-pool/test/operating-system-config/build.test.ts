@@ -14,7 +14,7 @@ import { manualPool, poolWith, rollingPool, shootWith, valueOf } from '../shoots
 const build = (options: Partial<BuildOperatingSystemConfig> = {}) =>
   valueOf(buildOperatingSystemConfig({ shoot: shootWith(), pool: poolWith(), ...options }));
 
-describe('E-01: what the nodes of a pool must reach', () => {
+describe('what the nodes of a pool must reach', () => {
   it('names the image version and the kubelet version with its patch', () => {
     expect(build().spec.inPlaceUpdates).toEqual({ operatingSystemVersion: '1592.1.0', kubelet: '1.32.3' });
   });
@@ -108,7 +108,7 @@ describe('a rendered kubelet configuration', () => {
   });
 });
 
-describe('W9, W10: a pool that is drained for kubelet settings finds them changed on the node, and the other way round', () => {
+describe('a pool that is drained for kubelet settings finds them changed on the node, and the other way round', () => {
   const quantity = fc.constantFrom('80m', '0.08', '1', '1Gi', '1024Mi', '10k', '10000');
   const section = <T>(members: Record<string, fc.Arbitrary<T>>) =>
     fc.record(members, { requiredKeys: [] }).filter((set) => Object.keys(set).length > 0);

@@ -9,7 +9,7 @@ import { drive } from '../pool-driver.js';
 const down = { status: { conditions: [{ type: 'Ready', status: 'False', lastTransitionTime: '2026-11-30T11:00:00Z' }] } };
 
 describe('field reports: budgets', () => {
-  it('B04, B08: orchestrators that decide on the same snapshot take one slot between them', () => {
+  it('orchestrators that decide on the same snapshot take one slot between them', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 5 }));
     for (const kind of ['start', 'candidate'] as const) {
       for (const decision of planPool(pool.world.snapshot(), {}, pool.now())) {
@@ -23,7 +23,7 @@ describe('field reports: budgets', () => {
     expect(pool.selected()).toEqual(['node-01']);
   });
 
-  it('B05: the order of candidates is total, and nobody is in it twice', () => {
+  it('the order of candidates is total, and nobody is in it twice', () => {
     const { members, ...view } = viewPool(poolBeforeUpdate({ nodes: 20, zones: 3 }));
     const policy = resolvePolicy({ order: () => 0 });
     const names = (list: typeof members): readonly (string | undefined)[] =>
@@ -40,14 +40,14 @@ describe('field reports: budgets', () => {
     ['ten machines', { nodes: 10, maxUnavailable: '10%' }, {}, [], ['node-01']],
     ['two machines beside a surge', { nodes: 2, maxUnavailable: '10%', maxSurge: 1 }, {}, [], []],
     ['two machines that people choose', { nodes: 2, maxUnavailable: '10%', orchestrationType: 'Manual' as const }, {}, [], []],
-  ])('B10: a budget that comes to nothing is raised to one node, with a warning: %s', (_, options, policy, warnings, selected) => {
+  ])('a budget that comes to nothing is raised to one node, with a warning: %s', (_, options, policy, warnings, selected) => {
     const pool = drive(poolBeforeUpdate(options), policy);
     pool.settle();
     expect(explain(pool.world.snapshot(), policy, pool.now()).warnings.map(({ code }) => code)).toEqual(warnings);
     expect(pool.selected()).toEqual(selected);
   });
 
-  it('B10: the warning says what happens instead, and what to state', () => {
+  it('the warning says what happens instead, and what to state', () => {
     expect(explain(poolBeforeUpdate({ nodes: 2, maxUnavailable: '10%' }), {}, '2026-11-30T12:00:00Z').warnings).toEqual([
       {
         code: 'BUDGET_RAISED',
@@ -74,14 +74,14 @@ describe('field reports: budgets', () => {
     ],
     ['of the policy', { maxUnavailable: 2 }, { maxUnavailable: '2' }, ['maxUnavailable "2" of the policy can\'t be read; it counts as 0']],
     ['of nobody', { maxUnavailable: -1, maxSurge: '25%' }, { maxUnavailable: '120%' }, []],
-  ])("B10: a limit that can't be read is told, beside what is done instead: %s", (_, options, policy, details) => {
+  ])("a limit that can't be read is told, beside what is done instead: %s", (_, options, policy, details) => {
     const { warnings } = explain(poolBeforeUpdate({ nodes: 10, ...options }), policy, '2026-11-30T12:00:00Z');
     expect(warnings.filter(({ code }) => code === 'LIMIT_UNREADABLE')).toEqual(
       details.map((detail) => ({ code: 'LIMIT_UNREADABLE', detail, help })),
     );
   });
 
-  it('B11: a dead node blocks the budget of a small share; every candidate is told which, and what helps', () => {
+  it('a dead node blocks the budget of a small share; every candidate is told which, and what helps', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 10, maxUnavailable: '15%' }));
     pool.patchNode('node-07', down);
     pool.settle();
@@ -100,7 +100,7 @@ describe('field reports: budgets', () => {
     expect(explain({ ...pool.world.snapshot(), deployments }, {}, pool.now()).selection).toBeUndefined();
   });
 
-  it('B11: updates under way, failures, cordons and machines without a node are told apart; the first five are named', () => {
+  it('updates under way, failures, cordons and machines without a node are told apart; the first five are named', () => {
     const start = poolBeforeUpdate({ nodes: 9, maxUnavailable: 4 });
     const pool = drive({ ...start, nodes: start.nodes.slice(0, 8) });
     ['node-06', 'node-07'].forEach((name) => pool.patchNode(name, { spec: { unschedulable: true } }));
@@ -114,13 +114,13 @@ describe('field reports: budgets', () => {
     );
   });
 
-  it('B11: where nothing is down there is nothing to bring back', () => {
+  it('where nothing is down there is nothing to bring back', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2 }));
     pool.settle();
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[1]?.detail).toBe('the budget of 1 is used up by node-01 (being updated)');
   });
 
-  it('B11: what surge waits for is named: a machine that is still to be made, and an updated node that someone cordoned', () => {
+  it('what surge waits for is named: a machine that is still to be made, and an updated node that someone cordoned', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2, maxUnavailable: 0, maxSurge: 1 }));
     const told = () =>
       new Set(explain(pool.world.snapshot(), {}, pool.now()).nodes.map(({ waitsFor, detail }) => `${waitsFor}: ${detail}`));
@@ -134,7 +134,7 @@ describe('field reports: budgets', () => {
     expect(told()).toContain(`WAITING_FOR_SURGE: surge machines come first; not available: ${surge?.metadata?.name} (cordoned)`);
   });
 
-  it('B13: a rollout whose updated nodes do not come back stops where its budget is used up, and says so', () => {
+  it('a rollout whose updated nodes do not come back stops where its budget is used up, and says so', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 5, maxUnavailable: 2 }));
     for (let round = 0; round < 5; round += 1) {
       pool.settle();
@@ -155,7 +155,7 @@ describe('field reports: budgets', () => {
     ]);
   });
 
-  it('B15: nodes that melt down together are neither selected, nor drained by force, nor replaced', () => {
+  it('nodes that melt down together are neither selected, nor drained by force, nor replaced', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 6, maxUnavailable: 1 }), { replaceUnhealthy: true });
     pool.settle();
     for (let index = 1; index <= 6; index += 1) {
@@ -173,7 +173,7 @@ describe('field reports: budgets', () => {
     expect(report.nodes[1]).toMatchObject({ waitsFor: 'REPLACEMENT_BLOCKED', detail: 'too many nodes are down at once' });
   });
 
-  it('B15: a node that was draining when its zone went down is not emptied by force', () => {
+  it('a node that was draining when its zone went down is not emptied by force', () => {
     const evictions = { 'uid-web': { outcome: 'blocked' as const, retryAt: '2099-01-01T00:00:00Z', detail: 'budget' } };
     const pool = drive({ ...poolBeforeUpdate({ nodes: 3 }), pods: [pod('web', 'node-01')], evictions });
     pool.settle();
@@ -184,7 +184,7 @@ describe('field reports: budgets', () => {
     expect(force()).toBeUndefined();
   });
 
-  it('B16: the only node that is up is not taken', () => {
+  it('the only node that is up is not taken', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 3, maxUnavailable: 1 }));
     pool.patchNode('node-01', down);
     pool.patchNode('node-02', down);
@@ -192,7 +192,7 @@ describe('field reports: budgets', () => {
     expect(pool.selected()).toEqual([]);
   });
 
-  it('B17: zones take turns, the oldest node of a zone first, also where a node names no zone', () => {
+  it('zones take turns, the oldest node of a zone first, also where a node names no zone', () => {
     const start = poolBeforeUpdate({ nodes: 4, zones: 2, maxUnavailable: 4 });
     const nodes = start.nodes.map((node, index) => ({
       ...node,
@@ -207,7 +207,7 @@ describe('field reports: budgets', () => {
     ]);
   });
 
-  it('B19: a slot is the only thing that is held, so nothing waits in a circle', () => {
+  it('a slot is the only thing that is held, so nothing waits in a circle', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 4, zones: 2, maxUnavailable: 1 }));
     for (let round = 0; round < 10; round += 1) {
       pool.settle();

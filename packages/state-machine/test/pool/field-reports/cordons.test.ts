@@ -43,7 +43,7 @@ function runToTheEnd(pool: PoolDriver, vocabulary: 'gep' | 'shipped', last: numb
 }
 
 describe('field reports: cordons', () => {
-  it.each(['successful', 'failed'] as const)('C01, C02: a cordon that stood before survives an update that was %s', (result) => {
+  it.each(['successful', 'failed'] as const)('a cordon that stood before survives an update that was %s', (result) => {
     const pool = drive(poolBeforeUpdate({ nodes: 2, maxUnavailable: 2 }), { skipForeignCordons: false });
     pool.patchNode('node-01', cordon);
     pool.settle();
@@ -55,7 +55,7 @@ describe('field reports: cordons', () => {
     expect(pool.cordoned()).toContain('node-01');
   });
 
-  it('C01: who cordoned a node is written with the cordon', () => {
+  it('who cordoned a node is written with the cordon', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
     const cordons = pool.writes.flatMap((write) =>
@@ -65,7 +65,7 @@ describe('field reports: cordons', () => {
     expect(first?.metadata?.annotations).toMatchObject({ [owner]: 'gardener-inplace' });
   });
 
-  it('C03, X06: nodes that others cordoned are skipped until they are uncordoned, however few slots are used', () => {
+  it('nodes that others cordoned are skipped until they are uncordoned, however few slots are used', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 5, maxUnavailable: 1 }));
     ['node-01', 'node-02', 'node-03', 'node-04', 'node-05'].forEach((name) => pool.patchNode(name, cordon));
     pool.settle();
@@ -77,7 +77,7 @@ describe('field reports: cordons', () => {
   });
 
   it.each(['shipped', 'gep'] as const)(
-    'C07, C08: whichever of its writes is the last of a controller, none in %s leaves our cordon',
+    'whichever of its writes is the last of a controller, none in %s leaves our cordon',
     (vocabulary) => {
       for (let last = 1; ; last += 1) {
         const pool = drive(poolBeforeUpdate({ nodes: 2, maxUnavailable: 2 }), { vocabulary });
@@ -88,7 +88,7 @@ describe('field reports: cordons', () => {
     },
   );
 
-  it('C09: the owner of a cordon is enough to undo it: neither the record nor any other mark is needed', () => {
+  it('the owner of a cordon is enough to undo it: neither the record nor any other mark is needed', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2 }));
     pool.settle();
     expect(pool.cordoned()).toEqual(['node-01']);
@@ -104,7 +104,7 @@ describe('field reports: cordons', () => {
     expect(pool.world.snapshot().nodes[0]?.metadata?.annotations).not.toHaveProperty([owner]);
   });
 
-  it('C09: a cordon of another name on a node without marks stays', () => {
+  it('a cordon of another name on a node without marks stays', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.patchNode('node-01', { ...cordon, metadata: { annotations: { [owner]: 'someone-else' } } });
     pool.settle();
@@ -116,7 +116,7 @@ describe('field reports: cordons', () => {
     ['it failed and succeeded late', (pool: PoolDriver) => (pool.report('node-01', 'failed'), pool.report('node-01', 'successful'))],
     ['it failed, and its machine is gone', (pool: PoolDriver) => (pool.report('node-01', 'failed'), leave(pool))],
     ['its machine is gone', (pool: PoolDriver) => leave(pool)],
-  ])('C11: an uncordon that fails three times is tried again where %s', (_, exit) => {
+  ])('an uncordon that fails three times is tried again where %s', (_, exit) => {
     const start = poolBeforeUpdate({ nodes: 1 });
     const pool = drive({ ...start, nodes: start.nodes.map(inPool) });
     pool.settle();
@@ -129,7 +129,7 @@ describe('field reports: cordons', () => {
     expect([failures, pool.cordoned()]).toEqual([3, []]);
   });
 
-  it('C10: a node whose update is called off after a failed drain is schedulable at once: in the patch that gives its slot back', () => {
+  it('a node whose update is called off after a failed drain is schedulable at once: in the patch that gives its slot back', () => {
     const evictions = { 'uid-web': { outcome: 'error' as const, retryAt: '2099-01-01T00:00:00Z', detail: 'etcd timed out' } };
     const pool = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods: [pod('web', 'node-01')], evictions });
     pool.settle();

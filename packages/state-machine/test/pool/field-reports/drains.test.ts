@@ -27,7 +27,7 @@ const refusing = (outcome: EvictionAnswer['outcome'], detail: string) => ({
 });
 
 describe('field reports: drains', () => {
-  it('D02, D08, D15: a pod that left the node is nobody to be evicted', () => {
+  it('a pod that left the node is nobody to be evicted', () => {
     const start = refusing('blocked', 'disruption budget default/web');
     const pool = drive(start);
     pool.settle();
@@ -38,7 +38,7 @@ describe('field reports: drains', () => {
     expect(pool.writes.filter(({ verb }) => verb === 'evict')).toEqual([]);
   });
 
-  it('D03: a pod that is on its way out is waited for, not evicted again', () => {
+  it('a pod that is on its way out is waited for, not evicted again', () => {
     const leaving = pod('web', 'node-01', { metadata: { name: 'web', namespace: 'default', uid: 'uid-web', deletionTimestamp: now } });
     expect(plan([leaving])).toMatchObject({
       isDrained: false,
@@ -48,7 +48,7 @@ describe('field reports: drains', () => {
     });
   });
 
-  it('D03: the deadline holds for a pod on its way out too', () => {
+  it('the deadline holds for a pod on its way out too', () => {
     const leaving = { metadata: { name: 'web', namespace: 'default', uid: 'uid-web', deletionTimestamp: now } };
     const pool = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods: [pod('web', 'node-01', leaving)] });
     pool.settle();
@@ -60,7 +60,7 @@ describe('field reports: drains', () => {
     expect([pool.phases(), pool.writes.filter(({ verb }) => verb === 'delete').length]).toEqual([{ 'node-01': 'Ready' }, 1]);
   });
 
-  it('D07: force deletes at once, whatever the machine says of retries', () => {
+  it('force deletes at once, whatever the machine says of retries', () => {
     const pool = drive(refusing('blocked', 'budget'));
     pool.world.change('machines', 'machine-01', { spec: { maxEvictRetries: 360, drainTimeout: '10h' } });
     pool.settle();
@@ -70,13 +70,13 @@ describe('field reports: drains', () => {
     expect(forced?.remove.map(uidOf)).toEqual(['uid-web']);
   });
 
-  it('D07: force has short limits of its own, whatever the drain allows', () => {
+  it('force has short limits of its own, whatever the drain allows', () => {
     expect(drainLimits('deadline', twoHours, 360)).toEqual({ attemptMilliseconds: 60_000, evictions: 1 });
     expect(drainLimits('asked', twoHours, 360)).toEqual({ attemptMilliseconds: 60_000, evictions: 1 });
     expect(drainLimits('not-ready', twoHours, 360)).toEqual({ attemptMilliseconds: twoHours, evictions: 360 });
   });
 
-  it('e.2: a pod that was asked as often as the machine allows is deleted', () => {
+  it('a pod that was asked as often as the machine allows is deleted', () => {
     const limits = drainLimits(undefined, twoHours, 3);
     const asked = (attempts: number) =>
       planDrain({
@@ -94,7 +94,7 @@ describe('field reports: drains', () => {
   it.each([
     ['not ready', { type: 'Ready', status: 'False' }, 'not-ready'],
     ['read-only', { type: 'ReadonlyFilesystem', status: 'True' }, 'read-only'],
-  ] as const)('D09: a node that has been %s for five minutes is emptied by force', (_, condition, reason) => {
+  ] as const)('a node that has been %s for five minutes is emptied by force', (_, condition, reason) => {
     const pool = drive({ ...refusing('blocked', 'budget') });
     pool.settle();
     const conditions = [{ type: 'Ready', status: 'True' as const }].filter(({ type }) => type !== condition.type);
@@ -112,7 +112,7 @@ describe('field reports: drains', () => {
     expect(planNodeDrain(pool.world.snapshot(), {}, pool.now(), 'node-01')?.force).toBe(reason);
   });
 
-  it('D13: a drain that was stuck goes on in the next process', () => {
+  it('a drain that was stuck goes on in the next process', () => {
     const pool = drive(refusing('blocked', 'budget'));
     pool.settle();
     const successor = drive({ ...pool.world.snapshot(), evictions: {} });
@@ -121,37 +121,33 @@ describe('field reports: drains', () => {
   });
 
   it.each([
-    ['D14', 'forbidden', 'EVICTION_FORBIDDEN', 'let the controller create pods/eviction'],
-    ['D16', 'throttled', 'EVICTION_THROTTLED', 'the server is asked again when it said'],
-    ['D16', 'blocked', 'EVICTION_BLOCKED', 'it is asked again until the drain deadline'],
-    ['D04', 'several-budgets', 'SEVERAL_BUDGETS', 'let one budget cover the pod'],
-    ['D20', 'error', 'EVICTION_ERROR', 'it is asked again'],
-  ] as const)(
-    '%s: an eviction answered with `%s` makes no node ready, and is told by a reason of its own',
-    (_, outcome, waitsFor, help) => {
-      const pool = drive(refusing(outcome, 'no'));
-      pool.settle();
-      expect(pool.phases()['node-01']).toBe('Draining');
-      expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]).toMatchObject({ waitsFor, detail: `pod default/web: no; ${help}` });
-    },
-  );
+    ['forbidden', 'EVICTION_FORBIDDEN', 'let the controller create pods/eviction'],
+    ['throttled', 'EVICTION_THROTTLED', 'the server is asked again when it said'],
+    ['blocked', 'EVICTION_BLOCKED', 'it is asked again until the drain deadline'],
+    ['several-budgets', 'SEVERAL_BUDGETS', 'let one budget cover the pod'],
+    ['error', 'EVICTION_ERROR', 'it is asked again'],
+  ] as const)('an eviction answered with `%s` makes no node ready, and is told by a reason of its own', (outcome, waitsFor, help) => {
+    const pool = drive(refusing(outcome, 'no'));
+    pool.settle();
+    expect(pool.phases()['node-01']).toBe('Draining');
+    expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]).toMatchObject({ waitsFor, detail: `pod default/web: no; ${help}` });
+  });
 
-  it('D16: a pod is asked again when the server said, and not before', () => {
+  it('a pod is asked again when the server said, and not before', () => {
     const asked = (retryAt: string): readonly (string | undefined)[] => plan([pod('web', 'node-01')], { retryAt }).evict.map(uidOf);
     expect(asked('2026-11-30T12:00:01Z')).toEqual([]);
     expect(asked('2026-11-30T12:00:00Z')).toEqual(['uid-web']);
   });
 
-  it.each([
-    ['D14', 'forbidden'],
-    ['D16, D17', 'throttled'],
-    ['D20', 'error'],
-  ] as const)('%s: however often an eviction is answered with `%s`, no pod is deleted for it before the deadline', (_, outcome) => {
-    const { evict, remove } = plan([pod('web', 'node-01')], { outcome, retryAt: now, attempts: 1000 });
-    expect([evict.map(uidOf), remove]).toEqual([['uid-web'], []]);
-  });
+  it.each([['forbidden'], ['throttled'], ['error']] as const)(
+    'however often an eviction is answered with `%s`, no pod is deleted for it before the deadline',
+    (outcome) => {
+      const { evict, remove } = plan([pod('web', 'node-01')], { outcome, retryAt: now, attempts: 1000 });
+      expect([evict.map(uidOf), remove]).toEqual([['uid-web'], []]);
+    },
+  );
 
-  it('H24: where neither policy nor machine says how to drain, ten pods are asked at once, for two hours', () => {
+  it('where neither policy nor machine says how to drain, ten pods are asked at once, for two hours', () => {
     const pods = Array.from({ length: 12 }, (_, index) => pod(`web-${index}`, 'node-01'));
     const pool = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods });
     while (pool.phases()['node-01'] !== 'Draining') pool.writeOnly(10);
@@ -160,7 +156,7 @@ describe('field reports: drains', () => {
     expect(next?.evict).toHaveLength(10);
   });
 
-  it('D22: a slow drain holds no other node up', () => {
+  it('a slow drain holds no other node up', () => {
     const pool = drive({
       ...refusing('blocked', 'budget'),
       ...{ deployments: poolBeforeUpdate({ nodes: 2, maxUnavailable: 2 }).deployments },
@@ -169,7 +165,7 @@ describe('field reports: drains', () => {
     expect(pool.phases()).toEqual({ 'node-01': 'Draining', 'node-02': 'Ready' });
   });
 
-  it('H22, X09, e.2: a deadline is no success: a pod with a volume is deleted, and the node is ready when it is gone', () => {
+  it('a deadline is no success: a pod with a volume is deleted, and the node is ready when it is gone', () => {
     const claim = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] };
     const start = { ...poolBeforeUpdate({ nodes: 1 }), pods: [pod('web', 'node-01', { spec: claim })] };
     const pool = drive({ ...start, evictions: { 'uid-web': { outcome: 'blocked', retryAt: later, detail: 'budget' } } });
@@ -183,7 +179,7 @@ describe('field reports: drains', () => {
     ]);
   });
 
-  it('e.2: the node is told ready only when the volumes of pods that left are detached; shared ones are not waited for', () => {
+  it('the node is told ready only when the volumes of pods that left are detached; shared ones are not waited for', () => {
     const claims = (...names: readonly string[]) => ({
       volumes: names.map((name) => ({ name, persistentVolumeClaim: { claimName: name } })),
     });

@@ -14,7 +14,7 @@ const evacuating = () => drive({ ...poolBeforeUpdate({ nodes: 2 }), pods: [virtu
 const nodeReport = (pool: ReturnType<typeof drive>) => explain(pool.world.snapshot(), {}, pool.now()).nodes[0];
 
 describe('field reports: workloads that are moved in their own time', () => {
-  it('D17: a move that has begun counts as progress: it is waited for, and no second one is begun', () => {
+  it('a move that has begun counts as progress: it is waited for, and no second one is begun', () => {
     const pool = evacuating();
     pool.settle();
     expect(planNodeDrain(pool.world.snapshot(), {}, pool.now(), 'node-01')).toMatchObject({
@@ -27,14 +27,14 @@ describe('field reports: workloads that are moved in their own time', () => {
     expect(pool.writes.filter(({ resource }) => resource.plural === 'pods')).toEqual([]);
   });
 
-  it('D17: it uses one of the evictions that may be under way at once', () => {
+  it('it uses one of the evictions that may be under way at once', () => {
     const pods = [virtualMachine('vm'), pod('a', 'node-01'), pod('b', 'node-01')];
     const limits = drainLimits(undefined, 7_200_000);
     const { evict } = planDrain({ pods, evictions: {}, force: undefined, limits, now: '2026-11-30T12:00:00Z', maximumParallel: 2 });
     expect(evict.map(({ metadata }) => metadata?.name)).toEqual(['a']);
   });
 
-  it('D17: nothing is forced before the deadline, and the move does not hold the node for ever', () => {
+  it('nothing is forced before the deadline, and the move does not hold the node for ever', () => {
     const pool = evacuating();
     pool.settle();
     pool.pass(120);
@@ -45,7 +45,7 @@ describe('field reports: workloads that are moved in their own time', () => {
     expect(pool.writes.filter(({ verb }) => verb === 'delete').map(({ object }) => object.name)).toEqual(['vm']);
   });
 
-  it('D17: what was refused is told before what is moving', () => {
+  it('what was refused is told before what is moving', () => {
     const evictions = {
       'uid-web': { outcome: 'blocked' as const, retryAt: '2099-01-01T00:00:00Z', detail: 'disruption budget default/web' },
     };
@@ -54,7 +54,7 @@ describe('field reports: workloads that are moved in their own time', () => {
     expect(nodeReport(pool)?.waitsFor).toBe('EVICTION_BLOCKED');
   });
 
-  it('D18: an update that is called off leaves no mark of ours, and what still moves is listed', () => {
+  it('an update that is called off leaves no mark of ours, and what still moves is listed', () => {
     const pool = evacuating();
     const before = pool.world.snapshot().nodes[0];
     pool.settle();
@@ -93,7 +93,7 @@ describe('field reports: volumes of a node that is emptied by force', () => {
     return pool;
   };
 
-  it('D09: are waited for, one and all, and then the update goes on', () => {
+  it('are waited for, one and all, and then the update goes on', () => {
     const pool = forced();
     expect(pool.writes.filter(({ verb }) => verb === 'delete').map(({ object }) => object.name)).toEqual(['database']);
     expect(pool.phases()).toEqual({ 'node-01': 'Draining' });
@@ -111,7 +111,7 @@ describe('field reports: volumes of a node that is emptied by force', () => {
     expect(pool.phases()).toEqual({ 'node-01': 'Ready' });
   });
 
-  it('D09: that a dead node never lets go are waited for until two minutes after the deadline of the drain', () => {
+  it('that a dead node never lets go are waited for until two minutes after the deadline of the drain', () => {
     const pool = forced();
     pool.pass(122);
     pool.settle();

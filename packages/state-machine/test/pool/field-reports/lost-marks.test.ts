@@ -41,7 +41,7 @@ const reach = {
   Failed: (pool: PoolDriver) => (begin(pool), pool.report('node-01', 'failed')),
 };
 
-describe.each(Object.keys(reach) as readonly (keyof typeof reach)[])('H04: what is lost from a node that is %s', (phase) => {
+describe.each(Object.keys(reach) as readonly (keyof typeof reach)[])('what is lost from a node that is %s', (phase) => {
   it.each([...all.map((key) => [key, [key]] as const), ['all of it', all] as const])('%s: is read off the facts again', (_, keys) => {
     const pool = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods: [pod('web', 'node-01')], expected: { kubeletVersion: '1.36.2' } });
     reach[phase](pool);
@@ -63,7 +63,7 @@ describe.each(Object.keys(reach) as readonly (keyof typeof reach)[])('H04: what 
   });
 });
 
-describe('H12: since when a node is emptied', () => {
+describe('since when a node is emptied', () => {
   const since = marks.selectedSince;
   const sinceOf = (pool: PoolDriver): string | undefined => pool.world.snapshot().nodes[0]?.metadata?.annotations?.[since];
   const held = { uid: { outcome: 'blocked', retryAt: '2099-01-01T00:00:00Z', detail: 'default/web' } } as const;

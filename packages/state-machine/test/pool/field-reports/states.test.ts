@@ -33,7 +33,7 @@ function begun(pool: PoolDriver): void {
 }
 
 describe('field reports: states', () => {
-  it('H03: a patch lost to a conflict is decided again, because the state is read and never remembered', () => {
+  it('a patch lost to a conflict is decided again, because the state is read and never remembered', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     const plan = planPool(pool.world.snapshot(), {}, pool.now());
     pool.patchNode('node-01', { metadata: { labels: { by: 'someone-else' } } });
@@ -42,7 +42,7 @@ describe('field reports: states', () => {
     expect(pool.phases()).toEqual({ 'node-01': 'Ready' });
   });
 
-  it.each(ours)('H04: without %s on a node in flight the update still comes to its end', (key) => {
+  it.each(ours)('without %s on a node in flight the update still comes to its end', (key) => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
     pool.patchNode('node-01', { metadata: { annotations: none([key]) } });
@@ -53,7 +53,7 @@ describe('field reports: states', () => {
     expect(pool.selected()).toEqual([]);
   });
 
-  it('H06, H08: a success by label alone is believed only if the facts agree', () => {
+  it('a success by label alone is believed only if the facts agree', () => {
     const pool = drive({ ...poolBeforeUpdate({ nodes: 1 }), expected: { checksum: 'new' } });
     pool.settle();
     pool.report('node-01', 'failed');
@@ -77,7 +77,7 @@ describe('field reports: states', () => {
     ['Updating', (pool: PoolDriver) => begun(pool)],
     ['Succeeded', (pool: PoolDriver) => (begun(pool), pool.report('node-01', 'successful'))],
     ['Failed', (pool: PoolDriver) => (begun(pool), pool.report('node-01', 'failed'))],
-  ] as const)('H09: a node that leaves the pool while it is %s is cleaned of our marks and our cordon, once', (phase, reach) => {
+  ] as const)('a node that leaves the pool while it is %s is cleaned of our marks and our cordon, once', (phase, reach) => {
     const start = poolBeforeUpdate({ nodes: 1, orchestrationType: 'Manual' });
     const pool = drive({ ...start, nodes: start.nodes.map(inPool), pods: [pod('web', 'node-01')] });
     const before = pool.world.snapshot().nodes[0]!;
@@ -97,7 +97,7 @@ describe('field reports: states', () => {
     expect(pool.cordoned()).toEqual(['node-01']);
   });
 
-  it('H20: after its run an agent is not told again before it was reset', () => {
+  it('after its run an agent is not told again before it was reset', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
     const told = readiness(pool.world.snapshot().nodes[0]!);
@@ -112,7 +112,7 @@ describe('field reports: states', () => {
     expect(again.ready).toBe(true);
   });
 
-  it('H22: a node that joins after all others are done is updated too', () => {
+  it('a node that joins after all others are done is updated too', () => {
     const start = poolBeforeUpdate({ nodes: 2 });
     const pool = drive({ ...start, nodes: start.nodes.slice(0, 1) });
     pool.world.change('machinedeployments', 'pool-z1', { spec: { strategy: { inPlaceUpdate: { maxUnavailable: 2 } } } });
@@ -126,7 +126,7 @@ describe('field reports: states', () => {
     expect(pool.selected()).toEqual(['node-02']);
   });
 
-  it.each(['shipped', 'gep'] as const)('H22: an agent that always reports another target is not run for ever (%s)', (vocabulary) => {
+  it.each(['shipped', 'gep'] as const)('an agent that always reports another target is not run for ever (%s)', (vocabulary) => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }), { vocabulary, maximumRejectedResults: 2 });
     pool.settle();
     for (const phase of ['Ready', 'Ready', 'Failed']) {
@@ -142,7 +142,7 @@ describe('field reports: states', () => {
     });
   });
 
-  it('H22: another template is another matter: rejections are counted anew', () => {
+  it('another template is another matter: rejections are counted anew', () => {
     const refused = { outcome: 'blocked', retryAt: '2026-12-01T00:00:00Z', detail: 'no' } as const;
     const pool = drive({ ...poolBeforeUpdate({ nodes: 1 }), evictions: { 'uid-web': refused } }, { maximumRejectedResults: 1 });
     pool.settle();
@@ -168,7 +168,7 @@ describe('field reports: states', () => {
     ]);
   });
 
-  it('H09: a node that another pool took in and claimed is not touched, although the record still names it', () => {
+  it('a node that another pool took in and claimed is not touched, although the record still names it', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2 }));
     pool.settle();
     const claim = { 'inplace.gardener.cloud/target': 'theirs', 'inplace.gardener.cloud/selected-since': pool.now() };
@@ -180,7 +180,7 @@ describe('field reports: states', () => {
     expect(pool.world.snapshot().nodes.find(({ metadata }) => metadata?.name === 'node-01')).toEqual(before);
   });
 
-  it('H09: a node that bears the pool’s label is given back although the deployment that claimed it is gone', () => {
+  it('a node that bears the pool’s label is given back although the deployment that claimed it is gone', () => {
     const start = poolBeforeUpdate({ nodes: 2 });
     const pool = drive({ ...start, nodes: start.nodes.map(inPool) });
     pool.patchDeployment({ metadata: { labels: { 'worker.gardener.cloud/pool': 'pool-z1' } } });
@@ -193,7 +193,7 @@ describe('field reports: states', () => {
     expect([Object.keys(left?.labels ?? {}).filter((key) => key in selected), pool.selected()]).toEqual([[], ['node-02']]);
   });
 
-  it('H09: a node that another pool made a candidate is struck off the record, and keeps what it bears', () => {
+  it('a node that another pool made a candidate is struck off the record, and keeps what it bears', () => {
     const start = poolBeforeUpdate({ nodes: 2 });
     const pool = drive(start);
     pool.settle();
@@ -209,7 +209,7 @@ describe('field reports: states', () => {
     expect(Object.keys(readRecord(pool.world.snapshot().deployments[0]!)?.selected ?? {})).toEqual(['node-02']);
   });
 
-  it('H23, X07: a ready mark is written only if the node is still as it was when it was drained', () => {
+  it('a ready mark is written only if the node is still as it was when it was drained', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     for (let round = 0; round < 20; round += 1) {
       const ready = planPool(pool.world.snapshot(), {}, pool.now()).find(({ kind }) => kind === 'mark-ready');
@@ -224,7 +224,7 @@ describe('field reports: states', () => {
     throw new Error('the node was never ready');
   });
 
-  it('H24: a policy that says nothing has defaults for everything', () => {
+  it('a policy that says nothing has defaults for everything', () => {
     expect(() => planPool(poolBeforeUpdate({ nodes: 1 }), {}, '2026-11-30T12:00:00Z')).not.toThrow();
   });
 });

@@ -12,7 +12,7 @@ const blocked = { 'uid-web': { outcome: 'blocked' as const, retryAt: '2099-01-01
 const withoutStatus = ({ status: _, ...node }: Node): Node => node;
 
 describe('field reports: timeouts', () => {
-  it('H12: the drain deadline of a node without a status runs', () => {
+  it('the drain deadline of a node without a status runs', () => {
     const start = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods: [pod('web', 'node-01')], evictions: blocked });
     start.settle();
     const pool = drive({ ...start.world.snapshot(), nodes: start.world.snapshot().nodes.map(withoutStatus) });
@@ -23,7 +23,7 @@ describe('field reports: timeouts', () => {
     expect(pool.writes.filter(({ verb }) => verb === 'delete').map(({ object }) => object.name)).toEqual(['web']);
   });
 
-  it('H12: the deadline of an update runs on a node without a status', () => {
+  it('the deadline of an update runs on a node without a status', () => {
     const policy = { vocabulary: 'gep' as const };
     const start = drive(poolBeforeUpdate({ nodes: 1 }), policy);
     start.settle();
@@ -37,7 +37,7 @@ describe('field reports: timeouts', () => {
     expect(nodeOf(pool).metadata?.labels?.[failedLabel]).toBe('true');
   });
 
-  it('H12: the deadline of an update runs although its node is gone, and so does the time to be healthy', () => {
+  it('the deadline of an update runs although its node is gone, and so does the time to be healthy', () => {
     const policy = { replaceUnhealthy: true };
     const start = drive(poolBeforeUpdate({ nodes: 2 }), policy);
     start.settle();
@@ -54,7 +54,7 @@ describe('field reports: timeouts', () => {
     expect(pool.world.snapshot().machines.map(({ metadata }) => metadata?.name)).not.toContain('machine-01');
   });
 
-  it('H12: a machine and a node that tell nothing of themselves are no error, and each is given a reason', () => {
+  it('a machine and a node that tell nothing of themselves are no error, and each is given a reason', () => {
     const start = poolBeforeUpdate({ nodes: 3 });
     const pool = drive({
       ...start,
@@ -78,7 +78,7 @@ describe('field reports: orders', () => {
     return pool;
   };
 
-  it('H20: a ready mark whose run is over orders no second run, though its result was taken away before the gate was closed', () => {
+  it('a ready mark whose run is over orders no second run, though its result was taken away before the gate was closed', () => {
     const pool = readyNode();
     const first = readiness(nodeOf(pool));
     pool.pass(5);
@@ -89,7 +89,7 @@ describe('field reports: orders', () => {
     expect(pool.phases()).toEqual({ 'node-01': 'Draining' });
   });
 
-  it('H20: only a gate that was closed and opened for another claim orders one, after another drain', () => {
+  it('only a gate that was closed and opened for another claim orders one, after another drain', () => {
     const pool = readyNode();
     const first = readiness(nodeOf(pool));
     pool.pass(5);
@@ -105,7 +105,7 @@ describe('field reports: orders', () => {
     expect([second.ready, second.claim === first.claim]).toEqual([true, false]);
   });
 
-  it('H20: a run that goes on keeps its order, also after a reboot', () => {
+  it('a run that goes on keeps its order, also after a reboot', () => {
     const pool = readyNode();
     const { claim, target = '' } = readiness(nodeOf(pool));
     for (const bootID of ['b1', 'b2']) {
@@ -126,7 +126,7 @@ describe('field reports: replacements', () => {
       .machines.map(({ metadata }) => metadata?.name)
       .filter((name) => name?.startsWith('machine-'));
 
-  it('H20, f.4: a failed machine does not count itself, though it carries the label of its deployment', () => {
+  it('a failed machine does not count itself, though it carries the label of its deployment', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }), { replaceUnhealthy: true });
     pool.settle();
     pool.report('node-01', 'failed');
@@ -138,7 +138,7 @@ describe('field reports: replacements', () => {
   });
 
   it.each(['InPlaceUpdating', 'InPlaceUpdateSuccessful', 'InPlaceUpdateFailed'])(
-    'H20, f.4: a machine in phase %s holds up no replacement of another',
+    'a machine in phase %s holds up no replacement of another',
     (phase) => {
       const pool = drive(poolBeforeUpdate({ nodes: 3, orchestrationType: 'Manual' }), { replaceUnhealthy: true });
       pool.world.change('machines', 'machine-01', { status: { currentStatus: { phase, lastUpdateTime: pool.now() } } });
@@ -152,7 +152,7 @@ describe('field reports: replacements', () => {
   it.each([
     ['is on its way out', { metadata: { deletionTimestamp: '2026-11-30T11:59:00Z' } }],
     ['is being made', { status: { currentStatus: { phase: 'Pending', lastUpdateTime: '2026-11-30T11:59:00Z' } } }],
-  ])('f.4: a machine that %s does', (_, patch) => {
+  ])('a machine that %s does', (_, patch) => {
     const pool = drive(poolBeforeUpdate({ nodes: 3, orchestrationType: 'Manual' }), { replaceUnhealthy: true });
     pool.world.change('machines', 'machine-01', patch);
     pool.world.change('machines', 'machine-02', unknown);
@@ -169,7 +169,7 @@ describe('field reports: deletions', () => {
     return [old?.spec.replicas, old?.status?.replicas];
   };
 
-  it('H25: a machine whose deletion fails is counted until it is gone, its status tells of no deletion, and it is asked for again', () => {
+  it('a machine whose deletion fails is counted until it is gone, its status tells of no deletion, and it is asked for again', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 3, orchestrationType: 'Manual' }));
     pool.settle();
     pool.patchDeployment({ spec: { replicas: 2 } });
@@ -187,7 +187,7 @@ describe('field reports: deletions', () => {
     expect([pool.world.snapshot().machines.length, ...sizeAndCount(pool)]).toEqual([2, 2, 2]);
   });
 
-  it('H25: a machine on its way out is counted no more, and no other one goes in its stead', () => {
+  it('a machine on its way out is counted no more, and no other one goes in its stead', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 3, orchestrationType: 'Manual' }));
     pool.settle();
     pool.patchDeployment({ spec: { replicas: 2 } });
@@ -203,7 +203,7 @@ describe('field reports: deletions', () => {
     ['TRUE', ['web']],
     ['false', []],
     ['False', []],
-  ])('H25: force-drain=%s', (value, deleted) => {
+  ])('force-drain=%s', (value, deleted) => {
     const pool = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods: [pod('web', 'node-01')], evictions: blocked });
     pool.settle();
     pool.world.change('machines', 'machine-01', { metadata: { labels: { 'force-drain': value } } });
@@ -216,7 +216,7 @@ describe('field reports: deletions', () => {
     ['true', 1],
     ['True', 1],
     ['false', 3],
-  ])('H25: freeze=%s', (freeze, machines) => {
+  ])('freeze=%s', (freeze, machines) => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.useClass('metal-v1');
     pool.world.change('machinesets', 'pool-z1-old', { metadata: { labels: { freeze } } });

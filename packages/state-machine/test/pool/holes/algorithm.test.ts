@@ -7,7 +7,7 @@ import { drive, type PoolDriver } from '../pool-driver.js';
 const growth = 'node.machine.sapcloud.io/scale-up-disabled';
 
 describe('the algorithm', () => {
-  it('H10, c.6: replicas that change while two sets have machines are followed, and the rollout goes on', () => {
+  it('replicas that change while two sets have machines are followed, and the rollout goes on', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 3 }));
     pool.settle();
     pool.report('node-01', 'successful');
@@ -24,7 +24,7 @@ describe('the algorithm', () => {
     [1, 4, 0],
     [2, 4, 1],
     [3, 6, 2],
-  ])('H13, c.4: a failed node uses one slot of %i, not two', (maxUnavailable, nodes, left) => {
+  ])('a failed node uses one slot of %i, not two', (maxUnavailable, nodes, left) => {
     const pool = drive(poolBeforeUpdate({ nodes, maxUnavailable }));
     pool.settle();
     pool.report('node-01', 'failed');
@@ -33,7 +33,7 @@ describe('the algorithm', () => {
     expect(pool.selected().filter((name) => name !== 'node-01')).toHaveLength(left);
   });
 
-  it('c.6, a.2: the number that a set was sized for is kept true where machine-controller-manager noted it, and noted nowhere else', () => {
+  it('the number that a set was sized for is kept true where machine-controller-manager noted it, and noted nowhere else', () => {
     const notes = { 'deployment.kubernetes.io/desired-replicas': '2', 'deployment.kubernetes.io/max-replicas': '2' };
     const pool = drive(poolBeforeUpdate({ nodes: 2 }));
     pool.settle();
@@ -57,7 +57,7 @@ describe('the algorithm', () => {
     ['a set that keeps its size', 4, '4'],
     ['a set that shrinks', 2, '2'],
     ['no set where the number stays', 3, '3'],
-  ])('c.6: of two sets with machines, none is left with a number that was wanted before: %s', (_, replicas, noted) => {
+  ])('of two sets with machines, none is left with a number that was wanted before: %s', (_, replicas, noted) => {
     const notes = { 'deployment.kubernetes.io/desired-replicas': '3', 'deployment.kubernetes.io/max-replicas': '3' };
     const pool = drive(poolBeforeUpdate({ nodes: 3 }));
     pool.settle();
@@ -72,7 +72,7 @@ describe('the algorithm', () => {
     expect(annotations).toMatchObject([expected, expected]);
   });
 
-  it('c.6: a set without machines keeps what was noted: it is no scaling event', () => {
+  it('a set without machines keeps what was noted: it is no scaling event', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
     pool.report('node-01', 'successful');
@@ -81,13 +81,13 @@ describe('the algorithm', () => {
     expect(planPool(pool.world.snapshot(), {}, pool.now())).toEqual([]);
   });
 
-  it('H14: a node that is cordoned or drained is not available', () => {
+  it('a node that is cordoned or drained is not available', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 3 }));
     pool.settle();
     expect(pool.world.snapshot().deployments[0]?.status).toMatchObject({ replicas: 3, availableReplicas: 2, unavailableReplicas: 1 });
   });
 
-  it('H16, c.1: an old set stops growing even if none of its machines is available', () => {
+  it('an old set stops growing even if none of its machines is available', () => {
     const start = poolBeforeUpdate({ nodes: 2 });
     const pool = drive({
       ...start,
@@ -97,7 +97,7 @@ describe('the algorithm', () => {
     expect(pool.world.snapshot().machineSets[0]?.metadata?.labels?.[growth]).toBe('true');
   });
 
-  describe('H17: surge holds whenever the pool is short of it, not only where a set is made', () => {
+  describe('surge holds whenever the pool is short of it, not only where a set is made', () => {
     const limits = (maxSurge: number, maxUnavailable: number) => ({ spec: { strategy: { inPlaceUpdate: { maxSurge, maxUnavailable } } } });
     const surging = (): PoolDriver => {
       const pool = drive(poolBeforeUpdate({ nodes: 2, maxSurge: 1, maxUnavailable: 0 }));
@@ -152,7 +152,7 @@ describe('the algorithm', () => {
     });
   });
 
-  it('H18: the same pool gives the same nodes their turn, however it is listed', () => {
+  it('the same pool gives the same nodes their turn, however it is listed', () => {
     const start = poolBeforeUpdate({ nodes: 5, maxUnavailable: 2 });
     const first = drive(start);
     const second = drive({ ...start, nodes: start.nodes.toReversed(), machines: start.machines.toReversed() });
@@ -162,7 +162,7 @@ describe('the algorithm', () => {
     expect(second.selected()).toEqual(['node-01', 'node-02']);
   });
 
-  it('H30: where the policy says so, a node counts as finished once it was ready for as long as minReadySeconds asks for', () => {
+  it('where the policy says so, a node counts as finished once it was ready for as long as minReadySeconds asks for', () => {
     const policy = { waitMinReadySeconds: true };
     const pool = drive(poolBeforeUpdate({ nodes: 2 }), policy);
     pool.patchDeployment({ spec: { minReadySeconds: 120 } });
@@ -177,7 +177,7 @@ describe('the algorithm', () => {
     expect(pool.selected()).toEqual(['node-02']);
   });
 
-  it('H31, X10: a limit that makes no sense never stops a pool and never lets all of it go', () => {
+  it('a limit that makes no sense never stops a pool and never lets all of it go', () => {
     expect(resolveFenceposts({ replicas: 5, maxSurge: 0, maxUnavailable: -3 })).toEqual({ ok: true, value: { surge: 0, unavailable: 1 } });
     for (const limit of [0, -3, null, 'all']) {
       const pool = drive(poolBeforeUpdate({ nodes: 5, maxUnavailable: 0 }));
@@ -187,7 +187,7 @@ describe('the algorithm', () => {
     }
   });
 
-  it('X08: percentages of a small pool are rounded up for surge and down for what may be away', () => {
+  it('percentages of a small pool are rounded up for surge and down for what may be away', () => {
     expect(resolveFenceposts({ replicas: 3, maxSurge: '25%', maxUnavailable: '25%' })).toEqual({
       ok: true,
       value: { surge: 1, unavailable: 0 },
@@ -199,7 +199,7 @@ describe('the algorithm', () => {
     });
   });
 
-  it('c.5: with surge, the last old machine in flight costs no new one', () => {
+  it('with surge, the last old machine in flight costs no new one', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2, maxSurge: 1, maxUnavailable: 1 }));
     pool.settle();
     pool.provideNodes();

@@ -14,7 +14,7 @@ const frozen = <T>(value: T): T => {
 const sizes = ({ machineSets }: PoolSnapshot): readonly (number | undefined)[] => machineSets.map(({ spec }) => spec.replicas);
 
 describe('crash and consistency', () => {
-  it('H4: a second look at a stale snapshot moves nothing twice', () => {
+  it('a second look at a stale snapshot moves nothing twice', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2 }));
     pool.settle();
     pool.report('node-01', 'successful');
@@ -30,7 +30,7 @@ describe('crash and consistency', () => {
     expect(sizes(pool.world.snapshot())).toEqual([1, 1]);
   });
 
-  it('H5: sizes are what a set owns, never less than nothing', () => {
+  it('sizes are what a set owns, never less than nothing', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
     pool.report('node-01', 'successful');
@@ -39,7 +39,7 @@ describe('crash and consistency', () => {
     expect(sizes(pool.world.snapshot())).toEqual([0, 1]);
   });
 
-  describe('c.3, d.2: what two old sets give to the new one', () => {
+  describe('what two old sets give to the new one', () => {
     /** A pool whose nodes reached the third template, one from the first and one from the second. */
     const beforeMove = () => {
       const pool = drive(poolBeforeUpdate({ nodes: 2 }));
@@ -80,7 +80,7 @@ describe('crash and consistency', () => {
     });
   });
 
-  it('d.1: a machine whose success is still to be written holds up no other’s move', () => {
+  it('a machine whose success is still to be written holds up no other’s move', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2, maxUnavailable: 2 }));
     pool.settle();
     pool.report('node-01', 'successful');
@@ -102,7 +102,7 @@ describe('crash and consistency', () => {
     expect(sizes(pool.world.snapshot())).toEqual([0, 2]);
   });
 
-  it('H6: what was read is never changed', () => {
+  it('what was read is never changed', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2 }));
     for (const step of [() => undefined, () => pool.report('node-01', 'successful'), () => pool.report('node-02', 'failed')]) {
       pool.settle();
@@ -115,7 +115,7 @@ describe('crash and consistency', () => {
     }
   });
 
-  it('H7, H8: a write that is refused is decided again, and recorded as done nowhere', () => {
+  it('a write that is refused is decided again, and recorded as done nowhere', () => {
     const start = poolBeforeUpdate({ nodes: 1 });
     const world = rehearse(start);
     const [decision] = planPool(world.snapshot(), {}, '2026-11-30T12:00:00Z').filter(({ kind }) => kind === 'start');
@@ -124,7 +124,7 @@ describe('crash and consistency', () => {
     expect(planPool(world.snapshot(), {}, '2026-11-30T12:00:00Z').map(({ kind }) => kind)).toContain('start');
   });
 
-  it('H9, X04: a machine without a node holds nobody up', () => {
+  it('a machine without a node holds nobody up', () => {
     const start = poolBeforeUpdate({ nodes: 3 });
     const pool = drive({ ...start, nodes: start.nodes.slice(1) });
     pool.world.change('machinedeployments', 'pool-z1', { spec: { strategy: { inPlaceUpdate: { maxUnavailable: 2 } } } });
@@ -132,7 +132,7 @@ describe('crash and consistency', () => {
     expect(pool.selected()).toEqual(['node-02']);
   });
 
-  it('H23: a condition that someone removed during the drain is written again', () => {
+  it('a condition that someone removed during the drain is written again', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
     pool.patchNode('node-01', { status: { conditions: [{ type: 'Ready', status: 'True' }] } });
@@ -140,7 +140,7 @@ describe('crash and consistency', () => {
     expect(pool.phases()).toEqual({ 'node-01': 'Ready' });
   });
 
-  it('H27: a move touches no label that it does not mean', () => {
+  it('a move touches no label that it does not mean', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
     pool.report('node-01', 'successful');
@@ -154,7 +154,7 @@ describe('crash and consistency', () => {
     expect([...new Set(labels)].sort()).toEqual(['machine-template-hash', 'name', 'node.machine.sapcloud.io/update-result']);
   });
 
-  it('H28: the time until which a machine is preserved survives its update', () => {
+  it('the time until which a machine is preserved survives its update', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.world.change('machines', 'machine-01', { status: { currentStatus: { preserveExpiryTime: '2026-12-03T00:00:00Z' } } });
     pool.settle();

@@ -27,7 +27,7 @@ describe('machines', () => {
     expect(phase(pool)).toBe('Running');
   });
 
-  it('H21, B13: success on a node that is not ready keeps its slot, and turns unknown where unhealthy machines are replaced', () => {
+  it('success on a node that is not ready keeps its slot, and turns unknown where unhealthy machines are replaced', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2 }), { replaceUnhealthy: true });
     pool.settle();
     pool.report('node-01', 'successful');
@@ -39,7 +39,7 @@ describe('machines', () => {
     expect(pool.selected()).toEqual(['node-01']);
   });
 
-  it('T-20: success on a node that is ready and shows trouble keeps its slot, and is told', () => {
+  it('success on a node that is ready and shows trouble keeps its slot, and is told', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
     pool.report('node-01', 'successful');
@@ -52,7 +52,7 @@ describe('machines', () => {
     expect([phase(pool), pool.classes()]).toEqual(['Running', ['metal-v2']]);
   });
 
-  it('T-20, b.0: a machine whose node was given back before it ran runs as soon as the node is healthy', () => {
+  it('a machine whose node was given back before it ran runs as soon as the node is healthy', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.useClass('metal-v1');
     pool.world.change('machines', 'machine-01', { status: { currentStatus: { phase: 'InPlaceUpdateSuccessful' } } });
@@ -68,7 +68,7 @@ describe('machines', () => {
     expect(phase(pool)).toBe('Running');
   });
 
-  it('H20: a failed machine is replaced although it carries the usual label, and only one at a time', () => {
+  it('a failed machine is replaced although it carries the usual label, and only one at a time', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 3, maxUnavailable: 2 }), { replaceUnhealthy: true });
     pool.settle();
     pool.report('node-01', 'failed');
@@ -80,7 +80,7 @@ describe('machines', () => {
     expect(pool.world.snapshot().machines).toHaveLength(3);
   });
 
-  it('T-36: without being asked for, a failed machine waits for a person', () => {
+  it('without being asked for, a failed machine waits for a person', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
     pool.report('node-01', 'failed');
@@ -91,7 +91,7 @@ describe('machines', () => {
     expect(pool.classes()).toEqual(['metal-v1']);
   });
 
-  it('f.5: disableHealthTimeout keeps a machine in any case', () => {
+  it('disableHealthTimeout keeps a machine in any case', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }), { replaceUnhealthy: true });
     pool.world.change('machines', 'machine-01', { spec: { disableHealthTimeout: true } });
     pool.settle();
@@ -102,7 +102,7 @@ describe('machines', () => {
     expect(phase(pool)).toBe('InPlaceUpdateFailed');
   });
 
-  it('T-37: a machine that failed for good is replaced in the new set; a preserved one is kept', () => {
+  it('a machine that failed for good is replaced in the new set; a preserved one is kept', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2 }));
     pool.world.change('machines', 'machine-01', {
       status: { currentStatus: { phase: 'Failed', preserveExpiryTime: '2026-12-03T00:00:00Z' } },
@@ -115,7 +115,7 @@ describe('machines', () => {
     ]);
   });
 
-  it('H14: a moved machine takes all that its new template says, and keeps what is nobody’s but its own', () => {
+  it('a moved machine takes all that its new template says, and keeps what is nobody’s but its own', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     const spec = { drainTimeout: '10m', nodeTemplate: { metadata: { labels: { zone: 'b' } } } };
     pool.world.change('machines', 'machine-01', { metadata: { labels: { version: '1.35', former: 'x', team: 'a' } } });
@@ -131,7 +131,7 @@ describe('machines', () => {
     expect(moved).toEqual({ ...spec, class: { kind: 'MachineClass', name: 'metal-v2' } });
   });
 
-  it('H25, T-28: a moved machine takes the class of its set, so that the former class can go', () => {
+  it('a moved machine takes the class of its set, so that the former class can go', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
     pool.report('node-01', 'successful');
@@ -139,7 +139,7 @@ describe('machines', () => {
     expect(pool.classes()).toEqual(['metal-v2']);
   });
 
-  it('H26, d.3: a machine that is being updated is not the one that goes when there are too many', () => {
+  it('a machine that is being updated is not the one that goes when there are too many', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 3 }));
     pool.settle();
     pool.patchDeployment({ spec: { replicas: 1 } });
@@ -147,7 +147,7 @@ describe('machines', () => {
     expect(pool.world.snapshot().machines.map(({ metadata }) => metadata?.name)).toContain('machine-01');
   });
 
-  it('T-28: configuration is copied down and starts no update', () => {
+  it('configuration is copied down and starts no update', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.useClass('metal-v1');
     pool.settle();
@@ -160,14 +160,14 @@ describe('machines', () => {
     expect(pool.phases()).toEqual({ 'node-01': 'Idle' });
   });
 
-  it('T-30: the mark that machine-controller-manager left on a moved machine goes', () => {
+  it('the mark that machine-controller-manager left on a moved machine goes', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.world.change('machines', 'machine-01', { metadata: { labels: { 'node.machine.sapcloud.io/update-result': 'successful' } } });
     pool.settle();
     expect(pool.world.snapshot().machines[0]?.metadata?.labels).not.toHaveProperty(['node.machine.sapcloud.io/update-result']);
   });
 
-  it('H15, T-31, X02: where it is asked for, the taint comes with the uncordon, and once', () => {
+  it('where it is asked for, the taint comes with the uncordon, and once', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }), { taintAfterUpdate: true });
     pool.settle();
     pool.report('node-01', 'successful');
@@ -178,7 +178,7 @@ describe('machines', () => {
     expect(again).toBeUndefined();
   });
 
-  it('T-31, T-04: the soft taint of machine-controller-manager goes with the marks, taints of others stay', () => {
+  it('the soft taint of machine-controller-manager goes with the marks, taints of others stay', () => {
     const soft = { key: 'deployment.machine.sapcloud.io/prefer-no-schedule', value: 'True', effect: 'PreferNoSchedule' };
     const others = [
       { ...soft, effect: 'NoSchedule' },
@@ -194,7 +194,7 @@ describe('machines', () => {
     expect(pool.world.snapshot().nodes[0]?.spec?.taints).toEqual([...others, { key: criticalComponents, effect: 'NoSchedule' }]);
   });
 
-  it('T-42: without being asked for, no node waits for a component that may not be there', () => {
+  it('without being asked for, no node waits for a component that may not be there', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
     pool.report('node-01', 'successful');
@@ -203,7 +203,7 @@ describe('machines', () => {
     expect(transitions.some(({ then }) => then.includes('taint'))).toBe(false);
   });
 
-  it('f.8: a preserved machine keeps the autoscaler off its node, also after the update', () => {
+  it('a preserved machine keeps the autoscaler off its node, also after the update', () => {
     const autoscaler = 'cluster-autoscaler.kubernetes.io/scale-down-disabled';
     const pool = drive(poolBeforeUpdate({ nodes: 2, maxUnavailable: 2 }));
     pool.world.change('machines', 'machine-01', { status: { currentStatus: { preserveExpiryTime: '2026-12-03T00:00:00Z' } } });
@@ -214,7 +214,7 @@ describe('machines', () => {
     expect(pool.world.snapshot().nodes.map(({ metadata }) => metadata?.annotations?.[autoscaler])).toEqual(['true', undefined]);
   });
 
-  it('T-35: protection that machine-controller-manager left on a finished node goes', () => {
+  it('protection that machine-controller-manager left on a finished node goes', () => {
     const autoscaler = 'cluster-autoscaler.kubernetes.io/scale-down-disabled';
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.useClass('metal-v1');
@@ -223,7 +223,7 @@ describe('machines', () => {
     expect(pool.world.snapshot().nodes[0]?.metadata?.annotations).toEqual({});
   });
 
-  it('a.2: a frozen set makes no machine', () => {
+  it('a frozen set makes no machine', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.useClass('metal-v1');
     pool.world.change('machinesets', 'pool-z1-old', { metadata: { labels: { freeze: 'True' } } });
@@ -235,7 +235,7 @@ describe('machines', () => {
     expect(pool.classes()).toHaveLength(3);
   });
 
-  it('c.10: machines that failed and are preserved are no reason to call a deployment unavailable', () => {
+  it('machines that failed and are preserved are no reason to call a deployment unavailable', () => {
     const available = (preserveExpiryTime: string | null) => {
       const pool = drive(poolBeforeUpdate({ nodes: 4, orchestrationType: 'Manual' }));
       ['01', '02'].forEach((index) => {
@@ -250,7 +250,7 @@ describe('machines', () => {
     expect([available('2026-12-03T00:00:00Z'), available(null)]).toEqual(['True', 'False']);
   });
 
-  it('c.10, f.2: machines that failed are listed with their set for as long as they have', () => {
+  it('machines that failed are listed with their set for as long as they have', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2 }));
     const listed = () => pool.world.snapshot().deployments[0]?.status?.failedMachines;
     pool.world.change('machines', 'machine-01', { spec: { providerID: 'metal:///1' } });
@@ -266,7 +266,7 @@ describe('machines', () => {
     expect(listed()).toBeUndefined();
   });
 
-  it('H29: presence selects, and a value that says otherwise is told', () => {
+  it('presence selects, and a value that says otherwise is told', () => {
     const node = {
       metadata: {
         labels: { 'node.machine.sapcloud.io/candidate-for-update': 'true', 'node.machine.sapcloud.io/selected-for-update': 'false' },

@@ -6,7 +6,7 @@ import { drive } from '../pool-driver.js';
 const notReady = { status: { conditions: [{ type: 'Ready', status: 'False' }] } };
 
 describe('budgets and selection', () => {
-  it('B01: a node that someone else cordoned counts as away, and stays as it is', () => {
+  it('a node that someone else cordoned counts as away, and stays as it is', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 3, maxUnavailable: 2 }));
     pool.patchNode('node-02', { spec: { unschedulable: true } });
     pool.settle();
@@ -20,7 +20,7 @@ describe('budgets and selection', () => {
     expect(pool.cordoned()).toEqual(['node-02']);
   });
 
-  it('B02: a reversed target does not free the slots of nodes in flight', () => {
+  it('a reversed target does not free the slots of nodes in flight', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 3, maxUnavailable: 2 }));
     pool.settle();
     expect(pool.selected()).toEqual(['node-01', 'node-02']);
@@ -30,7 +30,7 @@ describe('budgets and selection', () => {
     expect(pool.phases()).toEqual({ 'node-01': 'Ready', 'node-02': 'Ready', 'node-03': 'Idle' });
   });
 
-  it('B03: a node in flight counts whatever its target', () => {
+  it('a node in flight counts whatever its target', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 3 }));
     pool.settle();
     pool.useClass('metal-v3');
@@ -38,14 +38,14 @@ describe('budgets and selection', () => {
     expect(pool.selected()).toEqual(['node-01']);
   });
 
-  it('B13, B15: nothing is selected while nodes go down', () => {
+  it('nothing is selected while nodes go down', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 6, maxUnavailable: 2 }));
     for (const name of ['node-01', 'node-02', 'node-03', 'node-04', 'node-05', 'node-06']) pool.patchNode(name, notReady);
     pool.settle();
     expect(pool.selected()).toEqual([]);
   });
 
-  it('B21: replicas raised mid-run make new machines while old ones go on', () => {
+  it('replicas raised mid-run make new machines while old ones go on', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 3 }));
     pool.settle();
     pool.patchDeployment({ spec: { replicas: 5 } });
@@ -57,7 +57,7 @@ describe('budgets and selection', () => {
     expect(pool.selected()).toEqual(['node-02']);
   });
 
-  it('B22: scaling from nothing is no rollout', () => {
+  it('scaling from nothing is no rollout', () => {
     const pool = drive({ ...poolBeforeUpdate({ nodes: 0 }), machineSets: [] });
     pool.patchDeployment({ spec: { replicas: 2 } });
     pool.settle();
@@ -103,7 +103,7 @@ describe('surge', () => {
     expect(pool.classes()).toEqual(['metal-v2', 'metal-v2']);
   });
 
-  it('H12, T-34, c.5: a surge of the whole pool deletes no old machine before a new one is up', () => {
+  it('a surge of the whole pool deletes no old machine before a new one is up', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1, maxSurge: '100%', maxUnavailable: 0 }));
     pool.settle();
     expect(pool.classes()).toEqual(['metal-v1', 'metal-v2']);

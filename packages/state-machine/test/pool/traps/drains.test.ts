@@ -12,7 +12,7 @@ describe('draining', () => {
   const web = (node: string) =>
     pod('web', node, { metadata: { name: 'web', namespace: 'default', uid: 'uid-web', labels: { app: 'web' } } });
 
-  it('D19, D24: an impossible budget is told before anything is cordoned; other nodes go on', () => {
+  it('an impossible budget is told before anything is cordoned; other nodes go on', () => {
     const pool = drive({ ...poolBeforeUpdate({ nodes: 2 }), pods: [web('node-01')], budgets: [budget({})] });
     pool.settle();
     expect(pool.selected()).toEqual(['node-02']);
@@ -21,7 +21,7 @@ describe('draining', () => {
     expect(report.nodes[0]?.detail).toContain('default/web');
   });
 
-  it('D04: a pod under two budgets is told too', () => {
+  it('a pod under two budgets is told too', () => {
     const second = { ...budget({ disruptionsAllowed: 1 }), metadata: { name: 'also-web', namespace: 'default', generation: 1 } };
     const pool = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods: [web('node-01')], budgets: [budget({ disruptionsAllowed: 1 }), second] });
     pool.settle();
@@ -39,7 +39,7 @@ describe('draining', () => {
     expect(pool.phases()).toEqual({ 'node-01': 'Ready' });
   });
 
-  it('D06, D23: force comes after a deadline that counts from this drain, with the value that holds now', () => {
+  it('force comes after a deadline that counts from this drain, with the value that holds now', () => {
     const stuck = {
       evictions: { 'uid-web': { outcome: 'blocked' as const, retryAt: '2099-01-01T00:00:00Z', detail: 'disruption budget default/web' } },
     };

@@ -4,24 +4,21 @@ import { pod, poolBeforeUpdate } from '../pool-builder.js';
 import { drive } from '../pool-driver.js';
 
 describe('what people do meanwhile', () => {
-  it.each(['Draining', 'Ready'])(
-    'C04: a node uncordoned while it is %s is cordoned again, and drained again of what came back',
-    (phase) => {
-      const pool = drive(poolBeforeUpdate({ nodes: 1 }));
-      while (pool.phases()['node-01'] !== phase) pool.writeOnly(50);
-      pool.patchNode('node-01', { spec: { unschedulable: false } });
-      const back = { store: 'target', resource: resources.pods, object: { namespace: 'default', name: 'web' }, verb: 'create' } as const;
-      pool.world.perform({ ...back, body: pod('web', 'node-01') }, pool.now());
-      const before = pool.writes.length;
-      pool.settle();
-      const [first, ...rest] = pool.writes.slice(before).filter(({ store }) => store === 'target');
-      expect(first).toMatchObject({ verb: 'patch', object: { name: 'node-01' } });
-      expect(rest.map(({ verb }) => verb).lastIndexOf('patch')).toBeGreaterThan(rest.map(({ verb }) => verb).indexOf('evict'));
-      expect([pool.cordoned(), pool.phases(), pool.world.snapshot().pods]).toEqual([['node-01'], { 'node-01': 'Ready' }, []]);
-    },
-  );
+  it.each(['Draining', 'Ready'])('a node uncordoned while it is %s is cordoned again, and drained again of what came back', (phase) => {
+    const pool = drive(poolBeforeUpdate({ nodes: 1 }));
+    while (pool.phases()['node-01'] !== phase) pool.writeOnly(50);
+    pool.patchNode('node-01', { spec: { unschedulable: false } });
+    const back = { store: 'target', resource: resources.pods, object: { namespace: 'default', name: 'web' }, verb: 'create' } as const;
+    pool.world.perform({ ...back, body: pod('web', 'node-01') }, pool.now());
+    const before = pool.writes.length;
+    pool.settle();
+    const [first, ...rest] = pool.writes.slice(before).filter(({ store }) => store === 'target');
+    expect(first).toMatchObject({ verb: 'patch', object: { name: 'node-01' } });
+    expect(rest.map(({ verb }) => verb).lastIndexOf('patch')).toBeGreaterThan(rest.map(({ verb }) => verb).indexOf('evict'));
+    expect([pool.cordoned(), pool.phases(), pool.world.snapshot().pods]).toEqual([['node-01'], { 'node-01': 'Ready' }, []]);
+  });
 
-  it('H04: a candidate label removed on the way comes back; the update goes on', () => {
+  it('a candidate label removed on the way comes back; the update goes on', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
     pool.patchNode('node-01', {
@@ -51,7 +48,7 @@ describe('what people do meanwhile', () => {
   it.each([
     [3, ['metal-v1', 'metal-v1', 'metal-v1']],
     [1, ['metal-v1']],
-  ])('c.6: a paused pool in which no rollout is under way follows its number: %i', (replicas, expected) => {
+  ])('a paused pool in which no rollout is under way follows its number: %i', (replicas, expected) => {
     const pool = drive(poolBeforeUpdate({ nodes: 2, orchestrationType: 'Manual' }));
     pool.settle();
     // What an earlier rollout left behind: an old set without machines.
@@ -66,7 +63,7 @@ describe('what people do meanwhile', () => {
     ['follows it', 3, ['metal-v1', 'metal-v1', 'metal-v1']],
     ['and gives up what is too much', 1, ['metal-v1']],
     ['and makes no surge machine', 2, ['metal-v1', 'metal-v1']],
-  ])('c.6: a number that changes between a pause and the rollout that waits for its end: the former set %s', (_, replicas, expected) => {
+  ])('a number that changes between a pause and the rollout that waits for its end: the former set %s', (_, replicas, expected) => {
     const pool = drive(poolBeforeUpdate({ nodes: 2, maxSurge: 1 }));
     pool.patchDeployment({ spec: { paused: true, replicas } });
     pool.settle();
@@ -74,7 +71,7 @@ describe('what people do meanwhile', () => {
     expect(pool.world.snapshot().machineSets.map(({ spec }) => spec.replicas)).toEqual([replicas]);
   });
 
-  it('c.6: while a rollout is paused in its midst, its sets stay as they are', () => {
+  it('while a rollout is paused in its midst, its sets stay as they are', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2 }));
     pool.settle();
     pool.report('node-01', 'successful');
@@ -97,7 +94,7 @@ describe('what people do meanwhile', () => {
     expect(pool.cordoned()).toEqual([]);
   });
 
-  it('H11, c.7: a set whose template is wanted again may grow again', () => {
+  it('a set whose template is wanted again may grow again', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
     const growthOff = (): readonly (string | undefined)[] =>
@@ -128,7 +125,7 @@ describe('manual pools', () => {
     expect(pool.selected()).toEqual(['node-01', 'node-02']);
   });
 
-  it('H24: a foreign cordon is kept, and survives the update', () => {
+  it('a foreign cordon is kept, and survives the update', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1, orchestrationType: 'Manual' }));
     pool.patchNode('node-01', { spec: { unschedulable: true } });
     pool.settle();

@@ -75,7 +75,7 @@ describe('failures', () => {
     expect(pool.phases()).toEqual({ 'node-01': 'Ready' });
   });
 
-  it('T-39, H19: removing the failed mark drains the node again and gives it another run', () => {
+  it('removing the failed mark drains the node again and gives it another run', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
     pool.report('node-01', 'failed');
@@ -87,7 +87,7 @@ describe('failures', () => {
 });
 
 describe('success is tied to its target', () => {
-  it('H3, c.7: a node that reached an older template is moved to that set, and updated again', () => {
+  it('a node that reached an older template is moved to that set, and updated again', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2 }));
     pool.settle();
     pool.useClass('metal-v3');
@@ -98,7 +98,7 @@ describe('success is tied to its target', () => {
     expect(pool.selected()).toHaveLength(1);
   });
 
-  it('H2: a success for another target than the claimed one is none', () => {
+  it('a success for another target than the claimed one is none', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
     pool.report('node-01', 'successful', 'another');
@@ -107,7 +107,7 @@ describe('success is tied to its target', () => {
     expect(pool.phases()).toEqual({ 'node-01': 'Ready' });
   });
 
-  it.each(['update-result', 'update-successful'])('T-41, H2: the result %s of an earlier update is none of the next', (label) => {
+  it.each(['update-result', 'update-successful'])('the result %s of an earlier update is none of the next', (label) => {
     const start = poolBeforeUpdate({ nodes: 1 });
     const mark = { [`node.machine.sapcloud.io/${label}`]: 'successful' };
     const nodes = start.nodes.map((node) => ({ ...node, metadata: { ...node.metadata, labels: { ...node.metadata?.labels, ...mark } } }));

@@ -25,7 +25,7 @@ const poolComplaints = (pool: unknown, index: number): readonly Finding[] => {
 };
 
 /**
- * What a provider extension needs to make machines. Nothing here knows of in-place updates: only the Shoot is guarded (F-20).
+ * What a provider extension needs to make machines. Nothing here knows of in-place updates: only the Shoot is guarded.
  *
  * @source ValidateWorker of the extensions API
  */

@@ -149,7 +149,7 @@ export const noStepBackToPreRelease: Rule<ShootUpdate> = {
   id: 'STRICT-03',
   sentence: 'A Kubernetes version never goes from a release back to a pre-release of it.',
   condition: 'Forbidden at the version when the numbers are equal, the old version is a release and the new one a pre-release.',
-  source: 'ours; closes C-01',
+  source: 'this project',
   strict: true,
   messages: { 'STRICT-03': 'cannot go back from {from} to its pre-release {to}' },
   check: (update) =>

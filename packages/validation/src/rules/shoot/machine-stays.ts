@@ -108,7 +108,7 @@ export const frozenAcrossSwitch: Rule<ShootUpdate> = {
   sentence: 'Switching between automatic and manual in-place updates does not unfreeze the machine.',
   condition:
     'Invalid at the field when machine type, image name, container runtime or volume change in an update that also switches the strategy.',
-  source: 'ours; closes F-02',
+  source: 'this project',
   strict: true,
   messages: {
     'STRICT-01':
@@ -123,7 +123,7 @@ export const frozenWhenUnset: Rule<ShootUpdate> = {
   id: 'STRICT-02',
   sentence: 'A pool that is updated in place does not gain an image name it did not have.',
   condition: 'Invalid at machine.image.name when the old pool names no image and the new one does.',
-  source: 'ours; closes F-02',
+  source: 'this project',
   strict: true,
   messages: { 'STRICT-02': 'cannot become {to}: an in-place update keeps the operating system, and this pool named none' },
   check: (update) =>

@@ -46,7 +46,7 @@ describe('V-SHOOT-06 to 09: the machine of a pool that is updated in place is fr
     expect(poolUpdate(rule, manualPool(old), manualPool(current))).toEqual(expected);
   });
 
-  it.each(table)('%s: free for a rolled pool, a new pool, and (upstream leak F-02) a pool that switches', (_, rule, old, current) => {
+  it.each(table)('%s: free for a rolled pool, a new pool, and (a gap upstream) a pool that switches', (_, rule, old, current) => {
     expect(poolUpdate(rule, pool(old), pool(current))).toEqual([]);
     expect(poolUpdate(rule, inPlacePool({ name: 'other', ...old }), inPlacePool(current))).toEqual([]);
     expect(poolUpdate(rule, inPlacePool(old), manualPool(current))).toEqual([]);

@@ -25,7 +25,7 @@ export const maxUnavailable = (form: PoolForm): object => ({
 const totalOf = (sets: readonly Parameters<typeof sizeOf>[0][]): number => sets.reduce((sum, set) => sum + sizeOf(set), 0);
 const isNew = ({ spec }: Parameters<typeof sizeOf>[0]): boolean => spec.template?.spec.class.name === 'wanted';
 
-/** What a rollout begins with. A manual pool makes only what is missing, whether or not one begins (c.3, c.8). */
+/** What a rollout begins with. A manual pool makes only what is missing, whether or not one begins. */
 export function newSetSize(form: Summary): object {
   const scene = sceneOfCounts(form);
   const { writes } = decided(scene, { kinds: ['start', 'create-machine'], rounds: 2 });

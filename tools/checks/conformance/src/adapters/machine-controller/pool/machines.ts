@@ -5,7 +5,7 @@ import { type MachineForm, now, type PoolForm, type SetForm } from './forms.js';
 import { nameOf, nodesIn } from './objects.js';
 import { filledUp, sceneOf } from './scene.js';
 
-/** T-29 to T-32: sizes follow machines, nodes that are done are given back. */
+/** Sizes follow machines, nodes that are done are given back. */
 export function syncMachineSets(form: PoolForm): object {
   const result = decided(sceneOf(form), { kinds: ['size', 'release', 'configure'], policy: { taintAfterUpdate: true } });
   const isNew = ({ metadata }: Machine): boolean =>

@@ -28,7 +28,7 @@ export const setName = ({ name, role }: SetForm, index: number): string => name 
 function setOf(form: SetForm, index: number, all: readonly SetForm[]): MachineSet {
   const name = setName(form, index);
   const matchLabels = form.spec?.selector?.matchLabels;
-  // A new set stands only after growth of the old ones was turned off (T-01, T-02).
+  // A new set stands only after growth of the old ones was turned off.
   const growth = form.role === 'old' && all.some(({ role }) => role === 'new') ? { [marks.scaleUpDisabled]: 'true' } : {};
   return {
     apiVersion,
@@ -85,7 +85,7 @@ export const targetOf = ({ deployments: [deployment], machineSets }: PoolSnapsho
   machineSets.find(({ spec }) => spec.template?.spec.class.name === 'wanted')?.metadata?.labels?.[marks.templateHash] ??
   templateHashOf(deployment!);
 
-/** The set that a machine is told to have, else one that selects its labels: upstream looks at labels alone (d.1). */
+/** The set that a machine is told to have, else one that selects its labels: upstream looks at labels alone. */
 function ownerIndex({ ownerSet, labels = {} }: MachineForm, sets: readonly SetForm[]): number {
   const named = sets.findIndex((set, index) => setName(set, index) === ownerSet);
   if (named >= 0) return named;
