@@ -44,3 +44,4 @@ export { orchestrationTypeOf, writeOrchestrationType } from './vocabulary/orches
 export type { JsonSchema } from './schemas/json-schema.js';
 export { openSchema } from './schemas/open-schema.js';
 export { schemas } from './schemas/schemas.generated.js';
+export { isRecord } from './values/record.js';

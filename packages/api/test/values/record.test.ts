@@ -1,0 +1,10 @@
+import { expect, it } from '@jest/globals';
+import { isRecord } from '../../src/index.js';
+
+it('isRecord accepts objects, with or without a prototype', () => {
+  expect([{}, Object.create(null)].map(isRecord)).toEqual([true, true]);
+});
+
+it('isRecord rejects arrays, null and primitives', () => {
+  expect([[], null, undefined, 'a', 1].filter(isRecord)).toEqual([]);
+});
