@@ -30,7 +30,7 @@ export const matches =
 
 const isIntOrPercent: ConfigCheck = (value) => count(value) || matches(/^\d{1,9}%$/)(value);
 
-const policy: ConfigFields & Readonly<Record<keyof PoolPolicy, ConfigCheck>> = {
+const policy: ConfigFields = {
   vocabulary: oneOf('gep', 'shipped'),
   owner: text,
   maxUnavailable: isIntOrPercent,

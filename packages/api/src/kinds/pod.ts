@@ -126,6 +126,38 @@ export interface PodSpec {
 }
 
 /**
+ * Why a container is not running.
+ *
+ * @open
+ */
+export interface ContainerStateWaiting {
+  /** One word in CamelCase, such as `CrashLoopBackOff`. */
+  readonly reason?: string;
+}
+
+/**
+ * Whether a container is waiting, running or terminated.
+ *
+ * @open
+ */
+export interface ContainerState {
+  /** Set while it waits to be started or restarted. */
+  readonly waiting?: ContainerStateWaiting;
+}
+
+/**
+ * The status of one container.
+ *
+ * @open
+ */
+export interface ContainerStatus {
+  /** Name of the container. */
+  readonly name?: string;
+  /** Its current state. */
+  readonly state?: ContainerState;
+}
+
+/**
  * How a pod is.
  *
  * @open
@@ -143,6 +175,10 @@ export interface PodStatus {
   readonly message?: string;
   /** When the kubelet took it on. */
   readonly startTime?: Timestamp;
+  /** One entry for each container. */
+  readonly containerStatuses?: readonly ContainerStatus[];
+  /** One entry for each init container. */
+  readonly initContainerStatuses?: readonly ContainerStatus[];
 }
 
 /** The Pod fields that matter for draining and for declared features. */

@@ -636,6 +636,34 @@ export const podSchema: JsonSchema = {
             "null"
           ],
           "pattern": "^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$"
+        },
+        "containerStatuses": {
+          "type": [
+            "array",
+            "null"
+          ],
+          "items": {
+            "type": "object",
+            "allOf": [
+              {
+                "$ref": "#/definitions/ContainerStatus"
+              }
+            ]
+          }
+        },
+        "initContainerStatuses": {
+          "type": [
+            "array",
+            "null"
+          ],
+          "items": {
+            "type": "object",
+            "allOf": [
+              {
+                "$ref": "#/definitions/ContainerStatus"
+              }
+            ]
+          }
         }
       }
     },
@@ -725,6 +753,48 @@ export const podSchema: JsonSchema = {
         "type",
         "status"
       ]
+    },
+    "ContainerStatus": {
+      "type": [
+        "object",
+        "null"
+      ],
+      "properties": {
+        "name": {
+          "type": [
+            "string",
+            "null"
+          ]
+        },
+        "state": {
+          "$ref": "#/definitions/ContainerState"
+        }
+      }
+    },
+    "ContainerState": {
+      "type": [
+        "object",
+        "null"
+      ],
+      "properties": {
+        "waiting": {
+          "$ref": "#/definitions/ContainerStateWaiting"
+        }
+      }
+    },
+    "ContainerStateWaiting": {
+      "type": [
+        "object",
+        "null"
+      ],
+      "properties": {
+        "reason": {
+          "type": [
+            "string",
+            "null"
+          ]
+        }
+      }
     }
   }
 };

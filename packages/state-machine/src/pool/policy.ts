@@ -1,4 +1,5 @@
-import { toPlain, type IntOrString, type Node } from '@gardener-inplace/api';
+import { durationMilliseconds, toPlain, type IntOrString, type Node } from '@gardener-inplace/api';
+import type { RolloutSchedule } from '../policy/schedule.js';
 
 /** What a candidate is compared by when slots are granted. */
 export interface CandidateView {
@@ -9,22 +10,23 @@ export interface CandidateView {
   readonly pods: number;
 }
 
-export interface PoolPolicy {
+/** How a pool is rolled out. Every key is optional. Use `checkPolicy` on one that comes from a file or a form. */
+export interface PoolPolicy extends RolloutSchedule {
   /** How ready marks and failures are written. Default `shipped`. */
   readonly vocabulary?: 'gep' | 'shipped';
   /** Owner of cordons. Default `gardener-inplace`. */
   readonly owner?: string;
-  /** Pool-wide budget as the Shoot or Worker states it. Default: the sum over the pool's deployments. */
+  /** Maximum number of nodes that are away at once. Default: the sum over the pool's MachineDeployments, or 1 for the conductor. */
   readonly maxUnavailable?: IntOrString;
-  /** Selections stop when more nodes than this failed. Unset: only the slots that failed nodes keep halt the pool. */
+  /** No node starts while more than this many have failed. Default: no limit, but failed nodes keep their slots. */
   readonly failureBudget?: IntOrString;
   /**
-   * Upper bound of nodes that a manual pool updates at once. Unset: the person is the budget. A provider's machine controller that runs
-   * doesn't know it, and drains every node that a person selects.
+   * Maximum number of nodes that the controller updates at once in a manual pool. Default: no limit. A provider's machine controller
+   * ignores it, and drains every node that a person selects.
    */
   readonly manualMaximumParallel?: number;
   /** Order of candidates, before names decide. Default `zone-balanced`. */
-  readonly order?: 'zone-balanced' | 'oldest' | 'fewest-pods' | ((a: CandidateView, b: CandidateView) => number);
+  readonly order?: 'zone-balanced' | 'zone-by-zone' | 'oldest' | 'fewest-pods' | ((a: CandidateView, b: CandidateView) => number);
   /** Whether nodes that someone else cordoned are left alone by automatic selection. Default true. */
   readonly skipForeignCordons?: boolean;
   /**
@@ -43,20 +45,28 @@ export interface PoolPolicy {
    */
   readonly replaceUnhealthy?: boolean;
   /**
-   * Whether an updated node keeps its slot until it was ready for the deployment's `minReadySeconds`. Default false, as upstream (H30):
-   * deployments of Gardener always carry 500 s, meant for machines that are made anew.
+   * Whether an updated node counts as away until it has been ready for the deployment's `minReadySeconds`. Default false, as in
+   * machine-controller-manager: Gardener always sets 500 s, which is meant for new machines.
    */
   readonly waitMinReadySeconds?: boolean;
   /**
-   * Used where a machine states none; milliseconds. Defaults: drain 2 h, update 20 min, health 10 min. A drain timeout that is stated, here
-   * or on the machine, also ends the patience with disruption budgets that are used up; the default one does not.
+   * Drain timeout for machines that state none. Default `2h`. A timeout that is stated, here or on the machine, also overrides
+   * exhausted disruption budgets when it expires; the default does not.
    */
+  readonly drainTimeout?: string;
+  /** Update timeout for machines that state none. Default `20m`. */
+  readonly updateTimeout?: string;
+  /** Health timeout for machines that state none. Default `10m`. */
+  readonly healthTimeout?: string;
+  /** `drainTimeout` in milliseconds. */
   readonly drainTimeoutMilliseconds?: number;
+  /** `updateTimeout` in milliseconds. */
   readonly updateTimeoutMilliseconds?: number;
+  /** `healthTimeout` in milliseconds. */
   readonly healthTimeoutMilliseconds?: number;
-  /** So often in a row a node is drained anew because its agent reported another target; then it has failed. Default 3. */
+  /** How many times in a row a node is drained again because its agent reported the wrong target, before it fails. Default 3. */
   readonly maximumRejectedResults?: number;
-  /** Evictions asked for at once on one node. Default 10. */
+  /** Maximum number of evictions in progress on one node. Default 10. */
   readonly maximumParallelEvictions?: number;
 }
 
@@ -79,21 +89,30 @@ export interface ResolvedPolicy extends PoolPolicy {
   readonly isDrainTimeoutStated?: boolean;
 }
 
+/** Fills in the defaults, and converts the timeouts to milliseconds. */
 export const resolvePolicy = (policy: PoolPolicy): ResolvedPolicy => ({
   vocabulary: 'shipped',
   owner: 'gardener-inplace',
   order: 'zone-balanced',
   skipForeignCordons: true,
   drainDespiteImpossibleBudgets: false,
-  drainTimeoutMilliseconds: 2 * 60 * 60 * 1000,
-  updateTimeoutMilliseconds: 20 * 60 * 1000,
-  healthTimeoutMilliseconds: 10 * 60 * 1000,
+  drainTimeoutMilliseconds: timeoutOf(policy, 'drainTimeout') ?? 2 * 60 * 60 * 1000,
+  updateTimeoutMilliseconds: timeoutOf(policy, 'updateTimeout') ?? 20 * 60 * 1000,
+  healthTimeoutMilliseconds: timeoutOf(policy, 'healthTimeout') ?? 10 * 60 * 1000,
   taintAfterUpdate: false,
   replaceUnhealthy: false,
   waitMinReadySeconds: false,
   maximumRejectedResults: 3,
   maximumParallelEvictions: 10,
-  isDrainTimeoutStated: policy.drainTimeoutMilliseconds !== undefined,
+  isDrainTimeoutStated: policy.drainTimeoutMilliseconds !== undefined || policy.drainTimeout !== undefined,
   // An option that is undefined keeps its default.
   ...toPlain<PoolPolicy>(policy),
 });
+
+function timeoutOf(policy: PoolPolicy, key: 'drainTimeout' | 'updateTimeout' | 'healthTimeout'): number | undefined {
+  const text = policy[key];
+  if (text === undefined) return undefined;
+  const parsed = durationMilliseconds(text);
+  if (!parsed.ok || parsed.value < 0) throw new TypeError(`policy.${key} must be a duration such as 90s, 10m or 1h30m`);
+  return parsed.value;
+}

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { createGenerator } from 'ts-json-schema-generator';
 import { parse } from 'yaml';
 import { compileChecks } from './compile-checks.js';
+import { compilePolicy } from './compile-policy.js';
 import { completeSchema } from './complete-schema.js';
 import { renderDefinitions } from './custom-resources.js';
 import { type Fields, fieldsFile } from './fields.js';
@@ -31,7 +32,11 @@ const schemaOf = (kind: Kind): Schema => finish(kind, generator.createSchema(kin
 const fields = parse(readFileSync(fieldsFile, 'utf8')) as Partial<Record<Kind, Fields>>;
 const checks = compileChecks((kind) => completeSchema(schemaOf(kind), fields[kind]));
 
+const policyFolder = '../state-machine/src/policy';
+const policyCheck = await compilePolicy(join(api, policyFolder, 'schema.ts'));
+
 const targets: readonly Target[] = [
+  { folder: policyFolder, isOurs: (name) => name.endsWith('.generated.ts'), files: new Map([['validate.generated.ts', policyCheck]]) },
   { folder: 'src/check', isOurs: (name) => name.endsWith('.generated.ts'), files: new Map([['validators.generated.ts', checks]]) },
   { folder: 'src/schemas', isOurs: (name) => name.endsWith('.generated.ts'), files: renderModules(schemaOf) },
   { folder: 'manifests/json-schemas', isOurs: (name) => name.endsWith('.generated.json'), files: renderDocuments(schemaOf) },

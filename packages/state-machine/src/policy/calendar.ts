@@ -1,0 +1,73 @@
+// Times are milliseconds since the epoch. A local time is the reading of a wall clock, counted as if that clock showed UTC.
+
+export const minute = 60_000;
+export const day = 24 * 60 * minute;
+
+/** From, and up to but not including. */
+export type Span = readonly [from: number, to: number];
+
+/** Turns a local time into the moment at which the wall clock shows it. */
+export type TimeZone = (local: number) => number;
+
+/** RFC 3339, with milliseconds only where there are some. */
+export const timestamp = (time: number): string => new Date(time).toISOString().replace('.000Z', 'Z');
+
+/** `1h30m`, rounded to seconds. */
+export function durationText(milliseconds: number): string {
+  const seconds = Math.round(milliseconds / 1000);
+  const parts = [`${Math.floor(seconds / 3600)}h`, `${Math.floor(seconds / 60) % 60}m`, `${seconds % 60}s`];
+  return parts.filter((part) => !part.startsWith('0')).join('') || '0s';
+}
+
+export function isTimeZone(name: string): boolean {
+  try {
+    timeZoneNamed(name);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** As in RFC 5545, a time that daylight saving repeats is its first occurrence, and one that it skips moves forward by the gap. */
+export function timeZoneNamed(name: string): TimeZone {
+  if (name === 'UTC') return (local) => local;
+  const format = new Intl.DateTimeFormat('en-US', { timeZone: name, timeZoneName: 'longOffset' });
+  const offsetAt = (time: number): number => {
+    const [, sign, hours = 0, minutes = 0] = /GMT([+-])(\d\d):(\d\d)/.exec(format.format(time)) ?? [];
+    return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * minute;
+  };
+  return (local) => {
+    const before = offsetAt(local - day);
+    if (offsetAt(local - before) === before) return local - before;
+    const after = offsetAt(local + day);
+    return local - (offsetAt(local - after) === after ? after : before);
+  };
+}
+
+/** The local span of `2026-12-24` or `2026-12-24/2027-01-01`; undefined if there is no such span. */
+export function dayRange(text: string): Span | undefined {
+  const [first = Number.NaN, last = first] = text.split('/', 2).map((date) => {
+    const time = Date.parse(`${date}T00:00:00Z`);
+    // Date.parse turns 30 February into a day in March.
+    return !Number.isNaN(time) && timestamp(time).startsWith(date) ? time : Number.NaN;
+  });
+  return first <= last ? [first, last + day] : undefined;
+}
+
+/** Sorted, with spans that touch or overlap joined. */
+export function joinSpans(spans: readonly Span[]): readonly Span[] {
+  const joined: [number, number][] = [];
+  for (const [from, to] of spans.toSorted(([a], [b]) => a - b)) {
+    const last = joined.at(-1);
+    if (last !== undefined && from <= last[1]) last[1] = Math.max(last[1], to);
+    else if (from < to) joined.push([from, to]);
+  }
+  return joined;
+}
+
+/** What is left of a span without the gaps, which must be joined. */
+export function subtractSpans([from, to]: Span, gaps: readonly Span[]): readonly Span[] {
+  const inside = gaps.filter(([start, end]) => start < to && end > from);
+  const starts = [from, ...inside.map(([, end]) => end)];
+  return starts.map((start, index): Span => [start, inside[index]?.[0] ?? to]).filter(([start, end]) => start < end);
+}

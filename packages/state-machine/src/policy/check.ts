@@ -1,0 +1,65 @@
+import { durationMilliseconds } from '@gardener-inplace/api';
+import type { PoolPolicy } from '../pool/policy.js';
+import { dayRange, isTimeZone } from './calendar.js';
+import { policySchema } from './schema.js';
+import { validate } from './validate.generated.js';
+
+/** One thing that is wrong with a policy. */
+export interface PolicyError {
+  readonly code: 'POLICY_INVALID';
+  /** Path inside the policy, such as `window[0].start`. Empty for the policy itself. */
+  readonly field: string;
+  /** What is wrong and what to write instead, as a sentence without its subject. */
+  readonly detail: string;
+}
+
+interface SchemaError {
+  readonly instancePath: string;
+  readonly params: { readonly additionalProperty?: string; readonly missingProperty?: string };
+  readonly parentSchema: { readonly title: string; readonly properties?: object };
+}
+
+const maximumErrors = 100;
+
+/**
+ * Checks a policy from a file or a form, and reports all errors at once (at most 100). Unknown keys are errors.
+ *
+ * @example checkPolicy({ soak: 60 }) // { ok: false, errors: [{ field: 'soak', detail: 'must be a duration such as …' }] }
+ */
+export function checkPolicy(
+  value: unknown,
+): { readonly ok: true; readonly value: PoolPolicy } | { readonly ok: false; readonly errors: readonly PolicyError[] } {
+  const matchesSchema: { (value: unknown): boolean; errors?: readonly SchemaError[] } = validate;
+  const structural = matchesSchema(value) ? [] : (matchesSchema.errors ?? []).slice(0, maximumErrors).map(describe);
+  const found = typeof value === 'object' && value !== null ? [...structural, ...errorsOfMeaning(value)] : structural;
+  const errors = found.slice(0, maximumErrors).filter(({ field }, index) => found.findIndex((first) => first.field === field) === index);
+  return errors.length === 0 ? { ok: true, value: value as PoolPolicy } : { ok: false, errors };
+}
+
+const invalid = (field: string, detail: string): PolicyError => ({ code: 'POLICY_INVALID', field, detail });
+
+function describe({ instancePath, params: { additionalProperty, missingProperty }, parentSchema }: SchemaError): PolicyError {
+  const path = instancePath.replace(/\/(\d+)/g, '[$1]').replaceAll('/', '.');
+  if (missingProperty !== undefined) return invalid(`${path}.${missingProperty}`.slice(1), 'is required');
+  if (additionalProperty === undefined) return invalid(path.slice(1), `must be ${parentSchema.title}`);
+  const known = Object.keys(parentSchema.properties ?? {});
+  const similar = known.filter((key) => key.toLowerCase().startsWith(additionalProperty.slice(0, 4).toLowerCase()));
+  const advice = similar.length > 0 ? `did you mean ${similar.join(' or ')}?` : `the keys are ${known.join(', ')}`;
+  return invalid(`${path}.${additionalProperty.slice(0, 100)}`.slice(1), `is not a known key; ${advice}`);
+}
+
+/** What a schema cannot express. */
+function* errorsOfMeaning(policy: Partial<Record<keyof PoolPolicy, unknown>>): Generator<PolicyError> {
+  const { timeZone, excludedDays, canary, soak } = policy;
+  if (typeof timeZone === 'string' && !isTimeZone(timeZone)) yield invalid('timeZone', `must be ${policySchema.properties.timeZone.title}`);
+  for (const [index, days] of (Array.isArray(excludedDays) ? (excludedDays as unknown[]) : []).entries()) {
+    if (typeof days === 'string' && dayRange(days) === undefined)
+      yield invalid(`excludedDays[${index}]`, 'must be a date that exists, or two of them with the earlier one first');
+  }
+  const soakTime = typeof soak === 'string' ? durationMilliseconds(soak) : undefined;
+  if (canary === 0 && soakTime?.ok && soakTime.value > 0) yield invalid('soak', 'needs a canary; raise canary or set soak to 0s');
+  for (const key of ['drainTimeout', 'updateTimeout', 'healthTimeout'] as const) {
+    if (policy[key] !== undefined && policy[`${key}Milliseconds`] !== undefined)
+      yield invalid(key, `is also given as ${key}Milliseconds; remove one of the two`);
+  }
+}

@@ -1,0 +1,46 @@
+import { durationMilliseconds } from '@gardener-inplace/api';
+import type { PoolPolicy } from '../pool/policy.js';
+import { checkPolicy } from './check.js';
+import type { RolloutSchedule } from './schedule.js';
+import { scheduleProperties } from './schema.js';
+
+/** A checked schedule with its defaults. Durations are milliseconds. */
+export interface Rules {
+  readonly policy: PoolPolicy;
+  readonly canary: number;
+  readonly soak: number;
+  readonly pause: number;
+  readonly podHold: number;
+  readonly expected: number;
+  /** Whether nodes start only when no other is being updated. */
+  readonly hasWaves: boolean;
+}
+
+const scheduleKeys = Object.keys(scheduleProperties) as readonly (keyof RolloutSchedule)[];
+
+/** @throws TypeError if the schedule is invalid: ignoring a misspelt window would update nodes at the wrong time. */
+export function rulesOf(policy: PoolPolicy): Rules {
+  const checked = checkPolicy(Object.fromEntries(scheduleKeys.map((key) => [key, policy[key]])));
+  if (!checked.ok) throw new TypeError(checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; '));
+  const soak = milliseconds(policy.soak ?? '0');
+  const pause = milliseconds(policy.pauseBetweenWaves ?? '0');
+  return {
+    policy,
+    canary: policy.canary ?? (soak > 0 ? 1 : 0),
+    soak,
+    pause,
+    podHold: milliseconds(policy.podHoldTimeout ?? '1h'),
+    expected: milliseconds(policy.expectedNodeDuration ?? '10m'),
+    hasWaves: pause > 0 || policy.waitForPods === true,
+  };
+}
+
+/** Whether the policy depends on what happened earlier in the rollout. */
+export const needsHistory = ({ policy, canary, hasWaves }: Rules): boolean =>
+  canary > 0 || hasWaves || policy.order === 'zone-by-zone' || policy.window !== undefined || policy.excludedDays !== undefined;
+
+function milliseconds(text: string): number {
+  const parsed = durationMilliseconds(text);
+  if (!parsed.ok) throw new TypeError(`policy: the duration ${text} is too long`);
+  return Math.ceil(parsed.value);
+}

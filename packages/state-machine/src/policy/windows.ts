@@ -1,0 +1,124 @@
+import { requireTime } from '@gardener-inplace/api';
+import type { Interval } from '../simulate/forecast.js';
+import {
+  day,
+  dayRange,
+  durationText,
+  joinSpans,
+  minute,
+  type Span,
+  subtractSpans,
+  timestamp,
+  type TimeZone,
+  timeZoneNamed,
+} from './calendar.js';
+import type { GateInput, PolicyBlocker } from './gate-types.js';
+import { rulesOf } from './rules.js';
+import type { RolloutSchedule, TimeWindow } from './schedule.js';
+import { weekdays } from './schema.js';
+
+/** The spans of a range in which nodes may be away. */
+type OpenSpans = (range: Span) => readonly Span[];
+
+/** A window with its times in milliseconds after midnight. */
+interface Recurrence {
+  readonly days: TimeWindow['days'];
+  readonly start: number;
+  readonly end: number;
+  readonly zone: TimeZone;
+}
+
+/** The next window is looked for this many days ahead. The short searches nearly always find it. */
+const searchDays = [1, 15, 740];
+const longestRange = 3660 * day;
+
+const isAlwaysOpen = (schedule: RolloutSchedule): boolean => schedule.window === undefined && (schedule.excludedDays ?? []).length === 0;
+
+/**
+ * When the policy's windows are open within a range of at most ten years, without the excluded days. Empty if the policy has neither
+ * windows nor excluded days, or if `window: shoot` cannot be resolved.
+ *
+ * @param shootInfo the `data` of the ConfigMap `kube-system/shoot-info`
+ * @example windowIntervals({ window: { start: '22:00', end: '04:00' } }, { from: monday, to: friday })
+ */
+export function windowIntervals(
+  policy: RolloutSchedule,
+  range: { readonly from: string | Date; readonly to: string | Date },
+  shootInfo?: GateInput['shootInfo'],
+): readonly Interval[] {
+  const start = requireTime(range?.from, 'windowIntervals: from');
+  const end = Math.min(requireTime(range.to, 'windowIntervals: to'), start + longestRange);
+  if (isAlwaysOpen(rulesOf(policy).policy)) return [];
+  return (openSpans(policy, shootInfo)?.([start, end]) ?? []).map(([from, to]) => ({ from: timestamp(from), to: timestamp(to) }));
+}
+
+/** Why a node that takes `needed` milliseconds may not start now. */
+export function windowBlocker({ policy, shootInfo, now }: GateInput, needed: number): PolicyBlocker | undefined {
+  if (isAlwaysOpen(policy)) return undefined;
+  const within = openSpans(policy, shootInfo);
+  if (within === undefined) {
+    return {
+      code: 'WINDOW_UNKNOWN',
+      detail:
+        'no maintenance window could be read from the ConfigMap kube-system/shoot-info; provide it, or write the window into the policy',
+    };
+  }
+  const time = Date.parse(now);
+  const estimate = `a node is expected to take ${durationText(needed)}`;
+  for (const days of searchDays) {
+    const spans = within([time, time + Math.min(needed + days * day, longestRange)]);
+    // Nothing starts in the very first millisecond, so a window that is exactly long enough is too short.
+    const next = spans.find(([from, to]) => to - from > needed);
+    if (next === undefined) continue;
+    if (next[0] === time) return undefined;
+    const [from, to] = spans[0] ?? next;
+    const cause = from === time ? `the window closes at ${timestamp(to)} and ${estimate}` : 'the window is closed';
+    const until = timestamp(next[0]);
+    return { code: 'WINDOW_CLOSED', detail: `${cause}; the next node can start at ${until}`, until };
+  }
+  return {
+    code: 'WINDOW_TOO_SHORT',
+    detail: `${estimate}, and no window in the next two years is long enough; widen the window or change expectedNodeDuration`,
+  };
+}
+
+function openSpans(schedule: RolloutSchedule, shootInfo: GateInput['shootInfo']): OpenSpans | undefined {
+  const zone = timeZoneNamed(schedule.timeZone ?? 'UTC');
+  const recurrences =
+    schedule.window === 'shoot'
+      ? maintenanceWindow(shootInfo)
+      : [schedule.window ?? []].flat().map(({ days, start, end }) => ({ days, start: timeOfDay(start), end: timeOfDay(end), zone }));
+  if (recurrences === undefined) return undefined;
+  const excluded = (schedule.excludedDays ?? []).map(dayRange).filter((span) => span !== undefined);
+  return (range) => {
+    const nearby = excluded.filter(([from, to]) => from < range[1] + day && to > range[0] - day);
+    const gaps = joinSpans(nearby.map(([from, to]) => [zone(from), zone(to)]));
+    const open = recurrences.length === 0 ? [range] : joinSpans(recurrences.flatMap((each) => occurrences(each, range)));
+    return open.flatMap(([from, to]) => subtractSpans([Math.max(from, range[0]), Math.min(to, range[1])], gaps));
+  };
+}
+
+function occurrences({ days, start, end, zone }: Recurrence, [from, to]: Span): readonly Span[] {
+  const spans: Span[] = [];
+  // Two days back: one for a window that runs past midnight, one for the time zone.
+  for (let midnight = (Math.floor(from / day) - 2) * day; midnight < to + day; midnight += day) {
+    const weekday = weekdays.at(new Date(midnight).getUTCDay() - 1);
+    if (days === undefined || days.some((each) => each === weekday))
+      spans.push([zone(midnight + start), zone(midnight + end + (end > start ? 0 : day))]);
+  }
+  return spans;
+}
+
+function timeOfDay(text: string): number {
+  const [hours = 0, minutes = 0] = text.split(':').map(Number);
+  return (hours * 60 + minutes) * minute;
+}
+
+/** gardenlet copies the Shoot's `spec.maintenance.timeWindow` into these keys, in the form `220000+0100`. */
+function maintenanceWindow(shootInfo: GateInput['shootInfo']): readonly Recurrence[] | undefined {
+  const [start = Number.NaN, end = Number.NaN] = [shootInfo?.['maintenanceBegin'], shootInfo?.['maintenanceEnd']].map((text) => {
+    const parts = typeof text === 'string' ? /^(\d\d)(\d\d)(\d\d[+-]\d\d)(\d\d)$/.exec(text) : null;
+    return parts === null ? Number.NaN : Date.parse(`2000-01-01T${parts.slice(1).join(':')}`) % day;
+  });
+  return Number.isNaN(start + end) ? undefined : [{ days: undefined, start, end, zone: timeZoneNamed('UTC') }];
+}

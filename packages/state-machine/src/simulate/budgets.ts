@@ -1,0 +1,43 @@
+import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import { allowedBy, asksBudgets, blockerOf, indexBudgets, passesUnready } from '../drain/budgets.js';
+import { groupBy } from '../node-pool/node-objects.js';
+import { nameOf } from '../pool/decision.js';
+
+/** How disruption budgets limit a simulated rollout. */
+export interface BudgetModel {
+  /** Why the node can never be drained. */
+  readonly impossible: (node: string) => string | undefined;
+  /** Those of the nodes, in order, that can start together while the nodes `away` are being updated. */
+  readonly admit: (nodes: Iterable<Node>, away: Iterable<string>) => Iterable<Node>;
+}
+
+/** A pod uses its budget for as long as its node is away. An exhausted budget is assumed to recover. */
+export function modelBudgets(pods: readonly Pod[], budgets: readonly PodDisruptionBudget[]): BudgetModel {
+  const budgetsOf = indexBudgets(budgets);
+  const evictions = pods
+    .filter((pod) => asksBudgets(pod))
+    .map((pod) => ({ pod, covering: budgetsOf(pod) }))
+    .filter(({ pod, covering }) => covering.length > 1 || covering.some((budget) => !passesUnready(pod, budget)));
+  const byNode = groupBy(evictions, ({ pod }) => pod.spec?.nodeName);
+  const needs = new Map([...byNode].map(([node, onNode]) => [node, onNode.flatMap(({ covering }) => covering)]));
+  return {
+    impossible(node) {
+      const blockers = (byNode.get(node) ?? []).flatMap(({ pod, covering }) => blockerOf(pod, covering) ?? []);
+      const blocker = blockers.find(({ code }) => code !== 'BUDGET_USED_UP');
+      return blocker && `pod ${blocker.pod}: ${blocker.detail} (${blocker.budgets.join(', ')}); ${blocker.help}`;
+    },
+    *admit(nodes, away) {
+      const used = new Map<PodDisruptionBudget, number>();
+      const use = (node: string): void => {
+        for (const budget of needs.get(node) ?? []) used.set(budget, (used.get(budget) ?? 0) + 1);
+      };
+      const isExhausted = (budget: PodDisruptionBudget): boolean => (used.get(budget) ?? -1) >= (allowedBy(budget) ?? 1);
+      for (const node of away) use(node);
+      for (const node of nodes) {
+        if (needs.get(nameOf(node))?.some(isExhausted) === true) continue;
+        use(nameOf(node));
+        yield node;
+      }
+    },
+  };
+}
