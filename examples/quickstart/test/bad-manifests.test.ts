@@ -89,7 +89,7 @@ describe('a bad manifest is told in three lines, and nothing is started', () => 
       'another Node before it has this name',
       /nodes\.yaml:22 Node\/worker-01$/,
     ],
-    ['an empty file', 'nodes.yaml', () => '', 'MANIFEST_MISSING', 'the file holds no object', /nodes\.yaml$/],
+    ['an empty file', 'nodes.yaml', () => '', 'MANIFEST_MISSING', 'the file contains no objects', /nodes\.yaml$/],
     [
       'a Shoot that states no budget',
       'shoot.yaml',

@@ -15,9 +15,9 @@ export const commands: readonly Command[] = [
   {
     name: 'validate',
     positionals: '[FILE…]',
-    summary: 'whether objects may be created, or become what a file says',
+    summary: 'check manifests before they are created or updated',
     about:
-      'Checks field names and types, versions, pools, images, kubelet settings and rotations, offline. --old checks an update, --cloudprofile what is offered.',
+      'Checks field names and types, versions, pools, images, kubelet settings and rotations, offline. Add --old to check an update, and --cloudprofile to check that the versions are offered.',
     flags: ['filename', 'old', 'namespace', ...rules],
     example: 'kubectl inplace validate -f new.yaml --old shoot.yaml --cloudprofile cloudprofile.yaml',
     exitCodes: { 1: 'an object is not valid' },
@@ -26,17 +26,17 @@ export const commands: readonly Command[] = [
   {
     name: 'path',
     positionals: '[PROFILE]',
-    summary: 'the shortest allowed way from one pair of versions to another',
+    summary: 'find the shortest allowed upgrade path between two sets of versions',
     flags: ['cloudprofile', 'from', 'to', 'output'],
     example: 'kubectl inplace path --cloudprofile cloudprofile.yaml --from 1.34.8,gardenlinux:1443.8.0 --to 1.36.2,gardenlinux:1592.4.0',
-    exitCodes: { 1: 'there is no allowed way' },
+    exitCodes: { 1: 'there is no allowed upgrade path' },
     load: () => import('./commands/path.js'),
   },
   {
     name: 'impact',
     positionals: '[SHOOT]',
-    summary: "what changing a Shoot does to each pool's nodes",
-    about: 'With -f the garden completes and judges the manifest in a dry run. With --old and --new only files are read.',
+    summary: 'show what a Shoot change does to the nodes of each pool',
+    about: 'With -f, the garden cluster defaults and validates the manifest in a dry run. With --old and --new, only files are read.',
     flags: ['filename', 'old', 'new', ...rules, ...garden],
     example: 'kubectl inplace impact --old shoot.yaml --new new.yaml --cloudprofile cloudprofile.yaml',
     exitCodes: { 1: 'the change is not allowed' },
@@ -45,7 +45,7 @@ export const commands: readonly Command[] = [
   {
     name: 'next',
     positionals: '[SHOOT]',
-    summary: "which versions Gardener's maintenance will move each pool to, and when",
+    summary: "show which versions Gardener's maintenance will apply, and when",
     about: 'Reads the Shoot and its CloudProfile from the garden, or from files with -f and --cloudprofile.',
     flags: ['filename', 'cloudprofile', 'output', ...garden],
     example: 'kubectl inplace next demo -n garden-dev',
@@ -54,7 +54,7 @@ export const commands: readonly Command[] = [
   {
     name: 'status',
     positionals: '[POOL]',
-    summary: 'where pools and their nodes stand, and what they wait for',
+    summary: 'show the progress of pools and what each node is waiting for',
     flags: [...pools, 'watch'],
     example: 'kubectl inplace status -n shoot--dev--demo --watch',
     load: () => import('./commands/status.js'),
@@ -62,15 +62,26 @@ export const commands: readonly Command[] = [
   {
     name: 'explain',
     positionals: 'NODE|POOL',
-    summary: 'why a node or a pool is where it is, and what could happen next',
+    summary: 'explain the state of a node or pool, and what to do about it',
     flags: pools,
     example: 'kubectl inplace explain worker-1 -n shoot--dev--demo',
     load: () => import('./commands/explain.js'),
   },
   {
+    name: 'drain-check',
+    positionals: '[POOL|NODE]',
+    summary: 'list the pods that a drain would disrupt or wait for',
+    about:
+      'Finds bare pods, single replicas, do-not-disturb annotations, blocking disruption budgets, finalizers, long grace periods, local data, and features that no other node declares. During a rollout, only nodes that still need the update are checked. Changes nothing.',
+    flags: [...pools, 'kubernetes-version', 'fail-on'],
+    example: 'kubectl inplace drain-check workers',
+    exitCodes: { 1: 'a pod blocks the drain, or has the effect given with --fail-on' },
+    load: () => import('./commands/drain-check.js'),
+  },
+  {
     name: 'plan',
     positionals: '[POOL]',
-    summary: 'what the controller would decide now; nothing is written',
+    summary: 'show what the controller would do next, without changing anything',
     flags: pools,
     example: 'kubectl inplace plan -n shoot--dev--demo -o wide',
     load: () => import('./commands/plan.js'),
@@ -78,8 +89,8 @@ export const commands: readonly Command[] = [
   {
     name: 'simulate',
     positionals: '[POOL]',
-    summary: 'how a rollout would go: which nodes together, and when',
-    about: 'Runs the decider of the controller to the end, with agents that succeed and pods that leave when asked. Nothing is written.',
+    summary: 'forecast a rollout: which nodes are updated together, and when',
+    about: 'Assumes that every update succeeds and that pods leave when they are evicted. Changes nothing.',
     flags: [...pools, 'minutes-per-node'],
     example: 'kubectl inplace simulate -f objects.yaml --minutes-per-node 15',
     load: () => import('./commands/simulate.js'),
@@ -87,8 +98,9 @@ export const commands: readonly Command[] = [
   {
     name: 'select',
     positionals: 'NODE…',
-    summary: 'have nodes of manual pools updated',
-    about: 'Labels candidates as selected; the controller drains them and the agent updates them. Nodes selected before stay unchanged.',
+    summary: 'start the update of nodes in a manual pool',
+    about:
+      'Labels candidates as selected. All selected nodes are drained and updated at the same time. Nodes that are already selected stay unchanged.',
     flags: [...cluster, 'all', 'pool', 'yes', 'dry-run', 'exit-code'],
     example: 'kubectl inplace select worker-1 worker-2 -n shoot--dev--demo',
     exitCodes: { 3: 'nothing was changed (with --exit-code)' },
@@ -97,8 +109,8 @@ export const commands: readonly Command[] = [
   {
     name: 'retry',
     positionals: 'NODE…',
-    summary: 'have failed nodes updated again',
-    about: 'The node is drained again before another run, towards the template that is wanted now.',
+    summary: 'retry the update of failed nodes',
+    about: 'Drains the node again, then updates it to the current configuration of its pool.',
     flags: [...cluster, 'yes', 'dry-run'],
     example: 'kubectl inplace retry worker-1 -n shoot--dev--demo',
     load: () => import('./commands/retry.js'),
@@ -106,7 +118,7 @@ export const commands: readonly Command[] = [
   {
     name: 'pause',
     positionals: 'POOL…',
-    summary: 'begin nothing new in pools; what has begun finishes',
+    summary: 'stop starting new updates in a pool; running updates finish',
     flags: [...cluster, 'dry-run', 'exit-code'],
     example: 'kubectl inplace pause workers -n shoot--dev--demo',
     exitCodes: { 3: 'nothing was changed (with --exit-code)' },
@@ -115,7 +127,7 @@ export const commands: readonly Command[] = [
   {
     name: 'resume',
     positionals: 'POOL…',
-    summary: 'let paused pools go on',
+    summary: 'resume a paused pool',
     flags: [...cluster, 'dry-run', 'exit-code'],
     example: 'kubectl inplace resume workers -n shoot--dev--demo',
     exitCodes: { 3: 'nothing was changed (with --exit-code)' },
@@ -123,24 +135,25 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'features',
-    summary: 'what nodes declare, where a pod can run, what other kubelets would do to pods',
-    about: 'With --pod: the nodes a pod can run on, and what the others lack. With --kubelet-version: which pods an update would hurt.',
+    summary: 'show the features that nodes declare, and where a pod can run',
+    about:
+      'With --pod, lists the nodes that can run the pod and what the others lack. With --kubelet-version, lists the pods that a kubelet update would affect.',
     flags: [...nodes, 'pod', 'kubelet-version', 'kubernetes-version'],
     example: 'kubectl inplace features --pod pod.yaml',
-    exitCodes: { 1: 'the pod can run nowhere, or the update would strand pods' },
+    exitCodes: { 1: 'no node can run the pod, or the update would strand pods' },
     load: () => import('./commands/features.js'),
   },
   {
     name: 'lint',
-    summary: 'marks on nodes that nobody writes on purpose',
+    summary: 'find stale or contradictory update labels and annotations on nodes',
     flags: nodes,
     example: 'kubectl inplace lint',
-    exitCodes: { 1: 'something is odd' },
+    exitCodes: { 1: 'problems were found' },
     load: () => import('./commands/lint.js'),
   },
   {
     name: 'diagram',
-    summary: 'the life of a node as a diagram',
+    summary: 'print the phases of a node update as a diagram',
     flags: ['format'],
     example: 'kubectl inplace diagram --format svg > node.svg',
     load: () => import('./commands/diagram.js'),
@@ -148,8 +161,8 @@ export const commands: readonly Command[] = [
   {
     name: 'completion',
     positionals: 'bash|zsh|fish|kubectl',
-    summary: 'a script that completes commands and flags',
-    about: 'For kubectl: the program kubectl_complete-inplace, which completes kubectl inplace.',
+    summary: 'print a shell completion script',
+    about: 'To complete "kubectl inplace", save the script for kubectl as an executable named kubectl_complete-inplace on your PATH.',
     flags: [],
     example: 'eval "$(kubectl-inplace completion bash)"',
     load: () => import('./commands/completion.js'),
@@ -157,7 +170,7 @@ export const commands: readonly Command[] = [
   {
     name: 'help',
     positionals: '[COMMAND]',
-    summary: 'help for a command, or all of it as Markdown',
+    summary: 'show help for a command',
     flags: ['markdown'],
     example: 'kubectl inplace help select',
     load: () => import('./commands/help.js'),
@@ -170,7 +183,7 @@ export function commandNamed(name: string): Command {
   if (command !== undefined) return command;
   throw new Problem('USAGE', {
     where: 'kubectl inplace',
-    detail: `there is no command ${JSON.stringify(name)}`,
+    detail: `unknown command ${JSON.stringify(name)}`,
     help: `commands: ${commands.map((row) => row.name).join(', ')}`,
   });
 }

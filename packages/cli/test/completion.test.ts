@@ -23,8 +23,8 @@ describe('completion', () => {
   it('answers kubectl, which asks by the words typed so far', async () => {
     expect((await runCommand(['completion', 'kubectl'])).stdout).toContain('exec kubectl-inplace __complete "$@"\n');
     const complete = async (...words: readonly string[]) => (await runCommand(['__complete', ...words])).stdout;
-    expect(await complete('re')).toBe(lines('retry\thave failed nodes updated again', 'resume\tlet paused pools go on', ':4'));
-    expect(await complete('retry', '--dry')).toBe(lines('--dry-run\tclient: only tell; server: ask without storing; default none', ':4'));
+    expect(await complete('re')).toBe(lines('retry\tretry the update of failed nodes', 'resume\tresume a paused pool', ':4'));
+    expect(await complete('retry', '--dry')).toBe(lines('--dry-run\tprint changes (client), or submit them without saving (server)', ':4'));
     expect(await complete('validate', '')).toBe(lines(':0'));
     expect((await complete()).split('\n')).toHaveLength(commands.length + 2);
   });

@@ -88,9 +88,9 @@ describe("§10.2 kubectl's flags", () => {
     expect(await seen(['--kubeconfig', '@here', '--request-timeout', limit])).toEqual(['node/here-1']);
   });
 
-  it.each(['-1s', '-1', 'soon', ''])('--request-timeout=%s is no duration', async (limit) => {
+  it.each(['-1s', '-1', 'soon', ''])('--request-timeout=%s is not a valid duration', async (limit) => {
     const { code, stderr } = await runCommand(['lint', '--kubeconfig', join(folder, 'here'), `--request-timeout=${limit}`]);
-    expect([code, stderr.split('\n')[0]]).toEqual([1, `error: ${JSON.stringify(limit)} is no duration (USAGE)`]);
+    expect([code, stderr.split('\n')[0]]).toEqual([1, `error: ${JSON.stringify(limit)} is not a valid duration (USAGE)`]);
   });
 
   it.each([

@@ -1,5 +1,6 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
+import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { describe, expect, it } from '@jest/globals';
 import { commands } from '../src/commands.js';
 import { kubeconfig } from './kubeconfig.js';
@@ -9,7 +10,7 @@ describe('the program', () => {
   it('tells what it offers', async () => {
     const { code, stdout, stderr } = await runCommand([]);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
-    expect(stdout).toContain("  impact      what changing a Shoot does to each pool's nodes\n");
+    expect(stdout).toMatch(/^ {2}impact +show what a Shoot change does to the nodes of each pool$/m);
     expect((await runCommand(['--help'])).stdout).toBe(stdout);
     expect((await runCommand(['help'])).stdout).toBe(stdout);
   });
@@ -27,8 +28,8 @@ describe('the program', () => {
   });
 
   it.each([
-    [['frobnicate'], 'there is no command "frobnicate"', 'kubectl inplace'],
-    [['help', 'frobnicate'], 'there is no command "frobnicate"', 'kubectl inplace'],
+    [['frobnicate'], 'unknown command "frobnicate"', 'kubectl inplace'],
+    [['help', 'frobnicate'], 'unknown command "frobnicate"', 'kubectl inplace'],
     [['status', '--frobnicate'], "unknown option '--frobnicate'", 'kubectl inplace status'],
     [['status', '--namespace'], "option '-n, --namespace <value>' argument missing", 'kubectl inplace status'],
     [['diagram', 'extra'], "unexpected argument 'extra'", 'kubectl inplace diagram'],
@@ -41,13 +42,19 @@ describe('the program', () => {
 
   it('says when no cluster answers', async () => {
     const folder = await mkdtemp(`${tmpdir()}/cli-`);
-    await writeFile(`${folder}/config`, kubeconfig('http://127.0.0.1:1'));
+    const stopped = await startTestCluster();
+    await writeFile(`${folder}/config`, kubeconfig(stopped.url));
+    await stopped.stop();
     expect(await runCommand(['lint', '--kubeconfig', `${folder}/config`])).toMatchObject({ code: 1, stdout: '' });
     const { stderr } = await runCommand(['lint'], { env: { KUBECONFIG: `${folder}/config` } });
-    expect(stderr).toMatch(/\(ClientNetwork\)\n {2}where: API server\n {2}help: is the server of the kubeconfig reachable from here\?\n$/);
+    expect(stderr).toMatch(/\(ClientNetwork\)\n {2}where: API server\n {2}help: check that the server in the kubeconfig is reachable\n$/);
     expect((await runCommand(['lint', '--kubeconfig', `${folder}/none`])).stderr).toMatch(/\(ClientConfiguration\)/);
     expect((await runCommand(['lint', '--kubeconfig', `${folder}/config`, '--request-timeout', 'soon'])).stderr).toBe(
-      lines('error: "soon" is no duration (USAGE)', '  where: kubectl inplace lint --request-timeout', '  help: for example 10s or 1m'),
+      lines(
+        'error: "soon" is not a valid duration (USAGE)',
+        '  where: kubectl inplace lint --request-timeout',
+        '  help: for example 10s or 1m',
+      ),
     );
     await rm(folder, { recursive: true });
   });

@@ -70,7 +70,7 @@ function requestTimeout({ flags, command }: Call): number | undefined {
   if (parsed.ok && parsed.value >= 0) return parsed.value === 0 ? Infinity : parsed.value;
   throw new Problem('USAGE', {
     where: `kubectl inplace ${command} --request-timeout`,
-    detail: `${JSON.stringify(text)} is no duration`,
+    detail: `${JSON.stringify(text)} is not a valid duration`,
     help: 'for example 10s or 1m',
   });
 }

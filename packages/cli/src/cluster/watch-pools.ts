@@ -34,7 +34,7 @@ async function watch({ signal, stderr }: Call, cluster: Cluster, show: (pools: r
   let hasSynced = false;
   const onFailure = (error: unknown): void => {
     // Before the first picture a failure is an answer; later it is an interruption that passes.
-    if (hasSynced) tell(stderr, `note: the watch was interrupted and is taken up again: ${error instanceof Error ? error.message : ''}`);
+    if (hasSynced) tell(stderr, `note: the watch was interrupted, reconnecting: ${error instanceof Error ? error.message : ''}`);
     else fail(error);
   };
   const inControl = { namespace, onFailure };

@@ -7,6 +7,10 @@ import { Problem } from '../problem/problem.js';
 export async function execute({ positionals, stdout }: Call): Promise<void> {
   const shell = shells.find((name) => name === positionals[0]);
   if (shell === undefined)
-    throw new Problem('USAGE', { where: 'kubectl inplace completion', detail: 'no shell is named', help: `one of ${shells.join(', ')}` });
+    throw new Problem('USAGE', {
+      where: 'kubectl inplace completion',
+      detail: 'missing or unsupported shell',
+      help: `one of ${shells.join(', ')}`,
+    });
   stdout.write(completionScript(shell, commands));
 }

@@ -11,7 +11,7 @@ export async function execute({ flags, stdout }: Call): Promise<void> {
   else
     throw new Problem('USAGE', {
       where: 'kubectl inplace diagram --format',
-      detail: `${JSON.stringify(format)} is no language of diagrams`,
+      detail: `${JSON.stringify(format)} is not a diagram format`,
       help: 'mermaid, dot or svg',
     });
 }

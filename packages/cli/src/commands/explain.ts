@@ -45,7 +45,7 @@ export async function execute(call: Call): Promise<void> {
   }
   throw new Problem('NODE_UNKNOWN', {
     where: subject,
-    detail: 'neither a pool nor a node of this name is updated in place here',
+    detail: 'no in-place pool or node has this name',
     help: knownPools(pools),
   });
 }
@@ -55,7 +55,7 @@ function subjectOf({ positionals }: Call): string {
   if (subject !== undefined && second === undefined) return subject.replace(/^(nodes?|pools?)\//, '');
   throw new Problem('USAGE', {
     where: 'kubectl inplace explain',
-    detail: 'one node or pool is to be named',
+    detail: 'specify exactly one node or pool',
     help: 'for example kubectl inplace explain worker-1',
   });
 }

@@ -14,8 +14,8 @@ export async function execute(call: Call): Promise<number> {
   if (pod !== undefined && kubeletVersion !== undefined) {
     throw new Problem('USAGE', {
       where: 'kubectl inplace features',
-      detail: '--pod and --kubelet-version ask two questions',
-      help: 'give one of both',
+      detail: '--pod and --kubelet-version cannot be used together',
+      help: 'use one or the other',
     });
   }
   if (pod !== undefined) return whereItRuns(call, pod);

@@ -21,7 +21,7 @@ export async function execute(call: Call): Promise<void> {
   formatOf(call);
   const { shoot, cloudProfile } = await readObjects(call);
   if (!shoot.spec.maintenance?.timeWindow)
-    tell(call.stderr, 'note: the Shoot names no maintenance window, so Gardener picks an hour of the day');
+    tell(call.stderr, 'note: the Shoot has no maintenance window, so Gardener picks an hour of the day');
   const versions = nextMaintenance({ shoot, cloudProfile, now: nowOf(call) });
   const assumed = assumedVersions(
     shoot,
@@ -32,12 +32,16 @@ export async function execute(call: Call): Promise<void> {
 }
 
 const usage = (detail: string): Problem =>
-  new Problem('USAGE', { where: 'kubectl inplace next', detail, help: 'name a Shoot of the garden, or use -f FILE --cloudprofile FILE' });
+  new Problem('USAGE', {
+    where: 'kubectl inplace next',
+    detail,
+    help: 'specify a Shoot in the garden cluster, or use -f FILE --cloudprofile FILE',
+  });
 
 async function readObjects(call: Call): Promise<Objects> {
   const [name] = call.positionals;
   if (call.flags.filename !== undefined) return fromFiles(call, call.flags.filename, name);
-  if (name === undefined) throw usage('no Shoot is named');
+  if (name === undefined) throw usage('no Shoot specified');
   // The name of a Shoot has no dot and no slash.
   if (name === '-' || /[./\\]/.test(name)) return fromFiles(call, [name], undefined);
   const { shootFromGarden, profileFromGarden } = await import('../shoots/garden.js');
@@ -56,7 +60,7 @@ async function fromFiles(call: Call, paths: readonly string[], name: string | un
 const reasons: Readonly<Record<MaintenanceUpdate['reason'], string>> = {
   autoUpdate: 'automatic update',
   expired: 'forced: expired by then',
-  notOffered: 'forced: not offered for it',
+  notOffered: 'forced: no longer offered',
 };
 
 const when = ({ begin, end }: MaintenanceUpdate['window']): string => {
@@ -83,6 +87,6 @@ function blocksOf(versions: readonly MaintainedVersion[]): readonly Block[] {
     ...section('Maintenance will fail for these versions. Ask for a successor in the CloudProfile, or move the pool yourself:', [
       ...new Set(stuck),
     ]),
-    ...section('The server will refuse these updates until the cause is gone:', [...new Set(refused)]),
+    ...section('The server will refuse these updates until the cause is fixed:', [...new Set(refused)]),
   ];
 }

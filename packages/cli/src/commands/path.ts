@@ -26,13 +26,13 @@ function versionsOf(call: Call, flag: 'from' | 'to'): PoolVersions {
   if (kubernetes !== undefined && name !== undefined && version !== undefined) return { kubernetes, image: { name, version } };
   throw new Problem('USAGE', {
     where: `kubectl inplace path --${flag}`,
-    detail: `${JSON.stringify(text)} names no versions`,
+    detail: `${JSON.stringify(text)} is not a valid pair of versions`,
     help: 'write KUBERNETES,IMAGE:VERSION, for example 1.31.1,gardenlinux:1592.1.0',
   });
 }
 
 function blocksOf({ possible, steps, reasons }: UpdatePath): readonly Block[] {
-  if (steps.length === 0) return [['nothing is to be updated']];
+  if (steps.length === 0) return [['Already at the target versions.']];
   const rows = steps.map(({ kubernetes, image, changes, rulesBroken, expired = [] }, index) => [
     index + 1,
     expired.includes('kubernetes') ? `${kubernetes} (expired)` : kubernetes,
@@ -43,5 +43,5 @@ function blocksOf({ possible, steps, reasons }: UpdatePath): readonly Block[] {
   const chain = table(['STEP', 'KUBERNETES', 'IMAGE', 'CHANGES', 'ALLOWED'], rows);
   if (possible) return [chain];
   const broken = reasons.map(({ step, rule, detail }) => `  step ${step + 1}: ${detail} (${rule})`);
-  return [chain, ['There is no allowed way. This one breaks the fewest rules:', ...broken]];
+  return [chain, ['There is no allowed upgrade path. This one breaks the fewest rules:', ...broken]];
 }

@@ -15,7 +15,7 @@ export async function execute(call: Call): Promise<number> {
   if (names.length === 0)
     throw new Problem('USAGE', {
       where: `kubectl inplace ${call.command}`,
-      detail: 'no pool is named',
+      detail: 'no pool specified',
       help: `see kubectl inplace ${call.command} --help`,
     });
   return withCluster(call, async (cluster) => {

@@ -36,10 +36,10 @@ export async function execute(call: Call): Promise<void> {
 }
 
 const notes: Readonly<Record<Leader, (pool: string) => string>> = {
-  'gardener-inplace-controller': (pool) => `note: pool ${pool} is led by gardener-inplace-controller, which carries this out`,
+  'gardener-inplace-controller': (pool) => `note: pool ${pool} is led by gardener-inplace-controller, which applies this plan`,
   'machine-controller-manager': (pool) =>
-    `note: pool ${pool} is led by machine-controller-manager, so nothing is decided here; kubectl inplace explain ${pool} tells what it does`,
-  nobody: (pool) => `note: pool ${pool} is led by nobody: nothing is carried out before a controller runs`,
+    `note: pool ${pool} is led by machine-controller-manager, so there is no plan to show; see kubectl inplace explain ${pool}`,
+  nobody: (pool) => `note: pool ${pool} has no running controller, so this plan is not applied`,
 };
 
 function blockOf(plans: readonly PoolPlan[], isWide: boolean): Block {
@@ -52,7 +52,7 @@ function blockOf(plans: readonly PoolPlan[], isWide: boolean): Block {
       why,
     ]),
   );
-  return rows.length === 0 ? ['nothing is to be done now'] : table(['POOL', 'DECISION', 'OBJECT', 'WRITES', 'WHY'], rows);
+  return rows.length === 0 ? ['Nothing to do right now.'] : table(['POOL', 'DECISION', 'OBJECT', 'WRITES', 'WHY'], rows);
 }
 
 const writeText = ({ verb, resource, object }: Write): string => `${verb} ${resource.plural}/${object.name}`;

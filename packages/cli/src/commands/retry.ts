@@ -18,7 +18,7 @@ export async function execute(call: Call): Promise<void> {
     const pools = await readPools(cluster);
     const patches = names.map((name) => retryPatch(pools, name, nowOf(call)));
     if (dryRun !== 'client') await requireNodeRights(cluster, patches);
-    if (dryRun === 'none') await confirm(call, `drain and update again ${names.join(', ')}`);
+    if (dryRun === 'none') await confirm(call, `drain and retry ${names.join(', ')}`);
     for (const name of names) {
       if (dryRun !== 'client')
         await writeNode(cluster, pools, name, (current) => retryPatch(current, name, nowOf(call)), dryRun === 'server');

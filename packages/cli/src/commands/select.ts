@@ -43,8 +43,8 @@ function namesOf(call: Call, pools: readonly NamedPool[]): readonly string[] {
   if (call.positionals.length === 0) return selectableNodes(pools);
   throw new Problem('USAGE', {
     where: 'kubectl inplace select',
-    detail: 'nodes are named although --all is given',
-    help: 'give one of both',
+    detail: 'node names cannot be combined with --all',
+    help: 'use one or the other',
   });
 }
 

@@ -16,7 +16,7 @@ export async function execute(call: Call): Promise<void> {
   if (call.flags.filename !== undefined) {
     throw new Problem('USAGE', {
       where: 'kubectl inplace status --watch',
-      detail: 'files do not change under a watch',
+      detail: '--watch cannot be used with files',
       help: 'leave out -f or --watch',
     });
   }

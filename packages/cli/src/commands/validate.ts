@@ -66,7 +66,7 @@ function earlierForm(call: Call, before: readonly FileObject[], { value, where }
     throw new Problem('SEVERAL_OBJECTS', {
       where: where(),
       detail: `no single old object matches ${nameOf(value)}`,
-      help: 'name its namespace with -n',
+      help: 'specify its namespace with -n',
     });
   }
   if (old === undefined && before.some((each) => each.value['kind'] === kind)) {
@@ -80,7 +80,7 @@ function earlierForm(call: Call, before: readonly FileObject[], { value, where }
 function filesOf({ flags, positionals }: Call): readonly string[] {
   const files = [...(flags.filename ?? []), ...positionals];
   if (files.length > 0) return files;
-  throw new Problem('USAGE', { where: 'kubectl inplace validate', detail: 'no file is named', help: 'name one with -f, or - for stdin' });
+  throw new Problem('USAGE', { where: 'kubectl inplace validate', detail: 'no file specified', help: 'pass -f FILE, or -f - for stdin' });
 }
 
 const linesOf = ({ object, errors, checked }: Line): readonly string[] => {

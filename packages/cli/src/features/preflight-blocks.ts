@@ -4,24 +4,25 @@ import { type Block, table } from '../output/block.js';
 /** What a change of kubelets does to pods, for people. */
 export function preflightBlocks({ changes, refused, ignored, stranded, order, blocked, unreadable }: Preflight): readonly Block[] {
   const consequences = [
-    pods('refused when their kubelet restarts', refused),
-    pods('run on with the feature silently missing', ignored),
-    pods('left without a node', stranded),
+    pods('Pods rejected when their kubelet restarts', refused),
+    pods('Pods that keep running without the feature', ignored),
+    pods('Pods that no node could run', stranded),
     blocked.map(
-      ({ node, features, pods: victims }) => `not ${node}: ${features.join(', ')} would be missing for ${victims.length} pods there`,
+      ({ node, features, pods: victims }) =>
+        `Do not update ${node}: ${features.join(', ')} would be missing for ${victims.length} of its pods`,
     ),
-    unreadable.map(({ namespace, name, detail }) => `not judged: pod ${namespace}/${name}: ${detail}`),
+    unreadable.map(({ namespace, name, detail }) => `Not checked: pod ${namespace}/${name}: ${detail}`),
   ].filter(({ length }) => length > 0);
   // A newer kubelet may refuse what an older one passed over, though both declare the same.
   if (changes.length === 0 && consequences.length === 0) return [nothingDeclared];
   return [
     changes.length === 0 ? nothingDeclared : table(['COUNT', 'GAINS', 'LOSES', 'NODES'], alike(changes)),
     ...consequences,
-    ...(order.length === 0 ? [] : [[`order that strands no pod: ${order.join(', ')}`]]),
+    ...(order.length === 0 ? [] : [[`Safe update order: ${order.join(', ')}`]]),
   ];
 }
 
-const nothingDeclared = ['no node would change what it declares'];
+const nothingDeclared = ['No declared features would change.'];
 
 /** Nodes that gain and lose the same share a row. */
 function alike(changes: Preflight['changes']): readonly (readonly (string | number)[])[] {

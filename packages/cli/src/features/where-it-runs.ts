@@ -16,7 +16,7 @@ export async function whereItRuns(call: Call, file: string): Promise<number> {
     throw new Problem(required.error.code, {
       where: file,
       detail: required.error.detail,
-      help: 'name the version of the scheduler with --kubernetes-version',
+      help: 'set the version of the scheduler with --kubernetes-version',
     });
   }
   const index = createNodeFeatureIndex(nodes);

@@ -102,5 +102,5 @@ const notYaml = (where: string, message: string): Problem =>
   new Problem('NOT_YAML', {
     where,
     detail: (message.split('\n')[0] ?? '').replace(/ at line \d+, column \d+:?$/, ''),
-    help: 'correct the YAML there',
+    help: 'fix the YAML syntax',
   });

@@ -65,11 +65,11 @@ export function kindError(object: Plain): FieldError | undefined {
 export function ofKind(objects: readonly FileObject[], ...kinds: readonly StructureKind[]): readonly [FileObject, ...FileObject[]] {
   const [first, ...others] = objects.filter(({ value }) => kinds.some((kind) => kind === value['kind']));
   if (first !== undefined) return [first, ...others];
-  const found = objects.map(({ value: { kind } }) => (typeof kind === 'string' ? `a ${kind}` : 'an object without kind'));
+  const found = objects.map(({ value: { kind } }) => (typeof kind === 'string' ? `a ${kind}` : 'an object without a kind'));
   throw new Problem('WRONG_KIND', {
     where: objects[0]?.where('kind') ?? 'files',
-    detail: `there is ${[...new Set(found)].slice(0, 5).join(' and ')}, not a ${kinds[0]}`,
-    help: `give a ${kinds[0]}`,
+    detail: `found ${[...new Set(found)].slice(0, 5).join(' and ')}, not a ${kinds[0]}`,
+    help: `pass a ${kinds[0]}`,
   });
 }
 
@@ -77,7 +77,7 @@ export const structureProblem = ({ where }: FileObject, { field, detail }: Field
   new Problem('STRUCTURE', {
     where: `${where(field)} ${field}`,
     detail,
-    help: 'see kubectl inplace validate for everything that is wrong',
+    help: 'run kubectl inplace validate to list all errors',
   });
 
 /**

@@ -34,8 +34,8 @@ export async function readObjects(source: Source, path: string): Promise<readonl
   if (first !== undefined) return [first, ...others];
   throw new Problem('NO_OBJECT', {
     where: path === '-' ? 'stdin' : path,
-    detail: 'the file holds no object',
-    help: `give a YAML or JSON file with Kubernetes objects${path === '-' ? '; stdin can be read only once' : ''}`,
+    detail: 'the file contains no objects',
+    help: `pass a YAML or JSON file with Kubernetes objects${path === '-' ? '; stdin can be read only once' : ''}`,
   });
 }
 
@@ -53,8 +53,8 @@ export async function readObject(source: Source, path: string): Promise<FileObje
   if (second === undefined) return object;
   throw new Problem('SEVERAL_OBJECTS', {
     where: second.where(),
-    detail: 'the file holds more than one object',
-    help: 'give a file with one object',
+    detail: 'the file contains more than one object',
+    help: 'pass a file with a single object',
   });
 }
 
@@ -63,7 +63,7 @@ function opened(value: unknown, at: string, places: Places): readonly FileObject
   if (!isRecord(value)) {
     throw new Problem('NOT_AN_OBJECT', {
       where: placeOf(places, at),
-      detail: `there is ${Array.isArray(value) ? 'a list' : `a ${typeof value}`} where an object should be`,
+      detail: `found ${Array.isArray(value) ? 'a list' : `a ${typeof value}`} where an object should be`,
       help: 'a Kubernetes object has apiVersion, kind, metadata and spec',
     });
   }

@@ -23,16 +23,16 @@ export async function readPod(call: Pick<Call, 'stdin'>, path: string): Promise<
   if (second !== undefined) {
     throw new Problem('SEVERAL_OBJECTS', {
       where: second.where(),
-      detail: 'the file holds more than one workload',
-      help: 'give a file with one',
+      detail: 'the file contains more than one workload',
+      help: 'pass a file with a single workload',
     });
   }
   const at = podIn(value);
   if (at === undefined)
     throw new Problem('NO_POD', {
       where: where(),
-      detail: 'there is neither a Pod nor a pod template',
-      help: 'give a Pod, a Deployment or the like',
+      detail: 'found neither a Pod nor a pod template',
+      help: 'pass a Pod or a workload such as a Deployment',
     });
   const pod = inside(value, at);
   const [error] = checkStructure('Pod', { apiVersion: 'v1', kind: 'Pod', ...(pod as object) }, { unknownFields: 'ignore' });

@@ -32,7 +32,7 @@ const bytesOf = (path: string): Promise<Uint8Array> =>
     throw new Problem('FILE_UNREADABLE', {
       where: path,
       detail: `the file cannot be read (${error.code ?? 'unknown'})`,
-      help: 'name a readable file, or - for stdin',
+      help: 'pass a readable file, or - for stdin',
     });
   });
 
@@ -43,8 +43,8 @@ async function manifestsIn(folder: string): Promise<readonly string[]> {
   if (names.length > 0) return names.sort().map((name) => join(folder, name));
   throw new Problem('NO_OBJECT', {
     where: folder,
-    detail: 'the folder holds no file that ends in .yaml, .yml or .json',
-    help: 'name another folder, or a file; folders inside a folder are not read',
+    detail: 'the folder contains no file that ends in .yaml, .yml or .json',
+    help: 'pass another folder or a file; subfolders are not read',
   });
 }
 

@@ -5,13 +5,13 @@ import { flagRow, flagText } from '../command-line/flags.js';
 export function overview(commands: readonly Command[]): string {
   const width = Math.max(...commands.map(({ name }) => name.length));
   return [
-    'kubectl inplace: see, explain and steer in-place updates of nodes',
+    'kubectl inplace: check, follow and control in-place node updates',
     '',
     'usage: kubectl inplace COMMAND [ARGUMENTS] [FLAGS]',
     '',
     ...commands.map(({ name, summary }) => `  ${name.padEnd(width)}  ${summary}`),
     '',
-    'kubectl inplace COMMAND --help tells more. Exit codes: 0 done, 1 error, 130 interrupted.',
+    'Run kubectl inplace COMMAND --help for details. Exit codes: 0 success, 1 error, 130 interrupted.',
     '',
   ].join('\n');
 }
@@ -25,8 +25,8 @@ export function commandHelp(command: Command): string {
   const names = [...command.flags, 'help' as const];
   const width = Math.max(...names.map((name) => flagText(name).length));
   return [
-    `${summary}`,
-    ...(about === undefined ? [] : ['', about]),
+    sentence(summary),
+    ...(about === undefined ? [] : ['', ...wrap(about, 100)]),
     '',
     `usage: ${usageLine(command)}`,
     '',
@@ -37,4 +37,17 @@ export function commandHelp(command: Command): string {
     ...(exitCodes === undefined ? [] : ['', ...Object.entries(exitCodes).map(([code, meaning]) => `exit code ${code}: ${meaning}`)]),
     '',
   ].join('\n');
+}
+
+export const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+
+/** Breaks text into lines, preferably of at most `width` characters, at the separator. */
+export function wrap(text: string, width: number, separator: string | RegExp = ' '): readonly string[] {
+  const lines: string[] = [];
+  for (const word of text.split(separator)) {
+    const last = lines.at(-1);
+    if (last !== undefined && last.length + word.length < width) lines[lines.length - 1] = `${last} ${word}`;
+    else lines.push(word);
+  }
+  return lines;
 }

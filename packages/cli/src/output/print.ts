@@ -30,7 +30,7 @@ export function formatOf({ flags, command }: Pick<Call, 'flags' | 'command'>): F
   if (format !== undefined) return format;
   throw new Problem('USAGE', {
     where: `kubectl inplace ${command} -o`,
-    detail: `${JSON.stringify(output)} is no output format`,
+    detail: `${JSON.stringify(output)} is not an output format`,
     help: `one of ${formats.join(', ')}`,
   });
 }
@@ -51,7 +51,7 @@ const titleOf = ({ command, positionals }: Call): string => ['kubectl inplace', 
 function noNames({ command }: Call): never {
   throw new Problem('USAGE', {
     where: `kubectl inplace ${command} -o name`,
-    detail: 'the answer names no objects',
+    detail: 'this command does not support -o name',
     help: 'use table, json or yaml',
   });
 }

@@ -23,7 +23,7 @@ export function findPlace(pools: readonly NamedPool[], node: string): Place {
   if (place !== undefined) return place;
   throw new Problem('NODE_UNKNOWN', {
     where: `node/${node}`,
-    detail: 'no pool that is updated in place has this node',
+    detail: 'the node is not in an in-place pool',
     help: knownPools(pools),
   });
 }

@@ -29,7 +29,7 @@ export function onlyPool<Pool extends { readonly name: string }>(pools: readonly
   if (found.length > 0) return found;
   throw new Problem('POOL_UNKNOWN', {
     where: `pool ${name}`,
-    detail: 'no pool of this name is updated in place here',
+    detail: 'no in-place pool has this name',
     help: knownPools(pools),
   });
 }
@@ -38,6 +38,6 @@ export function onlyPool<Pool extends { readonly name: string }>(pools: readonly
 export function knownPools(pools: readonly { readonly name: string }[]): string {
   const names = pools.map(({ name }) => name);
   return names.length === 0
-    ? 'there is no pool with strategy InPlaceUpdate; check the namespace (-n) and the context (--context)'
-    : `pools updated in place: ${someOf(names, 20)}`;
+    ? 'no in-place pools were found; check the namespace (-n) and the context (--context)'
+    : `available pools: ${someOf(names, 20)}`;
 }

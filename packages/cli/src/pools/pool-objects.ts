@@ -19,7 +19,7 @@ export async function poolsOf(call: Call): Promise<readonly NamedPool[]> {
   const pools = objects ? poolSnapshots(objects) : await (await cluster()).poolsFromCluster(call);
   const missing = objects && whatIsMissing(objects);
   if (missing !== undefined) tell(call.stderr, `note: ${missing}`);
-  else if (pools.length === 0) call.stderr.write('no pool is updated in place here\n');
+  else if (pools.length === 0) call.stderr.write('No in-place pools found.\n');
   return pools;
 }
 
@@ -30,7 +30,7 @@ export async function loadPools(call: Call): Promise<LoadedPools> {
   if (loaded.nodePools.length > 0) return loaded;
   const missing = filename && whatIsMissing(loaded.objects);
   if (missing !== undefined) tell(call.stderr, `note: ${missing}`);
-  else if (loaded.pools.length === 0) call.stderr.write('no pool is updated in place here\n');
+  else if (loaded.pools.length === 0) call.stderr.write('No in-place pools found.\n');
   return loaded;
 }
 
@@ -39,14 +39,14 @@ const whereMachinesAre = 'Add `kubectl get machinedeployments,machinesets,machin
 
 /** Gardener keeps machines and nodes in two clusters, so one dump never has both. */
 function whatIsMissing({ deployments, machineSets, machines, nodes }: PoolObjects): string | undefined {
-  if (deployments.length === 0) return `the files hold no MachineDeployment. ${whereMachinesAre}; for a Shoot, use impact or validate`;
-  if (machineSets.length === 0) return `the files hold no MachineSet. ${whereMachinesAre}`;
-  if (machines.length === 0) return `the files hold no Machine. ${whereMachinesAre}`;
+  if (deployments.length === 0) return `the files contain no MachineDeployment. ${whereMachinesAre}; for a Shoot, use impact or validate`;
+  if (machineSets.length === 0) return `the files contain no MachineSet. ${whereMachinesAre}`;
+  if (machines.length === 0) return `the files contain no Machine. ${whereMachinesAre}`;
   const present = new Set(nodes.map(({ metadata }) => metadata?.name));
   const absent = machines.flatMap(({ metadata }) => metadata?.labels?.[marks.machineNode] || []).filter((name) => !present.has(name));
   if (absent.length === 0) return undefined;
   const names = `${absent.slice(0, 5).join(', ')}${absent.length > 5 ? ` and ${absent.length - 5} more` : ''}`;
-  return `the files hold no Node for ${names}, so these machines count as away. ${whereNodesAre}`;
+  return `the files contain no Node for ${names}, so these machines count as away. ${whereNodesAre}`;
 }
 
 /** Nodes alone, and pods where asked for: the clusters that they are in may hold no machines. */
@@ -57,7 +57,7 @@ export async function nodesAndPods(
   const { filename } = call.flags;
   if (filename === undefined) return (await cluster()).nodesFromCluster(call, wantsPods);
   const { nodes, pods = [] } = await readPoolObjects(call, filename);
-  if (nodes.length === 0) tell(call.stderr, `note: the files hold no Node. ${whereNodesAre}`);
+  if (nodes.length === 0) tell(call.stderr, `note: the files contain no Node. ${whereNodesAre}`);
   return { nodes, pods };
 }
 

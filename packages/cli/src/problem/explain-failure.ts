@@ -15,12 +15,12 @@ const isLackOfRights = (error: unknown): error is Error & { readonly code: strin
   error instanceof Error && error.name === 'MissingAccessError' && 'help' in error;
 
 const helps: Readonly<Record<string, string>> = {
-  Unauthorized: 'log in again, or name another kubeconfig or context',
-  Conflict: 'something else changed the object meanwhile; look and repeat',
+  Unauthorized: 'log in again, or use another kubeconfig or context',
+  Conflict: 'the object changed in the meantime; check it and try again',
   NotFound: 'check the name, the namespace (-n) and the context (--context)',
   ClientTimeout: 'the server did not answer in time; see --request-timeout',
-  ClientNetwork: 'is the server of the kubeconfig reachable from here?',
-  ClientConfiguration: 'correct the kubeconfig, or name another with --kubeconfig',
+  ClientNetwork: 'check that the server in the kubeconfig is reachable',
+  ClientConfiguration: 'fix the kubeconfig, or pass another with --kubeconfig',
 };
 
 /** Any failure as a problem; what we did not foresee is told without a stack. */
@@ -31,19 +31,19 @@ export function explainFailure(error: unknown): Problem {
     return new Problem(error.reason, {
       where: 'API server',
       detail: error.message,
-      help: helps[error.reason] ?? (error.code === 403 ? forbiddenHelp(error.message) : 'see what the server says'),
+      help: helps[error.reason] ?? (error.code === 403 ? forbiddenHelp(error.message) : 'see the message from the server above'),
     });
   }
   return new Problem('UNEXPECTED', {
     where: 'kubectl inplace',
     detail: error instanceof Error ? (error.message.split('\n')[0] ?? '') : String(error),
-    help: 'this is a defect of the program; please report it with the command you gave',
+    help: 'this is a bug; please report it with the command you ran',
   });
 }
 
 /** The rule that would grant it, read from the server's sentence. */
 function forbiddenHelp(message: string): string {
   const [, verb, resource, group] = /cannot (\S+) resource "([^"]+)" in API group "([^"]*)"/.exec(message) ?? [];
-  if (verb === undefined) return 'ask for the right that the server names';
-  return `ask for the rule {apiGroups: ["${group}"], resources: ["${resource}"], verbs: ["${verb}"]}`;
+  if (verb === undefined) return 'ask your administrator for the permission named above';
+  return `ask for the RBAC rule {apiGroups: ["${group}"], resources: ["${resource}"], verbs: ["${verb}"]}`;
 }

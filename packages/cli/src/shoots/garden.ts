@@ -82,8 +82,8 @@ function withSpec<T extends { readonly spec?: unknown }>(answer: T): T {
   if (answer.spec) return answer;
   throw new Problem('STRUCTURE', {
     where: 'API server',
-    detail: 'the answer is not the object that was asked for',
-    help: 'check the server of the kubeconfig, and any proxy before it',
+    detail: 'the response is not the requested object',
+    help: 'check the server address in the kubeconfig, and any proxy in front of it',
   });
 }
 

@@ -71,7 +71,7 @@ export async function readProfiles(call: Call, beside: readonly FileObject[] = [
   };
   const missing = (detail: string, help: string): Problem => {
     const found = given.map(({ value }) => titleOf(identityOf(value))).join(', ');
-    return new Problem('PROFILE_UNKNOWN', { where: paths?.join(', ') ?? '', detail: `${detail}; the files hold ${found}`, help });
+    return new Problem('PROFILE_UNKNOWN', { where: paths?.join(', ') ?? '', detail: `${detail}; the files contain ${found}`, help });
   };
   const lookUp = (wanted: Identity): CloudProfile | undefined => {
     const found = findObject(all, wanted);
@@ -97,7 +97,7 @@ export async function readProfiles(call: Call, beside: readonly FileObject[] = [
       const found = name === undefined ? only : given.find(({ value }) => identityOf(value).name === name);
       if (found !== undefined) return resolve(found);
       const detail = name === undefined ? 'there are several profiles' : `there is no profile ${name}`;
-      throw missing(detail, `name one: kubectl inplace ${call.command} PROFILE`);
+      throw missing(detail, `choose one: kubectl inplace ${call.command} PROFILE`);
     },
   };
 }

@@ -25,8 +25,8 @@ export function chooseShoot({ command, flags }: Call, objects: readonly FileObje
   if (shoot !== undefined && second === undefined) return shoot;
   throw new Problem(shoot === undefined ? 'SHOOT_UNKNOWN' : 'SEVERAL_OBJECTS', {
     where: (second ?? shoots[0]).where(),
-    detail: `${shoot === undefined ? 'no Shoot has that name and namespace' : 'there are several Shoots'}; the files hold ${namesOf(shoots)}`,
-    help: `name one: kubectl inplace ${command} SHOOT -n NAMESPACE`,
+    detail: `${shoot === undefined ? 'no Shoot has that name and namespace' : 'there are several Shoots'}; the files contain ${namesOf(shoots)}`,
+    help: `choose one: kubectl inplace ${command} SHOOT -n NAMESPACE`,
   });
 }
 
@@ -42,8 +42,8 @@ export function earlierShoot({ flags }: Call, objects: readonly FileObject[], sh
   if (found !== undefined) return found;
   throw new Problem('SHOOT_UNKNOWN', {
     where: shoots[0].where(),
-    detail: `no single old Shoot matches ${namesOf([shoot])}; the file holds ${namesOf(shoots)}`,
-    help: 'give the stored Shoot with --old, or its namespace with -n',
+    detail: `no single old Shoot matches ${namesOf([shoot])}; the file contains ${namesOf(shoots)}`,
+    help: 'pass the stored Shoot with --old, or its namespace with -n',
   });
 }
 
@@ -69,5 +69,5 @@ export function assumedVersions(manifest: Shoot | undefined, completed: readonly
   const stated = versionsIn(manifest);
   const assumed = new Set(completed.filter((version, index) => version !== stated[index]));
   if (assumed.size === 0) return undefined;
-  return `assuming that the Shoot runs ${[...assumed].join(', ')} today, which its file leaves open; give the stored Shoot to be sure`;
+  return `assuming that the Shoot runs ${[...assumed].join(', ')} today, which its file does not specify; pass the stored Shoot to be sure`;
 }

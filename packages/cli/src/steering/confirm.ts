@@ -13,14 +13,14 @@ export async function confirm(call: Call, what: string): Promise<void> {
   if (call.stdin?.isTTY !== true) {
     throw new Problem('NOT_CONFIRMED', {
       where,
-      detail: `would ${what}, and nobody is here to ask`,
-      help: 'repeat with --yes, or look first with --dry-run=client',
+      detail: `would ${what}, but cannot ask for confirmation without a terminal`,
+      help: 'add --yes, or preview with --dry-run=client',
     });
   }
   call.stderr.write(`${harmless(what)}? [y/N] `);
   const answer = await Promise.race([firstChunk(call.stdin), interruption(call.signal)]);
   if (/^y(es)?$/i.test(answer.trim())) return;
-  throw new Problem('NOT_CONFIRMED', { where, detail: 'nothing was done', help: 'answer y to go on' });
+  throw new Problem('NOT_CONFIRMED', { where, detail: 'cancelled; nothing was changed', help: 'answer y to confirm' });
 }
 
 /** A terminal gives a line at a time. */

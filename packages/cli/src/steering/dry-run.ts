@@ -12,7 +12,7 @@ export function dryRunOf({ flags, command }: Call): DryRun {
   if (mode !== undefined) return mode;
   throw new Problem('USAGE', {
     where: `kubectl inplace ${command} --dry-run`,
-    detail: `${JSON.stringify(given)} is no dry run`,
+    detail: `${JSON.stringify(given)} is not a dry-run mode`,
     help: `one of ${modes.join(', ')}`,
   });
 }

@@ -6,7 +6,7 @@ export function nodeNames({ positionals, command }: Call): readonly string[] {
   if (positionals.length > 0) return [...new Set(positionals.map((name) => name.replace(/^nodes?\//, '')))];
   throw new Problem('USAGE', {
     where: `kubectl inplace ${command}`,
-    detail: 'no node is named',
+    detail: 'no node specified',
     help: `see kubectl inplace ${command} --help`,
   });
 }

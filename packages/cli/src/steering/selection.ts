@@ -12,7 +12,7 @@ export function selectionPatch(pools: readonly NamedPool[], name: string, now: s
   const place = findPlace(pools, name);
   const { node, phase, group } = place.member;
   if (group.isAuto)
-    throw refusal(place, 'NOT_MANUAL', 'the pool selects its nodes by itself', 'nothing is to be done; see kubectl inplace status');
+    throw refusal(place, 'NOT_MANUAL', 'the pool selects its nodes automatically', 'follow the rollout with kubectl inplace status');
   if (transitionFor(phase, 'user-selected', 'user') === undefined) return answerFor(place);
   return encodeEffects(node, ['add selected'], { vocabulary: 'shipped', now, owner: '' });
 }
@@ -31,19 +31,8 @@ function answerFor(place: Place): undefined {
   const name = place.member.node.metadata?.name ?? '';
   if (phase === 'Failed')
     throw refusal(place, 'FAILED', 'its update failed', `see kubectl inplace explain ${name}, then kubectl inplace retry ${name}`);
-  if (isUpdated)
-    throw refusal(
-      place,
-      'NO_CANDIDATE',
-      'the node runs the wanted template: there is nothing to update',
-      'select it when an update is pending',
-    );
-  throw refusal(
-    place,
-    'NO_CANDIDATE',
-    'the node is not a candidate yet',
-    'the controller makes it one within moments; see kubectl inplace status',
-  );
+  if (isUpdated) throw refusal(place, 'NO_CANDIDATE', 'the node is already up to date', 'select it when an update is pending');
+  throw refusal(place, 'NO_CANDIDATE', 'the node is not a candidate yet', 'try again in a moment; see kubectl inplace status');
 }
 
 const refusal = ({ pool, member }: Place, code: string, detail: string, help: string): Problem =>

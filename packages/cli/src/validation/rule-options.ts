@@ -30,4 +30,4 @@ export function vocabularyOf(call: Call): Vocabulary {
 }
 
 const usage = ({ command }: Call, flag: FlagName, text: string, help: string): Problem =>
-  new Problem('USAGE', { where: `kubectl inplace ${command} --${flag}`, detail: `${JSON.stringify(text)} is no value of it`, help });
+  new Problem('USAGE', { where: `kubectl inplace ${command} --${flag}`, detail: `${JSON.stringify(text)} is not a valid value`, help });

@@ -35,7 +35,7 @@ describe('a landscape where machines and nodes live apart', () => {
     expect((await inplace('status', '-o', 'name')).stdout).toBe('node/hand-1\n');
     expect((await inplace('select', 'hand-1', '--yes')).stdout).toBe('node/hand-1 selected\n');
     expect((await inplace('pause', 'hand')).stdout).toBe('machinedeployment/hand-z1 paused\n');
-    expect((await inplace('lint')).stdout).toBe('nothing is odd\n');
+    expect((await inplace('lint')).stdout).toBe('No problems found.\n');
   });
 
   it('is left without a connection', async () => {

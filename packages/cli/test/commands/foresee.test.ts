@@ -57,10 +57,8 @@ describe('explain', () => {
   });
 
   it('knows nothing of other nodes', async () => {
-    expect((await landscape.inplace('explain', 'elsewhere')).stderr).toContain(
-      'neither a pool nor a node of this name is updated in place here (NODE_UNKNOWN)',
-    );
-    expect((await landscape.inplace('explain')).stderr).toContain('one node or pool is to be named (USAGE)');
+    expect((await landscape.inplace('explain', 'elsewhere')).stderr).toContain('no in-place pool or node has this name (NODE_UNKNOWN)');
+    expect((await landscape.inplace('explain')).stderr).toContain('specify exactly one node or pool (USAGE)');
   });
 });
 

@@ -47,7 +47,7 @@ describe('where machine-controller-manager leads', () => {
 
   it('plan shows no decisions that nobody carries out', async () => {
     const { stdout, stderr } = await landscape.inplace('plan');
-    expect(stdout).toBe('nothing is to be done now\n');
+    expect(stdout).toBe('Nothing to do right now.\n');
     expect(stderr).toContain('pool workers is led by machine-controller-manager');
   });
 

@@ -39,7 +39,7 @@ describe('impact', () => {
 
   it('asks which of several Shoots is meant', async () => {
     const files = ['--old', [shoot(), other], '--new', [shoot(minor), other]];
-    expect((await withFiles('impact', ...files)).stderr).toContain('several Shoots; the files hold garden-dev/shop, garden-dev/blog');
+    expect((await withFiles('impact', ...files)).stderr).toContain('several Shoots; the files contain garden-dev/shop, garden-dev/blog');
     expect((await withFiles('impact', 'shop', ...files)).stdout).toContain('kubernetesMinor');
   });
 });
@@ -142,7 +142,7 @@ describe('files that hold only a part', () => {
     ['status', seed, 'no Node for rack-7'],
     ['lint', seed, 'no Node.'],
   ])('make %s name what is missing', async (command, objects, missing) => {
-    expect((await withFiles(command, '-f', objects)).stderr).toContain(`the files hold ${missing}`);
+    expect((await withFiles(command, '-f', objects)).stderr).toContain(`the files contain ${missing}`);
   });
 
   it('still show the names of the nodes', async () => {

@@ -68,7 +68,7 @@ describe('features', () => {
   it('finds the pod in a CronJob, and none in a Service', async () => {
     const cron = `kind: CronJob\nspec:\n  jobTemplate:\n    spec:\n      template: {spec: {containers: [${needy}]}}\n`;
     expect((await featuresFor(cron)).stdout).toContain('needs: RestartAllContainersOnContainerExits\n');
-    expect((await featuresFor('kind: Service\nspec: {}\n')).stderr).toContain('there is neither a Pod nor a pod template (NO_POD)');
+    expect((await featuresFor('kind: Service\nspec: {}\n')).stderr).toContain('found neither a Pod nor a pod template (NO_POD)');
   });
 
   it('tells what other kubelets would do to pods', async () => {
@@ -78,7 +78,7 @@ describe('features', () => {
     expect(stdout).toContain(
       'COUNT   GAINS    LOSES                                  NODES\n2       <none>   RestartAllContainersOnContainerExits   a,c\n',
     );
-    expect(stdout).toContain('left without a node:\n  web/p on a needs RestartAllContainersOnContainerExits\n');
+    expect(stdout).toContain('Pods that no node could run:\n  web/p on a needs RestartAllContainersOnContainerExits\n');
   });
 
   it('tells of refusals where no list would change: the newer kubelet looks at what the older one passed over', async () => {
@@ -93,22 +93,22 @@ describe('features', () => {
     expect([code, stdout]).toEqual([
       1,
       lines(
-        'no node would change what it declares',
+        'No declared features would change.',
         '',
-        'refused when their kubelet restarts:',
+        'Pods rejected when their kubelet restarts:',
         '  web/p on b needs VolumeBindMountOptions',
         '',
-        'left without a node:',
+        'Pods that no node could run:',
         '  web/p on b needs VolumeBindMountOptions',
         '',
-        'not b: VolumeBindMountOptions would be missing for 1 pods there',
+        'Do not update b: VolumeBindMountOptions would be missing for 1 of its pods',
       ),
     ]);
   });
 
   it('has nothing more to say where nothing changes for anybody', async () => {
     const { code, stdout } = await runCommand(['features', '-f', '-', '--kubelet-version', '1.36.3'], { stdin: nodes });
-    expect([code, stdout]).toEqual([0, 'no node would change what it declares\n']);
+    expect([code, stdout]).toEqual([0, 'No declared features would change.\n']);
   });
 });
 
@@ -128,7 +128,7 @@ describe('lint', () => {
   it('is content with clean nodes', async () => {
     expect(await runCommand(['lint', '-f', '-'], { stdin: nodes })).toEqual({
       code: 0,
-      stdout: 'nothing is odd\n',
+      stdout: 'No problems found.\n',
       stderr: '',
     });
   });
@@ -139,6 +139,6 @@ describe('diagram', () => {
     expect((await runCommand(['diagram'])).stdout).toMatch(/^stateDiagram-v2\n {2}\[\*\] --> Idle\n/);
     expect((await runCommand(['diagram', '--format', 'dot'])).stdout).toMatch(/^digraph node \{\n/);
     expect((await runCommand(['diagram', '--format', 'svg'])).stdout).toMatch(/^<svg xmlns=/);
-    expect((await runCommand(['diagram', '--format=png'])).stderr).toContain('"png" is no language of diagrams (USAGE)');
+    expect((await runCommand(['diagram', '--format=png'])).stderr).toContain('"png" is not a diagram format (USAGE)');
   });
 });

@@ -43,14 +43,14 @@ describe('path', () => {
       'STEP   KUBERNETES   IMAGE                  CHANGES            ALLOWED\n1      1.31.8       gardenlinux:1443.8.0   kubernetes,image   false',
     );
     expect(reasons).toMatch(
-      /^There is no allowed way\. This one breaks the fewest rules:\n  step 1: .* \(V-SHOOT-10\)\n  step 1: .* \(V-SHOOT-15\)\n$/,
+      /^There is no allowed upgrade path\. This one breaks the fewest rules:\n  step 1: .* \(V-SHOOT-10\)\n  step 1: .* \(V-SHOOT-15\)\n$/,
     );
   });
 
   it('has nothing to do where both are the same', async () => {
     expect(await path('1.31.8,gardenlinux:1443.8.0', '1.31.8,gardenlinux:1443.8.0')).toMatchObject({
       code: 0,
-      stdout: 'nothing is to be updated\n',
+      stdout: 'Already at the target versions.\n',
     });
   });
 
@@ -68,16 +68,16 @@ describe('path', () => {
       code: 1,
       stdout: '',
       stderr: lines(
-        `error: "${from}" names no versions (USAGE)`,
+        `error: "${from}" is not a valid pair of versions (USAGE)`,
         '  where: kubectl inplace path --from',
         '  help: write KUBERNETES,IMAGE:VERSION, for example 1.31.1,gardenlinux:1592.1.0',
       ),
     });
   });
 
-  it('says when the file holds something else', async () => {
+  it('says when the file contains something else', async () => {
     expect((await withFixtures(['path', '--cloudprofile', 'shoot.yaml', '--from', '1,a:1', '--to', '1,a:1'])).stderr).toBe(
-      lines('error: there is a Shoot, not a CloudProfile (WRONG_KIND)', '  where: shoot.yaml:2', '  help: give a CloudProfile'),
+      lines('error: found a Shoot, not a CloudProfile (WRONG_KIND)', '  where: shoot.yaml:2', '  help: pass a CloudProfile'),
     );
   });
 

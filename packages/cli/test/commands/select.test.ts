@@ -33,7 +33,7 @@ describe('select', () => {
     );
   });
 
-  it('takes every candidate of the manual pools', async () => {
+  it('takes select every candidate in manual pools', async () => {
     expect((await landscape.inplace('select', '--all', '--yes')).stdout).toBe(
       lines('node/hand-1 selected', 'node/hand-2 selected', 'node/hand-3 selected'),
     );
@@ -54,9 +54,9 @@ describe('select', () => {
       code: 1,
       stdout: '',
       stderr: lines(
-        'error: the pool selects its nodes by itself (NOT_MANUAL)',
+        'error: the pool selects its nodes automatically (NOT_MANUAL)',
         '  where: node/auto-1 of pool auto',
-        '  help: nothing is to be done; see kubectl inplace status',
+        '  help: follow the rollout with kubectl inplace status',
       ),
     });
   });
@@ -67,7 +67,7 @@ describe('select', () => {
       lines(
         'error: the node is not a candidate yet (NO_CANDIDATE)',
         '  where: node/hand-1 of pool hand',
-        '  help: the controller makes it one within moments; see kubectl inplace status',
+        '  help: try again in a moment; see kubectl inplace status',
       ),
     );
   });
@@ -88,11 +88,7 @@ describe('select', () => {
 
   it('touches nothing when one of the nodes cannot be selected', async () => {
     expect((await landscape.inplace('select', 'hand-1', 'elsewhere', '--yes')).stderr).toBe(
-      lines(
-        'error: no pool that is updated in place has this node (NODE_UNKNOWN)',
-        '  where: node/elsewhere',
-        '  help: pools updated in place: auto, hand',
-      ),
+      lines('error: the node is not in an in-place pool (NODE_UNKNOWN)', '  where: node/elsewhere', '  help: available pools: auto, hand'),
     );
     expect(isSelected('hand-1')).toBe(false);
   });
@@ -102,9 +98,9 @@ describe('select', () => {
       code: 1,
       stdout: '',
       stderr: lines(
-        'error: would drain and update hand-1, and nobody is here to ask (NOT_CONFIRMED)',
+        'error: would drain and update hand-1, but cannot ask for confirmation without a terminal (NOT_CONFIRMED)',
         '  where: kubectl inplace select',
-        '  help: repeat with --yes, or look first with --dry-run=client',
+        '  help: add --yes, or preview with --dry-run=client',
       ),
     });
     const terminal = (answer: string) => ({ stdin: Object.assign(textInput(answer), { isTTY: true }) });
@@ -129,7 +125,7 @@ describe('select', () => {
     expect((await landscape.inplace('select', 'hand-1', '--dry-run=client')).stdout).toBe('node/hand-1 selected (dry run)\n');
     expect((await landscape.inplace('select', 'hand-1', '--dry-run', 'server')).stdout).toBe('node/hand-1 selected (server dry run)\n');
     expect(isSelected('hand-1')).toBe(false);
-    expect((await landscape.inplace('select', 'hand-1', '--dry-run=maybe')).stderr).toContain('"maybe" is no dry run (USAGE)');
+    expect((await landscape.inplace('select', 'hand-1', '--dry-run=maybe')).stderr).toContain('"maybe" is not a dry-run mode (USAGE)');
   });
 
   it('tells at once what a choice will wait for', async () => {
@@ -144,6 +140,6 @@ describe('select', () => {
 
   it('looks only at the namespace that was named', async () => {
     const { stderr } = await landscape.inplace('select', 'hand-1', '--yes', '-n', 'elsewhere');
-    expect(stderr).toContain('help: there is no pool with strategy InPlaceUpdate; check the namespace (-n) and the context (--context)');
+    expect(stderr).toContain('help: no in-place pools were found; check the namespace (-n) and the context (--context)');
   });
 });

@@ -58,11 +58,7 @@ describe('status', () => {
 
   it('knows the pools it could have been asked for', async () => {
     expect((await landscape.inplace('status', 'gone')).stderr).toBe(
-      lines(
-        'error: no pool of this name is updated in place here (POOL_UNKNOWN)',
-        '  where: pool gone',
-        '  help: pools updated in place: auto, hand',
-      ),
+      lines('error: no in-place pool has this name (POOL_UNKNOWN)', '  where: pool gone', '  help: available pools: auto, hand'),
     );
   });
 
@@ -81,7 +77,7 @@ describe('status', () => {
     expect(await landscape.inplace('status', '-n', 'elsewhere')).toEqual({
       code: 0,
       stdout: '',
-      stderr: 'no pool is updated in place here\n',
+      stderr: 'No in-place pools found.\n',
     });
   });
 
@@ -93,7 +89,7 @@ describe('status', () => {
   it('does not take a format that it does not have', async () => {
     expect((await landscape.inplace('status', '-o', 'svg')).stderr).toBe(
       lines(
-        'error: "svg" is no output format (USAGE)',
+        'error: "svg" is not an output format (USAGE)',
         '  where: kubectl inplace status -o',
         '  help: one of table, wide, json, yaml, html, name',
       ),
@@ -150,13 +146,13 @@ describe('status --watch', () => {
       stderr: lines(
         'error: machines.machine.sapcloud.io is forbidden: User "eve" cannot list resource "machines" in API group "machine.sapcloud.io" (Forbidden)',
         '  where: API server',
-        '  help: ask for the rule {apiGroups: ["machine.sapcloud.io"], resources: ["machines"], verbs: ["list"]}',
+        '  help: ask for the RBAC rule {apiGroups: ["machine.sapcloud.io"], resources: ["machines"], verbs: ["list"]}',
       ),
     });
     remove();
   });
 
   it('has nothing to watch in files', async () => {
-    expect((await landscape.inplace('status', '--watch', '-f', 'x.yaml')).stderr).toContain('files do not change under a watch (USAGE)');
+    expect((await landscape.inplace('status', '--watch', '-f', 'x.yaml')).stderr).toContain('--watch cannot be used with files (USAGE)');
   });
 });

@@ -59,7 +59,7 @@ describe('retry', () => {
   });
 
   it('needs a name', async () => {
-    expect((await landscape.inplace('retry', '--yes')).stderr).toContain('no node is named (USAGE)');
+    expect((await landscape.inplace('retry', '--yes')).stderr).toContain('no node specified (USAGE)');
   });
 });
 
@@ -106,7 +106,7 @@ describe('pause and resume', () => {
     landscape.cluster.faults.add({ match: { verb: 'patch', resource: 'machinedeployments' }, effect: { type: 'conflict' } });
     const { code, stderr } = await landscape.inplace('pause', 'hand');
     expect(code).toBe(1);
-    expect(stderr).toContain('help: something else changed the object meanwhile; look and repeat');
+    expect(stderr).toContain('help: the object changed in the meantime; check it and try again');
   });
 
   it('only tell with a dry run', async () => {
@@ -118,7 +118,7 @@ describe('pause and resume', () => {
   });
 
   it('need a pool that is there', async () => {
-    expect((await landscape.inplace('pause')).stderr).toContain('no pool is named (USAGE)');
+    expect((await landscape.inplace('pause')).stderr).toContain('no pool specified (USAGE)');
     expect((await landscape.inplace('pause', 'gone')).stderr).toContain('(POOL_UNKNOWN)');
   });
 });

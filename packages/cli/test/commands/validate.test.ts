@@ -102,7 +102,7 @@ describe('validate', () => {
     expect(await withFixtures(['validate'])).toEqual({
       code: 1,
       stdout: '',
-      stderr: lines('error: no file is named (USAGE)', '  where: kubectl inplace validate', '  help: name one with -f, or - for stdin'),
+      stderr: lines('error: no file specified (USAGE)', '  where: kubectl inplace validate', '  help: pass -f FILE, or -f - for stdin'),
     });
   });
 });

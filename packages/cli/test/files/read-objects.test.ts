@@ -41,9 +41,9 @@ describe('objects of a file', () => {
     ['a tab as indentation', 'a:\n\tb: 1\n', /\(NOT_YAML\)\n {2}where: stdin:2:1\n/],
     ['a key that comes twice', 'a: 1\na: 2\n', /\(NOT_YAML\)\n {2}where: stdin:2:1\n/],
     ['an alias of nothing', 'a: *b\n', /\(NOT_YAML\)\n {2}where: stdin:1/],
-    ['a text', 'hello\n', /^error: there is a string where an object should be \(NOT_AN_OBJECT\)\n {2}where: stdin:1\n/],
-    ['a list', '- a\n', /^error: there is a list where an object should be \(NOT_AN_OBJECT\)\n/],
-    ['nothing', '', /^error: the file holds no object \(NO_OBJECT\)\n {2}where: stdin\n/],
+    ['a text', 'hello\n', /^error: found a string where an object should be \(NOT_AN_OBJECT\)\n {2}where: stdin:1\n/],
+    ['a list', '- a\n', /^error: found a list where an object should be \(NOT_AN_OBJECT\)\n/],
+    ['nothing', '', /^error: the file contains no objects \(NO_OBJECT\)\n {2}where: stdin\n/],
     ['only comments', '# a\n---\n', /\(NO_OBJECT\)/],
   ])('are refused with a place: %s', async (_, text, expected) => {
     expect(await problem(text)).toMatch(expected);
@@ -61,7 +61,7 @@ describe('objects of a file', () => {
       stderr: lines(
         'error: the file cannot be read (ENOENT) (FILE_UNREADABLE)',
         '  where: /nowhere/shoot.yaml',
-        '  help: name a readable file, or - for stdin',
+        '  help: pass a readable file, or - for stdin',
       ),
     });
   });

@@ -52,7 +52,7 @@ describe('a folder', () => {
   });
 
   it('without such files is named', async () => {
-    expect((await runCommand(['lint', '-f', join(folder, 'empty')])).stderr).toMatch(/^error: the folder holds no file that ends in/);
+    expect((await runCommand(['lint', '-f', join(folder, 'empty')])).stderr).toMatch(/^error: the folder contains no file that ends in/);
   });
 });
 

@@ -1,6 +1,6 @@
 import type { Surface } from './surface.js';
 
-/** Reads what `kubectl inplace help --markdown` prints: a heading for every command, below it a table of its flags. */
+/** Reads what `kubectl inplace help --markdown` prints: a heading for every command, below it a list or table of its flags. */
 export function helpPages(markdown: string): Surface {
   const [, ...sections] = markdown.split(/^## /m);
   const commands = sections.map((section) => [section.slice(0, section.indexOf('\n')).trim(), section] as const);
@@ -11,7 +11,7 @@ export function helpPages(markdown: string): Surface {
 }
 
 const rowsOf = (section: string): string =>
-  [...section.matchAll(/^\| `(-.*?)` \|/gm)].map(([, flag = '']) => flag.replaceAll('\\|', '|')).join('\n');
+  [...section.matchAll(/^[|-] `(-.*?)`/gm)].map(([, flag = '']) => flag.replaceAll('\\|', '|')).join('\n');
 
 /** `-o, --output FORMAT` is `-o` and `--output=`; of `--format dot|svg` every value counts. */
 export function flagsIn(text: string): readonly string[] {

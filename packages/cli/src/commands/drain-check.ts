@@ -1,0 +1,111 @@
+import { durationMilliseconds, parseVersion } from '@gardener-inplace/api';
+import { type NamedPool, type NodePool, type PoolPolicy, resolvePolicy, viewPool } from '@gardener-inplace/state-machine';
+import type { Call } from '../command-line/command.js';
+import { readPolicy } from '../files/read-policy.js';
+import { tell } from '../output/harmless.js';
+import { formatOf, print } from '../output/print.js';
+import { counted, grouped } from '../output/summarize.js';
+import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
+import { knownPools, type LoadedPools } from '../pools/find-pool.js';
+import { loadPools } from '../pools/pool-objects.js';
+import { Problem } from '../problem/problem.js';
+
+interface Target {
+  readonly pool: string;
+  readonly node: string;
+  readonly needsUpdate: boolean;
+  /** The drain timeout in milliseconds, if it is known. */
+  readonly timeout: number | undefined;
+}
+
+/** From the most serious effect to the mildest. */
+const levels = ['none', 'blocks', 'disrupts', 'delays'];
+
+/** Lists the pods that a drain would disrupt or wait for. */
+export async function execute(call: Call): Promise<number> {
+  formatOf(call);
+  const failOn = checkArguments(call);
+  const policy = await readPolicy(call);
+  const loaded = await loadPools(call);
+  const targets = targetsOf(loaded, policy, call.positionals[0]);
+  requirePods(call, loaded);
+  if (targets.some(({ timeout }) => timeout === undefined))
+    tell(call.stderr, 'note: nodes do not show the drain timeout; set drainTimeout with --policy to check grace periods against it');
+  const risks = grouped(targets, ({ timeout }) => String(timeout)).flatMap((group) =>
+    drainRisks(call, loaded.objects, namesOf(group), group[0].timeout),
+  );
+  const pods = new Set(risks.map(({ pod }) => pod));
+  const nodes = new Set(namesOf(risks));
+  const result = pods.size === 0 ? 'No problems found.' : `${counted(pods.size, 'pod')} on ${counted(nodes.size, 'node')} affected.`;
+  print(call, {
+    data: { nodes: namesOf(targets), risks },
+    blocks: ({ isWide }) => [...riskBlocks(risks, isWide), [`Checked ${counted(targets.length, 'node')}. ${result}`]],
+    names: [...nodes].map((node) => `node/${node}`),
+  });
+  return risks.some(({ effect }) => levels.indexOf(effect) <= levels.indexOf(failOn)) ? 1 : 0;
+}
+
+const namesOf = (items: readonly { readonly node: string }[]): readonly string[] => items.map(({ node }) => node);
+
+const usage = (detail: string, help: string): Problem => new Problem('USAGE', { where: 'kubectl inplace drain-check', detail, help });
+
+/** Returns the value of `--fail-on`. */
+function checkArguments({ flags, positionals }: Call): string {
+  const { 'fail-on': failOn = 'blocks', 'kubernetes-version': version } = flags;
+  if (positionals.length > 1) throw usage('specify at most one pool or node', 'leave out the name to check all pools');
+  if (!levels.includes(failOn)) throw usage(`${JSON.stringify(failOn)} is not a valid value for --fail-on`, `one of ${levels.join(', ')}`);
+  if (version !== undefined && !parseVersion(version).ok)
+    throw usage(`${JSON.stringify(version)} is not a version`, 'for example --kubernetes-version 1.36.2');
+  return failOn;
+}
+
+/** "No problems found" would be a false all-clear if the pods were never seen. */
+function requirePods({ flags, stderr }: Call, { objects: { pods, budgets } }: LoadedPools): void {
+  if (pods === undefined || budgets === undefined) {
+    throw new Problem('ACCESS_MISSING', {
+      where: 'API server',
+      detail: `you may not list ${pods === undefined ? 'pods' : 'poddisruptionbudgets'} in all namespaces`,
+      help: 'ask for a ClusterRole that can list pods and poddisruptionbudgets',
+    });
+  }
+  if (flags.filename === undefined) return;
+  if (pods.length === 0) {
+    throw new Problem('NO_PODS', {
+      where: flags.filename.join(', '),
+      detail: 'the files contain no Pod',
+      help: 'save them with kubectl get nodes,pods,pdb -A -o yaml',
+    });
+  }
+  if (budgets.length === 0) tell(stderr, 'note: the files contain no PodDisruptionBudget, so none was checked');
+}
+
+function targetsOf({ pools, nodePools }: LoadedPools, policy: PoolPolicy, subject: string | undefined): readonly Target[] {
+  const byPool = [...pools.map((pool) => machineTargets(pool, policy)), ...nodePools.map((pool) => nodeTargets(pool, policy))];
+  // Before a rollout no node needs the update yet, and all of them will.
+  const pending = byPool.flatMap((all) =>
+    all.some(({ needsUpdate }) => needsUpdate) ? all.filter(({ needsUpdate }) => needsUpdate) : all,
+  );
+  const ofPool = pending.filter(({ pool }) => subject === undefined || pool === subject.replace(/^pools?\//, ''));
+  const found = ofPool.length > 0 ? ofPool : byPool.flat().filter(({ node }) => node === subject?.replace(/^nodes?\//, ''));
+  if (found.length > 0) return found;
+  throw new Problem('POOL_UNKNOWN', {
+    where: subject ?? 'kubectl inplace drain-check',
+    detail: `found no nodes to check${subject === undefined ? '' : ' under this name'}`,
+    help: knownPools([...pools, ...nodePools]),
+  });
+}
+
+function machineTargets({ name: pool, snapshot }: NamedPool, policy: PoolPolicy): readonly Target[] {
+  const { drainTimeoutMilliseconds } = resolvePolicy(policy);
+  return viewPool(snapshot).members.flatMap(({ node, machine, isUpdated }) => {
+    const stated = durationMilliseconds(machine.spec.drainTimeout ?? '');
+    const timeout = stated.ok ? stated.value : drainTimeoutMilliseconds;
+    return node?.metadata?.name ? [{ pool, node: node.metadata.name, needsUpdate: !isUpdated, timeout }] : [];
+  });
+}
+
+function nodeTargets({ name: pool, members }: NodePool, policy: PoolPolicy): readonly Target[] {
+  const { isDrainTimeoutStated, drainTimeoutMilliseconds } = resolvePolicy(policy);
+  const timeout = isDrainTimeoutStated ? drainTimeoutMilliseconds : undefined;
+  return members.map(({ name, phase }) => ({ pool, node: name, needsUpdate: phase !== 'Idle', timeout }));
+}
