@@ -1,5 +1,5 @@
+import { isRecord } from '@gardener-inplace/api';
 import { isNode, Scalar, type ScalarTag, type SchemaOptions, type Tags } from 'yaml';
-import { isRecord } from './is-record.js';
 
 /** Words that YAML 1.1 has for true and false, as far as kubectl's parser knows them: `yeS` is a string. */
 const booleans = new Map<string, boolean>([

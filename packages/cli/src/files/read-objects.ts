@@ -1,7 +1,7 @@
+import { isRecord } from '@gardener-inplace/api';
 import type { Call } from '../command-line/command.js';
 import { Problem } from '../problem/problem.js';
 import { documentsOf, type FileDocument } from './documents.js';
-import { isRecord } from './is-record.js';
 import { readTexts } from './read-text.js';
 
 /** One object as a file holds it. */

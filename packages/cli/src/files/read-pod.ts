@@ -1,8 +1,7 @@
-import type { Pod } from '@gardener-inplace/api';
+import { isRecord, type Pod } from '@gardener-inplace/api';
 import { checkStructure } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { Problem } from '../problem/problem.js';
-import { isRecord } from './is-record.js';
 import { readObjects } from './read-objects.js';
 
 /** Where objects that make pods keep their template. */

@@ -1,8 +1,7 @@
-import { isIntOrPercent } from '@gardener-inplace/api';
+import { isRecord, isIntOrPercent } from '@gardener-inplace/api';
 import type { PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { Problem } from '../problem/problem.js';
-import { isRecord } from './is-record.js';
 import { readObject } from './read-objects.js';
 
 interface Form {

@@ -1,4 +1,4 @@
-import { isRecord } from '../files/is-record.js';
+import { isRecord } from '@gardener-inplace/api';
 import type { FileObject } from '../files/read-objects.js';
 
 /** Parts that an object leaves out are empty. */
