@@ -15,13 +15,13 @@ import {
   systemClock,
   type WorkQueue,
 } from '@gardener-inplace/kube-runtime';
-import { type Decision, isNews, type PoolPolicy } from '@gardener-inplace/state-machine';
+import { type Decision, hasRelevantChange, type PoolPolicy } from '@gardener-inplace/state-machine';
 import { createAgentSecrets } from './agent-secrets.js';
 import { type Caches, createCaches, informersOf, poolKey } from './caches.js';
-import { tellPeople } from './events.js';
+import { recordEvents } from './events.js';
 import { createEvictionMemory } from './eviction-memory.js';
 import { createPoolWrites, type PoolWrites } from './own-writes.js';
-import { createPatience, type Patience } from './patience.js';
+import { createRefusalBackoff, type RefusalBackoff } from './refusal-backoff.js';
 import { type PoolReconciler, reconcilePool } from './reconcile-pool.js';
 import { createRivalGuard, type RivalGuard } from './rival-guard.js';
 import { concerned, isInPlace, ownersOf } from './snapshot.js';
@@ -61,7 +61,7 @@ export interface ControllerOptions {
 /** What is remembered of one pool; safe to lose. */
 interface PoolMemory {
   readonly ownWrites: PoolWrites;
-  readonly patience: Patience;
+  readonly backoff: RefusalBackoff;
   readonly statusPace: StatusPace;
 }
 
@@ -112,10 +112,10 @@ export async function runPoolController(options: ControllerOptions, signal: Abor
     log,
     holdStrandedPods: options.holdStrandedPods,
     ...(perPool.get(key) ??
-      setAndGet(perPool, key, { ownWrites: ownWrites(), patience: createPatience(), statusPace: createStatusPace(clock) })),
+      setAndGet(perPool, key, { ownWrites: ownWrites(), backoff: createRefusalBackoff(), statusPace: createStatusPace(clock) })),
     policyOf: typeof policy === 'function' ? policy : () => policy,
     onDecision: (pool, decision, snapshot) => {
-      if (recorder !== undefined) tellPeople(recorder, decision, snapshot);
+      if (recorder !== undefined) recordEvents(recorder, decision, snapshot);
       decisions?.add({ decision: decision.kind });
       options.onDecision?.(pool, decision);
     },
@@ -125,7 +125,7 @@ export async function runPoolController(options: ControllerOptions, signal: Abor
   enqueueOnChange(caches, queue);
   const running = informersOf(caches).map((informer) => informer.start(stopping.signal));
   options.onWatching?.(informerCheck({ ...caches }));
-  void tellWhenFilled(log, caches, namespace);
+  void logWhenSynced(log, caches, namespace);
   const rival = watchForRivals(guard, options, stopping);
   try {
     await runController({
@@ -166,7 +166,7 @@ const reportFailure = (log: Logger, error: unknown, caches: Caches): void => {
 };
 
 /** A namespace without pools is nothing wrong, and mostly the wrong one. */
-async function tellWhenFilled(log: Logger, caches: Caches, namespace: string): Promise<void> {
+async function logWhenSynced(log: Logger, caches: Caches, namespace: string): Promise<void> {
   const filled = await Promise.all(informersOf(caches).map(({ synced }) => synced));
   const pools = new Set(caches.deployments.list().filter(isInPlace).map(poolKey)).size;
   if (filled.every(Boolean)) log.info({ namespace, pools, nodes: caches.nodes.list().length }, 'Pools are followed');
@@ -182,7 +182,7 @@ function enqueueOnChange(caches: Caches, queue: WorkQueue): void {
   caches.machineSets.onChange(on((set) => concerned.machineSet(caches, ownersOf(set.metadata))));
   caches.machines.onChange(on((machine) => concerned.machine(caches, ownersOf(machine.metadata))));
   const onNode = on<Node>((node) => concerned.node(caches, node.metadata?.name ?? ''));
-  caches.nodes.onChange({ ...onNode, updated: (node, before) => isNews(before, node) && onNode.updated(node) });
+  caches.nodes.onChange({ ...onNode, updated: (node, before) => hasRelevantChange(before, node) && onNode.updated(node) });
   caches.pods.onChange(on((pod) => concerned.node(caches, pod.spec?.nodeName ?? '')));
   caches.budgets.onChange(on<PodDisruptionBudget>((budget) => concerned.budget(caches, budget)));
 }

@@ -23,7 +23,7 @@ const wordings: Partial<Readonly<Record<DecisionKind, Wording>>> = {
 };
 
 /** Tells people what was decided, on the object it is about. Events are never the only record: `explain` reads it from the cluster. */
-export function tellPeople(recorder: EventRecorder, { kind, subject, why }: Decision, snapshot: PoolSnapshot): void {
+export function recordEvents(recorder: EventRecorder, { kind, subject, why }: Decision, snapshot: PoolSnapshot): void {
   const regarding = subjectOf(subject, snapshot);
   if (regarding === undefined) return;
   const failure = kind === 'acknowledge' ? failureOf(regarding as Node) : undefined;

@@ -12,7 +12,7 @@ export interface PoolWrites {
 }
 
 /** A cache that shows nothing for so long is believed again. */
-const patienceMilliseconds = 10_000;
+const timeoutMilliseconds = 10_000;
 
 /** One `PoolWrites` per pool over the same caches. */
 export function createPoolWrites(caches: Caches, clock: Clock = systemClock): () => PoolWrites {
@@ -37,7 +37,7 @@ export function createPoolWrites(caches: Caches, clock: Clock = systemClock): ()
       forget: async (plural, key, uid, write) => {
         await write();
         const cache = tables[plural];
-        const until = clock.monotonic() + patienceMilliseconds;
+        const until = clock.monotonic() + timeoutMilliseconds;
         const isShownAlive = (): boolean => {
           const { metadata } = cache?.get(key) ?? {};
           return metadata?.uid === uid && metadata.deletionTimestamp === undefined && clock.monotonic() < until;

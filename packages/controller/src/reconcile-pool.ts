@@ -3,7 +3,7 @@ import {
   agentSecretOf,
   type Decision,
   needsChecksum,
-  nextLook,
+  requeueAfter,
   planPool,
   type PoolPolicy,
   type PoolSnapshot,
@@ -12,7 +12,7 @@ import type { AgentSecrets } from './agent-secrets.js';
 import type { Caches } from './caches.js';
 import type { EvictionMemory } from './eviction-memory.js';
 import { perform, type Performer, type Refusal } from './perform.js';
-import type { Patience } from './patience.js';
+import type { RefusalBackoff } from './refusal-backoff.js';
 import { snapshotOf } from './snapshot.js';
 import type { StatusPace } from './status-pace.js';
 
@@ -26,7 +26,7 @@ export interface PoolReconciler extends Performer {
   readonly agentSecrets: AgentSecrets;
   readonly isMachineControllerRunning: () => boolean;
   /** Of this pool. */
-  readonly patience: Patience;
+  readonly backoff: RefusalBackoff;
   /** Of this pool. */
   readonly statusPace: StatusPace;
   /** Hears every decision that was carried out, with the snapshot it was made on. */
@@ -45,7 +45,7 @@ async function withChecksum(snapshot: PoolSnapshot, { agentSecrets }: PoolReconc
 
 /** Reads one pool, decides, applies. The next event, or the time returned, brings the next round. */
 export async function reconcilePool(key: string, reconciler: PoolReconciler, signal: AbortSignal): Promise<ReconcileResult> {
-  const { caches, evictions, ownWrites, clock, policyOf, log, onDecision, patience, statusPace } = reconciler;
+  const { caches, evictions, ownWrites, clock, policyOf, log, onDecision, backoff, statusPace } = reconciler;
   if (ownWrites.isBehind()) return { againAfterMilliseconds: behindMilliseconds };
   const now = clock();
   const found = snapshotOf(caches, key, {
@@ -75,10 +75,10 @@ export async function reconcilePool(key: string, reconciler: PoolReconciler, sig
       log[refusal.isOvertaken ? 'debug' : 'warn']({ pool: key, decision: kind, subject, refusal: refusal.why }, 'Decision refused');
     }
   }
-  if (refusals.length > 0) return { againAfterMilliseconds: patience.afterRefusals(refusals) };
-  patience.forget();
+  if (refusals.length > 0) return { againAfterMilliseconds: backoff.afterRefusals(refusals) };
+  backoff.forget();
   if (decisions.length > waits.length) return { againAfterMilliseconds: 0 };
-  const look = nextLook(snapshot, now.toISOString());
+  const look = requeueAfter(snapshot, now.toISOString());
   if (look !== undefined) waits.push(look);
   return waits.length === 0 ? undefined : { againAfterMilliseconds: Math.min(...waits) };
 }

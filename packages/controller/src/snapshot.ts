@@ -28,7 +28,7 @@ export function snapshotOf(
   const machineSets = deployments.flatMap(({ metadata }) => caches.machineSets.byIndex(index.owner, metadata?.uid ?? ''));
   const machines = machineSets.flatMap(({ metadata }) => caches.machines.byIndex(index.owner, metadata?.uid ?? ''));
   // A node whose machine left the pool is known by the record, or by its label.
-  const names = new Set([...machines.map(nodeOf), ...recordedNodes(deployments), ...straysOf(caches, key)]);
+  const names = new Set([...machines.map(nodeOf), ...recordedNodes(deployments), ...orphanedNodesOf(caches, key)]);
   const nodes = [...names].flatMap((name) => caches.nodes.get(name) ?? []);
   const podsOf = (node: string): readonly Pod[] => caches.pods.byIndex(index.node, node);
   return {
@@ -56,13 +56,13 @@ const nodesAway = (caches: Caches): readonly string[] =>
     .map(({ metadata }) => metadata?.name ?? '');
 
 /** Nodes that bear the label of the pool and that no machine names. */
-const straysOf = (caches: Caches, key: string): readonly string[] =>
+const orphanedNodesOf = (caches: Caches, key: string): readonly string[] =>
   caches.nodes
     .byIndex(index.poolName, key.slice(key.indexOf('/') + 1))
     .map(({ metadata }) => metadata?.name ?? '')
-    .filter((name) => isStray(caches, name));
+    .filter((name) => isOrphaned(caches, name));
 
-const isStray = (caches: Caches, node: string): boolean => caches.machines.byIndex(index.node, node).length === 0;
+const isOrphaned = (caches: Caches, node: string): boolean => caches.machines.byIndex(index.node, node).length === 0;
 
 const nodeOf = (machine: Machine): string => machine.metadata?.labels?.[marks.machineNode] ?? '';
 
@@ -84,7 +84,7 @@ export const concerned = {
       owners.flatMap((uid) => caches.machineSets.byIndex(index.uid, uid)).flatMap(({ metadata }) => ownersOf(metadata)),
     ),
   node: (caches: Caches, name: string): readonly string[] =>
-    isStray(caches, name)
+    isOrphaned(caches, name)
       ? poolNamesOf(caches.nodes.get(name)).flatMap((pool) => caches.deployments.byIndex(index.poolName, pool).map(poolKey))
       : caches.machines.byIndex(index.node, name).flatMap(({ metadata }) => concerned.machine(caches, ownersOf(metadata))),
 };

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { marks, resources } from '@gardener-inplace/api';
-import { createPatience } from '../src/patience.js';
+import { createRefusalBackoff } from '../src/patience.js';
 import { pod, type PoolWorld, startPoolWorld } from './pool-world.js';
 
 let world: PoolWorld | undefined;
@@ -11,7 +11,7 @@ afterEach(async () => {
 
 describe('a pool whose decisions are refused', () => {
   it('is asked for ever more rarely, and at once again after a round without a refusal', () => {
-    const patience = createPatience();
+    const patience = createRefusalBackoff();
     const conflict = { done: false, why: 'Conflict', isOvertaken: true } as const;
     expect([1, 2, 3, 4].map(() => patience.afterRefusals([conflict]))).toEqual([20, 40, 80, 160]);
     expect(Array.from({ length: 20 }, () => patience.afterRefusals([conflict])).at(-1)).toBe(30_000);
@@ -20,7 +20,9 @@ describe('a pool whose decisions are refused', () => {
   });
 
   it('waits as long as the server asks for', () => {
-    expect(createPatience().afterRefusals([{ done: false, why: 'TooManyRequests', isOvertaken: false, retryAfterSeconds: 7 }])).toBe(7000);
+    expect(createRefusalBackoff().afterRefusals([{ done: false, why: 'TooManyRequests', isOvertaken: false, retryAfterSeconds: 7 }])).toBe(
+      7000,
+    );
   });
 
   it('goes on with the decisions about other objects', async () => {

@@ -1,12 +1,12 @@
-export { attemptPatch, readiness, resultPatch, type Outcome, type Readiness } from './node/agent.js';
+export { attemptPatch, resultPatch, type Outcome, type Readiness } from './node/agent.js';
 export { formatAttempt, parseAttempt, type Attempt } from './node/attempt.js';
 export { conditionOf, conditionReasonOf, inPlaceConditionFor, mergeCondition } from './node/condition.js';
-export { decodeNode, type NodeState } from './node/decode.js';
+export type { NodeState } from './node/decode.js';
 export { dotDiagram, mermaidDiagram, svgDiagram } from './node/diagram.js';
-export { encodeEffects, type EncodeContext } from './node/encode.js';
-export { lint, type Finding } from './node/lint.js';
-export { claimId, readMarks, type Claim, type NodeMarks, type Result } from './node/marks.js';
-export { isNews } from './node/news.js';
+export type { EncodeContext } from './node/encode.js';
+export type { Finding } from './node/lint.js';
+export { claimId, type Claim, type NodeMarks, type Result } from './node/marks.js';
+export { hasRelevantChange } from './node/relevant-change.js';
 export type { NodePatch } from './node/patch.js';
 export { holdsSlot, phaseMeanings, phases, type Phase } from './node/phase.js';
 export {
@@ -18,44 +18,62 @@ export {
   type NodeEvent,
   type Transition,
 } from './node/transitions.js';
-export { covers, drainBlockers, isImpossible, type DrainBlocker } from './drain/budgets.js';
-export {
-  drainLimits,
-  evictionIntervalMilliseconds,
-  forceReason,
-  type DrainLimits,
-  type ForceInput,
-  type ForceReason,
-} from './drain/force.js';
-export { planDrain, type DrainInput, type DrainPlan, type WaitingPod } from './drain/plan.js';
-export { podsToDrain, staysBecause } from './drain/pods.js';
-export { exclusiveClaims, leftAttached } from './drain/volumes.js';
+export type { DrainBlocker } from './drain/budgets.js';
+export { drainLimits, evictionIntervalMilliseconds, type DrainLimits, type ForceInput, type ForceReason } from './drain/force.js';
+export type { DrainInput, DrainPlan, WaitingPod } from './drain/plan.js';
 export { checkDrain, type DrainCheckOptions } from './drain-check/drain-check.js';
 export type { DrainRisk } from './drain-check/risks.js';
 export type { NodeObjects } from './node-pool/node-objects.js';
 export { nodePools, type AwayReason, type NodePool, type PoolNode } from './node-pool/node-pool.js';
-export { isHealthy, judgeHealth, type HealthInput, type HealthVerdict } from './machine/health.js';
-export { isPreserved } from './machine/preserved.js';
+export type { HealthInput, HealthVerdict } from './machine/health.js';
 export { agentSecretOf, needsChecksum } from './pool/agent-secret.js';
 export { budgetOf, maxUnavailableOf, surgeOf, type Budget } from './pool/budget.js';
-export { isAwayForUpdate } from './pool/budget-use.js';
 export type { Decision, DecisionKind } from './pool/decision.js';
-export { deletionOrder } from './pool/deletion-order.js';
 export { explain, type NodeReport, type PoolReport } from './pool/explain.js';
 export type { PoolWarning } from './pool/warnings.js';
 export { resolveFenceposts, type Fenceposts, type StatedLimits } from './pool/fenceposts.js';
 export { leaderLeases, leadersOf, type Leader, type LeaseFacts } from './pool/leader.js';
-export { nextLook } from './pool/next-look.js';
+export { requeueAfter } from './pool/requeue.js';
 export { planNodeDrain } from './pool/node-drain.js';
 export { planPool } from './pool/plan.js';
 export { resolvePolicy, type CandidateView, type PoolPolicy, type ResolvedPolicy } from './pool/policy.js';
 export { planRollout, rehearse, type Rehearsal, type Rollout, type RolloutAssumptions, type Wave } from './pool/rehearse.js';
-export { poolNameOf, poolSnapshots, type NamedPool, type PoolObjects } from './pool/pool-snapshots.js';
-export { formatRecord, poolRecordOf, readRecord, recordedNodes, recordHolder, type PoolRecord, type Slot } from './pool/record.js';
+export { poolSnapshots, type NamedPool, type PoolObjects } from './pool/pool-snapshots.js';
+export { formatRecord, type PoolRecord, type Slot } from './pool/record.js';
 export type { EvictionAnswer, PoolSnapshot } from './pool/snapshot.js';
 export type { PassedOver, SelectionStop } from './pool/steps/selectable.js';
-export { hashOfSet, isSameTemplate, machineNameOf, setNameOf, templateHashOf } from './pool/template.js';
 export { viewPool, type DeploymentView, type Member, type PoolView } from './pool/view.js';
 export type { ObjectName, Store, Write } from './pool/write.js';
+export {
+  covers,
+  drainBlockers,
+  exclusiveClaims,
+  forceReason,
+  isImpossible,
+  leftAttached,
+  planDrain,
+  podsToDrain,
+  staysBecause,
+} from './public/drains.js';
+export {
+  deletionOrder,
+  hashOfSet,
+  isHealthy,
+  isPreserved,
+  isSameTemplate,
+  judgeHealth,
+  machineNameOf,
+  poolNameOf,
+  poolRecordOf,
+  readRecord,
+  recordHolder,
+  recordedNodes,
+  setNameOf,
+  templateHashOf,
+} from './public/machines.js';
+export { decodeNode, encodeEffects, isAwayForUpdate, lint, readMarks, readiness } from './public/nodes.js';
+export { readObject, type CheckedObject } from './readable/objects.js';
+export { readSnapshot, type CheckedSnapshot, type SnapshotInput } from './readable/snapshot.js';
 export type { Unreadable } from './readable/shape.js';
 export { conductorLease, readConductorRecord, type ConductedUpdate, type ConductorRecord } from './conductor/record.js';
+export * from './deprecated.js';

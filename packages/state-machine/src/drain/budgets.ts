@@ -1,5 +1,4 @@
-import type { Input, LabelSelector, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { readableBudget, readablePod } from '../readable/objects.js';
+import type { LabelSelector, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { own } from '../readable/own.js';
 import { podName, staysBecause } from './pods.js';
 
@@ -18,10 +17,9 @@ export interface DrainBlocker {
  *
  * @source machine-controller e.2 "misconfigured"; field reports D04, D19
  */
-export const drainBlockers = (pods: readonly Input<Pod>[], budgets: readonly Input<PodDisruptionBudget>[]): readonly DrainBlocker[] => {
-  const budgetsOf = indexBudgets(budgets.map(readableBudget));
-  return pods.flatMap((found) => {
-    const pod = readablePod(found);
+export const drainBlockers = (pods: readonly Pod[], budgets: readonly PodDisruptionBudget[]): readonly DrainBlocker[] => {
+  const budgetsOf = indexBudgets(budgets);
+  return pods.flatMap((pod) => {
     const blocker = blockerOf(pod, budgetsOf(pod));
     return blocker === undefined || blocker.code === 'BUDGET_USED_UP' ? [] : [blocker];
   });
@@ -41,7 +39,7 @@ export function blockerOf(pod: Pod, budgets: readonly PodDisruptionBudget[]): Dr
   }
   const [budget] = budgets as [PodDisruptionBudget];
   if (passesUnready(pod, budget)) return undefined;
-  if (allowsNone(budget)) {
+  if (isImpossible(budget)) {
     return {
       ...about,
       code: 'IMPOSSIBLE_BUDGET',
@@ -86,9 +84,7 @@ export const exhaustedSince = ({ status }: PodDisruptionBudget): string | undefi
  *
  * @source machine-controller e.2 "misconfigured"
  */
-export const isImpossible = (budget: Input<PodDisruptionBudget>): boolean => allowsNone(readableBudget(budget));
-
-function allowsNone({ metadata, status }: PodDisruptionBudget): boolean {
+export function isImpossible({ metadata, status }: PodDisruptionBudget): boolean {
   const {
     expectedPods = 0,
     currentHealthy = 0,
@@ -105,7 +101,7 @@ function allowsNone({ metadata, status }: PodDisruptionBudget): boolean {
 
 export const budgetName = ({ metadata }: PodDisruptionBudget): string => `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`;
 
-/** The budgets that cover a pod, out of readable ones. */
+/** The budgets that cover a pod. */
 export function indexBudgets(budgets: readonly PodDisruptionBudget[]): (pod: Pod) => readonly PodDisruptionBudget[] {
   const byNamespace = new Map<string, PodDisruptionBudget[]>();
   for (const budget of budgets) {
@@ -114,13 +110,11 @@ export function indexBudgets(budgets: readonly PodDisruptionBudget[]): (pod: Pod
     if (others === undefined) byNamespace.set(namespace, [budget]);
     else others.push(budget);
   }
-  return (pod) => (byNamespace.get(pod.metadata?.namespace ?? '') ?? []).filter((budget) => counts(budget, pod));
+  return (pod) => (byNamespace.get(pod.metadata?.namespace ?? '') ?? []).filter((budget) => covers(budget, pod));
 }
 
 /** Whether a budget counts a pod: an absent selector selects nothing, an empty one everything in the namespace. */
-export const covers = (budget: Input<PodDisruptionBudget>, pod: Input<Pod>): boolean => counts(readableBudget(budget), readablePod(pod));
-
-const counts = (budget: PodDisruptionBudget, pod: Pod): boolean =>
+export const covers = (budget: PodDisruptionBudget, pod: Pod): boolean =>
   (budget.metadata?.namespace ?? '') === (pod.metadata?.namespace ?? '') &&
   budget.spec?.selector !== undefined &&
   matches(budget.spec.selector, pod.metadata?.labels ?? {});

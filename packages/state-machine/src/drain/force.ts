@@ -1,5 +1,4 @@
-import { marks, requireOptions, requireTime, toPlain, type Input, type Machine, type Node } from '@gardener-inplace/api';
-import { readableMachine, readableNode } from '../readable/objects.js';
+import { marks, type Machine, type Node } from '@gardener-inplace/api';
 
 /** Why pods are deleted instead of evicted. */
 export type ForceReason = 'asked' | 'deadline' | 'not-ready' | 'read-only';
@@ -36,15 +35,11 @@ const outOfServiceTaint = 'node.kubernetes.io/out-of-service';
  *
  * @source machine-controller e.3; field reports B15, D06, D09, H25
  */
-export function forceReason(input: Input<ForceInput>): ForceReason | undefined {
-  requireOptions('forceReason', input, ['timeoutMilliseconds', 'isMeltdown'], ['machine', 'node', 'since']);
-  const now = requireTime(input.now, 'forceReason: now');
-  const { since, timeoutMilliseconds, isMeltdown } = input;
-  const [machine, node] = [readableMachine(input.machine), readableNode(input.node)];
+export function forceReason({ machine, node, since, now, timeoutMilliseconds, isMeltdown }: ForceInput): ForceReason | undefined {
   if (machine.metadata?.labels?.[marks.forceDrain]?.toLowerCase() === 'true') return 'asked';
   if (isUnreachable(node)) return undefined;
-  const elapsed = (moment: unknown): number => (typeof moment === 'string' ? now - Date.parse(moment) : 0);
-  if (elapsed(toPlain<unknown>(since)) > timeoutMilliseconds) return 'deadline';
+  const elapsed = (moment: string | undefined): number => (moment === undefined ? 0 : Date.parse(now) - Date.parse(moment));
+  if (elapsed(since) > timeoutMilliseconds) return 'deadline';
   if (isMeltdown) return undefined;
   const isIll = (type: string, well: string): boolean =>
     node.status?.conditions?.some(

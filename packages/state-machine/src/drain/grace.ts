@@ -1,5 +1,11 @@
 import type { Pod } from '@gardener-inplace/api';
-import type { DrainTime } from './plan.js';
+
+/** Start and time limit of a drain. */
+export interface DrainTime {
+  /** RFC 3339. */
+  readonly since: string;
+  readonly timeoutMilliseconds: number;
+}
 
 /** Kubernetes' own default. */
 const usualGraceSeconds = 30;

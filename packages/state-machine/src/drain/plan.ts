@@ -1,9 +1,8 @@
-import { requireOptions, requireTimestamp, toPlain, type InputOptions, type Pod } from '@gardener-inplace/api';
+import type { Pod } from '@gardener-inplace/api';
 import type { EvictionAnswer } from '../pool/snapshot.js';
-import { readablePod } from '../readable/objects.js';
 import { own } from '../readable/own.js';
 import type { DrainLimits, ForceReason } from './force.js';
-import { hasHadItsTime, isDeletedForGood, isEndOverdue, isTimeToEnd } from './grace.js';
+import { type DrainTime, hasHadItsTime, isDeletedForGood, isEndOverdue, isTimeToEnd } from './grace.js';
 import { isMoving, podName, podsToDrain } from './pods.js';
 
 export interface DrainInput {
@@ -26,13 +25,6 @@ export interface DrainInput {
   readonly isForgetful?: boolean;
   /** Pods that a disruption budget keeps for now, by `namespace/name`. */
   readonly held?: ReadonlyMap<string, Hold>;
-}
-
-/** The time that a drain has. */
-export interface DrainTime {
-  /** RFC 3339. */
-  readonly since: string;
-  readonly timeoutMilliseconds: number;
 }
 
 /** How a budget's refusal is taken. */
@@ -83,15 +75,7 @@ type Step = 'evict' | 'end' | 'remove' | Omit<WaitingPod, 'pod'>;
  *
  * @source machine-controller e.2, e.3; field reports D03, D06, D07, D08, D09, D16, D17, D23
  */
-export function planDrain(options: InputOptions<DrainInput, 'pods' | 'evictions' | 'now' | 'time'>): DrainPlan {
-  requireOptions('planDrain', options, ['pods', 'evictions', 'limits', 'maximumParallel']);
-  const { pods, ...rest } = options;
-  const now = requireTimestamp(options.now, 'planDrain: now');
-  return drainPlanOf({ ...toPlain<Omit<DrainInput, 'pods'>>(rest), pods: pods.map(readablePod), now });
-}
-
-/** {@link planDrain} for input that has been read. */
-export function drainPlanOf(input: DrainInput): DrainPlan {
+export function planDrain(input: DrainInput): DrainPlan {
   const { pods, force, limits, maximumParallel, volumes = [], time } = input;
   const remaining = podsToDrain(pods, time?.since);
   const nothing = { isDrained: false, force, limits, evict: [], end: [], remove: [], waiting: [], volumes };

@@ -1,5 +1,4 @@
-import { toPlain, type Input, type Pod, type Toleration } from '@gardener-inplace/api';
-import { readablePod } from '../readable/objects.js';
+import type { Pod, Toleration } from '@gardener-inplace/api';
 
 const mirrorAnnotation = 'kubernetes.io/config.mirror';
 /** Agreed between the descheduler and those who move a workload in their own time, for example KubeVirt a virtual machine. */
@@ -14,10 +13,7 @@ export type StayReason = 'mirror' | 'daemon-set' | 'finished' | 'returned';
  *
  * @param cordonedSince RFC 3339; with it pods that came back although the node is cordoned stay.
  */
-export const staysBecause = (pod: Input<Pod>, cordonedSince?: string | Date): StayReason | undefined =>
-  reasonToStay(readablePod(pod), timestampOf(cordonedSince));
-
-function reasonToStay(pod: Pod, cordonedSince?: string): StayReason | undefined {
+export function staysBecause(pod: Pod, cordonedSince?: string): StayReason | undefined {
   if (pod.metadata?.annotations?.[mirrorAnnotation] !== undefined) return 'mirror';
   if (pod.metadata?.ownerReferences?.some(({ kind, controller }) => kind === 'DaemonSet' && controller === true)) return 'daemon-set';
   if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return 'finished';
@@ -43,10 +39,10 @@ const toleratesCordon = ({ key = '', operator = 'Equal', value = '', effect = ''
  * @param cordonedSince RFC 3339; with it pods that came back although the node is cordoned are left out.
  * @source machine-controller e.1, e.2
  */
-export function podsToDrain(pods: readonly Input<Pod>[], cordonedSince?: string | Date): readonly Pod[] {
+export function podsToDrain(pods: readonly Pod[], cordonedSince?: string): readonly Pod[] {
   return pods
-    .map(readablePod)
-    .filter((pod) => reasonToStay(pod, timestampOf(cordonedSince)) === undefined)
+
+    .filter((pod) => staysBecause(pod, cordonedSince) === undefined)
     .sort(byPriority);
 }
 
@@ -65,5 +61,3 @@ const byPriority = (a: Pod, b: Pod): number => {
 };
 
 export const podName = (pod: Pod): string => `${pod.metadata?.namespace ?? ''}/${pod.metadata?.name ?? ''}`;
-
-const timestampOf = (time: string | Date | undefined): string | undefined => toPlain<unknown>(time) as string | undefined;

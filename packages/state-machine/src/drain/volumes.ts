@@ -1,5 +1,4 @@
-import type { Input, Node, Pod } from '@gardener-inplace/api';
-import { readableNode, readablePod } from '../readable/objects.js';
+import type { Node, Pod } from '@gardener-inplace/api';
 import { own } from '../readable/own.js';
 import { podName } from './pods.js';
 
@@ -19,8 +18,7 @@ const claimsOf = (pod: Pod): readonly string[] => [
  * @source machine-controller e.2
  * @example exclusiveClaims([web, database]) // Map { 'default/database' => ['default/data'] }
  */
-export function exclusiveClaims(found: readonly Input<Pod>[]): ReadonlyMap<string, readonly string[]> {
-  const pods = found.map(readablePod);
+export function exclusiveClaims(pods: readonly Pod[]): ReadonlyMap<string, readonly string[]> {
   const users = new Map<string, number>();
   for (const claim of pods.flatMap(claimsOf)) users.set(claim, (users.get(claim) ?? 0) + 1);
   return new Map(
@@ -34,19 +32,15 @@ export function exclusiveClaims(found: readonly Input<Pod>[]): ReadonlyMap<strin
  * Volumes that are still attached to a node although no pod on it uses them: they are on their way out. `attachedNames` tells the
  * name under which the node lists the volume of a claim.
  */
-export function leftAttached(
-  node: Input<Node>,
-  pods: readonly Input<Pod>[],
-  attachedNames: Readonly<Record<string, string>>,
-): readonly string[] {
+export function leftAttached(node: Node, pods: readonly Pod[], attachedNames: Readonly<Record<string, string>>): readonly string[] {
   const used = new Set(
     pods
-      .map(readablePod)
+
       .flatMap(claimsOf)
       .map((claim) => own(attachedNames, claim)),
   );
   const known = new Set(Object.values(attachedNames));
-  return (readableNode(node).status?.volumesAttached ?? []).map(({ name }) => name).filter((name) => known.has(name) && !used.has(name));
+  return (node.status?.volumesAttached ?? []).map(({ name }) => name).filter((name) => known.has(name) && !used.has(name));
 }
 
 /** Volume sources that are attached to a node, beside claims: those that its `volumesInUse` can name. */
@@ -69,11 +63,11 @@ const attachable = [
  * which claim is not known here, so as many are left out as the pods that stay may use.
  */
 export function leftInUse(node: Node, pods: readonly Pod[]): readonly string[] {
-  const { volumesInUse = [] } = readableNode(node).status ?? {};
+  const { volumesInUse = [] } = node.status ?? {};
   if (volumesInUse.length === 0) return [];
   // The kubelet lets go of the volumes of pods that are over.
   const mounts = pods
-    .map(readablePod)
+
     .filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed')
     .flatMap((pod) =>
       (pod.spec?.volumes ?? [])

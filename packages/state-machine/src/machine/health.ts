@@ -1,24 +1,13 @@
-import {
-  durationMilliseconds,
-  requireOptions,
-  requireTimestamp,
-  type Input,
-  type Machine,
-  type MachineLastOperation,
-  type MachinePhase,
-  type Node,
-} from '@gardener-inplace/api';
+import { durationMilliseconds, type Machine, type MachineLastOperation, type MachinePhase, type Node } from '@gardener-inplace/api';
 import { decodeNode } from '../node/decode.js';
-import { readableMachine, readableNode } from '../readable/objects.js';
-import { isPreservedAt } from './preserved.js';
+import { isPreserved } from './preserved.js';
 
 /** Conditions that make a machine unhealthy where it names none itself. @source machine-controller T-20, a.5 */
 const listedByDefault = 'KernelDeadlock,ReadonlyFilesystem,DiskPressure,NetworkUnavailable';
 
 /** Whether a node is ready and shows none of the conditions that its machine lists as trouble. */
-export function isHealthy(found: Input<Machine>, foundNode: Input<Node> | undefined): boolean {
-  const [machine, node] = [readableMachine(found), readableNode(foundNode ?? {})];
-  if (node.metadata?.deletionTimestamp !== undefined) return false;
+export function isHealthy(machine: Machine, node: Node | undefined): boolean {
+  if (node === undefined || node.metadata?.deletionTimestamp !== undefined) return false;
   const status = (type: string): string | undefined => node.status?.conditions?.find((condition) => condition.type === type)?.status;
   const listed = (machine.spec.nodeConditions ?? listedByDefault).split(',').map((type) => type.trim());
   return status('Ready') === 'True' && listed.every((type) => (status(type) ?? 'False') === 'False');
@@ -56,11 +45,8 @@ export interface HealthVerdict {
  *
  * @source machine-controller T-36, f.4, f.5, H20, H21; field report B15
  */
-export function judgeHealth(input: Input<HealthInput>): HealthVerdict | undefined {
-  requireOptions('judgeHealth', input, ['healthTimeoutMilliseconds', 'machines', 'missing', 'isMeltdown'], ['machine', 'node']);
-  const now = requireTimestamp(input.now, 'judgeHealth: now');
-  const { machine: found, node, healthTimeoutMilliseconds, machines, missing, isMeltdown } = input;
-  const machine = readableMachine(found);
+export function judgeHealth(input: HealthInput): HealthVerdict | undefined {
+  const { machine, node, now, healthTimeoutMilliseconds, machines, missing, isMeltdown } = input;
   const { phase = '', lastUpdateTime } = machine.status?.currentStatus ?? {};
   const isOver =
     phase === 'InPlaceUpdateFailed' || ((phase === 'Unknown' || phase === 'InPlaceUpdateSuccessful') && !isHealthy(machine, node));
@@ -77,10 +63,7 @@ export function judgeHealth(input: Input<HealthInput>): HealthVerdict | undefine
   if (phase === 'InPlaceUpdateSuccessful') return { phase: 'Unknown', operation };
   if (isMeltdown) return { phase, operation, blocked: 'too many nodes are down at once' };
   if (missing > 0) return { phase, operation, blocked: 'a machine that is missing is made first' };
-  const replaced = machines
-    .filter((other) => other !== found)
-    .map(readableMachine)
-    .find((other) => isBeingReplaced(other, now));
+  const replaced = machines.find((other) => other !== machine && isBeingReplaced(other, now));
   if (replaced !== undefined) return { phase, operation, blocked: `machine ${replaced.metadata?.name} is being replaced` };
   return { phase: 'Failed', operation };
 }
@@ -89,7 +72,7 @@ const steady: readonly string[] = ['Running', 'Unknown', 'InPlaceUpdating', 'InP
 
 const isBeingReplaced = (machine: Machine, now: string): boolean =>
   machine.metadata?.deletionTimestamp !== undefined ||
-  (!steady.includes(machine.status?.currentStatus?.phase ?? '') && !isPreservedAt(machine, now));
+  (!steady.includes(machine.status?.currentStatus?.phase ?? '') && !isPreserved(machine, now));
 
 /** Whether a machine states a duration that can be read. */
 export const isTimeoutStated = (stated: string | undefined): boolean => stated !== undefined && durationMilliseconds(stated).ok;

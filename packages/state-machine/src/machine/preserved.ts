@@ -1,16 +1,12 @@
-import { marks, requireTimestamp, toPlain, type Input, type Machine } from '@gardener-inplace/api';
+import { marks, type Machine } from '@gardener-inplace/api';
 
 /** Whether a machine is kept for a person to look at: nothing deletes it before the time is up. @source machine-controller f.8 */
-export const isPreserved = (machine: Input<Machine>, now: string | Date): boolean =>
-  isPreservedAt(machine, requireTimestamp(now, 'isPreserved: now'));
-
-/** For plans, which check `now` once and not for every machine. */
-export const isPreservedAt = (machine: Input<Machine>, now: string): boolean => preservedUntil(machine, now) !== undefined;
+export const isPreserved = (machine: Machine, now: string): boolean => preservedUntil(machine, now) !== undefined;
 
 /** Until when it is kept, in milliseconds; undefined where it is not. */
-export const preservedUntil = (machine: Input<Machine>, now: string): number | undefined => {
-  const until: unknown = toPlain<unknown>(machine?.status?.currentStatus?.preserveExpiryTime);
-  const moment = typeof until === 'string' ? Date.parse(until) : Number.NaN;
+export const preservedUntil = (machine: Machine, now: string): number | undefined => {
+  const until = machine.status?.currentStatus?.preserveExpiryTime;
+  const moment = until === undefined ? Number.NaN : Date.parse(until);
   return moment > Date.parse(now) ? moment : undefined;
 };
 

@@ -5,7 +5,7 @@ import { updateTimes } from '../node/update-times.js';
 /** Kubernetes' own taints repeat what the node's conditions and its cordon say. */
 const repeating = 'node.kubernetes.io/';
 /** A node that should take pods but is still tainted is waited for so long, in case somebody tainted it by hand meanwhile. */
-const patienceMilliseconds = 60 * 60_000;
+const timeoutMilliseconds = 60 * 60_000;
 
 /** Whether a taint keeps pods off and tells something new. */
 const isHard = ({ key, effect }: Taint): boolean => (effect === 'NoSchedule' || effect === 'NoExecute') && !key.startsWith(repeating);
@@ -35,7 +35,7 @@ export const taintsBefore = (node: Node): string =>
  */
 export function taintOfUpdate(node: Node, found: NodeMarks, { spec }: MachineDeployment, now: string): string | undefined {
   const updated = updateTimes(found, found.claim?.since)?.ended;
-  if (updated === undefined || !(Date.parse(now) - updated < patienceMilliseconds)) return undefined;
+  if (updated === undefined || !(Date.parse(now) - updated < timeoutMilliseconds)) return undefined;
   const wanted: unknown = spec.template.spec.nodeTemplate?.spec?.taints;
   // An update that an earlier release began has no such note: which of the others came with it can't be told.
   const before = node.metadata?.annotations?.[marks.taintsBefore];

@@ -1,7 +1,7 @@
 import { marks, requireOptions, type Input, type Node } from '@gardener-inplace/api';
 import { type Attempt, formatAttempt } from './attempt.js';
 import { decodeNode, isReadyMarkCurrent } from './decode.js';
-import { readableNode } from '../readable/objects.js';
+import { readableMetadata } from '../readable/objects.js';
 import { labelsOf, type Result } from './marks.js';
 
 /** What an agent needs to know of its node. */
@@ -24,7 +24,7 @@ export interface Readiness {
  * @source GEP-0031 "Gardener Node Agent"; node-agent (c) step 11
  * @example if (readiness(node).ready) await update();
  */
-export function readiness(node: Input<Node>): Readiness {
+export function readiness(node: Node): Readiness {
   const { phase, marks: found } = decodeNode(node);
   const labels = labelsOf(node);
   const isGep = marks.readyForUpdate in labels || marks.readyToUpdate in labels;
@@ -71,6 +71,6 @@ export function resultPatch(node: Input<Node>, vocabulary: 'gep' | 'shipped', ou
 }
 
 const precondition = (node: Input<Node>): object => {
-  const { resourceVersion } = readableNode(node).metadata ?? {};
+  const { resourceVersion } = readableMetadata(node);
   return resourceVersion === undefined ? {} : { resourceVersion };
 };

@@ -1,4 +1,5 @@
 import { marks, toPlain, type Condition, type InPlaceReason, type Input, type Node } from '@gardener-inplace/api';
+import { readableNode } from '../readable/objects.js';
 import { decodeNode } from './decode.js';
 import { inPlaceCondition } from './marks.js';
 import type { Phase } from './phase.js';
@@ -43,7 +44,8 @@ const isUntold = (phase: Phase, reason: string | undefined): boolean =>
  *
  * @source machine-controller T-06, T-09, T-21, T-22
  */
-export function conditionOf(node: Input<Node>): Condition | undefined {
+export function conditionOf(input: Input<Node>): Condition | undefined {
+  const node = readableNode(input);
   const { phase, marks: found } = decodeNode(node);
   const standing = inPlaceCondition(node);
   if (phase === 'Idle') return standing;

@@ -1,5 +1,5 @@
-import type { Input, Node } from '@gardener-inplace/api';
-import { claimId, readableMarks, type NodeMarks, readMarks } from './marks.js';
+import type { Node } from '@gardener-inplace/api';
+import { claimId, type NodeMarks, readMarks } from './marks.js';
 import type { Phase } from './phase.js';
 
 /** Where a node stands, with what tells it. */
@@ -11,17 +11,12 @@ export interface NodeState {
 /**
  * The one phase that a node's marks mean. Total: every combination of marks means exactly one phase; combinations that nobody
  * writes on purpose are reported by `lint`.
- *
- * @example decodeNode(node).phase // 'Draining'
  */
-export const decodeNode = (node: Input<Node>): NodeState => stateOf(readMarks(node));
+export const decodeNode = (node: Node): NodeState => stateOf(readMarks(node));
 
-/** As `decodeNode`, of a node that was found readable. */
-export const decodeReadable = (node: Node): NodeState => stateOf(readableMarks(node));
-
-/** As `decodeReadable`, for whoever knows nothing of claims. */
+/** A node as machine-controller-manager sees it, which ignores our claims. */
 export function decodeUnclaimed(node: Node): NodeState {
-  const found = readableMarks(node);
+  const found = readMarks(node);
   return stateOf({ ...found, claim: undefined, readyFor: undefined, readySince: undefined });
 }
 

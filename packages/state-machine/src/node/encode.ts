@@ -1,21 +1,9 @@
-import {
-  marks,
-  requireOptions,
-  requireTimestamp,
-  toPlain,
-  type Condition,
-  type InPlaceReason,
-  type Input,
-  type InputOptions,
-  type Node,
-  type Taint,
-} from '@gardener-inplace/api';
+import { marks, type Condition, type InPlaceReason, type Node, type Taint } from '@gardener-inplace/api';
 import { inPlaceConditionFor } from './condition.js';
 import { isCordonOfMachineController } from './foreign-cordon.js';
-import { type Claim, claimId, type NodeMarks, readMarks } from './marks.js';
+import { type Claim, claimId, type NodeMarks } from './marks.js';
 import { type Draft, type NodePatch, patchOf } from './patch.js';
 import { taintsBefore } from '../machine/taints.js';
-import { readableNode } from '../readable/objects.js';
 import type { Effect } from './transitions.js';
 
 /** What the effects of a transition need to know. */
@@ -42,19 +30,7 @@ export interface EncodeContext {
  * and annotations) goes to the status subresource; everything else to the node itself. Where both a condition and a cordon are
  * due, the condition goes first: the planner sees the missing cordon and asks for it again.
  */
-export function encodeEffects(
-  found: Input<Node>,
-  effects: readonly Effect[],
-  options: InputOptions<EncodeContext, 'now' | 'claim'>,
-): NodePatch | undefined {
-  requireOptions('encodeEffects', options, ['vocabulary', 'owner']);
-  const context = { ...toPlain<EncodeContext>(options), now: requireTimestamp(options.now, 'encodeEffects: now') };
-  const node = readableNode(found);
-  return encodeOn(node, readMarks(node), effects, context);
-}
-
-/** As `encodeEffects`, for a readable node whose marks were read before. */
-export function encodeOn(node: Node, before: NodeMarks, effects: readonly Effect[], context: EncodeContext): NodePatch | undefined {
+export function encodeEffects(node: Node, before: NodeMarks, effects: readonly Effect[], context: EncodeContext): NodePatch | undefined {
   const draft: Draft = { labels: {}, annotations: {}, unschedulable: undefined, taints: undefined, condition: undefined };
   for (const effect of effects) writers[effect](draft, before, context, node);
   return patchOf(node, draft);

@@ -1,4 +1,4 @@
-import type { Input, Node } from '@gardener-inplace/api';
+import type { Node } from '@gardener-inplace/api';
 import { marks } from '@gardener-inplace/api';
 import type { Leader } from '../pool/leader.js';
 import { isReadyMarkCurrent } from './decode.js';
@@ -27,7 +27,7 @@ interface Check {
   readonly finding: Finding;
   /** It is odd only where machine-controller-manager leads, or only where it doesn't; default both. */
   readonly where?: 'managed' | 'unmanaged';
-  readonly found: (state: NodeMarks, node: Input<Node>) => boolean;
+  readonly found: (state: NodeMarks, node: Node) => boolean;
 }
 
 const checks: readonly Check[] = [
@@ -136,7 +136,7 @@ const takenUp: readonly string[] = ['SelectedForUpdate', 'DrainSuccessful', 'Rea
  * What is odd about a node's marks; empty where nothing is. What is left behind by one orchestrator and usual with another depends on who
  * leads; where nobody told, a controller of this project is taken to.
  */
-export function lint(node: Input<Node>, leader?: Leader): readonly Finding[] {
+export function lint(node: Node, leader?: Leader): readonly Finding[] {
   const state = readMarks(node);
   const here = leader === undefined ? undefined : leader === 'machine-controller-manager' ? 'managed' : 'unmanaged';
   return checks.filter(({ where, finding, found }) => isAsked(where, here, finding) && found(state, node)).map(({ finding }) => finding);

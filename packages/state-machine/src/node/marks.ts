@@ -1,4 +1,4 @@
-import { marks, toPlain, type Condition, type Input, type Node } from '@gardener-inplace/api';
+import { marks, type Condition, type Node } from '@gardener-inplace/api';
 import { own } from '../readable/own.js';
 import { type Attempt, parseAttempt } from './attempt.js';
 
@@ -46,75 +46,51 @@ const momentOf = (text: unknown): string | undefined => (typeof text === 'string
 export const claimId = (claim: Claim): string => `${claim.target}@${claim.since}`;
 
 /** The node's `InPlaceUpdate` condition. Where several stand, the first counts, as for every reader upstream. */
-export const inPlaceCondition = (node: Input<Node>): Condition | undefined =>
-  toPlain<Condition | undefined>(list(node?.status?.conditions).find((condition) => condition?.type === marks.inPlaceCondition));
+export const inPlaceCondition = (node: Node): Condition | undefined =>
+  node.status?.conditions?.find(({ type }) => type === marks.inPlaceCondition);
 
-/** Reads every mark in either vocabulary. Total: malformed metadata reads as absent. */
-export const readMarks = (node: Input<Node>): NodeMarks => marksFrom(node, labelsOf(node), annotationsOf(node));
-
-/** As `readMarks`, of a node that was found readable: its labels and annotations need no copy of what is text in them. */
-export const readableMarks = (node: Node): NodeMarks => marksFrom(node, node.metadata?.labels ?? none, node.metadata?.annotations ?? none);
-
-function marksFrom(node: Input<Node>, labels: Texts, annotations: Texts): NodeMarks {
+/** Reads every mark in either vocabulary. */
+export function readMarks(node: Node): NodeMarks {
+  const labels = labelsOf(node);
+  const annotations = annotationsOf(node);
   const condition = inPlaceCondition(node);
-  const target = textAt(annotations, marks.target);
-  const since = textAt(annotations, marks.selectedSince);
+  const target = own(annotations, marks.target);
+  const since = own(annotations, marks.selectedSince);
   return {
     candidate: has(labels, marks.candidate),
     selected: has(labels, marks.selected),
     // Without a moment to count from, no deadline of the claim would ever pass.
     claim: target && since && isMoment(since) ? { target, since } : undefined,
-    cordoned: node?.spec?.unschedulable === true,
-    cordonOwner: textAt(annotations, marks.cordonOwner),
+    cordoned: node.spec?.unschedulable === true,
+    cordonOwner: own(annotations, marks.cordonOwner),
     ready: condition?.reason === 'ReadyForUpdate' || has(labels, marks.readyForUpdate) || has(labels, marks.readyToUpdate),
-    readyFor: textAt(annotations, marks.readyFor),
-    readySince: textAt(annotations, marks.readySince),
+    readyFor: own(annotations, marks.readyFor),
+    readySince: own(annotations, marks.readySince),
     reason: condition?.reason,
     reasonSince: momentOf(condition?.lastTransitionTime),
-    attempt: parseAttempt(textAt(annotations, marks.attempt)),
+    attempt: parseAttempt(own(annotations, marks.attempt)),
     results: readResults(labels),
-    failureMessage: textAt(annotations, marks.updateFailedReason) ?? textAt(annotations, marks.updateFailureMessage),
-    lastUpdate: textAt(annotations, marks.lastUpdate),
-    rejectedResults: countOf(textAt(annotations, marks.rejectedResults)),
+    failureMessage: own(annotations, marks.updateFailedReason) ?? own(annotations, marks.updateFailureMessage),
+    lastUpdate: own(annotations, marks.lastUpdate),
+    rejectedResults: countOf(own(annotations, marks.rejectedResults)),
   };
 }
 
-type Texts = Readonly<Record<string, unknown>>;
+type Texts = Readonly<Record<string, string>>;
 
-/** A label or annotation; null is none. */
-const textAt = (texts: Texts, key: string): string | undefined => {
-  const text = own(texts, key);
-  return typeof text === 'string' ? text : undefined;
-};
-const has = (texts: Texts, key: string): boolean => textAt(texts, key) !== undefined;
+const has = (texts: Texts, key: string): boolean => own(texts, key) !== undefined;
 
 const countOf = (text = ''): number => (/^\d{1,9}$/.test(text) ? Number(text) : 0);
 
 function readResults(labels: Texts): readonly Result[] {
-  const value = textAt(labels, marks.updateResult)?.toLowerCase();
+  const value = own(labels, marks.updateResult)?.toLowerCase();
   const found: Result[] = [];
   if (value === 'successful' || has(labels, marks.updateSuccessful)) found.push('successful');
   if (value === 'failed' || has(labels, marks.updateFailed)) found.push('failed');
   return found;
 }
 
-/** Labels and annotations as text by key; whatever is malformed reads as absent. */
-export const labelsOf = (node: Input<Node>): Readonly<Record<string, string>> => record(node?.metadata?.labels);
-export const annotationsOf = (node: Input<Node>): Readonly<Record<string, string>> => record(node?.metadata?.annotations);
+const none: Texts = {};
 
-const none: Readonly<Record<string, string>> = Object.freeze(Object.create(null) as Record<string, string>);
-
-const record = (value: unknown): Readonly<Record<string, string>> => {
-  if (value === undefined) return none;
-  const plain: Record<string, string> = Object.create(null) as Record<string, string>;
-  if (typeof value === 'object' && value !== null) {
-    for (const key of Object.keys(value)) {
-      // js-yaml makes a Date of an unquoted time, in an annotation too.
-      const entry = toPlain((value as Readonly<Record<string, unknown>>)[key]);
-      if (typeof entry === 'string') plain[key] = entry;
-    }
-  }
-  return plain;
-};
-
-const list = <T>(value: readonly T[] | undefined): readonly T[] => (Array.isArray(value) ? value : []);
+export const labelsOf = (node: Node): Texts => node.metadata?.labels ?? none;
+export const annotationsOf = (node: Node): Texts => node.metadata?.annotations ?? none;

@@ -1,6 +1,7 @@
-import { marks, type Input, type Node } from '@gardener-inplace/api';
+import { marks, type Node } from '@gardener-inplace/api';
 import { readMarks } from '../node/marks.js';
-import { readableDeployment, readableMetadata, readableSet } from '../readable/objects.js';
+import { readableMetadata } from '../readable/objects.js';
+import { readSnapshot, type SnapshotInput } from '../readable/snapshot.js';
 import type { PoolSnapshot } from './snapshot.js';
 import { isSameTemplate } from './template.js';
 import { isGrowthOff } from './wanted.js';
@@ -12,11 +13,11 @@ import type { ObjectName } from './write.js';
  *
  * @example const secret = agentSecretOf(snapshot); // { namespace: 'kube-system', name: 'gardener-node-agent-workers' }
  */
-export function agentSecretOf({ deployments, nodes }: Input<PoolSnapshot>): ObjectName | undefined {
-  const templates = deployments.map(
-    (deployment) => deployment?.spec?.template?.spec?.nodeTemplate as { readonly metadata?: object } | undefined,
-  );
-  const named = [...templates, ...nodes].map((object) => readableMetadata(object).labels?.[marks.nodeAgentSecretName]);
+export function agentSecretOf(pool: SnapshotInput): ObjectName | undefined {
+  const { deployments, nodes } = readPartOf(pool);
+  // The planner copies a node template without looking inside, so its metadata has not been checked yet.
+  const templates = deployments.map(({ spec }) => readableMetadata(spec.template.spec.nodeTemplate));
+  const named = [...templates, ...nodes.map(({ metadata }) => metadata)].map((metadata) => metadata?.labels?.[marks.nodeAgentSecretName]);
   const name = named.find((each) => each !== undefined);
   return name === undefined ? undefined : { namespace: 'kube-system', name };
 }
@@ -25,18 +26,27 @@ export function agentSecretOf({ deployments, nodes }: Input<PoolSnapshot>): Obje
  * Whether a decision on the pool may depend on what its agents follow: when a template becomes the wanted one, which is noted, and while
  * nodes are being updated. An agent that recorded its attempt needs no witness.
  */
-export const needsChecksum = (snapshot: Input<PoolSnapshot>): boolean => snapshot.nodes.some(isWitnessNeeded) || isTemplateNew(snapshot);
+export function needsChecksum(pool: SnapshotInput): boolean {
+  const snapshot = readPartOf(pool);
+  return snapshot.nodes.some(isWitnessNeeded) || isTemplateNew(snapshot);
+}
 
-const isTemplateNew = ({ deployments, machineSets }: Input<PoolSnapshot>): boolean =>
+/** Machines and pods do not matter here, so callers may leave them out. */
+const readPartOf = (pool: SnapshotInput): PoolSnapshot =>
+  readSnapshot(
+    'nodes' in pool ? { deployments: pool.deployments, machineSets: pool.machineSets ?? [], machines: [], nodes: pool.nodes } : pool,
+  ).snapshot;
+
+const isTemplateNew = ({ deployments, machineSets }: PoolSnapshot): boolean =>
   deployments.some((deployment) => {
-    const { metadata, spec } = readableDeployment(deployment);
-    const sets = (machineSets ?? [])
-      .map(readableSet)
+    const { metadata, spec } = deployment;
+    const sets = machineSets
+
       .filter((set) => set.metadata?.ownerReferences?.some(({ uid }) => uid === metadata?.uid));
     return !sets.some((set) => !isGrowthOff(set) && set.spec.template !== undefined && isSameTemplate(set.spec.template, spec.template));
   });
 
-function isWitnessNeeded(node: Input<Node>): boolean {
+function isWitnessNeeded(node: Node): boolean {
   const { claim, candidate, selected, attempt } = readMarks(node);
   const isTaken = claim !== undefined || (candidate && selected);
   return isTaken && !(attempt?.target !== undefined && attempt.target === claim?.target);

@@ -1,7 +1,6 @@
-import { marks, type Input, type Machine, type Node } from '@gardener-inplace/api';
+import { marks, type Machine, type Node } from '@gardener-inplace/api';
 import { decodeNode } from '../node/decode.js';
 import type { Phase } from '../node/phase.js';
-import { readableMachine, readableMetadata } from '../readable/objects.js';
 
 /** The phase of a node, or `Failed` where the deadline of its machine has passed. */
 export function phaseBeside(machine: Machine | undefined, marked: Phase): Phase {
@@ -12,9 +11,6 @@ export function phaseBeside(machine: Machine | undefined, marked: Phase): Phase 
 /**
  * Whether a node is away for an update that will end by itself, so that pods of other nodes may wait for it: `awayElsewhere` of a snapshot
  * lists such nodes. A failed one waits for a person.
- *
- * @example nodes.filter((node) => isAwayForUpdate(node, machineOf(node)))
  */
-export const isAwayForUpdate = (node: Input<Node>, machine?: Input<Machine>): boolean =>
-  readableMetadata(node).annotations?.[marks.target] !== undefined &&
-  phaseBeside(machine && readableMachine(machine), decodeNode(node).phase) !== 'Failed';
+export const isAwayForUpdate = (node: Node, machine?: Machine): boolean =>
+  node.metadata?.annotations?.[marks.target] !== undefined && phaseBeside(machine, decodeNode(node).phase) !== 'Failed';

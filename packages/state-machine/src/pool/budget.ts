@@ -26,7 +26,7 @@ const resolve = (value: IntOrString | undefined, total: number, round: 'up' | 'd
 };
 
 /** Machines that are made beyond the wanted number while a deployment is updated; rounded up, none for manual pools. */
-export const surgeOf = ({ deployment }: DeploymentView): number => limitsOf(deployment)?.surge ?? 0;
+export const surgeOf = ({ object: deployment }: DeploymentView): number => limitsOf(deployment)?.surge ?? 0;
 
 /** Living machines of a set: its true size. */
 export const numberOwned = ({ owned }: DeploymentView, set: MachineSet | undefined): number => (set && owned.get(set)) ?? 0;
@@ -38,20 +38,21 @@ export const isEmpty = ({ members }: DeploymentView, set: MachineSet): boolean =
 export const numberLiving = ({ owned }: DeploymentView): number => [...owned.values()].reduce((sum, each) => sum + each, 0);
 
 /** Living machines with the wanted template. */
-export const numberUpdated = (group: DeploymentView): number => numberOwned(group, group.newSet);
+export const numberUpdated = (deployment: DeploymentView): number => numberOwned(deployment, deployment.newSet);
 
 /** Whether a deployment is being deleted: what has begun in it may finish, and nothing else begins. */
-export const isLeaving = ({ deployment }: DeploymentView): boolean => deployment.metadata?.deletionTimestamp !== undefined;
+export const isLeaving = ({ object: deployment }: DeploymentView): boolean => deployment.metadata?.deletionTimestamp !== undefined;
 
 /** Whether a machine is available and stays so: a slot that is only recorded yet is taken up at once, and what was scaled down goes. */
 export const isWorking = (view: PoolView, member: Member): boolean => member.isAvailable && !member.isScaledDown && !hasSlot(view, member);
 
 /** Whether a deployment has machines to update: old ones, and fewer new ones than are wanted. */
-export const isRolling = (group: DeploymentView): boolean =>
-  !isLeaving(group) && group.members.some(({ isUpdated }) => !isUpdated) && numberUpdated(group) < group.replicas;
+export const isRolling = (deployment: DeploymentView): boolean =>
+  !isLeaving(deployment) && deployment.members.some(({ isUpdated }) => !isUpdated) && numberUpdated(deployment) < deployment.replicas;
 
 /** Surge machines come first and stay until the last machine that must be updated has been. */
-export const wantedMachines = (group: DeploymentView): number => group.replicas + (isRolling(group) ? surgeOf(group) : 0);
+export const wantedMachines = (deployment: DeploymentView): number =>
+  deployment.replicas + (isRolling(deployment) ? surgeOf(deployment) : 0);
 
 /**
  * The pool-wide maxUnavailable: the policy's where given, else the sum over the deployments, each rounded down. 0 becomes 1 only
@@ -72,7 +73,7 @@ export function isBudgetRaised(view: PoolView, policy: ResolvedPolicy): boolean 
 
 /** Both limits as they are stated, before the raise to 1; undefined where there is nothing to limit. */
 function limitsOfPool(view: PoolView, policy: ResolvedPolicy): Fenceposts | undefined {
-  const limits = view.groups.flatMap(({ deployment }) => limitsOf(deployment) ?? []);
+  const limits = view.deployments.flatMap(({ object: deployment }) => limitsOf(deployment) ?? []);
   if (view.replicas === 0 || limits.length === 0) return undefined;
   const unavailable =
     policy.maxUnavailable === undefined
@@ -87,12 +88,12 @@ export function budgetOf(view: PoolView, policy: ResolvedPolicy): Budget {
   const available = numberOf(view.members, (member) => isWorking(view, member));
   const selected = view.slots.size;
   // Machines that a smaller number of replicas leaves over are no surge: they are about to go.
-  const wantedSurge = view.groups.reduce((sum, group) => sum + surgeOf(group), 0);
+  const wantedSurge = view.deployments.reduce((sum, deployment) => sum + surgeOf(deployment), 0);
   const spare = Math.max(0, available + selected - view.replicas);
   const surge = Math.min(wantedSurge, spare);
   const down = Math.max(0, view.replicas - available - selected);
   // What a deployment has too many may be deleted in the same plan: no slot is granted on its account.
-  const leaving = view.groups.reduce((sum, group) => sum + Math.max(0, numberLiving(group) - wantedMachines(group)), 0);
+  const leaving = view.deployments.reduce((sum, deployment) => sum + Math.max(0, numberLiving(deployment) - wantedMachines(deployment)), 0);
   const lasting = Math.min(surge, Math.max(0, spare - leaving));
   const free = Math.max(0, maxUnavailable + lasting - selected - down);
   return { replicas: view.replicas, maxUnavailable, surge, selected, down, free };

@@ -1,6 +1,5 @@
-import { marks, requireTimestamp, type Input, type Machine, type MachineDeployment } from '@gardener-inplace/api';
+import { marks, type Machine, type MachineDeployment } from '@gardener-inplace/api';
 import { isJustMoved, preservedUntil } from '../machine/preserved.js';
-import { plainList, readableDeployment, readableMachine } from '../readable/objects.js';
 import { scaledDownMachines } from './scaled-down.js';
 
 const deletionMark = 'machine.sapcloud.io/marked-for-deletion-time';
@@ -16,18 +15,13 @@ type Key = (machine: Machine) => number | string;
  * @param deployment theirs: names what the cluster autoscaler chose. Default: nothing is chosen.
  * @source machine-controller d.3, H26
  */
-export function deletionOrder(
-  machines: readonly Input<Machine>[],
-  time: string | Date,
-  deployment?: Input<MachineDeployment>,
-): readonly Machine[] {
-  const now = requireTimestamp(time, 'deletionOrder: now');
-  const chosen = deployment === undefined ? new Set<string>() : scaledDownMachines(readableDeployment(deployment));
+export function deletionOrder(machines: readonly Machine[], now: string, deployment?: MachineDeployment): readonly Machine[] {
+  const chosen = deployment === undefined ? new Set<string>() : scaledDownMachines(deployment);
   const isChosen: Key = ({ metadata }) => (chosen.has(metadata?.name ?? '') ? 0 : 1);
   const keys: readonly Key[] = [(machine) => preservedUntil(machine, now) ?? 0, isChosen, priorityOf, markedAt, rankOf, ageOf];
-  const keyed = plainList<Machine>('Machine', machines)
-    .filter((machine) => !isJustMoved(readableMachine(machine)))
-    .map((machine) => ({ machine, values: keys.map((key) => key(readableMachine(machine))) }));
+  const keyed = machines
+    .filter((machine) => !isJustMoved(machine))
+    .map((machine) => ({ machine, values: keys.map((key) => key(machine)) }));
   return keyed.sort((a, b) => compare(a.values, b.values)).map(({ machine }) => machine);
 }
 

@@ -16,7 +16,7 @@ const isRunning = ({ machinePhase }: Member): boolean => machinePhase === 'Runni
  *
  * @source machine-controller-manager, deployment_inplace.go (reconcileOldMachineSetsInPlace, selectNumOfMachineForUpdate)
  */
-export function numberManagerSelects({ deployment, replicas, newSet, oldSets, members, isAuto }: DeploymentView): number {
+export function numberManagerSelects({ object: deployment, replicas, newSet, oldSets, members, isAuto }: DeploymentView): number {
   const limits = limitsOf(deployment);
   if (!isAuto || newSet === undefined || limits === undefined || deployment.spec.paused === true) return 0;
   const old = oldSets.reduce((sum, { spec }) => sum + (spec.replicas ?? 0), 0);
@@ -36,26 +36,26 @@ export function managerStop(view: PoolView): SelectionStop | undefined {
   if (view.isUnclear) return 'UNREADABLE';
   if (view.isPaused) return 'PAUSED';
   if (!view.isAuto) return 'MANUAL';
-  if (view.groups.some((group) => numberManagerSelects(group) > 0)) return undefined;
+  if (view.deployments.some((deployment) => numberManagerSelects(deployment) > 0)) return undefined;
   return view.members.some(({ phase }) => phase === 'Candidate') ? 'NO_FREE_SLOT' : 'NOTHING_TO_SELECT';
 }
 
 /** What a node waits for where machine-controller-manager leads. */
 export function managerReason(member: Member): Reason {
-  const { phase, group, isUpdated, state, node } = member;
+  const { phase, deployment, isUpdated, state, node } = member;
   if (node === undefined || state === undefined) return whyNoNode(member);
   if (member.isGoing) return ['DELETION', 'its machine is being deleted'];
   switch (phase) {
     case 'Idle':
       if (isUpdated) return ['DONE', 'runs the wanted template'];
-      return group.deployment.spec.paused === true
+      return deployment.object.spec.paused === true
         ? ['PAUSED', 'the deployment is paused']
         : ['START', 'machine-controller-manager makes it a candidate next'];
     case 'Candidate':
-      if (!group.isAuto) return ['MANUAL', 'label the node as selected to update it'];
-      return numberManagerSelects(group) > 0
+      if (!deployment.isAuto) return ['MANUAL', 'label the node as selected to update it'];
+      return numberManagerSelects(deployment) > 0
         ? ['SLOT', 'machine-controller-manager may select it next']
-        : ['NO_FREE_SLOT', whoIsInTheWay(group)];
+        : ['NO_FREE_SLOT', whoIsInTheWay(deployment)];
     case 'Selected':
       return ['SLOT', 'the machine controller takes it up next'];
     case 'Draining':

@@ -1,4 +1,4 @@
-import { requireTimestamp, type Input, type Pod } from '@gardener-inplace/api';
+import { requireTimestamp, type Pod } from '@gardener-inplace/api';
 import { isUpdatedByGardenlet } from '../node/gardenlet.js';
 import { type Finding, lint } from '../node/lint.js';
 import type { Phase } from '../node/phase.js';
@@ -6,6 +6,7 @@ import type { Unreadable } from '../readable/shape.js';
 import { isMoving, podName } from '../drain/pods.js';
 import { isHealthy } from '../machine/health.js';
 import { taintOfUpdate } from '../machine/taints.js';
+import { readSnapshot, type SnapshotInput } from '../readable/snapshot.js';
 import { missingNodeOf, whatSurgeLacks, whoIsAway, whyNoNode } from './away.js';
 import { type Budget, budgetOf, isLeaving } from './budget.js';
 import { nameOf } from './decision.js';
@@ -69,8 +70,9 @@ export interface PoolReport {
  *
  * @example explain(snapshot, {}, now).nodes.filter(({ phase }) => phase === 'Draining')
  */
-export function explain(snapshot: Input<PoolSnapshot>, policy: PoolPolicy, time: string | Date): PoolReport {
+export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | Date): PoolReport {
   const now = requireTimestamp(time, 'explain: now');
+  const snapshot = readSnapshot(pool);
   const context = contextOf(snapshot, policy, now);
   const { view } = context;
   const updated = numberOf(view.members, ({ isUpdated, holdsSlot }) => isUpdated && !holdsSlot);
@@ -134,7 +136,7 @@ const stops: Readonly<Record<Exclude<SelectionStop, 'NO_FREE_SLOT' | 'WAITING_FO
 
 function reason(member: Member, context: StepContext, stopped: Reason | undefined): Reason {
   const { view } = context;
-  const { node, state, phase, isUpdated, group } = member;
+  const { node, state, phase, isUpdated, deployment } = member;
   const blocked = healthOf(context, member)?.blocked;
   if (blocked !== undefined) return ['REPLACEMENT_BLOCKED', blocked];
   if (node === undefined || state === undefined) return whyNoNode(member);
@@ -142,13 +144,13 @@ function reason(member: Member, context: StepContext, stopped: Reason | undefine
   if (isUpdatedByGardenlet(node)) return ['GARDENLET', 'gardenlet updates the node by itself'];
   if (phase === 'Idle' && isUpdated) return ['DONE', 'runs the wanted template'];
   const isWaiting = phase === 'Idle' || phase === 'Candidate' || phase === 'Selected';
-  if (isWaiting && isLeaving(group)) return ['DELETION', 'its deployment is being deleted'];
-  if (phase === 'Idle' && group.deployment.spec.paused === true) return ['PAUSED', stops.PAUSED];
+  if (isWaiting && isLeaving(deployment)) return ['DELETION', 'its deployment is being deleted'];
+  if (phase === 'Idle' && deployment.object.spec.paused === true) return ['PAUSED', stops.PAUSED];
   const over = isWaiting ? passedOver(member, context) : undefined;
   if (phase === 'Idle') return ['START', `becomes a candidate next${over === undefined ? '' : `, and waits then: ${over.detail}`}`];
   if (isWaiting) {
     if (over !== undefined) return [over.code, over.detail];
-    return (group.isAuto ? stopped : whyNotTaken(member, context, stopped)) ?? ['SLOT', 'gets a slot next'];
+    return (deployment.isAuto ? stopped : whyNotTaken(member, context, stopped)) ?? ['SLOT', 'gets a slot next'];
   }
   if (phase === 'Draining') return drainReason(member, context);
   if (phase === 'Ready') return ['AGENT', 'the agent has not begun yet'];
@@ -161,7 +163,7 @@ function reason(member: Member, context: StepContext, stopped: Reason | undefine
       'NODE_NOT_READY',
       'it reported success and is ready, but shows a condition that its machine lists as trouble; it keeps its slot',
     ];
-  const taint = taintOfUpdate(node, state.marks, group.deployment, context.now);
+  const taint = taintOfUpdate(node, state.marks, deployment.object, context.now);
   if (taint !== undefined)
     return ['NODE_TAINTED', `it is updated, and its new taint ${taint} keeps pods off; it keeps its slot until that is gone`];
   if (!isSettled(member, context)) return ['MIN_READY', 'it is ready, but not yet for as long as minReadySeconds asks for'];

@@ -1,10 +1,9 @@
 import { requireTimestamp, type Input } from '@gardener-inplace/api';
-import { shapes } from '../readable/objects.js';
+import { shapes } from '../readable/shapes.js';
 import { readAs } from '../readable/shape.js';
-import type { PoolSnapshot } from './snapshot.js';
+import type { Leader, PoolSnapshot } from './snapshot.js';
 
-/** Who decides about a pool. */
-export type Leader = 'gardener-inplace-controller' | 'machine-controller-manager' | 'nobody';
+export type { Leader };
 
 /** What a Lease says; its metadata names the program. */
 export interface LeaseFacts {
@@ -28,7 +27,7 @@ export function leadersOf(
   time: string | Date,
 ): Pick<PoolSnapshot, 'leader' | 'isMachineControllerRunning'> {
   const now = requireTimestamp(time, 'leadersOf: now');
-  const leases = found.flatMap((lease) => readAs<LeaseFacts>(lease, shapes.Lease) ?? []);
+  const leases = found.flatMap((lease) => readAs<LeaseFacts>(lease, shapes.Lease).value ?? []);
   const isHeld = (name: (typeof leaderLeases)[number]): boolean =>
     leases.some(({ metadata, spec }) => {
       const { holderIdentity, renewTime = '', leaseDurationSeconds = 15 } = spec ?? {};

@@ -1,13 +1,13 @@
-import { requireTimestamp, type Input } from '@gardener-inplace/api';
+import { requireTimestamp } from '@gardener-inplace/api';
 import { drainLimits, forceReason, isUnreachable } from '../drain/force.js';
-import { type DrainPlan, type Hold, drainPlanOf } from '../drain/plan.js';
+import { type DrainPlan, type Hold, planDrain } from '../drain/plan.js';
 import { isMoving, podName } from '../drain/pods.js';
 import { leftAttached, leftInUse } from '../drain/volumes.js';
 import { isTimeoutStated, timeoutOf } from '../machine/health.js';
+import type { SnapshotInput } from '../readable/snapshot.js';
 import { nameOf } from './decision.js';
 import type { BlockedPod } from './disruptions.js';
 import type { PoolPolicy } from './policy.js';
-import type { PoolSnapshot } from './snapshot.js';
 import { contextOf, type StepContext } from './steps/context.js';
 import type { Member } from './view.js';
 import { isoTime } from './iso-time.js';
@@ -27,32 +27,32 @@ export function drainOf(context: StepContext, { node, state, machine }: Member):
   const pods = view.podsOf(nameOf(node));
   const timeoutMilliseconds = timeoutOf(machine.spec.drainTimeout, policy.drainTimeoutMilliseconds);
   const isStated = policy.isDrainTimeoutStated === true || isTimeoutStated(machine.spec.drainTimeout);
-  const isPatient = !(Date.parse(now) - Date.parse(since) > timeoutMilliseconds + detachMilliseconds);
+  const waitsForVolumes = !(Date.parse(now) - Date.parse(since) > timeoutMilliseconds + detachMilliseconds);
   const force = forceReason({ machine, node, since, now, timeoutMilliseconds, isMeltdown });
   const blocked = force === 'asked' ? [] : disruptions.blockedOn(nameOf(node));
   // Whoever states how often a pod is asked wants it to go after that.
-  const isPatienceStated = isStated || machine.spec.maxEvictRetries !== undefined;
+  const isLimitStated = isStated || machine.spec.maxEvictRetries !== undefined;
   const holds = blocked.map(
-    (each) => [each, holdOf(each, since, { isStated: isPatienceStated, isDespite: policy.drainDespiteImpossibleBudgets })] as const,
+    (each) => [each, holdOf(each, since, { isStated: isLimitStated, isDespite: policy.drainDespiteImpossibleBudgets })] as const,
   );
-  const plan = drainPlanOf({
+  const plan = planDrain({
     pods,
     evictions,
     force,
     limits: drainLimits(force, timeoutMilliseconds, machine.spec.maxEvictRetries),
     now,
     maximumParallel: policy.maximumParallelEvictions,
-    volumes: isPatient ? [...new Set([...leftAttached(node, pods, attachedNames), ...leftInUse(node, pods)])] : [],
+    volumes: waitsForVolumes ? [...new Set([...leftAttached(node, pods, attachedNames), ...leftInUse(node, pods)])] : [],
     time: { since, timeoutMilliseconds },
     isForgetful: view.snapshot.evictions === undefined,
     held: new Map(holds.map(([{ pod }, hold]) => [podName(pod), hold])),
   });
   if (isUnreachable(node))
     return { ...plan, isDrained: false, evict: [], end: [], remove: force === 'asked' ? plan.remove : [], isUnreachable: true };
-  const patience = isStated ? timeoutMilliseconds : Math.min(askMilliseconds, timeoutMilliseconds);
+  const waitMilliseconds = isStated ? timeoutMilliseconds : Math.min(askMilliseconds, timeoutMilliseconds);
   const [first] = holds
     .filter(([{ pod }, { isGuarded }]) => isGuarded && !isMoving(pod))
-    .map(([each]) => ({ blocker: each.blocker, until: askedSince(each, since) + patience }))
+    .map(([each]) => ({ blocker: each.blocker, until: askedSince(each, since) + waitMilliseconds }))
     .sort((a, b) => a.until - b.until);
   if (first === undefined) return plan;
   if (Date.parse(now) <= first.until) return { ...plan, asksUntil: isoTime(first.until) };
@@ -79,7 +79,7 @@ const askedSince = ({ since }: BlockedPod, drainSince: string): number =>
  *
  * @example planNodeDrain(snapshot, {}, now, 'node-1')?.waiting
  */
-export function planNodeDrain(snapshot: Input<PoolSnapshot>, policy: PoolPolicy, time: string | Date, node: string): DrainPlan | undefined {
+export function planNodeDrain(snapshot: SnapshotInput, policy: PoolPolicy, time: string | Date, node: string): DrainPlan | undefined {
   const now = requireTimestamp(time, 'planNodeDrain: now');
   const context = contextOf(snapshot, policy, now);
   const member = context.view.members.find((each) => each.node?.metadata?.name === node);

@@ -6,7 +6,7 @@ import { isoTime } from './iso-time.js';
 import type { PoolView } from './view.js';
 
 /** So long after an update the next node waits for pods to run on the updated one. */
-const patienceMilliseconds = 30 * 60_000;
+const timeoutMilliseconds = 30 * 60_000;
 /** Pods that are younger may still be pulling their images: that holds the next node up, and is no news for people. */
 const startMilliseconds = 5 * 60_000;
 
@@ -30,7 +30,7 @@ export const barrenNodes = (view: PoolView, now: string): readonly BarrenNode[] 
     const updated = member.state && lastUpdateTimes(member.state.marks)?.ended;
     const pods = updated === undefined ? [] : failing(view, nameOf(member.node));
     if (updated === undefined || pods.length === 0) return [];
-    const end = updated + patienceMilliseconds;
+    const end = updated + timeoutMilliseconds;
     const oldest = Math.min(...pods.map(({ metadata }) => Date.parse(metadata?.creationTimestamp ?? now)));
     return [
       {

@@ -1,8 +1,8 @@
-import { requireTimestamp, type Input } from '@gardener-inplace/api';
+import { requireTimestamp } from '@gardener-inplace/api';
 import { isUpdatedByGardenlet } from '../node/gardenlet.js';
+import type { SnapshotInput } from '../readable/snapshot.js';
 import { type Decision, nameOf } from './decision.js';
 import type { PoolPolicy } from './policy.js';
-import type { PoolSnapshot } from './snapshot.js';
 import { planCandidates } from './steps/candidates.js';
 import { planConfiguration } from './steps/configure.js';
 import { contextOf, type StepContext } from './steps/context.js';
@@ -16,7 +16,7 @@ import { planRollbacks } from './steps/rollback.js';
 import { planSelection } from './steps/select.js';
 import { planSets, planSizes } from './steps/sets.js';
 import { planStatus } from './steps/status.js';
-import { planStrays } from './steps/strays.js';
+import { planOrphanedNodes } from './steps/orphaned-nodes.js';
 import type { Write } from './write.js';
 
 type Step = (context: StepContext) => readonly Decision[];
@@ -25,7 +25,7 @@ type Step = (context: StepContext) => readonly Decision[];
 const steps: readonly Step[] = [
   planRollbacks,
   planRepairs,
-  planStrays,
+  planOrphanedNodes,
   planGivenUp,
   planProgress,
   planMoves,
@@ -48,29 +48,25 @@ const steps: readonly Step[] = [
  * @source GEP-0031 "Machine Controller Manager"; architecture "state-machine"
  * @example for (const { writes } of planPool(snapshot, {}, '2026-11-30T12:00:00Z')) await apply(writes);
  */
-export function planPool(snapshot: Input<PoolSnapshot>, policy: PoolPolicy, time: string | Date): readonly Decision[] {
+export function planPool(snapshot: SnapshotInput, policy: PoolPolicy, time: string | Date): readonly Decision[] {
   const now = requireTimestamp(time, 'planPool: now');
   const context = contextOf(snapshot, policy, now);
   if (context.view.isUnclear || context.view.snapshot.leader === 'machine-controller-manager') return [];
-  const written = new Map<string, Set<string>>();
   const leftAlone = new Set(context.view.snapshot.nodes.filter(isUpdatedByGardenlet).map((node) => `Node/${nameOf(node)}`));
-  return steps
-    .flatMap((step) => step(context))
-    .filter(({ subject }) => !leftAlone.has(subject))
-    .filter(({ writes }) => {
-      const isTaken = writes.some((write) => isWrite(write) && written.get(write.resource.plural)?.has(keyOf(write)) === true);
-      if (!isTaken) for (const write of writes) if (isWrite(write)) addTo(written, write);
-      return !isTaken;
-    });
+  return oneWritePerObject(steps.flatMap((step) => step(context)).filter(({ subject }) => !leftAlone.has(subject)));
 }
 
-const isWrite = ({ verb }: Write): boolean => !verb.startsWith('check-');
-
-/** Among objects of the same kind. */
-const keyOf = ({ object: { namespace, name } }: Write): string => (namespace === undefined ? name : `${namespace}/${name}`);
-
-function addTo(written: Map<string, Set<string>>, write: Write): void {
-  const { plural } = write.resource;
-  const keys = written.get(plural) ?? new Set<string>();
-  written.set(plural, keys.add(keyOf(write)));
+/** Drops decisions that write to an object which a more urgent decision writes to: their precondition would fail. */
+function oneWritePerObject(decisions: readonly Decision[]): readonly Decision[] {
+  const written = new Set<string>();
+  const kept: Decision[] = [];
+  for (const decision of decisions) {
+    const keys = decision.writes.filter(({ verb }) => !verb.startsWith('check-')).map(keyOf);
+    if (keys.some((key) => written.has(key))) continue;
+    for (const key of keys) written.add(key);
+    kept.push(decision);
+  }
+  return kept;
 }
+
+const keyOf = ({ resource, object }: Write): string => `${resource.plural}/${object.namespace ?? ''}/${object.name}`;

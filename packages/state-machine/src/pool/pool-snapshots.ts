@@ -9,10 +9,10 @@ import {
   type Pod,
   type PodDisruptionBudget,
 } from '@gardener-inplace/api';
+import { poolNameOf, recordedNodes } from '../public/machines.js';
+import { isAwayForUpdate } from '../public/nodes.js';
 import { plainList, readableMetadata, readablePod } from '../readable/objects.js';
 import { requireLists } from '../readable/snapshot.js';
-import { isAwayForUpdate } from './budget-use.js';
-import { recordedNodes } from './record.js';
 import type { PoolSnapshot } from './snapshot.js';
 
 /** Everything that was read, of any number of pools. */
@@ -30,12 +30,6 @@ export interface NamedPool {
   readonly namespace: string;
   readonly name: string;
   readonly snapshot: PoolSnapshot;
-}
-
-/** Name of the pool that a deployment belongs to: its label, or the deployment's own name where no label tells. */
-export function poolNameOf(deployment: Input<MachineDeployment>): string {
-  const { labels, name = '' } = readableMetadata(deployment);
-  return labels?.[marks.pool] ?? readableMetadata(deployment?.spec?.template).labels?.[marks.pool] ?? name;
 }
 
 /**
@@ -58,7 +52,7 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
   const named = new Set(machines.map(nodeNameOf));
   const machinesByNode = byKeys(machines, nodeNameOf);
   const away = nodes.filter((node) => isAwayForUpdate(node, machinesByNode.get(nameOf(node))?.[0])).map(nameOf);
-  const straysByPool = byKeys(
+  const orphansByPool = byKeys(
     nodes.filter((node) => !named.has(nameOf(node))),
     (node) => readableMetadata(node).labels?.[marks.pool] ?? [],
   );
@@ -72,7 +66,7 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
       const [namespace = '', name = ''] = key.split('/');
       const ownSets = own.flatMap((deployment) => setsByOwner.get(readableMetadata(deployment).uid ?? '') ?? []);
       const ownMachines = ownSets.flatMap((set) => machinesByOwner.get(readableMetadata(set).uid ?? '') ?? []);
-      const names = new Set([...ownMachines.map(nodeNameOf), ...recordedNodes(own), ...(straysByPool.get(name) ?? []).map(nameOf)]);
+      const names = new Set([...ownMachines.map(nodeNameOf), ...recordedNodes(own), ...(orphansByPool.get(name) ?? []).map(nameOf)]);
       const ownNodes = [...names].flatMap((node) => nodesByName.get(node) ?? []);
       const ownPods = ownNodes.flatMap((node) => podsByNode.get(nameOf(node)) ?? []);
       const awayElsewhere = away.filter((node) => !names.has(node));

@@ -1,5 +1,4 @@
-import { marks, type Input, type MachineDeployment } from '@gardener-inplace/api';
-import { plainList, readableMetadata } from '../readable/objects.js';
+import { marks, type MachineDeployment } from '@gardener-inplace/api';
 
 /** A slot held by a node. */
 export interface Slot {
@@ -21,18 +20,18 @@ export interface PoolRecord {
 }
 
 /** The deployment that holds the pool's record: the one whose name sorts first of those that stay. */
-export const recordHolder = (deployments: readonly Input<MachineDeployment>[]): MachineDeployment | undefined =>
-  plainList<MachineDeployment>('MachineDeployment', deployments).toSorted((a, b) => (rankOf(a) < rankOf(b) ? -1 : 1))[0];
+export const recordHolder = (deployments: readonly MachineDeployment[]): MachineDeployment | undefined =>
+  deployments.toSorted((a, b) => (rankOf(a) < rankOf(b) ? -1 : 1))[0];
 
 /** One that is being deleted hands the record over while it is still there to be read. */
 function rankOf(deployment: MachineDeployment): string {
-  const { name = '', deletionTimestamp } = readableMetadata(deployment);
+  const { name = '', deletionTimestamp } = deployment.metadata ?? {};
   return `${deletionTimestamp === undefined ? 0 : 1} ${name}`;
 }
 
 /** Reads the record; undefined where it is missing or not one. */
-export function readRecord(deployment: Input<MachineDeployment>): PoolRecord | undefined {
-  const text = readableMetadata(deployment).annotations?.[marks.poolRecord];
+export function readRecord(deployment: MachineDeployment): PoolRecord | undefined {
+  const text = deployment.metadata?.annotations?.[marks.poolRecord];
   if (text === undefined) return undefined;
   try {
     const { templateHash, selected } = JSON.parse(text) as Record<string, unknown>;
@@ -48,8 +47,7 @@ export function readRecord(deployment: Input<MachineDeployment>): PoolRecord | u
  * What the records of a pool grant together. One that an earlier holder left behind counts until it is taken over; where two name the
  * same node the holder's word does.
  */
-export function poolRecordOf(found: readonly Input<MachineDeployment>[]): PoolRecord | undefined {
-  const deployments = plainList<MachineDeployment>('MachineDeployment', found);
+export function poolRecordOf(deployments: readonly MachineDeployment[]): PoolRecord | undefined {
   const holder = recordHolder(deployments);
   const former = formerHolders(deployments).flatMap((deployment) => readRecord(deployment) ?? []);
   const own = holder === undefined ? undefined : readRecord(holder);
@@ -61,11 +59,11 @@ export function poolRecordOf(found: readonly Input<MachineDeployment>[]): PoolRe
 /** Deployments that carry a record although another one holds it by now. */
 export function formerHolders(deployments: readonly MachineDeployment[]): readonly MachineDeployment[] {
   const holder = recordHolder(deployments);
-  return deployments.filter((each) => each !== holder && readableMetadata(each).annotations?.[marks.poolRecord] !== undefined);
+  return deployments.filter((each) => each !== holder && each.metadata?.annotations?.[marks.poolRecord] !== undefined);
 }
 
 /** Names of the nodes that the records of a pool name: whoever reads a pool reads them too, although their machine may have left it. */
-export const recordedNodes = (deployments: readonly Input<MachineDeployment>[]): readonly string[] =>
+export const recordedNodes = (deployments: readonly MachineDeployment[]): readonly string[] =>
   Object.keys(poolRecordOf(deployments)?.selected ?? {});
 
 const isSlot = (value: unknown): value is Slot => {

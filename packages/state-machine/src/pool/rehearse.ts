@@ -15,7 +15,7 @@ import { drainBlockers } from '../drain/budgets.js';
 import { podsToDrain } from '../drain/pods.js';
 import { readiness, resultPatch } from '../node/agent.js';
 import { readableMetadata } from '../readable/objects.js';
-import { readSnapshot } from '../readable/snapshot.js';
+import { CheckedSnapshot, readSnapshot } from '../readable/snapshot.js';
 import { mergePatch, strategicPatch } from './merge.js';
 import { planPool } from './plan.js';
 import type { PoolPolicy } from './policy.js';
@@ -181,7 +181,8 @@ export function planRollout(start: Input<PoolSnapshot>, policy: PoolPolicy, assu
 function settle(world: Rehearsal, policy: PoolPolicy, time: string): readonly string[] {
   const before = new Set(claimed(world));
   for (let round = 0; round < 1000; round += 1) {
-    const decisions = planPool(world.snapshot(), policy, time);
+    // The objects were checked at the start, and only the planner has written to them since.
+    const decisions = planPool(new CheckedSnapshot(world.snapshot()), policy, time);
     if (decisions.length === 0) break;
     // What is refused now is refused at any other time of this rehearsal.
     const results = decisions.flatMap(({ writes }) => performInOrder(world, writes, time));

@@ -17,7 +17,7 @@ export const scaledDownMachines = (deployment: MachineDeployment): ReadonlySet<s
   new Set(entriesOf(deployment).map(machineOf).filter(Boolean));
 
 /** Takes machines that are gone or on their way off the list: it is cleaned by whoever deletes them. */
-export function forgetDeleted({ deployment, members }: DeploymentView): readonly Decision[] {
+export function forgetDeleted({ object: deployment, members }: DeploymentView): readonly Decision[] {
   const entries = entriesOf(deployment);
   if (entries.length === 0) return [];
   const living = new Set(members.filter(({ isGoing }) => !isGoing).map(({ machine }) => nameOf(machine)));

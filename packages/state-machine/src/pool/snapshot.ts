@@ -1,6 +1,7 @@
 import type { Machine, MachineDeployment, MachineSet, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 
-import type { Leader } from './leader.js';
+/** The controller in charge of a pool. */
+export type Leader = 'gardener-inplace-controller' | 'machine-controller-manager' | 'nobody';
 
 /** What the API answered to the last eviction of a pod; the process's own memory, safe to lose. */
 export interface EvictionAnswer {

@@ -23,21 +23,21 @@ export type Success =
  * @source architecture, invariant 4; machine-controller H2, H3
  */
 export function judgeSuccess(member: Member, snapshot: PoolSnapshot, now: string): Success {
-  const { state, group } = member;
+  const { state, deployment } = member;
   if (state === undefined) return { is: 'unconfirmed' };
   const { attempt, claim } = state.marks;
-  const claimed = claim?.target ?? group.hash;
+  const claimed = claim?.target ?? deployment.hash;
   const isApplied = hasExpectedChecksum(member, snapshot);
   const looks = isApplied ?? hasExpectedVersion(member, snapshot);
   if (attempt?.ended !== undefined && attempt.target === claim?.target && (claim !== undefined || looks !== false))
     return { is: 'confirmed', target: claimed };
   const isLeftBehind = claim === undefined || isOfEarlierClaim(state.marks);
   if (attempt?.target !== undefined && !(isApplied === true && isLeftBehind)) return { is: 'for another target' };
-  if (looks === true && (claimed === group.hash || hasWantedConfiguration(member, snapshot, now)))
-    return { is: 'confirmed', target: group.hash };
+  if (looks === true && (claimed === deployment.hash || hasWantedConfiguration(member, snapshot, now)))
+    return { is: 'confirmed', target: deployment.hash };
   // Our agent under another orchestrator: it recorded its end but no target, and nothing contradicts it.
   if (looks === undefined && attempt?.ended !== undefined && !isLeftBehind) return { is: 'confirmed', target: claimed };
-  const isOutdated = claimed === group.hash ? looks === false && isToldLongAgo(state.marks, now) : isApplied !== true;
+  const isOutdated = claimed === deployment.hash ? looks === false && isToldLongAgo(state.marks, now) : isApplied !== true;
   return { is: isOutdated ? 'outdated' : 'unconfirmed' };
 }
 
@@ -81,14 +81,14 @@ export const isConfigurationAwaited = (member: Member, snapshot: PoolSnapshot, n
   isUpToDate(member, snapshot) && isConfigurationOfTemplate(member, snapshot, now) === false;
 
 /** Undefined where nothing will tell. */
-function isConfigurationOfTemplate({ group, node }: Member, { expected }: PoolSnapshot, now: string): boolean | undefined {
-  const { newSet, deployment } = group;
+function isConfigurationOfTemplate({ deployment, node }: Member, { expected }: PoolSnapshot, now: string): boolean | undefined {
+  const { newSet, object } = deployment;
   const wanted = newSet === undefined || isGrowthOff(newSet) ? undefined : wantedOf(newSet);
   if (wanted === undefined) return false;
   const age = Date.parse(now) - Date.parse(wanted.since);
   const isChanged = wanted.checksum !== undefined && wanted.checksum !== expected?.checksum;
   if (age < (isChanged ? settlingMilliseconds : unchangedMilliseconds)) return false;
-  const template = deployment.spec.template.spec.nodeTemplate as { readonly metadata?: ObjectMeta } | undefined;
+  const template = object.spec.template.spec.nodeTemplate as { readonly metadata?: ObjectMeta } | undefined;
   const version = readableMetadata(template).labels?.[marks.kubernetesVersion];
   const runs = node?.status?.nodeInfo?.kubeletVersion;
   return version === undefined || runs === undefined || plainVersion(version) === plainVersion(runs) ? true : undefined;

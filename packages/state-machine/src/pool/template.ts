@@ -1,6 +1,5 @@
-import type { Input, MachineDeployment, MachineSet, MachineTemplate } from '@gardener-inplace/api';
+import type { MachineDeployment, MachineSet, MachineTemplate } from '@gardener-inplace/api';
 import { marks } from '@gardener-inplace/api';
-import { readableDeployment, readableMetadata, readableSet, readableTemplate } from '../readable/objects.js';
 
 /** Text with sorted keys; absent, null and empty members are the same. */
 function canonical(value: unknown): string {
@@ -21,8 +20,7 @@ function canonical(value: unknown): string {
  *
  * @source machine-controller a.6
  */
-function identityOf(found: Input<MachineTemplate>): string {
-  const template = readableTemplate(found);
+function identityOf(template: MachineTemplate): string {
   const { [marks.templateHash]: _, ...labels } = template.metadata?.labels ?? {};
   const { apiGroup, name } = template.spec.class;
   return canonical({
@@ -33,7 +31,7 @@ function identityOf(found: Input<MachineTemplate>): string {
   });
 }
 
-export const isSameTemplate = (a: Input<MachineTemplate>, b: Input<MachineTemplate>): boolean => identityOf(a) === identityOf(b);
+export const isSameTemplate = (a: MachineTemplate, b: MachineTemplate): boolean => identityOf(a) === identityOf(b);
 
 /** 32-bit FNV-1a over UTF-8. */
 function fnv32a(text: string): number {
@@ -63,24 +61,25 @@ function safeName(value: number): string {
 }
 
 /** The hash under which machines of the deployment's current template are known; deterministic. */
-export const templateHashOf = (deployment: Input<MachineDeployment>): string => {
-  const { spec, status } = readableDeployment(deployment);
+export const templateHashOf = (deployment: MachineDeployment): string => {
+  const { spec, status } = deployment;
   return safeName(fnv32a(identityOf(spec.template) + (status?.collisionCount ?? '')));
 };
 
-export const setNameOf = (deployment: Input<MachineDeployment>): string =>
-  `${readableDeployment(deployment).metadata?.name}-${templateHashOf(deployment).slice(0, 5)}`;
+export const setNameOf = (deployment: MachineDeployment): string =>
+  `${deployment.metadata?.name}-${templateHashOf(deployment).slice(0, 5)}`;
 
 /** Names of machines are deterministic too: a second create of the same machine conflicts instead of making two. */
-export function machineNameOf(set: Input<MachineSet>, ordinal: number): string {
-  const { name, uid } = readableMetadata(set);
+export function machineNameOf(set: MachineSet, ordinal: number): string {
+  const { name, uid } = set.metadata ?? {};
   return `${name}-${safeName(fnv32a(`${uid}/${ordinal}`))
     .padEnd(5, 'b')
     .slice(0, 5)}`;
 }
 
 /** The hash that a set carries. */
-export const hashOfSet = (set: Input<MachineSet>): string => {
-  const { metadata } = readableSet(set);
-  return metadata?.labels?.[marks.templateHash] ?? metadata?.name ?? '';
-};
+export const hashOfSet = ({ metadata }: MachineSet): string => metadata?.labels?.[marks.templateHash] ?? metadata?.name ?? '';
+
+/** The pool label of the deployment or its template, or else the deployment's name. */
+export const poolNameOf = ({ metadata, spec }: MachineDeployment): string =>
+  metadata?.labels?.[marks.pool] ?? spec.template.metadata?.labels?.[marks.pool] ?? metadata?.name ?? '';

@@ -1,7 +1,6 @@
 import {
   marks,
   orchestrationTypeOf,
-  type Input,
   type Machine,
   type MachineDeployment,
   type MachinePhase,
@@ -10,15 +9,14 @@ import {
   type Pod,
 } from '@gardener-inplace/api';
 import { isJustMoved } from '../machine/preserved.js';
-import { decodeReadable, decodeUnclaimed, type NodeState } from '../node/decode.js';
+import { decodeNode, decodeUnclaimed, type NodeState } from '../node/decode.js';
 import { startingTaint } from '../machine/taints.js';
 import { holdsSlot, type Phase } from '../node/phase.js';
 import { phaseBeside } from './budget-use.js';
-import { type NodesByName, nodesByName } from './nodes-by-name.js';
 import { numberOf } from './number-of.js';
 import { type PoolRecord, poolRecordOf, recordHolder, type Slot, slotId } from './record.js';
 import type { Unreadable } from '../readable/shape.js';
-import { readSnapshot } from '../readable/snapshot.js';
+import { readSnapshot, type SnapshotInput } from '../readable/snapshot.js';
 import { scaledDownMachines } from './scaled-down.js';
 import type { PoolSnapshot } from './snapshot.js';
 import { hashOfSet, isSameTemplate, templateHashOf } from './template.js';
@@ -27,6 +25,8 @@ import { hashOfSet, isSameTemplate, templateHashOf } from './template.js';
 export interface Member {
   readonly machine: Machine;
   readonly set: MachineSet;
+  readonly deployment: DeploymentView;
+  /** @deprecated Use `deployment`. */
   readonly group: DeploymentView;
   readonly node: Node | undefined;
   readonly state: NodeState | undefined;
@@ -51,6 +51,8 @@ export interface Member {
 
 /** One deployment of the pool with its sets. */
 export interface DeploymentView {
+  readonly object: MachineDeployment;
+  /** @deprecated Use `object`. */
   readonly deployment: MachineDeployment;
   readonly hash: string;
   readonly isAuto: boolean;
@@ -67,6 +69,8 @@ export interface DeploymentView {
 
 export interface PoolView {
   readonly snapshot: PoolSnapshot;
+  readonly deployments: readonly DeploymentView[];
+  /** @deprecated Use `deployments`. */
   readonly groups: readonly DeploymentView[];
   readonly members: readonly Member[];
   readonly replicas: number;
@@ -81,7 +85,9 @@ export interface PoolView {
   readonly record: PoolRecord | undefined;
   /** Record ∪ marks: who holds a slot, whatever the target. */
   readonly slots: ReadonlyMap<string, Slot>;
-  /** Nodes of no member. */
+  /** Nodes that belong to no machine of the pool. */
+  readonly orphanedNodes: readonly Node[];
+  /** @deprecated Use `orphanedNodes`. */
   readonly strays: readonly Node[];
   readonly podsOf: (node: string) => readonly Pod[];
 }
@@ -99,52 +105,58 @@ const controllerOf = (object: Machine | MachineSet): string | undefined =>
   object.metadata?.ownerReferences?.find(({ controller }) => controller)?.uid;
 
 /** Joins what was read. Machines whose set is unknown are nobody's business here. What can't be read counts as not there. */
-export function viewPool(found: Input<PoolSnapshot>): PoolView {
+export function viewPool(found: SnapshotInput): PoolView {
   const { snapshot, unreadable, isUnclear } = readSnapshot(found);
-  const nodes = nodesByName(snapshot.nodes);
+  const nodes = new Map<string, Node>();
+  for (const node of snapshot.nodes) nodes.set(node.metadata?.name ?? '', node);
   const machinesBySet = groupBy(snapshot.machines, (machine) => controllerOf(machine) ?? '');
-  const groups = snapshot.deployments.map((deployment) => viewDeployment(deployment, snapshot, nodes, machinesBySet));
-  const members = groups.flatMap((group) => group.members);
+  const deployments = snapshot.deployments.map((deployment) => viewDeployment(deployment, snapshot, nodes, machinesBySet));
+  const members = deployments.flatMap((deployment) => deployment.members);
+  const memberNodes = new Set(members.map(({ node }) => node));
+  const orphanedNodes = snapshot.nodes.filter((node) => !memberNodes.has(node));
   const holder = recordHolder(snapshot.deployments);
   const record = poolRecordOf(snapshot.deployments);
   const podsByNode = groupBy(snapshot.pods ?? [], (pod) => pod.spec?.nodeName ?? '');
   return {
     snapshot,
-    groups,
+    deployments,
+    groups: deployments,
     members,
-    replicas: groups.reduce((sum, { replicas }) => sum + replicas, 0),
-    isAuto: groups.some(({ isAuto }) => isAuto),
+    replicas: deployments.reduce((sum, { replicas }) => sum + replicas, 0),
+    isAuto: deployments.some(({ isAuto }) => isAuto),
     isPaused: snapshot.deployments.some(({ spec }) => spec.paused === true),
     isUnclear,
     unreadable,
     holder,
     record,
-    strays: nodes.left(),
+    orphanedNodes,
+    strays: orphanedNodes,
     slots: slotsOf(record, members, nodes),
     podsOf: (node) => podsByNode.get(node) ?? [],
   };
 }
 
 function viewDeployment(
-  deployment: MachineDeployment,
+  object: MachineDeployment,
   snapshot: PoolSnapshot,
-  nodes: NodesByName,
+  nodes: ReadonlyMap<string, Node>,
   machinesBySet: ReadonlyMap<string, readonly Machine[]>,
 ): DeploymentView {
   const mine = snapshot.machineSets.filter(
-    (set) => controllerOf(set) === deployment.metadata?.uid && set.metadata?.deletionTimestamp === undefined,
+    (set) => controllerOf(set) === object.metadata?.uid && set.metadata?.deletionTimestamp === undefined,
   );
   // A set that a list names twice is one: its machines counted twice would be a surplus.
   const sets = [...new Map(mine.map((set) => [set.metadata?.uid ?? set, set])).values()].sort(byAge);
-  const newSet = sets.find(({ spec }) => spec.template !== undefined && isSameTemplate(spec.template, deployment.spec.template));
+  const newSet = sets.find(({ spec }) => spec.template !== undefined && isSameTemplate(spec.template, object.spec.template));
   const members: Member[] = [];
   const owned = new Map<MachineSet, number>();
-  const group: DeploymentView = {
-    deployment,
-    hash: newSet === undefined ? templateHashOf(deployment) : hashOfSet(newSet),
-    isAuto: orchestrationTypeOf(deployment).value !== 'Manual',
-    replicas: Math.max(0, deployment.spec.replicas ?? 0),
-    scaledDown: scaledDownMachines(deployment),
+  const deployment: DeploymentView = {
+    object,
+    deployment: object,
+    hash: newSet === undefined ? templateHashOf(object) : hashOfSet(newSet),
+    isAuto: orchestrationTypeOf(object).value !== 'Manual',
+    replicas: Math.max(0, object.spec.replicas ?? 0),
+    scaledDown: scaledDownMachines(object),
     newSet,
     oldSets: sets.filter((set) => set !== newSet),
     sets,
@@ -152,25 +164,25 @@ function viewDeployment(
     owned,
   };
   for (const set of sets) {
-    const decode = snapshot.leader === 'machine-controller-manager' ? decodeUnclaimed : decodeReadable;
-    const ofSet = (machinesBySet.get(set.metadata?.uid ?? '') ?? []).map((machine) => viewMember(machine, set, group, nodes, decode));
+    const decode = snapshot.leader === 'machine-controller-manager' ? decodeUnclaimed : decodeNode;
+    const ofSet = (machinesBySet.get(set.metadata?.uid ?? '') ?? []).map((machine) => viewMember(machine, set, deployment, nodes, decode));
     owned.set(
       set,
       numberOf(ofSet, ({ isGoing }) => !isGoing),
     );
     for (const member of ofSet) members.push(member);
   }
-  return group;
+  return deployment;
 }
 
 function viewMember(
   machine: Machine,
   set: MachineSet,
-  group: DeploymentView,
-  nodes: NodesByName,
+  deployment: DeploymentView,
+  nodes: ReadonlyMap<string, Node>,
   decode: (node: Node) => NodeState,
 ): Member {
-  const node = nodes.take(machine.metadata?.labels?.[marks.machineNode] ?? '');
+  const node = nodes.get(machine.metadata?.labels?.[marks.machineNode] ?? '');
   const state = node && decode(node);
   const marked = state?.phase ?? 'Idle';
   const machinePhase = machine.status?.currentStatus?.phase ?? '';
@@ -180,16 +192,17 @@ function viewMember(
   return {
     machine,
     set,
-    group,
+    deployment,
+    group: deployment,
     node,
     state,
     phase,
-    isUpdated: set === group.newSet,
+    isUpdated: set === deployment.newSet,
     isReady,
     isAvailable: isReady && !node.spec?.unschedulable && !holdsSlot(phase) && !isGoing && startingTaint(node) === undefined,
     isGoing,
     isJustMoved: isJustMoved(machine),
-    isScaledDown: group.scaledDown.has(machine.metadata?.name ?? ''),
+    isScaledDown: deployment.scaledDown.has(machine.metadata?.name ?? ''),
     machinePhase,
     holdsSlot: holdsSlot(phase),
     zone: node?.metadata?.labels?.[marks.zone] ?? '',
@@ -200,17 +213,17 @@ const isNodeReady = (node: Node): boolean =>
   node.metadata?.deletionTimestamp === undefined &&
   node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
 
-function slotsOf(record: PoolRecord | undefined, members: readonly Member[], nodes: NodesByName): ReadonlyMap<string, Slot> {
+function slotsOf(record: PoolRecord | undefined, members: readonly Member[], nodes: ReadonlyMap<string, Node>): ReadonlyMap<string, Slot> {
   // By node: slots that were granted together have the same id.
   const finished = (name: string): string | undefined => nodes.get(name)?.metadata?.annotations?.[marks.lastUpdate];
   const slots = new Map<string, Slot>(Object.entries(record?.selected ?? {}).filter(([name, slot]) => finished(name) !== slotId(slot)));
-  for (const { node, state, holdsSlot: holds, group } of members) {
+  for (const { node, state, holdsSlot: holds, deployment } of members) {
     if (node === undefined || state === undefined || !holds) continue;
     const { claim } = state.marks;
     // A slot without a claim was granted by someone else; it counts all the same.
     slots.set(node.metadata?.name ?? '', {
       uid: node.metadata?.uid ?? '',
-      target: claim?.target ?? group.hash,
+      target: claim?.target ?? deployment.hash,
       since: claim?.since ?? slots.get(node.metadata?.name ?? '')?.since ?? '',
     });
   }

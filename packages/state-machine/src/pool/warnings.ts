@@ -18,7 +18,7 @@ export const warningsOf = (view: PoolView, policy: ResolvedPolicy, now: string):
     .filter(({ isLasting }) => isLasting)
     .map(nothingStarts),
   ...(view.isAuto && isBudgetRaised(view, policy) ? [budgetRaised] : []),
-  ...view.groups.flatMap(({ deployment }) => {
+  ...view.deployments.flatMap(({ object: deployment }) => {
     const { maxUnavailable, maxSurge } = statedLimitsOf(deployment) ?? {};
     const limits = unreadable({ maxUnavailable, maxSurge });
     return limits.length === 0

@@ -1,174 +1,103 @@
-import type {
-  Input,
-  Machine,
-  MachineDeployment,
-  MachineSet,
-  MachineTemplate,
-  Node,
-  ObjectMeta,
-  Pod,
-  PodDisruptionBudget,
+import {
+  toPlain,
+  type Input,
+  type Machine,
+  type MachineDeployment,
+  type MachineSet,
+  type MachineTemplate,
+  type Node,
+  type ObjectMeta,
+  type Pod,
+  type PodDisruptionBudget,
 } from '@gardener-inplace/api';
-import { count, data, flag, integer, limit, list, map, object, objectOfData, plainAs, readAs, type Shape, text, time } from './shape.js';
+import { readAs, type Reading, type Unreadable } from './shape.js';
+import { metadata, shapes, template } from './shapes.js';
 
-const metadata = object({
-  name: text,
-  namespace: text,
-  uid: text,
-  resourceVersion: text,
-  generation: integer,
-  creationTimestamp: text,
-  deletionTimestamp: text,
-  deletionGracePeriodSeconds: integer,
-  finalizers: list(text),
-  labels: map(text),
-  annotations: map(text),
-  ownerReferences: list(object({ kind: text, name: text, uid: text, controller: flag })),
-});
+/** The kinds that a snapshot holds. */
+export interface Kinds {
+  readonly MachineDeployment: MachineDeployment;
+  readonly MachineSet: MachineSet;
+  readonly Machine: Machine;
+  readonly Node: Node;
+  readonly Pod: Pod;
+  readonly PodDisruptionBudget: PodDisruptionBudget;
+}
 
-const conditions = list(
-  object(
-    {
-      type: text,
-      status: text,
-      reason: text,
-      message: text,
-      lastTransitionTime: text,
-      lastUpdateTime: text,
-      lastHeartbeatTime: time,
-      lastProbeTime: time,
-    },
-    ['type'],
-  ),
-);
+/** JSON cannot forge a symbol, and the ESM and CommonJS builds share a registered one. */
+const checkedAs: unique symbol = Symbol.for('gardener-inplace.checked-object');
 
-const selector = object({
-  matchLabels: map(text),
-  matchExpressions: list(object({ key: text, operator: text, values: list(text) }, ['key', 'operator'])),
-});
+/** The result of {@link readObject}. */
+export interface CheckedObject<T> extends Reading<T> {
+  readonly [checkedAs]: keyof Kinds;
+  /** The readable metadata. It is there even if the object as a whole is unreadable, so a cache can always file it. */
+  readonly metadata: ObjectMeta;
+}
 
-const lastOperation = object({ type: text, state: text, description: text, lastUpdateTime: time });
+/** An object as a client provides it, or one that {@link readObject} has already checked. */
+export type ObjectInput<T> = Input<T> | CheckedObject<T>;
 
-const machineClass = object({ apiGroup: text, kind: text, name: text });
+const checkedKindOf = (found: unknown): string | undefined => (found as Partial<CheckedObject<unknown>> | undefined)?.[checkedAs];
 
-const machineSpec = {
-  class: machineClass,
-  providerID: text,
-  drainTimeout: text,
-  healthTimeout: text,
-  inPlaceUpdateTimeout: text,
-  disableHealthTimeout: flag,
-  maxEvictRetries: integer,
-  nodeConditions: text,
-  nodeTemplate: data,
-};
+/**
+ * Checks one object, for example when an informer delivers it. `readSnapshot` accepts the result in place of the object and does not
+ * check it again. Do not modify the object afterwards.
+ *
+ * @example informer.on('update', (node) => nodes.set(node.metadata.name, readObject('Node', node)));
+ */
+export function readObject<Kind extends keyof Kinds>(kind: Kind, found: ObjectInput<Kinds[Kind]>): CheckedObject<Kinds[Kind]> {
+  if (!Object.hasOwn(shapes, kind)) throw new TypeError(`readObject: kind must be one of ${Object.keys(shapes).join(', ')}`);
+  const { value, problems } = readingOf(kind, found);
+  return { value, problems, metadata: value?.metadata ?? readableMetadata(found), [checkedAs]: kind };
+}
 
-const template = objectOfData({ metadata: object({ labels: map(text), annotations: map(text) }), spec: object(machineSpec, ['class']) }, [
-  'spec',
-]);
-const limits = object({ maxSurge: limit, maxUnavailable: limit, orchestrationType: text });
+function readingOf<Kind extends keyof Kinds>(kind: Kind, found: unknown): Reading<Kinds[Kind]> {
+  if (found === undefined || found === null)
+    return { value: undefined, problems: [{ path: '', detail: 'expected an object, found nothing' }] };
+  const checked = checkedKindOf(found);
+  if (checked === undefined) return readAs(found, shapes[kind]);
+  if (checked !== kind) throw new TypeError(`Expected a ${kind}, but the object was read as a ${checked}`);
+  return found as Reading<Kinds[Kind]>;
+}
 
-/** The parts of each kind that decisions are taken on. */
-export const shapes = {
-  MachineDeployment: object(
-    {
-      metadata,
-      spec: object(
-        {
-          // The API server has no schema that refuses a negative number, and as 0 it would delete every machine (a.1).
-          replicas: count,
-          selector,
-          template,
-          strategy: object({ type: text, inPlaceUpdate: limits, rollingUpdate: limits }),
-          minReadySeconds: integer,
-          revisionHistoryLimit: integer,
-          paused: flag,
-          rollbackTo: object({ revision: integer }),
-          progressDeadlineSeconds: integer,
-        },
-        ['template'],
-      ),
-      status: object({
-        conditions,
-        collisionCount: integer,
-        updatedReplicas: integer,
-        failedMachines: list(object({ name: text, ownerRef: text, lastOperation })),
-      }),
-    },
-    ['spec'],
-  ),
-  MachineSet: object(
-    { metadata, spec: object({ replicas: integer, selector, template, machineClass, minReadySeconds: integer }), status: object({}) },
-    ['spec'],
-  ),
-  Machine: object(
-    {
-      metadata,
-      spec: object(machineSpec),
-      status: object({
-        currentStatus: object({ phase: text, lastUpdateTime: text, preserveExpiryTime: text }),
-        lastOperation,
-      }),
-    },
-    ['spec'],
-  ),
-  Node: object({
-    metadata,
-    spec: object({ unschedulable: flag, taints: list(object({ key: text, value: text, effect: text, timeAdded: time })) }),
-    status: object({
-      conditions,
-      nodeInfo: object({ kubeletVersion: text }),
-      volumesAttached: list(object({ name: text, devicePath: text }, ['name'])),
-      volumesInUse: list(text),
-      declaredFeatures: list(text),
-    }),
-  }),
-  Pod: object({
-    metadata,
-    spec: object({
-      nodeName: text,
-      priority: integer,
-      terminationGracePeriodSeconds: integer,
-      tolerations: list(object({ key: text, operator: text, value: text, effect: text })),
-      volumes: list(object({ persistentVolumeClaim: object({ claimName: text }, ['claimName']) })),
-    }),
-    status: object({ phase: text, conditions, startTime: time }),
-  }),
-  PodDisruptionBudget: object({
-    metadata,
-    spec: object({ selector }),
-    status: object({
-      expectedPods: integer,
-      desiredHealthy: integer,
-      currentHealthy: integer,
-      disruptionsAllowed: integer,
-      disruptedPods: map(text),
-      observedGeneration: integer,
-      conditions,
-    }),
-  }),
-  Lease: object({ metadata, spec: object({ holderIdentity: text, renewTime: text, leaseDurationSeconds: integer }) }),
-} as const satisfies Readonly<Record<string, Shape>>;
+/** The readable objects of a list, and what was left out. `name` is how a message refers to the list. */
+export function readList<Kind extends keyof Kinds>(
+  kind: Kind,
+  found: readonly ObjectInput<Kinds[Kind]>[] | undefined = [],
+  name: string = kind,
+): { readonly objects: readonly Kinds[Kind][]; readonly unreadable: readonly Unreadable[] } {
+  if (!Array.isArray(found)) return { objects: [], unreadable: [{ object: name, path: '', detail: 'expected a list' }] };
+  const objects: Kinds[Kind][] = [];
+  const unreadable: Unreadable[] = [];
+  for (let index = 0; index < found.length; index += 1) {
+    const { value, problems } = readingOf(kind, found[index]);
+    if (value !== undefined) objects.push(value);
+    if (problems.length === 0) continue;
+    const object = `${kind}/${readableMetadata(found[index]).name ?? index}`;
+    for (const problem of problems) unreadable.push({ object, ...problem });
+  }
+  return { objects, unreadable };
+}
 
-/** What is left of an object when what can't be read is left out; one that can't be read at all is an empty one. */
-const readable =
-  <T extends object>(shape: Shape) =>
-  (value: Input<T>): T =>
-    readAs<T>(value, shape) ?? ({} as T);
+export const readableMetadata = (found: unknown): ObjectMeta =>
+  readAs<ObjectMeta>((found as { readonly metadata?: unknown } | undefined)?.metadata, metadata).value ?? {};
 
-export const readableMetadata = (found: { readonly metadata?: Input<ObjectMeta> | undefined } | null | undefined): ObjectMeta =>
-  readAs<ObjectMeta | undefined>(found?.metadata, metadata) ?? {};
+/** For exported functions that take single objects: an object that cannot be read at all counts as an empty one. */
+const readableOr =
+  <Kind extends keyof Kinds>(kind: Kind, empty: Kinds[Kind]) =>
+  (found: ObjectInput<Kinds[Kind]>): Kinds[Kind] =>
+    readingOf(kind, found).value ?? { ...empty, metadata: readableMetadata(found) };
 
-export const readableNode = readable<Node>(shapes.Node);
-export const readablePod = readable<Pod>(shapes.Pod);
-export const readableBudget = readable<PodDisruptionBudget>(shapes.PodDisruptionBudget);
-export const readableMachine = (machine: Input<Machine>): Machine => readAs<Machine>(machine, shapes.Machine) ?? { spec: { class: {} } };
-export const readableSet = (set: Input<MachineSet>): MachineSet => readAs<MachineSet>(set, shapes.MachineSet) ?? { spec: {} };
+const emptyTemplate: MachineTemplate = { spec: { class: {} } };
+
+export const readableNode = readableOr('Node', {});
+export const readablePod = readableOr('Pod', {});
+export const readableBudget = readableOr('PodDisruptionBudget', {});
+export const readableMachine = readableOr('Machine', { spec: { class: {} } });
+export const readableSet = readableOr('MachineSet', { spec: {} });
+export const readableDeployment = readableOr('MachineDeployment', { spec: { template: emptyTemplate } });
 export const readableTemplate = (found: Input<MachineTemplate>): MachineTemplate =>
-  readAs<MachineTemplate>(found, template) ?? { spec: { class: {} } };
-export const readableDeployment = (deployment: Input<MachineDeployment>): MachineDeployment =>
-  readAs<MachineDeployment>(deployment, shapes.MachineDeployment) ?? { spec: { template: { spec: { class: {} } } } };
+  readAs<MachineTemplate>(found, template).value ?? emptyTemplate;
 
-/** The objects of a list with strings for their Dates, and otherwise unchanged. */
-export const plainList = <T>(kind: keyof typeof shapes, objects: readonly Input<T>[] | undefined): readonly T[] =>
-  Array.isArray(objects) ? objects.map((each: Input<T>) => plainAs<T>(each, shapes[kind])) : [];
+/** Objects that are returned to the caller: Dates become strings, and unreadable parts stay so that a later plan reports them. */
+export const plainList = <T>(kind: keyof Kinds, objects: readonly Input<T>[] | undefined): readonly T[] =>
+  Array.isArray(objects) ? objects.map((each: Input<T>) => (shapes[kind].fits(each) ? (each as T) : toPlain<T>(each))) : [];

@@ -1,215 +1,146 @@
-import { timeOf, toPlain, type Input } from '@gardener-inplace/api';
+import { timeOf, toPlain } from '@gardener-inplace/api';
 import { own } from './own.js';
 
-/** A part of an object that is not what its readers rely on. */
+/** A part of an object that has the wrong type and was left out. */
 export interface Unreadable {
   /** The object, as `kind/name`. */
   readonly object: string;
   /** Where in the object, for example `status.conditions[0].type`. */
   readonly path: string;
-  /** What was expected and what stands there. */
+  /** What was expected and what was found. */
   readonly detail: string;
 }
 
-/** What readers rely on in a value that came from outside. Absent and null are always fine. */
-export type Shape =
-  | { readonly kind: 'text' | 'integer' | 'count' | 'flag' | 'limit' | 'data' | 'time' | 'anything' }
-  | { readonly kind: 'list' | 'map'; readonly of: Shape }
-  | {
-      readonly kind: 'object';
-      readonly fields: Readonly<Record<string, Shape>>;
-      readonly required: readonly string[];
-      readonly isData: boolean;
-    };
+/** The usable part of a value, and why the rest was left out. */
+export interface Reading<T = unknown> {
+  readonly value: T | undefined;
+  readonly problems: readonly Omit<Unreadable, 'object'>[];
+}
 
-export const text: Shape = { kind: 'text' };
-export const integer: Shape = { kind: 'integer' };
-/** Ten times the nodes that Kubernetes supports. Far above it the names of machines run out, and a plan would never end. */
+/** What the planner relies on in a value from outside. Unlike a validator, a shape keeps the parts that are usable. */
+export interface Shape {
+  /** Whether the value can be used as it is. This is the common case and copies nothing. */
+  readonly fits: (value: unknown) => boolean;
+  /** Copies a value without the parts that do not fit. Null counts as absent. */
+  readonly salvage: (value: unknown, path: string) => Reading;
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const noProblems: Reading['problems'] = [];
+const accepted = (value: unknown): Reading => ({ value, problems: noProblems });
+const rejected = (path: string, detail: string): Reading => ({ value: undefined, problems: [{ path, detail }] });
+const isAbsent = (value: unknown): boolean => value === undefined || value === null;
+const isRecord = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);
+const child = (path: string, key: string): string => (path === '' ? key : `${path}.${key}`);
+
+function mismatch(value: unknown, path: string, expected: string): Reading {
+  if (isAbsent(value)) return accepted(undefined);
+  const found = Array.isArray(value) ? 'a list' : typeof value === 'object' ? 'an object' : `a ${typeof value}`;
+  return rejected(path, `expected ${expected}, found ${found}`);
+}
+
+const scalar = (expected: string, fits: Shape['fits']): Shape => ({
+  fits,
+  salvage: (value, path) => (value !== null && fits(value) ? accepted(value) : mismatch(value, path, expected)),
+});
+
+export const text = scalar('a string', (value) => typeof value === 'string');
+export const integer = scalar('an integer', Number.isSafeInteger);
+export const flag = scalar('true or false', (value) => typeof value === 'boolean');
+/** An integer or a string such as `25%`. */
+export const limit = scalar('an integer or a string', (value) => typeof value === 'string' || Number.isSafeInteger(value));
+/** JSON without cycles and of bounded size, which is safe to compare and copy. */
+export const data = scalar('JSON of a bounded size', (value) => sizeOf(value, maximumValues, maximumDepth) <= maximumValues);
+/** A time that is only passed on. A Date is converted; no other value is an error. */
+export const time: Shape = { fits: (value) => typeof value !== 'object' || value === null, salvage: accepted };
+
+/** Ten times the nodes that Kubernetes supports. Far above it machine names run out, and a plan would never end. */
 const maximumCount = 50_000;
+const natural = scalar('an integer that is not negative', (value) => Number.isSafeInteger(value) && Number(value) >= 0);
+const isTooMany = (value: unknown): value is number => typeof value === 'number' && value > maximumCount;
 /** A number of machines. */
-export const count: Shape = { kind: 'count' };
-export const flag: Shape = { kind: 'flag' };
-/** An integer or a text such as `25%`. */
-export const limit: Shape = { kind: 'limit' };
-/** What JSON can say: no cycle, not endlessly deep, not endlessly much. It may be compared and copied whole. */
-export const data: Shape = { kind: 'data' };
-/** A time that is only passed on. It is named so that a Date in it is noticed; no other value is an error. */
-export const time: Shape = { kind: 'time' };
-export const list = (of: Shape): Shape => ({ kind: 'list', of });
-export const map = (of: Shape): Shape => ({ kind: 'map', of });
-/** Fields that are not named are left as they are. An object without a required field can't be read at all. */
-export const object = (fields: Readonly<Record<string, Shape>>, required: readonly string[] = []): Shape => ({
-  kind: 'object',
-  fields,
-  required,
-  isData: false,
-});
-/** As `object`, and whatever else it holds is `data`. */
-export const objectOfData = (fields: Readonly<Record<string, Shape>>, required: readonly string[] = []): Shape => ({
-  kind: 'object',
-  fields,
-  required,
-  isData: true,
-});
-
-const isPlain = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
-const names: Readonly<Record<Shape['kind'], string>> = {
-  text: 'text',
-  integer: 'an integer',
-  count: 'an integer that is not negative',
-  flag: 'true or false',
-  limit: 'an integer or a text',
-  data: 'JSON of a bounded size',
-  time: 'a time',
-  anything: 'anything',
-  list: 'a list',
-  map: 'an object',
-  object: 'an object',
+export const count: Shape = {
+  fits: (value) => natural.fits(value) && !isTooMany(value),
+  salvage: (value, path) =>
+    isTooMany(value) ? rejected(path, `expected at most ${maximumCount}, found ${value}`) : natural.salvage(value, path),
 };
 
-function isOf(value: unknown, shape: Shape): boolean {
-  switch (shape.kind) {
-    case 'text':
-      return typeof value === 'string';
-    case 'integer':
-      return Number.isSafeInteger(value);
-    case 'count':
-      return Number.isSafeInteger(value) && Number(value) >= 0 && Number(value) <= maximumCount;
-    case 'flag':
-      return typeof value === 'boolean';
-    case 'limit':
-      return typeof value === 'string' || Number.isSafeInteger(value);
-    case 'list':
-      return Array.isArray(value);
-    case 'map':
-      return isPlain(value);
-    case 'object':
-      return isPlain(value) && (!shape.isData || isBounded(value));
-    case 'data':
-      return isBounded(value);
-    case 'time':
-    case 'anything':
+export const list = ({ fits, salvage }: Shape): Shape => ({
+  fits: (value) => Array.isArray(value) && value.every(fits),
+  salvage: (value, path) => {
+    if (!Array.isArray(value)) return mismatch(value, path, 'a list');
+    const entries = value.map((entry, index) =>
+      entry === null ? rejected(`${path}[${index}]`, 'expected an entry, found null') : salvage(entry, `${path}[${index}]`),
+    );
+    return { value: entries.flatMap((entry) => entry.value ?? []), problems: entries.flatMap(({ problems }) => problems) };
+  },
+});
+
+export const map = (entry: Shape): Shape => ({
+  fits: (value) => {
+    if (!isRecord(value)) return false;
+    for (const key in value) if (!entry.fits(value[key])) return false;
+    return true;
+  },
+  salvage: (value, path) => (isRecord(value) ? salvageFields(value, path, () => entry) : mismatch(value, path, 'an object')),
+});
+
+/** Fields that are not named are kept unchecked. An object that lacks a required field is left out as a whole. */
+export function object(fields: Readonly<Record<string, Shape>>, required: readonly string[] = []): Shape {
+  const checks = Object.entries(fields).map(([name, { fits }]) => ({ name, fits, isRequired: required.includes(name) }));
+  return {
+    fits: (value) => {
+      if (!isRecord(value)) return false;
+      for (const { name, fits, isRequired } of checks) {
+        const entry = value[name];
+        if (entry === undefined ? isRequired : !fits(entry)) return false;
+      }
       return true;
-  }
+    },
+    salvage: (value, path) => {
+      if (!isRecord(value)) return mismatch(value, path, 'an object');
+      const kept = salvageFields(value, path, (key) => own(fields, key));
+      const missing = required.find((field) => kept.value?.[field] === undefined);
+      if (missing === undefined) return kept;
+      const absence = isAbsent(value[missing]) ? [{ path: child(path, missing), detail: 'is required' }] : [];
+      return { value: undefined, problems: [...kept.problems, ...absence] };
+    },
+  };
+}
+
+/** An `object` whose other fields must be `data`. */
+export function objectOfData(fields: Readonly<Record<string, Shape>>, required: readonly string[] = []): Shape {
+  const named = object(fields, required);
+  return {
+    fits: (value) => named.fits(value) && data.fits(value),
+    salvage: (value, path) => (isRecord(value) && !data.fits(value) ? data : named).salvage(value, path),
+  };
+}
+
+function salvageFields(value: Fields, path: string, shapeOf: (key: string) => Shape | undefined): Reading<Fields> {
+  const fields = Object.entries(value).map(([key, entry]) => ({ key, ...(shapeOf(key)?.salvage ?? accepted)(entry, child(path, key)) }));
+  return {
+    value: Object.fromEntries(fields.filter((field) => field.value !== undefined).map((field) => [field.key, field.value])),
+    problems: fields.flatMap(({ problems }) => problems),
+  };
 }
 
 const maximumDepth = 100;
 const maximumValues = 100_000;
 
-const isBounded = (value: unknown): boolean => isData(value, { left: maximumValues }, maximumDepth);
-
-function isData(value: unknown, budget: { left: number }, depth: number): boolean {
-  budget.left -= 1;
-  if (budget.left < 0 || depth === 0) return false;
-  if (typeof value === 'object' && value !== null)
-    return timeOf(value) === undefined && Object.values(value).every((each) => isData(each, budget, depth - 1));
-  return value === null || value === undefined || typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value);
+/** Counts the values in a JSON value. Infinity if it is not JSON, is too deep, or has more than `most`. */
+function sizeOf(value: unknown, most: number, depth: number): number {
+  if (most <= 0 || depth === 0) return Infinity;
+  if (typeof value !== 'object' || value === null)
+    return isAbsent(value) || typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value) ? 1 : Infinity;
+  if (timeOf(value) !== undefined) return Infinity;
+  return Object.values(value).reduce((size: number, entry) => size + sizeOf(entry, most - size, depth - 1), 1);
 }
 
-/** Null is how some writers say that a field is absent; in a list it is an entry that says nothing. */
-const isAbsent = (value: unknown): boolean => value === undefined || value === null;
-
-type Check = (value: unknown) => boolean;
-
-const checks = new WeakMap<Shape, Check>();
-
-/** Whether a value can be read as it is, so that no copy is needed. Made once for each shape: plans ask it of every object. */
-function checkOf(shape: Shape): Check {
-  const made = checks.get(shape) ?? makeCheck(shape);
-  checks.set(shape, made);
-  return made;
+/** Returns the value itself if it fits. Otherwise returns a copy with strings for Dates and without the parts that do not fit. */
+export function readAs<T>(value: unknown, shape: Shape): Reading<T> {
+  if (value === undefined || shape.fits(value)) return accepted(value) as Reading<T>;
+  const plain = toPlain(value);
+  return (plain !== value && shape.fits(plain) ? accepted(plain) : shape.salvage(plain, '')) as Reading<T>;
 }
-
-function makeCheck(shape: Shape): Check {
-  if (shape.kind === 'list') {
-    const check = checkOf(shape.of);
-    return (value) => Array.isArray(value) && value.every((entry) => !isAbsent(entry) && check(entry));
-  }
-  if (shape.kind === 'map') {
-    const check = checkOf(shape.of);
-    return (value) => isPlain(value) && Object.values(value).every((entry) => !isAbsent(entry) && check(entry));
-  }
-  if (shape.kind === 'time') return (value) => typeof value !== 'object' || value === null;
-  if (shape.kind !== 'object') return (value) => isOf(value, shape);
-  const fields = Object.entries(shape.fields).map(([name, of]) => ({
-    name,
-    check: checkOf(of),
-    isRequired: shape.required.includes(name),
-  }));
-  return (value) => {
-    if (!isOf(value, shape)) return false;
-    for (const { name, check, isRequired } of fields) {
-      const entry = (value as Fields)[name];
-      if (entry === undefined ? isRequired : !check(entry)) return false;
-    }
-    return true;
-  };
-}
-
-type Fields = Readonly<Record<string, unknown>>;
-
-/**
- * A value without what is not of its shape: such a field is absent, such an entry of a list or a map is left out. The value itself
- * where nothing is wrong with it; it is never changed. Dates become strings.
- */
-export function readAs<T>(value: Input<T> | T, shape: Shape, complain?: (path: string, detail: string) => void): T | undefined {
-  if (value === undefined || fits(value, shape)) return value as T;
-  const plain = toPlain<T>(value);
-  if (plain !== value && fits(plain, shape)) return plain;
-  return readable(plain, shape, '', complain ?? (() => undefined)) as T | undefined;
-}
-
-/** A value that is returned to the caller: its Dates become strings, and what can't be read stays for a later plan to report. */
-export const plainAs = <T>(value: Input<T>, shape: Shape): T => (fits(value, shape) ? (value as T) : toPlain<T>(value));
-
-function fits(value: unknown, shape: Shape): boolean {
-  if (isKnown(value, shape)) return true;
-  if (!checkOf(shape)(value)) return false;
-  if (typeof value === 'object' && value !== null) known.set(value, shape);
-  return true;
-}
-
-/** What was found readable once: caches hand the same objects out again and again, and nobody changes an object in place. */
-const known = new WeakMap<object, Shape>();
-
-const isKnown = (value: unknown, shape: Shape): boolean => typeof value === 'object' && value !== null && known.get(value) === shape;
-
-function readable(value: unknown, shape: Shape, path: string, complain: (path: string, detail: string) => void): unknown {
-  if (isAbsent(value)) return undefined;
-  if (!isOf(value, shape)) {
-    const isTooMany = shape.kind === 'count' && typeof value === 'number' && value > maximumCount;
-    complain(
-      path,
-      isTooMany ? `expected at most ${maximumCount}, found ${value}` : `expected ${names[shape.kind]}, found ${nameOf(value)}`,
-    );
-    return undefined;
-  }
-  if (shape.kind === 'list') {
-    return (value as readonly unknown[]).flatMap((entry, index) => {
-      if (entry === null) complain(`${path}[${index}]`, 'expected an entry, found null');
-      return readable(entry, shape.of, `${path}[${index}]`, complain) ?? [];
-    });
-  }
-  if (shape.kind !== 'map' && shape.kind !== 'object') return value;
-  const shapeOf = (key: string): Shape => {
-    if (shape.kind === 'map') return shape.of;
-    return (shape.kind === 'object' && own(shape.fields, key)) || { kind: 'anything' };
-  };
-  const read = Object.entries(value as Fields).map(([key, entry]) => {
-    const of = shapeOf(key);
-    return [
-      key,
-      of.kind === 'anything' || of.kind === 'time' ? entry : readable(entry, of, path === '' ? key : `${path}.${key}`, complain),
-    ] as const;
-  });
-  const fields = Object.fromEntries(read.filter(([, entry]) => entry !== undefined));
-  const missing = shape.kind === 'object' ? shape.required.find((field) => fields[field] === undefined) : undefined;
-  if (missing === undefined) return fields;
-  if (isAbsent((value as Fields)[missing])) complain(path === '' ? missing : `${path}.${missing}`, 'expected, but not there');
-  return undefined;
-}
-
-const nameOf = (value: unknown): string =>
-  Array.isArray(value) ? 'a list' : typeof value === 'object' ? 'an object' : `a ${typeof value}`;

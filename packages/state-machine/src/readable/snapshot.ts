@@ -1,6 +1,6 @@
 import { requireOptions, type Input } from '@gardener-inplace/api';
 import type { PoolSnapshot } from '../pool/snapshot.js';
-import { shapes } from './objects.js';
+import { type ObjectInput, readList } from './objects.js';
 import { flag, integer, list, map, object, readAs, type Shape, text, type Unreadable } from './shape.js';
 
 const facts = {
@@ -13,63 +13,89 @@ const facts = {
   leader: text,
 } as const satisfies Readonly<Record<string, Shape>>;
 
-/** A snapshot of which everything can be read, and what was left out for that. */
-export interface ReadableSnapshot {
+const requiredLists = ['deployments', 'machineSets', 'machines', 'nodes'] as const;
+type ObjectLists = Pick<PoolSnapshot, (typeof requiredLists)[number] | 'pods' | 'budgets'>;
+
+/** A `PoolSnapshot` whose objects are raw, checked by `readObject`, or a mix of both. */
+export type SnapshotObjects = Input<Omit<PoolSnapshot, keyof ObjectLists>> & {
+  readonly [List in keyof ObjectLists]:
+    | readonly ObjectInput<NonNullable<ObjectLists[List]>[number]>[]
+    | (List extends 'pods' | 'budgets' ? undefined : never);
+};
+
+const isChecked: unique symbol = Symbol.for('gardener-inplace.checked-snapshot');
+
+/** The result of {@link readSnapshot}. Pass it on as it is; to change a snapshot, change the objects and read them again. */
+export class CheckedSnapshot {
+  /** The pool without its unreadable parts. */
   readonly snapshot: PoolSnapshot;
+  /** What was left out, and why. */
   readonly unreadable: readonly Unreadable[];
-  /** What is wanted can't be told: nothing may be decided on a guess. */
+  /** A MachineDeployment is unreadable, so the desired state is unknown and nothing is planned. */
   readonly isUnclear: boolean;
+
+  constructor(snapshot: PoolSnapshot, unreadable: readonly Unreadable[] = [], isUnclear = false) {
+    this.snapshot = snapshot;
+    this.unreadable = unreadable;
+    this.isUnclear = isUnclear;
+  }
+
+  /** On the prototype, so that a modified copy does not pass as checked. */
+  get [isChecked](): true {
+    return true;
+  }
 }
 
-const lists = ['deployments', 'machineSets', 'machines', 'nodes'] as const;
+/** What the planner's functions accept: the objects of a pool, or the result of {@link readSnapshot}. */
+export type SnapshotInput = SnapshotObjects | CheckedSnapshot;
 
 /** A forgotten or misspelt list would read as "all of them are gone". Without any list the pool is empty, and nothing is decided. */
-export function requireLists(snapshot: Input<PoolSnapshot>): void {
-  if (lists.some((name) => snapshot?.[name] !== undefined)) requireOptions('The objects of a pool', snapshot, [], lists);
+export function requireLists(objects: Partial<SnapshotObjects>): void {
+  const isWrapped = (objects as Partial<CheckedSnapshot> | undefined)?.unreadable !== undefined;
+  if (isWrapped || requiredLists.some((name) => objects?.[name] !== undefined))
+    requireOptions('The objects of a pool', objects, [], requiredLists);
 }
 
-/** Nothing that an API server without a schema holds, and nothing that a file says, may end a plan with an exception. */
-export function readSnapshot(found: Input<PoolSnapshot>): ReadableSnapshot {
+/**
+ * Checks the objects of one pool. Parts with the wrong type are left out and listed in `unreadable`; Dates become strings. `planPool`,
+ * `explain` and `requeueAfter` call this themselves when they get raw objects. Call it first to check only once for all of them.
+ *
+ * @throws TypeError if one of the lists `deployments`, `machineSets`, `machines` and `nodes` is missing.
+ * @example const pool = readSnapshot({ deployments, machineSets, machines, nodes, pods });
+ */
+export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
+  const found: Partial<SnapshotObjects> | CheckedSnapshot = typeof input === 'object' && input !== null ? input : {};
+  if (isChecked in found) return found;
   requireLists(found);
-  const snapshot: Partial<Input<PoolSnapshot>> = typeof found === 'object' && found !== null ? found : {};
-  const unreadable: Unreadable[] = [];
-  const complainOf =
-    (subject: string) =>
-    (path: string, detail: string): void => {
-      unreadable.push({ object: subject, path, detail });
-    };
-  const objectsOf = <T>(field: keyof PoolSnapshot, kind: keyof typeof shapes): readonly T[] => {
-    const all: unknown = snapshot[field];
-    if (!Array.isArray(all)) {
-      if (all !== undefined) complainOf(field)('', 'expected a list');
-      return [];
-    }
-    if (all.every((each: unknown) => each !== undefined && readAs(each, shapes[kind]) === each)) return all as readonly T[];
-    return all.flatMap((each: { metadata?: { name?: unknown } } | null | undefined, index) => {
-      const name = each?.metadata?.name;
-      const complain = complainOf(`${kind}/${typeof name === 'string' ? name : index}`);
-      const read = readAs(each, shapes[kind], complain) as T | undefined;
-      if (each === null || each === undefined) complain('', 'expected an object, found nothing');
-      return read ?? [];
-    });
-  };
-  const deployments = objectsOf<PoolSnapshot['deployments'][number]>('deployments', 'MachineDeployment');
-  const isUnclear = unreadable.some(({ path }) => !path.startsWith('status'));
-  const rest = Object.entries(facts).flatMap(([field, shape]) => {
-    const value: unknown = readAs(snapshot[field as keyof typeof facts] as unknown, shape, complainOf(field));
-    return value === undefined ? [] : [[field, value] as const];
-  });
-  return {
-    snapshot: {
-      deployments,
-      machineSets: objectsOf('machineSets', 'MachineSet'),
-      machines: objectsOf('machines', 'Machine'),
-      nodes: objectsOf('nodes', 'Node'),
-      pods: objectsOf('pods', 'Pod'),
-      budgets: objectsOf('budgets', 'PodDisruptionBudget'),
-      ...Object.fromEntries(rest),
+  const deployments = readList('MachineDeployment', found.deployments, 'deployments');
+  const machineSets = readList('MachineSet', found.machineSets, 'machineSets');
+  const machines = readList('Machine', found.machines, 'machines');
+  const nodes = readList('Node', found.nodes, 'nodes');
+  const pods = readList('Pod', found.pods, 'pods');
+  const budgets = readList('PodDisruptionBudget', found.budgets, 'budgets');
+  const rest = readFacts(found);
+  return new CheckedSnapshot(
+    {
+      deployments: deployments.objects,
+      machineSets: machineSets.objects,
+      machines: machines.objects,
+      nodes: nodes.objects,
+      pods: pods.objects,
+      budgets: budgets.objects,
+      ...rest.values,
     },
-    unreadable,
-    isUnclear,
-  };
+    [deployments, rest, machineSets, machines, nodes, pods, budgets].flatMap(({ unreadable }) => unreadable),
+    deployments.unreadable.some(({ path }) => !path.startsWith('status')),
+  );
+}
+
+function readFacts(found: Partial<SnapshotObjects>): { readonly values: object; readonly unreadable: readonly Unreadable[] } {
+  const values: Record<string, unknown> = {};
+  const unreadable: Unreadable[] = [];
+  for (const [name, shape] of Object.entries(facts)) {
+    const { value, problems } = readAs(found[name as keyof typeof facts], shape);
+    if (value !== undefined) values[name] = value;
+    for (const problem of problems) unreadable.push({ object: name, ...problem });
+  }
+  return { values, unreadable };
 }

@@ -49,7 +49,7 @@ const questions: Readonly<Record<string, (odd: never) => unknown>> = {
   lint: (odd) => machine.lint(odd),
   readiness: (odd) => machine.readiness(odd),
   conditionOf: (odd) => machine.conditionOf(odd),
-  isNews: (odd) => [machine.isNews(odd, {}), machine.isNews({}, odd)],
+  hasRelevantChange: (odd) => [machine.hasRelevantChange(odd, {}), machine.hasRelevantChange({}, odd)],
   encodeEffects: (odd) => effects.map((effect) => machine.encodeEffects(odd, [effect], context)),
   attemptPatch: (odd) => machine.attemptPatch(odd, attempt),
   resultPatch: (odd) => machine.resultPatch(odd, 'gep', { result: 'successful', attempt }),
@@ -81,7 +81,7 @@ const questions: Readonly<Record<string, (odd: never) => unknown>> = {
   viewPool: (odd) => machine.viewPool(odd),
   planPool: (odd) => machine.planPool(odd, {}, now),
   explain: (odd) => machine.explain(odd, {}, now),
-  nextLook: (odd) => machine.nextLook(odd, now),
+  requeueAfter: (odd) => machine.requeueAfter(odd, now),
   planRollout: (odd) => machine.planRollout(odd, {}, { now }),
 };
 

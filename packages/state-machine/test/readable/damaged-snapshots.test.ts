@@ -3,7 +3,7 @@ import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import {
   attemptPatch,
   explain,
-  nextLook,
+  requeueAfter,
   planNodeDrain,
   planPool,
   planRollout,
@@ -96,7 +96,7 @@ const damage = (value: unknown, [key, ...rest]: Path, by: unknown): unknown => {
 const policy = { replaceUnhealthy: true, waitMinReadySeconds: true, taintAfterUpdate: true };
 const asked: Readonly<Record<string, (snapshot: PoolSnapshot) => unknown>> = {
   explain: (snapshot) => explain(snapshot, { vocabulary: 'gep' }, now),
-  nextLook: (snapshot) => nextLook(snapshot, now),
+  requeueAfter: (snapshot) => requeueAfter(snapshot, now),
   planNodeDrain: (snapshot) => planNodeDrain(snapshot, {}, now, 'node-01'),
   poolSnapshots: (snapshot) => poolSnapshots(snapshot as never),
 };

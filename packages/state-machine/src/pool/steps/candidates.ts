@@ -1,6 +1,6 @@
 import { isTakenUpElsewhere } from '../../node/decode.js';
 import { transitionFor } from '../../node/transitions.js';
-import { isPreservedAt } from '../../machine/preserved.js';
+import { isPreserved } from '../../machine/preserved.js';
 import { isLeaving } from '../budget.js';
 import { type Decision, nameOf } from '../decision.js';
 import { isDrainedElsewhere, markNode, type StepContext } from './context.js';
@@ -14,14 +14,14 @@ import { decide, decideEach } from './decide.js';
  */
 export function planCandidates(context: StepContext): readonly Decision[] {
   return decideEach(context.view.members, (member) => {
-    const { node, state, phase, isUpdated, group, machine } = member;
-    if (node === undefined || state === undefined || group.newSet === undefined) return undefined;
-    if (!isUpdated && phase === 'Idle' && group.deployment.spec.paused !== true && !isLeaving(group)) {
+    const { node, state, phase, isUpdated, deployment, machine } = member;
+    if (node === undefined || state === undefined || deployment.newSet === undefined) return undefined;
+    if (!isUpdated && phase === 'Idle' && deployment.object.spec.paused !== true && !isLeaving(deployment)) {
       const row = transitionFor('Idle', 'template-changed', 'orchestrator')!;
       return decide('candidate', `Node/${nameOf(node)}`, row.why, markNode(context, member, row.then));
     }
     const isUntold = phase === 'Candidate' || phase === 'Selected' || phase === 'Draining';
-    if (isUpdated && isUntold && state.marks.claim?.target !== group.hash) {
+    if (isUpdated && isUntold && state.marks.claim?.target !== deployment.hash) {
       // A drain that a machine controller has begun can't be taken back; one that it left must not begin again on a node without an update.
       if (isDrainedElsewhere(context, member)) return undefined;
       if (isTakenUpElsewhere(state.marks))
@@ -35,7 +35,7 @@ export function planCandidates(context: StepContext): readonly Decision[] {
       return decide('release', `Node/${nameOf(node)}`, row.why, markNode(context, member, row.then));
     }
     // machine-controller-manager protects nodes of every set; what it left behind goes with the rollout.
-    if (isUpdated && phase === 'Idle' && !isPreservedAt(machine, context.now)) {
+    if (isUpdated && phase === 'Idle' && !isPreserved(machine, context.now)) {
       return decide(
         'release',
         `Node/${nameOf(node)}`,

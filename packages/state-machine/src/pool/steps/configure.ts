@@ -12,10 +12,10 @@ import { decideEach } from './decide.js';
  * @source machine-controller a.1, T-28, T-30
  */
 export function planConfiguration({ view }: StepContext): readonly Decision[] {
-  return view.groups.flatMap((group) => [...configureSet(group), ...configureMachines(group)]);
+  return view.deployments.flatMap((deployment) => [...configureSet(deployment), ...configureMachines(deployment)]);
 }
 
-function configureSet({ deployment, newSet }: DeploymentView): readonly Decision[] {
+function configureSet({ object: deployment, newSet }: DeploymentView): readonly Decision[] {
   const spec = newSet?.spec.template && inheritedChange(newSet.spec.template.spec, deployment.spec.template.spec);
   if (newSet === undefined || spec === undefined) return [];
   return [

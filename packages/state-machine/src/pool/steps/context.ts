@@ -1,13 +1,12 @@
-import type { Input } from '@gardener-inplace/api';
 import { isDrainedByMachineController } from '../../node/decode.js';
-import { encodeOn } from '../../node/encode.js';
+import { encodeEffects } from '../../node/encode.js';
 import type { Claim } from '../../node/marks.js';
 import type { Effect } from '../../node/transitions.js';
+import type { SnapshotInput } from '../../readable/snapshot.js';
 import { nodePatch } from '../decision.js';
 import { type Disruptions, disruptionsOf } from '../disruptions.js';
 import { isMeltdown } from '../meltdown.js';
 import { type PoolPolicy, type ResolvedPolicy, resolvePolicy } from '../policy.js';
-import type { PoolSnapshot } from '../snapshot.js';
 import { type Member, type PoolView, viewPool } from '../view.js';
 import type { Write } from '../write.js';
 import { memberToAsk } from './selectable.js';
@@ -25,7 +24,7 @@ export interface StepContext {
   readonly asked: () => Member | undefined;
 }
 
-export function contextOf(snapshot: Input<PoolSnapshot>, policy: PoolPolicy, now: string): StepContext {
+export function contextOf(snapshot: SnapshotInput, policy: PoolPolicy, now: string): StepContext {
   const view = viewPool(snapshot);
   const resolved = resolvePolicy(policy);
   const facts = { view, policy: resolved, now, isMeltdown: isMeltdown(view, resolved), disruptions: disruptionsOf(view) };
@@ -37,16 +36,16 @@ export function contextOf(snapshot: Input<PoolSnapshot>, policy: PoolPolicy, now
 /** The write that gives a member's node the effects of a transition, as a list of one or none. */
 export function markNode(
   { policy, now }: StepContext,
-  { node, state, group }: Pick<Member, 'node' | 'state'> & { readonly group?: Pick<Member['group'], 'isAuto'> },
+  { node, state, deployment }: Pick<Member, 'node' | 'state'> & { readonly deployment?: Pick<Member['deployment'], 'isAuto'> },
   effects: readonly Effect[],
   facts: { claim?: Claim; message?: string } = {},
 ): readonly Write[] {
   if (node === undefined || state === undefined) return [];
-  const patch = encodeOn(node, state.marks, effects, {
+  const patch = encodeEffects(node, state.marks, effects, {
     vocabulary: policy.vocabulary,
     owner: policy.owner,
     now,
-    keepsSelection: group?.isAuto === false,
+    keepsSelection: deployment?.isAuto === false,
     ...facts,
   });
   return patch === undefined ? [] : [nodePatch(node, patch)];

@@ -1,5 +1,5 @@
 import { type Machine, type MachineSet, marks, resources } from '@gardener-inplace/api';
-import { isPreservedAt } from '../../machine/preserved.js';
+import { isPreserved } from '../../machine/preserved.js';
 import { isLeaving, isWorking, maxUnavailableOf, numberLiving, numberOwned, wantedMachines } from '../budget.js';
 import { type Decision, nameOf, setSize, unchanged } from '../decision.js';
 import { numberOf } from '../number-of.js';
@@ -23,34 +23,37 @@ export function planMachines(context: StepContext): readonly Decision[] {
   const working = (members: readonly Member[]): number => numberOf(members, (member) => isWorking(view, member));
   let spare = working(view.members) - (view.replicas - maxUnavailableOf(view, policy));
   const given = (
-    group: DeploymentView,
+    deployment: DeploymentView,
     kind: 'delete-surplus' | 'replace',
     members: readonly Member[],
     why: string,
   ): readonly Decision[] => {
     spare -= working(members);
-    return members.length === 0 ? [] : [deleteFrom(group, kind, members, why)];
+    return members.length === 0 ? [] : [deleteFrom(deployment, kind, members, why)];
   };
-  const decideOn = (group: DeploymentView): readonly Decision[] => {
-    const growing = growingSet(group);
-    if ((growing ?? group.newSet) === undefined || isLeaving(group) || hasMoveInFlight(group)) return [];
-    const failed = group.members.filter((member) => !member.isGoing && isLost(member, now));
-    if (failed.length > 0) return given(group, 'replace', failed, 'failed for good');
-    const scaledDown = distinct(group.members.filter((member) => member.isScaledDown && mayBeDeleted(member, now)));
-    if (scaledDown.length > 0) return given(group, 'delete-surplus', scaledDown, 'chosen by the cluster autoscaler');
-    const wanted = isAtRest(group) ? group.replicas : wantedMachines(group);
+  const decideOn = (deployment: DeploymentView): readonly Decision[] => {
+    const growing = growingSet(deployment);
+    if ((growing ?? deployment.newSet) === undefined || isLeaving(deployment) || hasMoveInFlight(deployment)) return [];
+    const failed = deployment.members.filter((member) => !member.isGoing && isLost(member, now));
+    if (failed.length > 0) return given(deployment, 'replace', failed, 'failed for good');
+    const scaledDown = distinct(deployment.members.filter((member) => member.isScaledDown && mayBeDeleted(member, now)));
+    if (scaledDown.length > 0) return given(deployment, 'delete-surplus', scaledDown, 'chosen by the cluster autoscaler');
+    const wanted = isAtRest(deployment) ? deployment.replicas : wantedMachines(deployment);
     // However large the surge, a template never has more machines than are wanted.
-    const missing = Math.min(wanted - numberLiving(group), group.replicas - numberOwned(group, growing ?? group.newSet));
-    if (missing > 0) return growing !== undefined && mayGrow(growing) ? create(group, growing, missing) : [];
+    const missing = Math.min(
+      wanted - numberLiving(deployment),
+      deployment.replicas - numberOwned(deployment, growing ?? deployment.newSet),
+    );
+    if (missing > 0) return growing !== undefined && mayGrow(growing) ? create(deployment, growing, missing) : [];
     const isRemovable = ({ isGoing, isJustMoved }: Member): boolean => !isGoing && !isJustMoved;
-    if (numberOf(group.members, isRemovable) <= wanted) return [];
-    const removable = distinct(group.members.filter(isRemovable));
+    if (numberOf(deployment.members, isRemovable) <= wanted) return [];
+    const removable = distinct(deployment.members.filter(isRemovable));
     // What was scaled down and can't go yet goes later: no other machine goes in its stead.
     const surplus = removable.length - wanted - numberOf(removable, ({ isScaledDown }) => isScaledDown);
-    const chosen = surplus > 0 ? surplusOf(context, group, removable, surplus, spare) : [];
-    return given(group, 'delete-surplus', chosen, 'more than the deployment wants');
+    const chosen = surplus > 0 ? surplusOf(context, deployment, removable, surplus, spare) : [];
+    return given(deployment, 'delete-surplus', chosen, 'more than the deployment wants');
   };
-  return view.groups.flatMap((group) => [...decideOn(group), ...forgetDeleted(group)]);
+  return view.deployments.flatMap((deployment) => [...decideOn(deployment), ...forgetDeleted(deployment)]);
 }
 
 /** A machine that a list names twice is no surplus. */
@@ -60,27 +63,28 @@ const distinct = (members: readonly Member[]): readonly Member[] => [
 
 /** Failed for good, and neither kept for a person, nor just moved, nor in the hands of the agent. */
 const isLost = ({ machine, machinePhase, phase, isJustMoved }: Member, now: string): boolean =>
-  machinePhase === 'Failed' && phase !== 'Updating' && !isPreservedAt(machine, now) && !isJustMoved;
+  machinePhase === 'Failed' && phase !== 'Updating' && !isPreserved(machine, now) && !isJustMoved;
 
 /** A pause stops rollouts, and no deployment whose machines all have one template, even a former one, from following its number (c.6). */
-const isAtRest = ({ deployment, members }: DeploymentView): boolean =>
+const isAtRest = ({ object: deployment, members }: DeploymentView): boolean =>
   deployment.spec.paused === true && members.every(({ set }) => set === members[0]?.set);
 
 /** The set in which missing machines are made; none while a rollout is paused. */
-function growingSet(group: DeploymentView): MachineSet | undefined {
-  if (isAtRest(group)) return group.members[0]?.set ?? group.newSet;
-  return group.deployment.spec.paused === true ? undefined : group.newSet;
+function growingSet(deployment: DeploymentView): MachineSet | undefined {
+  if (isAtRest(deployment)) return deployment.members[0]?.set ?? deployment.newSet;
+  return deployment.object.spec.paused === true ? undefined : deployment.newSet;
 }
 
 const mayGrow = ({ metadata }: MachineSet): boolean =>
   metadata?.labels?.[marks.scaleUpDisabled] === undefined && metadata?.labels?.[marks.freeze]?.toLowerCase() !== 'true';
 
-const hasMoveInFlight = (group: DeploymentView): boolean => group.sets.some((set) => (set.spec.replicas ?? 0) !== numberOwned(group, set));
+const hasMoveInFlight = (deployment: DeploymentView): boolean =>
+  deployment.sets.some((set) => (set.spec.replicas ?? 0) !== numberOwned(deployment, set));
 
 /** The size first: it is refused where the machines were counted on an older version, so that nobody makes a machine twice. */
-function create(group: DeploymentView, set: MachineSet, count: number): readonly Decision[] {
+function create(deployment: DeploymentView, set: MachineSet, count: number): readonly Decision[] {
   // A new machine must not bear the name of one that is still listed as scaled down.
-  const taken = new Set([...group.members.map(({ machine }) => nameOf(machine)), ...group.scaledDown]);
+  const taken = new Set([...deployment.members.map(({ machine }) => nameOf(machine)), ...deployment.scaledDown]);
   const names: string[] = [];
   for (let ordinal = 0; names.length < count; ordinal += 1) {
     const name = machineNameOf(set, ordinal);
@@ -99,7 +103,7 @@ function create(group: DeploymentView, set: MachineSet, count: number): readonly
       kind: 'create-machine',
       subject: `MachineSet/${nameOf(set)}`,
       why: `the deployment wants ${count} machines more than it has`,
-      writes: [setSize(set, (set.spec.replicas ?? 0) + count, group.replicas), ...othersUnchanged(group, set), ...machines],
+      writes: [setSize(set, (set.spec.replicas ?? 0) + count, deployment.replicas), ...othersUnchanged(deployment, set), ...machines],
     },
   ];
 }
@@ -129,7 +133,7 @@ export const ownerReference = (set: MachineSet) => ({
  * The own size first, then a live look at the other sets: of two orchestrators that count on different versions, whichever set each
  * chose, at least one finds the other's size and stops. One set at a time, so that a plan never stops itself.
  */
-function deleteFrom(group: DeploymentView, kind: 'delete-surplus' | 'replace', members: readonly Member[], why: string): Decision {
+function deleteFrom(deployment: DeploymentView, kind: 'delete-surplus' | 'replace', members: readonly Member[], why: string): Decision {
   const { set } = members[0]!;
   const chosen = members.filter((member) => member.set === set);
   return {
@@ -137,8 +141,8 @@ function deleteFrom(group: DeploymentView, kind: 'delete-surplus' | 'replace', m
     subject: `MachineSet/${nameOf(set)}`,
     why: `${chosen.map(({ machine }) => nameOf(machine)).join(', ')}: ${why}`,
     writes: [
-      setSize(set, (set.spec.replicas ?? 0) - chosen.length, group.replicas),
-      ...othersUnchanged(group, set),
+      setSize(set, (set.spec.replicas ?? 0) - chosen.length, deployment.replicas),
+      ...othersUnchanged(deployment, set),
       ...chosen.map(({ machine }): Write => ({
         store: 'control',
         verb: 'delete',

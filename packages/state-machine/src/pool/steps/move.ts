@@ -2,7 +2,7 @@ import { type MachineSet, marks } from '@gardener-inplace/api';
 import { isHealthy } from '../../machine/health.js';
 import { taintOfUpdate } from '../../machine/taints.js';
 import { transitionFor } from '../../node/transitions.js';
-import { isPreservedAt } from '../../machine/preserved.js';
+import { isPreserved } from '../../machine/preserved.js';
 import type { ResolvedPolicy } from '../policy.js';
 import { type Decision, machinePatch, machineStatus, nameOf, setPatch, setSize } from '../decision.js';
 import { judgeSuccess } from '../success.js';
@@ -24,16 +24,16 @@ function reachedTarget(context: StepContext, member: Member): string | undefined
   return success.is === 'confirmed' ? success.target : undefined;
 }
 
-const setOf = ({ group }: Member, target: string | undefined): MachineSet | undefined =>
-  target === undefined ? undefined : group.sets.find((set) => hashOfSet(set) === target);
+const setOf = ({ deployment }: Member, target: string | undefined): MachineSet | undefined =>
+  target === undefined ? undefined : deployment.sets.find((set) => hashOfSet(set) === target);
 
 /** Whether the node of a member is healthy, and where the policy says so, has been ready for as long as its deployment asks for. */
-export function isSettled({ node, machine, group, state }: Member, { policy, now }: StepContext): boolean {
+export function isSettled({ node, machine, deployment, state }: Member, { policy, now }: StepContext): boolean {
   if (node === undefined || !isHealthy(machine, node)) return false;
-  if (state?.marks.claim !== undefined && taintOfUpdate(node, state.marks, group.deployment, now) !== undefined) return false;
+  if (state?.marks.claim !== undefined && taintOfUpdate(node, state.marks, deployment.object, now) !== undefined) return false;
   if (!policy.waitMinReadySeconds) return true;
   const since = node.status?.conditions?.find(({ type }) => type === 'Ready')?.lastTransitionTime ?? '';
-  const seconds = group.deployment.spec.minReadySeconds ?? 0;
+  const seconds = deployment.object.spec.minReadySeconds ?? 0;
   return seconds <= 0 || Number.isNaN(Date.parse(since)) || Date.parse(now) - Date.parse(since) >= seconds * 1000;
 }
 
@@ -49,9 +49,9 @@ const isUntold = ({ machinePhase }: Member, { vocabulary }: ResolvedPolicy): boo
  * @source machine-controller (d), b.2; architecture "move"
  */
 export function planMoves(context: StepContext): readonly Decision[] {
-  return context.view.groups.flatMap((group) => {
+  return context.view.deployments.flatMap((deployment) => {
     const moving = new Map<MachineSet, Member[]>();
-    for (const member of group.members) {
+    for (const member of deployment.members) {
       if (member.isGoing || isUntold(member, context.policy)) continue;
       const to = setOf(member, reachedTarget(context, member));
       if (to === undefined || to === member.set) continue;
@@ -59,12 +59,12 @@ export function planMoves(context: StepContext): readonly Decision[] {
       if (others === undefined) moving.set(to, [member]);
       else others.push(member);
     }
-    return [...moving].map(([to, members]) => move(group, to, members, context.now));
+    return [...moving].map(([to, members]) => move(deployment, to, members, context.now));
   });
 }
 
 /** All that goes to a set goes at once: of two moves the second would find a size that the first has changed. */
-function move(group: DeploymentView, to: MachineSet, members: readonly Member[], now: string): Decision {
+function move(deployment: DeploymentView, to: MachineSet, members: readonly Member[], now: string): Decision {
   const template = to.spec.template?.spec;
   const sources = [...new Set(members.map(({ set }) => set))];
   const movesFrom = (from: MachineSet): readonly Write[] => {
@@ -79,14 +79,14 @@ function move(group: DeploymentView, to: MachineSet, members: readonly Member[],
           spec: { class: template?.class ?? to.spec.machineClass },
         }),
       ),
-      setSize(from, numberOwned(group, from) - leaving.length, group.replicas),
+      setSize(from, numberOwned(deployment, from) - leaving.length, deployment.replicas),
     ];
   };
   return {
     kind: 'move',
     subject: `MachineSet/${nameOf(to)}`,
     why: `${members.map(({ machine }) => nameOf(machine)).join(', ')} reached its template`,
-    writes: [...(isEmpty(group, to) ? [noteMove(to, now)] : []), ...sources.flatMap(movesFrom)],
+    writes: [...(isEmpty(deployment, to) ? [noteMove(to, now)] : []), ...sources.flatMap(movesFrom)],
   };
 }
 
@@ -105,11 +105,11 @@ export function planReleases(context: StepContext): readonly Decision[] {
     if (target === undefined) return undefined;
     const set = setOf(member, target);
     // The wanted set is only not seen yet; a set of an older template may be gone for good.
-    if (set === undefined ? target === member.group.hash : set !== member.set) return undefined;
+    if (set === undefined ? target === member.deployment.hash : set !== member.set) return undefined;
     const row = transitionFor('Succeeded', 'move-seen', 'orchestrator')!;
     const isMarked = machine.status?.currentStatus?.phase?.startsWith('InPlaceUpdat') === true;
     // What preserves a machine for a person also keeps the autoscaler off.
-    const effects = isPreservedAt(machine, context.now) ? row.then.filter((effect) => effect !== 'release autoscaler') : row.then;
+    const effects = isPreserved(machine, context.now) ? row.then.filter((effect) => effect !== 'release autoscaler') : row.then;
     return decide('release', `Node/${nameOf(node)}`, row.why, [
       ...(isMarked ? [running(context, member)] : []),
       ...markNode(context, member, context.policy.taintAfterUpdate ? [...effects, 'taint'] : effects),

@@ -34,8 +34,8 @@ export function nextRecord(
 }
 
 /** Granted for a template of the deployment, and not shown by the node yet. Of any other template it is a leftover that nobody takes up. */
-export const isPending = (slot: Slot, { isUpdated, group }: Member): boolean =>
-  !isUpdated && (slot.target === group.hash || group.sets.some((set) => hashOfSet(set) === slot.target));
+export const isPending = (slot: Slot, { isUpdated, deployment }: Member): boolean =>
+  !isUpdated && (slot.target === deployment.hash || deployment.sets.some((set) => hashOfSet(set) === slot.target));
 
 function giveUp(name: string, slot: Slot, member: Member | undefined, view: PoolView): Write | 'drop' | undefined {
   const node = member?.node ?? view.snapshot.nodes.find((candidate) => nameOf(candidate) === name);

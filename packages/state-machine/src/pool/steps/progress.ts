@@ -31,11 +31,11 @@ export function planProgress(context: StepContext): readonly Decision[] {
 const subjectOf = ({ node }: Member): string => `Node/${nameOf(node!)}`;
 
 function drain(context: StepContext, member: Member): Decision | undefined {
-  const { node, state, group, isUpdated } = member;
+  const { node, state, deployment, isUpdated } = member;
   const claim = state?.marks.claim;
   if (node === undefined || claim === undefined) return undefined;
   const subject = subjectOf(member);
-  if (claim.target !== group.hash && group.newSet !== undefined && !isUpdated) return retarget(context, member);
+  if (claim.target !== deployment.hash && deployment.newSet !== undefined && !isUpdated) return retarget(context, member);
   if (state !== undefined && isRunOver(state.marks)) return drainAnew(context, member, claim);
   if (isDrainedElsewhere(context, member)) return undefined;
   if (hasWantedConfiguration(member, context.view.snapshot, context.now)) return finishAtOnce(context, member);
@@ -97,7 +97,7 @@ const isBeingUpdated = ({ machine: { status }, machinePhase, isUpdated }: Member
   (!isUpdated && status?.lastOperation?.type === 'InPlaceUpdate' && status.lastOperation.state === 'Processing');
 
 /** A rebooting node must not be judged unhealthy (H1). */
-const tellMachine = ({ now }: StepContext, member: Member): Decision | undefined =>
+const updateMachineStatus = ({ now }: StepContext, member: Member): Decision | undefined =>
   decide('acknowledge', subjectOf(member), 'its machine is being updated', [
     inPlaceStatus(member.machine, 'InPlaceUpdating', 'Processing', now),
   ]);
@@ -111,7 +111,7 @@ function watchDeadline(context: StepContext, member: Member): Decision | undefin
   if (node === undefined || since === undefined) return undefined;
   const isOver = Date.parse(now) - Date.parse(since) > timeout;
   if (!isOver || (state?.phase === 'Ready' && isConfigurationAwaited(member, context.view.snapshot, now)))
-    return isUntold(context, member) ? tellMachine(context, member) : undefined;
+    return isUntold(context, member) ? updateMachineStatus(context, member) : undefined;
   const row = transitionFor(member.phase, 'deadline-passed', 'orchestrator')!;
   // In the shipped vocabulary the deadline is told by the machine alone, so that a late success of the agent still counts.
   const writes =
@@ -130,10 +130,11 @@ function watchLost(context: StepContext, { machine }: Member): Decision | undefi
 }
 
 function acceptFailure(context: StepContext, member: Member): Decision | undefined {
-  const { node, state, group, machine } = member;
+  const { node, state, deployment, machine } = member;
   if (node === undefined || state === undefined) return undefined;
   const { claim } = state.marks;
-  if (group.isAuto && claim !== undefined && claim.target !== group.hash && group.newSet !== undefined) return retarget(context, member);
+  if (deployment.isAuto && claim !== undefined && claim.target !== deployment.hash && deployment.newSet !== undefined)
+    return retarget(context, member);
   // Told by the deadline alone: the gate stays open, a late success still counts.
   if (state.phase !== 'Failed') return undefined;
   const row = transitionFor('Failed', 'acknowledged', 'orchestrator')!;
@@ -145,11 +146,11 @@ function acceptFailure(context: StepContext, member: Member): Decision | undefin
 }
 
 function acceptSuccess(context: StepContext, member: Member): Decision | undefined {
-  const { node, state, machine, group } = member;
+  const { node, state, machine, deployment } = member;
   if (node === undefined || state === undefined) return undefined;
   const success = judgeSuccess(member, context.view.snapshot, context.now);
   if (success.is === 'for another target') return reject(context, member);
-  if (success.is === 'outdated') return group.newSet === undefined ? undefined : retarget(context, member);
+  if (success.is === 'outdated') return deployment.newSet === undefined ? undefined : retarget(context, member);
   if (success.is === 'unconfirmed' && state.marks.claim !== undefined) return undefined;
   const row = transitionFor('Succeeded', 'acknowledged', 'orchestrator')!;
   const isTold = context.policy.vocabulary !== 'shipped' || !(isBeingUpdated(member) || member.machinePhase === 'InPlaceUpdateFailed');
@@ -170,9 +171,9 @@ function reject(context: StepContext, member: Member): Decision | undefined {
 
 /** The node is claimed for the wanted template, and drained for it again. */
 function retarget(context: StepContext, member: Member): Decision | undefined {
-  const { node, group, phase } = member;
+  const { node, deployment, phase } = member;
   const row = transitionFor(phase, 'retargeted', 'orchestrator');
   if (node === undefined || row === undefined) return undefined;
-  const claim = { target: group.hash, since: claimTime(member, context.now) };
+  const claim = { target: deployment.hash, since: claimTime(member, context.now) };
   return decide('select', subjectOf(member), row.why, markNode(context, member, row.then, { claim }));
 }

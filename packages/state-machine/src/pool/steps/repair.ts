@@ -24,7 +24,7 @@ type Repair = readonly [why: string, effects: readonly Effect[]];
 
 function repairOf(context: StepContext, member: Member): Repair | undefined {
   const { view, policy } = context;
-  const { node, state, phase, isUpdated, group } = member;
+  const { node, state, phase, isUpdated, deployment } = member;
   if (node === undefined || state === undefined) return undefined;
   const { marks: found } = state;
   if (isClaimOver(found)) {
@@ -39,7 +39,7 @@ function repairOf(context: StepContext, member: Member): Repair | undefined {
   if ((phase === 'Ready' || phase === 'Updating') && Number.isNaN(Date.parse(toldSince(found) ?? ''))) {
     return ['nothing tells since when the agent is waited for', ['add ready']];
   }
-  if (group.isAuto && found.selected && mayUnselect(context, member)) {
+  if (deployment.isAuto && found.selected && mayUnselect(context, member)) {
     return ['a machine controller would drain the node by its label', ['start over']];
   }
   const isGivenUp = (phase === 'Idle' || phase === 'Candidate') && found.claim === undefined && !hasSlot(view, { node });

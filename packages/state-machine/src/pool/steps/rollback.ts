@@ -11,20 +11,18 @@ import type { StepContext } from './context.js';
  * @source machine-controller a.1, c.7
  */
 export function planRollbacks({ view }: StepContext): readonly Decision[] {
-  return view.groups.flatMap((group) => {
-    const { deployment } = group;
-    const wanted = deployment.spec.rollbackTo?.revision;
-    if (deployment.spec.rollbackTo === undefined || deployment.spec.rollbackTo === null) return [];
-    const template = findRevision(group, wanted ?? 0)?.spec.template;
-    const isNew = template !== undefined && !isSameTemplate(template, deployment.spec.template);
+  return view.deployments.flatMap((deployment) => {
+    const { object } = deployment;
+    const wanted = object.spec.rollbackTo?.revision;
+    if (object.spec.rollbackTo === undefined || object.spec.rollbackTo === null) return [];
+    const template = findRevision(deployment, wanted ?? 0)?.spec.template;
+    const isNew = template !== undefined && !isSameTemplate(template, object.spec.template);
     return [
       {
         kind: 'rollback' as const,
-        subject: `MachineDeployment/${nameOf(deployment)}`,
+        subject: `MachineDeployment/${nameOf(object)}`,
         why: isNew ? 'an earlier template is wanted again' : 'there is no other template to go back to',
-        writes: [
-          deploymentPatch(deployment, { spec: { rollbackTo: null, ...(isNew ? { template: replacing(deployment, template) } : {}) } }),
-        ],
+        writes: [deploymentPatch(object, { spec: { rollbackTo: null, ...(isNew ? { template: replacing(object, template) } : {}) } })],
       },
     ];
   });

@@ -28,7 +28,7 @@ export function planSelection(context: StepContext): readonly Decision[] {
   const grants = former.length > 0 ? [] : grantsOf(context);
   const claims = claimsOf(context, grants);
   const { selected, before } = nextRecord(view, grants);
-  const text = formatRecord({ templateHash: view.groups[0]?.hash ?? '', selected });
+  const text = formatRecord({ templateHash: view.deployments[0]?.hash ?? '', selected });
   // Compared as text, so that one that nobody can read is replaced too.
   const standing = view.holder.metadata?.annotations?.[marks.poolRecord];
   const isStale = standing === undefined ? Object.keys(selected).length > 0 : standing !== text;
@@ -60,10 +60,10 @@ function claimsOf(context: StepContext, grants: readonly Grant[]): readonly Writ
 }
 
 /** The record's version tells nothing about the other deployments: whether one of theirs was paused meanwhile, a live read does. */
-const othersUnchanged = ({ groups, holder }: PoolView, grants: readonly Grant[]): readonly Write[] =>
-  groups
-    .filter((group) => group.deployment !== holder && grants.some(({ member }) => member.group === group))
-    .map(({ deployment }) => ({
+const othersUnchanged = ({ deployments, holder }: PoolView, grants: readonly Grant[]): readonly Write[] =>
+  deployments
+    .filter((deployment) => deployment.object !== holder && grants.some(({ member }) => member.deployment === deployment))
+    .map(({ object: deployment }) => ({
       store: 'control',
       verb: 'check-unchanged',
       resource: resources.machineDeployments,
@@ -92,10 +92,11 @@ const orderedSince = ({ state }: Member): string | undefined =>
 function grantsPending({ view, now }: StepContext): readonly Grant[] {
   if (view.isPaused) return [];
   return view.members.flatMap((member) => {
-    const { node, state, phase, group, isUpdated } = member;
+    const { node, state, phase, deployment, isUpdated } = member;
     // A success without a claim needs none any more.
     if (phase === 'Idle' || phase === 'Succeeded') return [];
-    if (node === undefined || state === undefined || state.marks.claim !== undefined || isUpdated || group.newSet === undefined) return [];
+    if (node === undefined || state === undefined || state.marks.claim !== undefined || isUpdated || deployment.newSet === undefined)
+      return [];
     if (member.isGoing || isUpdatedByGardenlet(node)) return [];
     const slot = own(view.record?.selected, nameOf(node));
     const isRecorded =
@@ -107,7 +108,7 @@ function grantsPending({ view, now }: StepContext): readonly Grant[] {
     return [
       {
         member,
-        slot: { uid: node.metadata?.uid ?? '', target: group.hash, since },
+        slot: { uid: node.metadata?.uid ?? '', target: deployment.hash, since },
       },
     ];
   });
@@ -116,7 +117,7 @@ function grantsPending({ view, now }: StepContext): readonly Grant[] {
 /** In a manual pool the person is the budget; a bound of one's own may be set. */
 function grantsToPeople(context: StepContext): readonly Grant[] {
   const { view, policy, now } = context;
-  const selected = view.members.filter((member) => !member.group.isAuto && member.phase === 'Selected' && mayBegin(member, context));
+  const selected = view.members.filter((member) => !member.deployment.isAuto && member.phase === 'Selected' && mayBegin(member, context));
   const chosen = fitting(context, selected);
   const room = policy.manualMaximumParallel === undefined ? chosen.length : Math.max(0, policy.manualMaximumParallel - view.slots.size);
   return chosen.slice(0, room).map((member) => grant(member, now));
@@ -125,7 +126,7 @@ function grantsToPeople(context: StepContext): readonly Grant[] {
 function grantsByBudget(context: StepContext): readonly Grant[] {
   const { view, policy, now } = context;
   if (selectionStop(context) !== undefined) return [];
-  const rooms = new Map(view.groups.map((group) => [group, machinesToUpdate(view, group)]));
+  const rooms = new Map(view.deployments.map((deployment) => [deployment, machinesToUpdate(view, deployment)]));
   const { free } = budgetOf(view, policy);
   const grants: Grant[] = [];
   // What runs the present configuration may have nothing to update: the template is young, or comes without another configuration.
@@ -133,9 +134,9 @@ function grantsByBudget(context: StepContext): readonly Grant[] {
   const [last, first] = [true, false].map((isLast) => inOrder.filter((member) => isUpToDate(member, view.snapshot) === isLast));
   for (const member of fitting(context, [...first!, ...last!])) {
     if (grants.length === free) break;
-    const room = rooms.get(member.group) ?? 0;
+    const room = rooms.get(member.deployment) ?? 0;
     if (room <= 0) continue;
-    rooms.set(member.group, room - 1);
+    rooms.set(member.deployment, room - 1);
     grants.push(grant(member, now));
   }
   return grants;
@@ -143,7 +144,7 @@ function grantsByBudget(context: StepContext): readonly Grant[] {
 
 const grant = (member: Member, now: string): Grant => ({
   member,
-  slot: { uid: member.node?.metadata?.uid ?? '', target: member.group.hash, since: claimTime(member, now) },
+  slot: { uid: member.node?.metadata?.uid ?? '', target: member.deployment.hash, since: claimTime(member, now) },
 });
 
 /** With surge the last old machines are surplus: they are deleted, not updated. */

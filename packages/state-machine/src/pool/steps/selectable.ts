@@ -27,7 +27,7 @@ export interface PassedOver {
 /** The members of automatic deployments whose update may begin now. */
 export const selectable = (context: StepContext): readonly Member[] =>
   context.view.members.filter(
-    (member) => member.group.isAuto && (member.phase === 'Candidate' || member.phase === 'Selected') && mayBegin(member, context),
+    (member) => member.deployment.isAuto && (member.phase === 'Candidate' || member.phase === 'Selected') && mayBegin(member, context),
   );
 
 export const mayBegin = (member: Member, context: StepContext): boolean =>
@@ -35,7 +35,7 @@ export const mayBegin = (member: Member, context: StepContext): boolean =>
 
 /** Without the set that its machine is to be moved to, a pause would leave the node waiting. */
 const isWaiting = (member: Member, { view }: StepContext): boolean =>
-  member.group.newSet !== undefined && !member.isUpdated && !member.isGoing && !isLeaving(member.group) && !hasSlot(view, member);
+  member.deployment.newSet !== undefined && !member.isUpdated && !member.isGoing && !isLeaving(member.deployment) && !hasSlot(view, member);
 
 /** The node whose turn it is to be emptied although a disruption budget allows nothing. */
 export const memberToAsk = (context: StepContext): Member | undefined =>
@@ -43,7 +43,7 @@ export const memberToAsk = (context: StepContext): Member | undefined =>
     context,
     context.view.members.filter(
       (member) =>
-        (member.phase === 'Selected' || (member.phase === 'Candidate' && member.group.isAuto)) &&
+        (member.phase === 'Selected' || (member.phase === 'Candidate' && member.deployment.isAuto)) &&
         isWaiting(member, context) &&
         obstacleOf(member, context) === undefined,
     ),
@@ -56,18 +56,18 @@ export function selectionStop(context: StepContext): SelectionStop | undefined {
   if (view.isPaused) return 'PAUSED';
   if (!view.isAuto) return 'MANUAL';
   if (isFailureBudgetSpent(view, policy)) return 'FAILURE_BUDGET_SPENT';
-  if (view.groups.some(isWaitingForSurge)) return 'WAITING_FOR_SURGE';
+  if (view.deployments.some(isWaitingForSurge)) return 'WAITING_FOR_SURGE';
   if (selectable(context).length === 0) return 'NOTHING_TO_SELECT';
   if (budgetOf(view, policy).free === 0) return 'NO_FREE_SLOT';
   return barrenNodes(view, context.now).some(({ waitsUntil }) => waitsUntil !== undefined) ? 'PODS_NOT_STARTING' : undefined;
 }
 
 /** Surge comes first: machines of the new template that were made for it must be up before an old one is taken. */
-function isWaitingForSurge(group: DeploymentView): boolean {
-  if (surgeOf(group) === 0 || !isRolling(group)) return false;
+function isWaitingForSurge(deployment: DeploymentView): boolean {
+  if (surgeOf(deployment) === 0 || !isRolling(deployment)) return false;
   return (
-    numberLiving(group) < wantedMachines(group) ||
-    group.members.some(({ isUpdated, isAvailable, holdsSlot }) => isUpdated && !isAvailable && !holdsSlot)
+    numberLiving(deployment) < wantedMachines(deployment) ||
+    deployment.members.some(({ isUpdated, isAvailable, holdsSlot }) => isUpdated && !isAvailable && !holdsSlot)
   );
 }
 
@@ -75,7 +75,7 @@ function isWaitingForSurge(group: DeploymentView): boolean {
 export const passedOver = (member: Member, context: StepContext): PassedOver | undefined =>
   obstacleOf(member, context) ?? heldByBudget(member, context);
 
-function obstacleOf({ node, state, group, isScaledDown }: Member, { view, policy }: StepContext): PassedOver | undefined {
+function obstacleOf({ node, state, deployment, isScaledDown }: Member, { view, policy }: StepContext): PassedOver | undefined {
   if (node === undefined || state === undefined) return undefined;
   if (isScaledDown) return { code: 'SCALED_DOWN', detail: 'the cluster autoscaler chose its machine for deletion' };
   const { cordoned, cordonOwner } = state.marks;
@@ -84,10 +84,10 @@ function obstacleOf({ node, state, group, isScaledDown }: Member, { view, policy
   if (isUpdatedByGardenlet(node)) return { code: 'GARDENLET', detail: 'gardenlet updates the node by itself' };
   const removal = node.spec?.taints?.find(({ key }) => removalTaints.includes(key));
   if (removal !== undefined) return { code: 'SCALED_DOWN', detail: `its taint ${removal.key} says that the node is being removed` };
-  if (group.isAuto && policy.skipForeignCordons && cordoned && cordonOwner !== policy.owner) {
+  if (deployment.isAuto && policy.skipForeignCordons && cordoned && cordonOwner !== policy.owner) {
     return { code: 'FOREIGN_CORDON', detail: 'someone else cordoned the node; uncordon it to let it be updated' };
   }
-  if (group.isAuto && !node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')) {
+  if (deployment.isAuto && !node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')) {
     return { code: 'NOT_READY', detail: 'the node is not ready, so nothing on it could answer' };
   }
   return undefined;

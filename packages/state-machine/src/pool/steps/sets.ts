@@ -15,27 +15,27 @@ import { isEmpty, numberOwned } from '../budget.js';
 export function planSets({ view, now }: StepContext): readonly Decision[] {
   const checksum = view.snapshot.expected?.checksum;
   const note = (revision: string): Readonly<Record<string, string>> => wantedNote(revision, now, checksum);
-  return view.groups.flatMap((group) => [
-    ...start(group, note),
-    ...regrow(group, note),
-    ...(checksum === undefined ? [] : noteUnnoted(group, note)),
-    ...removeEmpty(group),
+  return view.deployments.flatMap((deployment) => [
+    ...start(deployment, note),
+    ...regrow(deployment, note),
+    ...(checksum === undefined ? [] : noteUnnoted(deployment, note)),
+    ...removeEmpty(deployment),
   ]);
 }
 
 /** What is noted on a set of this revision that is wanted from now on. */
 type Note = (revision: string) => Readonly<Record<string, string>>;
 
-function start(group: DeploymentView, note: Note): readonly Decision[] {
-  const { deployment, newSet, oldSets } = group;
-  if (deployment.metadata?.deletionTimestamp !== undefined || deployment.spec.paused === true) return [];
+function start(deployment: DeploymentView, note: Note): readonly Decision[] {
+  const { object, newSet, oldSets } = deployment;
+  if (object.metadata?.deletionTimestamp !== undefined || object.spec.paused === true) return [];
   const growing = oldSets.filter((set) => !isGrowthOff(set));
   const growthOff = growing.map((set) => setPatch(set, { metadata: { labels: { [marks.scaleUpDisabled]: 'true' } } }));
   if (newSet === undefined) {
     return [
       {
         kind: 'start',
-        subject: `MachineDeployment/${nameOf(deployment)}`,
+        subject: `MachineDeployment/${nameOf(object)}`,
         why: oldSets.length === 0 ? 'the deployment has no machines yet' : 'the template changed',
         writes: [
           ...growthOff,
@@ -43,8 +43,8 @@ function start(group: DeploymentView, note: Note): readonly Decision[] {
             store: 'control',
             verb: 'create',
             resource: resources.machineSets,
-            object: { namespace: deployment.metadata?.namespace, name: setNameOf(deployment) },
-            body: newSetOf(group, note),
+            object: { namespace: object.metadata?.namespace, name: setNameOf(object) },
+            body: newSetOf(deployment, note),
           },
         ],
       },
@@ -52,10 +52,10 @@ function start(group: DeploymentView, note: Note): readonly Decision[] {
   }
   return growthOff.length === 0
     ? []
-    : [{ kind: 'start', subject: `MachineDeployment/${nameOf(deployment)}`, why: 'old sets must not refill', writes: growthOff }];
+    : [{ kind: 'start', subject: `MachineDeployment/${nameOf(object)}`, why: 'old sets must not refill', writes: growthOff }];
 }
 
-function newSetOf({ deployment, oldSets }: DeploymentView, note: Note): object {
+function newSetOf({ object: deployment, oldSets }: DeploymentView, note: Note): object {
   const revision = String(1 + highestRevision(oldSets));
   const hash = templateHashOf(deployment);
   const { template, selector, minReadySeconds } = deployment.spec;
@@ -125,12 +125,12 @@ const noteUnnoted = ({ newSet }: DeploymentView, note: Note): readonly Decision[
  * Old sets are kept for a rollback as far as the deployment's history limit says; without a limit all are kept. So is one whose template a
  * node is updated to: its machine may be on its way there.
  */
-function removeEmpty(group: DeploymentView): readonly Decision[] {
-  const { deployment, oldSets, members, newSet } = group;
-  const { revisionHistoryLimit } = deployment.spec;
+function removeEmpty(deployment: DeploymentView): readonly Decision[] {
+  const { object, oldSets, members, newSet } = deployment;
+  const { revisionHistoryLimit } = object.spec;
   if (revisionHistoryLimit === undefined || newSet === undefined) return [];
   const claimed = new Set(members.map(({ state }) => state?.marks.claim?.target));
-  const empty = oldSets.filter((set) => isEmpty(group, set) && !claimed.has(hashOfSet(set)));
+  const empty = oldSets.filter((set) => isEmpty(deployment, set) && !claimed.has(hashOfSet(set)));
   return empty.slice(0, Math.max(0, empty.length - revisionHistoryLimit)).map((set) => ({
     kind: 'delete-set' as const,
     subject: `MachineSet/${nameOf(set)}`,
@@ -153,17 +153,17 @@ function removeEmpty(group: DeploymentView): readonly Decision[] {
  * number noted on a set that has machines and keeps its size while the deployment is scaled.
  */
 export function planSizes({ view }: StepContext): readonly Decision[] {
-  return view.groups.flatMap((group) =>
-    group.sets.flatMap((set) => {
-      const owned = numberOwned(group, set);
+  return view.deployments.flatMap((deployment) =>
+    deployment.sets.flatMap((set) => {
+      const owned = numberOwned(deployment, set);
       const isSized = (set.spec.replicas ?? 0) === owned;
-      if (isSized && (owned === 0 || !isNotedOtherwise(set, group.replicas))) return [];
+      if (isSized && (owned === 0 || !isNotedOtherwise(set, deployment.replicas))) return [];
       return [
         {
           kind: 'size' as const,
           subject: `MachineSet/${nameOf(set)}`,
-          why: isSized ? `the deployment wants ${group.replicas} machines` : `the set owns ${owned} machines`,
-          writes: [setSize(set, owned, group.replicas)],
+          why: isSized ? `the deployment wants ${deployment.replicas} machines` : `the set owns ${owned} machines`,
+          writes: [setSize(set, owned, deployment.replicas)],
         },
       ];
     }),

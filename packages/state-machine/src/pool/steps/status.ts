@@ -1,5 +1,5 @@
 import type { Condition, FailedMachine, MachineDeployment, MachineSet } from '@gardener-inplace/api';
-import { isPreservedAt } from '../../machine/preserved.js';
+import { isPreserved } from '../../machine/preserved.js';
 import { maxUnavailableOf, numberLiving, numberOwned, numberUpdated } from '../budget.js';
 import { type Decision, deploymentStatus, nameOf, setStatus } from '../decision.js';
 import type { DeploymentView, Member } from '../view.js';
@@ -8,9 +8,9 @@ import { numberOf } from '../number-of.js';
 
 /** Counts and conditions as readers of machine-controller-manager's objects expect them; written only where they differ. */
 export function planStatus(context: StepContext): readonly Decision[] {
-  return context.view.groups.flatMap((group) => [
-    ...group.sets.flatMap((set) => setDecision(group, set)),
-    ...deploymentDecision(context, group),
+  return context.view.deployments.flatMap((deployment) => [
+    ...deployment.sets.flatMap((set) => setDecision(deployment, set)),
+    ...deploymentDecision(context, deployment),
   ]);
 }
 
@@ -25,22 +25,22 @@ interface Counts {
 
 const countsOf = (replicas: number, running: number): Counts => ({ replicas, readyReplicas: running, availableReplicas: running });
 
-function setDecision(group: DeploymentView, set: MachineSet): readonly Decision[] {
-  const running = numberOf(group.members, (member) => member.set === set && !member.isGoing && isRunning(member));
-  const own = countsOf(numberOwned(group, set), running);
+function setDecision(deployment: DeploymentView, set: MachineSet): readonly Decision[] {
+  const running = numberOf(deployment.members, (member) => member.set === set && !member.isGoing && isRunning(member));
+  const own = countsOf(numberOwned(deployment, set), running);
   const wanted = { ...own, fullyLabeledReplicas: own.replicas, observedGeneration: set.metadata?.generation ?? 0 };
   if (isSubset(wanted, set.status)) return [];
   return [{ kind: 'status', subject: `MachineSet/${nameOf(set)}`, why: 'its machines changed', writes: [setStatus(set, wanted)] }];
 }
 
-function deploymentDecision({ view, policy, now }: StepContext, group: DeploymentView): readonly Decision[] {
-  const { deployment, members, newSet, sets, replicas } = group;
+function deploymentDecision({ view, policy, now }: StepContext, deployment: DeploymentView): readonly Decision[] {
+  const { object, members, newSet, sets, replicas } = deployment;
   const own = countsOf(
-    numberLiving(group),
+    numberLiving(deployment),
     numberOf(members, (member) => !member.isGoing && isRunning(member)),
   );
-  const updatedReplicas = numberUpdated(group);
-  const preservedFailed = numberOf(members, ({ machine, machinePhase }) => machinePhase === 'Failed' && isPreservedAt(machine, now));
+  const updatedReplicas = numberUpdated(deployment);
+  const preservedFailed = numberOf(members, ({ machine, machinePhase }) => machinePhase === 'Failed' && isPreserved(machine, now));
   const share = view.replicas === 0 ? 0 : Math.ceil((maxUnavailableOf(view, policy) * replicas) / view.replicas);
   const isComplete =
     newSet !== undefined && updatedReplicas === replicas && own.replicas === replicas && own.availableReplicas === replicas;
@@ -49,35 +49,35 @@ function deploymentDecision({ view, policy, now }: StepContext, group: Deploymen
     ...own,
     updatedReplicas,
     unavailableReplicas: Math.max(0, sized - own.availableReplicas),
-    observedGeneration: deployment.metadata?.generation ?? 0,
+    observedGeneration: object.metadata?.generation ?? 0,
   };
   const conditions = [
     own.availableReplicas >= replicas - share - preservedFailed
       ? condition('Available', 'True', 'MinimumReplicasAvailable', 'Deployment has minimum availability.')
       : condition('Available', 'False', 'MinimumReplicasUnavailable', 'Deployment does not have minimum availability.'),
-    deployment.spec.paused === true
+    object.spec.paused === true
       ? condition('Progressing', 'Unknown', paused, 'Deployment is paused.')
       : isComplete
         ? condition('Progressing', 'True', 'NewMachineSetAvailable', 'All machines have the wanted template.')
-        : isLate(group, updatedReplicas, now)
+        : isLate(deployment, updatedReplicas, now)
           ? condition('Progressing', 'False', 'ProgressDeadlineExceeded', 'No machine was updated within the progress deadline.')
           : condition('Progressing', 'True', 'MachineSetUpdated', 'Machines are being updated.'),
   ];
-  const merged = mergeConditions(deployment, conditions, now, deployment.status?.updatedReplicas !== updatedReplicas);
-  const failed = failedMachines(group);
-  const isTold = textOf(failed) === textOf(deployment.status?.failedMachines ?? []);
-  if (isSubset(numbers, deployment.status) && merged === undefined && isTold) return [];
+  const merged = mergeConditions(object, conditions, now, object.status?.updatedReplicas !== updatedReplicas);
+  const failed = failedMachines(deployment);
+  const isTold = textOf(failed) === textOf(object.status?.failedMachines ?? []);
+  if (isSubset(numbers, object.status) && merged === undefined && isTold) return [];
   const status = {
     ...numbers,
     ...(isTold ? {} : { failedMachines: failed.length === 0 ? null : failed }),
-    conditions: merged ?? deployment.status?.conditions,
+    conditions: merged ?? object.status?.conditions,
   };
   return [
     {
       kind: 'status',
-      subject: `MachineDeployment/${nameOf(deployment)}`,
+      subject: `MachineDeployment/${nameOf(object)}`,
       why: 'its machines changed',
-      writes: [deploymentStatus(deployment, status)],
+      writes: [deploymentStatus(object, status)],
     },
   ];
 }
@@ -106,7 +106,7 @@ const paused = 'DeploymentPaused';
  *
  * @source machine-controller a.1, c.8
  */
-function isLate({ deployment, isAuto }: DeploymentView, updatedReplicas: number, now: string): boolean {
+function isLate({ object: deployment, isAuto }: DeploymentView, updatedReplicas: number, now: string): boolean {
   const { progressDeadlineSeconds } = deployment.spec;
   const standing = deployment.status?.conditions?.find(({ type }) => type === 'Progressing');
   if (progressDeadlineSeconds === undefined || !isAuto || standing?.lastUpdateTime === undefined) return false;

@@ -1,4 +1,4 @@
-import { isPreservedAt } from '../../machine/preserved.js';
+import { isPreserved } from '../../machine/preserved.js';
 import { isWorking, surgeOf } from '../budget.js';
 import { deletionOrder, isMarkedToGo } from '../deletion-order.js';
 import { numberOf } from '../number-of.js';
@@ -7,7 +7,7 @@ import type { StepContext } from './context.js';
 
 /** Whether a machine that the autoscaler chose can go now: the agent is not at work on it, no move is in flight, nobody keeps it to look at it. */
 export const mayBeDeleted = ({ machine, phase, isGoing, isJustMoved }: Member, now: string): boolean =>
-  !isGoing && !isJustMoved && phase !== 'Ready' && phase !== 'Updating' && phase !== 'Succeeded' && !isPreservedAt(machine, now);
+  !isGoing && !isJustMoved && phase !== 'Ready' && phase !== 'Updating' && phase !== 'Succeeded' && !isPreserved(machine, now);
 
 /**
  * What is marked to go first does, then what failed, old machines that nothing has begun on, and those that work least. A machine that is
@@ -15,22 +15,22 @@ export const mayBeDeleted = ({ machine, phase, isGoing, isJustMoved }: Member, n
  */
 export function surplusOf(
   { view, now }: StepContext,
-  group: DeploymentView,
+  deployment: DeploymentView,
   living: readonly Member[],
   count: number,
   spareInPool: number,
 ): readonly Member[] {
   let available = spareInPool;
-  const hasFailed = ({ phase, machine }: Member): boolean => phase === 'Failed' && !isPreservedAt(machine, now);
+  const hasFailed = ({ phase, machine }: Member): boolean => phase === 'Failed' && !isPreserved(machine, now);
   const isTaken = (member: Member): boolean => member.holdsSlot || hasSlot(view, member);
   const idle = living.filter((member) => !member.isScaledDown && (!isTaken(member) || hasFailed(member)));
   const chosen: Member[] = [];
   const old = idle.filter(({ isUpdated }) => !isUpdated);
   // A new machine goes only where there are more of them than are wanted: in an old one's stead it would be made again (c.5).
-  let spare = numberOf(living, ({ isUpdated }) => isUpdated) - group.replicas;
+  let spare = numberOf(living, ({ isUpdated }) => isUpdated) - deployment.replicas;
   // With surge only: without, nothing is made in its stead, and the choice counts during a rollout too.
   const isMarked = ({ machine, isUpdated }: Member): boolean =>
-    isMarkedToGo(machine) && !isPreservedAt(machine, now) && (!isUpdated || spare > 0 || surgeOf(group) === 0);
+    isMarkedToGo(machine) && !isPreserved(machine, now) && (!isUpdated || spare > 0 || surgeOf(deployment) === 0);
   const marked = idle.filter(isMarked);
   const removable = new Map([...(old.length > 0 ? old : idle), ...marked].map((member) => [member.machine, member]));
   const inOrder = deletionOrder([...removable.keys()], now).map((machine) => removable.get(machine)!);

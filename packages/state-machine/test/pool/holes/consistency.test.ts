@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { explain, nextLook, planPool, poolSnapshots, rehearse, type PoolSnapshot } from '../../../src/index.js';
+import { explain, requeueAfter, planPool, poolSnapshots, rehearse, type PoolSnapshot } from '../../../src/index.js';
 import { poolBeforeUpdate } from '../pool-builder.js';
 import { drive } from '../pool-driver.js';
 
@@ -110,7 +110,7 @@ describe('crash and consistency', () => {
       const read = frozen(structuredClone(pool.world.snapshot()));
       expect(() => planPool(read, {}, pool.now())).not.toThrow();
       expect(() => explain(read, {}, pool.now())).not.toThrow();
-      expect(() => nextLook(read, pool.now())).not.toThrow();
+      expect(() => requeueAfter(read, pool.now())).not.toThrow();
       expect(() => poolSnapshots(read)).not.toThrow();
     }
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { nextLook, type PoolSnapshot } from '../../src/index.js';
+import { requeueAfter, type PoolSnapshot } from '../../src/index.js';
 import { pod, poolBeforeUpdate } from './pool-builder.js';
 import { drive } from './pool-driver.js';
 
@@ -19,7 +19,7 @@ const moving = (): PoolSnapshot => {
 
 describe('when a pool is looked at again although nothing changes', () => {
   it('never, once every node rests', () => {
-    expect(nextLook(updated(), now)).toBeUndefined();
+    expect(requeueAfter(updated(), now)).toBeUndefined();
   });
 
   it.each<[string, (snapshot: PoolSnapshot) => PoolSnapshot]>([
@@ -43,7 +43,7 @@ describe('when a pool is looked at again although nothing changes', () => {
     ],
     ['machines are missing', (snapshot) => ({ ...snapshot, machines: [] })],
   ])('soon, because a clock runs: %s', (_, change) => {
-    expect(nextLook(change(updated()), now)).toBe(15_000);
+    expect(requeueAfter(change(updated()), now)).toBe(15_000);
   });
 
   it('when the next eviction may be asked for; a time that has passed is none', () => {
@@ -52,7 +52,7 @@ describe('when a pool is looked at again although nothing changes', () => {
       pods: [pod('web', 'node-01')],
       evictions: { 'uid-web': { outcome: 'blocked', retryAt, detail: 'disruption budget', attempts: 1 } },
     });
-    expect(nextLook(waiting('2026-11-30T12:00:07.000Z'), now)).toBe(7000);
-    expect(nextLook(waiting('2026-11-30T11:59:00.000Z'), now)).toBeUndefined();
+    expect(requeueAfter(waiting('2026-11-30T12:00:07.000Z'), now)).toBe(7000);
+    expect(requeueAfter(waiting('2026-11-30T11:59:00.000Z'), now)).toBeUndefined();
   });
 });

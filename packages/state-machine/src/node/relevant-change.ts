@@ -1,18 +1,18 @@
-import { marks, type Input, type Node } from '@gardener-inplace/api';
-import { readableNode } from '../readable/objects.js';
+import { marks, type Node } from '@gardener-inplace/api';
+import { type ObjectInput, readableNode } from '../readable/objects.js';
 import { readMarks } from './marks.js';
 
 /**
- * Whether a change of a node may change what is decided. A kubelet's heartbeats, images and capacities are no news, nor are labels and
- * annotations that nothing here reads; of conditions only type and status are, and of `InPlaceUpdate` the reason.
+ * Whether a change to a node can affect a plan. Heartbeats, images, capacity and unrelated labels and annotations cannot. Of conditions
+ * only type and status count, and the reason of `InPlaceUpdate`.
  *
- * @source machine-controller b.4
- * @example if (isNews(before, after)) queue.add(pool);
+ * @example if (hasRelevantChange(before, after)) queue.add(pool);
  */
-export const isNews = (before: Input<Node>, after: Input<Node>): boolean => decidedOn(before) !== decidedOn(after);
+export const hasRelevantChange = (before: ObjectInput<Node>, after: ObjectInput<Node>): boolean =>
+  relevantPart(readableNode(before)) !== relevantPart(readableNode(after));
 
-function decidedOn(node: Input<Node>): string {
-  const { metadata, spec, status } = readableNode(node);
+function relevantPart(node: Node): string {
+  const { metadata, spec, status } = node;
   return JSON.stringify([
     metadata?.uid,
     metadata?.deletionTimestamp,
@@ -28,7 +28,7 @@ function decidedOn(node: Input<Node>): string {
   ]);
 }
 
-/** Of candidate and selected label the presence counts, not the value (a.4). */
+/** Of candidate and selected label the presence counts, not the value, as in machine-controller-manager. */
 const presenceCounts: readonly string[] = [marks.candidate, marks.selected];
 
 const marksOf = (texts: Readonly<Record<string, string>> | undefined): readonly (string | boolean | undefined)[] =>

@@ -1,6 +1,6 @@
 import type { Node } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { isNews } from '../../src/index.js';
+import { hasRelevantChange } from '../../src/index.js';
 
 const node: Node = {
   metadata: { name: 'n', uid: 'u', resourceVersion: '1', labels: { zone: 'a' }, annotations: { of: 'others' } },
@@ -47,7 +47,7 @@ describe('whether a change of a node may change a decision', () => {
     ['another kubelet', { ...node, status: { ...node.status, nodeInfo: { kubeletVersion: 'v1.36.2' } } }, true],
     ['another node of the name', { ...node, metadata: { ...node.metadata, uid: 'v' } }, true],
   ])('%s', (_, after, expected) => {
-    expect(isNews(node, after)).toBe(expected);
+    expect(hasRelevantChange(node, after)).toBe(expected);
   });
 
   it.each([
@@ -56,15 +56,17 @@ describe('whether a change of a node may change a decision', () => {
     ['update-result', true],
   ])('another value of %s: %s, of the first two presence counts', (name, expected) => {
     const labelled = (value: string): Node => ({ metadata: { labels: { [`node.machine.sapcloud.io/${name}`]: value } } });
-    expect(isNews(labelled('true'), labelled('false'))).toBe(expected);
+    expect(hasRelevantChange(labelled('true'), labelled('false'))).toBe(expected);
   });
 
   it.each(['candidate-for-update', 'selected-for-update', 'update-result'])('%s taken away is news: it may have to be put back', (name) => {
     const labels = { [`node.machine.sapcloud.io/${name}`]: 'successful' };
-    expect(isNews({ ...node, metadata: { ...node.metadata, labels } }, node)).toBe(true);
+    expect(hasRelevantChange({ ...node, metadata: { ...node.metadata, labels } }, node)).toBe(true);
   });
 
   it('of the condition InPlaceUpdate the reason is news', () => {
-    expect(isNews(condition('InPlaceUpdate', 'True', 'ReadyForUpdate'), condition('InPlaceUpdate', 'True', 'UpdateFailed'))).toBe(true);
+    expect(
+      hasRelevantChange(condition('InPlaceUpdate', 'True', 'ReadyForUpdate'), condition('InPlaceUpdate', 'True', 'UpdateFailed')),
+    ).toBe(true);
   });
 });

@@ -1,7 +1,7 @@
 import type { Refusal } from './perform.js';
 
 /** How long a pool whose decisions were refused waits before it is decided anew. */
-export interface Patience {
+export interface RefusalBackoff {
   /** Milliseconds; longer with every round of refusals in a row. */
   afterRefusals(refusals: readonly Refusal[]): number;
   /** A round without a refusal. */
@@ -13,7 +13,7 @@ const shortestMilliseconds = 20;
 const longestMilliseconds = 30_000;
 
 /** Counts rounds of refusals: a conflict is soon over, what the server keeps refusing is asked for ever more rarely. */
-export function createPatience(): Patience {
+export function createRefusalBackoff(): RefusalBackoff {
   let rounds = 0;
   return {
     afterRefusals: (refusals) => {

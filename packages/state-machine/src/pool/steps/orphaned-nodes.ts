@@ -4,7 +4,7 @@ import { claimId } from '../../node/marks.js';
 import type { Effect } from '../../node/transitions.js';
 import { own } from '../../readable/own.js';
 import { type Decision, nameOf } from '../decision.js';
-import { poolNameOf } from '../pool-snapshots.js';
+import { poolNameOf } from '../template.js';
 import { slotId } from '../record.js';
 import { hashOfSet } from '../template.js';
 import type { PoolView } from '../view.js';
@@ -19,12 +19,12 @@ const givenBack: readonly Effect[] = ['clear marks', 'uncordon', 'release autosc
  *
  * @source field report H09
  */
-export function planStrays(context: StepContext): readonly Decision[] {
+export function planOrphanedNodes(context: StepContext): readonly Decision[] {
   const { view } = context;
-  if (view.strays.length === 0) return [];
+  if (view.orphanedNodes.length === 0) return [];
   const kept = new Set(view.snapshot.machines.map(({ metadata }) => metadata?.labels?.[marks.machineNode]));
   return decideEach(
-    view.strays.filter((node) => !kept.has(nameOf(node)) && wasOurs(view, node)),
+    view.orphanedNodes.filter((node) => !kept.has(nameOf(node)) && wasOurs(view, node)),
     (node) => {
       const state = decodeNode(node);
       return decide(
@@ -37,7 +37,7 @@ export function planStrays(context: StepContext): readonly Decision[] {
   );
 }
 
-function wasOurs({ record, groups }: PoolView, node: Node): boolean {
+function wasOurs({ record, deployments }: PoolView, node: Node): boolean {
   const { marks: found } = decodeNode(node);
   const { claim } = found;
   // gardenlet's word to the agent of a node that has no machine.
@@ -45,9 +45,9 @@ function wasOurs({ record, groups }: PoolView, node: Node): boolean {
   const slot = own(record?.selected, nameOf(node));
   const isRecorded = slot !== undefined && slot.uid === node.metadata?.uid;
   const pool = node.metadata?.labels?.[marks.pool];
-  const isLabelled = pool !== undefined && groups.some(({ deployment }) => poolNameOf(deployment) === pool);
+  const isLabelled = pool !== undefined && deployments.some(({ object: deployment }) => poolNameOf(deployment) === pool);
   if (claim === undefined) return pool === undefined ? isRecorded : isLabelled;
   // Without our label another pool may have taken the node in and claimed it since.
-  const isOfOurSets = groups.some((group) => group.sets.some((set) => hashOfSet(set) === claim.target));
+  const isOfOurSets = deployments.some((deployment) => deployment.sets.some((set) => hashOfSet(set) === claim.target));
   return isLabelled || isOfOurSets || (isRecorded && slotId(slot) === claimId(claim));
 }

@@ -1,0 +1,141 @@
+import { count, data, flag, integer, limit, list, map, object, objectOfData, type Shape, text, time } from './shape.js';
+
+export const metadata = object({
+  name: text,
+  namespace: text,
+  uid: text,
+  resourceVersion: text,
+  generation: integer,
+  creationTimestamp: text,
+  deletionTimestamp: text,
+  deletionGracePeriodSeconds: integer,
+  finalizers: list(text),
+  labels: map(text),
+  annotations: map(text),
+  ownerReferences: list(object({ kind: text, name: text, uid: text, controller: flag })),
+});
+
+const conditions = list(
+  object(
+    {
+      type: text,
+      status: text,
+      reason: text,
+      message: text,
+      lastTransitionTime: text,
+      lastUpdateTime: text,
+      lastHeartbeatTime: time,
+      lastProbeTime: time,
+    },
+    ['type'],
+  ),
+);
+
+const selector = object({
+  matchLabels: map(text),
+  matchExpressions: list(object({ key: text, operator: text, values: list(text) }, ['key', 'operator'])),
+});
+
+const lastOperation = object({ type: text, state: text, description: text, lastUpdateTime: time });
+
+const machineClass = object({ apiGroup: text, kind: text, name: text });
+
+const machineSpec = {
+  class: machineClass,
+  providerID: text,
+  drainTimeout: text,
+  healthTimeout: text,
+  inPlaceUpdateTimeout: text,
+  disableHealthTimeout: flag,
+  maxEvictRetries: integer,
+  nodeConditions: text,
+  nodeTemplate: data,
+};
+
+export const template = objectOfData(
+  { metadata: object({ labels: map(text), annotations: map(text) }), spec: object(machineSpec, ['class']) },
+  ['spec'],
+);
+const limits = object({ maxSurge: limit, maxUnavailable: limit, orchestrationType: text });
+
+/** The fields of each kind that decisions read. */
+export const shapes = {
+  MachineDeployment: object(
+    {
+      metadata,
+      spec: object(
+        {
+          // The API server has no schema that refuses a negative number, and as 0 it would delete every machine.
+          replicas: count,
+          selector,
+          template,
+          strategy: object({ type: text, inPlaceUpdate: limits, rollingUpdate: limits }),
+          minReadySeconds: integer,
+          revisionHistoryLimit: integer,
+          paused: flag,
+          rollbackTo: object({ revision: integer }),
+          progressDeadlineSeconds: integer,
+        },
+        ['template'],
+      ),
+      status: object({
+        conditions,
+        collisionCount: integer,
+        updatedReplicas: integer,
+        failedMachines: list(object({ name: text, ownerRef: text, lastOperation })),
+      }),
+    },
+    ['spec'],
+  ),
+  MachineSet: object(
+    { metadata, spec: object({ replicas: integer, selector, template, machineClass, minReadySeconds: integer }), status: object({}) },
+    ['spec'],
+  ),
+  Machine: object(
+    {
+      metadata,
+      spec: object(machineSpec),
+      status: object({
+        currentStatus: object({ phase: text, lastUpdateTime: text, preserveExpiryTime: text }),
+        lastOperation,
+      }),
+    },
+    ['spec'],
+  ),
+  Node: object({
+    metadata,
+    spec: object({ unschedulable: flag, taints: list(object({ key: text, value: text, effect: text, timeAdded: time })) }),
+    status: object({
+      conditions,
+      nodeInfo: object({ kubeletVersion: text }),
+      volumesAttached: list(object({ name: text, devicePath: text }, ['name'])),
+      volumesInUse: list(text),
+      declaredFeatures: list(text),
+    }),
+  }),
+  Pod: object({
+    metadata,
+    spec: object({
+      nodeName: text,
+      priority: integer,
+      terminationGracePeriodSeconds: integer,
+      tolerations: list(object({ key: text, operator: text, value: text, effect: text })),
+      volumes: list(object({ persistentVolumeClaim: object({ claimName: text }, ['claimName']) })),
+    }),
+    status: object({ phase: text, conditions, startTime: time }),
+  }),
+  PodDisruptionBudget: object({
+    metadata,
+    spec: object({ selector }),
+    status: object({
+      expectedPods: integer,
+      desiredHealthy: integer,
+      currentHealthy: integer,
+      disruptionsAllowed: integer,
+      disruptedPods: map(text),
+      observedGeneration: integer,
+      conditions,
+    }),
+  }),
+  Lease: object({ metadata, spec: object({ holderIdentity: text, renewTime: text, leaseDurationSeconds: integer }) }),
+} as const satisfies Readonly<Record<string, Shape>>;
