@@ -6,7 +6,7 @@ const root = join(import.meta.dirname, '../../..');
 const read = (path: string) => readFileSync(join(root, path), 'utf8');
 
 /** Every row of the page: line, demand, who shows it: packages and quoted tests, apart by semicolons. */
-const rows = read('docs/conventions.md')
+const rows = read('docs/maintainers/conventions.md')
   .split('\n')
   .map((line) => /^\| (\d+\.\w+) \| (.+) \| (.+) \|$/.exec(line))
   .filter((match) => match !== null)
@@ -25,7 +25,7 @@ const titles = new Map(['kube-runtime', 'test-cluster'].map((name) => [name, tit
 const idsIn = (title: string): readonly string[] => [...title.matchAll(/§(\d+\.\w+)/g)].map(([, id = '']) => id);
 const named = (packageName: string): ReadonlySet<string> => new Set((titles.get(packageName) ?? []).flatMap(idsIn));
 
-describe('docs/conventions.md', () => {
+describe('docs/maintainers/conventions.md', () => {
   it('has every line once', () => {
     expect(rows).toHaveLength(123);
     expect(new Set(rows.map(({ id }) => id)).size).toBe(rows.length);

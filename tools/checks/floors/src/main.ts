@@ -21,7 +21,7 @@ const findings = [
   ...findingsOf(packages, atRoot),
   ...findingsBeside(workspaces),
   ...adapterFindings(packages, workspaces),
-  ...undocumented(packages, readFileSync(join(root, 'docs/dependencies.md'), 'utf8')),
+  ...undocumented(packages, readFileSync(join(root, 'docs/maintainers/dependencies.md'), 'utf8')),
 ];
 findings.forEach(({ severity, where, what }) => console.log(`${severity}: ${where} ${what}`));
 

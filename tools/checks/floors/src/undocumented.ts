@@ -1,7 +1,7 @@
 import type { Finding } from './findings.js';
 import { ours, type Package } from './read-package.js';
 
-/** Third-party dependencies of published code for which docs/dependencies.md gives no reason. */
+/** Third-party dependencies of published code for which docs/maintainers/dependencies.md gives no reason. */
 export const undocumented = (packages: readonly Package[], document: string): readonly Finding[] =>
   packages.flatMap(({ name, dependencies }) =>
     dependencies
@@ -9,6 +9,6 @@ export const undocumented = (packages: readonly Package[], document: string): re
       .map((dependency) => ({
         severity: 'error',
         where: `packages/${name}/package.json`,
-        what: `depends on ${dependency}, for which docs/dependencies.md gives no reason`,
+        what: `depends on ${dependency}, for which docs/maintainers/dependencies.md gives no reason`,
       })),
   );

@@ -160,7 +160,7 @@ describe('the reasons for dependencies', () => {
   it('are wanted for every package that is not ours', () => {
     const pkg = housed('api', '', ['semver', 'left-pad', '@gardener-inplace/validation']);
     expect(undocumented([pkg], '| `semver` | api | versions |').map(({ what }) => what)).toEqual([
-      'depends on left-pad, for which docs/dependencies.md gives no reason',
+      'depends on left-pad, for which docs/maintainers/dependencies.md gives no reason',
     ]);
   });
 });
