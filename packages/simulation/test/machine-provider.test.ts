@@ -26,9 +26,9 @@ const machine = (name: string, node?: string): Machine => ({
   metadata: { name, namespace, labels: { ...pool, ...(node === undefined ? {} : { node }) } },
   spec: { class: { name: 'class' } },
 });
-const start = (): void => {
+const start = (log = silentLogger): void => {
   const inventory = [server('n1'), server('n2')];
-  provider = startMachineProvider({ control: world.client, target: world.client, namespace, inventory, log: silentLogger }, world.signal);
+  provider = startMachineProvider({ control: world.client, target: world.client, namespace, inventory, log }, world.signal);
 };
 const nodeOf = (name: string): string | undefined =>
   world.list<Machine>(resources.machines).find(({ metadata }) => metadata?.name === name)?.metadata?.labels?.['node'];
@@ -65,5 +65,27 @@ describe('a machine provider that starts from nothing', () => {
     await world.client.delete(resources.machines, { namespace, name: 'a' });
     await world.until(() => nodeOf('c') !== undefined);
     expect([nodeOf('c'), said]).toEqual(['n1', ['release n1', 'boot n1 for c']]);
+  });
+});
+
+describe('a Machine that cannot get a server', () => {
+  it.each([
+    ['MachineClass shoot--dev--demo/other not found; create it', 'other', pool],
+    ['no label worker.gardener.cloud/pool; add it to spec.template.metadata.labels', 'class', {}],
+    ['whose node is labelled worker.gardener.cloud/pool=gpu', 'class', { 'worker.gardener.cloud/pool': 'gpu' }],
+  ])('is reported once, and provisioned when corrected: %s', async (warning, className, labels) => {
+    const warnings: unknown[] = [];
+    let attempts = 0;
+    world.cluster.onRequest(({ resource }) => void (attempts += Number(resource === 'machineclasses')));
+    await world.client.create<Machine>(resources.machines, {
+      metadata: { name: 'a', namespace, labels },
+      spec: { class: { name: className } },
+    });
+    start({ ...silentLogger, warn: (...words: readonly unknown[]) => void warnings.push(words.at(-1)) });
+    await world.until(() => attempts >= 3);
+    expect(warnings).toEqual([expect.stringContaining(warning)]);
+
+    await world.client.patch(resources.machines, { namespace, name: 'a' }, { type: 'merge', body: machine('a') });
+    await world.until(() => nodeOf('a') === 'n1');
   });
 });

@@ -14,9 +14,16 @@ export interface Server {
 }
 
 export interface MachineProviderOptions extends Omit<Surroundings, 'client'> {
+  /** Client of the cluster with the Machines. */
   readonly control: KubeClient;
+  /** Client of the cluster with the Nodes. May be the same. */
   readonly target: KubeClient;
+  /** Namespace of the Machines and their MachineClasses. */
   readonly namespace: string;
+  /**
+   * The available servers. A Machine gets one whose node has the same `worker.gardener.cloud/pool` label, so put that label on the machine
+   * template. If the MachineClass names a zone, the node must be in it.
+   */
   readonly inventory: readonly Server[];
 }
 
@@ -61,17 +68,26 @@ export function startMachineProvider(options: MachineProviderOptions, signal: Ab
     if (!isReady && phase === 'Running') await report(machine, 'Unknown', abort);
   };
 
+  /** The last warning about each Machine, so that retries don't repeat it. */
+  const warned = new Map<string, string>();
+  const wait = (key: string, warning: string): ReconcileResult => {
+    if (warned.get(key) !== warning) log.warn({ machine: key }, warning);
+    warned.set(key, warning);
+    return { againAfterMilliseconds: 500 };
+  };
+
   const provision = async (key: string, machine: Machine, abort: AbortSignal): Promise<ReconcileResult> => {
     const className = machine.spec.class.name ?? '';
-    const machineClass = await control.get<MachineClass>(resources.machineClasses, { namespace, name: className }, { signal: abort });
+    const machineClass = await unlessGone(
+      control.get<MachineClass>(resources.machineClasses, { namespace, name: className }, { signal: abort }),
+    );
+    if (machineClass === undefined)
+      return wait(key, `MachineClass ${namespace}/${className} not found; create it, or correct spec.class.name in the machine template`);
     const inUse = new Set(taken.values());
     const isFree = (candidate: Server): boolean => !inUse.has(candidate) && nodes.get(candidate.node.metadata?.name ?? '') === undefined;
     const server =
       serverOf(key) ?? inventory.find((candidate) => isMeantFor(candidate, machine, zoneOf(machineClass)) && isFree(candidate));
-    if (server === undefined) {
-      log.warn({ machine: key }, 'No free server for machine');
-      return { againAfterMilliseconds: 500 };
-    }
+    if (server === undefined) return wait(key, noServerFor(machine, zoneOf(machineClass)));
     taken.set(key, server);
     await server.boot(withMachine(server.node, machine));
     const name = server.node.metadata?.name ?? '';
@@ -97,6 +113,7 @@ export function startMachineProvider(options: MachineProviderOptions, signal: Ab
   };
 
   const freeServer = async (key: string): Promise<void> => {
+    warned.delete(key);
     const server = serverOf(key);
     if (server === undefined) return;
     taken.set(key, server);
@@ -122,6 +139,14 @@ export function startMachineProvider(options: MachineProviderOptions, signal: Ab
 /** A class without a node template still names the zone in the provider's section. */
 const zoneOf = ({ nodeTemplate, providerSpec }: MachineClass): string =>
   nodeTemplate?.zone ?? (providerSpec as { readonly zone?: string } | undefined)?.zone ?? '';
+
+function noServerFor({ metadata }: Machine, zone: string): string {
+  const pool = metadata?.labels?.[marks.pool];
+  if (pool === undefined)
+    return `No free server for machine: it has no label ${marks.pool}; add it to spec.template.metadata.labels of the MachineDeployment`;
+  const labels = `${marks.pool}=${pool}${zone === '' ? '' : ` and ${marks.zone}=${zone}`}`;
+  return `No free server for machine; add one to the inventory whose node is labelled ${labels}`;
+}
 
 function isMeantFor({ node }: Server, machine: Machine, zone: string): boolean {
   const labels = node.metadata?.labels ?? {};
