@@ -8,7 +8,9 @@ import { apiVersionOf, type ResourceDefinition } from '../served/resource-defini
 /** Reads the JSON of a request body; anything but an object is a 400, another encoding a 415. */
 export function parseBody({ body, contentType }: { readonly body: string; readonly contentType: string }): JsonObject {
   if (!['', 'application/json'].includes(contentType.toLowerCase())) {
-    throw unsupportedMediaType(`this test server reads application/json only, not ${contentType}`);
+    throw unsupportedMediaType(
+      `this test server reads application/json only, not ${contentType}; in a Go client, set rest.Config.ContentType to "application/json"`,
+    );
   }
   let value: unknown;
   try {

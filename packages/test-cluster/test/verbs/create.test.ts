@@ -204,6 +204,7 @@ describe('create', () => {
       'content-type': 'application/vnd.kubernetes.protobuf',
     });
     expect([status, body.reason]).toEqual([415, 'UnsupportedMediaType']);
+    expect(body.message).toContain('set rest.Config.ContentType to "application/json"');
   });
 
   it('refuses more than 3 MiB', async () => {
