@@ -1,0 +1,110 @@
+import { createRequire } from 'node:module';
+import { dirname } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { createWorkloads, type Manifests, readManifests, technicalID, wanted, withVersions } from '@gardener-inplace-examples/quickstart';
+import { marks, type Node, type Pod, resources, type Shoot } from '@gardener-inplace/api';
+import { runPoolController } from '@gardener-inplace/controller';
+import { createKubeClient, createLogger, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
+import * as simulation from '@gardener-inplace/simulation';
+import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
+
+export interface Playground {
+  /** A kubeconfig whose default namespace holds the machines. */
+  readonly kubeconfig: string;
+  stop(): Promise<void>;
+}
+
+/**
+ * Starts the quickstart's Shoot in this process and changes its versions. Resolves when the automatic pool is updated and the nodes of
+ * the manual pool wait to be selected. With `nodesOnly`, kubectl finds none of Gardener's kinds, as in a Shoot's own cluster.
+ */
+export async function startPlayground({ nodesOnly = false } = {}): Promise<Playground> {
+  const quickstart = createRequire(import.meta.url).resolve('@gardener-inplace-examples/quickstart/package.json');
+  const manifests = await readManifests(dirname(quickstart));
+  const cluster = await startTestCluster();
+  const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'playground', fieldManager: 'playground' });
+  const stopping = new AbortController();
+  const running = startActors(client, manifests, stopping.signal);
+  const stop = async (): Promise<void> => {
+    stopping.abort();
+    await running.catch(() => undefined);
+    await client.close();
+    await cluster.stop();
+  };
+  try {
+    await Promise.race([running, beginUpdate(cluster, client, manifests, stopping.signal)]);
+  } catch (error) {
+    await stop();
+    throw error;
+  }
+  if (nodesOnly) hideGardener(cluster);
+  return { kubeconfig: cluster.kubeconfig().replace('namespace: default', `namespace: ${technicalID}`), stop };
+}
+
+/** The real controller; everything around it is simulated. */
+function startActors(client: KubeClient, { shoot, nodes }: Manifests, signal: AbortSignal): Promise<unknown> {
+  const common = { client, control: client, target: client, log: createLogger({ level: 'error' }) };
+  const kubelets = simulation.startKubelets(common, signal);
+  const hosts = new Map<string, simulation.MemoryHost>();
+  const inventory = nodes.map((node): simulation.Server => {
+    const name = node.metadata?.name ?? '';
+    const host = hostFor(node, shoot);
+    hosts.set(name, host);
+    return { node, boot: async (booted) => kubelets.join(booted, host), release: async () => kubelets.leave(name) };
+  });
+  const features = { version: shoot.spec.kubernetes.version, featureGates: { NodeDeclaredFeatures: true } };
+  const update = () => ({ osImage: `Garden Linux ${wanted.image}`, kubeletVersion: wanted.kubernetes });
+  return Promise.all([
+    kubelets.stopped,
+    simulation.startAgents({ ...common, hosts: (name) => hosts.get(name), update, rebootMilliseconds: 300 }, signal).stopped,
+    simulation.startScheduler({ ...common, features }, signal).stopped,
+    simulation.startWorkloads(common, signal).stopped,
+    simulation.startMachineProvider({ ...common, namespace: technicalID, inventory }, signal).stopped,
+    simulation.startGardenlet({ ...common, technicalID, minReadySeconds: 0, operatingSystem: () => ({}) }, signal).stopped,
+    runPoolController({ control: client, namespace: technicalID, log: common.log }, signal),
+  ]);
+}
+
+function hostFor(node: Node, { spec }: Shoot): simulation.MemoryHost {
+  const pool = spec.provider.workers?.find(({ name }) => name === node.metadata?.labels?.[marks.pool]);
+  return simulation.memoryHost({
+    osImage: `Garden Linux ${pool?.machine.image?.version}`,
+    kubeletVersion: spec.kubernetes.version,
+    featureGates: (pool?.kubernetes?.kubelet ?? spec.kubernetes.kubelet)?.featureGates ?? {},
+  });
+}
+
+async function beginUpdate({ store }: TestCluster, client: KubeClient, manifests: Manifests, signal: AbortSignal): Promise<void> {
+  const until = async (what: string, holds: () => boolean): Promise<void> => {
+    const deadline = Date.now() + 120_000;
+    while (!holds()) {
+      if (Date.now() > deadline) throw new Error(`The playground timed out waiting for ${what}`);
+      await setTimeout(100, undefined, { signal });
+    }
+  };
+  const shoots = () => store.list(resources.shoots) as unknown as readonly Shoot[];
+  const nodes = () => store.list(resources.nodes) as readonly Node[];
+  const pods = () => store.list(resources.pods) as readonly Pod[];
+  const podsRun = () => pods().length > 0 && pods().every(({ status }) => status?.phase === 'Running');
+
+  await client.create<KubeObject>(resources.cloudProfiles, manifests.cloudProfile);
+  await client.create(resources.shoots, manifests.shoot);
+  await until('the nodes', () => shoots()[0]?.status?.lastOperation?.state === 'Succeeded');
+  await createWorkloads(manifests, client);
+  await until('the pods', podsRun);
+  const { metadata: { name = '', namespace = '' } = {}, spec } = withVersions(manifests.shoot, wanted);
+  await client.patch(resources.shoots, { name, namespace }, { type: 'merge', body: { spec } });
+  await until('the automatic pool', () => nodes().every(isAtRest) && podsRun());
+}
+
+function isAtRest({ metadata, status }: Node): boolean {
+  const isCandidate = metadata?.labels?.[marks.candidate] !== undefined;
+  if (metadata?.labels?.[marks.pool] === 'gpu') return isCandidate;
+  return !isCandidate && status?.nodeInfo?.kubeletVersion === `v${wanted.kubernetes}`;
+}
+
+function hideGardener({ faults }: TestCluster): void {
+  const effect = { type: 'error', code: 404, reason: 'NotFound', message: 'the server could not find the requested resource' } as const;
+  for (const { group, plural } of Object.values(resources))
+    if (/\.(gardener\.cloud|sapcloud\.io)$/.test(group)) faults.add({ match: { resource: plural, userAgent: 'kubectl' }, effect });
+}
