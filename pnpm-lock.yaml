@@ -93,6 +93,27 @@ importers:
         specifier: 8.20.0
         version: 8.20.0
 
+  examples/playground:
+    dependencies:
+      '@gardener-inplace-examples/quickstart':
+        specifier: workspace:^
+        version: link:../quickstart
+      '@gardener-inplace/api':
+        specifier: workspace:^
+        version: link:../../packages/api
+      '@gardener-inplace/controller':
+        specifier: workspace:^
+        version: link:../../packages/controller
+      '@gardener-inplace/kube-runtime':
+        specifier: workspace:^
+        version: link:../../packages/kube-runtime
+      '@gardener-inplace/simulation':
+        specifier: workspace:^
+        version: link:../../packages/simulation
+      '@gardener-inplace/test-cluster':
+        specifier: workspace:^
+        version: link:../../packages/test-cluster
+
   examples/quickstart:
     dependencies:
       '@gardener-inplace/admission':
@@ -439,6 +460,42 @@ importers:
         specifier: ^4.3.2
         version: 4.3.2
 
+  tools/checks/docs:
+    dependencies:
+      '@gardener-inplace-examples/playground':
+        specifier: workspace:^
+        version: link:../../../examples/playground
+      '@gardener-inplace-tools/control-plane':
+        specifier: workspace:^
+        version: link:../../cluster/control-plane
+      '@types/markdown-it':
+        specifier: ^14.1.2
+        version: 14.2.0
+      github-slugger:
+        specifier: ^2.0.0
+        version: 2.0.0
+      markdown-it:
+        specifier: ^14.1.0
+        version: 14.3.4
+      yaml:
+        specifier: ^2.9.1
+        version: 2.9.1
+
+  tools/checks/floors:
+    dependencies:
+      '@swc/core':
+        specifier: 1.16.22
+        version: 1.16.22
+
+  tools/checks/public-api:
+    dependencies:
+      typescript:
+        specifier: 7.0.2
+        version: 7.0.2
+      yaml:
+        specifier: ^2.9.1
+        version: 2.9.1
+
   tools/cluster/control-plane:
     dependencies:
       '@peculiar/x509':
@@ -489,24 +546,6 @@ importers:
       yaml:
         specifier: ^2.9.1
         version: 2.9.1
-
-  tools/explore:
-    dependencies:
-      '@gardener-inplace/api':
-        specifier: workspace:^
-        version: link:../../packages/api
-      '@gardener-inplace/state-machine':
-        specifier: workspace:^
-        version: link:../../packages/state-machine
-      '@swc/core':
-        specifier: 1.16.22
-        version: 1.16.22
-
-  tools/checks/floors:
-    dependencies:
-      '@swc/core':
-        specifier: 1.16.22
-        version: 1.16.22
 
   tools/cluster/interop:
     dependencies:
@@ -559,55 +598,6 @@ importers:
         specifier: ^2.9.1
         version: 2.9.1
 
-  tools/upstream/oracle:
-    dependencies:
-      '@gardener-inplace/api':
-        specifier: workspace:^
-        version: link:../../../packages/api
-      '@gardener-inplace/cli':
-        specifier: workspace:^
-        version: link:../../../packages/cli
-      '@gardener-inplace/declared-features':
-        specifier: workspace:^
-        version: link:../../../packages/declared-features
-      '@gardener-inplace/validation':
-        specifier: workspace:^
-        version: link:../../../packages/validation
-
-  tools/checks/public-api:
-    dependencies:
-      typescript:
-        specifier: 7.0.2
-        version: 7.0.2
-      yaml:
-        specifier: ^2.9.1
-        version: 2.9.1
-
-  tools/generate/rules-table:
-    dependencies:
-      '@gardener-inplace/validation':
-        specifier: workspace:^
-        version: link:../../../packages/validation
-
-  tools/generate/schemas:
-    dependencies:
-      '@gardener-inplace/api':
-        specifier: workspace:^
-        version: link:../../../packages/api
-      ajv:
-        specifier: 8.20.0
-        version: 8.20.0
-      yaml:
-        specifier: 2.9.1
-        version: 2.9.1
-    devDependencies:
-      ts-json-schema-generator:
-        specifier: 2.4.0
-        version: 2.4.0
-      typescript:
-        specifier: 5.9.3
-        version: 5.9.3
-
   tools/cluster/server-conformance:
     dependencies:
       '@gardener-inplace-tools/control-plane':
@@ -638,11 +628,69 @@ importers:
         specifier: ^2.9.1
         version: 2.9.1
 
+  tools/explore:
+    dependencies:
+      '@gardener-inplace/api':
+        specifier: workspace:^
+        version: link:../../packages/api
+      '@gardener-inplace/state-machine':
+        specifier: workspace:^
+        version: link:../../packages/state-machine
+      '@swc/core':
+        specifier: 1.16.22
+        version: 1.16.22
+
+  tools/generate/reference:
+    dependencies:
+      typescript:
+        specifier: 5.9.3
+        version: 5.9.3
+
+  tools/generate/rules-table:
+    dependencies:
+      '@gardener-inplace/validation':
+        specifier: workspace:^
+        version: link:../../../packages/validation
+
+  tools/generate/schemas:
+    dependencies:
+      '@gardener-inplace/api':
+        specifier: workspace:^
+        version: link:../../../packages/api
+      ajv:
+        specifier: 8.20.0
+        version: 8.20.0
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
+    devDependencies:
+      ts-json-schema-generator:
+        specifier: 2.4.0
+        version: 2.4.0
+      typescript:
+        specifier: 5.9.3
+        version: 5.9.3
+
   tools/generate/state-machine-docs:
     dependencies:
       '@gardener-inplace/state-machine':
         specifier: workspace:^
         version: link:../../../packages/state-machine
+
+  tools/upstream/oracle:
+    dependencies:
+      '@gardener-inplace/api':
+        specifier: workspace:^
+        version: link:../../../packages/api
+      '@gardener-inplace/cli':
+        specifier: workspace:^
+        version: link:../../../packages/cli
+      '@gardener-inplace/declared-features':
+        specifier: workspace:^
+        version: link:../../../packages/declared-features
+      '@gardener-inplace/validation':
+        specifier: workspace:^
+        version: link:../../../packages/validation
 
 packages:
 
@@ -1914,6 +1962,15 @@ packages:
   '@types/json-schema@7.0.15':
     resolution: {integrity: sha512-5+fP8P8MFNC+AyZCDxrB2pkZFPGzqQWUzpSeuuVLvm8VMcorNYavBqoFcxK8bQz4Qsbn4oUEEem4wDLfcysGHA==}
 
+  '@types/linkify-it@5.0.0':
+    resolution: {integrity: sha512-sVDA58zAw4eWAffKOaQH5/5j3XeayukzDk+ewSsnv3p4yJEZHCCzMDiZM8e0OUrRvmpGZ85jf4yDHkHsgBNr9Q==}
+
+  '@types/markdown-it@14.2.0':
+    resolution: {integrity: sha512-NoQ2yGlLWj4wpxMs+TYmRKk3thDrQ97agr7sFqfLsAlvoS8SNQuTrlObhFqG9iugdTtgOE9jpJ6FNM4ZGsa5xQ==}
+
+  '@types/mdurl@2.0.0':
+    resolution: {integrity: sha512-RGdgjQUZba5p6QEFAVx2OGb8rQDL/cPRG7GiedRzMcJ1tYnUANBncjbSB1NRGwbvjcPeikRABz2nshyPk1bhWg==}
+
   '@types/node-fetch@2.6.13':
     resolution: {integrity: sha512-QGpRVpzSaUs30JBSGPjOg4Uveu384erbHBoT1zeONvyCfwQxIkUshLAOqN/k9EjGviPRmWTTe6aH2qySWKTVSw==}
 
@@ -2533,6 +2590,10 @@ packages:
     resolution: {integrity: sha512-rRqJg/6gd538VHvR3PSrdRBb/1Vy2YfzHqzvbhGIQpDRKIa4FgV/54b5Q1xYSxOOwKvjXweS26E0Q+nAMwp2pQ==}
     engines: {node: '>=8.6'}
 
+  entities@4.5.0:
+    resolution: {integrity: sha512-V0hjH4dGPh9Ao5p0MoRY6BVqtwCjhz6vI5LT8AJ55H+4g9/4vbHx1I54fS0XuclLhDHArPQCiMjDxjaL8fPxhw==}
+    engines: {node: '>=0.12'}
+
   error-ex@1.3.4:
     resolution: {integrity: sha512-sqQamAnR14VgCr1A618A3sGrygcpK+HEbenA/HiEAkkUwcZIIB/tgWqHFxWgOyDh4nB4JCRimh79dR5Ywc9MDQ==}
 
@@ -2691,6 +2752,9 @@ packages:
   get-stream@6.0.1:
     resolution: {integrity: sha512-ts6Wi+2j3jQjqi70w5AlN8DFnkSwC+MqmxEzdEALB2qXZYV3X/b1CTfgPLGJNMeAWxdPfU8FO1ms3NUfaHCPYg==}
     engines: {node: '>=10'}
+
+  github-slugger@2.0.0:
+    resolution: {integrity: sha512-IaOQ9puYtjrkq7Y0Ygl9KDZnrf/aiUJYUpVf89y8kyaxbRG7Y1SrX/jaumrv81vc61+kiMempujsM3Yw7w5qcw==}
 
   glob-parent@5.1.2:
     resolution: {integrity: sha512-AOIgSQCepiJYwP3ARnGx+5VnTu2HBYdzbGP45eLw1vr3zB3vZLeyed1sC9hnbcOc9/SrMyM5RPQrkGz4aS9Zow==}
@@ -3021,6 +3085,9 @@ packages:
   lines-and-columns@1.2.4:
     resolution: {integrity: sha512-7ylylesZQ/PV29jhEDl3Ufjo6ZX7gCqJr5F7PKrqc93v7fzSymt1BpwEU8nAUXs8qzzvqhbjhK5QZg6Mt/HkBg==}
 
+  linkify-it@5.0.4:
+    resolution: {integrity: sha512-LQa75vMl41qm+x6IfNJ36KR9eQwd+aKPJXe7CD1o2OWJvcWdSgN82g6uIO9JA4Z0z6jn5OLe70tcWUP/5OaLlg==}
+
   load-tsconfig@0.2.5:
     resolution: {integrity: sha512-IXO6OCs9yg8tMKzfPZ1YmheJbZCiEsnBdcB03l0OcfK9prKnJb96siuHCr5Fl37/yo9DnKU+TLpxzTUspw9shg==}
     engines: {node: ^12.20.0 || ^14.13.1 || >=16.0.0}
@@ -3049,9 +3116,16 @@ packages:
     resolution: {integrity: sha512-hXdUTZYIVOt1Ex//jAQi+wTZZpUpwBj/0QsOzqegb3rGMMeJiSEu5xLHnYfBrRV4RH2+OCSOO95Is/7x1WJ4bw==}
     engines: {node: '>=10'}
 
+  markdown-it@14.3.4:
+    resolution: {integrity: sha512-vUEFS8bf/dNIJm63whqq0fMbyOBtNkzyaph7AGs3TD5Mv7NHxWNw6FnG7lpHozWUVlG4gHKnZSI9ldUPDaDPHw==}
+    hasBin: true
+
   math-intrinsics@1.1.0:
     resolution: {integrity: sha512-/IXtbwEk5HTPyEwyKX6hGkYXxM9nbj64B+ilVJnC/R6B0pH5G4V3b0pVbL7DBj4tkhBAppbQUlf6F6Xl9LHu1g==}
     engines: {node: '>= 0.4'}
+
+  mdurl@2.1.0:
+    resolution: {integrity: sha512-1+HBaOx0zi/dQWht8rNv9MYf9qqpqL/kxI0hXImU6Y547zM6Sni8BQibt7ifgMcYtQg41ao3Ivd6cnSM86inpg==}
 
   merge-stream@2.0.0:
     resolution: {integrity: sha512-abv/qOcuPfk3URPfDzmZU1LKmuw8kT+0nIHvKrKgFrwifol/doWcdA4ZqsWQ8ENrFKkd67Mfpo/LovbIUsbt3w==}
@@ -3335,6 +3409,10 @@ packages:
 
   pump@3.0.4:
     resolution: {integrity: sha512-VS7sjc6KR7e1ukRFhQSY5LM2uBWAUPiOPa/A3mkKmiMwSmRFUITt0xuj+/lesgnCv+dPIEYlkzrcyXgquIHMcA==}
+
+  punycode.js@2.3.1:
+    resolution: {integrity: sha512-uxFIHU0YlHYhDQtV4R9J6a52SLx28BCjT+4ieh7IGbgwVJWO+km431c4yRlREUAsAmt/uMjQUyQHNEPf0M39CA==}
+    engines: {node: '>=6'}
 
   pure-rand@7.0.1:
     resolution: {integrity: sha512-oTUZM/NAZS8p7ANR3SHh30kXB+zK2r2BPcEn/awJIbOvq82WoMN4p62AWWp3Hhw50G0xMsw1mhIBLqHw64EcNQ==}
@@ -3663,6 +3741,9 @@ packages:
     resolution: {integrity: sha512-8FYau96o3NKOhbjKi/qNvG/W5jhzxkbdm5sj9AbZ/5T5sWqn3hJgLfGx27sRKZWTvyzCP8dLRBTf5tBTSRVUNA==}
     engines: {node: '>=16.20.0'}
     hasBin: true
+
+  uc.micro@2.1.0:
+    resolution: {integrity: sha512-ARDJmphmdvUk6Glw7y9DQ2bFkKBHwQHLi2lsaH6PPmz/Ka9sFOBsBluozhDltWmnv9u/cF6Rt87znRTPV+yp/A==}
 
   ufo@1.6.4:
     resolution: {integrity: sha512-JFNbkD1Svwe0KvGi8GOeLcP4kAWQ609twvCdcHxq1oSL8svv39ZuSvajcD8B+5D0eL4+s1Is2D/O6KN3qcTeRA==}
@@ -4987,6 +5068,15 @@ snapshots:
 
   '@types/json-schema@7.0.15': {}
 
+  '@types/linkify-it@5.0.0': {}
+
+  '@types/markdown-it@14.2.0':
+    dependencies:
+      '@types/linkify-it': 5.0.0
+      '@types/mdurl': 2.0.0
+
+  '@types/mdurl@2.0.0': {}
+
   '@types/node-fetch@2.6.13':
     dependencies:
       '@types/node': 24.19.4
@@ -5446,6 +5536,8 @@ snapshots:
       ansi-colors: 4.1.3
       strip-ansi: 6.0.1
 
+  entities@4.5.0: {}
+
   error-ex@1.3.4:
     dependencies:
       is-arrayish: 0.2.1
@@ -5642,6 +5734,8 @@ snapshots:
       es-object-atoms: 1.1.2
 
   get-stream@6.0.1: {}
+
+  github-slugger@2.0.0: {}
 
   glob-parent@5.1.2:
     dependencies:
@@ -6139,6 +6233,10 @@ snapshots:
 
   lines-and-columns@1.2.4: {}
 
+  linkify-it@5.0.4:
+    dependencies:
+      uc.micro: 2.1.0
+
   load-tsconfig@0.2.5: {}
 
   locate-path@5.0.0:
@@ -6163,7 +6261,18 @@ snapshots:
     dependencies:
       semver: 7.8.6
 
+  markdown-it@14.3.4:
+    dependencies:
+      argparse: 2.0.1
+      entities: 4.5.0
+      linkify-it: 5.0.4
+      mdurl: 2.1.0
+      punycode.js: 2.3.1
+      uc.micro: 2.1.0
+
   math-intrinsics@1.1.0: {}
+
+  mdurl@2.1.0: {}
 
   merge-stream@2.0.0: {}
 
@@ -6434,6 +6543,8 @@ snapshots:
     dependencies:
       end-of-stream: 1.4.5
       once: 1.4.0
+
+  punycode.js@2.3.1: {}
 
   pure-rand@7.0.1: {}
 
@@ -6802,6 +6913,8 @@ snapshots:
       '@typescript/typescript-sunos-x64': 7.0.2
       '@typescript/typescript-win32-arm64': 7.0.2
       '@typescript/typescript-win32-x64': 7.0.2
+
+  uc.micro@2.1.0: {}
 
   ufo@1.6.4: {}
 

@@ -48,6 +48,10 @@ export const commands = {
   interop: program('interop', { file: 'tools/cluster/interop/dist/main.js', parts: ['tools/cluster/interop'] }),
   e2e: program('e2e', { file: 'tools/cluster/e2e/dist/main.js', parts: ['tools/cluster/e2e'] }),
   'control-plane': program('control-plane', { file: 'tools/cluster/control-plane/dist/main.js', parts: ['tools/cluster/control-plane'] }),
+  playground: program('playground', { file: 'examples/playground/dist/main.js', parts: ['examples/playground'] }),
+  docs: async (args) =>
+    (await build({ projects: ['tools/checks/docs'], types: true })) ||
+    stage('docs', () => node([inRoot('tools/checks/docs/dist/main.js'), ...args], { stdio: 'inherit' })),
   'node-matrix': script('node-matrix', 'scripts/node-matrix.mjs'),
   'release:rehearse': script('release:rehearse', 'scripts/release-rehearse.mjs'),
 };

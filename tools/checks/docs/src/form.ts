@@ -1,0 +1,57 @@
+import { posix } from 'node:path';
+import { type Block, isManual, isReadme, type Page } from './page.js';
+
+const width = 120;
+const readmeLines = { least: 20, most: 60 };
+/** READMEs of packages are also shown by registries, so they link to the repository by URL. */
+const repository = /^https:\/\/github\.com\/gardener-inplace\/gardener-inplace\/(?:blob|tree)\/main\//;
+const languages = ['sh', 'console', 'js', 'ts', 'yaml', 'json', 'text', 'mermaid'];
+const attributeNames = ['file', 'exit', 'until', 'covered-by'];
+
+type Exists = (path: string) => boolean;
+
+/** What is wrong with the pages without running anything, each as `path:line: problem`. */
+export function formProblems(pages: readonly Page[], exists: Exists): string[] {
+  return pages.flatMap((page) => {
+    const found: (readonly [line: number, problem: string | undefined])[] = [
+      [1, lengthProblem(page)],
+      ...page.lines.map((text, index) => [index + 1, widthProblem('line', text.length)] as const),
+      ...page.tables.map(({ line, columns }) => [line, widthProblem('aligned table', tableWidth(columns))] as const),
+      ...page.links.map(({ line, target }) => [line, linkProblem(target, page, pages, exists)] as const),
+      ...(isManual(page.path) ? page.blocks : []).map((block) => [block.line, blockProblem(block, exists)] as const),
+    ];
+    return found.flatMap(([line, problem]) => (problem === undefined ? [] : [`${page.path}:${line}: ${problem}`]));
+  });
+}
+
+const tableWidth = (columns: readonly number[]): number => columns.reduce((sum, cell) => sum + cell + ' | '.length, 1);
+
+const widthProblem = (what: string, actual: number): string | undefined =>
+  actual > width ? `the ${what} is ${actual} characters wide; the limit is ${width}` : undefined;
+
+function lengthProblem({ path, lines: { length } }: Page): string | undefined {
+  const { least, most } = readmeLines;
+  return isReadme(path) && (length < least || length > most) ? `a README has ${least} to ${most} lines, not ${length}` : undefined;
+}
+
+function linkProblem(target: string, page: Page, pages: readonly Page[], exists: Exists): string | undefined {
+  const isByUrl = repository.test(target);
+  if (!isByUrl && /^[a-z]+:/.test(target)) return undefined;
+  const [file = '', anchor] = decodeURI(target.replace(repository, '')).split('#');
+  if (!isByUrl && file !== '' && isReadme(page.path) && page.path !== 'README.md') return `${target} would break on npm; use the full URL`;
+  const path = file === '' ? page.path : posix.join(isByUrl ? '' : posix.dirname(page.path), file);
+  if (!exists(path)) return `${path} does not exist`;
+  const anchors = pages.find((other) => other.path === path)?.anchors;
+  return anchor !== undefined && anchors?.has(anchor) === false ? `${path} has no heading #${anchor}` : undefined;
+}
+
+function blockProblem({ language, attributes, code }: Block, exists: Exists): string | undefined {
+  const unknown = Object.keys(attributes).find((name) => !attributeNames.includes(name));
+  if (unknown !== undefined) return `unknown attribute ${unknown}; use ${attributeNames.join(', ')}`;
+  const coveredBy = attributes['covered-by'];
+  if (coveredBy !== undefined) return coveredBy !== '' && exists(coveredBy) ? undefined : `${coveredBy} does not exist`;
+  if (attributes['file'] !== undefined) return undefined;
+  if (language === 'console' && !code.startsWith('$ ')) return 'a console block starts with "$ "';
+  if (language === 'text' && /^(\$|kubectl|npm|npx) /m.test(code)) return 'commands in a text block are not run; use sh or console';
+  return languages.includes(language) ? undefined : `this block would not be run; add file= or use ${languages.join(', ')}`;
+}

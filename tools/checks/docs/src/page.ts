@@ -1,0 +1,74 @@
+import Slugger from 'github-slugger';
+import MarkdownIt from 'markdown-it';
+
+/** A fenced block, or a hidden `<!-- run: … -->`. */
+export interface Block {
+  readonly line: number;
+  readonly language: string;
+  /** The `name=value` pairs after the language. */
+  readonly attributes: Readonly<Record<string, string>>;
+  readonly code: string;
+}
+
+export interface Page {
+  /** Relative to the repository. */
+  readonly path: string;
+  readonly lines: readonly string[];
+  readonly blocks: Block[];
+  readonly links: { readonly line: number; readonly target: string }[];
+  /** `columns` holds the width of the widest cell of each. */
+  readonly tables: { readonly line: number; readonly columns: number[] }[];
+  readonly anchors: Set<string>;
+  /** From `<!-- cluster: … -->`. */
+  cluster?: string;
+}
+
+const markdown = new MarkdownIt({ html: true });
+
+export function parsePage(path: string, text: string): Page {
+  const page: Page = { path, lines: text.trimEnd().split('\n'), blocks: [], links: [], tables: [], anchors: new Set() };
+  const slugger = new Slugger();
+  let [line, column, parent] = [1, 0, ''];
+  for (const { type, map, info, content, children } of markdown.parse(text, {})) {
+    if (map !== null) line = map[0] + 1;
+    if (type === 'fence' || type === 'code_block') page.blocks.push({ line, code: content, ...parseInfo(info) });
+    if (type === 'html_block') readDirectives(page, content, line);
+    if (type === 'table_open') page.tables.push({ line, columns: [] });
+    if (type === 'tr_open') column = 0;
+    if (parent === 'heading_open') page.anchors.add(slugger.slug((children ?? []).map((child) => child.content).join('')));
+    if (parent === 'th_open' || parent === 'td_open') {
+      const { columns } = page.tables.at(-1)!;
+      columns[column] = Math.max(columns[column] ?? 0, content.length);
+      column += 1;
+    }
+    for (const child of children ?? []) {
+      const target = child.attrGet('href') ?? child.attrGet('src');
+      if (target !== null) page.links.push({ line, target });
+    }
+    parent = type;
+  }
+  return page;
+}
+
+function parseInfo(info: string): Pick<Block, 'language' | 'attributes'> {
+  const [language = ''] = info.trim().split(' ');
+  const pairs = [
+    ...info
+      .trim()
+      .slice(language.length)
+      .matchAll(/([^\s=]+)(?:="([^"]*)"|=(\S+))?/g),
+  ];
+  return { language, attributes: Object.fromEntries(pairs.map(([, name = '', quoted, bare]) => [name, quoted ?? bare ?? ''])) };
+}
+
+function readDirectives(page: Page, html: string, line: number): void {
+  for (const [, name, value = ''] of html.matchAll(/<!-- (run|cluster): (.*?)\s-->/gs)) {
+    if (name === 'cluster') page.cluster = value;
+    else page.blocks.push({ line, language: 'sh', attributes: {}, code: value });
+  }
+}
+
+export const isReadme = (path: string): boolean => /^(packages\/[^/]+\/)?README\.md$/.test(path);
+
+/** Pages for users. Those for maintainers show the commands that CI itself is made of. */
+export const isManual = (path: string): boolean => isReadme(path) || /^docs\/(?!maintainers\/)/.test(path);

@@ -1,0 +1,78 @@
+import { copyFileSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { type Playground, startPlayground } from '@gardener-inplace-examples/playground';
+import { startControlPlane } from '@gardener-inplace-tools/control-plane';
+import { isRunnable, runBlock } from './blocks.js';
+import { isReadme, type Page } from './page.js';
+import { createShell } from './shell.js';
+
+export interface Workspace {
+  /** The checkout. */
+  readonly root: string;
+  /** A temporary folder with the installed packages in `store`. */
+  readonly scratch: string;
+  /** The folder with kubectl and the control plane, if they were built. */
+  readonly binaries: string | undefined;
+  readonly signal: AbortSignal;
+}
+
+const installCrds = `kubectl create -f "$DOCS_STORE/node_modules/@gardener-inplace/api/manifests/crds"
+until kubectl wait --for=condition=Established crd --all; do sleep 1; done`;
+
+export const needsBinaries = ({ cluster, blocks }: Page): boolean =>
+  cluster === 'real' || blocks.filter(isRunnable).some(({ code }) => /(^|[$|] |\()kubectl (?!inplace)/m.test(code));
+
+/** Runs the blocks of a page in order, in a folder and a cluster of its own. Resolves with the failures. */
+export async function runPage(page: Page, workspace: Workspace): Promise<string[]> {
+  const folder = createFolder(page, workspace);
+  const shell = createShell(folder, environment(folder, workspace), workspace.signal);
+  const cluster = page.cluster === undefined ? undefined : await startCluster(page.cluster);
+  try {
+    writeFileSync(join(folder, '.kubeconfig'), cluster?.kubeconfig ?? '', { mode: 0o600 });
+    const setup = page.cluster === 'real' ? [{ line: 1, language: 'sh', attributes: {}, code: installCrds }] : [];
+    const failures: string[] = [];
+    for (const block of [...setup, ...page.blocks.filter(isRunnable)]) {
+      const failure = await runBlock(block, folder, shell);
+      if (failure !== undefined) failures.push(`${page.path}:${block.line}: ${failure}`);
+    }
+    return failures;
+  } finally {
+    await cluster?.stop();
+  }
+}
+
+function createFolder({ path, blocks }: Page, { root, scratch, binaries }: Workspace): string {
+  const folder = mkdtempSync(join(scratch, 'page-'));
+  writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
+  // The sample of a README has to work as pasted, with no file and no package that it doesn't name.
+  if (!isReadme(path)) {
+    for (const name of ['shoot.yaml', 'cloudprofile.yaml', 'workloads.yaml'])
+      copyFileSync(join(root, 'examples/quickstart', name), join(folder, name));
+    if (!blocks.filter(isRunnable).some(({ code }) => /npm install (?!-g|--global)/.test(code)))
+      symlinkSync(join(scratch, 'store/node_modules'), join(folder, 'node_modules'));
+  }
+  mkdirSync(join(folder, '.bin'));
+  const program = (name: string, script: string) => writeFileSync(join(folder, '.bin', name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+  program('npm', `exec node "${join(import.meta.dirname, 'npm.js')}" "$@"`);
+  if (binaries === undefined) program('kubectl', 'plugin=$1; shift; exec "kubectl-$plugin" "$@"');
+  else symlinkSync(join(binaries, 'kubectl'), join(folder, '.bin/kubectl'));
+  return folder;
+}
+
+/** Only PATH is inherited, so that no page can find the developer's own cluster. */
+const environment = (folder: string, { root, scratch }: Workspace): NodeJS.ProcessEnv => ({
+  PATH: [join(folder, '.bin'), join(scratch, 'store/node_modules/.bin'), process.env['PATH']].join(delimiter),
+  HOME: folder,
+  KUBECONFIG: join(folder, '.kubeconfig'),
+  NODE_OPTIONS: `--import=${pathToFileURL(join(root, 'scripts/loopback-only.mjs')).href}`,
+  REPO: root,
+  DOCS_STORE: join(scratch, 'store'),
+});
+
+async function startCluster(name: string): Promise<Playground> {
+  if (name === 'demo' || name === 'demo nodes-only') return startPlayground({ nodesOnly: name !== 'demo' });
+  if (name !== 'real') throw new Error(`unknown cluster "${name}"; use demo, demo nodes-only or real`);
+  const controlPlane = await startControlPlane();
+  return { kubeconfig: controlPlane.kubeconfig(), stop: () => controlPlane.stop() };
+}

@@ -1,0 +1,36 @@
+import { expect, it } from '@jest/globals';
+import { formProblems } from '../src/form.js';
+import { parsePage } from '../src/page.js';
+
+const url = 'https://github.com/gardener-inplace/gardener-inplace/blob/main';
+const problemsOf = (text: string, path = 'docs/a.md') =>
+  formProblems([parsePage(path, text), parsePage('docs/b.md', '# The `roll` command')], (file) => [path, 'docs/b.md'].includes(file));
+
+it.each([
+  ['a full line', 'x'.repeat(120)],
+  ['links that resolve', `# Top\n[a](#top) [b](b.md#the-roll-command)\n[c](${url}/docs/b.md) [d](https://example.org)`],
+  ['a link in code', '`[a](gone.md)`'],
+  ['a file in any language', '```ini file=a.service\n```'],
+])('accepts %s', (_, text) => {
+  expect(problemsOf(text)).toEqual([]);
+});
+
+it.each([
+  [':2: the line is 121', `\n${'x'.repeat(121)}`],
+  ['the aligned table is 127', `| ${'x'.repeat(60)} | b |\n| - | - |\n| a | ${'x'.repeat(60)} |`],
+  ['docs/gone.png does not exist', '![a](gone.png)'],
+  ['docs/gone.md does not exist', `[a]\n\n[a]: ${url}/docs/gone.md`],
+  ['docs/b.md has no heading #gone', '[a](b.md#gone)'],
+  ['would not be run', '```bash\nls\n```'],
+  ['would not be run', '    ls'],
+  ['are not run', '```text\n$ ls\n```'],
+  ['starts with "$ "', '```console\nls\n```'],
+  ['unknown attribute skip', '```sh skip\nls\n```'],
+  ['gone.mjs does not exist', '```sh covered-by=gone.mjs\nls\n```'],
+])('reports %s', (problem, text) => {
+  expect(problemsOf(text)).toEqual([expect.stringContaining(problem)]);
+});
+
+it('holds READMEs to 20 to 60 lines', () => {
+  expect([19, 20, 60, 61].map((lines) => problemsOf('x\n'.repeat(lines), 'packages/api/README.md').length)).toEqual([1, 0, 0, 1]);
+});
