@@ -1,6 +1,34 @@
-export { judgeShoot, shootVerdict, type JudgeShootOptions, type ShootJudgement, type ShootRequest } from './verdict.js';
-export { nextMaintenance, type MaintainedVersion, type MaintenanceUpdate } from './maintenance/next-maintenance.js';
-export { asUpdateOf } from './as-update.js';
+export { defaultPool, defaultShoot } from './defaulting/default-shoot.js';
+export { asUpdateOf } from './defaulting/edits.js';
+export { defaultMachineImages, type DefaultedImages } from './defaulting/machine-images.js';
+export type { ValidationOptions } from './model/input.js';
+export { mergeCloudProfile } from './model/profile-overrides.js';
+export { semanticallyEqual } from './model/semantic-equality.js';
+export { shootState, shootUpdate, type PoolPair, type ShootState, type ShootUpdate } from './model/shoot-update.js';
+export type { Pool, ShootView } from './model/shoot.js';
+export { nextMaintenance, type MaintainedVersion, type MaintenanceUpdate } from './planning/maintenance.js';
+export type { PathReason, PoolVersions, UpdatePath, UpdatePathRequest, UpdateStep } from './planning/path-rules.js';
+export { planUpdatePath } from './planning/update-path.js';
+export {
+  duplicate,
+  fieldPath,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+  runRules,
+  type Block,
+  type ErrorType,
+  type FieldError,
+  type FieldPath,
+  type Finding,
+  type Params,
+  type Rule,
+} from './rule.js';
+export { messages, ruleDescriptions, type RuleDescription } from './rules/all-rules.js';
+export { pendingLockRules, shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
+export { checkStructure, type StructureKind, type StructureOptions } from './rules/structure.js';
+export { toStatus, type Status, type StatusCause, type StatusKind } from './status.js';
 export {
   admitShoot,
   validateCloudProfile,
@@ -12,21 +40,4 @@ export {
   validateWorkerResource,
   type ShootAdmissionRequest,
 } from './validate.js';
-export { defaultPool, defaultShoot } from './defaulting/default-shoot.js';
-export { defaultMachineImages, type DefaultedImages } from './defaulting/default-machine-images.js';
-export { mergeCloudProfile } from './image/merge-cloud-profile.js';
-export { toStatus, type Status, type StatusCause, type StatusKind } from './status.js';
-export type { ErrorType, FieldError, Params } from './field-error.js';
-export type { ValidationOptions } from './options.js';
-export { fieldPath, type FieldPath } from './field-path.js';
-export { semanticallyEqual } from './semantic-equality.js';
-export { duplicate, forbidden, invalid, notSupported, required, type Finding, type Rule } from './rule.js';
-export { runRules, type Block } from './runner.js';
-export { shootState, shootUpdate, type PoolPair, type ShootState, type ShootUpdate } from './shoot/shoot-context.js';
-export type { ShootView } from './shoot/shoot-view.js';
-export type { Pool } from './shoot/pool.js';
-export { pendingLockRules, shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
-export { planUpdatePath } from './path/plan-update-path.js';
-export type { PathReason, PoolVersions, UpdatePath, UpdatePathRequest, UpdateStep } from './path/update-path.js';
-export { checkStructure, type StructureKind, type StructureOptions } from './structure/check-structure.js';
-export { messages, ruleDescriptions, type RuleDescription } from './rules/all-rules.js';
+export { judgeShoot, shootVerdict, type JudgeShootOptions, type ShootJudgement, type ShootRequest } from './verdict.js';

@@ -1,5 +1,69 @@
-import type { ErrorType, Params } from './field-error.js';
-import type { FieldPath } from './field-path.js';
+/** Kinds of complaint, as in the Kubernetes API. */
+export type ErrorType = 'Invalid' | 'Forbidden' | 'Required' | 'NotSupported' | 'Duplicate';
+
+/** What a complaint is about, for programs; `problem` tells several wordings of one rule apart. */
+export type Params = Readonly<Record<string, unknown>>;
+
+/** One complaint: data first, so that a webhook, a form and a table can each say it their way. */
+export interface FieldError {
+  /** Id of the rule that complains, for example `V-SHOOT-07`. */
+  readonly rule: string;
+  readonly type: ErrorType;
+  /** Path of the field, for example `spec.provider.workers[1].machine.type`. */
+  readonly field: string;
+  readonly value?: unknown;
+  /** A sentence for people. */
+  readonly detail: string;
+  readonly params: Params;
+}
+
+/** Names one field the way the Kubernetes API does: `spec.provider.workers[1].machine.type`, `metadata.annotations[gardener.cloud/operation]`. */
+export interface FieldPath {
+  /** The field `names` below this one, one step each. */
+  child(...names: readonly string[]): FieldPath;
+  /** Entry `position` of this list. */
+  index(position: number): FieldPath;
+  /** Entry `name` of this map. */
+  key(name: string): FieldPath;
+  toString(): string;
+}
+
+/**
+ * Path steps are only joined when somebody prints them, so a rule may build paths it never reports. A class, because rules build
+ * thousands: objects of one class share their functions.
+ */
+class Step implements FieldPath {
+  constructor(
+    private readonly parent: FieldPath | undefined,
+    private readonly step: string | readonly string[],
+  ) {}
+
+  child(...names: readonly string[]): FieldPath {
+    return names.length === 0 ? this : new Step(this, names);
+  }
+
+  index(position: number): FieldPath {
+    return new Step(this, `[${position}]`);
+  }
+
+  key(name: string): FieldPath {
+    return new Step(this, `[${name}]`);
+  }
+
+  toString(): string {
+    const step = typeof this.step === 'string' ? this.step : `.${this.step.join('.')}`;
+    return this.parent ? `${this.parent.toString()}${step}` : step;
+  }
+}
+
+/**
+ * Starts a path at the top of an object.
+ *
+ * ```ts
+ * `${fieldPath('spec', 'provider').child('workers').index(1).child('machine', 'type')}`; // spec.provider.workers[1].machine.type
+ * ```
+ */
+export const fieldPath = (first: string, ...rest: readonly string[]): FieldPath => new Step(undefined, first).child(...rest);
 
 /** A complaint before it has a rule's name and words. */
 export interface Finding {
@@ -46,3 +110,66 @@ export const required = /* @__PURE__ */ finding('Required');
 export const notSupported = /* @__PURE__ */ finding('NotSupported');
 /** The value was given before. */
 export const duplicate = /* @__PURE__ */ finding('Duplicate');
+
+type Words = Readonly<Record<string, string>>;
+
+const longest = 120;
+
+const shorten = (text: string): string => (text.length > longest ? `${text.slice(0, longest)}…` : text);
+
+const showOne = (value: unknown): string => {
+  if (typeof value === 'string') return shorten(value);
+  return typeof value === 'number' || typeof value === 'boolean' ? String(value) : 'that';
+};
+
+/** Texts, numbers and lists of them are shown; other values have no short form. */
+const show = (value: unknown): string => (Array.isArray(value) ? shorten(value.slice(0, 40).map(showOne).join(', ')) : showOne(value));
+
+const fill = (template: string, params: Params): string =>
+  template.replace(/\{([A-Za-z]+)\}/g, (_, name: string) => (Object.hasOwn(params, name) ? show(params[name]) : 'none'));
+
+/** Words a complaint. A rule without words of its own says its sentence. */
+export function describe(rule: string, params: Params, sentence: string, words: Words = {}): string {
+  const key = typeof params['problem'] === 'string' ? `${rule}/${params['problem']}` : rule;
+  const template = Object.hasOwn(words, key) ? words[key] : undefined;
+  return template === undefined ? sentence : fill(template, params);
+}
+
+/** Rules that are asked in order until a decisive one complains. */
+export type Block<Context> = readonly Rule<Context>[];
+
+const toError = <Context>(rule: Rule<Context>, { type, path, value, params }: Finding): FieldError => ({
+  rule: rule.id,
+  type,
+  field: path.toString(),
+  ...(value === undefined ? {} : { value }),
+  detail: describe(rule.id, params, rule.sentence, rule.messages),
+  params,
+});
+
+/**
+ * Asks rules about a context: built-in ones, your own, or both.
+ *
+ * ```ts
+ * runRules([noMinorVersionSkip], shootUpdate(old, shoot, {}));
+ * ```
+ * @param strict also ask the rules that are stricter than upstream
+ */
+export function runRules<Context>(rules: Block<Context>, context: Context, strict = true): readonly FieldError[] {
+  const errors: FieldError[] = [];
+  for (const rule of rules) {
+    if (rule.strict && !strict) continue;
+    const found = rule.check(context);
+    if (found.length === 0) continue;
+    for (const each of found) errors.push(toError(rule, each));
+    if (rule.decisive) break;
+  }
+  return errors;
+}
+
+/** Asks several blocks; a decisive complaint ends its own block only. */
+export function runBlocks<Context>(blocks: readonly Block<Context>[], context: Context, strict: boolean): readonly FieldError[] {
+  const errors: FieldError[] = [];
+  for (const rules of blocks) for (const error of runRules(rules, context, strict)) errors.push(error);
+  return errors;
+}

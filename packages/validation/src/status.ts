@@ -1,4 +1,4 @@
-import type { ErrorType, FieldError } from './field-error.js';
+import type { ErrorType, FieldError } from './rule.js';
 
 /** A complaint as the Kubernetes API words it. */
 export interface StatusCause {

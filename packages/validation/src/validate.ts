@@ -8,27 +8,21 @@ import {
   type Shoot,
   type Worker,
 } from '@gardener-inplace/api';
-import { shootAdmission, type AdmissionRequest } from './admission/admission-context.js';
-import { extensionState } from './extension/extension-context.js';
-import type { FieldError } from './field-error.js';
-import { namespacedProfileState, profileState } from './image/profile-context.js';
-import { machineDeploymentState } from './machine-deployment/machine-deployment-view.js';
-import type { ValidationOptions } from './options.js';
-import { admissionRules } from './rules/admission-rules.js';
-import { cloudProfileRules, namespacedCloudProfileRules } from './rules/profile-rules.js';
-import { machineDeploymentRules } from './rules/machine-deployment-rules.js';
-import { operatingSystemConfigRules, workerRules } from './rules/extension-rules.js';
-import { shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
-import { runBlocks } from './runner.js';
-import { shootState, shootUpdate } from './shoot/shoot-context.js';
+import { shootAdmission, type AdmissionRequest } from './model/admission.js';
+import type { ValidationOptions } from './model/input.js';
+import { namespacedProfileState, profileState } from './model/profile-overrides.js';
+import { shootState, shootUpdate } from './model/shoot-update.js';
+import { runBlocks, type FieldError } from './rule.js';
+import { cloudProfileRules, namespacedCloudProfileRules } from './rules/cloud-profile.js';
+import { extensionState, operatingSystemConfigRules, workerRules } from './rules/extensions.js';
+import { machineDeploymentRules, machineDeploymentState } from './rules/machine-deployment.js';
+import { admissionRules, shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
 
 /**
  * May this Shoot be created? An empty list says yes.
  *
  * Static rules only: what the CloudProfile allows is {@link admitShoot}'s question, defaults are {@link defaultShoot}'s work.
  * Any shape of input is answered, none throws.
- *
- * @source V-SHOOT-01, 02, 21 to 31, 34 to 38
  */
 export function validateShootCreate(shoot: Input<Shoot>, options: ValidationOptions = {}): readonly FieldError[] {
   const state = shootState(shoot, options);
@@ -42,7 +36,6 @@ export function validateShootCreate(shoot: Input<Shoot>, options: ValidationOpti
  * for (const { field, detail } of validateShootUpdate(old, shoot)) console.error(`${field}: ${detail}`);
  * // spec.provider.workers[0].machine.type: cannot change from m5.large to m5.xlarge: an in-place update keeps the machine
  * ```
- * @source V-SHOOT-01, 03 to 39
  */
 export function validateShootUpdate(old: Input<Shoot>, shoot: Input<Shoot>, options: ValidationOptions = {}): readonly FieldError[] {
   const update = shootUpdate(old, shoot, options);
@@ -59,8 +52,6 @@ export interface ShootAdmissionRequest extends AdmissionRequest {
 /**
  * Does the CloudProfile allow the machine images this Shoot chooses? Ask it after {@link validateShootCreate} or
  * {@link validateShootUpdate} had nothing to say. `options.now` decides what has expired.
- *
- * @source V-ADM-01 to 05
  */
 export function admitShoot(
   request: Pick<ShootAdmissionRequest, 'operation'> & Input<Omit<ShootAdmissionRequest, 'operation'>>,
@@ -73,8 +64,6 @@ export function admitShoot(
 
 /**
  * Are the machine image versions of a CloudProfile readable?
- *
- * @source V-CP-01, 02
  */
 export function validateCloudProfile(profile: Input<CloudProfile>, options: ValidationOptions = {}): readonly FieldError[] {
   const state = profileState(profile, options);
@@ -83,8 +72,6 @@ export function validateCloudProfile(profile: Input<CloudProfile>, options: Vali
 
 /**
  * Does a NamespacedCloudProfile leave its parent's versions alone? With `old` it is updated, without it is created.
- *
- * @source V-NCP-01 to 04
  */
 export function validateNamespacedCloudProfile(
   request: {
@@ -114,8 +101,6 @@ export function validateMachineDeployment(
 
 /**
  * Is a Worker complete, and unchanged where it must be? With `old` it is updated.
- *
- * @source V-EXT-02
  */
 export function validateWorkerResource(
   request: { readonly worker: Input<Worker>; readonly old?: Input<Worker> },
@@ -128,8 +113,6 @@ export function validateWorkerResource(
 
 /**
  * Is the in-place section of an OperatingSystemConfig complete, and is it unchanged where it must be? With `old` it is updated.
- *
- * @source V-EXT-01, V-EXT-02
  */
 export function validateOperatingSystemConfig(
   request: { readonly operatingSystemConfig: Input<OperatingSystemConfig>; readonly old?: Input<OperatingSystemConfig> },

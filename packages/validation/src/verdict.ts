@@ -1,15 +1,12 @@
-import { type CloudProfile, type Input, requireOptions, requireTime, type Shoot, toPlain } from '@gardener-inplace/api';
-import { admissionOf, isTouched } from './admission/admission-context.js';
+import { requireOptions, requireTime, toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
 import { completeShoot, completeStoredShoot } from './defaulting/complete-shoot.js';
-import type { FieldError } from './field-error.js';
-import type { ValidationOptions } from './options.js';
-import { forAnyRelease } from './other-releases.js';
-import { admissionRules } from './rules/admission-rules.js';
-import { shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
+import { admissionOf, isTouched } from './model/admission.js';
+import type { ValidationOptions } from './model/input.js';
+import { shootState, shootUpdate } from './model/shoot-update.js';
+import { runBlocks, runRules, type FieldError } from './rule.js';
+import { admissionRules, shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
 import { knownFeatures } from './rules/shoot/kubernetes-minors.js';
-import { runBlocks, runRules } from './runner.js';
-import { shootState, shootUpdate } from './shoot/shoot-context.js';
-import { checkShootStructure } from './structure/check-structure.js';
+import { checkShootStructure } from './rules/structure.js';
 
 /** A Shoot to create or, with `old`, to update. The objects may come straight from a parser or a client. */
 export interface ShootRequest {
@@ -139,4 +136,23 @@ export function shootVerdict(
   );
   const errors = checks.rules();
   return errors.length > 0 ? errors : checks.cloudProfile();
+}
+
+const keyOf = ({ rule, field, detail }: FieldError): string => `${rule} ${field} ${detail}`;
+
+/**
+ * The errors that hold for any Gardener release. The rules follow one release, but a newer server knows more values, and an older one
+ * has stored settings that are refused today. Blocking those would stop every write to such a Shoot, even the removal of a finalizer.
+ * An unknown update strategy stays an error, since every rule about in-place updates depends on it.
+ *
+ * @param stored the errors that the stored Shoot has without any change
+ */
+function forAnyRelease(errors: readonly FieldError[], stored: () => readonly FieldError[]): readonly FieldError[] {
+  if (errors.length === 0) return errors;
+  const accepted = new Set(
+    stored()
+      .filter(({ field }) => field.startsWith('spec.'))
+      .map(keyOf),
+  );
+  return errors.filter((error) => !accepted.has(keyOf(error)) && (error.type !== 'NotSupported' || error.rule === 'V-SHOOT-01'));
 }

@@ -1,7 +1,7 @@
 import type { CloudProfile, MachineImageVersion, Shoot, ShootStatus, ShootWorker } from '@gardener-inplace/api';
-import type { ValidationOptions } from '../src/options.js';
+import type { ValidationOptions } from '../src/model/input.js';
 import type { Rule } from '../src/rule.js';
-import { shootState, shootUpdate, type ShootState, type ShootUpdate } from '../src/shoot/shoot-context.js';
+import { shootState, shootUpdate, type ShootState, type ShootUpdate } from '../src/model/shoot-update.js';
 
 /** Any part of a pool; tests also build pools that no type allows. */
 export type PoolPart = Readonly<Record<string, unknown>>;

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { semanticallyEqual } from '../src/semantic-equality.js';
-import { settingsOf } from '../src/options.js';
+import { semanticallyEqual } from '../src/model/semantic-equality.js';
+import { settingsOf } from '../src/model/input.js';
 
 const march = new Date('2026-03-01T00:00:00Z');
 

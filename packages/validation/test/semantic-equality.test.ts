@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { semanticallyEqual } from '../src/semantic-equality.js';
+import { semanticallyEqual } from '../src/model/semantic-equality.js';
 
 describe('what means the same to the Kubernetes API', () => {
   it.each<[string, unknown, unknown, boolean]>([

@@ -1,7 +1,6 @@
 import { isInPlace, isManualInPlace, toPlain, type Input, type Shoot, type ShootWorker } from '@gardener-inplace/api';
-import { isUnmanaged } from '../shoot/self-hosted.js';
-import { readShoot } from '../shoot/shoot-view.js';
-import { entriesOf, isMembers, memberAt, textOf, type Members } from '../unknown-value.js';
+import { entriesOf, isMembers, memberAt, textOf, type Members } from '../model/input.js';
+import { isUnmanaged, readShoot } from '../model/shoot.js';
 import { mapPools, withDefaults } from './edits.js';
 
 const poolsOf = (shoot: unknown): readonly unknown[] => entriesOf(memberAt(shoot, 'spec', 'provider', 'workers'));

@@ -1,11 +1,9 @@
-import { fieldPath, type FieldPath } from '../field-path.js';
-import { kubernetesOffersIn, type KubernetesOffer } from '../image/image-catalog.js';
-import { stageOf } from '../image/life-cycle.js';
-import type { Pool } from '../shoot/pool.js';
-import { completionErrors, kubernetesVersionFits } from './completion-errors.js';
-import type { Sources } from './default-machine-images.js';
-import { gathered, mapPools, withValueAt, type Completion } from './edits.js';
-import { beginsWith, highestVersion, isTooOpen, prefixOf, type Prefix } from './version-prefix.js';
+import type { CloudProfile, Shoot } from '@gardener-inplace/api';
+import { kubernetesOffersIn, type KubernetesOffer } from '../model/cloud-profile.js';
+import type { Pool } from '../model/shoot.js';
+import { beginsWith, highestVersion, isTooOpen, prefixOf, stageOf, type Prefix } from '../model/versions.js';
+import { fieldPath, type FieldPath } from '../rule.js';
+import { completionErrors, gathered, mapPools, withValueAt, type Completion, type CompletionRule, type Sources } from './edits.js';
 
 interface VersionField {
   readonly path: FieldPath;
@@ -62,3 +60,17 @@ export function completeKubernetesVersions(shoot: unknown, { sent, old, cloudPro
   const completed = mapPools(versioned, (pool, index) => withValueAt(pool, ['kubernetes', 'version'], pools[index]?.value));
   return gathered(completed, [controlPlane, ...pools]);
 }
+
+/** Gardener never picks a preview or deprecated version on the user's behalf. */
+export const kubernetesVersionFits: CompletionRule = {
+  id: 'M-03',
+  sentence: 'An incomplete Kubernetes version is the beginning of a supported one.',
+  condition:
+    'Invalid at the version of the Shoot or a pool when it does not have three parts and no version of classification supported begins with it.',
+  source: 'defaultKubernetesVersion; checked while defaults are filled in',
+  messages: {
+    'M-03/not-a-number': '"{version}" is neither a complete version nor the beginning of one; write it like 1.34.7 or "1.34"',
+    'M-03/no-version':
+      'no supported Kubernetes version begins with "{version}"; write a preview or deprecated version in full. The CloudProfile lists: {offered}',
+  },
+};

@@ -1,11 +1,8 @@
-import { formatQuantity, parseQuantity } from '@gardener-inplace/api';
-import { machineTypesIn } from '../image/machine-types.js';
-import type { Pool } from '../shoot/pool.js';
-import type { ShootView } from '../shoot/shoot-view.js';
-import { memberAt, type Members } from '../unknown-value.js';
-import { completionErrors, machineSizeKnown } from './completion-errors.js';
-import type { Sources } from './default-machine-images.js';
-import { gathered, mapPools, withDefaults, type Completion } from './edits.js';
+import { formatQuantity, parseQuantity, type CloudProfile, type Shoot } from '@gardener-inplace/api';
+import { memberAt, type Members } from '../model/input.js';
+import { machineTypesIn } from '../model/machine-types.js';
+import type { Pool, ShootView } from '../model/shoot.js';
+import { completionErrors, gathered, mapPools, withDefaults, type Completion, type CompletionRule, type Sources } from './edits.js';
 
 const fixedAmounts = { cpu: '80m', memory: '1Gi', pid: '20k' };
 const [mebibyte, gibibyte] = [1_048_576, 1_073_741_824];
@@ -83,3 +80,13 @@ export function reserveResources(shoot: unknown, { sent, old, cloudProfile }: So
     withDefaults(pool, { kubernetes: { kubelet: { failSwapOn: true, kubeReserved: amounts[index]?.value } } });
   return gathered(mapPools(shoot, reserve), amounts);
 }
+
+/** The reserved CPU and memory are computed from the capacity of the machine type. */
+export const machineSizeKnown: CompletionRule = {
+  id: 'M-04',
+  sentence: 'Where reserved resources depend on the size of the machine, the CloudProfile has the machine type of every pool.',
+  condition: 'Invalid at machine.type when the stored Shoot shows that its garden has useGKEFormula, and the type is not listed.',
+  exceptions: 'Shoots that set spec.kubernetes.kubelet.kubeReserved.',
+  source: 'injectResourceReservations; checked while defaults are filled in',
+  messages: { 'M-04': 'the CloudProfile has no machine type "{type}" to compute kubeReserved from; choose one from its spec.machineTypes' },
+};

@@ -1,9 +1,25 @@
-import { orderVersions, parseVersion } from '@gardener-inplace/api';
-import type { ImageVersion } from '../image/image-version.js';
-import type { ProfileState } from '../image/profile-context.js';
-import { minimumPath } from '../image/section-path.js';
-import type { Settings } from '../options.js';
-import { invalid, required, type Finding, type Rule } from '../rule.js';
+import { orderVersions, parseVersion, type Vocabulary } from '@gardener-inplace/api';
+import type { ImageVersion, KubernetesEntry } from '../model/cloud-profile.js';
+import { memberAt, type Settings } from '../model/input.js';
+import {
+  definingFieldsOf,
+  withoutLifeCycle,
+  type KubernetesOverrides,
+  type NamespacedProfileState,
+  type ProfileState,
+} from '../model/profile-overrides.js';
+import { semanticallyEqual } from '../model/semantic-equality.js';
+import { expiryOf, instantOf, whyInactive, type Expirable } from '../model/versions.js';
+import { forbidden, invalid, notSupported, required, type Block, type FieldPath, type Finding, type Params, type Rule } from '../rule.js';
+import { oneVocabulary, readable } from './structure.js';
+
+/** The in-place section of an image version. */
+const sectionPath = (version: FieldPath, vocabulary: Vocabulary): FieldPath =>
+  version.child(vocabulary === 'gep' ? 'inPlaceUpdateConfig' : 'inPlaceUpdates');
+
+/** The minimum of an image version. Upstream's errors leave the section out and use a name of their own. */
+const minimumPath = (version: FieldPath, vocabulary: Vocabulary): FieldPath =>
+  vocabulary === 'gep' ? sectionPath(version, vocabulary).child('minVersionForUpdate') : version.child('minVersionForInPlaceUpdate');
 
 const invalidMinimum = ({ path, image, version, inPlace }: ImageVersion, { vocabulary }: Settings): Finding =>
   invalid(minimumPath(path, vocabulary), inPlace?.minimum, { image, version, minimum: inPlace?.minimum });
@@ -11,7 +27,7 @@ const invalidMinimum = ({ path, image, version, inPlace }: ImageVersion, { vocab
 /** No pool could ever meet a minimum that is not a version. */
 export const readableMinimum: Rule<ProfileState> = {
   id: 'V-CP-01',
-  sentence: 'The minimum of an image version is a version.',
+  sentence: 'The minimum of an image version is a valid version number.',
   condition: 'Invalid when minVersionForUpdate is present and cannot be parsed; an empty string counts as present.',
   exceptions: 'Gardener accepts a minimum above the version, a minimum without support, and support without a minimum.',
   source: 'ValidateMachineImageVersion',
@@ -26,7 +42,7 @@ export const readableMinimum: Rule<ProfileState> = {
 /** Defaulting, admission and maintenance all compare versions. */
 export const readableVersion: Rule<ProfileState> = {
   id: 'V-CP-02',
-  sentence: 'An image version is a version.',
+  sentence: 'An image version is a valid version number.',
   condition: 'Required and Invalid when version is empty; Invalid when it cannot be parsed.',
   source: 'ValidateMachineImageVersion',
   messages: { 'V-CP-02/empty': 'must be set', 'V-CP-02/unparsable': '"{version}" is not a version' },
@@ -45,7 +61,7 @@ export const minimumWithinReach: Rule<ProfileState> = {
   id: 'STRICT-05',
   sentence: 'The minimum of an image version is not above the version.',
   condition: 'Invalid at the minimum when it is higher than the version.',
-  source: 'ours',
+  source: 'this project',
   strict: true,
   messages: { 'STRICT-05': 'must not be above the version itself, {version}: it could only be reached by going back' },
   check: ({ versions, settings }) =>
@@ -56,3 +72,118 @@ export const minimumWithinReach: Rule<ProfileState> = {
       })
       .map((each) => invalidMinimum(each, settings)),
 };
+
+function forbiddenFields({ path, image, version, entry, inPlace }: ImageVersion, { vocabulary }: Settings): readonly Finding[] {
+  const section = sectionPath(path, vocabulary);
+  return [
+    ...definingFieldsOf(entry).map((field) => forbidden(path.child(field), memberAt(entry, field), { image, version, field })),
+    ...(inPlace ? [forbidden(section, undefined, { image, version, field: section.toString().split('.').at(-1) })] : []),
+  ];
+}
+
+/** The operator of the landscape says what an image can do; a project only decides how long it is offered. */
+export const overrideOnlyExpiration: Rule<NamespacedProfileState> = {
+  id: 'V-NCP-01',
+  sentence: 'A version of the parent is given another expiration date or life cycle and nothing else.',
+  condition:
+    'Forbidden for each of inPlaceUpdates (supported: false too), classification, cri, architectures, capabilityFlavors and kubeletVersionConstraint that the override carries.',
+  exceptions: 'Versions the parent does not have; V-NCP-04: versions made here before the parent got them.',
+  source: 'validateNamespacedCloudProfileExtendedMachineImages',
+  since: '1.124',
+  messages: {
+    'V-NCP-01':
+      'cannot be set: version {version} of image {image} belongs to the parent, and only its expiration date or lifecycle may differ',
+  },
+  check: ({ overrides, settings }) => overrides.flatMap(({ version }) => forbiddenFields(version, settings)),
+};
+
+interface Override {
+  readonly version: ImageVersion | KubernetesEntry;
+  readonly before: Expirable | undefined;
+}
+
+function refusedExpiry(
+  { version, before }: Override,
+  { isUpdate, settings }: NamespacedProfileState,
+  about: Params = {},
+): readonly Finding[] {
+  const hasStages = version.lifecycle.length > 0;
+  const [field, expirationDate] = [version.path.child(hasStages ? 'lifecycle' : 'expirationDate'), expiryOf(version)];
+  const params = { ...about, version: version.version };
+  if (!hasStages && expirationDate === undefined) return [invalid(field, null, { ...params, problem: 'missing' })];
+  if (!isUpdate || whyInactive(version, settings.now) !== 'expired') return [];
+  const isUnchanged =
+    before && whyInactive(before, settings.now) === 'expired' && Object.is(instantOf(expiryOf(before)), instantOf(expirationDate));
+  return isUnchanged
+    ? []
+    : [invalid(field, expirationDate, { ...params, problem: 'past', expirationDate: expirationDate ?? 'the expiry' })];
+}
+
+/** An expiry that is moved into the past would take the version away at once. */
+export const overrideExpiration: Rule<NamespacedProfileState> = {
+  id: 'V-NCP-02',
+  sentence: 'An override of an image version has an expiration date or a life cycle, and an update does not move the expiry into the past.',
+  condition:
+    'Invalid at expirationDate when both are missing; on update, at whichever is given when the expiry has passed and differs from before.',
+  exceptions: 'Versions that the parent does not have; V-NCP-04.',
+  source: 'validateMachineImageOverrides',
+  since: '1.124',
+  messages: {
+    'V-NCP-02/missing': 'must be set: an override of version {version} needs an expiration date or a lifecycle',
+    'V-NCP-02/past': '{expirationDate} is in the past; choose a later time',
+  },
+  check: (state) => state.overrides.flatMap((each) => refusedExpiry(each, state, { image: each.version.image })),
+};
+
+/** A version that a project made before the landscape had it may stay as it was, because pools already use it. */
+export const overtakenVersionUnchanged: Rule<NamespacedProfileState> = {
+  id: 'V-NCP-04',
+  sentence: 'A version made here before the parent got it stays as it is, except for its expiration date and life cycle.',
+  condition: 'Forbidden at versions[j] on update when anything but expirationDate and lifecycle differs from the old profile.',
+  source: 'validateMachineImageOverrides',
+  since: '1.124',
+  messages: { 'V-NCP-04': 'the parent now has version {version} of image {image}: only its expiration date or lifecycle may change' },
+  check: ({ overtaken }) =>
+    overtaken
+      .filter(({ version, before }) => !semanticallyEqual(withoutLifeCycle(before), withoutLifeCycle(version)))
+      .map(({ version: { path, image, version } }) => forbidden(path, undefined, { image, version })),
+};
+
+/** The operator decides which Kubernetes versions Gardener runs. A project only decides how long they are offered. */
+export const kubernetesOverrides: Rule<NamespacedProfileState & KubernetesOverrides> = {
+  id: 'V-NCP-05',
+  sentence: "A Kubernetes version is one of the parent's, with another expiration date or life cycle.",
+  condition: 'NotSupported at version when the parent does not have it; otherwise as V-NCP-02.',
+  exceptions: 'A parent that lists no Kubernetes versions.',
+  source: 'validateKubernetesVersionOverrides',
+  messages: {
+    'V-NCP-05/unknown': 'the parent does not have Kubernetes {version}, and a NamespacedCloudProfile cannot add it; remove this entry',
+    'V-NCP-05/missing': 'must be set: an override of Kubernetes {version} needs an expiration date or a lifecycle',
+    'V-NCP-05/past': '{expirationDate} is in the past; choose a later time',
+  },
+  check: (state) =>
+    state.kubernetes.flatMap((each) => {
+      const { path, version } = each.version;
+      return each.isInParent ? refusedExpiry(each, state) : [notSupported(path.child('version'), version, { problem: 'unknown', version })];
+    }),
+};
+
+/** A CloudProfile by itself. */
+export const cloudProfileRules: readonly Block<ProfileState>[] = [
+  [readable, oneVocabulary],
+  [readableVersion, readableMinimum, minimumWithinReach],
+];
+
+/** A NamespacedCloudProfile against its parent; versions of its own are judged as in a CloudProfile. */
+export const namespacedCloudProfileRules: readonly Block<NamespacedProfileState & KubernetesOverrides>[] = [
+  [readable, oneVocabulary],
+  [
+    kubernetesOverrides,
+    overrideOnlyExpiration,
+    overrideExpiration,
+    overtakenVersionUnchanged,
+    readableVersion,
+    readableMinimum,
+    minimumWithinReach,
+  ],
+];

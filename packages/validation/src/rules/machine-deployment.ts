@@ -1,14 +1,70 @@
-import { fieldPath, type FieldPath } from '../field-path.js';
-import { inPlacePath, strategyPath, type MachineDeploymentState } from '../machine-deployment/machine-deployment-view.js';
-import { invalid, required, type Finding, type Rule } from '../rule.js';
-import { boundOf, isZero } from '../shoot/bounds.js';
-import { memberAt } from '../unknown-value.js';
+import {
+  createReader,
+  memberAt,
+  membersOf,
+  settingsOf,
+  type InputProblems,
+  type Members,
+  type Settings,
+  type ValidationOptions,
+} from '../model/input.js';
+import { fieldPath, invalid, required, type Block, type FieldPath, type Finding, type Rule } from '../rule.js';
+import { boundOf, isZero } from './field-checks.js';
+import { readable } from './structure.js';
 
-/** The type Required is what machine-controller-manager reports. */
+/** A MachineDeployment as the rules see it. */
+export interface MachineDeploymentState extends InputProblems {
+  readonly settings: Settings;
+  readonly replicas: unknown;
+  /** Empty when absent. */
+  readonly strategy: string;
+  readonly isInPlace: boolean;
+  /** Whether the strategy's own section, `rollingUpdate` or `inPlaceUpdate`, is absent. The bounds are read from it. */
+  readonly lacksSection?: boolean;
+  readonly maxSurge: unknown;
+  readonly maxUnavailable: unknown;
+  readonly orchestrationType: unknown;
+  readonly matchLabels: Members;
+  readonly templateLabels: Members;
+  readonly classKind: string;
+  readonly className: string;
+}
+
+const spec = /* @__PURE__ */ fieldPath('spec');
+
+const strategyPath: FieldPath = /* @__PURE__ */ spec.child('strategy', 'type');
+const inPlacePath: FieldPath = /* @__PURE__ */ spec.child('strategy', 'inPlaceUpdate');
+
+/** Context for rules about a MachineDeployment of any shape. */
+export function machineDeploymentState(machineDeployment: unknown, options: ValidationOptions): MachineDeploymentState {
+  const read = createReader();
+  const given = read.object(memberAt(membersOf(machineDeployment), 'spec'), spec);
+  const strategy = read.text(given, spec, 'strategy', 'type') ?? '';
+  const section = read.members(given, spec, 'strategy', strategy === 'RollingUpdate' ? 'rollingUpdate' : 'inPlaceUpdate');
+  const text = (...names: readonly string[]): string => read.text(given, spec, 'template', 'spec', 'class', ...names) ?? '';
+  return {
+    settings: settingsOf(options),
+    replicas: memberAt(given, 'replicas'),
+    strategy,
+    isInPlace: strategy === 'InPlaceUpdate',
+    lacksSection: section === undefined,
+    maxSurge: memberAt(section, 'maxSurge'),
+    maxUnavailable: memberAt(section, 'maxUnavailable'),
+    orchestrationType: memberAt(section, 'orchestrationType'),
+    matchLabels: membersOf(read.members(given, spec, 'selector', 'matchLabels')),
+    templateLabels: membersOf(read.members(given, spec, 'template', 'metadata', 'labels')),
+    classKind: text('kind'),
+    className: text('name'),
+    defects: read.defects(),
+    contradictions: [],
+  };
+}
+
+/** machine-controller-manager does not reconcile a deployment with an invalid replica count. */
 export const replicas: Rule<MachineDeploymentState> = {
   id: 'V-MD-06',
   sentence: 'The replicas of a MachineDeployment are a non-negative integer.',
-  condition: 'Required at spec.replicas when it is negative or no integer.',
+  condition: 'Required at spec.replicas when it is negative or not an integer.',
   source: 'machine-controller-manager ValidateMachineDeployment',
   messages: { 'V-MD-06': 'must be a non-negative integer' },
   check: ({ replicas: given }) =>
@@ -91,7 +147,7 @@ export const selectorMatchesTemplate: Rule<MachineDeploymentState> = {
   },
 };
 
-/** The class is the recipe for a machine, and a changed name of it is what starts an update. */
+/** Machines are created from the class, and a new class name starts an update. */
 export const machineClass: Rule<MachineDeploymentState> = {
   id: 'V-MD-05',
   sentence: 'A MachineDeployment names the kind and name of its machine class.',
@@ -115,10 +171,10 @@ const outOfRange = (name: string, given: unknown, most: number): readonly Findin
 /** machine-controller-manager accepts these: it treats two zeros as maxUnavailable 1, and selects no node with a negative bound. */
 export const boundsMakeSense: Rule<MachineDeploymentState> = {
   id: 'STRICT-06',
-  sentence: 'The bounds of an in-place MachineDeployment let something happen and lie in range.',
+  sentence: 'The bounds of an in-place MachineDeployment allow progress and are in range.',
   condition:
     'Invalid at maxUnavailable when nodes are selected automatically and both bounds are zero; Invalid for a negative bound and for maxUnavailable above 100%.',
-  source: 'ours; closes gaps of the machine-controller-manager validation',
+  source: 'this project; closes gaps of the machine-controller-manager validation',
   strict: true,
   messages: {
     'STRICT-06/zero': 'must not be 0 while maxSurge is 0: no node could ever be updated',
@@ -135,3 +191,9 @@ export const boundsMakeSense: Rule<MachineDeploymentState> = {
     ];
   },
 };
+
+/** A MachineDeployment by itself. */
+export const machineDeploymentRules: readonly Block<MachineDeploymentState>[] = [
+  [readable],
+  [replicas, knownStrategy, inPlaceBounds, orchestrationType, selectorMatchesTemplate, machineClass, boundsMakeSense],
+];

@@ -1,9 +1,15 @@
-import type { Block } from '../runner.js';
-import type { ShootState, ShootUpdate } from '../shoot/shoot-context.js';
-import { oneVocabulary } from './one-vocabulary.js';
-import { readable } from './readable.js';
-import { bindingStays, noEncryptionChangeInRotation, oneBinding, rotationPeriods } from './shoot/credentials.js';
-import { comparableImageVersion, imageVersionPresent, noImageDowngrade } from './shoot/image-versions.js';
+import type { ProfileAdmission } from '../model/admission.js';
+import type { ShootState, ShootUpdate } from '../model/shoot-update.js';
+import type { Block } from '../rule.js';
+import {
+  bindingStays,
+  noEncryptionChangeInRotation,
+  noHibernationInRotation,
+  oneBinding,
+  rotationCompletion,
+  rotationPeriods,
+  rotationStart,
+} from './shoot/credentials.js';
 import { addressesForPods, kubeletImages, kubeletSwap, kubeletValues } from './shoot/kubelet.js';
 import { featuresOfMinor, fieldsOfMinor } from './shoot/kubernetes-minors.js';
 import {
@@ -16,20 +22,38 @@ import {
   versionSkew,
 } from './shoot/kubernetes-versions.js';
 import {
+  comparableImageVersion,
   frozenAcrossSwitch,
   frozenContainerRuntime,
   frozenImageName,
   frozenMachineType,
   frozenVolume,
   frozenWhenUnset,
+  imageVersionPresent,
+  noImageDowngrade,
 } from './shoot/machine-stays.js';
 import { knownArchitecture, knownContainerRuntime, machineFields, volumes } from './shoot/machine.js';
 import { nodeCABundle, nodeMetadata, nodeSysctls, nodeTaints } from './shoot/node-settings.js';
-import { compatibleOperations, knownOperation, operationWhileHibernated } from './shoot/operations.js';
-import { pendingLock, pendingLockControlPlaneVersion, pendingLockPoolVersion } from './shoot/pending-lock.js';
+import { imageFitsMachineType, machineTypeOffered, reservedBelowCapacity, volumeOffered } from './shoot/offered-hardware.js';
+import {
+  exactMinimum,
+  imageAvailable,
+  imageHasRuntimes,
+  imageReachableInPlace,
+  imageRunsKubelet,
+  imageUsableForNewPool,
+  knownImage,
+  kubernetesOffered,
+} from './shoot/offered-software.js';
+import {
+  compatibleOperations,
+  knownOperation,
+  operationWhileHibernated,
+  rolloutWorkersOperation,
+  rotateRolloutWorkersOperation,
+} from './shoot/operations.js';
+import { profileSwitch, regionOffered, sameProvider, unchangedInMigration, withinNodeLimit, zonesOffered } from './shoot/placement.js';
 import { controllerSettings, poolName, poolSize, roomForSystemComponents, uniquePoolNames } from './shoot/pool-size.js';
-import { rolloutWorkersOperation, rotateRolloutWorkersOperation } from './shoot/rollouts.js';
-import { noHibernationInRotation, rotationCompletion, rotationStart } from './shoot/rotations.js';
 import { controlPlaneStays, selfHostedLayout, unmanagedStrategy } from './shoot/self-hosted.js';
 import {
   boundsAllowProgress,
@@ -45,11 +69,15 @@ import {
   knownUpdateStrategy,
   noSwitchToInPlace,
   noSwitchToRolling,
+  pendingLock,
+  pendingLockControlPlaneVersion,
+  pendingLockPoolVersion,
 } from './shoot/update-strategy.js';
 import { noChangeInDeletion, nodeLocalDNS, workerlessFields, workersOrWorkerless } from './shoot/whole-shoot.js';
+import { oneVocabulary, readable } from './structure.js';
 
 /** What the object itself must be before anything else is judged. */
-export const inputRules: Block<ShootState> = [readable, oneVocabulary];
+const inputRules: Block<ShootState> = [readable, oneVocabulary];
 
 /** Operations asked for by annotations: an unknown one ends it. */
 export const operationRules: Block<ShootState> = [
@@ -63,7 +91,7 @@ export const operationRules: Block<ShootState> = [
 ];
 
 /** Pools by themselves. Asked of every pool on every write, changed or not. */
-export const poolRules: Block<ShootState> = [
+const poolRules: Block<ShootState> = [
   uniquePoolNames,
   machineFields,
   knownUpdateStrategy,
@@ -88,7 +116,7 @@ export const poolRules: Block<ShootState> = [
 ];
 
 /** Kubelet settings, and what the Shoot as a whole may set. */
-export const settingRules: Block<ShootState> = [
+const settingRules: Block<ShootState> = [
   kubeletValues,
   kubeletSwap,
   kubeletImages,
@@ -103,7 +131,7 @@ export const settingRules: Block<ShootState> = [
 ];
 
 /** The new spec against the old one. A Shoot in deletion, or one that gains or loses its workers, ends it. */
-export const specUpdateRules: Block<ShootUpdate> = [
+const specUpdateRules: Block<ShootUpdate> = [
   noChangeInDeletion,
   bindingStays,
   comparableControlPlaneVersion,
@@ -150,4 +178,29 @@ export const shootUpdateRules: readonly Block<ShootUpdate>[] = [
   [noHibernationInRotation, noEncryptionChangeInRotation],
   [nodeLocalDNS],
   pendingLockRules,
+];
+
+/** A Shoot against the CloudProfile it chooses from. Gardener: plugin/pkg/shoot/validator. */
+export const admissionRules: readonly Block<ProfileAdmission>[] = [
+  [readable, oneVocabulary],
+  [
+    profileSwitch,
+    unchangedInMigration,
+    kubernetesOffered,
+    regionOffered,
+    withinNodeLimit,
+    sameProvider,
+    machineTypeOffered,
+    knownImage,
+    imageUsableForNewPool,
+    imageReachableInPlace,
+    imageAvailable,
+    exactMinimum,
+    imageFitsMachineType,
+    imageRunsKubelet,
+    imageHasRuntimes,
+    volumeOffered,
+    reservedBelowCapacity,
+    zonesOffered,
+  ],
 ];

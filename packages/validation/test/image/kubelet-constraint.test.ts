@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { meetsConstraint } from '../../src/image/kubelet-constraint.js';
+import { meetsConstraint } from '../../src/model/versions.js';
 
 describe('which kubelets an image runs', () => {
   it.each([

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { readImageCatalog } from '../../src/image/image-catalog.js';
-import { stageOf, type Expirable } from '../../src/image/life-cycle.js';
+import { readImageCatalog } from '../../src/model/cloud-profile.js';
+import { stageOf, type Expirable } from '../../src/model/versions.js';
 import {
   imageBroken,
   isExpiredImage,
@@ -9,7 +9,7 @@ import {
   kubernetesBroken,
   togetherBroken,
   type PathContext,
-} from '../../src/path/path-rules.js';
+} from '../../src/planning/path-rules.js';
 import { planUpdatePath, type PoolVersions } from '../../src/index.js';
 import { cloudProfile } from '../builders.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { checkStructure, type StructureKind } from '../../src/index.js';
-import { checkShootStructure } from '../../src/structure/check-structure.js';
+import { checkShootStructure } from '../../src/rules/structure.js';
 
 const shoot = (spec: object, rest: object = {}) => ({ spec: { provider: {}, ...spec }, ...rest });
 const pool = (fields: object) => shoot({ provider: { workers: [{ name: 'a', machine: { type: 'm' }, ...fields }] } });

@@ -1,4 +1,5 @@
-import type { RuleDescription } from '@gardener-inplace/validation';
+import { messages, type RuleDescription } from '@gardener-inplace/validation';
+import type { Definition } from './definitions.js';
 
 interface Chapter {
   readonly title: string;
@@ -7,66 +8,78 @@ interface Chapter {
 }
 
 const chapters: readonly Chapter[] = [
-  { prefix: 'V-SHOOT', title: 'Shoot', intro: 'Asked by `validateShootCreate` and `validateShootUpdate`.' },
-  { prefix: 'V-ADM', title: 'Shoot against its CloudProfile', intro: 'Asked by `admitShoot`.' },
+  { prefix: 'V-SHOOT', title: 'Shoot', intro: 'Checked by `validateShootCreate` and `validateShootUpdate`.' },
+  { prefix: 'V-ADM', title: 'Shoot against its CloudProfile', intro: 'Checked by `admitShoot`.' },
   { prefix: 'M-', title: 'Defaults', intro: 'Checked by `judgeShoot` while it fills in defaults; `defaultMachineImages` checks M-01.' },
-  { prefix: 'V-CP', title: 'CloudProfile', intro: 'Asked by `validateCloudProfile`, and of the own versions of a NamespacedCloudProfile.' },
-  { prefix: 'V-NCP', title: 'NamespacedCloudProfile', intro: 'Asked by `validateNamespacedCloudProfile`.' },
+  {
+    prefix: 'V-CP',
+    title: 'CloudProfile',
+    intro: 'Checked by `validateCloudProfile`, and for the versions that a NamespacedCloudProfile adds.',
+  },
+  { prefix: 'V-NCP', title: 'NamespacedCloudProfile', intro: 'Checked by `validateNamespacedCloudProfile`.' },
   {
     prefix: 'V-EXT',
     title: 'Worker and OperatingSystemConfig',
-    intro: 'Asked by `validateWorkerResource` and `validateOperatingSystemConfig`.',
+    intro: 'Checked by `validateWorkerResource` and `validateOperatingSystemConfig`.',
   },
-  { prefix: 'V-MD', title: 'MachineDeployment', intro: 'Asked by `validateMachineDeployment`.' },
+  { prefix: 'V-MD', title: 'MachineDeployment', intro: 'Checked by `validateMachineDeployment`.' },
   {
     prefix: 'STRICT',
     title: 'Stricter than upstream',
-    intro: 'Asked beside the others with `strict: true`; each closes a gap that upstream leaves open.',
+    intro: 'Checked with `strict: true`; each closes a gap that upstream leaves open.',
   },
-  { prefix: 'PATH', title: 'Update paths', intro: 'Named by `planUpdatePath`, beside rules from above.' },
-  { prefix: 'S', title: 'Shape', intro: 'Asked of every object.' },
-  { prefix: 'VOCABULARY', title: 'Vocabulary', intro: 'Asked of every object.' },
+  { prefix: 'PATH', title: 'Update paths', intro: 'Reported by `planUpdatePath`, along with some of the Shoot rules.' },
+  { prefix: 'S', title: 'Shape', intro: 'Checked for every object.' },
+  { prefix: 'VOCABULARY', title: 'Vocabulary', intro: 'Checked for every object.' },
 ];
 
-const cell = (text: string): string => text.replaceAll('|', '\\|').replaceAll('<', '&lt;');
+/** A list item, wrapped at 120 columns. */
+const item = (text: string): string => `- ${(text.replaceAll('<', '&lt;').match(/\S.{0,117}(?= |$)|\S+/g) ?? []).join('\n  ')}`;
 
-const heads = ['id', 'rule', 'complains', 'except', 'source', 'since'];
-
-const cells = ({ id, sentence, condition, exceptions = '', source, since = '' }: RuleDescription): readonly string[] => [
-  `\`${id}\``,
-  ...[sentence, condition, exceptions, source, since].map(cell),
-];
-
-/** Columns are padded as the formatter of the repository pads them. */
-const table = (rows: readonly (readonly string[])[]): readonly string[] => {
-  const widths = heads.map((head, column) => Math.max(head.length, ...rows.map((row) => row[column]?.length ?? 0)));
-  const line = (row: readonly string[]): string => `| ${row.map((text, column) => text.padEnd(widths[column] ?? 0)).join(' | ')} |`;
-  return [line(heads), `| ${widths.map((width) => '-'.repeat(width)).join(' | ')} |`, ...rows.map(line)];
-};
+function entry({ id, sentence, condition, exceptions, source, since }: RuleDescription, definition: Definition | undefined): string {
+  if (!definition) throw new Error(`Rule ${id} has no reason. Write it as a doc comment directly above the rule.`);
+  const own = Object.entries(messages).filter(([key]) => key.split('/')[0] === id);
+  return [
+    `### ${id}`,
+    '',
+    item(`**${sentence.replaceAll('*', '\\*')}**`),
+    item(`Why: ${definition.reason}`),
+    item(`Error: ${condition}`),
+    ...(exceptions === undefined ? [] : [item(`Exceptions: ${exceptions}`)]),
+    ...own.map(([, message]) => item(`Message: \`${message}\``)),
+    item(`Source: ${source}${since === undefined ? '' : `; since ${since}`}`),
+    item(`Code: [${definition.file}](../packages/validation/src/${definition.file})`),
+    '',
+  ].join('\n');
+}
 
 /** `V-SHOOT-2` before `V-SHOOT-10`. */
 const byNumber = (a: RuleDescription, b: RuleDescription): number => a.id.localeCompare(b.id, 'en', { numeric: true });
 
-const section = ({ title, intro }: Chapter, rules: readonly RuleDescription[]): string =>
-  [`## ${title}`, '', intro, '', ...table([...rules].sort(byNumber).map(cells)), ''].join('\n');
-
-/** The table of rules as Markdown. Every rule is in the first chapter whose prefix it has. */
-export function renderTable(rules: readonly RuleDescription[]): string {
+/** The rules as Markdown. Every rule is in the first chapter whose prefix it has. */
+export function renderRules(rules: readonly RuleDescription[], definitions: ReadonlyMap<string, Definition>): string {
   const chapterOf = ({ id }: RuleDescription): Chapter | undefined => chapters.find(({ prefix }) => id.startsWith(prefix));
   const homeless = rules.filter((rule) => !chapterOf(rule));
   if (homeless.length > 0) throw new Error(`no chapter for ${homeless.map(({ id }) => id).join(', ')}`);
   return [
-    '<!-- Generated by tools/generate/rules-table from packages/validation. Change the rules, then run its `generate` script. -->',
+    '<!-- Generated by tools/generate/rules-table from packages/validation. Do not edit. -->',
     '',
     '# Rules',
     '',
-    'Every complaint of `@gardener-inplace/validation` names the rule it comes from. _Since_ is the first Gardener release with the rule.',
+    'Every error of `@gardener-inplace/validation` carries the id of its rule. Search this page for the id or the message.',
+    '_Source_ names the function in [Gardener](https://github.com/gardener/gardener) that the rule follows, unless it says',
+    'otherwise, and the first release that had it. See also the [differences from upstream](differences.md) and',
+    '[how to add a rule](maintainers/rules.md).',
     '',
-    ...chapters.map((chapter) =>
-      section(
-        chapter,
-        rules.filter((rule) => chapterOf(rule) === chapter),
-      ),
-    ),
+    ...chapters.flatMap((chapter) => [
+      `## ${chapter.title}`,
+      '',
+      chapter.intro,
+      '',
+      ...rules
+        .filter((rule) => chapterOf(rule) === chapter)
+        .sort(byNumber)
+        .map((rule) => entry(rule, definitions.get(rule.id))),
+    ]),
   ].join('\n');
 }

@@ -1,14 +1,23 @@
-import { fieldPath, type FieldPath } from '../../field-path.js';
-import { forbidden, invalid, type Rule } from '../../rule.js';
-import { newestMinor } from '../../shoot/feature-history.generated.js';
-import { collect, numberAt, oneOf, type Findings } from '../../shoot/findings.js';
-import { isImageName } from '../../shoot/formats.js';
-import { inKubelets } from '../../shoot/kubelets.js';
-import { minorOf } from '../../shoot/kubernetes-minor.js';
-import { isAmount, secondsOf, spelledInErrors, withinLimits, type Limit, type Limits } from '../../shoot/limits.js';
-import type { ShootState, ShootUpdate } from '../../shoot/shoot-context.js';
-import type { ShootView } from '../../shoot/shoot-view.js';
-import { entriesOf, memberAt, textOf, textsOf } from '../../unknown-value.js';
+import { newestMinor } from '../../model/feature-history.generated.js';
+import { entriesOf, memberAt, textOf, textsOf } from '../../model/input.js';
+import type { ShootState, ShootUpdate } from '../../model/shoot-update.js';
+import type { ShootView } from '../../model/shoot.js';
+import { minorOf } from '../../model/versions.js';
+import { fieldPath, forbidden, invalid, type FieldPath, type Rule } from '../../rule.js';
+import {
+  collect,
+  inKubelets,
+  isAmount,
+  isImageName,
+  numberAt,
+  oneOf,
+  secondsOf,
+  spelledInErrors,
+  withinLimits,
+  type Findings,
+  type Limit,
+  type Limits,
+} from '../field-checks.js';
 
 const limits: Limits = {
   maxPods: [0],
@@ -46,7 +55,7 @@ const thresholdFindings = (thresholds: unknown, path: FieldPath): Findings =>
 const ageFindings = (kubelet: unknown, path: FieldPath): Findings =>
   withinLimits(kubelet, path, { imageMinimumGCAge: ['0s'], imageMaximumGCAge: ['0s'] }).filter(({ value }) => !(secondsOf(value) > -1));
 
-/** Each setting by itself. A kubelet with a value out of range does not start. */
+/** A kubelet with a value out of range does not start. */
 export const kubeletValues: Rule<ShootState> = {
   id: 'V-SHOOT-49',
   sentence: 'Kubelet settings are in range, in the Shoot and in each pool.',
@@ -122,7 +131,7 @@ const allowlistFindings = (kubelet: unknown, parent: FieldPath): Findings => {
   );
 };
 
-/** How the kubelet pulls, verifies and removes container images. */
+/** The kubelet rejects a configuration whose image settings contradict each other. */
 export const kubeletImages: Rule<ShootState> = {
   id: 'V-SHOOT-51',
   sentence: 'The kubelet settings for container images agree with each other and with the Kubernetes version.',

@@ -1,13 +1,10 @@
-import { fieldPath, type FieldPath } from '../../field-path.js';
-import { forbidden, invalid, type Finding, type Rule } from '../../rule.js';
-import { admissionPlugins, alwaysSupported, apis, featureGates, newestMinor, oldestMinor } from '../../shoot/feature-history.generated.js';
-import { collect, stringAt, type Findings } from '../../shoot/findings.js';
-import { inKubelets } from '../../shoot/kubelets.js';
-import { minorOf } from '../../shoot/kubernetes-minor.js';
-import { isSelfHosted } from '../../shoot/self-hosted.js';
-import type { ShootState, ShootUpdate } from '../../shoot/shoot-context.js';
-import type { ShootView } from '../../shoot/shoot-view.js';
-import { entriesOf, memberAt, membersOf } from '../../unknown-value.js';
+import { admissionPlugins, alwaysSupported, apis, featureGates, newestMinor, oldestMinor } from '../../model/feature-history.generated.js';
+import { entriesOf, memberAt, membersOf } from '../../model/input.js';
+import type { ShootState, ShootUpdate } from '../../model/shoot-update.js';
+import { isSelfHosted, type ShootView } from '../../model/shoot.js';
+import { minorOf } from '../../model/versions.js';
+import { fieldPath, forbidden, invalid, type FieldPath, type Finding, type Rule } from '../../rule.js';
+import { collect, inKubelets, stringAt, type Findings } from '../field-checks.js';
 
 /** The server drops a cloudProfileName that an update keeps and that only repeats `cloudProfile`. */
 const dropsProfileName = (old: ShootView | undefined, { spec, isInDeletion }: ShootView): boolean => {
@@ -115,7 +112,7 @@ function inFeatures(shoot: ShootView, check: (feature: Feature) => Findings): Fi
 const lists = (names: string, name: string): boolean => names.includes(name) && names.split(' ').includes(name);
 const historyOf = ({ table, name }: Feature) => histories[table].find(([names]) => lists(names, name));
 
-/** Names and minors that the table does not know pass, so that a Shoot of a newer Gardener is never blocked. */
+/** A component does not start with a setting that its version lacks. Unknown names pass, as they may come from a newer Gardener. */
 export const featuresOfMinor: Rule<ShootState> = {
   id: 'V-SHOOT-54',
   sentence: 'Feature gates, admission plugins and the APIs in runtimeConfig exist in the Kubernetes minor that runs them.',
@@ -159,12 +156,12 @@ const removedSettings = (shoot: ShootView): Findings => [
   ),
 ];
 
-/** For people's files, where an unknown name is a typo. In a webhook it may come from a newer Gardener. */
+/** In a manifest, an unknown name is probably a typo. Webhooks skip this rule, as the name may come from a newer Gardener. */
 export const knownFeatures: Rule<ShootState> = {
   id: 'V-SHOOT-63',
   sentence: 'Feature gates, admission plugins and the APIs in runtimeConfig are spelled correctly, and no removed field is set.',
   condition:
-    'Invalid for an unknown name, Forbidden for a removed field. Only judgeShoot asks this, and only when it refuses unknown fields.',
+    'Invalid for an unknown name, Forbidden for a removed field. Only judgeShoot checks this, and only when it refuses unknown fields.',
   exceptions: 'Unknown minors.',
   source: 'ValidateFeatureGates, ValidateAdmissionPlugins, ValidateAPIGroupVersions',
   messages: {

@@ -1,10 +1,4 @@
 import { compareVersions, parseVersion } from '@gardener-inplace/api';
-import { fieldPath } from '../../field-path.js';
-import { forbidden, invalid, type Finding, type Rule } from '../../rule.js';
-import { collect } from '../../shoot/findings.js';
-import type { Pool } from '../../shoot/pool.js';
-import type { ShootState, ShootUpdate } from '../../shoot/shoot-context.js';
-import type { ShootView } from '../../shoot/shoot-view.js';
 import {
   controlPlaneChange,
   isComparable,
@@ -13,8 +7,13 @@ import {
   paramsOf,
   poolChanges,
   unusualPoolChanges,
+  type ShootState,
+  type ShootUpdate,
   type VersionChange,
-} from '../../shoot/version-change.js';
+} from '../../model/shoot-update.js';
+import type { Pool, ShootView } from '../../model/shoot.js';
+import { fieldPath, forbidden, invalid, type Finding, type Rule } from '../../rule.js';
+import { collect } from '../field-checks.js';
 
 const incomparable = (change: VersionChange): readonly Finding[] => {
   if (change.to === '') return [invalid(change.path, change.to, { problem: 'unset', ...paramsOf(change) })];
@@ -25,6 +24,7 @@ const controlPlane = (update: ShootUpdate): readonly Finding[] =>
   incomparable(controlPlaneChange(update, fieldPath('spec', 'kubernetes', 'version')));
 const pools = (update: ShootUpdate): readonly Finding[] => collect(unusualPoolChanges(update), incomparable);
 
+/** A version that cannot be parsed could hide a downgrade. */
 const ruleAbout = (check: Rule<ShootUpdate>['check']): Rule<ShootUpdate> => ({
   id: 'V-SHOOT-13',
   sentence: 'Kubernetes versions are set and can be compared with what they were.',
@@ -44,7 +44,7 @@ export const comparableControlPlaneVersion: Rule<ShootUpdate> = /* @__PURE__ */ 
 /** The same for pools. */
 export const comparablePoolVersion: Rule<ShootUpdate> = /* @__PURE__ */ ruleAbout(pools);
 
-/** A control plane goes up one minor at a time and never back, whatever its pools do. */
+/** Kubernetes supports neither downgrading an API server nor skipping a minor version. */
 export const controlPlaneVersion: Rule<ShootUpdate> = {
   id: 'V-SHOOT-12',
   sentence: 'The Kubernetes version of the control plane never goes down and moves at most one minor at a time.',
@@ -64,7 +64,7 @@ export const controlPlaneVersion: Rule<ShootUpdate> = {
   },
 };
 
-/** Kubernetes does not support going back: the node would read state that a newer kubelet wrote. Suffixes play no part. */
+/** Kubernetes does not support going back: the node would read state that a newer kubelet wrote. Suffixes are ignored. */
 export const noPoolDowngrade: Rule<ShootUpdate> = {
   id: 'V-SHOOT-10',
   sentence: 'The effective Kubernetes version of a pool never goes down.',
@@ -78,10 +78,7 @@ export const noPoolDowngrade: Rule<ShootUpdate> = {
       .map((change) => forbidden(change.path, change.to, paramsOf(change))),
 };
 
-/**
- * A pool that is updated in place moves at most one Kubernetes minor at a time: steps that a skipped version would have taken
- * on the node are never made up for. Rolled pools start from scratch and may skip.
- */
+/** A node that is kept would miss the migrations of the skipped version. Rolling updates start from new machines and may skip. */
 export const noMinorVersionSkip: Rule<ShootUpdate> = {
   id: 'V-SHOOT-11',
   sentence: 'A pool that is updated in place moves at most one Kubernetes minor at a time.',

@@ -1,8 +1,9 @@
-import type { FieldPath } from '../../field-path.js';
-import { invalid, type Finding, type Rule } from '../../rule.js';
-import { semanticallyEqual } from '../../semantic-equality.js';
-import { collect } from '../../shoot/findings.js';
-import { existingPairs, type ExistingPair, type ShootUpdate } from '../../shoot/shoot-context.js';
+import { isVersionLowerThan } from '@gardener-inplace/api';
+import { semanticallyEqual } from '../../model/semantic-equality.js';
+import { existingPairs, type ExistingPair, type ShootUpdate } from '../../model/shoot-update.js';
+import { isUnmanaged } from '../../model/shoot.js';
+import { forbidden, invalid, type FieldPath, type Finding, type Rule } from '../../rule.js';
+import { collect } from '../field-checks.js';
 
 /**
  * Pools whose machine is frozen: updated in place before and after, by the very same strategy. Upstream asks no more of a pool
@@ -91,7 +92,7 @@ export const frozenContainerRuntime: Rule<ShootUpdate> = {
 export const frozenVolume: Rule<ShootUpdate> = {
   id: 'V-SHOOT-09',
   sentence: 'The root volume of a pool that is updated in place does not change.',
-  condition: 'Invalid when the volume sections differ in meaning; adding or removing one counts.',
+  condition: 'Invalid when the volume sections differ semantically; adding or removing one counts.',
   exceptions: 'Upstream does not compare when the same update switches between automatic and manual; STRICT-01 does.',
   source: 'ValidateProviderUpdate',
   since: '1.113',
@@ -99,10 +100,7 @@ export const frozenVolume: Rule<ShootUpdate> = {
   check: (update) => collect(frozenPairs(update), volume),
 };
 
-/**
- * Upstream freezes a pool only while its strategy stays the very same, so switching between automatic and manual in the same
- * update lets any machine type through. The node can follow neither way.
- */
+/** Gardener skips its immutability checks when the strategy changes in the same update, but the nodes still cannot change. */
 export const frozenAcrossSwitch: Rule<ShootUpdate> = {
   id: 'STRICT-01',
   sentence: 'Switching between automatic and manual in-place updates does not unfreeze the machine.',
@@ -132,4 +130,81 @@ export const frozenWhenUnset: Rule<ShootUpdate> = {
         ({ pool, before }) => pool.isInPlace && before.isInPlace && (before.image?.name ?? '') === '' && (pool.image?.name ?? '') !== '',
       )
       .map(({ pool }) => invalid(pool.path.child('machine', 'image', 'name'), pool.image?.name, { pool: pool.name, to: pool.image?.name })),
+};
+
+/** The machine image version of a pool that is updated in place, before and after. */
+interface ImageChange {
+  readonly path: FieldPath;
+  readonly pool: string;
+  /** Empty when absent. */
+  readonly from: string;
+  readonly to: string;
+}
+
+/** The changes that are not clearly forward. A new pool is compared with itself. Gardener does not update unmanaged machines' images. */
+function unusualImageChanges({ shoot, pairs }: ShootUpdate): readonly ImageChange[] {
+  const unusual: ImageChange[] = [];
+  let usual: ImageChange | undefined;
+  for (const { pool, before } of isUnmanaged(shoot) ? [] : pairs) {
+    const from = (before ?? pool).image?.version ?? '';
+    const to = pool.image?.version ?? '';
+    if (!pool.isInPlace || (usual?.from === from && usual.to === to)) continue;
+    const change = { path: pool.path.child('machine', 'image', 'version'), pool: pool.name, from, to };
+    if (isImageDowngrade(change) === false) usual = change;
+    else unusual.push(change);
+  }
+  return unusual;
+}
+
+/** Undefined: the two cannot be compared. */
+const isImageDowngrade = ({ from, to }: ImageChange): boolean | undefined => {
+  const lower = isVersionLowerThan(to, from);
+  return lower.ok ? lower.value : undefined;
+};
+
+/** Without a version, an update cannot be told from a downgrade. */
+export const imageVersionPresent: Rule<ShootUpdate> = {
+  id: 'V-SHOOT-14',
+  sentence: 'A pool that is updated in place names a machine image version.',
+  condition: 'Invalid when the new strategy is in-place and the image, or its version, is missing.',
+  exceptions: 'Self-hosted Shoots without managed infrastructure.',
+  source: 'validateMachineImageVersionInPlaceUpdate',
+  since: '1.136',
+  messages: { 'V-SHOOT-14': 'must be set for a pool that is updated in place: use a version from the CloudProfile' },
+  check: (update) =>
+    unusualImageChanges(update)
+      .filter(({ to }) => to === '')
+      .map(({ path, pool }) => invalid(path, '', { pool })),
+};
+
+/** A version that cannot be compared could be a step back. */
+export const comparableImageVersion: Rule<ShootUpdate> = {
+  id: 'V-SHOOT-16',
+  sentence: 'Machine image versions of a pool that is updated in place can be compared with what they were.',
+  condition: 'Invalid when the new strategy is in-place and either version is unparsable, or the old one is empty.',
+  exceptions: 'Self-hosted Shoots without managed infrastructure.',
+  source: 'validateMachineImageVersionInPlaceUpdate',
+  since: '1.136',
+  messages: { 'V-SHOOT-16': 'cannot be compared: "{from}" before, "{to}" now; use a version from the CloudProfile' },
+  check: (update) =>
+    unusualImageChanges(update)
+      .filter((change) => change.to !== '' && isImageDowngrade(change) === undefined)
+      .map(({ path, pool, from, to }) => invalid(path, to, { pool, from, to })),
+};
+
+/** An operating system update tool goes forward; going back leaves newer state behind an older system. */
+export const noImageDowngrade: Rule<ShootUpdate> = {
+  id: 'V-SHOOT-15',
+  sentence: 'The machine image version of a pool that is updated in place never goes down.',
+  condition: 'Forbidden when the new strategy is in-place and the image version is lower than before; suffixes are ignored.',
+  exceptions: 'Rolled pools; new pools; self-hosted Shoots without managed infrastructure.',
+  source: 'validateMachineImageVersionInPlaceUpdate',
+  since: '1.136',
+  messages: {
+    'V-SHOOT-15': 'cannot go back from {from} to {to}: an operating system is only updated forward in place; use {from} or later',
+  },
+  check: (update) =>
+    unusualImageChanges(update)
+      .filter((change) => change.to !== '' && isImageDowngrade(change) === true)
+      .map(({ path, pool, from, to }) => forbidden(path, to, { pool, from, to })),
 };

@@ -1,11 +1,8 @@
-import type { FieldPath } from '../../field-path.js';
-import { duplicate, invalid, notSupported, required, type Rule } from '../../rule.js';
-import { collect, repeated, stringAt, type Findings } from '../../shoot/findings.js';
-import { isDnsLabel } from '../../shoot/formats.js';
-import type { Pool } from '../../shoot/pool.js';
-import { isUnmanaged } from '../../shoot/self-hosted.js';
-import type { ShootState } from '../../shoot/shoot-context.js';
-import { entriesOf, memberAt, membersOf, textOf } from '../../unknown-value.js';
+import { entriesOf, memberAt, membersOf, textOf } from '../../model/input.js';
+import type { ShootState } from '../../model/shoot-update.js';
+import { isUnmanaged, type Pool } from '../../model/shoot.js';
+import { duplicate, invalid, notSupported, required, type FieldPath, type Rule } from '../../rule.js';
+import { collect, isDnsLabel, repeated, stringAt, type Findings } from '../field-checks.js';
 
 const missingFields = ({ path, name, machineType, image }: Pool, needsVersion: boolean): Findings => {
   if (machineType !== '' && image?.name && image.version) return [];
@@ -18,7 +15,7 @@ const missingFields = ({ path, name, machineType, image }: Pool, needsVersion: b
   return missing.map((field) => required(path.child('machine', field), undefined, { pool: name }));
 };
 
-/** The server fills in the image and its version before it asks this; so does `defaultMachineImages`. */
+/** Machines cannot be created without them. The server, like `defaultMachineImages`, fills in a missing image first. */
 export const machineFields: Rule<ShootState> = {
   id: 'V-SHOOT-35',
   sentence: 'A pool names its machine type and its machine image with a version.',
@@ -103,7 +100,7 @@ const poolVolumeFindings = ({ path, name: pool, volume, dataVolumes, worker }: P
   ];
 };
 
-/** The root volume, the data volumes, and the data volume that the kubelet uses. */
+/** The provider creates disks from these names and sizes, and the kubelet's volume is looked up by name. */
 export const volumes: Rule<ShootState> = {
   id: 'V-SHOOT-38',
   sentence: 'Volumes have a size in Gi and a short name of their own, and data volumes come with a root volume.',

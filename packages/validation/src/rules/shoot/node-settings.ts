@@ -1,9 +1,19 @@
-import { fieldPath, type FieldPath } from '../../field-path.js';
-import { duplicate, forbidden, invalid, required, type Rule } from '../../rule.js';
-import { collect, inPools, oneOf, repeated, stringAt, type Findings } from '../../shoot/findings.js';
-import { byteLength, isLabelKey, isLabelValue, isPemCertificate, isSysctlKey } from '../../shoot/formats.js';
-import type { ShootState } from '../../shoot/shoot-context.js';
-import { entriesOf, memberAt, membersOf } from '../../unknown-value.js';
+import { entriesOf, memberAt, membersOf } from '../../model/input.js';
+import type { ShootState } from '../../model/shoot-update.js';
+import { duplicate, fieldPath, forbidden, invalid, required, type FieldPath, type Rule } from '../../rule.js';
+import {
+  byteLength,
+  collect,
+  inPools,
+  isLabelKey,
+  isLabelValue,
+  isPemCertificate,
+  isSysctlKey,
+  oneOf,
+  repeated,
+  stringAt,
+  type Findings,
+} from '../field-checks.js';
 
 const keyMessage =
   '"{key}" is not a valid key: use up to 63 letters, digits, -, _ or ., with a letter or digit at both ends and an optional prefix such as example.com/';
@@ -86,7 +96,7 @@ const sysctlFindings = (sysctls: unknown, path: FieldPath): Findings =>
     ...(value === '' || value === null ? [required(entryPath(path, key), undefined, { problem: 'missing' })] : []),
   ]);
 
-/** Kernel parameters, for one pool or for all of them. */
+/** They are written to a sysctl file on every node, where a malformed entry cannot be applied. */
 export const nodeSysctls: Rule<ShootState> = {
   id: 'V-SHOOT-46',
   sentence: 'Sysctls name a kernel parameter and have a value.',

@@ -1,29 +1,32 @@
-import { forbidden, notSupported, type Finding, type Rule } from '../../rule.js';
-import { isKnownBelow134 } from '../../shoot/kubernetes-minor.js';
-import {
-  incompatible,
-  isKnown,
-  knownOperations,
-  namesPools,
-  needsRunningCluster,
-  partsOf,
-  reencrypts,
-  retiredIn134,
-  runsAlone,
-} from '../../shoot/operation-vocabulary.js';
 import {
   annotationsPath,
+  effectiveOperations,
   immediateOperations,
+  incompatible,
   isEncryptionChanging,
   isHibernated,
+  isKnown,
+  knownOperations,
   maintenanceOperations,
+  namesPools,
+  needsRunningCluster,
   operationPath,
+  partsOf,
+  poolNamesIn,
+  reencrypts,
   requestedOperations,
+  retiredIn134,
+  rolloutWorkers,
+  rotateRolloutWorkers,
+  rotationPhase,
+  runsAlone,
   type RequestedOperation,
-} from '../../shoot/operations.js';
-import { isUnmanaged } from '../../shoot/self-hosted.js';
-import type { ShootState } from '../../shoot/shoot-context.js';
-import type { ShootView } from '../../shoot/shoot-view.js';
+} from '../../model/operations.js';
+import type { ShootState } from '../../model/shoot-update.js';
+import { isUnmanaged, type ShootView } from '../../model/shoot.js';
+import { isKnownBelow134 } from '../../model/versions.js';
+import { duplicate, forbidden, invalid, notSupported, required, type FieldPath, type Finding, type Rule } from '../../rule.js';
+import { repeated } from '../field-checks.js';
 
 const operationFindings = (shoot: ShootView, { name, path }: RequestedOperation, isOneOfMany: boolean): readonly Finding[] => {
   if (!isKnown(name)) return [notSupported(path, name, { problem: 'unknown', operation: name, supported: knownOperations })];
@@ -37,7 +40,7 @@ const firstOf = (shoot: ShootView, asked: readonly RequestedOperation[]): readon
 /** Only the first problem is reported: the other rules cannot judge a request that is not understood. */
 export const knownOperation: Rule<ShootState> = {
   id: 'V-SHOOT-27',
-  sentence: 'Operations are known, and those that run alone are alone.',
+  sentence: 'Operations are known, and exclusive ones are not combined with others.',
   condition:
     'NotSupported for an unknown operation; Forbidden for maintain, retry or force-in-place-update beside another one, and for rolling pools of a self-hosted Shoot with unmanaged machines. Only the first problem is reported, immediate operations before maintenance ones.',
   source: 'validateShootOperation',
@@ -85,10 +88,10 @@ const across = (whole: Operations, other: Operations): readonly Finding[] => {
   });
 };
 
-/** Two requests that pull the same credential in different directions cannot both be right. */
+/** Gardener cannot carry out conflicting operations on the same credential. */
 export const compatibleOperations: Rule<ShootState> = {
   id: 'V-SHOOT-27b',
-  sentence: 'Operations asked for together can be carried out together.',
+  sentence: 'Operations that are requested together are compatible.',
   condition:
     'Forbidden when both annotations name the same operation; when one annotation names two forms of one rotation; when one asks for a rotation of all credentials and the other for a part of it; for separate etcd key steps from Kubernetes 1.34 on; for re-encryption while a change of what is encrypted is under way.',
   source: 'validateShootOperation',
@@ -106,10 +109,10 @@ export const compatibleOperations: Rule<ShootState> = {
   },
 };
 
-/** What has to reach nodes or re-encrypt data waits until the cluster is awake. */
+/** These operations need running nodes or a running API server. */
 export const operationWhileHibernated: Rule<ShootState> = {
   id: 'V-SHOOT-31',
-  sentence: 'Operations that need the running cluster are not asked for while it is hibernated or waking up.',
+  sentence: 'Operations that need the running cluster are not requested while it is hibernated or waking up.',
   condition:
     'Forbidden for rotations of all credentials, of the service account key and of the etcd key, and for rolling pools, while spec.hibernation.enabled or status.hibernated is true.',
   exceptions: 'Rotating only the certificate authorities, the SSH key pair or observability credentials; force-in-place-update.',
@@ -121,4 +124,85 @@ export const operationWhileHibernated: Rule<ShootState> = {
           .filter(({ name }) => needsRunningCluster(name))
           .map(({ name, path }) => forbidden(path, name, { operation: name }))
       : [],
+};
+
+/** What is wrong with a list of names as such. */
+const emptyName = (path: FieldPath, names: readonly string[], operation: string): readonly Finding[] =>
+  names.includes('') ? [required(path, undefined, { problem: 'empty', operation })] : [];
+
+const repeatedNames = (path: FieldPath, names: readonly string[], operation: string): readonly Finding[] =>
+  repeated(names, (pool) => duplicate(path, pool, { problem: 'repeated', operation, pool }));
+
+const poolProblem = ({ poolsByName }: ShootView, pool: string): string | undefined => {
+  const found = poolsByName.get(pool);
+  if (!found) return 'unknown';
+  return found.isInPlace ? 'in-place' : undefined;
+};
+
+const rolloutFindings = (shoot: ShootView, { name: operation, path }: RequestedOperation): readonly Finding[] => {
+  const given = poolNamesIn(operation, rolloutWorkers);
+  const names = given.length === 1 && given[0] === '*' ? shoot.pools.map(({ name }) => name) : given;
+  return [
+    ...emptyName(path, given, operation),
+    ...(names.includes('*') ? [forbidden(path, operation, { problem: 'wildcard', operation })] : []),
+    ...repeatedNames(path, names, operation),
+    ...names.flatMap((pool) => {
+      const problem = poolProblem(shoot, pool);
+      return problem ? [invalid(path, pool, { problem, operation, pool })] : [];
+    }),
+  ];
+};
+
+/** A rollout replaces machines, and an in-place pool must keep them. */
+export const rolloutWorkersOperation: Rule<ShootState> = {
+  id: 'V-SHOOT-29',
+  sentence: 'The operation rollout-workers names existing pools that are rolled, each once, or all of them by *.',
+  condition:
+    'Required for an empty name, and Invalid as it is unknown; Forbidden for * beside names, and Invalid as it is unknown; Duplicate for a repeated name; Invalid for an unknown pool and for a pool that is updated in place, also when * stands for it.',
+  source: 'validateOperationRolloutWorkers',
+  since: '1.132',
+  messages: {
+    'V-SHOOT-29/empty': 'must name a pool, or * for all of them',
+    'V-SHOOT-29/wildcard': '* means all pools: use either * or a list of names',
+    'V-SHOOT-29/repeated': 'pool {pool} is named more than once: remove one',
+    'V-SHOOT-29/unknown': 'there is no pool "{pool}": use a name from spec.provider.workers',
+    'V-SHOOT-29/in-place': 'pool {pool} is updated in place and cannot be rolled: name only pools with AutoRollingUpdate',
+  },
+  check: ({ shoot }) =>
+    effectiveOperations(shoot)
+      .filter(({ name }) => name.startsWith(rolloutWorkers))
+      .flatMap((operation) => rolloutFindings(shoot, operation)),
+};
+
+const waitsForPools = (shoot: ShootView): boolean =>
+  ['certificateAuthorities', 'serviceAccountKey'].some((credential) => rotationPhase(shoot, credential) === 'WaitingForWorkersRollout');
+
+const rotationFindings = (shoot: ShootView, { name: operation, path }: RequestedOperation): readonly Finding[] => {
+  const names = poolNamesIn(operation, rotateRolloutWorkers);
+  return [
+    ...(waitsForPools(shoot) ? [] : [forbidden(path, operation, { problem: 'not-waiting', operation })]),
+    ...emptyName(path, names, operation),
+    ...repeatedNames(path, names, operation),
+    ...names.filter((pool) => !shoot.poolsByName.has(pool)).map((pool) => invalid(path, pool, { problem: 'unknown', operation, pool })),
+  ];
+};
+
+/** This operation continues a rotation for pools that were left out. In-place pools get the new credentials in place. */
+export const rotateRolloutWorkersOperation: Rule<ShootState> = {
+  id: 'V-SHOOT-30',
+  sentence: 'The operation rotate-rollout-workers names existing pools, each once, while a rotation waits for them.',
+  condition:
+    'Forbidden when neither the certificate authorities nor the service account key are in phase WaitingForWorkersRollout; Required for an empty name, and Invalid as it is unknown; Duplicate for a repeated one; Invalid for an unknown one, * included.',
+  exceptions: 'Pools that are updated in place and pending pools may be named.',
+  source: 'validateShootOperationContext',
+  messages: {
+    'V-SHOOT-30/not-waiting': 'no rotation is waiting for pools: start one first, for example with rotate-ca-start-without-workers-rollout',
+    'V-SHOOT-30/empty': 'must name a pool',
+    'V-SHOOT-30/repeated': 'pool {pool} is named more than once: remove one',
+    'V-SHOOT-30/unknown': 'there is no pool "{pool}": use a name from spec.provider.workers',
+  },
+  check: ({ shoot }) =>
+    effectiveOperations(shoot)
+      .filter(({ name }) => name.startsWith(rotateRolloutWorkers))
+      .flatMap((operation) => rotationFindings(shoot, operation)),
 };

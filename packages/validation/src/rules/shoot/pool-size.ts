@@ -1,11 +1,8 @@
+import { entriesOf, memberAt } from '../../model/input.js';
+import type { ShootState } from '../../model/shoot-update.js';
+import { allowsSystemComponents, poolsPath, zonesOf, type Pool } from '../../model/shoot.js';
 import { duplicate, forbidden, invalid, type Rule } from '../../rule.js';
-import { collect, inPools, numberAt, type Findings } from '../../shoot/findings.js';
-import { isDnsLabel } from '../../shoot/formats.js';
-import { withinLimits, type Limits } from '../../shoot/limits.js';
-import { allowsSystemComponents, zonesOf, type Pool } from '../../shoot/pool.js';
-import type { ShootState } from '../../shoot/shoot-context.js';
-import { poolsPath } from '../../shoot/shoot-view.js';
-import { entriesOf, memberAt } from '../../unknown-value.js';
+import { collect, inPools, isDnsLabel, numberAt, withinLimits, type Findings, type Limits } from '../field-checks.js';
 
 /** Pools are matched by name everywhere: in updates, in status, in operations. */
 export const uniquePoolNames: Rule<ShootState> = {
@@ -45,7 +42,7 @@ const sizeFindings = ({ worker, path }: Pool): Findings => {
   ];
 };
 
-/** The range in which the cluster autoscaler sizes a pool. */
+/** The cluster autoscaler needs a valid range in which to size the pool. */
 export const poolSize: Rule<ShootState> = {
   id: 'V-SHOOT-41',
   sentence: 'A pool has 0 <= minimum <= maximum, and a priority of at least -1.',
@@ -106,7 +103,7 @@ const preservable = (pool: Pool): number => {
   return maximum > 0 && allowsSystemComponents(pool) ? maximum - 1 : maximum;
 };
 
-/** The errors name both sections as Gardener's errors do, not as its manifests do. */
+/** They are passed to the two controllers unchanged. Error paths name the sections as Gardener's errors do. */
 export const controllerSettings: Rule<ShootState> = {
   id: 'V-SHOOT-43',
   sentence: 'The machineControllerManager and clusterAutoscaler settings of a pool are in range.',

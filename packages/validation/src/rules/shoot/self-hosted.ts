@@ -1,11 +1,8 @@
-import { fieldPath } from '../../field-path.js';
-import { forbidden, invalid, type Rule } from '../../rule.js';
-import { collect, numberAt, type Findings } from '../../shoot/findings.js';
-import { allowsSystemComponents, zonesOf, type Pool } from '../../shoot/pool.js';
-import { isUnmanaged, runsControlPlane } from '../../shoot/self-hosted.js';
-import { existingPairs, type ExistingPair, type ShootState, type ShootUpdate } from '../../shoot/shoot-context.js';
-import { poolsPath, type ShootView } from '../../shoot/shoot-view.js';
-import { memberAt } from '../../unknown-value.js';
+import { memberAt } from '../../model/input.js';
+import { existingPairs, type ExistingPair, type ShootState, type ShootUpdate } from '../../model/shoot-update.js';
+import { allowsSystemComponents, isUnmanaged, poolsPath, runsControlPlane, zonesOf, type Pool, type ShootView } from '../../model/shoot.js';
+import { fieldPath, forbidden, invalid, type Rule } from '../../rule.js';
+import { collect, numberAt, type Findings } from '../field-checks.js';
 
 const shootFindings = ({ object, spec, pools }: ShootView): Findings => {
   const [namespace, seed] = [memberAt(object, 'metadata', 'namespace') ?? 'garden', memberAt(spec, 'seedName')];
@@ -47,7 +44,7 @@ const placementFindings = (pool: Pool, first: Pool, zones: ReadonlySet<string>):
   ];
 };
 
-/** A Shoot is self-hosted when one of its pools has a `controlPlane` section. */
+/** Gardener supports only this layout for a Shoot that runs its own control plane, in a pool with a `controlPlane` section. */
 export const selfHostedLayout: Rule<ShootState> = {
   id: 'V-SHOOT-55',
   sentence: 'A self-hosted Shoot lives in the namespace garden and has one control plane node and at least one more node.',

@@ -1,11 +1,9 @@
 import { parseDuration } from '@gardener-inplace/api';
-import type { FieldPath } from '../../field-path.js';
-import { forbidden, invalid, type Finding, type Rule } from '../../rule.js';
-import { boundOf, isZero } from '../../shoot/bounds.js';
-import { collect } from '../../shoot/findings.js';
-import type { Pool } from '../../shoot/pool.js';
-import type { ShootState } from '../../shoot/shoot-context.js';
-import { memberAt } from '../../unknown-value.js';
+import { memberAt } from '../../model/input.js';
+import type { ShootState } from '../../model/shoot-update.js';
+import type { Pool } from '../../model/shoot.js';
+import { forbidden, invalid, type FieldPath, type Finding, type Rule } from '../../rule.js';
+import { boundOf, collect, isZero } from '../field-checks.js';
 
 const boundFindings = (pool: FieldPath, name: string, given: unknown, most: number): readonly Finding[] => {
   const bound = boundOf(given);
@@ -51,7 +49,7 @@ export const manualBounds: Rule<ShootState> = {
       ),
 };
 
-/** With nothing added and nothing taken away, no node can ever be updated. */
+/** If no node may be added and none may be unavailable, no node can be updated. */
 export const boundsAllowProgress: Rule<ShootState> = {
   id: 'V-SHOOT-22',
   sentence: 'At least one of maxSurge and maxUnavailable is above zero.',
@@ -92,11 +90,11 @@ const timeoutFindings = (pool: Pool): readonly Finding[] => {
   return [invalid(settingPath(pool, 'inPlaceUpdateTimeout'), given, { pool: pool.name, problem: duration.ok ? 'negative' : 'unparsable' })];
 };
 
-/** Zero is allowed. */
+/** A negative timeout would expire before the update starts. Zero is allowed. */
 export const inPlaceTimeoutNotNegative: Rule<ShootState> = {
   id: 'V-SHOOT-25',
   sentence: 'The time limit of an in-place update is not negative.',
-  condition: 'Invalid when the pool is in-place and inPlaceUpdateTimeout is negative, or no duration at all.',
+  condition: 'Invalid when the pool is in-place and inPlaceUpdateTimeout is negative, or not a duration.',
   source: 'ValidateMachineControllerManagerSettingsOptions',
   since: '1.126',
   messages: { 'V-SHOOT-25/negative': 'must not be negative', 'V-SHOOT-25/unparsable': 'must be a duration such as 20m' },

@@ -1,5 +1,7 @@
-import { invalid, notSupported, type Rule } from '../../rule.js';
-import { existingPairs, type ShootState, type ShootUpdate } from '../../shoot/shoot-context.js';
+import { parseVersion } from '@gardener-inplace/api';
+import { semanticallyEqual } from '../../model/semantic-equality.js';
+import { existingPairs, type ExistingPair, type ShootState, type ShootUpdate } from '../../model/shoot-update.js';
+import { fieldPath, forbidden, invalid, notSupported, type Rule } from '../../rule.js';
 
 /** Every strategy a pool may name. */
 const updateStrategies: readonly string[] = ['AutoRollingUpdate', 'AutoInPlaceUpdate', 'ManualInPlaceUpdate'];
@@ -61,7 +63,7 @@ export const featureGateForNewPools: Rule<ShootUpdate> = {
 /** A node that was updated in place no longer matches what its machine was created from, so it cannot be compared with a fresh one. */
 export const noSwitchToRolling: Rule<ShootUpdate> = {
   id: 'V-SHOOT-04',
-  sentence: 'A pool that is updated in place stays so.',
+  sentence: 'A pool that is updated in place cannot switch to rolling updates.',
   condition: 'Invalid when the old strategy is in-place and the new one is not.',
   exceptions: 'A pool of another name: delete and create instead.',
   source: 'ValidateProviderUpdate',
@@ -100,4 +102,91 @@ export const noSwitchToInPlace: Rule<ShootUpdate> = {
       .map(({ pool, before }) =>
         invalid(pool.path.child('updateStrategy'), pool.strategy, { pool: pool.name, from: before.strategy ?? 'none', to: pool.strategy }),
       ),
+};
+
+/** Whether changes to pools are checked against updates that are still running. */
+const isLockActive = ({ shoot }: ShootUpdate): boolean => !shoot.isForced && shoot.pending !== undefined;
+
+/** Pools that are being updated in place and so must stay as they are. */
+function lockedPairs(update: ShootUpdate): readonly ExistingPair[] {
+  const { pending } = update.shoot;
+  if (!isLockActive(update) || !pending) return [];
+  const names = new Set([...pending.auto, ...pending.manual]);
+  return existingPairs(update).filter(({ pool }) => pool.isInPlace && names.has(pool.name));
+}
+
+const isVersion = (text: string): boolean => parseVersion(text).ok;
+
+/** Whether two versions are the same release; spelling (`v1.31` and `1.31.0`) and build metadata play no part. */
+function isSameVersion(a: string, b: string): boolean {
+  const [left, right] = [parseVersion(a), parseVersion(b)];
+  if (!left.ok || !right.ok) return false;
+  const [one, other] = [left.value, right.value];
+  return one.major === other.major && one.minor === other.minor && one.patch === other.patch && one.prerelease === other.prerelease;
+}
+
+/** With an unreadable control plane version no pool that follows it can be compared. */
+export const pendingLockControlPlaneVersion: Rule<ShootUpdate> = {
+  id: 'V-SHOOT-19',
+  sentence: 'While pools are being updated in place, the control plane versions are readable.',
+  condition: 'Forbidden for each of the old and the new spec.kubernetes.version that cannot be parsed; pools are not examined then.',
+  exceptions: 'The operation exactly force-in-place-update.',
+  source: 'ValidateInPlaceUpdates',
+  since: '1.118',
+  decisive: true,
+  messages: {
+    'V-SHOOT-19': '"{version}" is not a version, so pools that are being updated in place cannot be compared: use a version such as 1.34.2',
+  },
+  check: (update) =>
+    isLockActive(update)
+      ? [update.old.version, update.shoot.version]
+          .filter((version) => !isVersion(version))
+          .map((version) => forbidden(fieldPath('spec', 'kubernetes', 'version'), version, { version }))
+      : [],
+};
+
+/** The lock compares versions; a pool whose version is unreadable stays locked. */
+export const pendingLockPoolVersion: Rule<ShootUpdate> = {
+  id: 'V-SHOOT-20',
+  sentence: 'While a pool is being updated in place, its Kubernetes version is readable.',
+  condition:
+    "Forbidden at the pool's place in the old list when its old version cannot be parsed, otherwise at its place in the new list when the new one cannot; the pool is not compared then.",
+  exceptions: 'The operation exactly force-in-place-update.',
+  source: 'ValidateInPlaceUpdates',
+  since: '1.118',
+  messages: {
+    'V-SHOOT-20':
+      '"{version}" is not a version, so pool {pool}, which is being updated in place, cannot be compared: use a version such as 1.34.2',
+  },
+  check: (update) =>
+    lockedPairs(update).flatMap(({ pool, before }) => {
+      const unreadable = [before, pool].find(({ version }) => !isVersion(version));
+      return unreadable ? [forbidden(unreadable.path, undefined, { pool: pool.name, version: unreadable.version })] : [];
+    }),
+};
+
+/** A second change during an update would leave nodes in three different states. The whole pool is locked, including its size. */
+export const pendingLock: Rule<ShootUpdate> = {
+  id: 'V-SHOOT-18',
+  sentence: 'A pool that is being updated in place stays as it is until the update is done.',
+  condition:
+    'Forbidden when an in-place pool is listed as pending and the pool, its effective Kubernetes version or its effective kubelet settings differ semantically from before.',
+  exceptions:
+    'The operation exactly force-in-place-update; other pools, new pools, removing or renaming the pool, rolled pools even if listed.',
+  source: 'ValidateInPlaceUpdates',
+  since: '1.118',
+  messages: {
+    'V-SHOOT-18':
+      'pool {pool} is being updated in place, so neither the pool nor the Kubernetes version and kubelet settings it inherits can change: wait until it is done, or annotate the Shoot with gardener.cloud/operation=force-in-place-update',
+  },
+  check: (update) =>
+    lockedPairs(update)
+      .filter(({ pool, before }) => isVersion(before.version) && isVersion(pool.version))
+      .filter(
+        ({ pool, before }) =>
+          !semanticallyEqual(before.worker, pool.worker) ||
+          !isSameVersion(before.version, pool.version) ||
+          !semanticallyEqual(before.kubelet, pool.kubelet),
+      )
+      .map(({ pool }) => forbidden(pool.path, undefined, { pool: pool.name })),
 };

@@ -1,25 +1,24 @@
 import { parseVersion } from '@gardener-inplace/api';
-import { fieldPath } from '../../field-path.js';
-import { forbidden, invalid, type Finding, type Rule } from '../../rule.js';
-import { semanticallyEqual } from '../../semantic-equality.js';
-import { isKnownBelow134 } from '../../shoot/kubernetes-minor.js';
-import type { ShootState, ShootUpdate } from '../../shoot/shoot-context.js';
-import type { ShootView } from '../../shoot/shoot-view.js';
-import { memberAt } from '../../unknown-value.js';
+import { memberAt } from '../../model/input.js';
+import { semanticallyEqual } from '../../model/semantic-equality.js';
+import type { ShootState, ShootUpdate } from '../../model/shoot-update.js';
+import type { ShootView } from '../../model/shoot.js';
+import { isKnownBelow134 } from '../../model/versions.js';
+import { fieldPath, forbidden, invalid, type Finding, type Rule } from '../../rule.js';
 
 /** Gardener deletes what the stored spec describes. */
 export const noChangeInDeletion: Rule<ShootUpdate> = {
   id: 'V-SHOOT-32',
   sentence: 'The spec of a Shoot in deletion does not change.',
   condition:
-    'Forbidden at spec when deletionTimestamp is set and the specs differ in meaning; it stands for the whole comparison of the specs.',
+    'Forbidden at spec when deletionTimestamp is set and the specs differ semantically; it stands for the whole comparison of the specs.',
   source: 'ValidateShootSpecUpdate',
   decisive: true,
   messages: { 'V-SHOOT-32': 'cannot change while the Shoot is being deleted' },
   check: ({ old, shoot }) => (shoot.isInDeletion && !semanticallyEqual(old.spec, shoot.spec) ? [forbidden(fieldPath('spec'))] : []),
 };
 
-/** A Shoot without workers has no network and no place for system components; it cannot grow into one that has. */
+/** A workerless Shoot has no node network or system components, and they cannot be added or removed later. */
 export const workersOrWorkerless: Rule<ShootUpdate> = {
   id: 'V-SHOOT-33',
   sentence: 'A Shoot with workers keeps at least one; a Shoot without workers gets none.',
@@ -83,7 +82,7 @@ const decide = (old: ShootView, from: boolean, to: boolean): readonly Finding[] 
   return [];
 };
 
-/** Node-local DNS moves the address that pods ask. A fresh node starts with it; on a node that stays, running pods keep the old one. */
+/** Node-local DNS changes the DNS address of pods. Pods on a node that is not replaced would keep the old address. */
 export const nodeLocalDNS: Rule<ShootUpdate> = {
   id: 'V-SHOOT-17',
   sentence: 'Node-local DNS is not switched while a pool that is updated in place cannot follow.',

@@ -83,7 +83,7 @@ describe('V-ADM-03: an existing pool moves where its version is accepted', () =>
   });
 });
 
-describe('V-ADM-04: a pool that keeps its image is not asked', () => {
+describe('a pool that keeps its image is not asked', () => {
   it.each([
     ['support was withdrawn', inPlacePool(imageVersion('1.4.1')), inPlacePool({ ...imageVersion('1.4.1'), maximum: 9 }), []],
     ['the version vanished', inPlacePool(imageVersion('7.7.7')), manualPool(imageVersion('7.7.7')), []],

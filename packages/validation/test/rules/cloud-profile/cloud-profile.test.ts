@@ -43,7 +43,7 @@ describe('V-CP-02: an image version is a version', () => {
   });
 });
 
-describe('V-CP-03: what an image version says about itself may make no sense', () => {
+describe('what an image version says about itself may make no sense', () => {
   it.each([
     ['a minimum above the version', minimum('2.0.1')],
     ['a minimum without support', { version: '2.0.0', inPlaceUpdates: { supported: false, minVersionForUpdate: '1.0.0' } }],

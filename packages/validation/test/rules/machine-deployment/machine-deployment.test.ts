@@ -1,6 +1,6 @@
 import type { MachineDeployment } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import type { ValidationOptions } from '../../../src/options.js';
+import type { ValidationOptions } from '../../../src/model/input.js';
 import { validateMachineDeployment } from '../../../src/validate.js';
 
 const inPlace = (part: object = {}) => ({

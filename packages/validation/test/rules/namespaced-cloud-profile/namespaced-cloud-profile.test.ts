@@ -57,7 +57,7 @@ describe('V-NCP-02: an override says when it expires', () => {
   });
 });
 
-describe('V-NCP-03: versions the parent does not have are judged as in a CloudProfile', () => {
+describe('versions the parent does not have are judged as in a CloudProfile', () => {
   it.each([
     ['with in-place section', { version: '2.0.0', inPlaceUpdates: { supported: true, minVersionForUpdate: '1.0.0' } }, []],
     [

@@ -8,7 +8,7 @@ import {
   frozenWhenUnset,
 } from '../../../src/rules.js';
 import type { Rule } from '../../../src/rule.js';
-import type { ShootUpdate } from '../../../src/shoot/shoot-context.js';
+import type { ShootUpdate } from '../../../src/model/shoot-update.js';
 import { validateShootUpdate } from '../../../src/validate.js';
 import { inPlacePool, machine, manualPool, pool, poolUpdate, shoot, type PoolPart } from '../../builders.js';
 

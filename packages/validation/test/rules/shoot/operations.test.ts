@@ -10,8 +10,8 @@ import {
   rotationStart,
 } from '../../../src/rules.js';
 import { operationRules } from '../../../src/rules/shoot-rules.js';
-import { runRules } from '../../../src/runner.js';
-import { shootState } from '../../../src/shoot/shoot-context.js';
+import { runRules } from '../../../src/rule.js';
+import { shootState } from '../../../src/model/shoot-update.js';
 import { complaints, inPlacePool, pool, shoot } from '../../builders.js';
 
 const now = 'metadata.annotations[gardener.cloud/operation]';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { pendingLockControlPlaneVersion, pendingLockPoolVersion, pendingLock } from '../../../src/rules.js';
 import { pendingLockRules } from '../../../src/rules/shoot-rules.js';
-import { runRules } from '../../../src/runner.js';
-import { shootUpdate } from '../../../src/shoot/shoot-context.js';
+import { runRules } from '../../../src/rule.js';
+import { shootUpdate } from '../../../src/model/shoot-update.js';
 import { imageVersion, inPlacePool, manualPool, pinned, pool, shoot, updateComplaints, type ShootPart } from '../../builders.js';
 
 const status = { inPlaceUpdates: { pendingWorkerUpdates: { autoInPlaceUpdate: ['a'], manualInPlaceUpdate: ['m'] } } };

@@ -1,0 +1,166 @@
+import { requireOptions, toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
+import { isOfferedFor, isUsableInPlace, readImageCatalog, type Image, type ImageVersion } from '../model/cloud-profile.js';
+import { memberAt, membersOf, settingsOf, type Settings, type ValidationOptions } from '../model/input.js';
+import { machineTypesIn, type MachineType, type MachineTypes } from '../model/machine-types.js';
+import { isUnmanaged, readShoot, type Pool } from '../model/shoot.js';
+import { beginsWith, highestVersion, isTooOpen, prefixOf, stageOf } from '../model/versions.js';
+import type { FieldError } from '../rule.js';
+import { completionErrors, gathered, mapPools, withValueAt, type Completion, type CompletionRule, type Sources } from './edits.js';
+
+/** The image a pool ends up with, or why there is none. */
+export type ChosenImage =
+  | { readonly ok: true; readonly name: string; readonly version: string }
+  | { readonly ok: false; readonly problem: 'unknown-image' | 'no-image' | 'not-a-number' | 'no-version'; readonly name: string };
+
+/** Unlike a Kubernetes version, the beginning of an image version may have a leading `v`. */
+const imagePrefixOf = (version: string): ReturnType<typeof prefixOf> => prefixOf(version.replace(/^v/, ''));
+
+/** The highest version that is not a preview; a deprecated one only when there is no other. */
+const best = (versions: readonly ImageVersion[], now: number | undefined): string | undefined => {
+  const offered = versions.filter((version) => stageOf(version, now) !== 'preview');
+  return highestVersion(offered.filter((version) => stageOf(version, now) !== 'deprecated')) ?? highestVersion(offered);
+};
+
+/**
+ * Completes the image a pool asks for. Gardener: `getDefaultMachineImage`. Like the server, it may choose a version that has expired
+ * or is out of reach, which the admission rules then refuse.
+ */
+function chooseImage(pool: Pool, type: MachineType | undefined, images: readonly Image[], now: number | undefined): ChosenImage {
+  const { name = '', version = '' } = pool.image ?? {};
+  const hasArchitecture = (offer: ImageVersion): boolean => isOfferedFor(offer, pool.architecture ?? 'amd64');
+  // Either is enough for the server. In a profile without capabilities, a known machine type therefore always gets the first image.
+  const isDefault = ({ versions }: Image): boolean => versions.some((offer) => hasArchitecture(offer) || type?.canRun(offer));
+  const image = images.find((each) => (name === '' ? isDefault(each) : each.name === name));
+  if (!image) return { ok: false, problem: name === '' ? 'no-image' : 'unknown-image', name };
+
+  const isListed = name !== '' && version !== '' && image.versions.some((offer) => offer.version === version);
+  const prefix = isListed ? 'complete' : imagePrefixOf(version);
+  if (prefix === 'complete') return { ok: true, name, version };
+  if (prefix === 'not-a-number') return { ok: false, problem: prefix, name: image.name };
+  const candidates = image.versions
+    .filter((offer) => hasArchitecture(offer) && (type?.canRun(offer) ?? true))
+    .filter((offer) => (!pool.isInPlace || isUsableInPlace(offer)) && beginsWith(offer.version, prefix));
+  const chosen = best(candidates, now);
+  return chosen === undefined ? { ok: false, problem: 'no-version', name: image.name } : { ok: true, name: image.name, version: chosen };
+}
+
+/** A pool that omits its image or version gets one from the CloudProfile, and cannot be stored without it. */
+export const imageFits: CompletionRule = {
+  id: 'M-01',
+  sentence: 'Every pool finds a machine image that fits.',
+  condition:
+    'Invalid at the pool when the image is unknown, or none of its versions has the given beginning and fits the machine type and the update strategy.',
+  exceptions: 'Shoots in deletion; self-hosted Shoots without managed infrastructure.',
+  source: 'getDefaultMachineImage; checked while defaults are filled in',
+  messages: {
+    'M-01/unknown-image': 'the CloudProfile has no image "{image}"; choose one of: {offered}',
+    'M-01/no-image': 'the CloudProfile has no image for {architecture}; choose a machine type of another architecture',
+    'M-01/not-a-number':
+      'the image version "{version}" is neither complete nor the beginning of one; write it like 1877.3.0, 1877.3 or 1877',
+    'M-01/no-version':
+      'image {image} has no version {wanted} that fits the machine type and update strategy of this pool; name an image and a version that the CloudProfile lists',
+  },
+};
+
+/** The Shoot with every architecture and image completed. Where there are errors, those pools are as they were. */
+export interface DefaultedImages {
+  readonly shoot: Shoot;
+  readonly errors: readonly FieldError[];
+}
+
+/** Where the profile lists no machine types, a pool that keeps its type keeps its architecture. Gardener: `defaultWorkerArchitectures`. */
+const architectureOf = (pool: Pool, before: Pool | undefined, types: MachineTypes): string | undefined =>
+  pool.architecture ??
+  types.find(pool.machineType)?.architecture ??
+  (!types.areListed && before?.machineType === pool.machineType ? before.architecture : undefined);
+
+const imageOf = ({ worker }: Pool): unknown => memberAt(worker, 'machine', 'image');
+
+/** A pool that stays with its image keeps the stored version. Gardener: `ensureMachineImage`. */
+function keptImage(pool: Pool, before: Pool | undefined): Completion | undefined {
+  if (!before?.image) return undefined;
+  if (!pool.image) return { value: imageOf(before) };
+  const { name, version } = before.image;
+  const isSame = pool.image.name === name && (pool.image.version === '' || pool.image.version === version);
+  return isSame ? { value: withValueAt(imageOf(pool), ['version'], version) } : undefined;
+}
+
+function offeredImage(pool: Pool, type: MachineType | undefined, images: readonly Image[], { now }: Settings): Completion {
+  const chosen = chooseImage(pool, type, images, now);
+  if (chosen.ok) return { value: { ...membersOf(imageOf(pool)), name: chosen.name, version: chosen.version } };
+  const { architecture, image: { version = '' } = {} } = pool;
+  const wanted = version === '' ? `for ${architecture}` : `beginning with ${version}`;
+  const offered = images.map(({ name }) => name);
+  const params = { problem: chosen.problem, pool: pool.name, image: chosen.name, version, architecture, wanted, offered };
+  return { value: imageOf(pool), errors: completionErrors(imageFits, pool.path, version, params) };
+}
+
+/** The best guess without a CloudProfile. */
+function assumedImage(pool: Pool, before: Pool | undefined): Completion {
+  const [value, path] = [imageOf(pool), pool.path.child('machine', 'image')];
+  const { name = '', version = '' } = pool.image ?? {};
+  const prefix = imagePrefixOf(version);
+  // An old manifest that left its image to the server can't be compared with.
+  if (before && !before.image?.name) return { value, unresolved: [path.toString()] };
+  const unresolved = [(name === '' ? path : path.child('version')).toString()];
+  if (before?.image && isTooOpen(before.image.version)) return { value, unresolved };
+  if (typeof prefix === 'string') return { value };
+  if (!before?.image || (name !== '' && name !== before.image.name)) return { value, unresolved };
+  const stored = { ...membersOf(value), name: before.image.name, version: before.image.version };
+  if (beginsWith(stored.version, prefix)) return { value: stored, unresolved };
+  // Another beginning is a step forward or back however it ends, so the rules can judge it.
+  return name === '' ? { value, unresolved } : { value };
+}
+
+/** Completes the architecture and the image of every pool. */
+export function completeMachines(shoot: unknown, { sent, old, cloudProfile, settings }: Sources): Required<Completion> {
+  const types = machineTypesIn(cloudProfile);
+  const leavesImages = sent.isInDeletion || isUnmanaged(sent);
+  const wasUnmanaged = old !== undefined && isUnmanaged(old);
+  let images: readonly Image[] | undefined;
+  const completeImage = (pool: Pool, before: Pool | undefined): Completion => {
+    if (leavesImages) return { value: imageOf(pool) };
+    // Only unmanaged machines are stored without a version. Any other such pool comes from a manifest and has nothing to keep.
+    const isKnown = before?.image?.name && !isTooOpen(before.image.version);
+    const kept = isKnown || wasUnmanaged ? keptImage(pool, before) : undefined;
+    if (kept || cloudProfile === undefined) return kept ?? assumedImage(pool, before);
+    images ??= readImageCatalog(cloudProfile, settings).images;
+    return offeredImage(pool, types.find(pool.machineType), images, settings);
+  };
+  const machines = sent.pools.map((pool) => {
+    const before = old?.poolsByName.get(pool.name);
+    const architecture = architectureOf(pool, before, types) ?? (cloudProfile === undefined ? undefined : 'amd64');
+    const image = completeImage({ ...pool, architecture }, before);
+    const machine = memberAt(pool.worker, 'machine');
+    return {
+      ...image,
+      value: image.errors ? machine : withValueAt(withValueAt(machine, ['architecture'], architecture), ['image'], image.value),
+    };
+  });
+  return gathered(
+    mapPools(shoot, (pool, index) => withValueAt(pool, ['machine'], machines[index]?.value)),
+    machines,
+  );
+}
+
+/**
+ * Completes the architecture of every pool and its machine image from the CloudProfile: the newest version that fits, for pools that are
+ * updated in place the newest that supports it. With `old`, pools that stay with their image keep its version. A Shoot in deletion is left
+ * alone, and so are the images of a self-hosted Shoot without managed infrastructure.
+ *
+ * The newest version need not be reachable from the current one: {@link admitShoot} says so afterwards.
+ *
+ * @source Gardener, plugin/pkg/shoot/mutator
+ */
+export function defaultMachineImages(
+  request: Input<{ readonly shoot: Shoot; readonly old?: Shoot; readonly cloudProfile: CloudProfile }>,
+  options: ValidationOptions = {},
+): DefaultedImages {
+  const settings = settingsOf(options);
+  requireOptions('defaultMachineImages', request, [], ['shoot', 'cloudProfile']);
+  const sent = readShoot(request.shoot, settings.vocabulary);
+  if (sent.isInDeletion || sent.pools.length === 0) return { shoot: toPlain<Shoot>(request.shoot), errors: [] };
+  const old = request.old ? readShoot(request.old, settings.vocabulary) : undefined;
+  const { value, errors } = completeMachines(request.shoot, { sent, old, cloudProfile: request.cloudProfile ?? {}, settings });
+  return { shoot: toPlain<Shoot>(value as Shoot), errors };
+}

@@ -1,0 +1,166 @@
+import { requireTime, toPlain, type Vocabulary, type VocabularyConflict } from '@gardener-inplace/api';
+import { fieldPath, type FieldPath } from '../rule.js';
+
+export interface ValidationOptions {
+  /** Gardener's feature gates. `InPlaceNodeUpdates` is alpha and off by default; it guards creation and new pools only. */
+  readonly featureGates?: { readonly InPlaceNodeUpdates?: boolean };
+  /**
+   * Whose spelling the server speaks: error paths use it, and `gep` also honours the GEP-0031 force annotation, which no
+   * released Gardener reads. Default `shipped`.
+   */
+  readonly vocabulary?: Vocabulary;
+  /** The current time, as a Date or in RFC 3339; any other value is a TypeError. Default: none, so no date has passed. */
+  readonly now?: string | Date;
+  /** Also close the gaps that upstream leaves open: every rule whose id starts with `STRICT`. Default false. */
+  readonly strict?: boolean;
+}
+
+/** Options with every default filled in; `now` is a time in milliseconds. */
+export interface Settings {
+  readonly inPlaceNodeUpdates: boolean;
+  readonly vocabulary: Vocabulary;
+  readonly now: number | undefined;
+  readonly strict: boolean;
+}
+
+/** Fills in the defaults. Throws a TypeError if `now` is not a time. */
+export const settingsOf = (options?: ValidationOptions | null): Settings => ({
+  inPlaceNodeUpdates: options?.featureGates?.InPlaceNodeUpdates === true,
+  vocabulary: options?.vocabulary ?? 'shipped',
+  now: options?.now === undefined ? undefined : requireTime(options.now, 'The option "now"'),
+  strict: options?.strict === true,
+});
+
+/** Plain data of any shape. Nothing here is trusted to have the type its schema promises. */
+export type Members = Readonly<Record<string, unknown>>;
+
+const nothing: Members = /* @__PURE__ */ Object.freeze(/* @__PURE__ */ Object.create(null) as Members);
+
+/** A Date as the string that it stands for; any other value unchanged. */
+const withoutDate = (value: unknown): unknown => (isDate(value) ? toPlain(value) : value);
+
+const isDate = (value: unknown): boolean => typeof value === 'object' && typeof (value as Partial<Date> | null)?.getTime === 'function';
+
+export const isMembers = (value: unknown): value is Members =>
+  typeof value === 'object' && value !== null && !Array.isArray(value) && !isDate(value);
+
+/** The members of an object; of anything else none. */
+export const membersOf = (value: unknown): Members => (isMembers(value) ? value : nothing);
+
+/** Follows own members step by step. Inherited ones, such as those of a polluted prototype, don't count; `null` is absent. */
+export function memberAt(value: unknown, ...names: readonly string[]): unknown {
+  let current = value;
+  for (const name of names) {
+    if (typeof current !== 'object' || current === null || Array.isArray(current) || !Object.hasOwn(current, name)) return undefined;
+    current = (current as Members)[name];
+  }
+  return current ?? undefined;
+}
+
+/** The entries of a list; of anything else none. */
+export const entriesOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+
+/** The string, or a Date in RFC 3339; undefined for anything else. */
+export function textOf(value: unknown): string | undefined {
+  const text = withoutDate(value);
+  return typeof text === 'string' ? text : undefined;
+}
+
+/** The texts in a list. */
+export const textsOf = (value: unknown): readonly string[] => entriesOf(value).filter((entry) => typeof entry === 'string');
+
+/** A value of the wrong type at a place that rules look at. */
+export interface Defect {
+  readonly path: FieldPath;
+  readonly value: unknown;
+  readonly expected: string;
+}
+
+/** Reads members out of data of any shape: what has the wrong type is noted and reads as absent. */
+export interface Reader {
+  /** An object that must be there: absent is as wrong as of another type. */
+  object(value: unknown, path: FieldPath): Members | undefined;
+  members(parent: unknown, path: FieldPath, ...names: readonly string[]): Members | undefined;
+  list(parent: unknown, path: FieldPath, ...names: readonly string[]): readonly unknown[];
+  /** A Date reads as its RFC 3339 string. */
+  text(parent: unknown, path: FieldPath, ...names: readonly string[]): string | undefined;
+  flag(parent: unknown, path: FieldPath, ...names: readonly string[]): boolean | undefined;
+  /** Each place once, in the order of reading. */
+  defects(): readonly Defect[];
+}
+
+const isText = (value: unknown): value is string => typeof value === 'string';
+const isFlag = (value: unknown): value is boolean => typeof value === 'boolean';
+const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);
+
+/** A reader with an empty list of defects. */
+export function createReader(): Reader {
+  const found = new Map<string, Defect>();
+
+  const note = (value: unknown, path: FieldPath, expected: string): undefined => {
+    const place = path.toString();
+    if (!found.has(place)) found.set(place, { path, value, expected });
+    return undefined;
+  };
+
+  // Paths are only made for what is wrong: a good object has hundreds of members and not one defect.
+  const follow = <T>(
+    parent: unknown,
+    path: FieldPath,
+    names: readonly string[],
+    expected: string,
+    fits: (value: unknown) => value is T,
+  ): T | undefined => {
+    let value = parent;
+    for (let step = 0; step < names.length; step += 1) {
+      if (value === undefined || value === null) return undefined;
+      if (!isMembers(value)) return note(value, path.child(...names.slice(0, step)), 'an object');
+      const name = names[step] as string;
+      const member = value[name];
+      if (member === undefined || member === null || !Object.hasOwn(value, name)) return undefined;
+      value = member;
+    }
+    if (value === undefined || value === null) return undefined;
+    if (fits(value)) return value;
+    value = withoutDate(value);
+    return fits(value) ? value : note(value, path.child(...names), expected);
+  };
+
+  return {
+    object: (value, path) => {
+      if (isMembers(value)) return value;
+      return value === undefined || value === null
+        ? void found.set(path.toString(), { path, value: null, expected: 'an object' })
+        : note(value, path, 'an object');
+    },
+    members: (parent, path, ...names) => follow(parent, path, names, 'an object', isMembers),
+    // A hole in a list is an entry that is not there; left a hole, it would be passed over.
+    list: (parent, path, ...names) => Array.from(follow(parent, path, names, 'a list', isList) ?? []),
+    text: (parent, path, ...names) => follow(parent, path, names, 'a text', isText),
+    flag: (parent, path, ...names) => follow(parent, path, names, 'true or false', isFlag),
+    defects: () => [...found.values()],
+  };
+}
+
+/** What reading an object brought to light besides its values. */
+export interface InputProblems {
+  readonly defects: readonly Defect[];
+  readonly contradictions: readonly Contradiction[];
+}
+
+/** Places a contradiction at the field that the vocabulary in use spells. */
+export const contradictionAt = (
+  parent: FieldPath | undefined,
+  { path: [gep, shipped], detail, help }: VocabularyConflict,
+  vocabulary: Vocabulary,
+): Contradiction => {
+  const field = vocabulary === 'gep' ? gep : shipped;
+  return { path: parent ? parent.child(field) : fieldPath(field), detail, help };
+};
+
+/** Both spellings of one thing, saying different things. */
+export interface Contradiction {
+  readonly path: FieldPath;
+  readonly detail: string;
+  readonly help: string;
+}

@@ -1,0 +1,118 @@
+import { isVersionLowerThan, skipsMinor } from '@gardener-inplace/api';
+import type { FieldPath } from '../rule.js';
+import { contradictionAt, settingsOf, type InputProblems, type Settings, type ValidationOptions } from './input.js';
+import { readShoot, type Pool, type ShootView } from './shoot.js';
+
+/** What rules about one Shoot look at. */
+export interface ShootState extends InputProblems {
+  readonly shoot: ShootView;
+  readonly settings: Settings;
+}
+
+/** A pool and the pool of that name before the update; undefined when it is new. */
+export interface PoolPair {
+  readonly pool: Pool;
+  readonly before: Pool | undefined;
+}
+
+/** What rules about the update of a Shoot look at. */
+export interface ShootUpdate extends ShootState {
+  readonly old: ShootView;
+  /** Pools of the new Shoot in order; matched by name, never by position. */
+  readonly pairs: readonly PoolPair[];
+}
+
+/** A pool that was there before. */
+export interface ExistingPair extends PoolPair {
+  readonly before: Pool;
+}
+
+const stateOf = (shoot: ShootView, settings: Settings): ShootState => ({
+  shoot,
+  settings,
+  defects: shoot.defects,
+  contradictions: shoot.conflicts.map((conflict) => contradictionAt(undefined, conflict, settings.vocabulary)),
+});
+
+/** Context for rules about one Shoot, of any shape. */
+export function shootState(shoot: unknown, options: ValidationOptions): ShootState {
+  const settings = settingsOf(options);
+  return stateOf(readShoot(shoot, settings.vocabulary), settings);
+}
+
+/** Context for rules about an update, of any shape. */
+export function shootUpdate(old: unknown, shoot: unknown, options: ValidationOptions): ShootUpdate {
+  const settings = settingsOf(options);
+  const [before, after] = [readShoot(old, settings.vocabulary), readShoot(shoot, settings.vocabulary)];
+  const { defects, contradictions } = stateOf(after, settings);
+  return {
+    shoot: after,
+    settings,
+    defects,
+    contradictions,
+    old: before,
+    pairs: after.pools.map((pool) => ({ pool, before: before.poolsByName.get(pool.name) })),
+  };
+}
+
+/** Pools that were there before the update. */
+export const existingPairs = ({ pairs }: ShootUpdate): readonly ExistingPair[] =>
+  pairs.filter((pair): pair is ExistingPair => pair.before !== undefined);
+
+/** A Kubernetes version before and after an update. */
+export interface VersionChange {
+  readonly path: FieldPath;
+  readonly from: string;
+  readonly to: string;
+  /** Name of the pool; undefined for the control plane. */
+  readonly pool: string | undefined;
+  /** Whether a minor may not be skipped: the control plane and pools that are updated in place. */
+  readonly isStepwise: boolean;
+}
+
+/** What becomes of the control plane's version. */
+export const controlPlaneChange = ({ old, shoot }: ShootUpdate, path: FieldPath): VersionChange => ({
+  path,
+  from: old.version,
+  to: shoot.version,
+  pool: undefined,
+  isStepwise: true,
+});
+
+/** What becomes of each pool's version. A new pool is compared with itself or, if it follows the control plane, with the old control plane. */
+export const poolChanges = (update: ShootUpdate): readonly VersionChange[] => update.pairs.map((pair) => poolChange(update, pair));
+
+/** The changes other than a step forward by at most one minor. Most pools take the same step, which is compared only once. */
+export function unusualPoolChanges(update: ShootUpdate): readonly VersionChange[] {
+  const unusual: VersionChange[] = [];
+  let usual: VersionChange | undefined;
+  for (const pair of update.pairs) {
+    if (usual && usual.from === pair.before?.version && usual.to === pair.pool.version) continue;
+    const change = poolChange(update, pair);
+    const [lower, skips] = [isVersionLowerThan(change.to, change.from), skipsMinor(change.from, change.to)];
+    if (lower.ok && !lower.value && skips.ok && !skips.value) usual = change;
+    else unusual.push(change);
+  }
+  return unusual;
+}
+
+const poolChange = ({ old }: ShootUpdate, { pool, before }: PoolPair): VersionChange => ({
+  path: pool.path.child('kubernetes', 'version'),
+  from: before ? before.version : (pool.pinnedVersion ?? old.version),
+  to: pool.version,
+  pool: pool.name,
+  isStepwise: pool.isInPlace,
+});
+
+/** Whether the new version can be compared with the old one at all. */
+export const isComparable = ({ from, to, isStepwise }: VersionChange): boolean =>
+  to !== '' && isVersionLowerThan(to, from).ok && (!isStepwise || skipsMinor(from, to).ok);
+
+const holds = (result: { readonly ok: boolean; readonly value?: boolean }): boolean => result.ok && result.value === true;
+
+export const isDowngrade = ({ from, to }: VersionChange): boolean => to !== '' && holds(isVersionLowerThan(to, from));
+
+export const isMinorSkip = ({ from, to }: VersionChange): boolean => to !== '' && holds(skipsMinor(from, to));
+
+/** Says a change in a finding. */
+export const paramsOf = ({ from, to, pool }: VersionChange) => ({ from, to, ...(pool === undefined ? {} : { pool }) });

@@ -1,0 +1,200 @@
+import {
+  isInPlace,
+  isManualInPlace,
+  operations,
+  pendingWorkersOf,
+  type Reading,
+  type Shoot,
+  type UpdateStrategy,
+  type Vocabulary,
+  type VocabularyConflict,
+} from '@gardener-inplace/api';
+import { fieldPath, type FieldPath } from '../rule.js';
+import { createReader, isMembers, memberAt, membersOf, textOf, textsOf, type Defect, type Members, type Reader } from './input.js';
+
+export interface PoolImage {
+  readonly name: string;
+  readonly version: string;
+  readonly providerConfig: unknown;
+}
+
+/** A worker pool as the rules see it: every field they look at, with inherited values filled in. */
+export interface Pool {
+  readonly index: number;
+  readonly path: FieldPath;
+  readonly name: string;
+  /** The pool as it was given. */
+  readonly worker: Members;
+  readonly strategy: string | undefined;
+  readonly isInPlace: boolean;
+  readonly isManual: boolean;
+  readonly machineType: string;
+  readonly architecture: string | undefined;
+  readonly image: PoolImage | undefined;
+  /** Name of the container runtime; undefined when the pool has no `cri` section. */
+  readonly cri: string | undefined;
+  readonly volume: unknown;
+  readonly dataVolumes: readonly unknown[];
+  readonly maxSurge: unknown;
+  readonly maxUnavailable: unknown;
+  /** `machineControllerManager`; undefined when absent. */
+  readonly machineControllerManager: Members | undefined;
+  /** The pool's own Kubernetes version; undefined when it follows the Shoot. */
+  readonly pinnedVersion: string | undefined;
+  /** The effective Kubernetes version; empty when there is none. */
+  readonly version: string;
+  /** The effective kubelet settings: the pool's own section replaces the Shoot's as a whole. */
+  readonly kubelet: unknown;
+}
+
+/** What a pool inherits. */
+export interface Inherited {
+  readonly version: string;
+  readonly kubelet: unknown;
+}
+
+// Reading pools is a large part of a verdict. Callers load `value` themselves, because a load by a literal name is much faster than
+// one by a variable, and the reader only sees values of the wrong type.
+const text = (value: unknown, parent: Members, name: string, path: FieldPath, read: Reader): string | undefined =>
+  value === undefined || (typeof value === 'string' && Object.hasOwn(parent, name)) ? value : read.text(parent, path, name);
+
+const section = (value: unknown, parent: Members, name: string, path: FieldPath, read: Reader): Members | undefined =>
+  value === undefined || (isMembers(value) && Object.hasOwn(parent, name)) ? value : read.members(parent, path, name);
+
+const imageOf = (machine: Members, path: FieldPath, read: Reader): PoolImage | undefined => {
+  const image = section(machine['image'], machine, 'image', path, read);
+  if (!image) return undefined;
+  const at = path.child('image');
+  return {
+    name: text(image['name'], image, 'name', at, read) ?? '',
+    version: text(image['version'], image, 'version', at, read) ?? '',
+    providerConfig: memberAt(image, 'providerConfig'),
+  };
+};
+
+/** Reads one entry of `spec.provider.workers`. */
+function readPool(entry: unknown, index: number, path: FieldPath, inherited: Inherited, read: Reader): Pool {
+  const worker = membersOf(read.object(entry, path));
+  const strategy = text(worker['updateStrategy'], worker, 'updateStrategy', path, read);
+  const kubernetes = section(worker['kubernetes'], worker, 'kubernetes', path, read);
+  const pinnedVersion = kubernetes && text(kubernetes['version'], kubernetes, 'version', path.child('kubernetes'), read);
+  const machine = section(worker['machine'], worker, 'machine', path, read) ?? {};
+  const machinePath = path.child('machine');
+  const cri = section(worker['cri'], worker, 'cri', path, read);
+  return {
+    index,
+    path,
+    name: text(worker['name'], worker, 'name', path, read) ?? '',
+    worker,
+    strategy,
+    isInPlace: isInPlace(strategy as UpdateStrategy | undefined),
+    isManual: isManualInPlace(strategy as UpdateStrategy | undefined),
+    machineType: text(machine['type'], machine, 'type', machinePath, read) ?? '',
+    architecture: text(machine['architecture'], machine, 'architecture', machinePath, read),
+    image: imageOf(machine, machinePath, read),
+    cri: cri && (text(cri['name'], cri, 'name', path.child('cri'), read) ?? ''),
+    volume: section(worker['volume'], worker, 'volume', path, read),
+    dataVolumes: worker['dataVolumes'] === undefined ? [] : read.list(worker, path, 'dataVolumes'),
+    maxSurge: memberAt(worker, 'maxSurge'),
+    maxUnavailable: memberAt(worker, 'maxUnavailable'),
+    machineControllerManager: section(worker['machineControllerManager'], worker, 'machineControllerManager', path, read),
+    pinnedVersion,
+    version: pinnedVersion ?? inherited.version,
+    kubelet: (kubernetes && section(kubernetes['kubelet'], kubernetes, 'kubelet', path.child('kubernetes'), read)) ?? inherited.kubelet,
+  };
+}
+
+/** Pools run system components unless they opt out. A section without `allow` opts out. */
+export const allowsSystemComponents = ({ worker }: Pool): boolean =>
+  worker['systemComponents'] === undefined ||
+  memberAt(worker, 'systemComponents') === undefined ||
+  memberAt(worker, 'systemComponents', 'allow') === true;
+
+export const zonesOf = (pool: Pool | undefined): readonly string[] => textsOf(memberAt(pool?.worker, 'zones'));
+
+/** Names of the pools whose in-place update is running. */
+export interface PendingPools {
+  readonly auto: readonly string[];
+  readonly manual: readonly string[];
+}
+
+/** A Shoot as the rules see it: read once, then only asked. */
+export interface ShootView {
+  /** The Shoot as it was given; an empty object when that was not an object. */
+  readonly object: Members;
+  readonly spec: unknown;
+  /** `spec.kubernetes.version`; empty when absent. */
+  readonly version: string;
+  readonly pools: readonly Pool[];
+  /** The first pool of each name. */
+  readonly poolsByName: ReadonlyMap<string, Pool>;
+  readonly isInDeletion: boolean;
+  readonly pending: PendingPools | undefined;
+  /** Whether the force operation lifts the pending lock. */
+  readonly isForced: boolean;
+  readonly defects: readonly Defect[];
+  readonly conflicts: readonly VocabularyConflict[];
+}
+
+const specPath = /* @__PURE__ */ fieldPath('spec');
+export const poolsPath = /* @__PURE__ */ specPath.child('provider', 'workers');
+
+const readPools = (shoot: unknown, version: string, read: Reader): readonly Pool[] => {
+  const kubelet = read.members(shoot, specPath, 'kubernetes', 'kubelet');
+  return read.list(shoot, specPath, 'provider', 'workers').map((entry, index) => {
+    return readPool(entry, index, poolsPath.index(index), { version, kubelet }, read);
+  });
+};
+
+const indexByName = (pools: readonly Pool[]): ReadonlyMap<string, Pool> =>
+  pools.reduceRight((byName, pool) => byName.set(pool.name, pool), new Map<string, Pool>());
+
+/** The readers of `api` trust their input, so they are given only what has the right type. */
+const pendingOf = (root: unknown, pools: readonly Pool[]): Reading<PendingPools | undefined> => {
+  const workers = pools.map(({ name, strategy }) => ({ name, updateStrategy: strategy }));
+  const status = memberAt(root, 'status');
+  return pendingWorkersOf({ spec: { provider: { workers } }, status: membersOf(status) } as unknown as Shoot);
+};
+
+/** GEP-0031's annotation counts only for a server that speaks that vocabulary: no released Gardener reads it. */
+const isForced = (root: unknown, vocabulary: Vocabulary): boolean => {
+  const annotation = (name: string): string | undefined => textOf(memberAt(root, 'metadata', 'annotations', name));
+  return (
+    annotation(operations.annotation) === operations.force || (vocabulary === 'gep' && annotation(operations.gepForceAnnotation) === 'true')
+  );
+};
+
+/** Reads a Shoot of any shape. */
+export function readShoot(given: unknown, vocabulary: Vocabulary): ShootView {
+  const read = createReader();
+  const root = membersOf(given);
+  const spec = read.object(memberAt(root, 'spec'), specPath);
+  const version = read.text(spec, specPath, 'kubernetes', 'version') ?? '';
+  const pools = readPools(spec, version, read);
+  const pending = pendingOf(root, pools);
+  return {
+    object: root,
+    spec,
+    version,
+    pools,
+    poolsByName: indexByName(pools),
+    isInDeletion: textOf(memberAt(root, 'metadata', 'deletionTimestamp')) !== undefined,
+    pending: pending.value || undefined,
+    isForced: isForced(root, vocabulary),
+    defects: read.defects(),
+    conflicts: pending.conflicts,
+  };
+}
+
+/** Whether the nodes of this pool run the Shoot's own control plane. */
+export const runsControlPlane = ({ worker }: Pool): boolean =>
+  worker['controlPlane'] !== undefined && memberAt(worker, 'controlPlane') !== undefined;
+
+/** Whether the control plane runs on one of the Shoot's pools instead of a seed. */
+export const isSelfHosted = ({ pools }: ShootView): boolean => pools.some(runsControlPlane);
+
+/** Whether the Shoot is self-hosted on machines that Gardener does not create: it has no infrastructure credentials. */
+export const isUnmanaged = (shoot: ShootView): boolean =>
+  isSelfHosted(shoot) &&
+  memberAt(shoot.spec, 'credentialsBindingName') === undefined &&
+  memberAt(shoot.spec, 'secretBindingName') === undefined;

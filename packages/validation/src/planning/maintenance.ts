@@ -1,0 +1,179 @@
+import { requireTime, toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
+import { completeStoredShoot } from '../defaulting/complete-shoot.js';
+import { withValueAt } from '../defaulting/edits.js';
+import {
+  isOfferedFor,
+  isReachableFrom,
+  isUsableInPlace,
+  readImageCatalog,
+  runsKubelet,
+  runtimesOf,
+  runtimeTypesOf,
+  type ImageCatalog,
+  type ImageVersion,
+} from '../model/cloud-profile.js';
+import { memberAt, membersOf, textOf } from '../model/input.js';
+import { byName, machineTypesIn, type MachineTypes } from '../model/machine-types.js';
+import { immediateOperations } from '../model/operations.js';
+import { isUnmanaged, readShoot, type Pool, type ShootView } from '../model/shoot.js';
+import { instantOf } from '../model/versions.js';
+import type { FieldError } from '../rule.js';
+import { judgeShoot } from '../verdict.js';
+import { chooseVersion, isHigher, windowFrom, type Choice, type MaintenanceReason, type Window } from './maintenance-choice.js';
+
+/** What maintenance does to one version. */
+export interface MaintenanceUpdate {
+  /** Undefined if the version must move but no other qualifies: maintenance then reports a failure. */
+  readonly to: string | undefined;
+  readonly reason: MaintenanceReason;
+  /** The earliest window in which it happens, as RFC 3339 times. */
+  readonly window: { readonly begin: string; readonly end: string };
+  /** Why the API server would refuse the updates of that window. They are one change, so none of them happens. */
+  readonly blockedBy: readonly FieldError[];
+}
+
+/** A version in use, and its next update. */
+export interface MaintainedVersion {
+  /** Absent for the control plane. */
+  readonly pool?: string;
+  /** The name of a machine image; absent for Kubernetes. */
+  readonly image?: string;
+  readonly version: string;
+  /** Absent if nothing in the CloudProfile ever moves it. */
+  readonly next?: MaintenanceUpdate;
+}
+
+/** Bounds the forecast for profiles with thousands of dates. */
+const maxWindows = 1000;
+
+/**
+ * Which version will Gardener's maintenance move the control plane and each pool to, and when? Assumes that the Shoot and the
+ * CloudProfile stay as they are.
+ *
+ * ```ts
+ * nextMaintenance({ shoot, cloudProfile, now: new Date() })[0];
+ * // { version: '1.34.2', next: { to: '1.34.7', reason: 'autoUpdate', window: { begin: '2027-01-05T21:00:00Z', … }, blockedBy: [] } }
+ * ```
+ * @throws TypeError if an option is missing, or `now` is not a time.
+ */
+export function nextMaintenance(request: {
+  readonly shoot: Input<Shoot>;
+  readonly cloudProfile: Input<CloudProfile>;
+  readonly now: string | Date;
+}): readonly MaintainedVersion[] {
+  const now = requireTime(request?.now, 'nextMaintenance: now');
+  if (request.shoot === undefined || request.cloudProfile === undefined)
+    throw new TypeError('nextMaintenance: shoot and cloudProfile are required.');
+  const cloudProfile = toPlain<CloudProfile>(request.cloudProfile);
+  const catalog = readImageCatalog(cloudProfile, { vocabulary: 'shipped' });
+  let shoot = readShoot(completeStoredShoot(toPlain<Shoot>(request.shoot), cloudProfile, { now: request.now }), 'shipped');
+  const versions = versionsOf(shoot);
+  const updates = new Map<number, MaintenanceUpdate>();
+  const timeWindow = memberAt(shoot.spec, 'maintenance', 'timeWindow');
+  const dates = datesIn(catalog);
+  const isRequested = immediateOperations(shoot).some(({ name }) => name === 'maintain');
+  let upcoming: Window = isRequested ? { begin: now, end: now } : windowFrom(timeWindow, now);
+  for (let count = 0; count < maxWindows && updates.size < versions.length && !shoot.isInDeletion; count += 1) {
+    const { begin, end } = upcoming;
+    const { choices, changed } = maintain(shoot, cloudProfile, catalog, begin);
+    const moves = choices.some((choice) => choice?.to !== undefined);
+    const blockedBy = moves ? refusals(shoot.object, changed, cloudProfile, begin) : [];
+    for (const [index, choice] of choices.entries()) {
+      if (choice && !updates.has(index)) updates.set(index, { ...choice, window: { begin: format(begin), end: format(end) }, blockedBy });
+    }
+    const hasMoved = moves && blockedBy.length === 0;
+    // By a later window, an in-place update that runs today has ended.
+    shoot = readShoot(withValueAt(hasMoved ? changed : shoot.object, ['status'], undefined), 'shipped');
+    const later = hasMoved ? end : dates.find((date) => date > begin);
+    if (later === undefined) break;
+    upcoming = windowFrom(timeWindow, later);
+  }
+  return versions.map((version, index) => {
+    const next = updates.get(index);
+    return next ? { ...version, next } : version;
+  });
+}
+
+const format = (time: number): string => new Date(time).toISOString().replace(/\.\d+Z$/, 'Z');
+
+const versionsOf = ({ version, pools }: ShootView): readonly MaintainedVersion[] => [
+  { version },
+  ...pools.flatMap((pool) => [
+    { pool: pool.name, version: pool.version },
+    { pool: pool.name, image: pool.image?.name ?? '', version: pool.image?.version ?? '' },
+  ]),
+];
+
+/** Every time at which a version changes its stage, in order. */
+const datesIn = ({ kubernetes, versions }: ImageCatalog): readonly number[] =>
+  [...kubernetes, ...versions]
+    .flatMap(({ expirationDate, lifecycle }) => [expirationDate, ...lifecycle.map(({ start }) => start)])
+    .map(instantOf)
+    .filter(Number.isFinite)
+    .sort((a, b) => a - b);
+
+/** One maintenance: its choices in the order of `versionsOf`, and the Shoot with them applied. */
+function maintain(shoot: ShootView, cloudProfile: CloudProfile, catalog: ImageCatalog, time: number) {
+  // In an autoUpdate section that is given, an omitted kubernetesVersion is false and an omitted machineImageVersion is true.
+  const automatic = membersOf(memberAt(shoot.spec, 'maintenance', 'autoUpdate'));
+  const [types, images] = [machineTypesIn(cloudProfile), byName(memberAt(cloudProfile, 'spec', 'machineImages'))];
+  const kubernetes = (version: string): Choice | undefined =>
+    catalog.kubernetes.length === 0
+      ? undefined
+      : chooseVersion(version, catalog.kubernetes, { strategy: 'kubernetes', autoUpdate: automatic['kubernetesVersion'] === true, time });
+  const controlPlane = kubernetes(shoot.version);
+  const ceiling = controlPlane?.to ?? shoot.version;
+  const pinned = (version: string): Choice | undefined => {
+    const choice = kubernetes(version);
+    if (choice?.to === undefined || !isHigher(choice.to, ceiling)) return choice;
+    return ceiling === version ? undefined : { ...choice, to: ceiling };
+  };
+  const image = (pool: Pool): Choice | undefined => {
+    const { name = '', version = '' } = pool.image ?? {};
+    const offers = catalog.versions.filter((offer) => offer.image === name && fits(offer, pool, types));
+    const strategy = textOf(memberAt(images.get(name), 'updateStrategy')) ?? 'major';
+    return chooseVersion(version, offers, { strategy, autoUpdate: automatic['machineImageVersion'] !== false, time });
+  };
+  const hasImages = !isUnmanaged(shoot);
+  const pools = shoot.pools.map((pool) => {
+    const [own, system] = [pool.pinnedVersion === undefined ? undefined : pinned(pool.version), hasImages ? image(pool) : undefined];
+    const worker = applied(applied(pool.worker, ['kubernetes', 'version'], own), ['machine', 'image', 'version'], system);
+    return { worker, choices: [pool.pinnedVersion === undefined ? controlPlane : own, system] };
+  });
+  const withPools = withValueAt(
+    shoot.object,
+    ['spec', 'provider', 'workers'],
+    pools.map(({ worker }) => worker),
+  );
+  return {
+    choices: [controlPlane, ...pools.flatMap(({ choices }) => choices)],
+    changed: applied(withPools, ['spec', 'kubernetes', 'version'], controlPlane),
+  };
+}
+
+const applied = (object: unknown, path: readonly string[], choice: Choice | undefined): unknown =>
+  choice?.to === undefined ? object : withValueAt(object, path, choice.to);
+
+/** Gardener: `FilterMachineImageVersions`. */
+function fits(offer: ImageVersion, pool: Pool, types: MachineTypes): boolean {
+  const current = pool.image?.version ?? '';
+  const runtimes = runtimesOf(offer, pool.cri ?? 'containerd');
+  const wanted = runtimeTypesOf(memberAt(pool.worker, 'cri'));
+  return (
+    isOfferedFor(offer, pool.architecture ?? 'amd64') &&
+    (types.find(pool.machineType)?.canRun(offer) ?? !types.areListed) &&
+    runtimes !== undefined &&
+    wanted.every((runtime) => runtimes.includes(runtime)) &&
+    runsKubelet(offer, pool.version) &&
+    (!pool.isInPlace || (offer.version === current ? isUsableInPlace(offer) : isReachableFrom(offer, current)))
+  );
+}
+
+/** What maintenance itself removes or migrates when a new minor no longer takes it. */
+const migrated =
+  /^metadata|featureGates|admissionPlugins|secretBindingName|cloudProfileName|addons|secretName|Anonymous|watchCacheSizes|kubeMaxPDVols/;
+
+function refusals(old: unknown, shoot: unknown, cloudProfile: CloudProfile, time: number): readonly FieldError[] {
+  const { errors } = judgeShoot({ old, shoot, cloudProfile }, { now: new Date(time), unknownFields: 'ignore', defaults: false });
+  return errors.filter(({ field }) => !migrated.test(field));
+}

@@ -1,0 +1,162 @@
+import type { schemas } from '@gardener-inplace/api';
+import { check, checkShoot, type StructureProblem } from '@gardener-inplace/api/check';
+import type { Contradiction, Defect } from '../model/input.js';
+import { describe, invalid, type ErrorType, type FieldError, type Params, type Rule } from '../rule.js';
+
+/** The other rules treat a value of the wrong type as absent, so they would not report it. */
+export const readable: Rule<{ readonly defects: readonly Defect[] }> = {
+  id: 'SHAPE-01',
+  sentence: 'Every field that a rule looks at has the type its schema promises.',
+  condition: 'Invalid for a field of the wrong type.',
+  source: 'this project; an API server refuses such an object while decoding it',
+  messages: { 'SHAPE-01': 'must be {expected}' },
+  check: ({ defects }) => defects.map(({ path, value, expected }) => invalid(path, value, { expected })),
+};
+
+/** GEP-0031 and Gardener's releases name some fields differently. If both names are set and disagree, the intent is unclear. */
+export const oneVocabulary: Rule<{ readonly contradictions: readonly Contradiction[] }> = {
+  id: 'VOCABULARY-01',
+  sentence: 'The two spellings of a field do not contradict each other.',
+  condition: 'Invalid when GEP-0031 spelling and shipped spelling are both used and disagree.',
+  source: 'this project; GEP-0031 against the shipped API',
+  messages: { 'VOCABULARY-01': '{conflict}: {help}' },
+  check: ({ contradictions }) => contradictions.map(({ path, detail, help }) => invalid(path, undefined, { conflict: detail, help })),
+};
+
+/** Kinds whose structure can be checked. */
+export type StructureKind = keyof typeof schemas;
+
+export interface StructureOptions {
+  /**
+   * `error` (default) is for files that people write: it refuses unknown fields, as `kubectl apply` does. `ignore` is for objects
+   * from a server that may be newer: it accepts unknown fields, and in Shoots and profiles also new enum values and fields that
+   * became optional.
+   */
+  readonly unknownFields?: 'error' | 'ignore';
+}
+
+/** Rules treat a misspelled or mistyped field as absent, so the structure is checked first. */
+export const knownStructure: Omit<Rule<never>, 'check'> = {
+  id: 'STRUCTURE-01',
+  sentence: 'An object has the fields and types of its kind.',
+  condition: 'Required, Invalid or NotSupported for what the JSON Schema of the kind rejects, and optionally for unknown fields.',
+  source: 'JSON Schemas of @gardener-inplace/api',
+  messages: {
+    'STRUCTURE-01/missing': 'must be set',
+    'STRUCTURE-01/unknown': 'there is no field {name} here',
+    'STRUCTURE-01/type': 'must be {expected}',
+    'STRUCTURE-01/enum': 'must be one of {supported}',
+    'STRUCTURE-01/range': 'must be {comparison} {limit}',
+    'STRUCTURE-01/size': 'has more than {limit} values: look for YAML aliases that repeat each other',
+  },
+};
+
+const typeNames: Readonly<Record<string, string>> = {
+  object: 'an object',
+  array: 'a list',
+  string: 'a string',
+  boolean: 'true or false',
+  integer: 'an integer',
+  number: 'a number',
+  time: 'a time such as 2026-01-02T03:04:05Z',
+  duration: 'a duration such as 1h20m',
+  quantity: 'a quantity such as 500m or 2Gi',
+};
+
+/** The way out of the usual YAML slips. */
+function typeHint(value: unknown, type: string): string | undefined {
+  if (type === 'string' && (typeof value === 'number' || typeof value === 'boolean')) return 'put it in quotes';
+  if (type === 'array' && value !== null) return 'start each item with "- "';
+  const literal = { boolean: /^(true|false)$/i, integer: /^-?\d+$/, number: /^-?\d+(\.\d+)?$/ }[type];
+  return typeof value === 'string' && literal?.test(value) ? 'remove the quotes' : undefined;
+}
+
+const fieldName = /^[A-Za-z]\w*$/;
+
+const fieldOf = ({ path }: StructureProblem): string =>
+  path
+    .map((step, depth) => {
+      if (typeof step === 'object') return `[${step.key}]`;
+      if (typeof step === 'number' || !fieldName.test(step)) return `[${step}]`;
+      return depth === 0 ? step : `.${step}`;
+    })
+    .join('');
+
+function explain({ problem, path, value, expected = [], limit = 0 }: StructureProblem): [ErrorType, Params, (string | undefined)?] {
+  switch (problem) {
+    case 'missing':
+      return ['Required', {}];
+    case 'unknown': {
+      const name = path.at(-1) as string;
+      const suggestion = nearestName(name, expected);
+      return suggestion === undefined
+        ? ['Invalid', { name }, 'check its spelling and indentation']
+        : ['Invalid', { name, suggestion }, `did you mean ${suggestion}?`];
+    }
+    case 'type':
+      return ['Invalid', { expected: expected.map((type) => typeNames[type]).join(' or ') }, typeHint(value, expected.join())];
+    case 'enum':
+      return ['NotSupported', { supported: expected }];
+    case 'range':
+      return ['Invalid', { comparison: Number(value) > limit ? 'at most' : 'at least', limit }];
+    case 'size':
+      return ['Invalid', { limit }];
+  }
+}
+
+function toError(kind: string, found: StructureProblem): FieldError {
+  const [type, details, hint] = explain(found);
+  const params = { problem: found.problem, ...details };
+  const message = describe(knownStructure.id, params, knownStructure.sentence, knownStructure.messages);
+  return {
+    rule: knownStructure.id,
+    type,
+    field: fieldOf(found) || kind,
+    ...(found.value === undefined ? {} : { value: found.value }),
+    detail: hint === undefined ? message : `${message}: ${hint}`,
+    params,
+  };
+}
+
+/**
+ * Does an object have the fields and types of its kind? Ask this first: rules read a field of the wrong type as absent. It knows
+ * every field of Gardener's kinds up to v1.155, and takes a Date for a time. Returns at most 1000 errors; an error about the object as
+ * a whole has the kind as its `field`.
+ *
+ * ```ts
+ * checkStructure('Shoot', { spec: { kubernetes: { version: 1.3 }, provider: {} } })[0];
+ * // { type: 'Invalid', field: 'spec.kubernetes.version', detail: 'must be a string: put it in quotes', … }
+ * ```
+ */
+export function checkStructure(kind: StructureKind, object: unknown, options: StructureOptions = {}): readonly FieldError[] {
+  return check(kind, object, options?.unknownFields ?? 'error').map((problem) => toError(kind, problem));
+}
+
+/** {@link checkStructure} for a Shoot, which keeps the code of the other kinds out of a bundle. */
+export function checkShootStructure(object: unknown, options: StructureOptions = {}): readonly FieldError[] {
+  return checkShoot(object, options?.unknownFields ?? 'error').map((problem) => toError('Shoot', problem));
+}
+
+/** How many letters must be added, removed or replaced to turn one word into the other. */
+function editDistance(a: string, b: string): number {
+  let above = Array.from({ length: b.length + 1 }, (_, index) => index);
+  for (let i = 0; i < a.length; i += 1) {
+    const row = [i + 1];
+    for (let j = 0; j < b.length; j += 1) {
+      row.push(Math.min((row[j] ?? 0) + 1, (above[j + 1] ?? 0) + 1, (above[j] ?? 0) + Number(a[i] !== b[j])));
+    }
+    above = row;
+  }
+  return above[b.length] ?? 0;
+}
+
+const letters = (name: string): string => name.toLowerCase().replace(/[-_ ]/g, '');
+
+/** The known name that was probably meant: the same but for letter case, separators and up to two letters. */
+function nearestName(name: string, known: readonly string[]): string | undefined {
+  const written = letters(name.slice(0, 100));
+  const tolerance = written.length < 4 ? 1 : 2;
+  const distances = known.map((each) => editDistance(written, letters(each)));
+  const least = Math.min(...distances);
+  return least <= tolerance ? known[distances.indexOf(least)] : undefined;
+}
