@@ -1,8 +1,7 @@
 import { toPlain, type Input, type OperatingSystemConfig, type Result } from '@gardener-inplace/api';
-import { reducedOperatingSystemConfig } from '../operating-system-config/node-agent-secret.js';
-import { isAbsent } from '../absent.js';
+import { reducedOperatingSystemConfig } from '../node-config/node-agent-secret.js';
 import { map } from '../result.js';
-import { sameContent } from '../same-content.js';
+import { isAbsent, sameContent } from '../values.js';
 import { collectFiles, diffFiles, type FileChanges } from './files.js';
 import { classify, needsEmptyNode, type InPlaceFlags, type NodeFacts } from './in-place-flags.js';
 import { diffUnits, mergeUnits, type UnitChanges } from './units.js';

@@ -1,6 +1,5 @@
 import { toPlain, type File, type Input, type OperatingSystemConfig } from '@gardener-inplace/api';
-import { listOf } from '../list-of.js';
-import { sameContent } from '../same-content.js';
+import { listOf, sameContent } from '../values.js';
 
 /**
  * The files that a node gets: those of the control plane, then those of the operating system's extension, without what is

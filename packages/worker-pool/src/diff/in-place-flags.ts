@@ -1,9 +1,8 @@
 import { inPlaceSpecOf, type OperatingSystemConfig, type Result } from '@gardener-inplace/api';
-import { isAbsent } from '../absent.js';
-import { listOf } from '../list-of.js';
+import { fromBase64 } from '../encoding.js';
+import { kubeletConfigPath } from '../node-config/kubelet-files.js';
 import { all, fail, ok } from '../result.js';
-import { fromBase64 } from '../operating-system-config/base64.js';
-import { kubeletConfigPath } from '../operating-system-config/kubelet-files.js';
+import { isAbsent, listOf } from '../values.js';
 import { compareKubeletConfig, type KubeletConfiguration } from './kubelet-config.js';
 import { isMinorUpdate } from './kubelet-version.js';
 import { isSameOsVersion } from './os-version.js';

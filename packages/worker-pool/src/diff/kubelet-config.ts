@@ -1,6 +1,6 @@
 import { parseQuantity, type ValueError } from '@gardener-inplace/api';
-import { isAbsent } from '../absent.js';
-import { stableJson } from '../operating-system-config/stable-json.js';
+import { isAbsent } from '../values.js';
+import { stableJson } from '../encoding.js';
 
 /** The part of a `KubeletConfiguration` (kubelet.config.k8s.io) that can ask for an empty node. */
 export interface KubeletConfiguration {

@@ -7,7 +7,7 @@ import {
   type Result,
 } from '@gardener-inplace/api';
 import { fail, ok } from '../result.js';
-import { shown } from '../shown.js';
+import { shown } from '../values.js';
 
 /** Characters of the longest name or version that is read: a pattern that repeats a group runs out of stack on megabytes. */
 const longest = 1_000;

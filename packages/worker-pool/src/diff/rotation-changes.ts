@@ -1,5 +1,5 @@
 import { toPlain, type CredentialsRotation, type Input, type OperatingSystemConfigInPlaceUpdates } from '@gardener-inplace/api';
-import { isAbsent } from '../absent.js';
+import { isAbsent } from '../values.js';
 
 export interface RotationChanges {
   readonly certificateAuthorities: boolean;

@@ -1,7 +1,5 @@
 import { toPlain, type Input, type OperatingSystemConfig, type Unit } from '@gardener-inplace/api';
-import { isAbsent } from '../absent.js';
-import { listOf } from '../list-of.js';
-import { sameContent } from '../same-content.js';
+import { isAbsent, listOf, sameContent } from '../values.js';
 
 type DropIn = NonNullable<Unit['dropIns']>[number];
 

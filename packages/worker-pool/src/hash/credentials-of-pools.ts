@@ -1,5 +1,5 @@
 import type { CredentialRotation, PendingWorkersRollout } from '@gardener-inplace/api';
-import { listOf } from '../list-of.js';
+import { listOf } from '../values.js';
 import type { Credentials } from './hash-item.js';
 
 /**

@@ -1,6 +1,6 @@
 import { requireOptions, toPlain, type InputOptions, type KubeletConfig, type Result } from '@gardener-inplace/api';
 import { all, chain, map } from '../result.js';
-import { textOf } from '../text.js';
+import { textOf } from '../values.js';
 import { kubernetesItem, rotationItems, textsOf, type Credentials, type HashItem } from './hash-item.js';
 import { kubeletItems } from './kubelet-items.js';
 import { combinedHash } from './sha256.js';

@@ -1,7 +1,6 @@
 import { canonicalQuantity, type KubeletConfig, type KubeletEviction, type KubeletReserved, type Result } from '@gardener-inplace/api';
-import { isAbsent } from '../absent.js';
 import { all, map, ok } from '../result.js';
-import { textOf } from '../text.js';
+import { isAbsent, textOf } from '../values.js';
 import type { HashItem } from './hash-item.js';
 
 /**

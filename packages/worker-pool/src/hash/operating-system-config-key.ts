@@ -10,9 +10,8 @@ import {
   type UpdateStrategy,
   type Volume,
 } from '@gardener-inplace/api';
-import { isAbsent } from '../absent.js';
 import { all, chain, map, ok } from '../result.js';
-import { textOf } from '../text.js';
+import { isAbsent, textOf } from '../values.js';
 import { kubernetesItem, rotationItems, textsOf, type Credentials, type HashItem } from './hash-item.js';
 import { kubeletItems } from './kubelet-items.js';
 import { combinedHash } from './sha256.js';

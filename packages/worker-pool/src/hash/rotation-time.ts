@@ -1,5 +1,5 @@
 import { toPlain, type CredentialRotation, type Input, type Result } from '@gardener-inplace/api';
-import { listOf } from '../list-of.js';
+import { listOf } from '../values.js';
 import { fail, ok } from '../result.js';
 
 /**

@@ -1,8 +1,6 @@
 import { isInPlace, requireOptions, type InputOptions, type Result, type UpdateStrategy } from '@gardener-inplace/api';
-import { isAbsent } from '../absent.js';
 import { all, chain, fail } from '../result.js';
-import { shown } from '../shown.js';
-import { textOf } from '../text.js';
+import { isAbsent, shown, textOf } from '../values.js';
 import { inPlaceHash, type InPlaceHashInput } from './in-place-hash.js';
 import { combinedHash } from './sha256.js';
 

@@ -1,8 +1,7 @@
 import { effectiveKubelet, effectiveKubernetesVersion } from '@gardener-inplace/api';
 import { semanticallyEqual } from '@gardener-inplace/validation';
-import { isAbsent } from '../absent.js';
-import { stableJson } from '../operating-system-config/stable-json.js';
-import { sameContent } from '../same-content.js';
+import { stableJson } from '../encoding.js';
+import { isAbsent, sameContent } from '../values.js';
 import type { PlacedPool } from './hash-triggers.js';
 import { pathOfKubelet, pathOfVersion } from './item-path.js';
 import { trigger, type Trigger } from './trigger.js';

@@ -3,7 +3,7 @@ import type { Credentials, HashItem } from '../hash/hash-item.js';
 import { inPlaceHashItems } from '../hash/in-place-hash.js';
 import { rollingHashItems } from '../hash/operating-system-config-key.js';
 import { all, map, ok } from '../result.js';
-import { keyInputOf } from '../worker/agent-secret-name.js';
+import { keyInputOf } from '../hash/agent-secret-name.js';
 import { pathOfItem } from './item-path.js';
 import { trigger, type Trigger } from './trigger.js';
 

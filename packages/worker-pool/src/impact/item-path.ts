@@ -1,5 +1,5 @@
 import type { ShootWorker } from '@gardener-inplace/api';
-import { isAbsent } from '../absent.js';
+import { isAbsent } from '../values.js';
 import type { HashItemName } from '../hash/hash-item.js';
 
 const inPool: Partial<Record<HashItemName, string>> = {

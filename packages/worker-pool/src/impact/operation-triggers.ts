@@ -1,9 +1,8 @@
 import { isInPlace, operations, type CredentialRotation, type Shoot, type ShootWorker } from '@gardener-inplace/api';
-import { entryOf } from '../entry-of.js';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
 import type { Credentials } from '../hash/hash-item.js';
-import { listOf } from '../list-of.js';
-import { operationOf, operationsIn } from '../life-cycle/operations.js';
+import { operationOf, operationsIn } from '../operations.js';
+import { entryOf, listOf } from '../values.js';
 import { trigger, type Trigger } from './trigger.js';
 
 const path = `metadata.annotations[${operations.annotation}]`;

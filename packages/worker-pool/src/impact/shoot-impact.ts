@@ -1,6 +1,6 @@
 import { type CloudProfile, type Input, type Shoot, type ShootWorker, toPlain } from '@gardener-inplace/api';
 import { admitShoot, validateShootUpdate, type FieldError, type ValidationOptions } from '@gardener-inplace/validation';
-import { isAbsent } from '../absent.js';
+import { isAbsent } from '../values.js';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
 import type { PlacedPool } from './hash-triggers.js';
 import { triggersOfOperations } from './operation-triggers.js';

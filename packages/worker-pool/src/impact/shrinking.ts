@@ -1,5 +1,5 @@
-import { listOf } from '../list-of.js';
-import { shareOf } from '../machines/distribution.js';
+import { listOf } from '../values.js';
+import { shareOf } from '../zones.js';
 import type { PlacedPool } from './hash-triggers.js';
 
 const isHibernated = ({ shoot }: PlacedPool): boolean => (shoot.spec['hibernation'] as { enabled?: unknown } | undefined)?.enabled === true;

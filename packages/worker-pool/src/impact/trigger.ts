@@ -1,4 +1,4 @@
-import { given } from '../given.js';
+import { given } from '../values.js';
 import type { HashItemName } from '../hash/hash-item.js';
 
 /** A change that has an effect on a pool's nodes. */

@@ -8,11 +8,9 @@ import {
   type Secret,
   type Vocabulary,
 } from '@gardener-inplace/api';
-import { given } from '../given.js';
+import { base64, stableJson } from '../encoding.js';
 import { sha256Hex } from '../hash/sha256.js';
-import { shown } from '../shown.js';
-import { base64 } from './base64.js';
-import { stableJson } from './stable-json.js';
+import { given, shown } from '../values.js';
 
 export interface NodeAgentSecret {
   /** Default: the configuration's name without `-original`. */

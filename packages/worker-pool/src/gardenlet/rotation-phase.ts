@@ -7,7 +7,7 @@ import {
   type RotationPhase,
   type Shoot,
 } from '@gardener-inplace/api';
-import { listOf } from '../list-of.js';
+import { listOf } from '../values.js';
 
 /**
  * After an operation succeeded: credential rotations move on. Old credentials may be dropped (`Prepared`) only when no

@@ -1,12 +1,18 @@
 import {
   effectiveKubelet,
+  effectiveKubernetesVersion,
+  isInPlace,
   marks,
   requireOptions,
   toPlain,
   writeInPlaceSpec,
+  type CredentialRotation,
+  type CredentialsRotation,
   type File,
+  type Input,
   type InputOptions,
   type OperatingSystemConfig,
+  type OperatingSystemConfigInPlaceUpdates,
   type OperatingSystemConfigSpec,
   type Result,
   type Shoot,
@@ -14,13 +20,12 @@ import {
   type Unit,
   type Vocabulary,
 } from '@gardener-inplace/api';
-import { given } from '../given.js';
-import { listOf } from '../list-of.js';
-import { shown } from '../shown.js';
+import { agentSecretNameOf } from '../hash/agent-secret-name.js';
+import type { Credentials } from '../hash/hash-item.js';
+import { lastInitiationTime } from '../hash/rotation-time.js';
+import { kubeletBinaryFile, kubeletConfigFile, kubeletUnit, renderKubeletConfig } from '../node-config/kubelet-files.js';
 import { all, map, ok } from '../result.js';
-import { agentSecretNameOf } from '../worker/agent-secret-name.js';
-import { inPlaceSectionOf } from './in-place-section.js';
-import { kubeletBinaryFile, kubeletConfigFile, kubeletUnit, renderKubeletConfig } from './kubelet-files.js';
+import { given, listOf, shown } from '../values.js';
 
 export interface BuildOperatingSystemConfig {
   readonly shoot: Shoot;
@@ -100,4 +105,37 @@ function kubeletParts({ shoot, pool, kubeletConfig, kubeletImage }: BuildOperati
     const files = [kubeletConfigFile(config), ...(kubeletImage === undefined ? [] : [kubeletBinaryFile(kubeletImage)])];
     return { files, units: [kubeletUnit(files)] };
   });
+}
+
+/**
+ * What the nodes of a pool must reach, or nothing: only pools that are updated in place carry it, and only the
+ * configuration that an existing node reconciles to. As soon as one rotation is known both are named, so that the node
+ * agent can tell a rotation that appears from one it has never heard of.
+ *
+ * ```ts
+ * inPlaceSectionOf(shoot, pool, 'reconcile'); // { operatingSystemVersion: '1592.1.0', kubelet: '1.32.3' }
+ * inPlaceSectionOf(shoot, pool, 'provision'); // undefined
+ * ```
+ * @source Gardener, pkg/component/extensions/operatingsystemconfig/operatingsystemconfig.go
+ */
+export function inPlaceSectionOf(
+  shoot: Input<Shoot>,
+  pool: Input<ShootWorker>,
+  purpose: OperatingSystemConfigSpec['purpose'],
+): OperatingSystemConfigInPlaceUpdates | undefined {
+  if (purpose !== 'reconcile' || !isInPlace(pool?.updateStrategy)) return undefined;
+  const credentialsRotation = rotationTimes(shoot?.status?.credentials, pool.name);
+  return {
+    operatingSystemVersion: pool.machine?.image?.version ?? '',
+    kubelet: effectiveKubernetesVersion(shoot, pool),
+    ...given({ credentialsRotation }),
+  };
+}
+
+function rotationTimes(credentials: Input<Credentials> | undefined, poolName: string): CredentialsRotation | undefined {
+  const timeOf = (rotation: Input<CredentialRotation> | undefined) => given({ lastInitiationTime: lastInitiationTime(rotation, poolName) });
+  const certificateAuthorities = timeOf(credentials?.rotation?.certificateAuthorities);
+  const serviceAccountKey = timeOf(credentials?.rotation?.serviceAccountKey);
+  const isKnown = certificateAuthorities.lastInitiationTime ?? serviceAccountKey.lastInitiationTime;
+  return isKnown === undefined ? undefined : { certificateAuthorities, serviceAccountKey };
 }

@@ -10,14 +10,11 @@ import {
   type Result,
   type WorkerPool,
 } from '@gardener-inplace/api';
-import { entryOf } from '../entry-of.js';
-import { listOf } from '../list-of.js';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
 import type { Credentials } from '../hash/hash-item.js';
 import { inPlaceHash } from '../hash/in-place-hash.js';
 import { all, map, ok } from '../result.js';
-import { textOf } from '../text.js';
-import { countOf } from '../count.js';
+import { countOf, entryOf, listOf, textOf } from '../values.js';
 
 export interface RecordedHashes {
   readonly pools: readonly WorkerPool[];

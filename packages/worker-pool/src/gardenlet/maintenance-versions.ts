@@ -7,8 +7,7 @@ import {
   type MachineImageVersion,
   type ShootWorker,
 } from '@gardener-inplace/api';
-import { isAbsent } from '../absent.js';
-import { listOf } from '../list-of.js';
+import { isAbsent, listOf } from '../values.js';
 
 export interface MaintenanceVersions {
   /** In the order they were given. */

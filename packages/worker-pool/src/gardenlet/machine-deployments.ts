@@ -15,19 +15,12 @@ import {
   type Worker,
   type WorkerPool,
 } from '@gardener-inplace/api';
-import { isAbsent } from '../absent.js';
-import { countOf } from '../count.js';
-import { listOf } from '../list-of.js';
-import { given } from '../given.js';
 import type { Credentials } from '../hash/hash-item.js';
 import { workerPoolHash } from '../hash/worker-pool-hash.js';
 import { chain, map } from '../result.js';
-import { textOf } from '../text.js';
-import { shareOf } from './distribution.js';
-import { machineClass } from './machine-class.js';
-import { machineConfiguration } from './machine-configuration.js';
-import { machineStrategy } from './machine-strategy.js';
-import { poolSize } from './pool-size.js';
+import { countOf, given, isAbsent, listOf, textOf } from '../values.js';
+import { shareOf } from '../zones.js';
+import { machineClass, machineConfiguration, machineStrategy, poolSize } from './machine-settings.js';
 
 export interface BuildMachineDeployments {
   readonly worker: Worker;

@@ -7,8 +7,8 @@ import {
   type Shoot,
   type ShootWorker,
 } from '@gardener-inplace/api';
-import type { Credentials } from '../hash/hash-item.js';
-import { operatingSystemConfigKey, type OperatingSystemConfigKeyInput } from '../hash/operating-system-config-key.js';
+import type { Credentials } from './hash-item.js';
+import { operatingSystemConfigKey, type OperatingSystemConfigKeyInput } from './operating-system-config-key.js';
 
 /** What names a pool's OperatingSystemConfig, taken from its Shoot. @internal */
 export const keyInputOf = (shoot: Shoot, pool: ShootWorker, credentials: Credentials | undefined): OperatingSystemConfigKeyInput => ({

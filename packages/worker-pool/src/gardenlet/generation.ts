@@ -1,7 +1,7 @@
 import { toPlain, type Input, type Shoot } from '@gardener-inplace/api';
 import { semanticallyEqual } from '@gardener-inplace/validation';
-import { isAbsent } from '../absent.js';
-import { normalizeOperations, operationOf, operationsIn, withOperation } from './operations.js';
+import { isAbsent } from '../values.js';
+import { normalizeOperations, operationOf, operationsIn, withOperation } from '../operations.js';
 
 export interface GenerationChange {
   /** Whether the write makes the Shoot reconcile. */

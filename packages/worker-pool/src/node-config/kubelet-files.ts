@@ -1,7 +1,7 @@
 import { canonicalQuantity, type File, type KubeletConfig, type QuantityString, type Result, type Unit } from '@gardener-inplace/api';
-import { isAbsent } from '../absent.js';
+import { isAbsent } from '../values.js';
 import { all, map, ok } from '../result.js';
-import { stableJson } from './stable-json.js';
+import { stableJson } from '../encoding.js';
 
 /** Where the kubelet's configuration lies on a node. */
 export const kubeletConfigPath = '/var/lib/kubelet/config/kubelet';

@@ -17,12 +17,11 @@ import {
   type Worker,
   type WorkerPool,
 } from '@gardener-inplace/api';
-import { listOf } from '../list-of.js';
-import { given } from '../given.js';
-import { all, fail, map } from '../result.js';
+import { keyInputOf } from '../hash/agent-secret-name.js';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
 import { operatingSystemConfigKey } from '../hash/operating-system-config-key.js';
-import { keyInputOf } from './agent-secret-name.js';
+import { all, fail, map } from '../result.js';
+import { given, listOf } from '../values.js';
 
 export interface BuildWorker {
   /** A Shoot with defaults applied. */

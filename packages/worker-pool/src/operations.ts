@@ -1,5 +1,5 @@
 import { operations, toPlain, type Input, type Shoot } from '@gardener-inplace/api';
-import { isAbsent } from '../absent.js';
+import { isAbsent } from './values.js';
 
 /**
  * The operations that an annotation asks for: separated by `;`, blanks around them removed, each once.
