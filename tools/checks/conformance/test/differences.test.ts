@@ -24,8 +24,8 @@ describe('adapters and differences', () => {
     );
   });
 
-  it('every difference has its row in docs/differences.md', () => {
+  it('every difference has its entry in docs/differences.md', () => {
     const marks = loaded.flatMap(({ differences }) => differences.map(({ mark }) => mark));
-    expect(marks.filter((mark) => !document.includes(`\n| ${mark} `))).toEqual([]);
+    expect(marks.filter((mark) => !document.includes(`\n- **${mark}**`))).toEqual([]);
   });
 });

@@ -9,11 +9,11 @@ const isCurrent = existsSync(target) && readFileSync(target, 'utf8') === page;
 
 if (!process.argv.includes('--check')) {
   writeFileSync(target, page);
-  console.log(`docs/state-machine.md tells ${transitions.length} transitions`);
+  console.log(`docs/state-machine.md lists ${transitions.length} transitions`);
 } else if (isCurrent) {
-  console.log(`docs/state-machine.md tells all ${transitions.length} transitions`);
+  console.log(`docs/state-machine.md lists all ${transitions.length} transitions`);
 } else {
-  console.error('docs/state-machine.md does not follow from the transition table of packages/state-machine');
+  console.error('docs/state-machine.md is out of date');
   console.error('run: pnpm --filter @gardener-inplace-tools/state-machine-docs run generate');
   process.exitCode = 1;
 }
