@@ -1,0 +1,97 @@
+import { requireTimestamp } from '@gardener-inplace/api';
+import { timestamp } from '../policy/calendar.js';
+import type { GateResult } from '../policy/gate-types.js';
+import { gateRollout } from '../policy/gate.js';
+import { formatProgress, parseProgress } from '../policy/progress.js';
+import { rulesOf } from '../policy/rules.js';
+import type { PoolPolicy } from '../pool/policy.js';
+import { readableMetadata } from '../readable/objects.js';
+import { isAway, type ObservedNode } from './observe.js';
+import { findObstacles } from './obstacles.js';
+import { type ConductorRecord, trimRecord } from './record.js';
+import { deadlineOf, newSlot, quietMilliseconds, seemsAutomatic } from './slots.js';
+import { nodeStatus, poolStatus } from './status.js';
+import type { ConductorBlocker, ConductorPlan, ConductorSnapshot } from './types.js';
+import { type ConductorView, gateNodes, viewConductor } from './view.js';
+import { labelWrite, recordWrite } from './writes.js';
+
+/**
+ * Decides which nodes of a manual pool to select next, from nodes, pods and disruption budgets alone. No node is selected while
+ * `policy.maxUnavailable` nodes (default 1, at most 200) are away for any reason. That holds with several callers at once and with
+ * callers that die between two writes, provided each reads the Lease before the nodes and stops at its first failed write.
+ *
+ * @throws TypeError if a field of the snapshot is missing, or the policy or the time is invalid
+ * @example
+ * const plan = planConductor({ pool: 'gpu', lease, nodes, pods, budgets }, { maxUnavailable: 2, canary: 1, soak: '1h' }, new Date());
+ * for (const write of plan.writes) await send(write);
+ */
+export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, time: string | Date): ConductorPlan {
+  const now = requireTimestamp(time, 'planConductor: now');
+  const view = viewConductor('planConductor', snapshot, policy, now);
+  const { maxUnavailable, started, pending, stored } = view;
+  const stop = stopReason(view, now);
+  const obstacles = findObstacles(view.nodes, view, policy);
+  const away = view.nodes.filter((seen) => isAway(seen) || started.has(seen.name));
+  // A pending node may be selected at any moment by a late patch. Until that is settled, only the pending nodes may start.
+  const isBlocked = (name: string): boolean => obstacles.byNode.has(name) || (pending.size > 0 && !pending.has(name));
+  const gate = gateRollout({
+    nodes: gateNodes(view, isBlocked),
+    pods: view.pods,
+    policy,
+    freeSlots: stop === undefined ? maxUnavailable - away.length : 0,
+    progress: parseProgress(view.record?.progress),
+    shootInfo: snapshot.shootInfo,
+    admit: obstacles.admit,
+    now,
+  });
+
+  const starting = view.nodes.filter(({ name }) => gate.start.includes(name));
+  const record = nextRecord(view, starting, gate, policy, now);
+  const isChanged = record !== undefined && stored.ok && record !== stored.value;
+  const writes = [
+    ...view.nodes.filter((seen) => seen.hasStraySelection).map((seen) => labelWrite('remove-stray-selection', seen)),
+    ...(isChanged ? [recordWrite(snapshot.pool, snapshot.lease ? readableMetadata(snapshot.lease) : undefined, record)] : []),
+    ...starting.map((seen) => labelWrite('select', seen)),
+  ];
+  const nodes = view.nodes.map((seen) => {
+    const slot = starting.includes(seen) ? newSlot(seen, now) : started.get(seen.name);
+    return nodeStatus(seen, slot, gate.skipped.get(seen.name) ?? obstacles.byNode.get(seen.name));
+  });
+  const status = stop === undefined ? poolStatus(nodes, maxUnavailable, gate.blocker) : { state: 'stopped' as const, blocker: stop };
+  return { ...status, writes, nodes, maxUnavailable, record, requeueAt: requeueAt(view, gate, now) };
+}
+
+function stopReason({ stored, record }: ConductorView, now: string): ConductorBlocker | undefined {
+  if (!stored.ok) return { code: 'RECORD_UNREADABLE', detail: stored.error.detail };
+  if (record === undefined || record.endedAt !== undefined || !seemsAutomatic(record, now)) return undefined;
+  return { code: 'POOL_SEEMS_AUTOMATIC', detail: 'something else keeps selecting nodes, so the pool seems to be automatic' };
+}
+
+/** Returns the stored record itself if nothing has to be written. */
+function nextRecord(
+  view: ConductorView,
+  starting: readonly ObservedNode[],
+  gate: GateResult,
+  policy: PoolPolicy,
+  now: string,
+): ConductorRecord | undefined {
+  const { record, stored, maxUnavailable } = view;
+  if (record === undefined || !stored.ok) return undefined;
+  const slots = [...record.slots.filter(({ node }) => !gate.start.includes(node)), ...starting.map((seen) => newSlot(seen, now))].map(
+    (slot) => (gate.progress?.canaries.includes(slot.node) ? { ...slot, isCanary: true } : slot),
+  );
+  const next = { ...record, slots, progress: gate.progress && formatProgress(gate.progress) };
+  if (JSON.stringify(next) === JSON.stringify(stored.value)) return stored.value;
+  // Settings are for readers only. They cause no write of their own, or conductors with different ones would overwrite each other.
+  const { canary, soak } = rulesOf(policy);
+  return trimRecord({ ...next, maxUnavailable, canary: canary > 0 ? { nodes: canary, soakMilliseconds: soak } : undefined });
+}
+
+function requeueAt({ started, deadlineMilliseconds, record }: ConductorView, gate: GateResult, now: string): string | undefined {
+  const times = [
+    Date.parse(gate.requeueAt ?? ''),
+    ...[...started.values()].map((slot) => deadlineOf(slot, deadlineMilliseconds)),
+    ...(record !== undefined && seemsAutomatic(record, now) ? [Date.parse(now) + quietMilliseconds] : []),
+  ].filter((each) => each > Date.parse(now));
+  return times.length === 0 ? undefined : timestamp(Math.min(...times));
+}

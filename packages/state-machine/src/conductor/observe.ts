@@ -1,0 +1,62 @@
+import type { Node } from '@gardener-inplace/api';
+import { type AwayReason, poolNodeOf } from '../node-pool/node-pool.js';
+import type { Phase } from '../node/phase.js';
+
+/** What a node's own labels, conditions and taints say about its update. */
+export interface ObservedNode {
+  readonly node: Node;
+  readonly name: string;
+  readonly zone: string | undefined;
+  readonly isCandidate: boolean;
+  /** Labelled as selected without being a candidate. It would be drained as soon as the next rollout begins. */
+  readonly hasStraySelection: boolean;
+  /** The step of a running update. */
+  readonly step: 'selected' | 'draining' | 'updating' | undefined;
+  readonly failure: string | undefined;
+  /** Why the node takes no pods, apart from a running update. */
+  readonly outOfService: string | undefined;
+  /** Identifies the last success. The condition stays for ever, so only a change of this value shows a new one. */
+  readonly success: string | undefined;
+  readonly succeededAt: string | undefined;
+}
+
+const steps: Readonly<Record<Phase, ObservedNode['step']>> = {
+  Idle: undefined,
+  Candidate: undefined,
+  Selected: 'selected',
+  Draining: 'draining',
+  Ready: 'updating',
+  Updating: 'updating',
+  Succeeded: 'updating',
+  Failed: 'updating',
+};
+
+const outages: Readonly<Partial<Record<AwayReason, string>>> = {
+  'not-ready': 'not Ready',
+  cordoned: 'cordoned',
+  starting: 'waiting for its critical components',
+};
+
+export function observeNode(node: Node): ObservedNode {
+  const { name, zone, phase, away, isFailed, hasStraySelection, marks } = poolNodeOf(node);
+  const succeededAt = marks.reason === 'UpdateSuccessful' ? marks.reasonSince : undefined;
+  return {
+    node,
+    name,
+    zone: zone || undefined,
+    isCandidate: marks.candidate,
+    hasStraySelection,
+    step: steps[phase],
+    failure: isFailed ? marks.failureMessage || 'the node agent reported a failure' : undefined,
+    outOfService: node.metadata?.deletionTimestamp === undefined ? away && outages[away] : 'being deleted',
+    success: succeededAt ?? marks.lastUpdate,
+    succeededAt,
+  };
+}
+
+/** Whether the node counts against the limit, with or without a slot. */
+export const isAway = ({ step, outOfService, hasStraySelection }: ObservedNode): boolean =>
+  step !== undefined || outOfService !== undefined || hasStraySelection;
+
+/** Whether the node needs an update that has not started. */
+export const isWaiting = ({ isCandidate, step }: ObservedNode): boolean => isCandidate && step === undefined;
