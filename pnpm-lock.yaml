@@ -267,6 +267,9 @@ importers:
       '@kubernetes/client-node':
         specifier: ^1.4.0
         version: 1.4.0(bare-buffer@3.7.3)(supports-color@8.1.1)
+      ajv:
+        specifier: ^8.20.0
+        version: 8.20.0
       pino:
         specifier: ^10.4.0
         version: 10.4.0
@@ -641,7 +644,7 @@ importers:
         version: 1.16.22
 
   tools/generate/reference:
-    dependencies:
+    devDependencies:
       typescript:
         specifier: 5.9.3
         version: 5.9.3

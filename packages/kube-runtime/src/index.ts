@@ -31,17 +31,15 @@ export type { InformerHealth } from './informer/health.js';
 export { informerCheck } from './informer/informer-check.js';
 export { createInformer, type Informer, type InformerOptions } from './informer/informer.js';
 export { type Indexers, keyOf, referenceOf } from './informer/store.js';
-export {
-  checkConfig,
-  type ConfigCheck,
-  configChecks,
-  ConfigError,
-  type ConfigErrorFacts,
-  type ConfigFields,
-  parseConfig,
-  readConfigFile,
-} from './process/config.js';
-export { describeStartFailure } from './process/start-failure.js';
+export { checkConfig, type ConfigCheck, configChecks, type ConfigFields, parseConfig } from './process/config.js';
+export { ConfigError, type ConfigErrorFacts, type ConfigProblem } from './program/config-error.js';
+export { readConfigFile } from './program/config-file.js';
+export { type ConfigSchema, configTypes } from './program/config-schema.js';
+export { type ConfigFormat, defineConfig } from './program/define-config.js';
+export { type Program, type ProgramContext, runProgram } from './program/program.js';
+export { accessManifests, type AccessManifestOptions, type Manifest } from './manifests/access-manifests.js';
+export { programManifests, type ProgramManifestOptions } from './manifests/program-manifests.js';
+export { describeStartFailure, StartError } from './process/start-failure.js';
 export { createLogger, type LogFields, type Logger, type LoggerOptions, silentLogger } from './process/logger.js';
 export { type ControllerOptions, type ReconcileContext, type ReconcileReport, runController } from './queue/controller.js';
 export { type ReconcileResult, type Retry, retryFor, TerminalError } from './queue/outcome.js';

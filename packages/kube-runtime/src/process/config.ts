@@ -1,33 +1,18 @@
-import { readFile } from 'node:fs/promises';
-import { parseDocument } from 'yaml';
+import { ConfigError } from '../program/config-error.js';
+import { isRecord, parseYaml } from '../program/config-file.js';
 
-/** Why a program's configuration cannot be used. */
-export interface ConfigErrorFacts {
-  /** The file, for example `/etc/program.yaml`. */
-  readonly object: string;
-  /** The field in it, for example `policy.order`. */
-  readonly path?: string;
-  readonly detail: string;
-  /** What to do next. */
-  readonly help: string;
-}
-
-/** What is wrong with a configuration, for the person who wrote it. */
-export class ConfigError extends Error {
-  override readonly name = 'ConfigError';
-
-  constructor(
-    readonly code: 'CONFIG_UNREADABLE' | 'CONFIG_NOT_YAML' | 'CONFIG_INVALID',
-    readonly facts: ConfigErrorFacts,
-  ) {
-    super(`${facts.object}${facts.path === undefined ? '' : ` ${facts.path}`}: ${facts.detail}`);
-  }
-}
-
-/** Whether a value may stand in a field. */
+/**
+ * Whether a value is valid for a field.
+ *
+ * @deprecated Use `ConfigSchema`.
+ */
 export type ConfigCheck = (value: unknown) => boolean;
 
-/** The fields of a configuration, or of an object in it. */
+/**
+ * The fields of a configuration, or of an object in it.
+ *
+ * @deprecated Use `ConfigSchema`.
+ */
 export interface ConfigFields {
   readonly [field: string]: ConfigCheck | ConfigFields;
 }
@@ -38,6 +23,7 @@ const isBoolean: ConfigCheck = (value) => typeof value === 'boolean';
 /**
  * Checks for fields as most programs have them.
  *
+ * @deprecated Use `configTypes` with `defineConfig`.
  * @example const fields = { kubeconfig: configChecks.text, logLevel: configChecks.oneOf('info', 'debug') };
  */
 export const configChecks = {
@@ -61,6 +47,7 @@ export const configChecks = {
  * a nested one (`policy.order`) where its object is.
  *
  * @param object what to call the text in errors, mostly its file
+ * @deprecated Use `defineConfig`, which reports all problems at once.
  * @throws ConfigError with the field and what to do.
  */
 export async function parseConfig(
@@ -69,7 +56,7 @@ export async function parseConfig(
   fields: ConfigFields,
   required: readonly string[] = [],
 ): Promise<Readonly<Record<string, unknown>>> {
-  const value = parseYaml(text, object);
+  const value = parseYaml(text, object, 0);
   checkConfig(value, object, fields, required);
   return value;
 }
@@ -77,6 +64,7 @@ export async function parseConfig(
 /**
  * The same for a value that is at hand, such as the options of a function. A field that is undefined is not there.
  *
+ * @deprecated Use `defineConfig`, which reports all problems at once.
  * @throws ConfigError with the field and what to do.
  * @example checkConfig(options, 'controllerManifests', { image: configChecks.text }, ['image']);
  */
@@ -92,32 +80,6 @@ export function checkConfig(
   checkFields(value, fields, '', invalid);
   const missing = required.find((path) => isMissing(value, path.split('.')));
   if (missing !== undefined) throw invalid(missing, 'is required');
-}
-
-/** The text of a configuration file. @throws ConfigError where it can't be read. */
-export async function readConfigFile(path: string): Promise<string> {
-  try {
-    return await readFile(path, 'utf8');
-  } catch (error) {
-    const code = (error as NodeJS.ErrnoException).code ?? 'unknown';
-    const help = 'name a readable YAML file with --config';
-    throw new ConfigError('CONFIG_UNREADABLE', { object: path, detail: `the file can't be read (${code})`, help });
-  }
-}
-
-function parseYaml(text: string, object: string): unknown {
-  if (typeof text !== 'string')
-    throw new ConfigError('CONFIG_NOT_YAML', { object, detail: 'is no text', help: 'give the text of a YAML file' });
-  const document = parseDocument(text);
-  const [problem] = document.errors;
-  if (problem !== undefined)
-    throw new ConfigError('CONFIG_NOT_YAML', { object, detail: problem.message.split('\n')[0] ?? '', help: 'correct the YAML' });
-  try {
-    // Aliases have no use in a configuration, and can be used to exhaust memory.
-    return document.toJS({ maxAliasCount: 0 }) as unknown;
-  } catch {
-    throw new ConfigError('CONFIG_NOT_YAML', { object, detail: 'aliases are not read here', help: 'write the value out' });
-  }
 }
 
 function checkFields(
@@ -156,6 +118,3 @@ const helpFor = (fields: ConfigFields): string =>
       typeof known === 'function' ? [] : [`${field}: ${Object.keys(known).join(', ')}`],
     ),
   ].join('; ');
-
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);

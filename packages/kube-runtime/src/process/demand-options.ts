@@ -1,4 +1,5 @@
-import { type ConfigCheck, ConfigError } from './config.js';
+import { ConfigError } from '../program/config-error.js';
+import type { ConfigCheck } from './config.js';
 
 /** Recognises by its methods what a factory is handed: a client, a log, a queue. */
 export const has =
@@ -17,6 +18,6 @@ export function demandOptions(factory: string, options: unknown, needed: Readonl
   const missing = Object.entries(needed).find(([name, isGiven]) => !isGiven(given[name]));
   if (missing === undefined) return;
   const [path] = missing;
-  const detail = given[path] === undefined ? 'is required' : 'is of another kind';
+  const detail = given[path] === undefined ? 'is required' : 'has the wrong type';
   throw new ConfigError('CONFIG_INVALID', { object: factory, path, detail, help: `give ${Object.keys(needed).join(', ')}` });
 }

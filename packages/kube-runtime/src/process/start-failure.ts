@@ -1,9 +1,22 @@
 import { MissingAccessError } from '../access-review/missing-access.js';
 import { isKubeError, type KubeError } from '../client/error.js';
-import { ConfigError } from './config.js';
+import { ConfigError, describeConfigProblem } from '../program/config-error.js';
+
+/** A reason why a program cannot start. `runProgram` prints it and exits with 1. */
+export class StartError extends Error {
+  override readonly name = 'StartError';
+
+  constructor(
+    /** Stable, for example `AGENT_RUNNING`. */
+    readonly code: string,
+    readonly facts: { readonly where: string; readonly detail: string; readonly help: string },
+  ) {
+    super(`${facts.where}: ${facts.detail}`);
+  }
+}
 
 /**
- * Why a program could not start: code, place and cause in a line, then what to do, for stderr. Of an AggregateError each reason is told.
+ * Why a program could not start: code, place and cause in a line, then what to do, for stderr. Prints every reason if there are several.
  *
  * @example
  * PORT_UNUSABLE: port 8081: EADDRINUSE
@@ -11,13 +24,15 @@ import { ConfigError } from './config.js';
  */
 export function describeStartFailure(error: unknown): string {
   if (error instanceof AggregateError && error.errors.length > 0) return error.errors.map(describeStartFailure).join('\n');
+  if (error instanceof ConfigError)
+    return error.problems.map((problem) => `${error.code}: ${describeConfigProblem(problem)}\n  help: ${problem.help}`).join('\n');
   const [what, help] = causeAndHelp(error);
   return `${what}\n  help: ${help}`;
 }
 
 function causeAndHelp(error: unknown): readonly [string, string] {
   if (error instanceof MissingAccessError) return [`${error.code}: API server: ${error.message}`, error.help];
-  if (error instanceof ConfigError) return [`${error.code}: ${error.message}`, error.facts.help];
+  if (error instanceof StartError) return [`${error.code}: ${error.message}`, error.facts.help];
   if (isKubeError(error)) return causeAndHelpOfServer(error);
   const { message = 'unknown', path, port, ...rest } = (error ?? {}) as Partial<NodeJS.ErrnoException> & { readonly port?: number };
   const code = typeof rest.code === 'string' ? rest.code : undefined;

@@ -17,7 +17,7 @@ const parsed = (content: string): Promise<unknown> => parseConfig(content, 'a.ya
 describe('a program is configured by a YAML file', () => {
   it.each([undefined, null, 5, {}, Buffer.from('name: a')])('and not by %j', async (content) => {
     const error: unknown = await parsed(content as never).catch((thrown: unknown) => thrown);
-    expect(error).toMatchObject({ code: 'CONFIG_NOT_YAML', facts: { object: 'a.yaml', detail: 'is no text' } });
+    expect(error).toMatchObject({ code: 'CONFIG_NOT_YAML', facts: { object: 'a.yaml', detail: 'is not a string' } });
   });
 
   it('whose fields are known and checked', async () => {
@@ -70,8 +70,8 @@ describe('a program is configured by a YAML file', () => {
 
   it.each([
     ['no YAML', 'a: [', /^a\.yaml: Flow sequence/],
-    ['two documents', 'name: a\n---\nname: b', /^a\.yaml: Source contains multiple documents/],
-    ['an alias', 'name: &a b\npolicy: { order: *a }', /^a\.yaml: aliases are not read here$/],
+    ['two documents', 'name: a\n---\nname: b', /^a\.yaml: the file has more than one YAML document/],
+    ['an alias', 'name: &a b\npolicy: { order: *a }', /^a\.yaml: an alias cannot be expanded$/],
   ])('refuses %s', async (_, content, message) => {
     await expect(parsed(content)).rejects.toMatchObject({ code: 'CONFIG_NOT_YAML', message: expect.stringMatching(message) });
   });

@@ -60,13 +60,13 @@ describe('what a factory can not do without', () => {
 
   it.each<[unknown, (options: unknown) => unknown, string]>([
     [{ program: 'a' }, metrics, 'createMetrics version: is required'],
-    [{ program: 'a', version: 1 }, metrics, 'createMetrics version: is of another kind'],
-    [{ client: { create: 1 } }, recorder, 'createEventRecorder client: is of another kind'],
-    [{ client, reportingController: '' }, recorder, 'createEventRecorder reportingController: is of another kind'],
+    [{ program: 'a', version: 1 }, metrics, 'createMetrics version: has the wrong type'],
+    [{ client: { create: 1 } }, recorder, 'createEventRecorder client: has the wrong type'],
+    [{ client, reportingController: '' }, recorder, 'createEventRecorder reportingController: has the wrong type'],
     [{ client: { ...client, replace: async () => ({}) }, namespace: 'garden' }, elector, 'createLeaderElector name: is required'],
     [{ steps: [] }, shutdown, 'onShutdown log: is required'],
-    [{ name: 'a', queue: {} }, controller, 'runController queue: is of another kind'],
-    [{ name: 'a', queue: createWorkQueue(), reconcile: 'text' }, controller, 'runController reconcile: is of another kind'],
+    [{ name: 'a', queue: {} }, controller, 'runController queue: has the wrong type'],
+    [{ name: 'a', queue: createWorkQueue(), reconcile: 'text' }, controller, 'runController reconcile: has the wrong type'],
     [{ name: 'a', queue: createWorkQueue(), reconcile: () => undefined }, controller, 'runController signal: is required'],
   ])('%j lacks something', async (options, make, message) => {
     expect(((await failureOf(() => make(options))) as Error).message).toBe(message);

@@ -1,0 +1,103 @@
+import { createHash } from 'node:crypto';
+import { labelsOf, type Manifest } from './access-manifests.js';
+
+/** Options of `programManifests`. */
+export interface ProgramManifestOptions {
+  /** Name of every object, and the value of the label `app.kubernetes.io/name`. */
+  readonly name: string;
+  readonly namespace: string;
+  readonly image: string;
+  /** Name of the container. Default: `name`. */
+  readonly container?: string;
+  /** Default: the program `name` with `--config /etc/gardener-inplace/config.yaml`. */
+  readonly command?: readonly string[];
+  /** Content of `/etc/gardener-inplace/config.yaml`. A change replaces the pods. Default: no such file. */
+  readonly configText?: string | undefined;
+  /** Default: 2. */
+  readonly replicas?: number;
+  /** Memory request and limit in MiB. The heap gets three quarters of it. */
+  readonly memoryMebibytes: number;
+  /** Port of /healthz, /readyz and /metrics. Default: no probes. */
+  readonly probePort?: number;
+  /** Port that a Service forwards 443 to. Default: no Service. */
+  readonly httpsPort?: number;
+  /** Secrets to mount, by volume name. */
+  readonly secrets?: Readonly<Record<string, { readonly secretName: string; readonly mountPath: string }>>;
+}
+
+const configFolder = '/etc/gardener-inplace';
+
+/**
+ * ServiceAccount, ConfigMap, Deployment, PodDisruptionBudget and Service of a Node program. The pods meet the "restricted"
+ * Pod Security Standard and have a read-only root file system. Grant rights with `accessManifests`.
+ *
+ * @example programManifests({ name: 'labeller', namespace: 'tools', image, configText, memoryMebibytes: 256, probePort: 8081 });
+ */
+export function programManifests(options: ProgramManifestOptions): readonly Manifest[] {
+  const { name, namespace, configText, replicas = 2, httpsPort } = options;
+  const labels = labelsOf(name);
+  const metadata = { name, namespace, labels };
+  const selector = { matchLabels: labels };
+  const service = { selector: labels, ports: [{ name: 'https', port: 443, targetPort: 'https' }] };
+  return [
+    { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
+    ...(configText === undefined ? [] : [{ apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { 'config.yaml': configText } }]),
+    { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { replicas, selector, template: podTemplate(options) } },
+    { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata, spec: { maxUnavailable: 1, selector } },
+    ...(httpsPort === undefined ? [] : [{ apiVersion: 'v1', kind: 'Service', metadata, spec: service }]),
+  ];
+}
+
+function podTemplate(options: ProgramManifestOptions): object {
+  const { name, configText, secrets = {} } = options;
+  const labels = labelsOf(name);
+  // Programs read their configuration once, so a change has to replace the pods.
+  const checksum = configText === undefined ? undefined : createHash('sha256').update(configText).digest('hex');
+  return {
+    metadata: { labels, ...(checksum && { annotations: { 'inplace.gardener.cloud/config': checksum } }) },
+    spec: {
+      serviceAccountName: name,
+      // Shutdown takes at most 30 s, after a preStop hook of 5 s.
+      terminationGracePeriodSeconds: 40,
+      // The node of one replica may be the next to be drained.
+      topologySpreadConstraints: [
+        { maxSkew: 1, topologyKey: 'kubernetes.io/hostname', whenUnsatisfiable: 'ScheduleAnyway', labelSelector: { matchLabels: labels } },
+      ],
+      securityContext: { runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, seccompProfile: { type: 'RuntimeDefault' } },
+      containers: [containerOf(options)],
+      volumes: [
+        ...(configText === undefined ? [] : [{ name: 'config', configMap: { name } }]),
+        ...Object.entries(secrets).map(([volume, { secretName }]) => ({ name: volume, secret: { secretName } })),
+      ],
+    },
+  };
+}
+
+function containerOf(options: ProgramManifestOptions): object {
+  const { name, image, configText, memoryMebibytes, probePort, httpsPort, secrets = {} } = options;
+  const { container = name, command = [name, '--config', `${configFolder}/config.yaml`] } = options;
+  const memory = `${memoryMebibytes}Mi`;
+  return {
+    name: container,
+    image,
+    command,
+    // Otherwise Node may size its heap for the whole machine, and get killed instead of collecting garbage.
+    env: [{ name: 'NODE_OPTIONS', value: `--max-old-space-size=${Math.floor(memoryMebibytes * 0.75)}` }],
+    ports: [
+      { name: 'probes', containerPort: probePort },
+      { name: 'https', containerPort: httpsPort },
+    ].filter(({ containerPort }) => containerPort !== undefined),
+    ...(probePort !== undefined && {
+      livenessProbe: { httpGet: { path: '/healthz', port: 'probes' }, periodSeconds: 10, failureThreshold: 6 },
+      readinessProbe: { httpGet: { path: '/readyz', port: 'probes' }, periodSeconds: 5 },
+    }),
+    // Requests keep arriving until every client has seen that the endpoint is gone.
+    ...(httpsPort !== undefined && { lifecycle: { preStop: { sleep: { seconds: 5 } } } }),
+    resources: { requests: { cpu: '100m', memory }, limits: { memory } },
+    securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: ['ALL'] } },
+    volumeMounts: [
+      ...(configText === undefined ? [] : [{ name: 'config', mountPath: configFolder, readOnly: true }]),
+      ...Object.entries(secrets).map(([volume, { mountPath }]) => ({ name: volume, mountPath, readOnly: true })),
+    ],
+  };
+}

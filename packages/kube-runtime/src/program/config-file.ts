@@ -1,0 +1,44 @@
+import { createReadStream } from 'node:fs';
+import { buffer } from 'node:stream/consumers';
+import { parseDocument } from 'yaml';
+import { ConfigError } from './config-error.js';
+
+/** The size limit of a ConfigMap. */
+const maximumBytes = 1024 * 1024;
+
+/**
+ * Reads a configuration file of at most 1 MiB, in UTF-8 or in UTF-16 with a byte order mark, as PowerShell writes it.
+ *
+ * @throws ConfigError if the file cannot be read.
+ */
+export async function readConfigFile(path: string): Promise<string> {
+  const unreadable = (detail: string): ConfigError =>
+    new ConfigError('CONFIG_UNREADABLE', { object: path, detail, help: 'name a readable YAML file with --config' });
+  const bytes = await firstBytes(path).catch((error: NodeJS.ErrnoException) => {
+    throw unreadable(`the file can't be read (${error.code ?? 'unknown'})`);
+  });
+  if (bytes.length > maximumBytes) throw unreadable('the file is larger than 1 MiB');
+  const mark = bytes.toString('hex', 0, 2);
+  return new TextDecoder(mark === 'fffe' ? 'utf-16le' : mark === 'feff' ? 'utf-16be' : 'utf-8').decode(bytes);
+}
+
+const firstBytes = async (path: string): Promise<Buffer> => buffer(createReadStream(path, { end: maximumBytes }));
+
+/** @param maxAliasCount bounded, because nested aliases can exhaust memory */
+export function parseYaml(text: string, object: string, maxAliasCount = 100): unknown {
+  const notYaml = (detail: string, help: string): ConfigError => new ConfigError('CONFIG_NOT_YAML', { object, detail, help });
+  if (typeof text !== 'string') throw notYaml('is not a string', 'pass the content of a YAML file');
+  const document = parseDocument(text, { logLevel: 'error' });
+  const [problem] = document.errors;
+  if (problem?.code === 'MULTIPLE_DOCS') throw notYaml('the file has more than one YAML document', 'keep only the configuration');
+  // Further lines quote the file, which may hold a credential.
+  if (problem !== undefined) throw notYaml((problem.message.split('\n')[0] ?? '').replace(/:$/, ''), 'correct the YAML');
+  try {
+    return document.toJS({ maxAliasCount }) as unknown;
+  } catch {
+    throw notYaml('an alias cannot be expanded', 'write the value out');
+  }
+}
+
+export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);

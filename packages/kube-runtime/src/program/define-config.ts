@@ -1,0 +1,91 @@
+import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv';
+import { ConfigError, type ConfigProblem } from './config-error.js';
+import { isRecord, parseYaml } from './config-file.js';
+import type { ConfigSchema } from './config-schema.js';
+
+/** Checks configurations of one kind. `object` names the configuration in errors; it is usually the file. */
+export interface ConfigFormat<Config> {
+  /** Everything that is wrong with a value, one problem per field, at most 100. */
+  problems(value: unknown): readonly ConfigProblem[];
+  /** @throws ConfigError with all problems. */
+  check(value: unknown, object: string): Config;
+  /** The same for YAML or JSON. */
+  parse(text: string, object: string): Config;
+}
+
+const maximumProblems = 100;
+
+/**
+ * Defines a configuration by its schema, which is compiled on first use. A field that is `undefined` counts as absent.
+ *
+ * @param rules checks that a schema cannot express. They also see values that the schema refuses, so that one run reports everything.
+ * @example defineConfig<{ port?: number }>(configTypes.object('Settings.', { port: configTypes.port('Port.') })).parse('port: 80', 'a.yaml');
+ */
+export function defineConfig<Config>(
+  schema: ConfigSchema,
+  rules: (value: Readonly<Record<string, unknown>>) => readonly ConfigProblem[] = () => [],
+): ConfigFormat<Config> {
+  let validate: ValidateFunction | undefined;
+  const problems = (value: unknown): readonly ConfigProblem[] => {
+    validate ??= compile(schema);
+    const errors = validate(value) ? [] : (validate.errors ?? []);
+    // A field is often missing because it is misspelt, so the misspelling comes first.
+    const ordered = errors.toSorted((a, b) => Number(a.keyword === 'required') - Number(b.keyword === 'required'));
+    const byPath = new Map<string | undefined, ConfigProblem>();
+    for (const problem of [...ordered.flatMap(problemOf), ...(isRecord(value) ? rules(value) : [])])
+      if (!byPath.has(problem.path)) byPath.set(problem.path, problem);
+    return [...byPath.values()].slice(0, maximumProblems);
+  };
+  const check = (value: unknown, object: string): Config => {
+    const [first, ...further] = problems(value).map((problem) => ({ object, ...problem }));
+    if (first !== undefined) throw new ConfigError('CONFIG_INVALID', first, further);
+    return value as Config;
+  };
+  return { problems, check, parse: (text, object) => check(parseYaml(text, object) ?? {}, object) };
+}
+
+/** Compiling the meta-schema would slow every start. ajv's strict mode still refuses a misspelt keyword. */
+const compile = (schema: ConfigSchema): ValidateFunction =>
+  new Ajv({ allErrors: true, verbose: true, strictTypes: false, meta: false, validateSchema: false, code: { optimize: false } }).compile(
+    schema as object,
+  );
+
+function problemOf({ keyword, instancePath, params, parentSchema, data, message }: ErrorObject): readonly ConfigProblem[] {
+  const schema = (parentSchema ?? {}) as ConfigSchema;
+  const steps = instancePath
+    .split('/')
+    .slice(1)
+    .map((step) => step.replaceAll('~1', '/').replaceAll('~0', '~'));
+  if (keyword === 'required') {
+    const name = String(params['missingProperty']);
+    return [{ path: pathOf([...steps, name]), detail: 'is required', help: schema.properties?.[name]?.description ?? 'add this field' }];
+  }
+  if (keyword === 'additionalProperties') {
+    const name = String(params['additionalProperty']);
+    if (isRecord(data) && data[name] === undefined) return [];
+    const help = `known fields: ${Object.keys(schema.properties ?? {}).join(', ')}`;
+    return [{ path: pathOf([...steps, name]), detail: 'is not a known field', help }];
+  }
+  const expected =
+    schema.title ?? (schema.enum && `one of ${schema.enum.join(', ')}`) ?? (keyword === 'type' && typeNames[String(schema.type)]);
+  const detail = `${expected ? `must be ${expected}` : message}${schema.writeOnly ? '' : `, got ${shown(data)}`}`;
+  const help =
+    schema.type === 'string' && typeof data === 'number' ? 'put the value in quotes' : (schema.description ?? 'correct the value');
+  return [{ ...(steps.length > 0 && { path: pathOf(steps) }), detail, help }];
+}
+
+const typeNames: Readonly<Record<string, string>> = { object: 'an object', array: 'a list', string: 'a string', boolean: 'true or false' };
+
+const pathOf = (steps: readonly string[]): string =>
+  steps
+    .map((step) => (/^\d{1,9}$/.test(step) ? `[${step}]` : /^[\w-]{1,80}$/.test(step) ? `.${step}` : `[${shown(step)}]`))
+    .join('')
+    .replace(/^\./, '');
+
+/** Never the content of an object: it may be a kubeconfig that was pasted where its path belongs. */
+function shown(value: unknown): string {
+  if (typeof value === 'string') return JSON.stringify(value.length > 60 ? `${value.slice(0, 60)}…` : value);
+  if (Array.isArray(value)) return value.length === 0 ? 'an empty list' : `a list of ${value.length}`;
+  if (isRecord(value)) return 'an object';
+  return typeof value === 'function' ? 'a function' : String(value);
+}

@@ -1,0 +1,63 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it } from '@jest/globals';
+import { configTypes, defineConfig, readConfigFile } from '../../src/index.js';
+
+const { object, string, port, logLevel } = configTypes;
+const format = defineConfig(
+  object(
+    'Settings.',
+    {
+      name: string('A name.'),
+      level: logLevel('A level.'),
+      servers: { type: 'array', items: object('A server.', { port: port('A port.') }, ['port']) },
+      token: { type: 'string', pattern: '^t-', title: 'a token', writeOnly: true },
+    },
+    ['name'],
+  ),
+  ({ name }) => (name === 'root' ? [{ path: 'name', detail: 'is reserved', help: 'choose another' }] : []),
+);
+
+describe('a configuration with a schema', () => {
+  it.each<[unknown, readonly string[]]>([
+    [{ name: 'a', level: undefined, other: undefined }, []],
+    [{ nmae: 'a' }, ['nmae is not a known field', 'name is required']],
+    [{ name: 'root', level: 'loud' }, ['level must be one of debug, info, warn, error, got "loud"', 'name is reserved']],
+    [
+      { name: 'a', servers: [{ port: -0.5 }, {}] },
+      ['servers[0].port must be a port from 0 to 65535, got -0.5', 'servers[1].port is required'],
+    ],
+    [{ name: { password: 'secret' }, token: 'secret' }, ['name must be a non-empty string, got an object', 'token must be a token']],
+    [{ name: 'a', 'two\nlines': 1 }, ['["two\\nlines"] is not a known field']],
+  ])('%j has the problems %j', (value, problems) => {
+    expect(format.problems(value).map(({ path, detail }) => `${path} ${detail}`)).toEqual(problems);
+  });
+
+  it('reports at most 100 problems', () => {
+    expect(format.problems({ servers: Array.from({ length: 1000 }, () => 1) })).toHaveLength(100);
+  });
+
+  it.each([
+    ['', 'a.yaml name: is required'],
+    ['[]', 'a.yaml: must be an object, got an empty list'],
+    ['name: a\n---\nname: b', 'a.yaml: the file has more than one YAML document'],
+    ['name: a\nservers: &loop [*loop]', 'a.yaml servers[0]: must be an object, got a list of 1'],
+    [`name: &a a\nservers: [${'*a, '.repeat(200)}]`, 'a.yaml: an alias cannot be expanded'],
+  ])('refuses YAML %#', (text, message) => {
+    expect(() => format.parse(text, 'a.yaml')).toThrow(message);
+  });
+
+  it('is read from UTF-16, but not from a file over 1 MiB', async () => {
+    const folder = await mkdtemp(join(tmpdir(), 'config-'));
+    const file = join(folder, 'a.yaml');
+    try {
+      await writeFile(file, '\ufeffname: a', 'utf16le');
+      expect(await readConfigFile(file)).toBe('name: a');
+      await writeFile(file, '#'.repeat(2 ** 20 + 1));
+      await expect(readConfigFile(file)).rejects.toThrow('larger than 1 MiB');
+    } finally {
+      await rm(folder, { recursive: true });
+    }
+  });
+});
