@@ -1,64 +1,82 @@
 import { parseVersion } from '@gardener-inplace/api';
-import { ConfigError, configChecks, type ConfigFields, parseConfig, readConfigFile } from '@gardener-inplace/kube-runtime';
-import { areQuestions } from './questions.js';
-import type { WebhookQuestion } from './webhook-configuration.js';
+import { type ConfigProblem, type ConfigSchema, configTypes, defineConfig, readConfigFile } from '@gardener-inplace/kube-runtime';
+import { allQuestions, type WebhookQuestion } from './questions.js';
 
-/** What the binary is started with: one YAML file. */
+/** The configuration file of `gardener-inplace-admission`. */
 export interface AdmissionConfig {
   /** Kubernetes version of the API server, for example `1.36.2`. */
   readonly kubernetesVersion: string;
-  /** Feature gates of the API server and scheduler. */
+  /** Feature gates of Kubernetes and Gardener. New in-place pools need `InPlaceNodeUpdates: true`. */
   readonly featureGates?: Readonly<Record<string, boolean>>;
+  /** Path of a kubeconfig. Default: as kubectl, then the pod's service account. */
   readonly kubeconfig?: string;
-  /** URL of an API server that asks for no credentials. */
+  /** URL of an API server that needs no credentials. */
   readonly server?: string;
-  /** Default 9443. */
+  /** Port of the webhook. Default: 9443. */
   readonly port?: number;
-  /** Port of /healthz, /readyz and /metrics in plain HTTP. Default 8081. */
+  /** Port of /healthz, /readyz and /metrics, in plain HTTP. Default: 8081. */
   readonly probePort?: number;
+  /** Path of the serving certificate. Default: plain HTTP on loopback. */
   readonly certificateFile?: string;
+  /** Path of the certificate's key. */
   readonly keyFile?: string;
-  /** Default `shipped`. */
+  /** Spelling of field names in messages. Default: `shipped`. */
   readonly vocabulary?: 'gep' | 'shipped';
+  /** Also refuse risky changes that Gardener accepts. Default: false. */
   readonly strict?: boolean;
+  /** Default: `info`. */
   readonly logLevel?: 'debug' | 'info' | 'warn' | 'error';
-  /** What must be answered: without it the program doesn't start. Default: whatever the cluster allows. */
+  /** What to check. The program starts only if it can check all of these. Default: whatever the cluster allows. */
   readonly questions?: readonly WebhookQuestion[];
 }
 
-const { text, boolean, port, switches, oneOf } = configChecks;
+const { string, boolean, port, logLevel, object } = configTypes;
 
-const fields: ConfigFields = {
-  kubernetesVersion: (value) => typeof value === 'string' && parseVersion(value).ok,
-  featureGates: switches,
-  kubeconfig: text,
-  server: text,
-  port,
-  probePort: port,
-  certificateFile: text,
-  keyFile: text,
-  vocabulary: oneOf('gep', 'shipped'),
-  strict: boolean,
-  logLevel: oneOf('debug', 'info', 'warn', 'error'),
-  questions: areQuestions,
+export const admissionFields: Readonly<Record<keyof AdmissionConfig, ConfigSchema>> = {
+  kubernetesVersion: string('Kubernetes version of the API server, for example 1.36.2.'),
+  featureGates: {
+    type: 'object',
+    additionalProperties: boolean('Whether the gate is on.'),
+    description: 'Feature gates of Kubernetes and Gardener, by name. New in-place pools need `InPlaceNodeUpdates: true`.',
+  },
+  kubeconfig: string("Path of a kubeconfig. Default: as kubectl, then the pod's service account."),
+  server: string('URL of an API server that needs no credentials, instead of a kubeconfig.'),
+  port: port('Port of the webhook. Default: 9443.'),
+  probePort: port('Port of /healthz, /readyz and /metrics, in plain HTTP. Default: 8081.'),
+  certificateFile: string('Path of the serving certificate in PEM. Default: plain HTTP on loopback.'),
+  keyFile: string("Path of the certificate's key in PEM. Required with `certificateFile`."),
+  vocabulary: { enum: ['gep', 'shipped'], description: 'Spelling of field names in messages. Default: shipped.' },
+  strict: boolean('Also refuse risky changes that Gardener accepts. Default: false.'),
+  logLevel: logLevel('Lowest level that is logged. Default: info.'),
+  questions: {
+    type: 'array',
+    title: 'a non-empty list',
+    minItems: 1,
+    items: { enum: allQuestions },
+    description: 'What to check. The program starts only if it can check all of these. Default: whatever the cluster allows.',
+  },
 };
 
-/**
- * Checks a configuration's text.
- *
- * @param object what to call the text in errors, mostly its file
- * @throws ConfigError with the field and what to do.
- */
-export async function parseAdmissionConfig(content: string, object: string): Promise<AdmissionConfig> {
-  const config = (await parseConfig(content, object, fields, ['kubernetesVersion'])) as unknown as AdmissionConfig;
-  if ((config.certificateFile === undefined) === (config.keyFile === undefined)) return config;
-  throw new ConfigError('CONFIG_INVALID', {
-    object,
-    path: 'certificateFile',
-    detail: 'needs keyFile, and keyFile needs it',
-    help: 'name both files, or none to speak plain HTTP on loopback',
-  });
-}
+/** JSON Schema of the webhook's configuration file. */
+export const admissionConfigSchema: ConfigSchema = object('Configuration of the webhook.', admissionFields, ['kubernetesVersion']);
 
-/** The same from a file. */
+export const versionProblems = (path: string, version: unknown): readonly ConfigProblem[] =>
+  typeof version !== 'string' || parseVersion(version).ok ? [] : [{ path, detail: 'is not a version', help: 'write it like 1.36.2' }];
+
+const format = defineConfig<AdmissionConfig>(admissionConfigSchema, ({ kubernetesVersion, certificateFile, keyFile }) => [
+  ...versionProblems('kubernetesVersion', kubernetesVersion),
+  ...((certificateFile === undefined) === (keyFile === undefined)
+    ? []
+    : [{ path: 'certificateFile', detail: 'must be set together with keyFile', help: 'set both, or neither for plain HTTP on loopback' }]),
+]);
+
+/**
+ * Parses and checks the webhook's configuration.
+ *
+ * @param name what errors call the configuration, usually its file
+ * @throws ConfigError with all problems.
+ */
+export const parseAdmissionConfig = async (content: string, name: string): Promise<AdmissionConfig> => format.parse(content, name);
+
+/** Reads and checks the webhook's configuration file. */
 export const readAdmissionConfig = async (path: string): Promise<AdmissionConfig> => parseAdmissionConfig(await readConfigFile(path), path);

@@ -21,12 +21,9 @@ export {
 export { extenderRoute, reviewRoute, type Answer, type Route } from './routes.js';
 export { startAdmissionServer, type AdmissionServer, type AdmissionServerOptions } from './server.js';
 export { readCertificate, type CertificateFiles, type CertificatePair } from './certificate.js';
-export { admissionAccess, type QuestionState } from './questions.js';
+export { admissionAccess, type QuestionState, type WebhookQuestion } from './questions.js';
 export { startWebhook, type Webhook, type WebhookOptions } from './webhook.js';
-export { parseAdmissionConfig, readAdmissionConfig, type AdmissionConfig } from './config.js';
-export {
-  webhookConfiguration,
-  type WebhookConfigurationOptions,
-  type WebhookPlace,
-  type WebhookQuestion,
-} from './webhook-configuration.js';
+export { admissionConfigSchema, parseAdmissionConfig, readAdmissionConfig, type AdmissionConfig } from './config.js';
+export { webhookConfiguration } from './webhook-configuration.js';
+export type { WebhookConfigurationOptions, WebhookPlace } from './webhook-options.js';
+export { webhookManifests, type WebhookManifestOptions } from './webhook-manifests.js';

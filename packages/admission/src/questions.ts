@@ -1,6 +1,8 @@
 import type { AccessRule, Logger } from '@gardener-inplace/kube-runtime';
 import { fullName, type Reading, type SourceName } from './sources.js';
-import type { WebhookQuestion } from './webhook-configuration.js';
+
+/** What the webhook can check. Each has its own path below `/validate/`. */
+export type WebhookQuestion = 'shoots' | 'cloudprofiles' | 'namespacedcloudprofiles' | 'machinedeployments' | 'declared-features';
 
 /** Whether a question can be answered in this cluster. */
 export interface QuestionState {
@@ -28,7 +30,7 @@ const needs: Readonly<Record<WebhookQuestion, Need>> = {
 export const allQuestions = Object.keys(needs) as readonly WebhookQuestion[];
 
 /** Whether a value names questions, at least one. */
-export const areQuestions = (value: unknown): value is readonly WebhookQuestion[] =>
+const areQuestions = (value: unknown): value is readonly WebhookQuestion[] =>
   Array.isArray(value) && value.length > 0 && value.every((each) => allQuestions.includes(each as WebhookQuestion));
 
 /**

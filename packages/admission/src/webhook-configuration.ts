@@ -1,23 +1,5 @@
-import { checkWebhookOptions } from './webhook-options.js';
-
-/** Where an API server finds the program. */
-export type WebhookPlace =
-  /** `https://HOST:PORT`, for a program outside of the cluster. */
-  | { readonly url: string; readonly service?: undefined }
-  /** Its port is 443 unless said otherwise. */
-  | { readonly service: { readonly namespace: string; readonly name: string; readonly port?: number }; readonly url?: undefined };
-
-export interface WebhookConfigurationOptions {
-  /** Default `gardener-inplace`. */
-  readonly name?: string;
-  readonly at: WebhookPlace;
-  /** PEM of the authority that signed the program's certificate; several, one after the other, while it changes. */
-  readonly authority: string;
-  /** What is asked; each stands for a path. Default: everything. */
-  readonly questions?: readonly WebhookQuestion[];
-}
-
-export type WebhookQuestion = 'shoots' | 'cloudprofiles' | 'namespacedcloudprofiles' | 'machinedeployments' | 'declared-features';
+import { allQuestions, type WebhookQuestion } from './questions.js';
+import { type WebhookConfigurationOptions, webhookOptionsFormat, type WebhookPlace } from './webhook-options.js';
 
 interface Rule {
   readonly apiGroups: readonly string[];
@@ -62,16 +44,16 @@ const policies: Readonly<Record<WebhookQuestion, Policy>> = {
 };
 
 /**
- * The ValidatingWebhookConfiguration for `gardener-inplace-admission`, with a failure policy for every question. Pods of `kube-system` and of the
- * program's own namespace are not asked about, or a webhook that is away would keep its own pods from being changed. Shoots and
- * MachineDeployments are, wherever they are: many of Gardener's own Shoots are in `garden`.
+ * The ValidatingWebhookConfiguration for `gardener-inplace-admission`. Every webhook fails closed. Pods in `kube-system` and in the
+ * program's own namespace are exempt, so that an outage cannot block its own repair. Shoots and MachineDeployments are checked in every
+ * namespace, because many of Gardener's own Shoots are in `garden`.
  *
- * @throws ConfigError with the option that can't be, and what to do.
+ * @throws ConfigError with every invalid option.
  * @example webhookConfiguration({ at: { service: { namespace: 'garden', name: 'gardener-inplace-admission' } }, authority });
  */
 export function webhookConfiguration(options: WebhookConfigurationOptions): object {
-  checkWebhookOptions(options, Object.keys(policies));
-  const { name = 'gardener-inplace', at, authority, questions = Object.keys(policies) as readonly WebhookQuestion[] } = options;
+  webhookOptionsFormat.check(options, 'webhookConfiguration');
+  const { name = 'gardener-inplace', at, authority, questions = allQuestions } = options;
   const otherNamespaces = { matchExpressions: [{ key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: unasked(at) }] };
   return {
     apiVersion: 'admissionregistration.k8s.io/v1',

@@ -1,53 +1,68 @@
 import { X509Certificate } from 'node:crypto';
-import {
-  checkConfig,
-  type ConfigCheck,
-  configChecks,
-  ConfigError,
-  type ConfigErrorFacts,
-  type ConfigFields,
-} from '@gardener-inplace/kube-runtime';
-import type { WebhookConfigurationOptions } from './webhook-configuration.js';
+import { type ConfigProblem, type ConfigSchema, configTypes, defineConfig } from '@gardener-inplace/kube-runtime';
+import { allQuestions, type WebhookQuestion } from './questions.js';
 
-const object = 'webhookConfiguration';
-const { text, port } = configChecks;
+/** Where the API server reaches the webhook. */
+export type WebhookPlace =
+  /** `https://HOST:PORT`, for a webhook outside the cluster. */
+  | { readonly url: string; readonly service?: undefined }
+  /** The default port is 443. */
+  | { readonly service: { readonly namespace: string; readonly name: string; readonly port?: number }; readonly url?: undefined };
 
-const isName = (value: unknown): boolean => text(value) && /^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/.test(value as string);
-
-/** What an API server takes: `https`, and neither user, query nor fragment. */
-const isAddress = (value: unknown): boolean =>
-  text(value) && URL.canParse(value as string) && /^https:\/\/[^@?#\s]+$/.test(value as string);
-
-const fields: ConfigFields & Readonly<Record<keyof WebhookConfigurationOptions, ConfigCheck | ConfigFields>> = {
-  name: isName,
-  at: { url: isAddress, service: { namespace: isName, name: isName, port: (value) => port(value) && value !== 0 } },
-  // Looked at below: by mistake it may be a key, which no message may show.
-  authority: () => true,
-  questions: Array.isArray,
-};
-
-/** @throws ConfigError with the option that can't be, and what to do. */
-export function checkWebhookOptions(options: WebhookConfigurationOptions, known: readonly string[]): void {
-  checkConfig(options, object, fields, ['at', 'at.service.namespace', 'at.service.name', 'authority']);
-  const { at, authority, questions = known } = options;
-  const isOnePlace = (at.url === undefined) !== (at.service === undefined);
-  const isAsked = questions.length > 0 && new Set(questions).size === questions.length;
-  if (!isOnePlace) throw invalid({ path: 'at', detail: 'must be either url or service', help: 'name one of the two' });
-  if (!isAsked || !questions.every((question) => known.includes(question)))
-    throw invalid({
-      path: 'questions',
-      detail: `can't be ${JSON.stringify(questions)}`,
-      help: `name some of ${known.join(', ')}, each once`,
-    });
-  if (!isAuthority(authority))
-    throw invalid({
-      path: 'authority',
-      detail: 'must be certificates in PEM, and nothing else',
-      help: "give the text of the authority's certificate, which mostly is in a file ca.crt",
-    });
+/** Options of `webhookConfiguration`. */
+export interface WebhookConfigurationOptions {
+  /** Name of the object. Default: `gardener-inplace`. */
+  readonly name?: string;
+  readonly at: WebhookPlace;
+  /** PEM of the CA that signed the serving certificate. Concatenate both CAs during a rotation. */
+  readonly authority: string;
+  /** What to check. Default: everything. */
+  readonly questions?: readonly WebhookQuestion[];
 }
 
-const invalid = (facts: Omit<ConfigErrorFacts, 'object'>): ConfigError => new ConfigError('CONFIG_INVALID', { object, ...facts });
+const { name, fixedPort, object } = configTypes;
+
+const caBundle = { detail: 'must be certificates in PEM, and nothing else', help: "pass the CA's certificate, usually from ca.crt" };
+
+/** By mistake it may be a key, so `authorityProblems` checks it without showing it. */
+export const authoritySchema: ConfigSchema = { description: caBundle.help };
+
+export const authorityProblems = (authority: unknown): readonly ConfigProblem[] =>
+  isAuthority(authority) ? [] : [{ path: 'authority', ...caBundle }];
+
+export const questionsSchema: ConfigSchema = {
+  type: 'array',
+  title: 'a non-empty list without duplicates',
+  minItems: 1,
+  uniqueItems: true,
+  items: { enum: allQuestions },
+  description: `What to check: ${allQuestions.join(', ')}.`,
+};
+
+const fields: Readonly<Record<keyof WebhookConfigurationOptions, ConfigSchema>> = {
+  name: name('Name of the ValidatingWebhookConfiguration.'),
+  at: object('Where the API server reaches the webhook.', {
+    url: { type: 'string', pattern: '^https://[^@?#\\s]+$', title: 'an https URL without user, query or fragment', writeOnly: true },
+    service: object(
+      'The Service of the webhook.',
+      { namespace: name('Namespace of the Service.'), name: name('Name of the Service.'), port: fixedPort('Port of the Service.') },
+      ['namespace', 'name'],
+    ),
+  }),
+  authority: authoritySchema,
+  questions: questionsSchema,
+};
+
+export const webhookOptionsFormat = defineConfig<WebhookConfigurationOptions>(
+  object('Options of webhookConfiguration.', fields, ['at', 'authority']),
+  ({ at, authority }) => [...placeProblems(at ?? {}), ...authorityProblems(authority)],
+);
+
+function placeProblems({ url, service }: { readonly url?: unknown; readonly service?: unknown }): readonly ConfigProblem[] {
+  if ((url === undefined) === (service === undefined))
+    return [{ path: 'at', detail: 'must be either url or service', help: 'set exactly one' }];
+  return typeof url !== 'string' || URL.canParse(url) ? [] : [{ path: 'at.url', detail: 'is not a URL', help: 'write https://HOST:PORT' }];
+}
 
 const isAuthority = (value: unknown): boolean => {
   if (typeof value !== 'string') return false;

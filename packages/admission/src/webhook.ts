@@ -9,11 +9,10 @@ import {
   namespacedCloudProfileHandler,
   shootHandler,
 } from './handlers.js';
-import { allQuestions, createQuestionLog, type QuestionState, sourcesOf, stateOf } from './questions.js';
+import { allQuestions, createQuestionLog, type QuestionState, sourcesOf, stateOf, type WebhookQuestion } from './questions.js';
 import type { Handler } from './review.js';
 import { extenderRoute, reviewRoute, type Route } from './routes.js';
 import { createSources } from './sources.js';
-import type { WebhookQuestion } from './webhook-configuration.js';
 
 export interface WebhookOptions {
   readonly client: KubeClient;

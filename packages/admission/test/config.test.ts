@@ -10,26 +10,17 @@ describe('the configuration', () => {
   });
 
   it.each([
-    ['no version', 'port: 1', 'kubernetesVersion: is required'],
-    ['a version that is a number', 'kubernetesVersion: 1.36', "kubernetesVersion: can't be 1.36"],
-    ['a version that is none', 'kubernetesVersion: new', 'kubernetesVersion: can\'t be "new"'],
-    ['a field that is none', 'kubernetesVersoin: 1.36.2', 'kubernetesVersoin: is not a known field'],
-    [
-      'a gate that is neither on nor off',
-      'featureGates: { InPlaceNodeUpdates: "on" }',
-      'featureGates: can\'t be {"InPlaceNodeUpdates":"on"}',
-    ],
-    ['a question that is none', 'questions: [shoot]', 'questions: can\'t be ["shoot"]'],
-    ['no question', 'questions: []', "questions: can't be []"],
-    ['a vocabulary that is none', 'vocabulary: GEP', 'vocabulary: can\'t be "GEP"'],
-    [
-      'a certificate without a key',
-      'kubernetesVersion: 1.36.2\ncertificateFile: a',
-      'certificateFile: needs keyFile, and keyFile needs it',
-    ],
-    ['a key without a certificate', 'kubernetesVersion: 1.36.2\nkeyFile: a', 'certificateFile: needs keyFile, and keyFile needs it'],
-  ])('refuses %s', async (_, text, problem) => {
-    await expect(parseAdmissionConfig(text, 'admission.yaml')).rejects.toMatchObject({ message: `admission.yaml ${problem}` });
+    ['port: 1', ['kubernetesVersion']],
+    ['kubernetesVersion: 1.36', ['kubernetesVersion']],
+    ['kubernetesVersion: new', ['kubernetesVersion']],
+    ['kubernetesVersoin: 1.36.2', ['kubernetesVersoin', 'kubernetesVersion']],
+    ['{ kubernetesVersion: 1.36.2, featureGates: { InPlaceNodeUpdates: "on" } }', ['featureGates.InPlaceNodeUpdates']],
+    ['{ kubernetesVersion: 1.36.2, questions: [shoot] }', ['questions[0]']],
+    ['{ kubernetesVersion: 1.36.2, questions: [] }', ['questions']],
+    ['{ kubernetesVersion: 1.36.2, certificateFile: a }', ['certificateFile']],
+    ['{ kubernetesVersion: new, vocabulary: GEP, keyFile: a }', ['vocabulary', 'kubernetesVersion', 'certificateFile']],
+  ])('refuses %s', async (text, paths) => {
+    await expect(parseAdmissionConfig(text, 'admission.yaml')).rejects.toMatchObject({ problems: paths.map((path) => ({ path })) });
   });
 
   it('comes from a file', async () => {

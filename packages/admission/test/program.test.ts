@@ -123,7 +123,7 @@ describe('the program before an API server that never answers', () => {
     expect((await get(`${probes}/healthz`))[0]).toBe(200);
     expect(await get(`${probes}/readyz`)).toEqual([
       503,
-      '[-]caches failed: the caches are not filled yet\n[-]webhook failed: it does not listen yet\n[+]shutdown ok\nreadyz check failed\n',
+      '[-]caches failed: the caches are not filled yet\n[-]webhook failed: not listening yet\n[+]shutdown ok\nreadyz check failed\n',
     ]);
     child.kill('SIGTERM');
     expect(await ended).toBe(0);

@@ -1,0 +1,115 @@
+import {
+  accessManifests,
+  type ConfigSchema,
+  configTypes,
+  defineConfig,
+  type Manifest,
+  programManifests,
+} from '@gardener-inplace/kube-runtime';
+import { type AdmissionConfig, admissionFields, versionProblems } from './config.js';
+import { admissionAccess } from './questions.js';
+import { webhookConfiguration } from './webhook-configuration.js';
+import { authorityProblems, authoritySchema, questionsSchema } from './webhook-options.js';
+
+/** Options of `webhookManifests`. */
+export interface WebhookManifestOptions {
+  /** An image with `gardener-inplace-admission` on its path, such as one built from this project's Dockerfile. */
+  readonly image: string;
+  /** Namespace that the webhook runs in. */
+  readonly namespace: string;
+  /** The webhook's configuration. `questions` also decides its rights and what the API server sends to it. */
+  readonly config: Omit<AdmissionConfig, 'kubeconfig' | 'server' | 'certificateFile' | 'keyFile'>;
+  /** PEM of the CA that signed the serving certificate. */
+  readonly authority: string;
+  /** TLS Secret with a certificate for `gardener-inplace-admission.NAMESPACE.svc`. Default: `gardener-inplace-admission-tls`. */
+  readonly tlsSecret?: string;
+  /**
+   * If the webhook serves an API server that is hosted in this cluster, such as a virtual garden: its user there, and the Secret whose key
+   * `kubeconfig` logs in as that user.
+   */
+  readonly target?: { readonly user: string; readonly secret: string };
+  /** Memory of each container in MiB, at least 128. The heap gets three quarters of it. Default: 512. */
+  readonly memoryMebibytes?: number;
+}
+
+const program = 'gardener-inplace-admission';
+const tlsFolder = '/etc/gardener-inplace-tls';
+const targetFolder = '/etc/gardener-inplace-target';
+const defaultPorts = { port: 9443, probePort: 8081 };
+
+const { string, label, name, fixedPort, object } = configTypes;
+const { kubeconfig: _kubeconfig, server: _server, certificateFile: _certificate, keyFile: _key, ...podFields } = admissionFields;
+
+const fields: Readonly<Record<keyof WebhookManifestOptions, ConfigSchema>> = {
+  image: configTypes.image('The image that you built from the Dockerfile.'),
+  namespace: label('Namespace that the webhook runs in.'),
+  config: object(
+    "The webhook's configuration.",
+    { ...podFields, port: fixedPort('Port of the webhook.'), probePort: fixedPort('Port of the probes.'), questions: questionsSchema },
+    ['kubernetesVersion'],
+  ),
+  authority: authoritySchema,
+  tlsSecret: name('TLS Secret with the serving certificate.'),
+  target: object(
+    'The cluster that the webhook serves.',
+    { user: string("The webhook's user in the target cluster."), secret: name("Secret with that user's kubeconfig.") },
+    ['user', 'secret'],
+  ),
+  memoryMebibytes: configTypes.mebibytes('Memory of each container.'),
+};
+
+const format = defineConfig<WebhookManifestOptions>(
+  object('Options of webhookManifests.', fields, ['image', 'namespace', 'config', 'authority']),
+  ({ config, authority }) => {
+    const { kubernetesVersion, port = defaultPorts.port, probePort = defaultPorts.probePort } = (config ?? {}) as Record<string, unknown>;
+    return [
+      ...versionProblems('config.kubernetesVersion', kubernetesVersion),
+      ...(port === probePort ? [{ path: 'config.port', detail: 'must differ from probePort', help: 'choose another port' }] : []),
+      ...authorityProblems(authority),
+    ];
+  },
+);
+
+/**
+ * The objects that run the webhook and register it. Apply `control` to the cluster that runs the pods. `target` is for the cluster
+ * that they serve, and is empty if that is the same one. You provide the Secrets.
+ *
+ * @throws ConfigError with every invalid option.
+ * @example webhookManifests({ image, namespace: 'gardener-inplace', config: { kubernetesVersion: '1.36.2' }, authority }).control;
+ */
+export function webhookManifests(options: WebhookManifestOptions): Readonly<Record<'control' | 'target', readonly Manifest[]>> {
+  const { image, namespace, config, authority, target } = format.check(options, 'webhookManifests');
+  const { tlsSecret = `${program}-tls`, memoryMebibytes = 512 } = options;
+  const { questions, port = defaultPorts.port, probePort = defaultPorts.probePort } = config;
+  const file: AdmissionConfig = {
+    ...config,
+    certificateFile: `${tlsFolder}/tls.crt`,
+    keyFile: `${tlsFolder}/tls.key`,
+    ...(target && { kubeconfig: `${targetFolder}/kubeconfig` }),
+  };
+  const workload = programManifests({
+    name: program,
+    container: 'webhook',
+    namespace,
+    image,
+    configText: `${JSON.stringify(file, undefined, 2)}\n`,
+    memoryMebibytes,
+    probePort,
+    httpsPort: port,
+    secrets: {
+      tls: { secretName: tlsSecret, mountPath: tlsFolder },
+      ...(target && { target: { secretName: target.secret, mountPath: targetFolder } }),
+    },
+  });
+  const access = accessManifests({
+    program,
+    rules: admissionAccess(questions),
+    subject: target ? { kind: 'User', name: target.user } : { kind: 'ServiceAccount', name: program, namespace },
+  });
+  // A hosted API server would look a Service up among its own objects, but it can use the DNS of the cluster that hosts it.
+  const at = target ? { url: `https://${program}.${namespace}.svc` } : { service: { namespace, name: program } };
+  const registration = webhookConfiguration({ at, authority, ...(questions && { questions }) }) as Manifest;
+  return target
+    ? { control: workload, target: [...access, registration] }
+    : { control: [...access, ...workload, registration], target: [] };
+}
