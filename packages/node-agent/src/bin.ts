@@ -1,51 +1,19 @@
 #!/usr/bin/env node
-import { readFile } from 'node:fs/promises';
-import { parseArgs } from 'node:util';
-import { describeProblem } from './config/config-problem.js';
-import { readAgentConfig } from './config/read-agent-config.js';
-import { parseText } from './plan/read-config.js';
+import { createRequire } from 'node:module';
+import { runProgram } from '@gardener-inplace/kube-runtime';
+import { program } from './adapters/kubeconfig-access.js';
+import { readAgentConfigFile } from './config/read-agent-config.js';
+import { runFromConfig } from './config/run-from-config.js';
 
-const usage = `gardener-inplace-node-agent --config FILE
+const { version } = createRequire(import.meta.url)('../package.json') as { readonly version: string };
 
-Keeps this node as its OperatingSystemConfig wants it, and updates it in place
-when the orchestrator says that it may. SIGTERM ends it; a restart goes on.
-`;
-
-async function main(): Promise<number> {
-  const asked = readArguments();
-  if (typeof asked === 'number') return asked;
-  const { file } = asked;
-  const reading = await readFile(file, 'utf8').then(parseText).then(readAgentConfig).catch(unreadable);
-  if (!reading.ok) {
-    process.stderr.write(describeProblem(file, reading.problem));
-    return 1;
-  }
-  // Only now: a mistake in the config is told without loading what it is for.
-  const { runFromConfig } = await import('./config/run-from-config.js');
-  return runFromConfig(reading.config, file);
-}
-
-/** The config file, or the exit code where there is nothing to run. */
-function readArguments(): { readonly file: string } | number {
-  try {
-    const { values } = parseArgs({ options: { config: { type: 'string' }, help: { type: 'boolean', short: 'h' } } });
-    if (values.config !== undefined && !values.help) return { file: values.config };
-    (values.help ? process.stdout : process.stderr).write(usage);
-    return values.help ? 0 : 1;
-  } catch (error) {
-    process.stderr.write(`${(error as Error).message}\n\n${usage}`);
-    return 1;
-  }
-}
-
-const unreadable = ({ message }: Error) =>
-  ({ ok: false, problem: { path: '', detail: `cannot be read: ${message.split('\n')[0]}`, help: 'name a readable YAML file' } }) as const;
-
-main().then(
-  // Exits whatever is still open: a supervisor can only start again what has ended.
-  (code) => process.exit(code),
-  (error: unknown) => {
-    process.stderr.write(`the node agent failed: ${error instanceof Error ? error.message : 'for an unknown reason'}\n`);
-    process.exit(1);
-  },
-);
+await runProgram({
+  name: program,
+  version,
+  summary: "Applies the pool's OperatingSystemConfig to this node, and updates the node in place once it is drained.",
+  readConfig: readAgentConfigFile,
+  logFields: ({ nodeName }) => ({ component: 'node-agent', node: nodeName }),
+  // As in gardener-node-agent. A systemd job may take longer; the next process picks up its result.
+  shutdownMilliseconds: 5000,
+  run: runFromConfig,
+});

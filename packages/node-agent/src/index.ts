@@ -24,4 +24,5 @@ export { createCertificateRequester } from './adapters/certificate-requests.js';
 export { createKubeconfigAccess, type KubeconfigAccessOptions } from './adapters/kubeconfig-access.js';
 export { systemClock } from './adapters/system-clock.js';
 export type { AgentConfig } from './config/agent-config.js';
-export { readAgentConfig, type ConfigReading } from './config/read-agent-config.js';
+export { agentConfigSchema, readAgentConfig, type ConfigReading } from './config/read-agent-config.js';
+export { agentManifests, type AgentManifestOptions } from './agent-manifests.js';

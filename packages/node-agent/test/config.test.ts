@@ -1,6 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
 import { readAgentConfig } from '../src/index.js';
-import { describeProblem } from '../src/config/config-problem.js';
 
 const good = { nodeName: 'node-1', server: 'http://127.0.0.1:1' };
 
@@ -14,51 +13,38 @@ describe('the config file', () => {
     expect(readAgentConfig(good)).toMatchObject({ ok: true, config: { nodeName: 'node-1', root: '/', tokens: [], timeouts: {} } });
   });
 
-  it('gives timeouts in seconds', () => {
-    expect(readAgentConfig({ ...good, timeouts: { poll: 0.5 } })).toMatchObject({ config: { timeouts: { poll: 500 } } });
+  it('takes timeouts as durations or in seconds', () => {
+    expect(readAgentConfig({ ...good, timeouts: { poll: 0.5, reboot: '1h30m' } })).toMatchObject({
+      config: { timeouts: { poll: 500, reboot: 5_400_000 } },
+    });
   });
 
   it.each([
-    ['no settings at all', 'text', '', 'the file holds no settings'],
-    ['an unknown setting', { ...good, colour: 'red' }, 'colour', 'there is no such setting'],
-    ['a number for a text', { ...good, nodeName: 7 }, 'nodeName', 'must be a text, is 7'],
+    ['no settings at all', 'text', '', 'must be an object, got "text"'],
+    ['an unknown setting', { ...good, colour: 'red' }, 'colour', 'is not a known field'],
+    ['a number for a text', { ...good, nodeName: 7 }, 'nodeName', 'must be a non-empty string, got 7'],
     [
       'a text for a program',
       { ...good, systemctl: 'systemctl' },
       'systemctl',
-      'must be a list of a program and its first arguments, is "systemctl"',
+      'must be a list of a program and its arguments, got "systemctl"',
     ],
-    [
-      'a token without a path',
-      { ...good, tokens: [{ secretName: 'a' }] },
-      'tokens[0]',
-      'names no secretName and path, is {"secretName":"a"}',
-    ],
-    ['an unknown timeout', { ...good, timeouts: { patience: 1 } }, 'timeouts.patience', 'there is no such timeout'],
-    [
-      'a timeout of nothing',
-      { ...good, timeouts: { poll: 0 } },
-      'timeouts.poll',
-      'must be a number of seconds from 0.001 to 2147483, is 0',
-    ],
-    [
-      'a timeout that no timer keeps',
-      { ...good, timeouts: { resync: 3e9 } },
-      'timeouts.resync',
-      'must be a number of seconds from 0.001 to 2147483, is 3000000000',
-    ],
-    ['a timeout that only looks known', { ...good, timeouts: { toString: 1 } }, 'timeouts.toString', 'there is no such timeout'],
-    ['no node', { server: 'http://127.0.0.1:1' }, 'nodeName', 'is missing'],
+    ['a token without a path', { ...good, tokens: [{ secretName: 'a' }] }, 'tokens[0].path', 'is required'],
+    ['an unknown timeout', { ...good, timeouts: { patience: 1 } }, 'timeouts.patience', 'is not a known field'],
+    ['a timeout of nothing', { ...good, timeouts: { poll: 0 } }, 'timeouts.poll', 'must be a duration from 1ms to 596h'],
+    ['a timeout that no timer keeps', { ...good, timeouts: { resync: 3e9 } }, 'timeouts.resync', 'must be a duration from 1ms to 596h'],
+    ['a timeout that only looks known', { ...good, timeouts: { toString: 1 } }, 'timeouts.toString', 'is not a known field'],
+    ['no node', { server: 'http://127.0.0.1:1' }, 'nodeName', 'is required'],
     ['no way to the cluster', { nodeName: 'node-1' }, 'kubeconfig', 'neither kubeconfig nor server is set'],
     ['two ways', { ...good, kubeconfig: '/k' }, 'kubeconfig', 'both kubeconfig and server are set'],
-    ["this machine's services below another root", { ...good, root: '/tmp/node' }, 'systemctl', 'is missing, and root is /tmp/node'],
+    ["this machine's services below another root", { ...good, root: '/tmp/node' }, 'systemctl', 'is required if root is not /'],
   ])('is refused with %s', (_, value, path, detail) => {
     expect(problemOf(value)).toMatchObject({ path, detail });
   });
 
-  it('is refused in three lines', () => {
-    expect(describeProblem('agent.yaml', { path: 'root', detail: 'is wrong', help: 'mend it' })).toBe(
-      'CONFIG_INVALID: agent.yaml: root\n  is wrong\n  help: mend it\n',
-    );
+  it('is refused with all of its problems', () => {
+    expect(readAgentConfig({ nodename: 'a', timeouts: { step: '-1m' } })).toMatchObject({
+      problems: [{ path: 'nodename' }, { path: 'nodeName' }, { path: 'timeouts.step' }, { path: 'kubeconfig' }],
+    });
   });
 });

@@ -1,5 +1,5 @@
 import { resources } from '@gardener-inplace/api';
-import { type ClosableKubeClient, isKubeError } from '@gardener-inplace/kube-runtime';
+import { type ClosableKubeClient, createKubeClient, isKubeError, type KubeClientOptions } from '@gardener-inplace/kube-runtime';
 import type { Clock, KubeconfigAccess } from '../ports.js';
 import { createCertificateRequester } from './certificate-requests.js';
 import { kubeconfigBelowRoot } from './rooted-kubeconfig.js';
@@ -38,11 +38,13 @@ export const createKubeconfigAccess = ({ nodeName, root = '/', clock }: Kubeconf
   };
 };
 
-export async function openKubeconfig(kubeconfig: { readonly path: string } | { readonly text: string }): Promise<ClosableKubeClient> {
-  const { createKubeClient } = await import('@gardener-inplace/kube-runtime');
+export async function openKubeconfig(
+  kubeconfig: { readonly path: string } | { readonly text: string },
+  options: KubeClientOptions = { userAgent: program, fieldManager: program },
+): Promise<ClosableKubeClient> {
   // The line break marks it as text, also where it is none of a kubeconfig: what is taken for a path is quoted in errors.
   const source = 'path' in kubeconfig ? kubeconfig.path : `${kubeconfig.text}\n`;
-  return createKubeClient({ kubeconfig: source, userAgent: program, fieldManager: program });
+  return createKubeClient({ ...options, kubeconfig: source });
 }
 
 export const program = 'gardener-inplace-node-agent';

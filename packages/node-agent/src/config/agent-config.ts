@@ -22,6 +22,10 @@ export interface AgentConfig {
   readonly apiServer: string | undefined;
   readonly clusterCA: string | undefined;
   readonly tokens: readonly TokenFile[];
-  /** In the file: seconds. Here: milliseconds. */
+  /** Default: `info`. */
+  readonly logLevel?: 'debug' | 'info' | 'warn' | 'error';
+  /** Port of /healthz, /readyz and /metrics. Default: no port is opened. */
+  readonly probePort?: number;
+  /** In milliseconds. The file has durations such as `10m`, or seconds. */
   readonly timeouts: Partial<Timeouts>;
 }

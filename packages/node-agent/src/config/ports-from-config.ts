@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import type { ClosableKubeClient, Logger } from '@gardener-inplace/kube-runtime';
+import { type ClosableKubeClient, createKubeClient, type KubeClientOptions, type Logger } from '@gardener-inplace/kube-runtime';
 import { belowRoot } from '../adapters/below-root.js';
 import { createCertificateRequester } from '../adapters/certificate-requests.js';
 import { createCommandRunner } from '../adapters/command-runner.js';
@@ -8,7 +8,7 @@ import { createContainerdImages } from '../adapters/containerd-images.js';
 import { createHostInfo } from '../adapters/host-info.js';
 import { createNodeApi } from '../adapters/kube-node-api.js';
 import { createKubeletProbe } from '../adapters/kubelet-probe.js';
-import { createKubeconfigAccess, openKubeconfig, program } from '../adapters/kubeconfig-access.js';
+import { createKubeconfigAccess, openKubeconfig } from '../adapters/kubeconfig-access.js';
 import { createRootedFiles } from '../adapters/rooted-files.js';
 import { kubeconfigBelowRoot } from '../adapters/rooted-kubeconfig.js';
 import { createTokenSync } from '../adapters/secret-tokens.js';
@@ -39,13 +39,13 @@ export function portsFromConfig(config: AgentConfig, client: ClosableKubeClient,
   };
 }
 
-export async function openClient({ root, kubeconfig = '', server }: AgentConfig): Promise<ClosableKubeClient> {
-  if (server !== undefined) {
-    const { createKubeClient } = await import('@gardener-inplace/kube-runtime');
-    return createKubeClient({ server: { url: server }, userAgent: program, fieldManager: program });
-  }
+export async function openClient({ root, kubeconfig = '', server }: AgentConfig, options: KubeClientOptions): Promise<ClosableKubeClient> {
+  if (server !== undefined) return createKubeClient({ server: { url: server }, ...options });
   const path = await belowRoot(root, kubeconfig, 'followed');
   // By its path where that will do: the client's errors name it.
   const text = root === '/' ? undefined : await readFile(path, 'utf8').catch(() => undefined);
-  return openKubeconfig(text === undefined ? { path } : { text: await kubeconfigBelowRoot(root, text, dirname(resolve('/', kubeconfig))) });
+  return openKubeconfig(
+    text === undefined ? { path } : { text: await kubeconfigBelowRoot(root, text, dirname(resolve('/', kubeconfig))) },
+    options,
+  );
 }

@@ -1,139 +1,132 @@
-import type { TokenFile } from '../adapters/secret-tokens.js';
-import { defaultTimeouts, longestTimer, type Timeouts } from '../settings.js';
+import { durationMilliseconds, isRecord } from '@gardener-inplace/api';
+import { type ConfigProblem, type ConfigSchema, configTypes, defineConfig, readConfigFile } from '@gardener-inplace/kube-runtime';
+import { defaultSettings, defaultTimeouts, longestTimer, type Timeouts } from '../settings.js';
 import type { AgentConfig } from './agent-config.js';
-import type { ConfigProblem } from './config-problem.js';
 
-export type ConfigReading = { readonly ok: true; readonly config: AgentConfig } | { readonly ok: false; readonly problem: ConfigProblem };
+/** The result of `readAgentConfig`. `problem` is the first of `problems`. An empty path means the whole file. */
+export type ConfigReading =
+  | { readonly ok: true; readonly config: AgentConfig }
+  | { readonly ok: false; readonly problem: Required<ConfigProblem>; readonly problems: readonly Required<ConfigProblem>[] };
 
-type Values = Readonly<Record<string, unknown>>;
+type AgentConfigFile = Omit<AgentConfig, 'root' | 'tokens' | 'timeouts'> &
+  Partial<Pick<AgentConfig, 'root' | 'tokens'>> & { readonly timeouts?: Readonly<Record<string, number | string | undefined>> };
 
-const texts = [
-  'nodeName',
-  'root',
-  'kubeconfig',
-  'server',
-  'secretName',
-  'kubeletHealthURL',
-  'bootIdPath',
-  'ownUnit',
-  'apiServer',
-  'clusterCA',
-] as const;
-/** Seconds. */
-const shortest = 0.001;
-const longest = Math.floor(longestTimer / 1000);
+const { string, port, logLevel, object } = configTypes;
 
-const programs = ['systemctl', 'ctr', 'commandPrefix'] as const;
-const known: readonly string[] = [...texts, ...programs, 'tokens', 'timeouts'];
+const command = (description: string): ConfigSchema => ({
+  type: 'array',
+  minItems: 1,
+  items: { type: 'string' },
+  title: 'a list of a program and its arguments',
+  description,
+});
+
+function timeout(name: keyof Timeouts, meaning: string): ConfigSchema {
+  const seconds = defaultTimeouts[name] / 1000;
+  const description = `${meaning} Default: ${seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`}.`;
+  return { type: ['string', 'number'], title: 'a duration such as 10m', description };
+}
+
+const timeouts: Readonly<Record<keyof Timeouts, ConfigSchema>> = {
+  osCommand: timeout('osCommand', 'Limit for one run of the OS update command.'),
+  osRetryPause: timeout('osRetryPause', 'Pause before the command is retried after a network problem.'),
+  osRetryWindow: timeout('osRetryWindow', 'How long after its first run the command may be retried.'),
+  reboot: timeout('reboot', 'How long to wait for the reboot after the command succeeded.'),
+  kubeletHealth: timeout('kubeletHealth', 'How long to wait for a healthy kubelet after a restart or reboot.'),
+  step: timeout('step', 'How long any other step may keep failing before the update fails.'),
+  poll: timeout('poll', 'Interval between checks while the agent waits for something.'),
+  resync: timeout('resync', 'Interval between reconciliations when nothing changes.'),
+};
+
+const fields: Readonly<Record<keyof AgentConfig, ConfigSchema>> = {
+  nodeName: string("Name of this machine's Node."),
+  kubeconfig: string("Path of the agent's kubeconfig on the node. Set either this or `server`."),
+  server: string('URL of an API server that needs no credentials.'),
+  secretName: string("Secret in kube-system with the pool's OperatingSystemConfig. Used until the Node's label names one."),
+  apiServer: string('URL of the API server in kubeconfigs that the agent writes. Default: that of the replaced kubeconfig.'),
+  clusterCA: string(`Path of the cluster's CA bundle on the node. Default: ${defaultSettings.clusterCA}.`),
+  ownUnit: string(`The agent's own systemd unit. When it changes, the agent exits to be restarted. Default: ${defaultSettings.ownUnit}.`),
+  commandPrefix: command("Put before the OS update command. `[systemd-run, --scope, --quiet]` lets it outlive the agent's unit."),
+  tokens: {
+    type: 'array',
+    description: 'Tokens to copy from Secrets to files, for other programs on the node. Default: none.',
+    // Further keys have always been ignored here, and refusing them would stop an agent after its upgrade.
+    items: {
+      type: 'object',
+      required: ['secretName', 'path'],
+      properties: {
+        secretName: string('Secret in kube-system.'),
+        dataKey: string('Key in the Secret. Default: token.'),
+        path: string('File to write.'),
+      },
+    },
+  },
+  timeouts: object('Time limits, each from 1ms to 596h. A plain number means seconds.', timeouts),
+  logLevel: logLevel('Lowest level that is logged. Default: info.'),
+  probePort: port('Port of /healthz, /readyz and /metrics, in plain HTTP on all addresses. Default: no port is opened.'),
+  root: string("Directory that holds the node's files. Default: /."),
+  systemctl: command('Replaces systemctl. Required if `root` is not /.'),
+  ctr: command('Replaces ctr, which extracts files from images.'),
+  kubeletHealthURL: string("The kubelet's health endpoint. Default: http://127.0.0.1:10248/healthz."),
+  bootIdPath: string('File with the boot id. Default: that of the kernel, or run/boot-id if `root` is not /.'),
+};
+
+/** JSON Schema of the node agent's configuration file. */
+export const agentConfigSchema: ConfigSchema = object('Configuration of the node agent.', fields, ['nodeName']);
+
+const format = defineConfig<AgentConfigFile>(agentConfigSchema, (file) => [...furtherProblems(file)]);
+
+function* furtherProblems({
+  kubeconfig,
+  server,
+  root = '/',
+  systemctl,
+  timeouts,
+}: Readonly<Record<string, unknown>>): Generator<ConfigProblem> {
+  for (const name of Object.keys(defaultTimeouts)) {
+    const value = isRecord(timeouts) ? timeouts[name] : undefined;
+    const milliseconds = millisecondsOf(value);
+    if (value !== undefined && !(milliseconds >= 1 && milliseconds <= longestTimer))
+      yield { path: `timeouts.${name}`, detail: 'must be a duration from 1ms to 596h', help: 'write it like 90s, 10m or 1h30m' };
+  }
+  if ((kubeconfig === undefined) === (server === undefined)) {
+    const detail = kubeconfig === undefined ? 'neither kubeconfig nor server is set' : 'both kubeconfig and server are set';
+    yield { path: 'kubeconfig', detail, help: 'set exactly one of them' };
+  }
+  if (root !== '/' && systemctl === undefined)
+    yield {
+      path: 'systemctl',
+      detail: 'is required if root is not /',
+      help: "name a replacement, so that this machine's services are left alone",
+    };
+}
+
+function millisecondsOf(value: unknown): number {
+  if (typeof value === 'number') return value * 1000;
+  const duration = typeof value === 'string' ? durationMilliseconds(value) : undefined;
+  return duration?.ok ? duration.value : Number.NaN;
+}
+
+const withDefaults = ({ root = '/', tokens = [], timeouts = {}, ...file }: AgentConfigFile): AgentConfig => ({
+  ...file,
+  root,
+  tokens,
+  timeouts: Object.fromEntries(
+    Object.entries(timeouts).flatMap(([name, value]) => (value === undefined ? [] : [[name, millisecondsOf(value)]])),
+  ),
+});
 
 /**
- * Checks what a config file says. The first problem is the answer: the next one is seen when this one is mended.
+ * Checks the agent's configuration, fills in defaults and converts timeouts to milliseconds.
  *
- * @param value the file's YAML, parsed
+ * @param value the parsed YAML of the file
  */
 export function readAgentConfig(value: unknown): ConfigReading {
-  if (!isRecord(value)) return bad('', 'the file holds no settings', 'write at least nodeName and kubeconfig or server');
-  const problem = firstProblem(value);
-  if (problem !== undefined) return { ok: false, problem };
-  const text = (name: (typeof texts)[number]): string | undefined => value[name] as string | undefined;
-  const program = (name: (typeof programs)[number]): readonly string[] | undefined => value[name] as readonly string[] | undefined;
-  return {
-    ok: true,
-    config: {
-      nodeName: text('nodeName') ?? '',
-      root: text('root') ?? '/',
-      kubeconfig: text('kubeconfig'),
-      server: text('server'),
-      secretName: text('secretName'),
-      systemctl: program('systemctl'),
-      ctr: program('ctr'),
-      commandPrefix: program('commandPrefix'),
-      kubeletHealthURL: text('kubeletHealthURL'),
-      bootIdPath: text('bootIdPath'),
-      ownUnit: text('ownUnit'),
-      apiServer: text('apiServer'),
-      clusterCA: text('clusterCA'),
-      tokens: (value.tokens ?? []) as readonly TokenFile[],
-      timeouts: milliseconds((value.timeouts ?? {}) as Readonly<Record<string, number>>),
-    },
-  };
+  const problems = format.problems(value).map((problem) => ({ path: '', ...problem }));
+  const [problem] = problems;
+  return problem === undefined ? { ok: true, config: withDefaults(value as AgentConfigFile) } : { ok: false, problem, problems };
 }
 
-function firstProblem(value: Values): ConfigProblem | undefined {
-  const unknown = Object.keys(value).find((name) => !known.includes(name));
-  if (unknown !== undefined) return { path: unknown, detail: 'there is no such setting', help: `settings are ${known.join(', ')}` };
-  return (
-    textProblem(value) ?? programProblem(value) ?? tokenProblem(value.tokens) ?? timeoutProblem(value.timeouts) ?? meaningProblem(value)
-  );
-}
-
-function textProblem(value: Values): ConfigProblem | undefined {
-  const name = texts.find((key) => value[key] !== undefined && (typeof value[key] !== 'string' || value[key] === ''));
-  return name && { path: name, detail: `must be a text, is ${shown(value[name])}`, help: 'put it in quotes if it looks like a number' };
-}
-
-function programProblem(value: Values): ConfigProblem | undefined {
-  const name = programs.find((key) => value[key] !== undefined && !isTextList(value[key]));
-  return (
-    name && {
-      path: name,
-      detail: `must be a list of a program and its first arguments, is ${shown(value[name])}`,
-      help: `for example ${name}: [/usr/bin/${name}]`,
-    }
-  );
-}
-
-function tokenProblem(tokens: unknown): ConfigProblem | undefined {
-  if (tokens === undefined) return undefined;
-  const help = 'each entry has secretName and path, and may have dataKey';
-  if (!Array.isArray(tokens)) return { path: 'tokens', detail: `must be a list, is ${shown(tokens)}`, help };
-  const at = tokens.findIndex((entry) => !isRecord(entry) || typeof entry.secretName !== 'string' || typeof entry.path !== 'string');
-  return at === -1 ? undefined : { path: `tokens[${at}]`, detail: `names no secretName and path, is ${shown(tokens[at])}`, help };
-}
-
-function timeoutProblem(timeouts: unknown): ConfigProblem | undefined {
-  if (timeouts === undefined) return undefined;
-  const help = `timeouts are ${Object.keys(defaultTimeouts).join(', ')}`;
-  if (!isRecord(timeouts)) return { path: 'timeouts', detail: `must name timeouts, is ${shown(timeouts)}`, help };
-  const bad = Object.entries(timeouts).find(
-    ([name, seconds]) =>
-      !Object.hasOwn(defaultTimeouts, name) || typeof seconds !== 'number' || !(seconds >= shortest && seconds <= longest),
-  );
-  return (
-    bad && {
-      path: `timeouts.${bad[0]}`,
-      detail: Object.hasOwn(defaultTimeouts, bad[0])
-        ? `must be a number of seconds from ${shortest} to ${longest}, is ${shown(bad[1])}`
-        : 'there is no such timeout',
-      help,
-    }
-  );
-}
-
-function meaningProblem({ nodeName, kubeconfig, server, root = '/', systemctl }: Values): ConfigProblem | undefined {
-  if (nodeName === undefined) return { path: 'nodeName', detail: 'is missing', help: 'name the Node that this machine is' };
-  if ((kubeconfig === undefined) === (server === undefined)) {
-    return {
-      path: 'kubeconfig',
-      detail: kubeconfig === undefined ? 'neither kubeconfig nor server is set' : 'both kubeconfig and server are set',
-      help: 'set exactly one of them',
-    };
-  }
-  if (root !== '/' && systemctl === undefined) {
-    return {
-      path: 'systemctl',
-      detail: `is missing, and root is ${String(root)}`,
-      help: 'below another root the services of this machine must not be touched: name a stand-in',
-    };
-  }
-  return undefined;
-}
-
-const milliseconds = (seconds: Readonly<Record<string, number>>): Partial<Timeouts> =>
-  Object.fromEntries(Object.entries(seconds).map(([name, value]) => [name, value * 1000]));
-
-const isRecord = (value: unknown): value is Values => typeof value === 'object' && value !== null && !Array.isArray(value);
-const isTextList = (value: unknown): boolean =>
-  Array.isArray(value) && value.length > 0 && value.every((entry) => typeof entry === 'string');
-const shown = (value: unknown): string => (JSON.stringify(value) ?? 'nothing').slice(0, 80);
-const bad = (path: string, detail: string, help: string): ConfigReading => ({ ok: false, problem: { path, detail, help } });
+/** @throws ConfigError with all problems. */
+export const readAgentConfigFile = async (path: string): Promise<AgentConfig> =>
+  withDefaults(format.parse(await readConfigFile(path), path));

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 
 export const packageRoot = join(import.meta.dirname, '../..');
-export const program = join(packageRoot, '.tsbuild/program/bin.mjs');
+export const program = join(packageRoot, '.tsbuild/program.mjs');
 
 export const bundleProgram = (): void => bundle('src/bin.ts', program);
 
@@ -69,10 +69,11 @@ export async function startMachine(server: string, { access = { server }, files 
       nodeName: 'node-1',
       root,
       ...access,
+      probePort: 0,
       systemctl: [join(root, 'opt/systemctl')],
       ctr: [join(root, 'opt/ctr')],
       kubeletHealthURL: `http://127.0.0.1:${(health.address() as AddressInfo).port}/healthz`,
-      timeouts: { poll: 0.05, osRetryPause: 0.1 },
+      timeouts: { poll: '50ms', osRetryPause: 0.1 },
     }),
   );
 

@@ -44,8 +44,11 @@ describe('gardener-inplace-node-agent', () => {
     expect(nodeIn(cluster).metadata?.annotations?.[marks.appliedChecksum]).toBe(checksumOf(desired));
     expect(machine.read('updates.log')).toBe('--to 1.1.0\n');
 
+    const probes = [...(machine.read('agent.log') ?? '').matchAll(/"probes":"([^"]+)"/g)].at(-1)?.[1];
+    expect(await (await fetch(`${probes}/metrics`)).text()).toContain('rest_client_requests_total{code="200",method="GET"');
+
     expect(await exitOf(machine.startAgent())).toBe(1);
-    expect(machine.read('agent.log')).toContain(`AGENT_RUNNING: process ${second.pid} is the agent of this node`);
+    expect(machine.read('agent.log')).toContain(`AGENT_RUNNING: process ${second.pid}: another agent runs on this node`);
 
     second.kill('SIGTERM');
     expect(await exitOf(second)).toBe(0);
@@ -75,21 +78,22 @@ describe('gardener-inplace-node-agent', () => {
     const { status, stderr } = spawnSync(process.execPath, [program, '--config', '/no/such/file'], { encoding: 'utf8' });
     expect([status, stderr.split('\n').slice(0, 2)]).toEqual([
       1,
-      ['CONFIG_INVALID: /no/such/file', "  cannot be read: ENOENT: no such file or directory, open '/no/such/file'"],
+      ["CONFIG_UNREADABLE: /no/such/file: the file can't be read (ENOENT)", '  help: name a readable YAML file with --config'],
     ]);
   });
 
-  it('tells in three lines what is wrong with its config', () => {
+  it('reports everything that is wrong with its config', () => {
     const folder = mkdtempSync(join(tmpdir(), 'inplace-config-'));
     cleanUp = [() => rmSync(folder, { recursive: true })];
     const file = join(folder, 'agent.yaml');
-    writeFileSync(file, 'nodeName: node-1\nserver: http://127.0.0.1:1\ntimeouts:\n  reboot: soon\n');
+    writeFileSync(file, 'nodeName: 7\nserver: http://127.0.0.1:1\ntimeouts:\n  reboot: soon\n');
     const { status, stderr } = spawnSync(process.execPath, [program, '--config', file], { encoding: 'utf8' });
     expect(status).toBe(1);
     expect(stderr.split('\n')).toEqual([
-      `CONFIG_INVALID: ${file}: timeouts.reboot`,
-      '  must be a number of seconds from 0.001 to 2147483, is "soon"',
-      '  help: timeouts are osCommand, osRetryPause, osRetryWindow, reboot, kubeletHealth, step, poll, resync',
+      `CONFIG_INVALID: ${file} nodeName: must be a non-empty string, got 7`,
+      '  help: put the value in quotes',
+      `CONFIG_INVALID: ${file} timeouts.reboot: must be a duration from 1ms to 596h`,
+      '  help: write it like 90s, 10m or 1h30m',
       '',
     ]);
   });

@@ -1,0 +1,40 @@
+import { accessManifests, configTypes, defineConfig, type Manifest } from '@gardener-inplace/kube-runtime';
+import { agentAccess, agentSecretAccessTo } from './access.js';
+
+/** Options of `agentManifests`. Name at least one pool or Secret. */
+export interface AgentManifestOptions {
+  /** Worker pools that run this agent. Agents may read the Secret `gardener-node-agent-POOL` of each. */
+  readonly pools?: readonly string[];
+  /** Further Secrets in `kube-system` that agents may read, such as those in their `tokens`. */
+  readonly secrets?: readonly string[];
+}
+
+const program = 'gardener-inplace-node-agent';
+
+const format = defineConfig<AgentManifestOptions>(
+  configTypes.object('Options of agentManifests.', {
+    pools: { type: 'array', items: configTypes.label('Name of a worker pool.') },
+    secrets: { type: 'array', items: configTypes.name('Name of a Secret in kube-system.') },
+  }),
+  ({ pools = [], secrets = [] }) =>
+    [pools, secrets].flat().length > 0
+      ? []
+      : [{ path: 'pools', detail: 'is required', help: 'list the worker pools that run this agent, so that it may read their Secrets' }],
+);
+
+/**
+ * The roles of node agents, bound to the group in their client certificates. There is no workload: the agent runs as a systemd unit,
+ * because it restarts the kubelet and the machine.
+ *
+ * @throws ConfigError with every invalid option.
+ * @example agentManifests({ pools: ['workers', 'gpu'] });
+ */
+export function agentManifests(options: AgentManifestOptions): readonly Manifest[] {
+  const { pools = [], secrets = [] } = format.check(options, 'agentManifests');
+  const subject = { kind: 'Group', name: 'gardener.cloud:node-agents' } as const;
+  const names = [...pools.map((pool) => `gardener-node-agent-${pool}`), ...secrets];
+  return [
+    ...accessManifests({ program, subject, rules: agentAccess }),
+    ...accessManifests({ program, subject, namespace: 'kube-system', rules: agentSecretAccessTo(names) }),
+  ];
+}
