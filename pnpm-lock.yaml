@@ -205,15 +205,24 @@ importers:
 
   packages/cli:
     dependencies:
+      '@gardener-inplace/admission':
+        specifier: workspace:^
+        version: link:../admission
       '@gardener-inplace/api':
         specifier: workspace:^
         version: link:../api
+      '@gardener-inplace/controller':
+        specifier: workspace:^
+        version: link:../controller
       '@gardener-inplace/declared-features':
         specifier: workspace:^
         version: link:../declared-features
       '@gardener-inplace/kube-runtime':
         specifier: workspace:^
         version: link:../kube-runtime
+      '@gardener-inplace/node-agent':
+        specifier: workspace:^
+        version: link:../node-agent
       '@gardener-inplace/state-machine':
         specifier: workspace:^
         version: link:../state-machine

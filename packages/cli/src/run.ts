@@ -1,5 +1,6 @@
 import { readArguments } from './command-line/arguments.js';
 import { commandNamed, commands } from './commands.js';
+import { configProblems } from './problem/config-problems.js';
 import { explainFailure } from './problem/explain-failure.js';
 import { completions } from './help/completion.js';
 import { commandHelp, overview } from './help/help.js';
@@ -23,7 +24,7 @@ export async function run(argv: readonly string[], options: RunOptions): Promise
     return await dispatch(argv, options);
   } catch (error) {
     if (options.signal?.aborted) return interrupted;
-    options.stderr.write(describeProblem(explainFailure(error)));
+    options.stderr.write((configProblems(error) ?? [explainFailure(error)]).map(describeProblem).join(''));
     return 1;
   }
 }

@@ -1,0 +1,28 @@
+import { stringify } from 'yaml';
+import type { Call } from '../command-line/command.js';
+import { components } from '../manifests/components.js';
+import { jsonOf } from '../output/data.js';
+import { Problem } from '../problem/problem.js';
+
+const usage = (detail: string, help: string): Problem => new Problem('USAGE', { where: 'kubectl inplace manifests', detail, help });
+
+/** Prints the objects that install a component. It never contacts a cluster. */
+export async function execute(call: Call): Promise<void> {
+  const name = call.positionals.join(' ');
+  const component = Object.hasOwn(components, name) ? components[name] : undefined;
+  if (component === undefined) {
+    const detail = name === '' ? 'a component is required' : `there is no component ${JSON.stringify(name)}`;
+    throw usage(detail, `use one of ${Object.keys(components).join(', ')}`);
+  }
+  const { output = 'yaml', ...given } = call.flags;
+  if (output !== 'yaml' && output !== 'json')
+    throw usage(`manifests cannot be printed as ${JSON.stringify(output)}`, 'use -o yaml or -o json');
+  const foreign = Object.keys(given).find((flag) => !component.flags.some((own) => own === flag));
+  if (foreign !== undefined) throw usage(`--${foreign} does not apply to the ${name}`, `its flags are --${component.flags.join(', --')}`);
+  const items = await component.manifests(call);
+  call.stdout.write(output === 'json' ? jsonOf({ apiVersion: 'v1', kind: 'List', items }) : items.map(documentOf).join(''));
+}
+
+/** kubectl reads YAML 1.1, in which a namespace called `no` or `on` needs quotes. */
+const documentOf = (object: object): string =>
+  `---\n${stringify(object, { compat: 'yaml-1.1', aliasDuplicateObjects: false, lineWidth: 0 })}`;

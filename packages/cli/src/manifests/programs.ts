@@ -1,0 +1,99 @@
+import type { WebhookManifestOptions } from '@gardener-inplace/admission';
+import { isRecord } from '@gardener-inplace/api';
+import type { ControllerManifestOptions, ControllerManifests } from '@gardener-inplace/controller';
+import { ConfigError, type ConfigErrorFacts, type Manifest } from '@gardener-inplace/kube-runtime';
+import type { Call } from '../command-line/command.js';
+import type { FlagName } from '../command-line/flags.js';
+import { type FileObject, readObject } from '../files/read-objects.js';
+import { readTexts } from '../files/read-text.js';
+import { Problem } from '../problem/problem.js';
+
+// Flags and files go to the generators unchecked: each generator validates its options and reports all problems at once.
+
+export async function controller(call: Call): Promise<readonly Manifest[]> {
+  const { controllerManifests } = await import('@gardener-inplace/controller');
+  const file = await readConfig(call);
+  const config = { ...file?.value, namespace: call.flags.namespace ?? file?.value['namespace'] };
+  const options = { ...deploymentOptions(call), config, pools: listOf(call.flags.pools) };
+  const manifests = locatingProblems(call, file, () => controllerManifests(options as ControllerManifestOptions));
+  return forCluster(call, manifests);
+}
+
+export async function webhook(call: Call): Promise<readonly Manifest[]> {
+  const { webhookManifests } = await import('@gardener-inplace/admission');
+  const { namespace, 'ca-file': caFile, 'tls-secret': tlsSecret, 'kubernetes-version': version } = call.flags;
+  const file = await readConfig(call);
+  const { kubernetesVersion, featureGates: gates = {} } = file?.value ?? {};
+  // On by default, as in `kubectl inplace validate`. With the gate off, the webhook refuses every new in-place pool.
+  const featureGates = isRecord(gates) ? { InPlaceNodeUpdates: true, ...gates } : gates;
+  const config = { ...file?.value, kubernetesVersion: version ?? kubernetesVersion, featureGates };
+  const authority = caFile === undefined ? undefined : (await readTexts(call, caFile))[0]?.text;
+  const options = { ...deploymentOptions(call), namespace, config, authority, tlsSecret };
+  const manifests = locatingProblems(call, file, () => webhookManifests(options as WebhookManifestOptions));
+  return forCluster(call, manifests);
+}
+
+export async function agent(call: Call): Promise<readonly Manifest[]> {
+  const { agentManifests } = await import('@gardener-inplace/node-agent');
+  const { image, namespace, pools, secrets } = call.flags;
+  if ((image ?? namespace) !== undefined)
+    call.stderr.write('The agent runs as a systemd unit, so --image and --namespace have no effect.\n');
+  return locatingProblems(call, undefined, () => agentManifests({ pools: listOf(pools), secrets: listOf(secrets) }));
+}
+
+const readConfig = async (call: Call): Promise<FileObject | undefined> =>
+  call.flags.config === undefined ? undefined : readObject(call, call.flags.config);
+
+const listOf = (flag: string | undefined): readonly string[] => flag?.split(',') ?? [];
+
+/** `--memory` in MiB. A value in another form is passed on, for the generator to refuse. */
+export function mebibytesOf(memory: string | undefined): unknown {
+  const [, amount, unit] = /^(\d+)(Mi|Gi)?$/.exec(memory ?? '') ?? [];
+  return amount === undefined ? memory : Number(amount) * (unit === 'Gi' ? 1024 : 1);
+}
+
+function deploymentOptions({ flags }: Call): Readonly<Record<'image' | 'memoryMebibytes' | 'target', unknown>> {
+  const { image, memory, 'target-user': user, 'target-secret': secret } = flags;
+  return { image, memoryMebibytes: mebibytesOf(memory), target: (user ?? secret) === undefined ? undefined : { user, secret } };
+}
+
+function forCluster({ flags, stderr }: Call, { control, target }: ControllerManifests): readonly Manifest[] {
+  if (flags.for === undefined && target.length > 0) stderr.write('Run again with --for target, and apply that to the target cluster.\n');
+  if (flags.for === undefined || flags.for === 'control') return control;
+  if (flags.for === 'target' && target.length > 0) return target;
+  throw new Problem('USAGE', {
+    where: 'kubectl inplace manifests --for',
+    detail: `there is no cluster ${JSON.stringify(flags.for)}`,
+    help: 'use control, or target together with --target-user and --target-secret',
+  });
+}
+
+const flagOfOption = new Map<string, FlagName>([
+  ['image', 'image'],
+  ['namespace', 'namespace'],
+  ['config.namespace', 'namespace'],
+  ['config.kubernetesVersion', 'kubernetes-version'],
+  ['memoryMebibytes', 'memory'],
+  ['target.user', 'target-user'],
+  ['target.secret', 'target-secret'],
+  ['authority', 'ca-file'],
+  ['tlsSecret', 'tls-secret'],
+  ['pools', 'pools'],
+  ['secrets', 'secrets'],
+]);
+
+/** Reports a generator's problems at the flag or the line that caused them. */
+function locatingProblems<T>(call: Call, file: FileObject | undefined, generate: () => T): T {
+  const locate = ({ path = '', detail, help }: ConfigErrorFacts): ConfigErrorFacts => {
+    const flag = flagOfOption.get(path.replace(/\[\d+\]$/, ''));
+    const field = path.replace(/^config\.?/, '');
+    return file !== undefined && field !== path && (flag === undefined || call.flags[flag] === undefined)
+      ? { object: file.where(field), path: field, detail, help }
+      : { object: `kubectl inplace manifests ${call.positionals[0]}`, path: `--${flag}`, detail, help };
+  };
+  try {
+    return generate();
+  } catch (error) {
+    throw error instanceof ConfigError ? new ConfigError(error.code, locate(error.facts), error.problems.slice(1).map(locate)) : error;
+  }
+}
