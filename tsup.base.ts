@@ -1,4 +1,7 @@
+import { transformSync } from 'esbuild';
 import type { Options } from 'tsup';
+
+type Plugin = NonNullable<Options['plugins']>[number];
 
 /** Settings shared by every package; each package names only its entries. */
 export const base: Options = {
@@ -6,15 +9,44 @@ export const base: Options = {
   format: ['esm', 'cjs'],
   target: 'node20',
   platform: 'node',
-  sourcemap: true,
+  // Bundles keep their names and layout, so stack traces are readable without shipping the sources a second time.
+  sourcemap: false,
   clean: ['dist/*.{js,cjs,map}', '!dist/bin.*'],
   silent: true,
   // Declarations come from `tsc -b` through scripts/emit-types.mjs.
   dts: false,
 };
 
+/** esbuild starts each file's code with a comment that names the file, and ends the bundle with its exports. */
+const section = /^(?=\/\/ \S+\.[jt]s$|export \{)/m;
+
+/** Generated code is half of the pure packages and is not meant to be read. Minifying would drop the marks that tree shaking needs. */
+const minifyGenerated = (bundle: string): string =>
+  bundle
+    .split(section)
+    .map((code) =>
+      /^\/\/ \S+\.generated\./.test(code) && !/^import |@__PURE__/m.test(code) ? transformSync(code, { minify: true }).code : code,
+    )
+    .join('');
+
+/**
+ * Entries share chunks in CommonJS too: esbuild can only split ESM, so each chunk is converted afterwards. The `splitting` option of tsup
+ * would also rewrite every `?.` into a slow helper call.
+ */
+const compactChunks: Plugin = {
+  name: 'compact-chunks',
+  esbuildOptions: (options) => void Object.assign(options, { format: 'esm', splitting: true }),
+  renderChunk(code) {
+    if (this.format === 'esm') return { code: minifyGenerated(code) };
+    // Converting prints the code anew, and drops all comments but legal ones.
+    const marked = code.replace(/^\/\/ (\S+\.[jt]s)$/gm, '//! $1');
+    const converted = transformSync(marked, { format: 'cjs', legalComments: 'inline' }).code;
+    return { code: minifyGenerated(converted.replace(/^\/\/! /gm, '// ')) };
+  },
+};
+
 /** For packages that also run in a browser: no Node built-in can slip in. */
-export const pure: Options = { ...base, platform: 'neutral', target: 'es2022' };
+export const pure: Options = { ...base, platform: 'neutral', target: 'es2022', plugins: [compactChunks] };
 
 /** A command is started, never imported: it is built as ESM alone and may await at its top level. */
 export const command: Options = { ...base, entry: ['src/bin.ts'], format: ['esm'], splitting: false, clean: ['dist/bin.*'] };

@@ -3,6 +3,7 @@
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { checkCeilings } from './packages/ceilings.mjs';
 import { installTarballs } from './packages/install-tarballs.mjs';
 import { jestInCommonJS } from './packages/jest-in-commonjs.mjs';
 import { checkCommands, loadEntries } from './packages/load-entries.mjs';
@@ -17,6 +18,7 @@ const elsewhere = realpathSync(mkdtempSync(join(tmpdir(), 'gardener-inplace-')))
 const problems = [];
 /** @type {(packed: any[]) => [string, () => string[] | Promise<string[]>][]} */
 const steps = (packed) => [
+  ['the packages stay below their ceilings', () => checkCeilings(packed, say)],
   ['publint and attw read the tarballs', () => readTarballs(packed)],
   ['the tarballs install in an empty folder', () => installTarballs(packed, elsewhere, say)],
   ['every entry loads as ESM and as CJS', () => loadEntries(packed, elsewhere)],

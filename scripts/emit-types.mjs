@@ -1,25 +1,29 @@
-// Copies the declarations that `tsc -b` wrote to .tsbuild/src into dist/types:
-// as .d.ts for `import` and as .d.cts (relative imports rewritten to .cjs) for `require`.
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+// Copies the declarations that a package's entries can reach from .tsbuild/src into dist/types. They ship once, as .d.cts,
+// which both module systems can import; the .d.ts of an entry re-exports them.
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { inRoot, packageNames, readJson } from './stages/root.mjs';
 
-const root = join(import.meta.dirname, '..');
 const relativeJs = /((?:from|import)\s*\(?\s*['"])(\.{1,2}\/[^'"]+)\.js(['"])/g;
 
-for (const pkg of readdirSync(join(root, 'packages'))) {
-  const home = join(root, 'packages', pkg);
-  const from = join(home, '.tsbuild/src');
-  const to = join(home, 'dist/types');
+for (const name of packageNames()) {
+  const [from, to] = [inRoot('packages', name, '.tsbuild/src'), inRoot('packages', name, 'dist/types')];
   if (!existsSync(from)) continue;
   rmSync(to, { recursive: true, force: true });
-  for (const file of readdirSync(from, { recursive: true })) {
-    if (!file.endsWith('.d.ts')) continue;
-    // tsc -b leaves the declarations of deleted sources behind.
-    if (!existsSync(join(home, 'src', file.replace(/\.d\.ts$/, '.ts')))) continue;
-    const text = readFileSync(join(from, file), 'utf8');
-    const target = join(to, file);
-    mkdirSync(dirname(target), { recursive: true });
-    writeFileSync(target, text);
-    writeFileSync(target.replace(/\.d\.ts$/, '.d.cts'), text.replace(relativeJs, '$1$2.cjs$3'));
+  const entries = Object.values(readJson(inRoot('packages', name, 'package.json')).exports).flatMap(
+    (target) => /^\.\/dist\/types\/(.+)\.d\.ts$/.exec(target.import?.types ?? '')?.[1] ?? [],
+  );
+  const reached = new Set(entries);
+  for (const module of reached) {
+    const text = readFileSync(join(from, `${module}.d.ts`), 'utf8').replace(relativeJs, (whole, before, path, quote) => {
+      const imported = join(dirname(module), path);
+      // An example in a doc comment may import a file of the reader's.
+      if (!existsSync(join(from, `${imported}.d.ts`))) return whole;
+      reached.add(imported);
+      return `${before}${path}.cjs${quote}`;
+    });
+    mkdirSync(dirname(join(to, module)), { recursive: true });
+    writeFileSync(join(to, `${module}.d.cts`), text);
   }
+  for (const entry of entries) writeFileSync(join(to, `${entry}.d.ts`), `export * from './${basename(entry)}.cjs';\n`);
 }
