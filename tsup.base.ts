@@ -9,7 +9,7 @@ export const base: Options = {
   format: ['esm', 'cjs'],
   target: 'node20',
   platform: 'node',
-  // Bundles keep their names and layout, so stack traces are readable without shipping the sources a second time.
+  // Bundles keep their names, so stack traces are readable without shipping the sources a second time.
   sourcemap: false,
   clean: ['dist/*.{js,cjs,map}', '!dist/bin.*'],
   silent: true,
@@ -37,11 +37,10 @@ const compactChunks: Plugin = {
   name: 'compact-chunks',
   esbuildOptions: (options) => void Object.assign(options, { format: 'esm', splitting: true }),
   renderChunk(code) {
-    if (this.format === 'esm') return { code: minifyGenerated(code) };
-    // Converting prints the code anew, and drops all comments but legal ones.
-    const marked = code.replace(/^\/\/ (\S+\.[jt]s)$/gm, '//! $1');
-    const converted = transformSync(marked, { format: 'cjs', legalComments: 'inline' }).code;
-    return { code: minifyGenerated(converted.replace(/^\/\/! /gm, '// ')) };
+    const compact = minifyGenerated(code);
+    if (this.format === 'esm') return { code: compact };
+    // The ESM build is the one to read; this one keeps only its names, for stack traces.
+    return { code: transformSync(compact, { format: 'cjs', minifyWhitespace: true, minifySyntax: true, lineLimit: 200 }).code };
   },
 };
 

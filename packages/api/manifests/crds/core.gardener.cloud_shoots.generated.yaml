@@ -16,1470 +16,372 @@ spec:
       served: true
       storage: true
       schema:
-        openAPIV3Schema:
-          type: object
-          description: A Kubernetes cluster that Gardener manages.
-          properties:
-            apiVersion:
-              type: string
-            kind:
-              type: string
-            metadata:
-              type: object
-            spec:
-              description: What is asked for.
-              type: object
-              properties:
-                kubernetes:
-                  description: Version and settings of the control plane, and of every pool without its own.
-                  type: object
-                  properties:
-                    version:
-                      description: Version of the control plane, and of every pool without its own.
-                      type: string
-                      nullable: true
-                    kubelet:
-                      description: Default for pools without their own section.
-                      type: object
-                      properties:
-                        kubeReserved:
-                          description: Kept for Kubernetes components. A change updates nodes in place.
-                          type: object
-                          properties:
-                            cpu:
-                              description: CPU cores, such as `80m`.
-                              anyOf:
-                                - type: integer
-                                - type: string
-                              x-kubernetes-int-or-string: true
-                              pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                              nullable: true
-                            memory:
-                              description: Bytes, such as `1Gi`.
-                              anyOf:
-                                - type: integer
-                                - type: string
-                              x-kubernetes-int-or-string: true
-                              pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                              nullable: true
-                            ephemeralStorage:
-                              description: Bytes of the disk, such as `1Gi`.
-                              anyOf:
-                                - type: integer
-                                - type: string
-                              x-kubernetes-int-or-string: true
-                              pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                              nullable: true
-                            pid:
-                              description: Number of process ids, such as `20k`.
-                              anyOf:
-                                - type: integer
-                                - type: string
-                              x-kubernetes-int-or-string: true
-                              pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                              nullable: true
-                          nullable: true
-                        systemReserved:
-                          description: Part of the API until Gardener 1.141; ignored since.
-                          type: object
-                          properties:
-                            cpu:
-                              description: CPU cores, such as `80m`.
-                              anyOf:
-                                - type: integer
-                                - type: string
-                              x-kubernetes-int-or-string: true
-                              pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                              nullable: true
-                            memory:
-                              description: Bytes, such as `1Gi`.
-                              anyOf:
-                                - type: integer
-                                - type: string
-                              x-kubernetes-int-or-string: true
-                              pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                              nullable: true
-                            ephemeralStorage:
-                              description: Bytes of the disk, such as `1Gi`.
-                              anyOf:
-                                - type: integer
-                                - type: string
-                              x-kubernetes-int-or-string: true
-                              pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                              nullable: true
-                            pid:
-                              description: Number of process ids, such as `20k`.
-                              anyOf:
-                                - type: integer
-                                - type: string
-                              x-kubernetes-int-or-string: true
-                              pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                              nullable: true
-                          nullable: true
-                        evictionHard:
-                          description: Pods are evicted at once. A change updates nodes in place.
-                          type: object
-                          properties:
-                            memoryAvailable:
-                              description: Free memory. Default 100Mi as a hard threshold, 200Mi as a soft one.
-                              type: string
-                              nullable: true
-                            imageFSAvailable:
-                              description: Free space where images lie. Default 5% as a hard threshold, 10% as a soft one.
-                              type: string
-                              nullable: true
-                            imageFSInodesFree:
-                              description: Free inodes where images lie. Default 5% as a hard threshold, 10% as a soft one.
-                              type: string
-                              nullable: true
-                            nodeFSAvailable:
-                              description: Free space of the node. Default 5% as a hard threshold, 10% as a soft one.
-                              type: string
-                              nullable: true
-                            nodeFSInodesFree:
-                              description: Free inodes of the node. Default 5% as a hard threshold, 10% as a soft one.
-                              type: string
-                              nullable: true
-                          nullable: true
-                        evictionSoft:
-                          description: Pods are evicted once the grace period has passed.
-                          type: object
-                          properties:
-                            memoryAvailable:
-                              description: Free memory. Default 100Mi as a hard threshold, 200Mi as a soft one.
-                              type: string
-                              nullable: true
-                            imageFSAvailable:
-                              description: Free space where images lie. Default 5% as a hard threshold, 10% as a soft one.
-                              type: string
-                              nullable: true
-                            imageFSInodesFree:
-                              description: Free inodes where images lie. Default 5% as a hard threshold, 10% as a soft one.
-                              type: string
-                              nullable: true
-                            nodeFSAvailable:
-                              description: Free space of the node. Default 5% as a hard threshold, 10% as a soft one.
-                              type: string
-                              nullable: true
-                            nodeFSInodesFree:
-                              description: Free inodes of the node. Default 5% as a hard threshold, 10% as a soft one.
-                              type: string
-                              nullable: true
-                          nullable: true
-                        evictionSoftGracePeriod:
-                          description: The grace period of each soft threshold.
-                          type: object
-                          properties:
-                            memoryAvailable:
-                              description: Of free memory.
-                              type: string
-                              pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                              nullable: true
-                            imageFSAvailable:
-                              description: Of free space where images lie.
-                              type: string
-                              pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                              nullable: true
-                            imageFSInodesFree:
-                              description: Of free inodes where images lie.
-                              type: string
-                              pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                              nullable: true
-                            nodeFSAvailable:
-                              description: Of free space of the node.
-                              type: string
-                              pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                              nullable: true
-                            nodeFSInodesFree:
-                              description: Of free inodes of the node.
-                              type: string
-                              pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                              nullable: true
-                          nullable: true
-                        evictionMinimumReclaim:
-                          description: How much each eviction frees at least.
-                          type: object
-                          properties:
-                            memoryAvailable:
-                              description: Bytes of memory.
-                              anyOf:
-                                - type: integer
-                                - type: string
-                              x-kubernetes-int-or-string: true
-                              pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                              nullable: true
-                            imageFSAvailable:
-                              description: Bytes where images lie.
-                              anyOf:
-                                - type: integer
-                                - type: string
-                              x-kubernetes-int-or-string: true
-                              pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                              nullable: true
-                            imageFSInodesFree:
-                              description: Inodes where images lie.
-                              anyOf:
-                                - type: integer
-                                - type: string
-                              x-kubernetes-int-or-string: true
-                              pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                              nullable: true
-                            nodeFSAvailable:
-                              description: Bytes of the node.
-                              anyOf:
-                                - type: integer
-                                - type: string
-                              x-kubernetes-int-or-string: true
-                              pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                              nullable: true
-                            nodeFSInodesFree:
-                              description: Inodes of the node.
-                              anyOf:
-                                - type: integer
-                                - type: string
-                              x-kubernetes-int-or-string: true
-                              pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                              nullable: true
-                          nullable: true
-                        evictionPressureTransitionPeriod:
-                          description: How long a node stays under pressure at least. Default 4m0s.
-                          type: string
-                          pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                          nullable: true
-                        evictionMaxPodGracePeriod:
-                          description: Seconds that a pod gets to end, at most, when a soft threshold is exceeded. Default 90.
-                          type: integer
-                          nullable: true
-                        cpuManagerPolicy:
-                          description: "`none` (default) or `static`. A change updates nodes in place, and the node agent deletes the kubelet's CPU state."
-                          type: string
-                          nullable: true
-                        featureGates:
-                          description: Features of the kubelet by name, on or off.
-                          type: object
-                          additionalProperties:
-                            type: boolean
-                          nullable: true
-                        failSwapOn:
-                          description: Whether the kubelet refuses to run on a node with swap. Default true, set by the server where a pool has its own section.
-                          type: boolean
-                          nullable: true
-                        memorySwap:
-                          description: How pods may use swap.
-                          type: object
-                          properties:
-                            swapBehavior:
-                              description: "`NoSwap` or `LimitedSwap` (default)."
-                              type: string
-                              nullable: true
-                          nullable: true
-                        maxPods:
-                          description: Most pods on a node. Default 110.
-                          type: integer
-                          nullable: true
-                        podPidsLimit:
-                          description: "Most process ids of a pod. Default: no limit."
-                          type: integer
-                          nullable: true
-                        containerLogMaxSize:
-                          description: Bytes of a log file before the next one is begun. Default 100Mi.
-                          anyOf:
-                            - type: integer
-                            - type: string
-                          x-kubernetes-int-or-string: true
-                          pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                          nullable: true
-                        containerLogMaxFiles:
-                          description: Most log files of a container.
-                          type: integer
-                          nullable: true
-                        cpuCFSQuota:
-                          description: Whether CPU limits are enforced. Default true.
-                          type: boolean
-                          nullable: true
-                        imageMinimumGCAge:
-                          description: Younger unused images are kept. Default 2m0s.
-                          type: string
-                          pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                          nullable: true
-                        imageMaximumGCAge:
-                          description: "Older unused images go, even where there is space. Default 0s: they stay."
-                          type: string
-                          pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                          nullable: true
-                        imageGCHighThresholdPercent:
-                          description: "Percent of the disk: from then on images are removed. Default 50."
-                          type: integer
-                          nullable: true
-                        imageGCLowThresholdPercent:
-                          description: "Percent of the disk: until then images are removed. Default 40."
-                          type: integer
-                          nullable: true
-                        imagePullCredentialsVerificationPolicy:
-                          description: Whose right to an image that is there already is checked, such as `NeverVerifyPreloadedImages`.
-                          type: string
-                          nullable: true
-                        preloadedImagesVerificationAllowlist:
-                          description: Images that need no such check, for policy `NeverVerifyAllowlistedImages`; `/*` at the end stands for everything below.
-                          type: array
-                          items:
-                            type: string
-                          nullable: true
-                        serializeImagePulls:
-                          description: Whether images are pulled one after another. Default true.
-                          type: boolean
-                          nullable: true
-                        maxParallelImagePulls:
-                          description: "Most pulls at the same time, where they are not one after another. Default: no limit."
-                          type: integer
-                          nullable: true
-                        registryPullQPS:
-                          description: Pulls per second; 0 is no limit. Default 5.
-                          type: integer
-                          nullable: true
-                        registryBurst:
-                          description: Pulls that may exceed the rate for a moment. Default 10.
-                          type: integer
-                          nullable: true
-                        protectKernelDefaults:
-                          description: Whether the kubelet refuses to run where kernel settings differ from what it wants. Default true.
-                          type: boolean
-                          nullable: true
-                        seccompDefault:
-                          description: Whether pods without a seccomp profile get that of the runtime. Default false.
-                          type: boolean
-                          nullable: true
-                        singleProcessOOMKill:
-                          description: Whether only the process that uses too much memory is ended, not its whole container.
-                          type: boolean
-                          nullable: true
-                        streamingConnectionIdleTimeout:
-                          description: "An idle streaming connection is closed after that: 30s to 4h. Default 5m."
-                          type: string
-                          pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                          nullable: true
-                      nullable: true
-                    kubeProxy:
-                      description: Matters to whether node-local DNS can be switched (V-SHOOT-17).
-                      type: object
-                      properties:
-                        enabled:
-                          description: Default true.
-                          type: boolean
-                          nullable: true
-                        mode:
-                          description: "`IPTables` (default), `NFTables` or `IPVS`."
-                          type: string
-                          nullable: true
-                      x-kubernetes-preserve-unknown-fields: true
-                      nullable: true
-                  x-kubernetes-preserve-unknown-fields: true
-                  nullable: true
-                provider:
-                  description: The infrastructure, and the pools on it.
-                  type: object
-                  properties:
-                    type:
-                      description: Infrastructure provider, such as `metal`.
-                      type: string
-                      nullable: true
-                    workers:
-                      description: "Pools, matched by name everywhere. None: a workerless Shoot (V-SHOOT-33)."
-                      type: array
-                      items:
-                        description: A worker pool of a Shoot. While its in-place update is pending, nothing in it can be changed (V-SHOOT-18).
-                        type: object
-                        properties:
-                          name:
-                            description: Unique among the pools; pools are matched by it everywhere (V-SHOOT-36).
-                            type: string
-                          minimum:
-                            description: Fewest machines, over all zones.
-                            type: integer
-                            nullable: true
-                          maximum:
-                            description: Most machines, over all zones.
-                            type: integer
-                            nullable: true
-                          maxSurge:
-                            description: "Default: rolling 1, `AutoInPlaceUpdate` 0; refused for `ManualInPlaceUpdate` (V-SHOOT-21)."
-                            anyOf:
-                              - type: integer
-                              - type: string
-                            x-kubernetes-int-or-string: true
-                            nullable: true
-                          maxUnavailable:
-                            description: "Default: rolling 0, `AutoInPlaceUpdate` 1; refused for `ManualInPlaceUpdate` (V-SHOOT-21)."
-                            anyOf:
-                              - type: integer
-                              - type: string
-                            x-kubernetes-int-or-string: true
-                            nullable: true
-                          updateStrategy:
-                            description: Default `AutoRollingUpdate`.
-                            type: string
-                            enum:
-                              - AutoRollingUpdate
-                              - AutoInPlaceUpdate
-                              - ManualInPlaceUpdate
-                            nullable: true
-                          machine:
-                            description: A pool that is updated in place keeps its machine type (V-SHOOT-06).
-                            type: object
-                            properties:
-                              type:
-                                description: Name of a machine type of the CloudProfile.
-                                type: string
-                              architecture:
-                                description: "CPU architecture. Default: that of the machine type, else `amd64`."
-                                type: string
-                                nullable: true
-                              image:
-                                description: "Operating system. Default: M-01, and M-02 for a pool that has one already."
-                                type: object
-                                properties:
-                                  name:
-                                    description: "Default: the first image of the CloudProfile that fits. A pool that is updated in place keeps it (V-SHOOT-07)."
-                                    type: string
-                                    nullable: true
-                                  version:
-                                    description: "Default: the highest version that fits. A pool that is updated in place never goes back (V-SHOOT-15)."
-                                    type: string
-                                    nullable: true
-                                  providerConfig:
-                                    description: Counts when it is asked whether the image changed (V-ADM-04).
-                                    x-kubernetes-preserve-unknown-fields: true
-                                nullable: true
-                            required:
-                              - type
-                          kubernetes:
-                            description: What is absent here is inherited from `spec.kubernetes`; `kubelet` as a whole, never field by field.
-                            type: object
-                            properties:
-                              version:
-                                description: "Kubelet version, never above the control plane's (V-SHOOT-34). Default: the control plane's."
-                                type: string
-                                nullable: true
-                              kubelet:
-                                description: "Kubelet settings. Default: those of the Shoot; an empty section inherits nothing."
-                                type: object
-                                properties:
-                                  kubeReserved:
-                                    description: Kept for Kubernetes components. A change updates nodes in place.
-                                    type: object
-                                    properties:
-                                      cpu:
-                                        description: CPU cores, such as `80m`.
-                                        anyOf:
-                                          - type: integer
-                                          - type: string
-                                        x-kubernetes-int-or-string: true
-                                        pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                        nullable: true
-                                      memory:
-                                        description: Bytes, such as `1Gi`.
-                                        anyOf:
-                                          - type: integer
-                                          - type: string
-                                        x-kubernetes-int-or-string: true
-                                        pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                        nullable: true
-                                      ephemeralStorage:
-                                        description: Bytes of the disk, such as `1Gi`.
-                                        anyOf:
-                                          - type: integer
-                                          - type: string
-                                        x-kubernetes-int-or-string: true
-                                        pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                        nullable: true
-                                      pid:
-                                        description: Number of process ids, such as `20k`.
-                                        anyOf:
-                                          - type: integer
-                                          - type: string
-                                        x-kubernetes-int-or-string: true
-                                        pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                        nullable: true
-                                    nullable: true
-                                  systemReserved:
-                                    description: Part of the API until Gardener 1.141; ignored since.
-                                    type: object
-                                    properties:
-                                      cpu:
-                                        description: CPU cores, such as `80m`.
-                                        anyOf:
-                                          - type: integer
-                                          - type: string
-                                        x-kubernetes-int-or-string: true
-                                        pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                        nullable: true
-                                      memory:
-                                        description: Bytes, such as `1Gi`.
-                                        anyOf:
-                                          - type: integer
-                                          - type: string
-                                        x-kubernetes-int-or-string: true
-                                        pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                        nullable: true
-                                      ephemeralStorage:
-                                        description: Bytes of the disk, such as `1Gi`.
-                                        anyOf:
-                                          - type: integer
-                                          - type: string
-                                        x-kubernetes-int-or-string: true
-                                        pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                        nullable: true
-                                      pid:
-                                        description: Number of process ids, such as `20k`.
-                                        anyOf:
-                                          - type: integer
-                                          - type: string
-                                        x-kubernetes-int-or-string: true
-                                        pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                        nullable: true
-                                    nullable: true
-                                  evictionHard:
-                                    description: Pods are evicted at once. A change updates nodes in place.
-                                    type: object
-                                    properties:
-                                      memoryAvailable:
-                                        description: Free memory. Default 100Mi as a hard threshold, 200Mi as a soft one.
-                                        type: string
-                                        nullable: true
-                                      imageFSAvailable:
-                                        description: Free space where images lie. Default 5% as a hard threshold, 10% as a soft one.
-                                        type: string
-                                        nullable: true
-                                      imageFSInodesFree:
-                                        description: Free inodes where images lie. Default 5% as a hard threshold, 10% as a soft one.
-                                        type: string
-                                        nullable: true
-                                      nodeFSAvailable:
-                                        description: Free space of the node. Default 5% as a hard threshold, 10% as a soft one.
-                                        type: string
-                                        nullable: true
-                                      nodeFSInodesFree:
-                                        description: Free inodes of the node. Default 5% as a hard threshold, 10% as a soft one.
-                                        type: string
-                                        nullable: true
-                                    nullable: true
-                                  evictionSoft:
-                                    description: Pods are evicted once the grace period has passed.
-                                    type: object
-                                    properties:
-                                      memoryAvailable:
-                                        description: Free memory. Default 100Mi as a hard threshold, 200Mi as a soft one.
-                                        type: string
-                                        nullable: true
-                                      imageFSAvailable:
-                                        description: Free space where images lie. Default 5% as a hard threshold, 10% as a soft one.
-                                        type: string
-                                        nullable: true
-                                      imageFSInodesFree:
-                                        description: Free inodes where images lie. Default 5% as a hard threshold, 10% as a soft one.
-                                        type: string
-                                        nullable: true
-                                      nodeFSAvailable:
-                                        description: Free space of the node. Default 5% as a hard threshold, 10% as a soft one.
-                                        type: string
-                                        nullable: true
-                                      nodeFSInodesFree:
-                                        description: Free inodes of the node. Default 5% as a hard threshold, 10% as a soft one.
-                                        type: string
-                                        nullable: true
-                                    nullable: true
-                                  evictionSoftGracePeriod:
-                                    description: The grace period of each soft threshold.
-                                    type: object
-                                    properties:
-                                      memoryAvailable:
-                                        description: Of free memory.
-                                        type: string
-                                        pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                        nullable: true
-                                      imageFSAvailable:
-                                        description: Of free space where images lie.
-                                        type: string
-                                        pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                        nullable: true
-                                      imageFSInodesFree:
-                                        description: Of free inodes where images lie.
-                                        type: string
-                                        pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                        nullable: true
-                                      nodeFSAvailable:
-                                        description: Of free space of the node.
-                                        type: string
-                                        pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                        nullable: true
-                                      nodeFSInodesFree:
-                                        description: Of free inodes of the node.
-                                        type: string
-                                        pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                        nullable: true
-                                    nullable: true
-                                  evictionMinimumReclaim:
-                                    description: How much each eviction frees at least.
-                                    type: object
-                                    properties:
-                                      memoryAvailable:
-                                        description: Bytes of memory.
-                                        anyOf:
-                                          - type: integer
-                                          - type: string
-                                        x-kubernetes-int-or-string: true
-                                        pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                        nullable: true
-                                      imageFSAvailable:
-                                        description: Bytes where images lie.
-                                        anyOf:
-                                          - type: integer
-                                          - type: string
-                                        x-kubernetes-int-or-string: true
-                                        pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                        nullable: true
-                                      imageFSInodesFree:
-                                        description: Inodes where images lie.
-                                        anyOf:
-                                          - type: integer
-                                          - type: string
-                                        x-kubernetes-int-or-string: true
-                                        pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                        nullable: true
-                                      nodeFSAvailable:
-                                        description: Bytes of the node.
-                                        anyOf:
-                                          - type: integer
-                                          - type: string
-                                        x-kubernetes-int-or-string: true
-                                        pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                        nullable: true
-                                      nodeFSInodesFree:
-                                        description: Inodes of the node.
-                                        anyOf:
-                                          - type: integer
-                                          - type: string
-                                        x-kubernetes-int-or-string: true
-                                        pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                        nullable: true
-                                    nullable: true
-                                  evictionPressureTransitionPeriod:
-                                    description: How long a node stays under pressure at least. Default 4m0s.
-                                    type: string
-                                    pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                    nullable: true
-                                  evictionMaxPodGracePeriod:
-                                    description: Seconds that a pod gets to end, at most, when a soft threshold is exceeded. Default 90.
-                                    type: integer
-                                    nullable: true
-                                  cpuManagerPolicy:
-                                    description: "`none` (default) or `static`. A change updates nodes in place, and the node agent deletes the kubelet's CPU state."
-                                    type: string
-                                    nullable: true
-                                  featureGates:
-                                    description: Features of the kubelet by name, on or off.
-                                    type: object
-                                    additionalProperties:
-                                      type: boolean
-                                    nullable: true
-                                  failSwapOn:
-                                    description: Whether the kubelet refuses to run on a node with swap. Default true, set by the server where a pool has its own section.
-                                    type: boolean
-                                    nullable: true
-                                  memorySwap:
-                                    description: How pods may use swap.
-                                    type: object
-                                    properties:
-                                      swapBehavior:
-                                        description: "`NoSwap` or `LimitedSwap` (default)."
-                                        type: string
-                                        nullable: true
-                                    nullable: true
-                                  maxPods:
-                                    description: Most pods on a node. Default 110.
-                                    type: integer
-                                    nullable: true
-                                  podPidsLimit:
-                                    description: "Most process ids of a pod. Default: no limit."
-                                    type: integer
-                                    nullable: true
-                                  containerLogMaxSize:
-                                    description: Bytes of a log file before the next one is begun. Default 100Mi.
-                                    anyOf:
-                                      - type: integer
-                                      - type: string
-                                    x-kubernetes-int-or-string: true
-                                    pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                    nullable: true
-                                  containerLogMaxFiles:
-                                    description: Most log files of a container.
-                                    type: integer
-                                    nullable: true
-                                  cpuCFSQuota:
-                                    description: Whether CPU limits are enforced. Default true.
-                                    type: boolean
-                                    nullable: true
-                                  imageMinimumGCAge:
-                                    description: Younger unused images are kept. Default 2m0s.
-                                    type: string
-                                    pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                    nullable: true
-                                  imageMaximumGCAge:
-                                    description: "Older unused images go, even where there is space. Default 0s: they stay."
-                                    type: string
-                                    pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                    nullable: true
-                                  imageGCHighThresholdPercent:
-                                    description: "Percent of the disk: from then on images are removed. Default 50."
-                                    type: integer
-                                    nullable: true
-                                  imageGCLowThresholdPercent:
-                                    description: "Percent of the disk: until then images are removed. Default 40."
-                                    type: integer
-                                    nullable: true
-                                  imagePullCredentialsVerificationPolicy:
-                                    description: Whose right to an image that is there already is checked, such as `NeverVerifyPreloadedImages`.
-                                    type: string
-                                    nullable: true
-                                  preloadedImagesVerificationAllowlist:
-                                    description: Images that need no such check, for policy `NeverVerifyAllowlistedImages`; `/*` at the end stands for everything below.
-                                    type: array
-                                    items:
-                                      type: string
-                                    nullable: true
-                                  serializeImagePulls:
-                                    description: Whether images are pulled one after another. Default true.
-                                    type: boolean
-                                    nullable: true
-                                  maxParallelImagePulls:
-                                    description: "Most pulls at the same time, where they are not one after another. Default: no limit."
-                                    type: integer
-                                    nullable: true
-                                  registryPullQPS:
-                                    description: Pulls per second; 0 is no limit. Default 5.
-                                    type: integer
-                                    nullable: true
-                                  registryBurst:
-                                    description: Pulls that may exceed the rate for a moment. Default 10.
-                                    type: integer
-                                    nullable: true
-                                  protectKernelDefaults:
-                                    description: Whether the kubelet refuses to run where kernel settings differ from what it wants. Default true.
-                                    type: boolean
-                                    nullable: true
-                                  seccompDefault:
-                                    description: Whether pods without a seccomp profile get that of the runtime. Default false.
-                                    type: boolean
-                                    nullable: true
-                                  singleProcessOOMKill:
-                                    description: Whether only the process that uses too much memory is ended, not its whole container.
-                                    type: boolean
-                                    nullable: true
-                                  streamingConnectionIdleTimeout:
-                                    description: "An idle streaming connection is closed after that: 30s to 4h. Default 5m."
-                                    type: string
-                                    pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                    nullable: true
-                                nullable: true
-                            nullable: true
-                          machineControllerManager:
-                            description: Error paths upstream call it `machineControllerManagerSettings`.
-                            type: object
-                            properties:
-                              machineDrainTimeout:
-                                description: How long draining may take. Default 2h.
-                                type: string
-                                pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                nullable: true
-                              machineHealthTimeout:
-                                description: How long a machine may be unhealthy before it counts as failed. Default 10m.
-                                type: string
-                                pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                nullable: true
-                              machineCreationTimeout:
-                                description: How long a machine may take to join before it counts as failed. Default 20m.
-                                type: string
-                                pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                nullable: true
-                              machinePreserveTimeout:
-                                description: How long a preserved machine is kept. Default 96h.
-                                type: string
-                                pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                nullable: true
-                              maxEvictRetries:
-                                description: How often evicting a pod is tried. Default 360.
-                                type: integer
-                                nullable: true
-                              nodeConditions:
-                                description: Types of node conditions that make a machine unhealthy.
-                                type: array
-                                items:
-                                  type: string
-                                nullable: true
-                              autoPreserveFailedMachineMax:
-                                description: How many failed machines are kept for inspection. Default 0.
-                                type: integer
-                                nullable: true
-                              inPlaceUpdateTimeout:
-                                description: How long an in-place update may take before it counts as failed. Default 20m. Only for pools that are updated in place.
-                                type: string
-                                pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                nullable: true
-                              disableHealthTimeout:
-                                description: Never declare an unhealthy machine failed. Default true for pools that are updated in place, and only allowed there.
-                                type: boolean
-                                nullable: true
-                            nullable: true
-                          cri:
-                            description: Default containerd.
-                            type: object
-                            properties:
-                              name:
-                                description: "`containerd`. A pool that is updated in place keeps it (V-SHOOT-08)."
-                                type: string
-                              containerRuntimes:
-                                description: Additional runtimes such as gVisor; passed through.
-                                type: array
-                                items:
-                                  x-kubernetes-preserve-unknown-fields: true
-                                nullable: true
-                            required:
-                              - name
-                            nullable: true
-                          volume:
-                            description: A pool that is updated in place keeps its volume (V-SHOOT-09).
-                            type: object
-                            properties:
-                              name:
-                                description: Name of a data volume.
-                                type: string
-                                nullable: true
-                              type:
-                                description: The infrastructure's type of disk.
-                                type: string
-                                nullable: true
-                              size:
-                                description: Digits and `Gi`, such as `50Gi` (V-SHOOT-38).
-                                type: string
-                                nullable: true
-                              encrypted:
-                                description: Whether the disk is encrypted.
-                                type: boolean
-                                nullable: true
-                            nullable: true
-                          dataVolumes:
-                            description: Further disks; they come with a root volume (V-SHOOT-38). Not frozen by in-place updates.
-                            type: array
-                            items:
-                              description: A disk.
-                              type: object
-                              properties:
-                                name:
-                                  description: Name of a data volume.
-                                  type: string
-                                  nullable: true
-                                type:
-                                  description: The infrastructure's type of disk.
-                                  type: string
-                                  nullable: true
-                                size:
-                                  description: Digits and `Gi`, such as `50Gi` (V-SHOOT-38).
-                                  type: string
-                                  nullable: true
-                                encrypted:
-                                  description: Whether the disk is encrypted.
-                                  type: boolean
-                                  nullable: true
-                              nullable: true
-                            nullable: true
-                          kubeletDataVolumeName:
-                            description: Data volume that the kubelet keeps its data on.
-                            type: string
-                            nullable: true
-                          zones:
-                            description: Availability zones; machines are distributed over them.
-                            type: array
-                            items:
-                              type: string
-                            nullable: true
-                          labels:
-                            description: Of every node.
-                            type: object
-                            additionalProperties:
-                              type: string
-                            nullable: true
-                          annotations:
-                            description: Of every node.
-                            type: object
-                            additionalProperties:
-                              type: string
-                            nullable: true
-                          taints:
-                            description: Of every node.
-                            type: array
-                            items:
-                              description: Keeps pods off a node unless they tolerate it.
-                              type: object
-                              properties:
-                                key:
-                                  description: Name of the taint.
-                                  type: string
-                                value:
-                                  description: Compared by tolerations; may be empty.
-                                  type: string
-                                  nullable: true
-                                effect:
-                                  description: "`NoSchedule`, `PreferNoSchedule` or `NoExecute`."
-                                  type: string
-                                timeAdded:
-                                  description: When it was set; for effect `NoExecute`.
-                                  type: string
-                                  pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                                  nullable: true
-                              required:
-                                - key
-                                - effect
-                              nullable: true
-                            nullable: true
-                          systemComponents:
-                            description: Whether system components may run here. Default true.
-                            type: object
-                            properties:
-                              allow:
-                                description: Whether they may. Default true.
-                                type: boolean
-                                nullable: true
-                            nullable: true
-                          clusterAutoscaler:
-                            description: Passed through.
-                            x-kubernetes-preserve-unknown-fields: true
-                          providerConfig:
-                            description: The provider extension's own section.
-                            x-kubernetes-preserve-unknown-fields: true
-                          caBundle:
-                            description: Certificates that the nodes trust, as PEM.
-                            type: string
-                            nullable: true
-                          priority:
-                            description: "For the cluster autoscaler: higher is preferred."
-                            type: integer
-                            nullable: true
-                          sysctls:
-                            description: Kernel settings of the nodes.
-                            type: object
-                            additionalProperties:
-                              type: string
-                            nullable: true
-                          controlPlane:
-                            description: Present, even as `{}`, on the pool that runs the control plane of a self-hosted Shoot.
-                            x-kubernetes-preserve-unknown-fields: true
-                        required:
-                          - name
-                          - machine
-                        nullable: true
-                      nullable: true
-                  x-kubernetes-preserve-unknown-fields: true
-                cloudProfile:
-                  description: What the Shoot may choose from.
-                  type: object
-                  properties:
-                    kind:
-                      description: "`CloudProfile` (default) or `NamespacedCloudProfile`."
-                      type: string
-                      nullable: true
-                    name:
-                      description: Name of the profile.
-                      type: string
-                  required:
-                    - name
-                  nullable: true
-                cloudProfileName:
-                  description: Older way to name the CloudProfile.
-                  type: string
-                  nullable: true
-                region:
-                  description: Where the infrastructure is.
-                  type: string
-                  nullable: true
-                credentialsBindingName:
-                  description: Infrastructure credentials. A self-hosted Shoot without any binding runs on machines that Gardener does not manage.
-                  type: string
-                  nullable: true
-                secretBindingName:
-                  description: Older way to name the credentials; refused from Kubernetes 1.34 on.
-                  type: string
-                  nullable: true
-                maintenance:
-                  description: Automatic updates and their time window.
-                  type: object
-                  properties:
-                    autoUpdate:
-                      description: Which versions are updated before they expire. Expired versions are always updated.
-                      type: object
-                      properties:
-                        kubernetesVersion:
-                          description: Whether Kubernetes moves to its latest patch version. Default true without `autoUpdate`, otherwise false.
-                          type: boolean
-                          nullable: true
-                        machineImageVersion:
-                          description: Whether machine images move as far as their `updateStrategy` allows. Default true.
-                          type: boolean
-                          nullable: true
-                      nullable: true
-                    timeWindow:
-                      description: "The daily window. Default: a random hour."
-                      type: object
-                      properties:
-                        begin:
-                          description: Time of day and zone offset, such as `220000+0100`.
-                          type: string
-                          nullable: true
-                        end:
-                          description: In the same form as `begin`.
-                          type: string
-                          nullable: true
-                      nullable: true
-                    confineSpecUpdateRollout:
-                      description: Whether changes to the spec wait for the window. Default false.
-                      type: boolean
-                      nullable: true
-                    autoRotation:
-                      description: Credentials that are rotated in the window; passed through.
-                      x-kubernetes-preserve-unknown-fields: true
-                  nullable: true
-                hibernation:
-                  description: A hibernated cluster has no nodes; pending updates are forgotten.
-                  type: object
-                  properties:
-                    enabled:
-                      description: Whether the cluster sleeps. Default false. Refused while a service account key rotates (V-SHOOT-39).
-                      type: boolean
-                      nullable: true
-                    schedules:
-                      description: When it falls asleep and wakes up; passed through.
-                      type: array
-                      items:
-                        x-kubernetes-preserve-unknown-fields: true
-                      nullable: true
-                  nullable: true
-                systemComponents:
-                  description: What Gardener runs in the cluster.
-                  type: object
-                  properties:
-                    nodeLocalDNS:
-                      description: Can't be switched while pools are updated in place, below Kubernetes 1.34 or with kube-proxy in mode IPVS (V-SHOOT-17).
-                      type: object
-                      properties:
-                        enabled:
-                          description: Whether each node has a DNS cache. Default false.
-                          type: boolean
-                          nullable: true
-                      x-kubernetes-preserve-unknown-fields: true
-                      nullable: true
-                  x-kubernetes-preserve-unknown-fields: true
-                  nullable: true
-              required:
-                - provider
-              x-kubernetes-preserve-unknown-fields: true
-              nullable: true
-            status:
-              description: What was observed.
-              type: object
-              properties:
-                inPlaceUpdates:
-                  description: Shipped spelling of the pending pools.
-                  type: object
-                  properties:
-                    pendingWorkerUpdates:
-                      description: Pool names in order of first appearance.
-                      type: object
-                      properties:
-                        autoInPlaceUpdate:
-                          description: Orchestrated by the controller; cleared when the Worker is ready.
-                          type: array
-                          items:
-                            type: string
-                          nullable: true
-                        manualInPlaceUpdate:
-                          description: Orchestrated by people; each name goes when its pool's hash is recorded.
-                          type: array
-                          items:
-                            type: string
-                          nullable: true
-                      nullable: true
-                    workerPoolToHashMap:
-                      description: By pool name, the hash of the settings that all nodes of the pool have reached.
-                      type: object
-                      additionalProperties:
-                        type: string
-                      nullable: true
-                  nullable: true
-                pendingWorkersInPlaceUpdate:
-                  description: GEP-0031 spelling of the pending pools, both kinds in one list.
-                  type: array
-                  items:
-                    type: string
-                  nullable: true
-                credentials:
-                  description: State of the cluster's credentials.
-                  type: object
-                  properties:
-                    rotation:
-                      description: How far each rotation is.
-                      type: object
-                      properties:
-                        certificateAuthorities:
-                          description: "Of the cluster's CAs: nodes get new certificates."
-                          type: object
-                          properties:
-                            phase:
-                              x-kubernetes-preserve-unknown-fields: true
-                              nullable: true
-                              description: "Absent or empty: never rotated."
-                            lastInitiationTime:
-                              description: When it was last started. Part of the in-place hash of every pool that is not parked.
-                              type: string
-                              pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                              nullable: true
-                            lastInitiationFinishedTime:
-                              description: When every node had the new credential.
-                              type: string
-                              pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                              nullable: true
-                            lastCompletionTriggeredTime:
-                              description: When its completion was last asked for.
-                              type: string
-                              pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                              nullable: true
-                            lastCompletionTime:
-                              description: When the old credential was last dropped.
-                              type: string
-                              pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                              nullable: true
-                            pendingWorkersRollouts:
-                              description: Pools parked out of this rotation. Not to be confused with pools whose in-place update is pending.
-                              type: array
-                              items:
-                                description: A pool parked out of a rollout.
-                                type: object
-                                properties:
-                                  name:
-                                    description: Name of the pool.
-                                    type: string
-                                  lastInitiationTime:
-                                    description: "The time that still holds for the pool. Absent: none does."
-                                    type: string
-                                    pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                                    nullable: true
-                                required:
-                                  - name
-                                nullable: true
-                              nullable: true
-                            autoCompleteAfterPrepared:
-                              description: "Of the etcd encryption key only: completes by itself once prepared."
-                              type: boolean
-                              nullable: true
-                          nullable: true
-                        serviceAccountKey:
-                          description: "Of the key that signs tokens: nodes get new tokens."
-                          type: object
-                          properties:
-                            phase:
-                              x-kubernetes-preserve-unknown-fields: true
-                              nullable: true
-                              description: "Absent or empty: never rotated."
-                            lastInitiationTime:
-                              description: When it was last started. Part of the in-place hash of every pool that is not parked.
-                              type: string
-                              pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                              nullable: true
-                            lastInitiationFinishedTime:
-                              description: When every node had the new credential.
-                              type: string
-                              pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                              nullable: true
-                            lastCompletionTriggeredTime:
-                              description: When its completion was last asked for.
-                              type: string
-                              pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                              nullable: true
-                            lastCompletionTime:
-                              description: When the old credential was last dropped.
-                              type: string
-                              pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                              nullable: true
-                            pendingWorkersRollouts:
-                              description: Pools parked out of this rotation. Not to be confused with pools whose in-place update is pending.
-                              type: array
-                              items:
-                                description: A pool parked out of a rollout.
-                                type: object
-                                properties:
-                                  name:
-                                    description: Name of the pool.
-                                    type: string
-                                  lastInitiationTime:
-                                    description: "The time that still holds for the pool. Absent: none does."
-                                    type: string
-                                    pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                                    nullable: true
-                                required:
-                                  - name
-                                nullable: true
-                              nullable: true
-                            autoCompleteAfterPrepared:
-                              description: "Of the etcd encryption key only: completes by itself once prepared."
-                              type: boolean
-                              nullable: true
-                          nullable: true
-                        etcdEncryptionKey:
-                          description: "Of the key that encrypts etcd: nodes are not touched."
-                          type: object
-                          properties:
-                            phase:
-                              x-kubernetes-preserve-unknown-fields: true
-                              nullable: true
-                              description: "Absent or empty: never rotated."
-                            lastInitiationTime:
-                              description: When it was last started. Part of the in-place hash of every pool that is not parked.
-                              type: string
-                              pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                              nullable: true
-                            lastInitiationFinishedTime:
-                              description: When every node had the new credential.
-                              type: string
-                              pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                              nullable: true
-                            lastCompletionTriggeredTime:
-                              description: When its completion was last asked for.
-                              type: string
-                              pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                              nullable: true
-                            lastCompletionTime:
-                              description: When the old credential was last dropped.
-                              type: string
-                              pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                              nullable: true
-                            pendingWorkersRollouts:
-                              description: Pools parked out of this rotation. Not to be confused with pools whose in-place update is pending.
-                              type: array
-                              items:
-                                description: A pool parked out of a rollout.
-                                type: object
-                                properties:
-                                  name:
-                                    description: Name of the pool.
-                                    type: string
-                                  lastInitiationTime:
-                                    description: "The time that still holds for the pool. Absent: none does."
-                                    type: string
-                                    pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                                    nullable: true
-                                required:
-                                  - name
-                                nullable: true
-                              nullable: true
-                            autoCompleteAfterPrepared:
-                              description: "Of the etcd encryption key only: completes by itself once prepared."
-                              type: boolean
-                              nullable: true
-                          nullable: true
-                      x-kubernetes-preserve-unknown-fields: true
-                      nullable: true
-                  x-kubernetes-preserve-unknown-fields: true
-                  nullable: true
-                manualWorkerPoolRollout:
-                  description: For the operation `rollout-workers`; never names a pool that is updated in place.
-                  type: object
-                  properties:
-                    pendingWorkersRollouts:
-                      description: Pools whose nodes are still to be replaced.
-                      type: array
-                      items:
-                        description: A pool parked out of a rollout.
-                        type: object
-                        properties:
-                          name:
-                            description: Name of the pool.
-                            type: string
-                          lastInitiationTime:
-                            description: "The time that still holds for the pool. Absent: none does."
-                            type: string
-                            pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                            nullable: true
-                        required:
-                          - name
-                        nullable: true
-                      nullable: true
-                  nullable: true
-                constraints:
-                  description: Among them `ManualInPlaceWorkersUpdated`, listed only while manual pools are pending.
-                  type: array
-                  items:
-                    description: A named entry in `status.conditions`.
-                    type: object
-                    properties:
-                      type:
-                        description: Name of the condition, such as `Ready`; one entry each.
-                        type: string
-                      status:
-                        description: "Gardener also writes `Progressing`: not met yet, but within the time it may take."
-                        type: string
-                        enum:
-                          - "True"
-                          - "False"
-                          - Unknown
-                          - Progressing
-                      lastTransitionTime:
-                        description: "Moves when `status` (for nodes also: `reason`) changes."
-                        type: string
-                        pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                        nullable: true
-                      lastUpdateTime:
-                        description: When it was last written. Of Gardener and machine deployments.
-                        type: string
-                        pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                        nullable: true
-                      lastHeartbeatTime:
-                        description: When it was last confirmed. Of nodes and machines.
-                        type: string
-                        pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                        nullable: true
-                      lastProbeTime:
-                        description: When it was last asked. Of pods.
-                        type: string
-                        pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                        nullable: true
-                      reason:
-                        description: One word in CamelCase, for machines.
-                        type: string
-                        nullable: true
-                      message:
-                        description: For people.
-                        type: string
-                        nullable: true
-                      codes:
-                        description: Kinds of errors, as Gardener classifies them.
-                        type: array
-                        items:
-                          type: string
-                        nullable: true
-                      observedGeneration:
-                        description: The generation that was looked at.
-                        type: integer
-                        nullable: true
-                    required:
-                      - type
-                      - status
-                    nullable: true
-                  nullable: true
-                conditions:
-                  description: Health of the cluster.
-                  type: array
-                  items:
-                    description: A named entry in `status.conditions`.
-                    type: object
-                    properties:
-                      type:
-                        description: Name of the condition, such as `Ready`; one entry each.
-                        type: string
-                      status:
-                        description: "Gardener also writes `Progressing`: not met yet, but within the time it may take."
-                        type: string
-                        enum:
-                          - "True"
-                          - "False"
-                          - Unknown
-                          - Progressing
-                      lastTransitionTime:
-                        description: "Moves when `status` (for nodes also: `reason`) changes."
-                        type: string
-                        pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                        nullable: true
-                      lastUpdateTime:
-                        description: When it was last written. Of Gardener and machine deployments.
-                        type: string
-                        pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                        nullable: true
-                      lastHeartbeatTime:
-                        description: When it was last confirmed. Of nodes and machines.
-                        type: string
-                        pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                        nullable: true
-                      lastProbeTime:
-                        description: When it was last asked. Of pods.
-                        type: string
-                        pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                        nullable: true
-                      reason:
-                        description: One word in CamelCase, for machines.
-                        type: string
-                        nullable: true
-                      message:
-                        description: For people.
-                        type: string
-                        nullable: true
-                      codes:
-                        description: Kinds of errors, as Gardener classifies them.
-                        type: array
-                        items:
-                          type: string
-                        nullable: true
-                      observedGeneration:
-                        description: The generation that was looked at.
-                        type: integer
-                        nullable: true
-                    required:
-                      - type
-                      - status
-                    nullable: true
-                  nullable: true
-                hibernated:
-                  description: Whether it sleeps (V-SHOOT-31).
-                  type: boolean
-                  nullable: true
-                lastOperation:
-                  description: Types `Create`, `Reconcile`, `Delete`, `Migrate`, `Restore`; states `Processing`, `Succeeded`, `Error`, `Failed`, `Pending`,
-                    `Aborted`.
-                  type: object
-                  properties:
-                    type:
-                      description: "`Create`, `Reconcile`, `Delete`, `Migrate` or `Restore`."
-                      type: string
-                    state:
-                      description: "`Processing`, `Succeeded`, `Error` (tried again), `Failed` (given up), `Pending` or `Aborted`."
-                      type: string
-                    description:
-                      description: For people.
-                      type: string
-                      nullable: true
-                    lastUpdateTime:
-                      description: When it last moved.
-                      type: string
-                      pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                      nullable: true
-                    progress:
-                      description: Percent.
-                      type: integer
-                      nullable: true
-                  required:
-                    - type
-                    - state
-                  x-kubernetes-preserve-unknown-fields: true
-                  nullable: true
-                lastErrors:
-                  description: Why the last operation did not succeed.
-                  type: array
-                  items:
-                    x-kubernetes-preserve-unknown-fields: true
-                  nullable: true
-                observedGeneration:
-                  description: Generation that the last operation saw.
-                  type: integer
-                  nullable: true
-              x-kubernetes-preserve-unknown-fields: true
-              nullable: true
-          required:
-            - spec
+        openAPIV3Schema: {"type":"object","description":"A Kubernetes cluster that Gardener manages.",
+         "properties":{
+         "apiVersion":{"type":"string"},
+         "kind":{"type":"string"},
+         "metadata":{"type":"object"},
+         "spec":{"description":"What is asked for.","type":"object",
+         "properties":{
+         "kubernetes":{"description":"Version and settings of the control plane, and of every pool without its own.","type":"object",
+         "properties":{
+         "version":{"description":"Version of the control plane, and of every pool without its own.","type":"string","nullable":true},
+         "kubelet":{"description":"Default for pools without their own section.","type":"object",
+         "properties":{
+         "kubeReserved":{"description":"Kept for Kubernetes components. A change updates nodes in place.","type":"object",
+         "properties":{
+         "cpu":{"description":"CPU cores, such as `80m`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "memory":{"description":"Bytes, such as `1Gi`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "ephemeralStorage":{"description":"Bytes of the disk, such as `1Gi`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "pid":{"description":"Number of process ids, such as `20k`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true}},"nullable":true},
+         "systemReserved":{"description":"Part of the API until Gardener 1.141; ignored since.","type":"object",
+         "properties":{
+         "cpu":{"description":"CPU cores, such as `80m`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "memory":{"description":"Bytes, such as `1Gi`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "ephemeralStorage":{"description":"Bytes of the disk, such as `1Gi`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "pid":{"description":"Number of process ids, such as `20k`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true}},"nullable":true},
+         "evictionHard":{"description":"Pods are evicted at once. A change updates nodes in place.","type":"object",
+         "properties":{
+         "memoryAvailable":{"description":"Free memory. Default 100Mi as a hard threshold, 200Mi as a soft one.","type":"string","nullable":true},
+         "imageFSAvailable":{"description":"Free space where images lie. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "imageFSInodesFree":{"description":"Free inodes where images lie. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "nodeFSAvailable":{"description":"Free space of the node. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "nodeFSInodesFree":{"description":"Free inodes of the node. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true}},"nullable":true},
+         "evictionSoft":{"description":"Pods are evicted once the grace period has passed.","type":"object",
+         "properties":{
+         "memoryAvailable":{"description":"Free memory. Default 100Mi as a hard threshold, 200Mi as a soft one.","type":"string","nullable":true},
+         "imageFSAvailable":{"description":"Free space where images lie. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "imageFSInodesFree":{"description":"Free inodes where images lie. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "nodeFSAvailable":{"description":"Free space of the node. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "nodeFSInodesFree":{"description":"Free inodes of the node. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true}},"nullable":true},
+         "evictionSoftGracePeriod":{"description":"The grace period of each soft threshold.","type":"object",
+         "properties":{
+         "memoryAvailable":{"description":"Of free memory.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "imageFSAvailable":{"description":"Of free space where images lie.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "imageFSInodesFree":{"description":"Of free inodes where images lie.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "nodeFSAvailable":{"description":"Of free space of the node.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "nodeFSInodesFree":{"description":"Of free inodes of the node.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true}},"nullable":true},
+         "evictionMinimumReclaim":{"description":"How much each eviction frees at least.","type":"object",
+         "properties":{
+         "memoryAvailable":{"description":"Bytes of memory.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "imageFSAvailable":{"description":"Bytes where images lie.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "imageFSInodesFree":{"description":"Inodes where images lie.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "nodeFSAvailable":{"description":"Bytes of the node.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "nodeFSInodesFree":{"description":"Inodes of the node.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true}},"nullable":true},
+         "evictionPressureTransitionPeriod":{"description":"How long a node stays under pressure at least. Default 4m0s.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "evictionMaxPodGracePeriod":{"description":"Seconds that a pod gets to end, at most, when a soft threshold is exceeded. Default 90.","type":"integer","nullable":true},
+         "cpuManagerPolicy":{"description":"`none` (default) or `static`. A change updates nodes in place, and the node agent deletes the kubelet's CPU state.","type":"string","nullable":true},
+         "featureGates":{"description":"Features of the kubelet by name, on or off.","type":"object",
+         "additionalProperties":{"type":"boolean"},"nullable":true},
+         "failSwapOn":{"description":"Whether the kubelet refuses to run on a node with swap. Default true, set by the server where a pool has its own section.","type":"boolean","nullable":true},
+         "memorySwap":{"description":"How pods may use swap.","type":"object",
+         "properties":{
+         "swapBehavior":{"description":"`NoSwap` or `LimitedSwap` (default).","type":"string","nullable":true}},"nullable":true},
+         "maxPods":{"description":"Most pods on a node. Default 110.","type":"integer","nullable":true},
+         "podPidsLimit":{"description":"Most process ids of a pod. Default: no limit.","type":"integer","nullable":true},
+         "containerLogMaxSize":{"description":"Bytes of a log file before the next one is begun. Default 100Mi.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "containerLogMaxFiles":{"description":"Most log files of a container.","type":"integer","nullable":true},
+         "cpuCFSQuota":{"description":"Whether CPU limits are enforced. Default true.","type":"boolean","nullable":true},
+         "imageMinimumGCAge":{"description":"Younger unused images are kept. Default 2m0s.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "imageMaximumGCAge":{"description":"Older unused images go, even where there is space. Default 0s: they stay.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "imageGCHighThresholdPercent":{"description":"Percent of the disk: from then on images are removed. Default 50.","type":"integer","nullable":true},
+         "imageGCLowThresholdPercent":{"description":"Percent of the disk: until then images are removed. Default 40.","type":"integer","nullable":true},
+         "imagePullCredentialsVerificationPolicy":{"description":"Whose right to an image that is there already is checked, such as `NeverVerifyPreloadedImages`.","type":"string","nullable":true},
+         "preloadedImagesVerificationAllowlist":{"description":"Images that need no such check, for policy `NeverVerifyAllowlistedImages`; `/*` at the end stands for everything below.","type":"array",
+         "items":{"type":"string"},"nullable":true},
+         "serializeImagePulls":{"description":"Whether images are pulled one after another. Default true.","type":"boolean","nullable":true},
+         "maxParallelImagePulls":{"description":"Most pulls at the same time, where they are not one after another. Default: no limit.","type":"integer","nullable":true},
+         "registryPullQPS":{"description":"Pulls per second; 0 is no limit. Default 5.","type":"integer","nullable":true},
+         "registryBurst":{"description":"Pulls that may exceed the rate for a moment. Default 10.","type":"integer","nullable":true},
+         "protectKernelDefaults":{"description":"Whether the kubelet refuses to run where kernel settings differ from what it wants. Default true.","type":"boolean","nullable":true},
+         "seccompDefault":{"description":"Whether pods without a seccomp profile get that of the runtime. Default false.","type":"boolean","nullable":true},
+         "singleProcessOOMKill":{"description":"Whether only the process that uses too much memory is ended, not its whole container.","type":"boolean","nullable":true},
+         "streamingConnectionIdleTimeout":{"description":"An idle streaming connection is closed after that: 30s to 4h. Default 5m.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true}},"nullable":true},
+         "kubeProxy":{"description":"Matters to whether node-local DNS can be switched (V-SHOOT-17).","type":"object",
+         "properties":{
+         "enabled":{"description":"Default true.","type":"boolean","nullable":true},
+         "mode":{"description":"`IPTables` (default), `NFTables` or `IPVS`.","type":"string","nullable":true}},"x-kubernetes-preserve-unknown-fields":true,"nullable":true}},"x-kubernetes-preserve-unknown-fields":true,"nullable":true},
+         "provider":{"description":"The infrastructure, and the pools on it.","type":"object",
+         "properties":{
+         "type":{"description":"Infrastructure provider, such as `metal`.","type":"string","nullable":true},
+         "workers":{"description":"Pools, matched by name everywhere. None: a workerless Shoot (V-SHOOT-33).","type":"array",
+         "items":{"description":"A worker pool of a Shoot. While its in-place update is pending, nothing in it can be changed (V-SHOOT-18).","type":"object",
+         "properties":{
+         "name":{"description":"Unique among the pools; pools are matched by it everywhere (V-SHOOT-36).","type":"string"},
+         "minimum":{"description":"Fewest machines, over all zones.","type":"integer","nullable":true},
+         "maximum":{"description":"Most machines, over all zones.","type":"integer","nullable":true},
+         "maxSurge":{"description":"Default: rolling 1, `AutoInPlaceUpdate` 0; refused for `ManualInPlaceUpdate` (V-SHOOT-21).","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"nullable":true},
+         "maxUnavailable":{"description":"Default: rolling 0, `AutoInPlaceUpdate` 1; refused for `ManualInPlaceUpdate` (V-SHOOT-21).","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"nullable":true},
+         "updateStrategy":{"description":"Default `AutoRollingUpdate`.","type":"string","enum":["AutoRollingUpdate","AutoInPlaceUpdate","ManualInPlaceUpdate"],"nullable":true},
+         "machine":{"description":"A pool that is updated in place keeps its machine type (V-SHOOT-06).","type":"object",
+         "properties":{
+         "type":{"description":"Name of a machine type of the CloudProfile.","type":"string"},
+         "architecture":{"description":"CPU architecture. Default: that of the machine type, else `amd64`.","type":"string","nullable":true},
+         "image":{"description":"Operating system. Default: M-01, and M-02 for a pool that has one already.","type":"object",
+         "properties":{
+         "name":{"description":"Default: the first image of the CloudProfile that fits. A pool that is updated in place keeps it (V-SHOOT-07).","type":"string","nullable":true},
+         "version":{"description":"Default: the highest version that fits. A pool that is updated in place never goes back (V-SHOOT-15).","type":"string","nullable":true},
+         "providerConfig":{"description":"Counts when it is asked whether the image changed (V-ADM-04).","x-kubernetes-preserve-unknown-fields":true}},"nullable":true}},"required":["type"]},
+         "kubernetes":{"description":"What is absent here is inherited from `spec.kubernetes`; `kubelet` as a whole, never field by field.","type":"object",
+         "properties":{
+         "version":{"description":"Kubelet version, never above the control plane's (V-SHOOT-34). Default: the control plane's.","type":"string","nullable":true},
+         "kubelet":{"description":"Kubelet settings. Default: those of the Shoot; an empty section inherits nothing.","type":"object",
+         "properties":{
+         "kubeReserved":{"description":"Kept for Kubernetes components. A change updates nodes in place.","type":"object",
+         "properties":{
+         "cpu":{"description":"CPU cores, such as `80m`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "memory":{"description":"Bytes, such as `1Gi`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "ephemeralStorage":{"description":"Bytes of the disk, such as `1Gi`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "pid":{"description":"Number of process ids, such as `20k`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true}},"nullable":true},
+         "systemReserved":{"description":"Part of the API until Gardener 1.141; ignored since.","type":"object",
+         "properties":{
+         "cpu":{"description":"CPU cores, such as `80m`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "memory":{"description":"Bytes, such as `1Gi`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "ephemeralStorage":{"description":"Bytes of the disk, such as `1Gi`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "pid":{"description":"Number of process ids, such as `20k`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true}},"nullable":true},
+         "evictionHard":{"description":"Pods are evicted at once. A change updates nodes in place.","type":"object",
+         "properties":{
+         "memoryAvailable":{"description":"Free memory. Default 100Mi as a hard threshold, 200Mi as a soft one.","type":"string","nullable":true},
+         "imageFSAvailable":{"description":"Free space where images lie. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "imageFSInodesFree":{"description":"Free inodes where images lie. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "nodeFSAvailable":{"description":"Free space of the node. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "nodeFSInodesFree":{"description":"Free inodes of the node. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true}},"nullable":true},
+         "evictionSoft":{"description":"Pods are evicted once the grace period has passed.","type":"object",
+         "properties":{
+         "memoryAvailable":{"description":"Free memory. Default 100Mi as a hard threshold, 200Mi as a soft one.","type":"string","nullable":true},
+         "imageFSAvailable":{"description":"Free space where images lie. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "imageFSInodesFree":{"description":"Free inodes where images lie. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "nodeFSAvailable":{"description":"Free space of the node. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "nodeFSInodesFree":{"description":"Free inodes of the node. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true}},"nullable":true},
+         "evictionSoftGracePeriod":{"description":"The grace period of each soft threshold.","type":"object",
+         "properties":{
+         "memoryAvailable":{"description":"Of free memory.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "imageFSAvailable":{"description":"Of free space where images lie.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "imageFSInodesFree":{"description":"Of free inodes where images lie.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "nodeFSAvailable":{"description":"Of free space of the node.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "nodeFSInodesFree":{"description":"Of free inodes of the node.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true}},"nullable":true},
+         "evictionMinimumReclaim":{"description":"How much each eviction frees at least.","type":"object",
+         "properties":{
+         "memoryAvailable":{"description":"Bytes of memory.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "imageFSAvailable":{"description":"Bytes where images lie.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "imageFSInodesFree":{"description":"Inodes where images lie.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "nodeFSAvailable":{"description":"Bytes of the node.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "nodeFSInodesFree":{"description":"Inodes of the node.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true}},"nullable":true},
+         "evictionPressureTransitionPeriod":{"description":"How long a node stays under pressure at least. Default 4m0s.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "evictionMaxPodGracePeriod":{"description":"Seconds that a pod gets to end, at most, when a soft threshold is exceeded. Default 90.","type":"integer","nullable":true},
+         "cpuManagerPolicy":{"description":"`none` (default) or `static`. A change updates nodes in place, and the node agent deletes the kubelet's CPU state.","type":"string","nullable":true},
+         "featureGates":{"description":"Features of the kubelet by name, on or off.","type":"object",
+         "additionalProperties":{"type":"boolean"},"nullable":true},
+         "failSwapOn":{"description":"Whether the kubelet refuses to run on a node with swap. Default true, set by the server where a pool has its own section.","type":"boolean","nullable":true},
+         "memorySwap":{"description":"How pods may use swap.","type":"object",
+         "properties":{
+         "swapBehavior":{"description":"`NoSwap` or `LimitedSwap` (default).","type":"string","nullable":true}},"nullable":true},
+         "maxPods":{"description":"Most pods on a node. Default 110.","type":"integer","nullable":true},
+         "podPidsLimit":{"description":"Most process ids of a pod. Default: no limit.","type":"integer","nullable":true},
+         "containerLogMaxSize":{"description":"Bytes of a log file before the next one is begun. Default 100Mi.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "containerLogMaxFiles":{"description":"Most log files of a container.","type":"integer","nullable":true},
+         "cpuCFSQuota":{"description":"Whether CPU limits are enforced. Default true.","type":"boolean","nullable":true},
+         "imageMinimumGCAge":{"description":"Younger unused images are kept. Default 2m0s.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "imageMaximumGCAge":{"description":"Older unused images go, even where there is space. Default 0s: they stay.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "imageGCHighThresholdPercent":{"description":"Percent of the disk: from then on images are removed. Default 50.","type":"integer","nullable":true},
+         "imageGCLowThresholdPercent":{"description":"Percent of the disk: until then images are removed. Default 40.","type":"integer","nullable":true},
+         "imagePullCredentialsVerificationPolicy":{"description":"Whose right to an image that is there already is checked, such as `NeverVerifyPreloadedImages`.","type":"string","nullable":true},
+         "preloadedImagesVerificationAllowlist":{"description":"Images that need no such check, for policy `NeverVerifyAllowlistedImages`; `/*` at the end stands for everything below.","type":"array",
+         "items":{"type":"string"},"nullable":true},
+         "serializeImagePulls":{"description":"Whether images are pulled one after another. Default true.","type":"boolean","nullable":true},
+         "maxParallelImagePulls":{"description":"Most pulls at the same time, where they are not one after another. Default: no limit.","type":"integer","nullable":true},
+         "registryPullQPS":{"description":"Pulls per second; 0 is no limit. Default 5.","type":"integer","nullable":true},
+         "registryBurst":{"description":"Pulls that may exceed the rate for a moment. Default 10.","type":"integer","nullable":true},
+         "protectKernelDefaults":{"description":"Whether the kubelet refuses to run where kernel settings differ from what it wants. Default true.","type":"boolean","nullable":true},
+         "seccompDefault":{"description":"Whether pods without a seccomp profile get that of the runtime. Default false.","type":"boolean","nullable":true},
+         "singleProcessOOMKill":{"description":"Whether only the process that uses too much memory is ended, not its whole container.","type":"boolean","nullable":true},
+         "streamingConnectionIdleTimeout":{"description":"An idle streaming connection is closed after that: 30s to 4h. Default 5m.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true}},"nullable":true}},"nullable":true},
+         "machineControllerManager":{"description":"Error paths upstream call it `machineControllerManagerSettings`.","type":"object",
+         "properties":{
+         "machineDrainTimeout":{"description":"How long draining may take. Default 2h.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "machineHealthTimeout":{"description":"How long a machine may be unhealthy before it counts as failed. Default 10m.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "machineCreationTimeout":{"description":"How long a machine may take to join before it counts as failed. Default 20m.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "machinePreserveTimeout":{"description":"How long a preserved machine is kept. Default 96h.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "maxEvictRetries":{"description":"How often evicting a pod is tried. Default 360.","type":"integer","nullable":true},
+         "nodeConditions":{"description":"Types of node conditions that make a machine unhealthy.","type":"array",
+         "items":{"type":"string"},"nullable":true},
+         "autoPreserveFailedMachineMax":{"description":"How many failed machines are kept for inspection. Default 0.","type":"integer","nullable":true},
+         "inPlaceUpdateTimeout":{"description":"How long an in-place update may take before it counts as failed. Default 20m. Only for pools that are updated in place.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "disableHealthTimeout":{"description":"Never declare an unhealthy machine failed. Default true for pools that are updated in place, and only allowed there.","type":"boolean","nullable":true}},"nullable":true},
+         "cri":{"description":"Default containerd.","type":"object",
+         "properties":{
+         "name":{"description":"`containerd`. A pool that is updated in place keeps it (V-SHOOT-08).","type":"string"},
+         "containerRuntimes":{"description":"Additional runtimes such as gVisor; passed through.","type":"array",
+         "items":{"x-kubernetes-preserve-unknown-fields":true},"nullable":true}},"required":["name"],"nullable":true},
+         "volume":{"description":"A pool that is updated in place keeps its volume (V-SHOOT-09).","type":"object",
+         "properties":{
+         "name":{"description":"Name of a data volume.","type":"string","nullable":true},
+         "type":{"description":"The infrastructure's type of disk.","type":"string","nullable":true},
+         "size":{"description":"Digits and `Gi`, such as `50Gi` (V-SHOOT-38).","type":"string","nullable":true},
+         "encrypted":{"description":"Whether the disk is encrypted.","type":"boolean","nullable":true}},"nullable":true},
+         "dataVolumes":{"description":"Further disks; they come with a root volume (V-SHOOT-38). Not frozen by in-place updates.","type":"array",
+         "items":{"description":"A disk.","type":"object",
+         "properties":{
+         "name":{"description":"Name of a data volume.","type":"string","nullable":true},
+         "type":{"description":"The infrastructure's type of disk.","type":"string","nullable":true},
+         "size":{"description":"Digits and `Gi`, such as `50Gi` (V-SHOOT-38).","type":"string","nullable":true},
+         "encrypted":{"description":"Whether the disk is encrypted.","type":"boolean","nullable":true}},"nullable":true},"nullable":true},
+         "kubeletDataVolumeName":{"description":"Data volume that the kubelet keeps its data on.","type":"string","nullable":true},
+         "zones":{"description":"Availability zones; machines are distributed over them.","type":"array",
+         "items":{"type":"string"},"nullable":true},
+         "labels":{"description":"Of every node.","type":"object",
+         "additionalProperties":{"type":"string"},"nullable":true},
+         "annotations":{"description":"Of every node.","type":"object",
+         "additionalProperties":{"type":"string"},"nullable":true},
+         "taints":{"description":"Of every node.","type":"array",
+         "items":{"description":"Keeps pods off a node unless they tolerate it.","type":"object",
+         "properties":{
+         "key":{"description":"Name of the taint.","type":"string"},
+         "value":{"description":"Compared by tolerations; may be empty.","type":"string","nullable":true},
+         "effect":{"description":"`NoSchedule`, `PreferNoSchedule` or `NoExecute`.","type":"string"},
+         "timeAdded":{"description":"When it was set; for effect `NoExecute`.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true}},"required":["key","effect"],"nullable":true},"nullable":true},
+         "systemComponents":{"description":"Whether system components may run here. Default true.","type":"object",
+         "properties":{
+         "allow":{"description":"Whether they may. Default true.","type":"boolean","nullable":true}},"nullable":true},
+         "clusterAutoscaler":{"description":"Passed through.","x-kubernetes-preserve-unknown-fields":true},
+         "providerConfig":{"description":"The provider extension's own section.","x-kubernetes-preserve-unknown-fields":true},
+         "caBundle":{"description":"Certificates that the nodes trust, as PEM.","type":"string","nullable":true},
+         "priority":{"description":"For the cluster autoscaler: higher is preferred.","type":"integer","nullable":true},
+         "sysctls":{"description":"Kernel settings of the nodes.","type":"object",
+         "additionalProperties":{"type":"string"},"nullable":true},
+         "controlPlane":{"description":"Present, even as `{}`, on the pool that runs the control plane of a self-hosted Shoot.","x-kubernetes-preserve-unknown-fields":true}},"required":["name","machine"],"nullable":true},"nullable":true}},"x-kubernetes-preserve-unknown-fields":true},
+         "cloudProfile":{"description":"What the Shoot may choose from.","type":"object",
+         "properties":{
+         "kind":{"description":"`CloudProfile` (default) or `NamespacedCloudProfile`.","type":"string","nullable":true},
+         "name":{"description":"Name of the profile.","type":"string"}},"required":["name"],"nullable":true},
+         "cloudProfileName":{"description":"Older way to name the CloudProfile.","type":"string","nullable":true},
+         "region":{"description":"Where the infrastructure is.","type":"string","nullable":true},
+         "credentialsBindingName":{"description":"Infrastructure credentials. A self-hosted Shoot without any binding runs on machines that Gardener does not manage.","type":"string","nullable":true},
+         "secretBindingName":{"description":"Older way to name the credentials; refused from Kubernetes 1.34 on.","type":"string","nullable":true},
+         "maintenance":{"description":"Automatic updates and their time window.","type":"object",
+         "properties":{
+         "autoUpdate":{"description":"Which versions are updated before they expire. Expired versions are always updated.","type":"object",
+         "properties":{
+         "kubernetesVersion":{"description":"Whether Kubernetes moves to its latest patch version. Default true without `autoUpdate`, otherwise false.","type":"boolean","nullable":true},
+         "machineImageVersion":{"description":"Whether machine images move as far as their `updateStrategy` allows. Default true.","type":"boolean","nullable":true}},"nullable":true},
+         "timeWindow":{"description":"The daily window. Default: a random hour.","type":"object",
+         "properties":{
+         "begin":{"description":"Time of day and zone offset, such as `220000+0100`.","type":"string","nullable":true},
+         "end":{"description":"In the same form as `begin`.","type":"string","nullable":true}},"nullable":true},
+         "confineSpecUpdateRollout":{"description":"Whether changes to the spec wait for the window. Default false.","type":"boolean","nullable":true},
+         "autoRotation":{"description":"Credentials that are rotated in the window; passed through.","x-kubernetes-preserve-unknown-fields":true}},"nullable":true},
+         "hibernation":{"description":"A hibernated cluster has no nodes; pending updates are forgotten.","type":"object",
+         "properties":{
+         "enabled":{"description":"Whether the cluster sleeps. Default false. Refused while a service account key rotates (V-SHOOT-39).","type":"boolean","nullable":true},
+         "schedules":{"description":"When it falls asleep and wakes up; passed through.","type":"array",
+         "items":{"x-kubernetes-preserve-unknown-fields":true},"nullable":true}},"nullable":true},
+         "systemComponents":{"description":"What Gardener runs in the cluster.","type":"object",
+         "properties":{
+         "nodeLocalDNS":{"description":"Can't be switched while pools are updated in place, below Kubernetes 1.34 or with kube-proxy in mode IPVS (V-SHOOT-17).","type":"object",
+         "properties":{
+         "enabled":{"description":"Whether each node has a DNS cache. Default false.","type":"boolean","nullable":true}},"x-kubernetes-preserve-unknown-fields":true,"nullable":true}},"x-kubernetes-preserve-unknown-fields":true,"nullable":true}},"required":["provider"],"x-kubernetes-preserve-unknown-fields":true,"nullable":true},
+         "status":{"description":"What was observed.","type":"object",
+         "properties":{
+         "inPlaceUpdates":{"description":"Shipped spelling of the pending pools.","type":"object",
+         "properties":{
+         "pendingWorkerUpdates":{"description":"Pool names in order of first appearance.","type":"object",
+         "properties":{
+         "autoInPlaceUpdate":{"description":"Orchestrated by the controller; cleared when the Worker is ready.","type":"array",
+         "items":{"type":"string"},"nullable":true},
+         "manualInPlaceUpdate":{"description":"Orchestrated by people; each name goes when its pool's hash is recorded.","type":"array",
+         "items":{"type":"string"},"nullable":true}},"nullable":true},
+         "workerPoolToHashMap":{"description":"By pool name, the hash of the settings that all nodes of the pool have reached.","type":"object",
+         "additionalProperties":{"type":"string"},"nullable":true}},"nullable":true},
+         "pendingWorkersInPlaceUpdate":{"description":"GEP-0031 spelling of the pending pools, both kinds in one list.","type":"array",
+         "items":{"type":"string"},"nullable":true},
+         "credentials":{"description":"State of the cluster's credentials.","type":"object",
+         "properties":{
+         "rotation":{"description":"How far each rotation is.","type":"object",
+         "properties":{
+         "certificateAuthorities":{"description":"Of the cluster's CAs: nodes get new certificates.","type":"object",
+         "properties":{
+         "phase":{"x-kubernetes-preserve-unknown-fields":true,"nullable":true,"description":"Absent or empty: never rotated."},
+         "lastInitiationTime":{"description":"When it was last started. Part of the in-place hash of every pool that is not parked.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "lastInitiationFinishedTime":{"description":"When every node had the new credential.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "lastCompletionTriggeredTime":{"description":"When its completion was last asked for.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "lastCompletionTime":{"description":"When the old credential was last dropped.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "pendingWorkersRollouts":{"description":"Pools parked out of this rotation. Not to be confused with pools whose in-place update is pending.","type":"array",
+         "items":{"description":"A pool parked out of a rollout.","type":"object",
+         "properties":{
+         "name":{"description":"Name of the pool.","type":"string"},
+         "lastInitiationTime":{"description":"The time that still holds for the pool. Absent: none does.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true}},"required":["name"],"nullable":true},"nullable":true},
+         "autoCompleteAfterPrepared":{"description":"Of the etcd encryption key only: completes by itself once prepared.","type":"boolean","nullable":true}},"nullable":true},
+         "serviceAccountKey":{"description":"Of the key that signs tokens: nodes get new tokens.","type":"object",
+         "properties":{
+         "phase":{"x-kubernetes-preserve-unknown-fields":true,"nullable":true,"description":"Absent or empty: never rotated."},
+         "lastInitiationTime":{"description":"When it was last started. Part of the in-place hash of every pool that is not parked.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "lastInitiationFinishedTime":{"description":"When every node had the new credential.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "lastCompletionTriggeredTime":{"description":"When its completion was last asked for.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "lastCompletionTime":{"description":"When the old credential was last dropped.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "pendingWorkersRollouts":{"description":"Pools parked out of this rotation. Not to be confused with pools whose in-place update is pending.","type":"array",
+         "items":{"description":"A pool parked out of a rollout.","type":"object",
+         "properties":{
+         "name":{"description":"Name of the pool.","type":"string"},
+         "lastInitiationTime":{"description":"The time that still holds for the pool. Absent: none does.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true}},"required":["name"],"nullable":true},"nullable":true},
+         "autoCompleteAfterPrepared":{"description":"Of the etcd encryption key only: completes by itself once prepared.","type":"boolean","nullable":true}},"nullable":true},
+         "etcdEncryptionKey":{"description":"Of the key that encrypts etcd: nodes are not touched.","type":"object",
+         "properties":{
+         "phase":{"x-kubernetes-preserve-unknown-fields":true,"nullable":true,"description":"Absent or empty: never rotated."},
+         "lastInitiationTime":{"description":"When it was last started. Part of the in-place hash of every pool that is not parked.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "lastInitiationFinishedTime":{"description":"When every node had the new credential.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "lastCompletionTriggeredTime":{"description":"When its completion was last asked for.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "lastCompletionTime":{"description":"When the old credential was last dropped.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "pendingWorkersRollouts":{"description":"Pools parked out of this rotation. Not to be confused with pools whose in-place update is pending.","type":"array",
+         "items":{"description":"A pool parked out of a rollout.","type":"object",
+         "properties":{
+         "name":{"description":"Name of the pool.","type":"string"},
+         "lastInitiationTime":{"description":"The time that still holds for the pool. Absent: none does.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true}},"required":["name"],"nullable":true},"nullable":true},
+         "autoCompleteAfterPrepared":{"description":"Of the etcd encryption key only: completes by itself once prepared.","type":"boolean","nullable":true}},"nullable":true}},"x-kubernetes-preserve-unknown-fields":true,"nullable":true}},"x-kubernetes-preserve-unknown-fields":true,"nullable":true},
+         "manualWorkerPoolRollout":{"description":"For the operation `rollout-workers`; never names a pool that is updated in place.","type":"object",
+         "properties":{
+         "pendingWorkersRollouts":{"description":"Pools whose nodes are still to be replaced.","type":"array",
+         "items":{"description":"A pool parked out of a rollout.","type":"object",
+         "properties":{
+         "name":{"description":"Name of the pool.","type":"string"},
+         "lastInitiationTime":{"description":"The time that still holds for the pool. Absent: none does.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true}},"required":["name"],"nullable":true},"nullable":true}},"nullable":true},
+         "constraints":{"description":"Among them `ManualInPlaceWorkersUpdated`, listed only while manual pools are pending.","type":"array",
+         "items":{"description":"A named entry in `status.conditions`.","type":"object",
+         "properties":{
+         "type":{"description":"Name of the condition, such as `Ready`; one entry each.","type":"string"},
+         "status":{"description":"Gardener also writes `Progressing`: not met yet, but within the time it may take.","type":"string","enum":["True","False","Unknown","Progressing"]},
+         "lastTransitionTime":{"description":"Moves when `status` (for nodes also: `reason`) changes.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "lastUpdateTime":{"description":"When it was last written. Of Gardener and machine deployments.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "lastHeartbeatTime":{"description":"When it was last confirmed. Of nodes and machines.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "lastProbeTime":{"description":"When it was last asked. Of pods.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "reason":{"description":"One word in CamelCase, for machines.","type":"string","nullable":true},
+         "message":{"description":"For people.","type":"string","nullable":true},
+         "codes":{"description":"Kinds of errors, as Gardener classifies them.","type":"array",
+         "items":{"type":"string"},"nullable":true},
+         "observedGeneration":{"description":"The generation that was looked at.","type":"integer","nullable":true}},"required":["type","status"],"nullable":true},"nullable":true},
+         "conditions":{"description":"Health of the cluster.","type":"array",
+         "items":{"description":"A named entry in `status.conditions`.","type":"object",
+         "properties":{
+         "type":{"description":"Name of the condition, such as `Ready`; one entry each.","type":"string"},
+         "status":{"description":"Gardener also writes `Progressing`: not met yet, but within the time it may take.","type":"string","enum":["True","False","Unknown","Progressing"]},
+         "lastTransitionTime":{"description":"Moves when `status` (for nodes also: `reason`) changes.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "lastUpdateTime":{"description":"When it was last written. Of Gardener and machine deployments.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "lastHeartbeatTime":{"description":"When it was last confirmed. Of nodes and machines.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "lastProbeTime":{"description":"When it was last asked. Of pods.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "reason":{"description":"One word in CamelCase, for machines.","type":"string","nullable":true},
+         "message":{"description":"For people.","type":"string","nullable":true},
+         "codes":{"description":"Kinds of errors, as Gardener classifies them.","type":"array",
+         "items":{"type":"string"},"nullable":true},
+         "observedGeneration":{"description":"The generation that was looked at.","type":"integer","nullable":true}},"required":["type","status"],"nullable":true},"nullable":true},
+         "hibernated":{"description":"Whether it sleeps (V-SHOOT-31).","type":"boolean","nullable":true},
+         "lastOperation":{"description":"Types `Create`, `Reconcile`, `Delete`, `Migrate`, `Restore`; states `Processing`, `Succeeded`, `Error`, `Failed`, `Pending`, `Aborted`.","type":"object",
+         "properties":{
+         "type":{"description":"`Create`, `Reconcile`, `Delete`, `Migrate` or `Restore`.","type":"string"},
+         "state":{"description":"`Processing`, `Succeeded`, `Error` (tried again), `Failed` (given up), `Pending` or `Aborted`.","type":"string"},
+         "description":{"description":"For people.","type":"string","nullable":true},
+         "lastUpdateTime":{"description":"When it last moved.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "progress":{"description":"Percent.","type":"integer","nullable":true}},"required":["type","state"],"x-kubernetes-preserve-unknown-fields":true,"nullable":true},
+         "lastErrors":{"description":"Why the last operation did not succeed.","type":"array",
+         "items":{"x-kubernetes-preserve-unknown-fields":true},"nullable":true},
+         "observedGeneration":{"description":"Generation that the last operation saw.","type":"integer","nullable":true}},"x-kubernetes-preserve-unknown-fields":true,"nullable":true}},"required":["spec"]}
       subresources:
         status: {}

@@ -16,1151 +16,282 @@ spec:
       served: true
       storage: true
       schema:
-        openAPIV3Schema:
-          type: object
-          description: What gardenlet asks a provider extension to run.
-          properties:
-            apiVersion:
-              type: string
-            kind:
-              type: string
-            metadata:
-              type: object
-            spec:
-              description: What is asked for.
-              type: object
-              properties:
-                type:
-                  description: Infrastructure provider; never changes.
-                  type: string
-                class:
-                  description: Which of several extensions of a type is responsible.
-                  type: string
-                  nullable: true
-                region:
-                  description: Never changes.
-                  type: string
-                secretRef:
-                  description: Credentials for the infrastructure.
-                  type: object
-                  properties:
-                    name:
-                      description: Name of the Secret.
-                      type: string
-                    namespace:
-                      description: Namespace of the Secret.
-                      type: string
-                      nullable: true
-                  required:
-                    - name
-                  nullable: true
-                providerConfig:
-                  description: The provider extension's own section.
-                  x-kubernetes-preserve-unknown-fields: true
-                infrastructureProviderStatus:
-                  description: What the infrastructure extension left for this one.
-                  x-kubernetes-preserve-unknown-fields: true
-                sshPublicKey:
-                  description: Base64.
-                  type: string
-                  nullable: true
-                pools:
-                  description: Merged by name.
-                  type: array
-                  items:
-                    description: "A pool as the provider extension sees it: every inherited value filled in."
-                    type: object
-                    properties:
-                      name:
-                        description: Name of the pool in the Shoot.
-                        type: string
-                      machineType:
-                        description: The infrastructure's type of machine.
-                        type: string
-                      minimum:
-                        description: Fewest machines, of all zones together.
-                        type: integer
-                      maximum:
-                        description: Most machines, of all zones together.
-                        type: integer
-                      maxSurge:
-                        description: "Required here: pools of strategy `ManualInPlaceUpdate` arrive as 0."
-                        anyOf:
-                          - type: integer
-                          - type: string
-                        x-kubernetes-int-or-string: true
-                      maxUnavailable:
-                        description: "Required here: pools of strategy `ManualInPlaceUpdate` arrive as 0."
-                        anyOf:
-                          - type: integer
-                          - type: string
-                        x-kubernetes-int-or-string: true
-                      machineImage:
-                        description: Operating system; the version is part of the in-place hash.
-                        type: object
-                        properties:
-                          name:
-                            description: Name of an image of the CloudProfile.
-                            type: string
-                          version:
-                            description: Exact version, always filled.
-                            type: string
-                        required:
-                          - name
-                          - version
-                      updateStrategy:
-                        description: Default `AutoRollingUpdate`.
-                        type: string
-                        enum:
-                          - AutoRollingUpdate
-                          - AutoInPlaceUpdate
-                          - ManualInPlaceUpdate
-                        nullable: true
-                      kubernetesVersion:
-                        description: Effective version, always filled by gardenlet.
-                        type: string
-                        nullable: true
-                      kubeletConfig:
-                        description: Effective kubelet settings, shipped spelling.
-                        type: object
-                        properties:
-                          kubeReserved:
-                            description: Kept for Kubernetes components. A change updates nodes in place.
-                            type: object
-                            properties:
-                              cpu:
-                                description: CPU cores, such as `80m`.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                              memory:
-                                description: Bytes, such as `1Gi`.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                              ephemeralStorage:
-                                description: Bytes of the disk, such as `1Gi`.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                              pid:
-                                description: Number of process ids, such as `20k`.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                            nullable: true
-                          systemReserved:
-                            description: Part of the API until Gardener 1.141; ignored since.
-                            type: object
-                            properties:
-                              cpu:
-                                description: CPU cores, such as `80m`.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                              memory:
-                                description: Bytes, such as `1Gi`.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                              ephemeralStorage:
-                                description: Bytes of the disk, such as `1Gi`.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                              pid:
-                                description: Number of process ids, such as `20k`.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                            nullable: true
-                          evictionHard:
-                            description: Pods are evicted at once. A change updates nodes in place.
-                            type: object
-                            properties:
-                              memoryAvailable:
-                                description: Free memory. Default 100Mi as a hard threshold, 200Mi as a soft one.
-                                type: string
-                                nullable: true
-                              imageFSAvailable:
-                                description: Free space where images lie. Default 5% as a hard threshold, 10% as a soft one.
-                                type: string
-                                nullable: true
-                              imageFSInodesFree:
-                                description: Free inodes where images lie. Default 5% as a hard threshold, 10% as a soft one.
-                                type: string
-                                nullable: true
-                              nodeFSAvailable:
-                                description: Free space of the node. Default 5% as a hard threshold, 10% as a soft one.
-                                type: string
-                                nullable: true
-                              nodeFSInodesFree:
-                                description: Free inodes of the node. Default 5% as a hard threshold, 10% as a soft one.
-                                type: string
-                                nullable: true
-                            nullable: true
-                          evictionSoft:
-                            description: Pods are evicted once the grace period has passed.
-                            type: object
-                            properties:
-                              memoryAvailable:
-                                description: Free memory. Default 100Mi as a hard threshold, 200Mi as a soft one.
-                                type: string
-                                nullable: true
-                              imageFSAvailable:
-                                description: Free space where images lie. Default 5% as a hard threshold, 10% as a soft one.
-                                type: string
-                                nullable: true
-                              imageFSInodesFree:
-                                description: Free inodes where images lie. Default 5% as a hard threshold, 10% as a soft one.
-                                type: string
-                                nullable: true
-                              nodeFSAvailable:
-                                description: Free space of the node. Default 5% as a hard threshold, 10% as a soft one.
-                                type: string
-                                nullable: true
-                              nodeFSInodesFree:
-                                description: Free inodes of the node. Default 5% as a hard threshold, 10% as a soft one.
-                                type: string
-                                nullable: true
-                            nullable: true
-                          evictionSoftGracePeriod:
-                            description: The grace period of each soft threshold.
-                            type: object
-                            properties:
-                              memoryAvailable:
-                                description: Of free memory.
-                                type: string
-                                pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                nullable: true
-                              imageFSAvailable:
-                                description: Of free space where images lie.
-                                type: string
-                                pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                nullable: true
-                              imageFSInodesFree:
-                                description: Of free inodes where images lie.
-                                type: string
-                                pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                nullable: true
-                              nodeFSAvailable:
-                                description: Of free space of the node.
-                                type: string
-                                pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                nullable: true
-                              nodeFSInodesFree:
-                                description: Of free inodes of the node.
-                                type: string
-                                pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                nullable: true
-                            nullable: true
-                          evictionMinimumReclaim:
-                            description: How much each eviction frees at least.
-                            type: object
-                            properties:
-                              memoryAvailable:
-                                description: Bytes of memory.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                              imageFSAvailable:
-                                description: Bytes where images lie.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                              imageFSInodesFree:
-                                description: Inodes where images lie.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                              nodeFSAvailable:
-                                description: Bytes of the node.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                              nodeFSInodesFree:
-                                description: Inodes of the node.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                            nullable: true
-                          evictionPressureTransitionPeriod:
-                            description: How long a node stays under pressure at least. Default 4m0s.
-                            type: string
-                            pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                            nullable: true
-                          evictionMaxPodGracePeriod:
-                            description: Seconds that a pod gets to end, at most, when a soft threshold is exceeded. Default 90.
-                            type: integer
-                            nullable: true
-                          cpuManagerPolicy:
-                            description: "`none` (default) or `static`. A change updates nodes in place, and the node agent deletes the kubelet's CPU state."
-                            type: string
-                            nullable: true
-                          featureGates:
-                            description: Features of the kubelet by name, on or off.
-                            type: object
-                            additionalProperties:
-                              type: boolean
-                            nullable: true
-                          failSwapOn:
-                            description: Whether the kubelet refuses to run on a node with swap. Default true, set by the server where a pool has its own section.
-                            type: boolean
-                            nullable: true
-                          memorySwap:
-                            description: How pods may use swap.
-                            type: object
-                            properties:
-                              swapBehavior:
-                                description: "`NoSwap` or `LimitedSwap` (default)."
-                                type: string
-                                nullable: true
-                            nullable: true
-                          maxPods:
-                            description: Most pods on a node. Default 110.
-                            type: integer
-                            nullable: true
-                          podPidsLimit:
-                            description: "Most process ids of a pod. Default: no limit."
-                            type: integer
-                            nullable: true
-                          containerLogMaxSize:
-                            description: Bytes of a log file before the next one is begun. Default 100Mi.
-                            anyOf:
-                              - type: integer
-                              - type: string
-                            x-kubernetes-int-or-string: true
-                            pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                            nullable: true
-                          containerLogMaxFiles:
-                            description: Most log files of a container.
-                            type: integer
-                            nullable: true
-                          cpuCFSQuota:
-                            description: Whether CPU limits are enforced. Default true.
-                            type: boolean
-                            nullable: true
-                          imageMinimumGCAge:
-                            description: Younger unused images are kept. Default 2m0s.
-                            type: string
-                            pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                            nullable: true
-                          imageMaximumGCAge:
-                            description: "Older unused images go, even where there is space. Default 0s: they stay."
-                            type: string
-                            pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                            nullable: true
-                          imageGCHighThresholdPercent:
-                            description: "Percent of the disk: from then on images are removed. Default 50."
-                            type: integer
-                            nullable: true
-                          imageGCLowThresholdPercent:
-                            description: "Percent of the disk: until then images are removed. Default 40."
-                            type: integer
-                            nullable: true
-                          imagePullCredentialsVerificationPolicy:
-                            description: Whose right to an image that is there already is checked, such as `NeverVerifyPreloadedImages`.
-                            type: string
-                            nullable: true
-                          preloadedImagesVerificationAllowlist:
-                            description: Images that need no such check, for policy `NeverVerifyAllowlistedImages`; `/*` at the end stands for everything below.
-                            type: array
-                            items:
-                              type: string
-                            nullable: true
-                          serializeImagePulls:
-                            description: Whether images are pulled one after another. Default true.
-                            type: boolean
-                            nullable: true
-                          maxParallelImagePulls:
-                            description: "Most pulls at the same time, where they are not one after another. Default: no limit."
-                            type: integer
-                            nullable: true
-                          registryPullQPS:
-                            description: Pulls per second; 0 is no limit. Default 5.
-                            type: integer
-                            nullable: true
-                          registryBurst:
-                            description: Pulls that may exceed the rate for a moment. Default 10.
-                            type: integer
-                            nullable: true
-                          protectKernelDefaults:
-                            description: Whether the kubelet refuses to run where kernel settings differ from what it wants. Default true.
-                            type: boolean
-                            nullable: true
-                          seccompDefault:
-                            description: Whether pods without a seccomp profile get that of the runtime. Default false.
-                            type: boolean
-                            nullable: true
-                          singleProcessOOMKill:
-                            description: Whether only the process that uses too much memory is ended, not its whole container.
-                            type: boolean
-                            nullable: true
-                          streamingConnectionIdleTimeout:
-                            description: "An idle streaming connection is closed after that: 30s to 4h. Default 5m."
-                            type: string
-                            pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                            nullable: true
-                        nullable: true
-                      kubelet:
-                        description: Effective kubelet settings, GEP-0031 spelling.
-                        type: object
-                        properties:
-                          kubeReserved:
-                            description: Kept for Kubernetes components. A change updates nodes in place.
-                            type: object
-                            properties:
-                              cpu:
-                                description: CPU cores, such as `80m`.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                              memory:
-                                description: Bytes, such as `1Gi`.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                              ephemeralStorage:
-                                description: Bytes of the disk, such as `1Gi`.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                              pid:
-                                description: Number of process ids, such as `20k`.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                            nullable: true
-                          systemReserved:
-                            description: Part of the API until Gardener 1.141; ignored since.
-                            type: object
-                            properties:
-                              cpu:
-                                description: CPU cores, such as `80m`.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                              memory:
-                                description: Bytes, such as `1Gi`.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                              ephemeralStorage:
-                                description: Bytes of the disk, such as `1Gi`.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                              pid:
-                                description: Number of process ids, such as `20k`.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                            nullable: true
-                          evictionHard:
-                            description: Pods are evicted at once. A change updates nodes in place.
-                            type: object
-                            properties:
-                              memoryAvailable:
-                                description: Free memory. Default 100Mi as a hard threshold, 200Mi as a soft one.
-                                type: string
-                                nullable: true
-                              imageFSAvailable:
-                                description: Free space where images lie. Default 5% as a hard threshold, 10% as a soft one.
-                                type: string
-                                nullable: true
-                              imageFSInodesFree:
-                                description: Free inodes where images lie. Default 5% as a hard threshold, 10% as a soft one.
-                                type: string
-                                nullable: true
-                              nodeFSAvailable:
-                                description: Free space of the node. Default 5% as a hard threshold, 10% as a soft one.
-                                type: string
-                                nullable: true
-                              nodeFSInodesFree:
-                                description: Free inodes of the node. Default 5% as a hard threshold, 10% as a soft one.
-                                type: string
-                                nullable: true
-                            nullable: true
-                          evictionSoft:
-                            description: Pods are evicted once the grace period has passed.
-                            type: object
-                            properties:
-                              memoryAvailable:
-                                description: Free memory. Default 100Mi as a hard threshold, 200Mi as a soft one.
-                                type: string
-                                nullable: true
-                              imageFSAvailable:
-                                description: Free space where images lie. Default 5% as a hard threshold, 10% as a soft one.
-                                type: string
-                                nullable: true
-                              imageFSInodesFree:
-                                description: Free inodes where images lie. Default 5% as a hard threshold, 10% as a soft one.
-                                type: string
-                                nullable: true
-                              nodeFSAvailable:
-                                description: Free space of the node. Default 5% as a hard threshold, 10% as a soft one.
-                                type: string
-                                nullable: true
-                              nodeFSInodesFree:
-                                description: Free inodes of the node. Default 5% as a hard threshold, 10% as a soft one.
-                                type: string
-                                nullable: true
-                            nullable: true
-                          evictionSoftGracePeriod:
-                            description: The grace period of each soft threshold.
-                            type: object
-                            properties:
-                              memoryAvailable:
-                                description: Of free memory.
-                                type: string
-                                pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                nullable: true
-                              imageFSAvailable:
-                                description: Of free space where images lie.
-                                type: string
-                                pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                nullable: true
-                              imageFSInodesFree:
-                                description: Of free inodes where images lie.
-                                type: string
-                                pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                nullable: true
-                              nodeFSAvailable:
-                                description: Of free space of the node.
-                                type: string
-                                pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                nullable: true
-                              nodeFSInodesFree:
-                                description: Of free inodes of the node.
-                                type: string
-                                pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                                nullable: true
-                            nullable: true
-                          evictionMinimumReclaim:
-                            description: How much each eviction frees at least.
-                            type: object
-                            properties:
-                              memoryAvailable:
-                                description: Bytes of memory.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                              imageFSAvailable:
-                                description: Bytes where images lie.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                              imageFSInodesFree:
-                                description: Inodes where images lie.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                              nodeFSAvailable:
-                                description: Bytes of the node.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                              nodeFSInodesFree:
-                                description: Inodes of the node.
-                                anyOf:
-                                  - type: integer
-                                  - type: string
-                                x-kubernetes-int-or-string: true
-                                pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                                nullable: true
-                            nullable: true
-                          evictionPressureTransitionPeriod:
-                            description: How long a node stays under pressure at least. Default 4m0s.
-                            type: string
-                            pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                            nullable: true
-                          evictionMaxPodGracePeriod:
-                            description: Seconds that a pod gets to end, at most, when a soft threshold is exceeded. Default 90.
-                            type: integer
-                            nullable: true
-                          cpuManagerPolicy:
-                            description: "`none` (default) or `static`. A change updates nodes in place, and the node agent deletes the kubelet's CPU state."
-                            type: string
-                            nullable: true
-                          featureGates:
-                            description: Features of the kubelet by name, on or off.
-                            type: object
-                            additionalProperties:
-                              type: boolean
-                            nullable: true
-                          failSwapOn:
-                            description: Whether the kubelet refuses to run on a node with swap. Default true, set by the server where a pool has its own section.
-                            type: boolean
-                            nullable: true
-                          memorySwap:
-                            description: How pods may use swap.
-                            type: object
-                            properties:
-                              swapBehavior:
-                                description: "`NoSwap` or `LimitedSwap` (default)."
-                                type: string
-                                nullable: true
-                            nullable: true
-                          maxPods:
-                            description: Most pods on a node. Default 110.
-                            type: integer
-                            nullable: true
-                          podPidsLimit:
-                            description: "Most process ids of a pod. Default: no limit."
-                            type: integer
-                            nullable: true
-                          containerLogMaxSize:
-                            description: Bytes of a log file before the next one is begun. Default 100Mi.
-                            anyOf:
-                              - type: integer
-                              - type: string
-                            x-kubernetes-int-or-string: true
-                            pattern: ^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+|[numkMGTPE]|[KMGTPE]i)?$
-                            nullable: true
-                          containerLogMaxFiles:
-                            description: Most log files of a container.
-                            type: integer
-                            nullable: true
-                          cpuCFSQuota:
-                            description: Whether CPU limits are enforced. Default true.
-                            type: boolean
-                            nullable: true
-                          imageMinimumGCAge:
-                            description: Younger unused images are kept. Default 2m0s.
-                            type: string
-                            pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                            nullable: true
-                          imageMaximumGCAge:
-                            description: "Older unused images go, even where there is space. Default 0s: they stay."
-                            type: string
-                            pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                            nullable: true
-                          imageGCHighThresholdPercent:
-                            description: "Percent of the disk: from then on images are removed. Default 50."
-                            type: integer
-                            nullable: true
-                          imageGCLowThresholdPercent:
-                            description: "Percent of the disk: until then images are removed. Default 40."
-                            type: integer
-                            nullable: true
-                          imagePullCredentialsVerificationPolicy:
-                            description: Whose right to an image that is there already is checked, such as `NeverVerifyPreloadedImages`.
-                            type: string
-                            nullable: true
-                          preloadedImagesVerificationAllowlist:
-                            description: Images that need no such check, for policy `NeverVerifyAllowlistedImages`; `/*` at the end stands for everything below.
-                            type: array
-                            items:
-                              type: string
-                            nullable: true
-                          serializeImagePulls:
-                            description: Whether images are pulled one after another. Default true.
-                            type: boolean
-                            nullable: true
-                          maxParallelImagePulls:
-                            description: "Most pulls at the same time, where they are not one after another. Default: no limit."
-                            type: integer
-                            nullable: true
-                          registryPullQPS:
-                            description: Pulls per second; 0 is no limit. Default 5.
-                            type: integer
-                            nullable: true
-                          registryBurst:
-                            description: Pulls that may exceed the rate for a moment. Default 10.
-                            type: integer
-                            nullable: true
-                          protectKernelDefaults:
-                            description: Whether the kubelet refuses to run where kernel settings differ from what it wants. Default true.
-                            type: boolean
-                            nullable: true
-                          seccompDefault:
-                            description: Whether pods without a seccomp profile get that of the runtime. Default false.
-                            type: boolean
-                            nullable: true
-                          singleProcessOOMKill:
-                            description: Whether only the process that uses too much memory is ended, not its whole container.
-                            type: boolean
-                            nullable: true
-                          streamingConnectionIdleTimeout:
-                            description: "An idle streaming connection is closed after that: 30s to 4h. Default 5m."
-                            type: string
-                            pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                            nullable: true
-                        nullable: true
-                      machineControllerManager:
-                        description: As in the Shoot.
-                        type: object
-                        properties:
-                          machineDrainTimeout:
-                            description: How long draining may take. Default 2h.
-                            type: string
-                            pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                            nullable: true
-                          machineHealthTimeout:
-                            description: How long a machine may be unhealthy before it counts as failed. Default 10m.
-                            type: string
-                            pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                            nullable: true
-                          machineCreationTimeout:
-                            description: How long a machine may take to join before it counts as failed. Default 20m.
-                            type: string
-                            pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                            nullable: true
-                          machinePreserveTimeout:
-                            description: How long a preserved machine is kept. Default 96h.
-                            type: string
-                            pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                            nullable: true
-                          maxEvictRetries:
-                            description: How often evicting a pod is tried. Default 360.
-                            type: integer
-                            nullable: true
-                          nodeConditions:
-                            description: Types of node conditions that make a machine unhealthy.
-                            type: array
-                            items:
-                              type: string
-                            nullable: true
-                          autoPreserveFailedMachineMax:
-                            description: How many failed machines are kept for inspection. Default 0.
-                            type: integer
-                            nullable: true
-                          inPlaceUpdateTimeout:
-                            description: How long an in-place update may take before it counts as failed. Default 20m. Only for pools that are updated in place.
-                            type: string
-                            pattern: ^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$
-                            nullable: true
-                          disableHealthTimeout:
-                            description: Never declare an unhealthy machine failed. Default true for pools that are updated in place, and only allowed there.
-                            type: boolean
-                            nullable: true
-                        nullable: true
-                      nodeAgentSecretName:
-                        description: "`gardener-node-agent-<pool>` for pools that are updated in place; others get a content hash suffix."
-                        type: string
-                        nullable: true
-                      userDataSecretRef:
-                        description: Where the script is that a new machine runs first.
-                        type: object
-                        properties:
-                          name:
-                            description: Name of the Secret.
-                            type: string
-                          key:
-                            description: Key in its `data`.
-                            type: string
-                          optional:
-                            description: Whether it may be missing. Default false.
-                            type: boolean
-                            nullable: true
-                        required:
-                          - name
-                          - key
-                        nullable: true
-                      architecture:
-                        description: CPU architecture; `amd64` or `arm64` (V-EXT-02).
-                        type: string
-                        nullable: true
-                      zones:
-                        description: One MachineDeployment each.
-                        type: array
-                        items:
-                          type: string
-                        nullable: true
-                      labels:
-                        description: Of every node.
-                        type: object
-                        additionalProperties:
-                          type: string
-                        nullable: true
-                      annotations:
-                        description: Of every node.
-                        type: object
-                        additionalProperties:
-                          type: string
-                        nullable: true
-                      taints:
-                        description: Of every node.
-                        type: array
-                        items:
-                          description: Keeps pods off a node unless they tolerate it.
-                          type: object
-                          properties:
-                            key:
-                              description: Name of the taint.
-                              type: string
-                            value:
-                              description: Compared by tolerations; may be empty.
-                              type: string
-                              nullable: true
-                            effect:
-                              description: "`NoSchedule`, `PreferNoSchedule` or `NoExecute`."
-                              type: string
-                            timeAdded:
-                              description: When it was set; for effect `NoExecute`.
-                              type: string
-                              pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                              nullable: true
-                          required:
-                            - key
-                            - effect
-                          nullable: true
-                        nullable: true
-                      volume:
-                        description: Root disk.
-                        type: object
-                        properties:
-                          name:
-                            description: Name of a data volume.
-                            type: string
-                            nullable: true
-                          type:
-                            description: The infrastructure's type of disk.
-                            type: string
-                            nullable: true
-                          size:
-                            description: Digits and `Gi`, such as `50Gi` (V-SHOOT-38).
-                            type: string
-                            nullable: true
-                          encrypted:
-                            description: Whether the disk is encrypted.
-                            type: boolean
-                            nullable: true
-                        nullable: true
-                      dataVolumes:
-                        description: Further disks.
-                        type: array
-                        items:
-                          description: A disk.
-                          type: object
-                          properties:
-                            name:
-                              description: Name of a data volume.
-                              type: string
-                              nullable: true
-                            type:
-                              description: The infrastructure's type of disk.
-                              type: string
-                              nullable: true
-                            size:
-                              description: Digits and `Gi`, such as `50Gi` (V-SHOOT-38).
-                              type: string
-                              nullable: true
-                            encrypted:
-                              description: Whether the disk is encrypted.
-                              type: boolean
-                              nullable: true
-                          nullable: true
-                        nullable: true
-                      kubeletDataVolumeName:
-                        description: Data volume that the kubelet keeps its data on.
-                        type: string
-                        nullable: true
-                      providerConfig:
-                        description: The provider extension's own section.
-                        x-kubernetes-preserve-unknown-fields: true
-                      nodeTemplate:
-                        description: What the autoscaler assumes of a node that does not exist yet.
-                        type: object
-                        properties:
-                          capacity:
-                            description: Quantities of a machine's resources, by name.
-                            type: object
-                            additionalProperties:
-                              anyOf:
-                                - type: integer
-                                - type: string
-                              x-kubernetes-int-or-string: true
-                            nullable: true
-                          virtualCapacity:
-                            description: Quantities of resources that are no hardware, by name.
-                            type: object
-                            additionalProperties:
-                              anyOf:
-                                - type: integer
-                                - type: string
-                              x-kubernetes-int-or-string: true
-                            nullable: true
-                        nullable: true
-                      clusterAutoscaler:
-                        description: Passed through.
-                        x-kubernetes-preserve-unknown-fields: true
-                      priority:
-                        description: "For the cluster autoscaler: higher is preferred."
-                        type: integer
-                        nullable: true
-                    required:
-                      - name
-                      - machineType
-                      - minimum
-                      - maximum
-                      - maxSurge
-                      - maxUnavailable
-                      - machineImage
-                    nullable: true
-              required:
-                - type
-                - region
-                - secretRef
-                - pools
-              nullable: true
-            status:
-              description: What was answered.
-              type: object
-              properties:
-                conditions:
-                  description: Health of the machines.
-                  type: array
-                  items:
-                    description: A named entry in `status.conditions`.
-                    type: object
-                    properties:
-                      type:
-                        description: Name of the condition, such as `Ready`; one entry each.
-                        type: string
-                      status:
-                        description: "Gardener also writes `Progressing`: not met yet, but within the time it may take."
-                        type: string
-                        enum:
-                          - "True"
-                          - "False"
-                          - Unknown
-                          - Progressing
-                      lastTransitionTime:
-                        description: "Moves when `status` (for nodes also: `reason`) changes."
-                        type: string
-                        pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                        nullable: true
-                      lastUpdateTime:
-                        description: When it was last written. Of Gardener and machine deployments.
-                        type: string
-                        pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                        nullable: true
-                      lastHeartbeatTime:
-                        description: When it was last confirmed. Of nodes and machines.
-                        type: string
-                        pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                        nullable: true
-                      lastProbeTime:
-                        description: When it was last asked. Of pods.
-                        type: string
-                        pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                        nullable: true
-                      reason:
-                        description: One word in CamelCase, for machines.
-                        type: string
-                        nullable: true
-                      message:
-                        description: For people.
-                        type: string
-                        nullable: true
-                      codes:
-                        description: Kinds of errors, as Gardener classifies them.
-                        type: array
-                        items:
-                          type: string
-                        nullable: true
-                      observedGeneration:
-                        description: The generation that was looked at.
-                        type: integer
-                        nullable: true
-                    required:
-                      - type
-                      - status
-                    nullable: true
-                  nullable: true
-                lastOperation:
-                  description: What the extension did last.
-                  type: object
-                  properties:
-                    type:
-                      description: "`Create`, `Reconcile`, `Delete`, `Migrate` or `Restore`."
-                      type: string
-                    state:
-                      description: "`Processing`, `Succeeded`, `Error` (tried again), `Failed` (given up), `Pending` or `Aborted`."
-                      type: string
-                    description:
-                      description: For people.
-                      type: string
-                      nullable: true
-                    lastUpdateTime:
-                      description: When it last moved.
-                      type: string
-                      pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                      nullable: true
-                    progress:
-                      description: Percent.
-                      type: integer
-                      nullable: true
-                  required:
-                    - type
-                    - state
-                  x-kubernetes-preserve-unknown-fields: true
-                  nullable: true
-                lastError:
-                  description: Why it did not succeed.
-                  type: object
-                  properties:
-                    description:
-                      description: For people.
-                      type: string
-                    taskID:
-                      description: Which step of the operation failed.
-                      type: string
-                      nullable: true
-                    codes:
-                      description: For example `ERR_INFRA_QUOTA_EXCEEDED`.
-                      type: array
-                      items:
-                        type: string
-                      nullable: true
-                    lastUpdateTime:
-                      description: When it was reported last.
-                      type: string
-                      pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                      nullable: true
-                  required:
-                    - description
-                  x-kubernetes-preserve-unknown-fields: true
-                  nullable: true
-                providerStatus:
-                  description: The provider extension's own.
-                  x-kubernetes-preserve-unknown-fields: true
-                state:
-                  description: The provider extension's memory for a migration.
-                  x-kubernetes-preserve-unknown-fields: true
-                resources:
-                  description: Objects that belong to the state.
-                  type: array
-                  items:
-                    x-kubernetes-preserve-unknown-fields: true
-                  nullable: true
-                observedGeneration:
-                  description: Generation that the extension saw last.
-                  type: integer
-                  nullable: true
-                machineDeployments:
-                  description: What the pools became.
-                  type: array
-                  items:
-                    type: object
-                    properties:
-                      name:
-                        description: Name of the MachineDeployment.
-                        type: string
-                      minimum:
-                        description: "Fewest machines of it: its zone's share."
-                        type: integer
-                      maximum:
-                        description: "Most machines of it: its zone's share."
-                        type: integer
-                      priority:
-                        description: "For the cluster autoscaler: higher is preferred."
-                        type: integer
-                        nullable: true
-                      autoPreserveFailedMachineMax:
-                        description: "How many failed machines it keeps for inspection: its zone's share."
-                        type: integer
-                        nullable: true
-                    required:
-                      - name
-                      - minimum
-                      - maximum
-                  nullable: true
-                machineDeploymentsLastUpdateTime:
-                  description: When that list last changed.
-                  type: string
-                  pattern: ^\d{4}-\d\d-\d\d[T]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$
-                  nullable: true
-                inPlaceUpdates:
-                  description: Per pool the in-place hash (16 hex digits) last known as fully rolled out.
-                  type: object
-                  properties:
-                    workerPoolToHashMap:
-                      description: By name of the pool. Rolling pools have no entry.
-                      type: object
-                      additionalProperties:
-                        type: string
-                      nullable: true
-                  nullable: true
-              x-kubernetes-preserve-unknown-fields: true
-              nullable: true
-          required:
-            - spec
+        openAPIV3Schema: {"type":"object","description":"What gardenlet asks a provider extension to run.",
+         "properties":{
+         "apiVersion":{"type":"string"},
+         "kind":{"type":"string"},
+         "metadata":{"type":"object"},
+         "spec":{"description":"What is asked for.","type":"object",
+         "properties":{
+         "type":{"description":"Infrastructure provider; never changes.","type":"string"},
+         "class":{"description":"Which of several extensions of a type is responsible.","type":"string","nullable":true},
+         "region":{"description":"Never changes.","type":"string"},
+         "secretRef":{"description":"Credentials for the infrastructure.","type":"object",
+         "properties":{
+         "name":{"description":"Name of the Secret.","type":"string"},
+         "namespace":{"description":"Namespace of the Secret.","type":"string","nullable":true}},"required":["name"],"nullable":true},
+         "providerConfig":{"description":"The provider extension's own section.","x-kubernetes-preserve-unknown-fields":true},
+         "infrastructureProviderStatus":{"description":"What the infrastructure extension left for this one.","x-kubernetes-preserve-unknown-fields":true},
+         "sshPublicKey":{"description":"Base64.","type":"string","nullable":true},
+         "pools":{"description":"Merged by name.","type":"array",
+         "items":{"description":"A pool as the provider extension sees it: every inherited value filled in.","type":"object",
+         "properties":{
+         "name":{"description":"Name of the pool in the Shoot.","type":"string"},
+         "machineType":{"description":"The infrastructure's type of machine.","type":"string"},
+         "minimum":{"description":"Fewest machines, of all zones together.","type":"integer"},
+         "maximum":{"description":"Most machines, of all zones together.","type":"integer"},
+         "maxSurge":{"description":"Required here: pools of strategy `ManualInPlaceUpdate` arrive as 0.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true},
+         "maxUnavailable":{"description":"Required here: pools of strategy `ManualInPlaceUpdate` arrive as 0.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true},
+         "machineImage":{"description":"Operating system; the version is part of the in-place hash.","type":"object",
+         "properties":{
+         "name":{"description":"Name of an image of the CloudProfile.","type":"string"},
+         "version":{"description":"Exact version, always filled.","type":"string"}},"required":["name","version"]},
+         "updateStrategy":{"description":"Default `AutoRollingUpdate`.","type":"string","enum":["AutoRollingUpdate","AutoInPlaceUpdate","ManualInPlaceUpdate"],"nullable":true},
+         "kubernetesVersion":{"description":"Effective version, always filled by gardenlet.","type":"string","nullable":true},
+         "kubeletConfig":{"description":"Effective kubelet settings, shipped spelling.","type":"object",
+         "properties":{
+         "kubeReserved":{"description":"Kept for Kubernetes components. A change updates nodes in place.","type":"object",
+         "properties":{
+         "cpu":{"description":"CPU cores, such as `80m`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "memory":{"description":"Bytes, such as `1Gi`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "ephemeralStorage":{"description":"Bytes of the disk, such as `1Gi`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "pid":{"description":"Number of process ids, such as `20k`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true}},"nullable":true},
+         "systemReserved":{"description":"Part of the API until Gardener 1.141; ignored since.","type":"object",
+         "properties":{
+         "cpu":{"description":"CPU cores, such as `80m`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "memory":{"description":"Bytes, such as `1Gi`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "ephemeralStorage":{"description":"Bytes of the disk, such as `1Gi`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "pid":{"description":"Number of process ids, such as `20k`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true}},"nullable":true},
+         "evictionHard":{"description":"Pods are evicted at once. A change updates nodes in place.","type":"object",
+         "properties":{
+         "memoryAvailable":{"description":"Free memory. Default 100Mi as a hard threshold, 200Mi as a soft one.","type":"string","nullable":true},
+         "imageFSAvailable":{"description":"Free space where images lie. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "imageFSInodesFree":{"description":"Free inodes where images lie. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "nodeFSAvailable":{"description":"Free space of the node. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "nodeFSInodesFree":{"description":"Free inodes of the node. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true}},"nullable":true},
+         "evictionSoft":{"description":"Pods are evicted once the grace period has passed.","type":"object",
+         "properties":{
+         "memoryAvailable":{"description":"Free memory. Default 100Mi as a hard threshold, 200Mi as a soft one.","type":"string","nullable":true},
+         "imageFSAvailable":{"description":"Free space where images lie. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "imageFSInodesFree":{"description":"Free inodes where images lie. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "nodeFSAvailable":{"description":"Free space of the node. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "nodeFSInodesFree":{"description":"Free inodes of the node. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true}},"nullable":true},
+         "evictionSoftGracePeriod":{"description":"The grace period of each soft threshold.","type":"object",
+         "properties":{
+         "memoryAvailable":{"description":"Of free memory.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "imageFSAvailable":{"description":"Of free space where images lie.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "imageFSInodesFree":{"description":"Of free inodes where images lie.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "nodeFSAvailable":{"description":"Of free space of the node.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "nodeFSInodesFree":{"description":"Of free inodes of the node.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true}},"nullable":true},
+         "evictionMinimumReclaim":{"description":"How much each eviction frees at least.","type":"object",
+         "properties":{
+         "memoryAvailable":{"description":"Bytes of memory.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "imageFSAvailable":{"description":"Bytes where images lie.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "imageFSInodesFree":{"description":"Inodes where images lie.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "nodeFSAvailable":{"description":"Bytes of the node.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "nodeFSInodesFree":{"description":"Inodes of the node.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true}},"nullable":true},
+         "evictionPressureTransitionPeriod":{"description":"How long a node stays under pressure at least. Default 4m0s.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "evictionMaxPodGracePeriod":{"description":"Seconds that a pod gets to end, at most, when a soft threshold is exceeded. Default 90.","type":"integer","nullable":true},
+         "cpuManagerPolicy":{"description":"`none` (default) or `static`. A change updates nodes in place, and the node agent deletes the kubelet's CPU state.","type":"string","nullable":true},
+         "featureGates":{"description":"Features of the kubelet by name, on or off.","type":"object",
+         "additionalProperties":{"type":"boolean"},"nullable":true},
+         "failSwapOn":{"description":"Whether the kubelet refuses to run on a node with swap. Default true, set by the server where a pool has its own section.","type":"boolean","nullable":true},
+         "memorySwap":{"description":"How pods may use swap.","type":"object",
+         "properties":{
+         "swapBehavior":{"description":"`NoSwap` or `LimitedSwap` (default).","type":"string","nullable":true}},"nullable":true},
+         "maxPods":{"description":"Most pods on a node. Default 110.","type":"integer","nullable":true},
+         "podPidsLimit":{"description":"Most process ids of a pod. Default: no limit.","type":"integer","nullable":true},
+         "containerLogMaxSize":{"description":"Bytes of a log file before the next one is begun. Default 100Mi.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "containerLogMaxFiles":{"description":"Most log files of a container.","type":"integer","nullable":true},
+         "cpuCFSQuota":{"description":"Whether CPU limits are enforced. Default true.","type":"boolean","nullable":true},
+         "imageMinimumGCAge":{"description":"Younger unused images are kept. Default 2m0s.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "imageMaximumGCAge":{"description":"Older unused images go, even where there is space. Default 0s: they stay.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "imageGCHighThresholdPercent":{"description":"Percent of the disk: from then on images are removed. Default 50.","type":"integer","nullable":true},
+         "imageGCLowThresholdPercent":{"description":"Percent of the disk: until then images are removed. Default 40.","type":"integer","nullable":true},
+         "imagePullCredentialsVerificationPolicy":{"description":"Whose right to an image that is there already is checked, such as `NeverVerifyPreloadedImages`.","type":"string","nullable":true},
+         "preloadedImagesVerificationAllowlist":{"description":"Images that need no such check, for policy `NeverVerifyAllowlistedImages`; `/*` at the end stands for everything below.","type":"array",
+         "items":{"type":"string"},"nullable":true},
+         "serializeImagePulls":{"description":"Whether images are pulled one after another. Default true.","type":"boolean","nullable":true},
+         "maxParallelImagePulls":{"description":"Most pulls at the same time, where they are not one after another. Default: no limit.","type":"integer","nullable":true},
+         "registryPullQPS":{"description":"Pulls per second; 0 is no limit. Default 5.","type":"integer","nullable":true},
+         "registryBurst":{"description":"Pulls that may exceed the rate for a moment. Default 10.","type":"integer","nullable":true},
+         "protectKernelDefaults":{"description":"Whether the kubelet refuses to run where kernel settings differ from what it wants. Default true.","type":"boolean","nullable":true},
+         "seccompDefault":{"description":"Whether pods without a seccomp profile get that of the runtime. Default false.","type":"boolean","nullable":true},
+         "singleProcessOOMKill":{"description":"Whether only the process that uses too much memory is ended, not its whole container.","type":"boolean","nullable":true},
+         "streamingConnectionIdleTimeout":{"description":"An idle streaming connection is closed after that: 30s to 4h. Default 5m.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true}},"nullable":true},
+         "kubelet":{"description":"Effective kubelet settings, GEP-0031 spelling.","type":"object",
+         "properties":{
+         "kubeReserved":{"description":"Kept for Kubernetes components. A change updates nodes in place.","type":"object",
+         "properties":{
+         "cpu":{"description":"CPU cores, such as `80m`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "memory":{"description":"Bytes, such as `1Gi`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "ephemeralStorage":{"description":"Bytes of the disk, such as `1Gi`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "pid":{"description":"Number of process ids, such as `20k`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true}},"nullable":true},
+         "systemReserved":{"description":"Part of the API until Gardener 1.141; ignored since.","type":"object",
+         "properties":{
+         "cpu":{"description":"CPU cores, such as `80m`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "memory":{"description":"Bytes, such as `1Gi`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "ephemeralStorage":{"description":"Bytes of the disk, such as `1Gi`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "pid":{"description":"Number of process ids, such as `20k`.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true}},"nullable":true},
+         "evictionHard":{"description":"Pods are evicted at once. A change updates nodes in place.","type":"object",
+         "properties":{
+         "memoryAvailable":{"description":"Free memory. Default 100Mi as a hard threshold, 200Mi as a soft one.","type":"string","nullable":true},
+         "imageFSAvailable":{"description":"Free space where images lie. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "imageFSInodesFree":{"description":"Free inodes where images lie. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "nodeFSAvailable":{"description":"Free space of the node. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "nodeFSInodesFree":{"description":"Free inodes of the node. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true}},"nullable":true},
+         "evictionSoft":{"description":"Pods are evicted once the grace period has passed.","type":"object",
+         "properties":{
+         "memoryAvailable":{"description":"Free memory. Default 100Mi as a hard threshold, 200Mi as a soft one.","type":"string","nullable":true},
+         "imageFSAvailable":{"description":"Free space where images lie. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "imageFSInodesFree":{"description":"Free inodes where images lie. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "nodeFSAvailable":{"description":"Free space of the node. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true},
+         "nodeFSInodesFree":{"description":"Free inodes of the node. Default 5% as a hard threshold, 10% as a soft one.","type":"string","nullable":true}},"nullable":true},
+         "evictionSoftGracePeriod":{"description":"The grace period of each soft threshold.","type":"object",
+         "properties":{
+         "memoryAvailable":{"description":"Of free memory.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "imageFSAvailable":{"description":"Of free space where images lie.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "imageFSInodesFree":{"description":"Of free inodes where images lie.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "nodeFSAvailable":{"description":"Of free space of the node.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "nodeFSInodesFree":{"description":"Of free inodes of the node.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true}},"nullable":true},
+         "evictionMinimumReclaim":{"description":"How much each eviction frees at least.","type":"object",
+         "properties":{
+         "memoryAvailable":{"description":"Bytes of memory.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "imageFSAvailable":{"description":"Bytes where images lie.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "imageFSInodesFree":{"description":"Inodes where images lie.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "nodeFSAvailable":{"description":"Bytes of the node.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "nodeFSInodesFree":{"description":"Inodes of the node.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true}},"nullable":true},
+         "evictionPressureTransitionPeriod":{"description":"How long a node stays under pressure at least. Default 4m0s.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "evictionMaxPodGracePeriod":{"description":"Seconds that a pod gets to end, at most, when a soft threshold is exceeded. Default 90.","type":"integer","nullable":true},
+         "cpuManagerPolicy":{"description":"`none` (default) or `static`. A change updates nodes in place, and the node agent deletes the kubelet's CPU state.","type":"string","nullable":true},
+         "featureGates":{"description":"Features of the kubelet by name, on or off.","type":"object",
+         "additionalProperties":{"type":"boolean"},"nullable":true},
+         "failSwapOn":{"description":"Whether the kubelet refuses to run on a node with swap. Default true, set by the server where a pool has its own section.","type":"boolean","nullable":true},
+         "memorySwap":{"description":"How pods may use swap.","type":"object",
+         "properties":{
+         "swapBehavior":{"description":"`NoSwap` or `LimitedSwap` (default).","type":"string","nullable":true}},"nullable":true},
+         "maxPods":{"description":"Most pods on a node. Default 110.","type":"integer","nullable":true},
+         "podPidsLimit":{"description":"Most process ids of a pod. Default: no limit.","type":"integer","nullable":true},
+         "containerLogMaxSize":{"description":"Bytes of a log file before the next one is begun. Default 100Mi.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
+         "containerLogMaxFiles":{"description":"Most log files of a container.","type":"integer","nullable":true},
+         "cpuCFSQuota":{"description":"Whether CPU limits are enforced. Default true.","type":"boolean","nullable":true},
+         "imageMinimumGCAge":{"description":"Younger unused images are kept. Default 2m0s.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "imageMaximumGCAge":{"description":"Older unused images go, even where there is space. Default 0s: they stay.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "imageGCHighThresholdPercent":{"description":"Percent of the disk: from then on images are removed. Default 50.","type":"integer","nullable":true},
+         "imageGCLowThresholdPercent":{"description":"Percent of the disk: until then images are removed. Default 40.","type":"integer","nullable":true},
+         "imagePullCredentialsVerificationPolicy":{"description":"Whose right to an image that is there already is checked, such as `NeverVerifyPreloadedImages`.","type":"string","nullable":true},
+         "preloadedImagesVerificationAllowlist":{"description":"Images that need no such check, for policy `NeverVerifyAllowlistedImages`; `/*` at the end stands for everything below.","type":"array",
+         "items":{"type":"string"},"nullable":true},
+         "serializeImagePulls":{"description":"Whether images are pulled one after another. Default true.","type":"boolean","nullable":true},
+         "maxParallelImagePulls":{"description":"Most pulls at the same time, where they are not one after another. Default: no limit.","type":"integer","nullable":true},
+         "registryPullQPS":{"description":"Pulls per second; 0 is no limit. Default 5.","type":"integer","nullable":true},
+         "registryBurst":{"description":"Pulls that may exceed the rate for a moment. Default 10.","type":"integer","nullable":true},
+         "protectKernelDefaults":{"description":"Whether the kubelet refuses to run where kernel settings differ from what it wants. Default true.","type":"boolean","nullable":true},
+         "seccompDefault":{"description":"Whether pods without a seccomp profile get that of the runtime. Default false.","type":"boolean","nullable":true},
+         "singleProcessOOMKill":{"description":"Whether only the process that uses too much memory is ended, not its whole container.","type":"boolean","nullable":true},
+         "streamingConnectionIdleTimeout":{"description":"An idle streaming connection is closed after that: 30s to 4h. Default 5m.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true}},"nullable":true},
+         "machineControllerManager":{"description":"As in the Shoot.","type":"object",
+         "properties":{
+         "machineDrainTimeout":{"description":"How long draining may take. Default 2h.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "machineHealthTimeout":{"description":"How long a machine may be unhealthy before it counts as failed. Default 10m.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "machineCreationTimeout":{"description":"How long a machine may take to join before it counts as failed. Default 20m.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "machinePreserveTimeout":{"description":"How long a preserved machine is kept. Default 96h.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "maxEvictRetries":{"description":"How often evicting a pod is tried. Default 360.","type":"integer","nullable":true},
+         "nodeConditions":{"description":"Types of node conditions that make a machine unhealthy.","type":"array",
+         "items":{"type":"string"},"nullable":true},
+         "autoPreserveFailedMachineMax":{"description":"How many failed machines are kept for inspection. Default 0.","type":"integer","nullable":true},
+         "inPlaceUpdateTimeout":{"description":"How long an in-place update may take before it counts as failed. Default 20m. Only for pools that are updated in place.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","nullable":true},
+         "disableHealthTimeout":{"description":"Never declare an unhealthy machine failed. Default true for pools that are updated in place, and only allowed there.","type":"boolean","nullable":true}},"nullable":true},
+         "nodeAgentSecretName":{"description":"`gardener-node-agent-<pool>` for pools that are updated in place; others get a content hash suffix.","type":"string","nullable":true},
+         "userDataSecretRef":{"description":"Where the script is that a new machine runs first.","type":"object",
+         "properties":{
+         "name":{"description":"Name of the Secret.","type":"string"},
+         "key":{"description":"Key in its `data`.","type":"string"},
+         "optional":{"description":"Whether it may be missing. Default false.","type":"boolean","nullable":true}},"required":["name","key"],"nullable":true},
+         "architecture":{"description":"CPU architecture; `amd64` or `arm64` (V-EXT-02).","type":"string","nullable":true},
+         "zones":{"description":"One MachineDeployment each.","type":"array",
+         "items":{"type":"string"},"nullable":true},
+         "labels":{"description":"Of every node.","type":"object",
+         "additionalProperties":{"type":"string"},"nullable":true},
+         "annotations":{"description":"Of every node.","type":"object",
+         "additionalProperties":{"type":"string"},"nullable":true},
+         "taints":{"description":"Of every node.","type":"array",
+         "items":{"description":"Keeps pods off a node unless they tolerate it.","type":"object",
+         "properties":{
+         "key":{"description":"Name of the taint.","type":"string"},
+         "value":{"description":"Compared by tolerations; may be empty.","type":"string","nullable":true},
+         "effect":{"description":"`NoSchedule`, `PreferNoSchedule` or `NoExecute`.","type":"string"},
+         "timeAdded":{"description":"When it was set; for effect `NoExecute`.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true}},"required":["key","effect"],"nullable":true},"nullable":true},
+         "volume":{"description":"Root disk.","type":"object",
+         "properties":{
+         "name":{"description":"Name of a data volume.","type":"string","nullable":true},
+         "type":{"description":"The infrastructure's type of disk.","type":"string","nullable":true},
+         "size":{"description":"Digits and `Gi`, such as `50Gi` (V-SHOOT-38).","type":"string","nullable":true},
+         "encrypted":{"description":"Whether the disk is encrypted.","type":"boolean","nullable":true}},"nullable":true},
+         "dataVolumes":{"description":"Further disks.","type":"array",
+         "items":{"description":"A disk.","type":"object",
+         "properties":{
+         "name":{"description":"Name of a data volume.","type":"string","nullable":true},
+         "type":{"description":"The infrastructure's type of disk.","type":"string","nullable":true},
+         "size":{"description":"Digits and `Gi`, such as `50Gi` (V-SHOOT-38).","type":"string","nullable":true},
+         "encrypted":{"description":"Whether the disk is encrypted.","type":"boolean","nullable":true}},"nullable":true},"nullable":true},
+         "kubeletDataVolumeName":{"description":"Data volume that the kubelet keeps its data on.","type":"string","nullable":true},
+         "providerConfig":{"description":"The provider extension's own section.","x-kubernetes-preserve-unknown-fields":true},
+         "nodeTemplate":{"description":"What the autoscaler assumes of a node that does not exist yet.","type":"object",
+         "properties":{
+         "capacity":{"description":"Quantities of a machine's resources, by name.","type":"object",
+         "additionalProperties":{"anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true},"nullable":true},
+         "virtualCapacity":{"description":"Quantities of resources that are no hardware, by name.","type":"object",
+         "additionalProperties":{"anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true},"nullable":true}},"nullable":true},
+         "clusterAutoscaler":{"description":"Passed through.","x-kubernetes-preserve-unknown-fields":true},
+         "priority":{"description":"For the cluster autoscaler: higher is preferred.","type":"integer","nullable":true}},"required":["name","machineType","minimum","maximum","maxSurge","maxUnavailable","machineImage"],"nullable":true}}},"required":["type","region","secretRef","pools"],"nullable":true},
+         "status":{"description":"What was answered.","type":"object",
+         "properties":{
+         "conditions":{"description":"Health of the machines.","type":"array",
+         "items":{"description":"A named entry in `status.conditions`.","type":"object",
+         "properties":{
+         "type":{"description":"Name of the condition, such as `Ready`; one entry each.","type":"string"},
+         "status":{"description":"Gardener also writes `Progressing`: not met yet, but within the time it may take.","type":"string","enum":["True","False","Unknown","Progressing"]},
+         "lastTransitionTime":{"description":"Moves when `status` (for nodes also: `reason`) changes.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "lastUpdateTime":{"description":"When it was last written. Of Gardener and machine deployments.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "lastHeartbeatTime":{"description":"When it was last confirmed. Of nodes and machines.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "lastProbeTime":{"description":"When it was last asked. Of pods.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "reason":{"description":"One word in CamelCase, for machines.","type":"string","nullable":true},
+         "message":{"description":"For people.","type":"string","nullable":true},
+         "codes":{"description":"Kinds of errors, as Gardener classifies them.","type":"array",
+         "items":{"type":"string"},"nullable":true},
+         "observedGeneration":{"description":"The generation that was looked at.","type":"integer","nullable":true}},"required":["type","status"],"nullable":true},"nullable":true},
+         "lastOperation":{"description":"What the extension did last.","type":"object",
+         "properties":{
+         "type":{"description":"`Create`, `Reconcile`, `Delete`, `Migrate` or `Restore`.","type":"string"},
+         "state":{"description":"`Processing`, `Succeeded`, `Error` (tried again), `Failed` (given up), `Pending` or `Aborted`.","type":"string"},
+         "description":{"description":"For people.","type":"string","nullable":true},
+         "lastUpdateTime":{"description":"When it last moved.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "progress":{"description":"Percent.","type":"integer","nullable":true}},"required":["type","state"],"x-kubernetes-preserve-unknown-fields":true,"nullable":true},
+         "lastError":{"description":"Why it did not succeed.","type":"object",
+         "properties":{
+         "description":{"description":"For people.","type":"string"},
+         "taskID":{"description":"Which step of the operation failed.","type":"string","nullable":true},
+         "codes":{"description":"For example `ERR_INFRA_QUOTA_EXCEEDED`.","type":"array",
+         "items":{"type":"string"},"nullable":true},
+         "lastUpdateTime":{"description":"When it was reported last.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true}},"required":["description"],"x-kubernetes-preserve-unknown-fields":true,"nullable":true},
+         "providerStatus":{"description":"The provider extension's own.","x-kubernetes-preserve-unknown-fields":true},
+         "state":{"description":"The provider extension's memory for a migration.","x-kubernetes-preserve-unknown-fields":true},
+         "resources":{"description":"Objects that belong to the state.","type":"array",
+         "items":{"x-kubernetes-preserve-unknown-fields":true},"nullable":true},
+         "observedGeneration":{"description":"Generation that the extension saw last.","type":"integer","nullable":true},
+         "machineDeployments":{"description":"What the pools became.","type":"array",
+         "items":{"type":"object",
+         "properties":{
+         "name":{"description":"Name of the MachineDeployment.","type":"string"},
+         "minimum":{"description":"Fewest machines of it: its zone's share.","type":"integer"},
+         "maximum":{"description":"Most machines of it: its zone's share.","type":"integer"},
+         "priority":{"description":"For the cluster autoscaler: higher is preferred.","type":"integer","nullable":true},
+         "autoPreserveFailedMachineMax":{"description":"How many failed machines it keeps for inspection: its zone's share.","type":"integer","nullable":true}},"required":["name","minimum","maximum"]},"nullable":true},
+         "machineDeploymentsLastUpdateTime":{"description":"When that list last changed.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "inPlaceUpdates":{"description":"Per pool the in-place hash (16 hex digits) last known as fully rolled out.","type":"object",
+         "properties":{
+         "workerPoolToHashMap":{"description":"By name of the pool. Rolling pools have no entry.","type":"object",
+         "additionalProperties":{"type":"string"},"nullable":true}},"nullable":true}},"x-kubernetes-preserve-unknown-fields":true,"nullable":true}},"required":["spec"]}
       subresources:
         status: {}

@@ -1,6 +1,7 @@
 import { customResources, type CustomResourceTraits, resources, type ResourceType } from '@gardener-inplace/api';
 import { stringify } from 'yaml';
 import type { Kind } from './kinds.js';
+import { compactJson } from './render.js';
 import type { Schema } from './schema.js';
 import { structural } from './structural.js';
 
@@ -20,8 +21,15 @@ export const renderDefinitions = (schemaOf: (kind: Kind) => Schema): ReadonlyMap
   new Map(
     definedResources.map((resource) => [
       `${resource.group}_${resource.plural}.generated.yaml`,
-      note + stringify(definitionOf(resource, structural(schemaOf(resource.kind))), { aliasDuplicateObjects: false, lineWidth: 140 }),
+      note + renderDefinition(resource, structural(schemaOf(resource.kind))),
     ]),
+  );
+
+/** The schema is in flow style: as a block, half of it would be indentation. */
+const renderDefinition = (resource: CustomResource, schema: object): string =>
+  stringify(definitionOf(resource, {})).replace(
+    /^( +)openAPIV3Schema: \{\}$/m,
+    (_, indent: string) => `${indent}openAPIV3Schema: ${compactJson(schema).replaceAll('\n', `\n${indent} `)}`,
   );
 
 const definitionOf = ({ group, version, plural, kind, namespaced, shortNames, hasStatus }: CustomResource, schema: object): object => ({
