@@ -42,6 +42,7 @@ export interface PolicyBlocker {
     | 'CANARY_UPDATING'
     | 'CANARY_UNHEALTHY'
     | 'SOAKING'
+    | 'MIN_READY'
     | 'WAVE_UPDATING'
     | 'PODS_NOT_READY'
     | 'PAUSE_BETWEEN_WAVES'

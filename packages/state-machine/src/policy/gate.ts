@@ -94,7 +94,9 @@ function podHoldStart(context: GateContext, waiting: readonly GateNode[], since:
   const isMarked = ({ node }: GateNode): boolean => markedPod(context, node) !== undefined;
   if (since !== undefined) return waiting.some(isMarked) ? since : undefined;
   const startable = waiting.filter(({ isBlocked }) => isBlocked !== true);
-  return room > 0 && startable.length > 0 && startable.every(isMarked) ? context.now : undefined;
+  // While an update runs, a blocked node may only be waiting for its end.
+  const others = context.nodes.some(({ state }) => state === 'updating') ? waiting : startable;
+  return room > 0 && startable.length > 0 && others.every(isMarked) ? context.now : undefined;
 }
 
 function podBlocker(context: GateContext, node: Node, since: string | undefined): PolicyBlocker | undefined {
@@ -114,8 +116,9 @@ function pick(context: GateContext, candidates: readonly GateNode[], room: numbe
     candidates.filter(({ isBlocked }) => isBlocked !== true).map(({ node }) => node),
     context,
   );
+  const markedLast = [false, true].flatMap((isMarked) => ordered.filter((node) => (markedPod(context, node) !== undefined) === isMarked));
   const picked: string[] = [];
-  for (const node of context.admit?.(ordered) ?? ordered) {
+  for (const node of context.admit?.(markedLast) ?? markedLast) {
     picked.push(nameOf(node));
     if (picked.length >= room) break;
   }

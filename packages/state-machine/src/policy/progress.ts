@@ -63,9 +63,11 @@ export const formatProgress = (progress: RolloutProgress): string => JSON.string
 export function parseProgress(text: string | undefined): RolloutProgress | undefined {
   if (text === undefined) return undefined;
   try {
-    const value: unknown = JSON.parse(text);
-    return objectOf(fields)(value) ? (value as RolloutProgress) : undefined;
+    return readProgress(JSON.parse(text));
   } catch {
     return undefined;
   }
 }
+
+export const readProgress = (value: unknown): RolloutProgress | undefined =>
+  objectOf(fields)(value) ? (value as RolloutProgress) : undefined;

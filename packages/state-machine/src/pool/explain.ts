@@ -19,7 +19,7 @@ import { judgeSuccess } from './success.js';
 import { notesOn } from './node-notes.js';
 import { passedOver, selectionStop, type SelectionStop } from './steps/selectable.js';
 import { healthOf } from './steps/health.js';
-import { isSettled } from './steps/move.js';
+import { minReadyWait } from './policy-facts.js';
 import { contextOf, type StepContext } from './steps/context.js';
 import type { Member } from './view.js';
 import { managerReason, managerStop } from './explain-manager.js';
@@ -78,7 +78,7 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
   const updated = numberOf(view.members, ({ isUpdated, holdsSlot }) => isUpdated && !holdsSlot);
   const isManaged = view.snapshot.leader === 'machine-controller-manager';
   const stop = isManaged ? managerStop(view) : selectionStop(context);
-  const stopped = stop === undefined || isManaged ? undefined : ([stop, whyStopped(stop, context)] as const);
+  const stopped = stop === undefined || isManaged ? undefined : stopReason(stop, context);
   return {
     budget: budgetOf(view, context.policy),
     updated,
@@ -120,6 +120,11 @@ function report(member: Member, context: StepContext, stopped: Reason | undefine
 
 const evacuationsOf = (pods: readonly Pod[]): readonly string[] => pods.filter(isMoving).map(podName);
 
+function stopReason(stop: SelectionStop, context: StepContext): Reason {
+  const blocker = stop === 'POLICY' ? context.gate().blocker : undefined;
+  return blocker === undefined ? [stop, whyStopped(stop, context)] : [blocker.code, blocker.detail];
+}
+
 function whyStopped(stop: SelectionStop, { view, policy, now }: StepContext): string {
   if (stop === 'PODS_NOT_STARTING') return whoseAreNotStarting(view, now);
   if (stop === 'NO_FREE_SLOT') return whoIsAway(view, policy);
@@ -130,6 +135,7 @@ const stops: Readonly<Record<Exclude<SelectionStop, 'NO_FREE_SLOT' | 'WAITING_FO
   UNREADABLE: 'a deployment of the pool can not be read, so nothing is decided',
   PAUSED: 'the deployment is paused',
   FAILURE_BUDGET_SPENT: 'too many nodes failed; repair or retry them',
+  POLICY: 'the rollout policy lets no node start now',
   MANUAL: 'label the node as selected to update it',
   NOTHING_TO_SELECT: 'no node can be selected now',
 };
@@ -142,6 +148,8 @@ function reason(member: Member, context: StepContext, stopped: Reason | undefine
   if (node === undefined || state === undefined) return whyNoNode(member);
   if (member.isGoing) return ['DELETION', 'its machine is being deleted'];
   if (isUpdatedByGardenlet(node)) return ['GARDENLET', 'gardenlet updates the node by itself'];
+  const wait = minReadyWait(member, context);
+  if (wait !== undefined) return [wait.code, wait.detail];
   if (phase === 'Idle' && isUpdated) return ['DONE', 'runs the wanted template'];
   const isWaiting = phase === 'Idle' || phase === 'Candidate' || phase === 'Selected';
   if (isWaiting && isLeaving(deployment)) return ['DELETION', 'its deployment is being deleted'];
@@ -166,7 +174,6 @@ function reason(member: Member, context: StepContext, stopped: Reason | undefine
   const taint = taintOfUpdate(node, state.marks, deployment.object, context.now);
   if (taint !== undefined)
     return ['NODE_TAINTED', `it is updated, and its new taint ${taint} keeps pods off; it keeps its slot until that is gone`];
-  if (!isSettled(member, context)) return ['MIN_READY', 'it is ready, but not yet for as long as minReadySeconds asks for'];
   return ['MOVE', 'its machine is moved to the new set'];
 }
 

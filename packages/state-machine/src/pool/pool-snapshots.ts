@@ -9,8 +9,9 @@ import {
   type Pod,
   type PodDisruptionBudget,
 } from '@gardener-inplace/api';
-import { poolNameOf, recordedNodes } from '../public/machines.js';
+import { poolNameOf, poolRecordOf, recordedNodes } from '../public/machines.js';
 import { isAwayForUpdate } from '../public/nodes.js';
+import { workloadOf } from '../policy/health.js';
 import { plainList, readableMetadata, readablePod } from '../readable/objects.js';
 import { requireLists } from '../readable/snapshot.js';
 import type { PoolSnapshot } from './snapshot.js';
@@ -23,6 +24,8 @@ export interface PoolObjects {
   readonly nodes: readonly Node[];
   readonly pods?: readonly Pod[];
   readonly budgets?: readonly PodDisruptionBudget[];
+  /** For `window: shoot`: the `data` of the ConfigMap `kube-system/shoot-info`. */
+  readonly shootInfo?: Readonly<Record<string, string>> | undefined;
 }
 
 /** A pool that is updated in place, with its part of what was read. */
@@ -48,7 +51,13 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
   const setsByOwner = byKeys(plainList<MachineSet>('MachineSet', objects.machineSets), ownersOf);
   const machinesByOwner = byKeys(machines, ownersOf);
   const nodesByName = byKeys(nodes, (node) => [nameOf(node)]);
-  const podsByNode = byKeys(plainList<Pod>('Pod', objects.pods), (pod) => [readablePod(pod).spec?.nodeName ?? '']);
+  const pods = plainList<Pod>('Pod', objects.pods).map((pod) => {
+    const read = readablePod(pod);
+    return { pod, node: read.spec?.nodeName ?? '', workload: workloadOf(read) };
+  });
+  const podsByNode = byKeys(pods, ({ node }) => node);
+  const podsByWorkload = byKeys(pods, ({ workload }) => workload ?? []);
+  const shootInfo = objects.shootInfo as PoolObjects['shootInfo'];
   const named = new Set(machines.map(nodeNameOf));
   const machinesByNode = byKeys(machines, nodeNameOf);
   const away = nodes.filter((node) => isAwayForUpdate(node, machinesByNode.get(nameOf(node))?.[0])).map(nameOf);
@@ -69,6 +78,11 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
       const names = new Set([...ownMachines.map(nodeNameOf), ...recordedNodes(own), ...(orphansByPool.get(name) ?? []).map(nameOf)]);
       const ownNodes = [...names].flatMap((node) => nodesByName.get(node) ?? []);
       const ownPods = ownNodes.flatMap((node) => podsByNode.get(nameOf(node)) ?? []);
+      const evicted = poolRecordOf(own)?.progress?.workloads.map(([uid]) => uid) ?? [];
+      const workloads = new Set([...evicted, ...ownPods.flatMap(({ workload }) => workload ?? [])]);
+      const otherPods = [...workloads]
+        .flatMap((uid) => podsByWorkload.get(uid) ?? [])
+        .filter(({ node }) => node === '' || !names.has(node));
       const awayElsewhere = away.filter((node) => !names.has(node));
       return {
         namespace,
@@ -78,7 +92,9 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
           machineSets: ownSets,
           machines: ownMachines,
           nodes: ownNodes,
-          pods: ownPods,
+          pods: ownPods.map(({ pod }) => pod),
+          ...(otherPods.length > 0 && { otherPods: otherPods.map(({ pod }) => pod) }),
+          ...(shootInfo && { shootInfo }),
           budgets,
           ...(awayElsewhere.length === 0 ? {} : { awayElsewhere }),
         },

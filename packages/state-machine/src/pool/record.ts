@@ -1,4 +1,5 @@
 import { marks, type MachineDeployment } from '@gardener-inplace/api';
+import { formatProgress, readProgress, type RolloutProgress } from '../policy/progress.js';
 
 /** A slot held by a node. */
 export interface Slot {
@@ -17,6 +18,8 @@ export interface PoolRecord {
   readonly templateHash: string;
   /** By node name. */
   readonly selected: Readonly<Record<string, Slot>>;
+  /** Canaries, soak and measured times. Present only while a rollout runs under a policy that needs them. */
+  readonly progress?: RolloutProgress;
 }
 
 /** The deployment that holds the pool's record: the one whose name sorts first of those that stay. */
@@ -34,10 +37,11 @@ export function readRecord(deployment: MachineDeployment): PoolRecord | undefine
   const text = deployment.metadata?.annotations?.[marks.poolRecord];
   if (text === undefined) return undefined;
   try {
-    const { templateHash, selected } = JSON.parse(text) as Record<string, unknown>;
+    const { templateHash, selected, progress: stored } = JSON.parse(text) as Record<string, unknown>;
     if (typeof templateHash !== 'string' || typeof selected !== 'object' || selected === null) return undefined;
     const slots = Object.entries(selected).filter((entry): entry is [string, Slot] => isSlot(entry[1]));
-    return { templateHash, selected: Object.fromEntries(slots) };
+    const progress = readProgress(stored);
+    return { templateHash, selected: Object.fromEntries(slots), ...(progress && { progress }) };
   } catch {
     return undefined;
   }
@@ -53,7 +57,7 @@ export function poolRecordOf(deployments: readonly MachineDeployment[]): PoolRec
   const own = holder === undefined ? undefined : readRecord(holder);
   const [first] = own === undefined ? former : [own, ...former];
   if (first === undefined) return undefined;
-  return { templateHash: first.templateHash, selected: Object.assign({}, ...former.map(({ selected }) => selected), own?.selected) };
+  return { ...first, selected: Object.assign({}, ...former.map(({ selected }) => selected), own?.selected) };
 }
 
 /** Deployments that carry a record although another one holds it by now. */
@@ -73,7 +77,7 @@ const isSlot = (value: unknown): value is Slot => {
 };
 
 /** Text of the record, the same for the same record. */
-export const formatRecord = ({ templateHash, selected }: PoolRecord): string =>
+export const formatRecord = ({ templateHash, selected, progress }: PoolRecord): string =>
   JSON.stringify({
     templateHash,
     selected: Object.fromEntries(
@@ -81,4 +85,5 @@ export const formatRecord = ({ templateHash, selected }: PoolRecord): string =>
         .sort(([a], [b]) => (a < b ? -1 : 1))
         .map(([node, { uid, target, since }]) => [node, { uid, target, since }]),
     ),
+    progress: progress && (JSON.parse(formatProgress(progress)) as unknown),
   });

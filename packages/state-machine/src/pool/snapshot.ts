@@ -23,6 +23,10 @@ export interface PoolSnapshot {
   readonly nodes: readonly Node[];
   /** Pods on the pool's nodes. */
   readonly pods?: readonly Pod[];
+  /** For `waitForPods`: pods on other nodes or on none. Those of workloads that never ran in the pool may be left out. */
+  readonly otherPods?: readonly Pod[];
+  /** For `window: shoot`: the `data` of the ConfigMap `kube-system/shoot-info`. */
+  readonly shootInfo?: Readonly<Record<string, string>>;
   readonly budgets?: readonly PodDisruptionBudget[];
   /** Nodes of other pools that are being updated, without failed ones: a disruption budget may be used up by them. See `isAwayForUpdate`. */
   readonly awayElsewhere?: readonly string[];

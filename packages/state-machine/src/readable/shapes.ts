@@ -36,6 +36,8 @@ const selector = object({
   matchExpressions: list(object({ key: text, operator: text, values: list(text) }, ['key', 'operator'])),
 });
 
+const containerStatuses = list(object({ state: object({ waiting: object({ reason: text }) }) }));
+
 const lastOperation = object({ type: text, state: text, description: text, lastUpdateTime: time });
 
 const machineClass = object({ apiGroup: text, kind: text, name: text });
@@ -122,7 +124,7 @@ export const shapes = {
       tolerations: list(object({ key: text, operator: text, value: text, effect: text })),
       volumes: list(object({ persistentVolumeClaim: object({ claimName: text }, ['claimName']) })),
     }),
-    status: object({ phase: text, conditions, startTime: time }),
+    status: object({ phase: text, conditions, startTime: time, containerStatuses, initContainerStatuses: containerStatuses }),
   }),
   PodDisruptionBudget: object({
     metadata,

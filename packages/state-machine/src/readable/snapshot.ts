@@ -7,6 +7,7 @@ const facts = {
   evictions: map(object({ outcome: text, retryAt: text, detail: text, attempts: integer }, ['outcome', 'retryAt', 'detail'])),
   awayElsewhere: list(text),
   attachedNames: map(text),
+  shootInfo: map(text),
   blockers: map(text),
   expected: object({ checksum: text, kubeletVersion: text }),
   isMachineControllerRunning: flag,
@@ -14,13 +15,13 @@ const facts = {
 } as const satisfies Readonly<Record<string, Shape>>;
 
 const requiredLists = ['deployments', 'machineSets', 'machines', 'nodes'] as const;
-type ObjectLists = Pick<PoolSnapshot, (typeof requiredLists)[number] | 'pods' | 'budgets'>;
+type ObjectLists = Pick<PoolSnapshot, (typeof requiredLists)[number] | 'pods' | 'otherPods' | 'budgets'>;
 
 /** A `PoolSnapshot` whose objects are raw, checked by `readObject`, or a mix of both. */
 export type SnapshotObjects = Input<Omit<PoolSnapshot, keyof ObjectLists>> & {
   readonly [List in keyof ObjectLists]:
     | readonly ObjectInput<NonNullable<ObjectLists[List]>[number]>[]
-    | (List extends 'pods' | 'budgets' ? undefined : never);
+    | (List extends 'pods' | 'otherPods' | 'budgets' ? undefined : never);
 };
 
 const isChecked: unique symbol = Symbol.for('gardener-inplace.checked-snapshot');
@@ -72,6 +73,7 @@ export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
   const machines = readList('Machine', found.machines, 'machines');
   const nodes = readList('Node', found.nodes, 'nodes');
   const pods = readList('Pod', found.pods, 'pods');
+  const otherPods = readList('Pod', found.otherPods, 'otherPods');
   const budgets = readList('PodDisruptionBudget', found.budgets, 'budgets');
   const rest = readFacts(found);
   return new CheckedSnapshot(
@@ -81,10 +83,11 @@ export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
       machines: machines.objects,
       nodes: nodes.objects,
       pods: pods.objects,
+      ...(otherPods.objects.length > 0 && { otherPods: otherPods.objects }),
       budgets: budgets.objects,
       ...rest.values,
     },
-    [deployments, rest, machineSets, machines, nodes, pods, budgets].flatMap(({ unreadable }) => unreadable),
+    [deployments, rest, machineSets, machines, nodes, pods, otherPods, budgets].flatMap(({ unreadable }) => unreadable),
     deployments.unreadable.some(({ path }) => !path.startsWith('status')),
   );
 }

@@ -2,6 +2,7 @@ import { isDrainedByMachineController } from '../../node/decode.js';
 import { encodeEffects } from '../../node/encode.js';
 import type { Claim } from '../../node/marks.js';
 import type { Effect } from '../../node/transitions.js';
+import type { GateResult } from '../../policy/gate-types.js';
 import type { SnapshotInput } from '../../readable/snapshot.js';
 import { nodePatch } from '../decision.js';
 import { type Disruptions, disruptionsOf } from '../disruptions.js';
@@ -9,6 +10,7 @@ import { isMeltdown } from '../meltdown.js';
 import { type PoolPolicy, type ResolvedPolicy, resolvePolicy } from '../policy.js';
 import { type Member, type PoolView, viewPool } from '../view.js';
 import type { Write } from '../write.js';
+import { gatePool } from './gate.js';
 import { memberToAsk } from './selectable.js';
 
 /** What every step decides on. */
@@ -22,6 +24,8 @@ export interface StepContext {
   readonly disruptions: Disruptions;
   /** The one node that is emptied although a disruption budget allows nothing; see `nextAsked`. */
   readonly asked: () => Member | undefined;
+  /** What the rollout policy allows now. */
+  readonly gate: () => GateResult;
 }
 
 export function contextOf(snapshot: SnapshotInput, policy: PoolPolicy, now: string): StepContext {
@@ -29,7 +33,8 @@ export function contextOf(snapshot: SnapshotInput, policy: PoolPolicy, now: stri
   const resolved = resolvePolicy(policy);
   const facts = { view, policy: resolved, now, isMeltdown: isMeltdown(view, resolved), disruptions: disruptionsOf(view) };
   let asked: readonly [Member | undefined] | undefined;
-  const context: StepContext = { ...facts, asked: () => (asked ??= [memberToAsk(context)])[0] };
+  let gate: GateResult | undefined;
+  const context: StepContext = { ...facts, asked: () => (asked ??= [memberToAsk(context)])[0], gate: () => (gate ??= gatePool(context)) };
   return context;
 }
 

@@ -16,7 +16,7 @@ import { isEmpty, numberOwned } from '../budget.js';
 
 /**
  * The template that a node reached: mostly the claim's, which a newer one may have made an old one (H3). Undefined where it isn't finished:
- * success is believed of a node that works, and one that is not healthy, or not for long enough, keeps its slot.
+ * success is believed of a node that works, and one that is not healthy keeps its slot.
  */
 function reachedTarget(context: StepContext, member: Member): string | undefined {
   if (member.phase !== 'Succeeded' || member.state?.marks.ready !== false || !isSettled(member, context)) return undefined;
@@ -27,14 +27,10 @@ function reachedTarget(context: StepContext, member: Member): string | undefined
 const setOf = ({ deployment }: Member, target: string | undefined): MachineSet | undefined =>
   target === undefined ? undefined : deployment.sets.find((set) => hashOfSet(set) === target);
 
-/** Whether the node of a member is healthy, and where the policy says so, has been ready for as long as its deployment asks for. */
-export function isSettled({ node, machine, deployment, state }: Member, { policy, now }: StepContext): boolean {
+/** Whether the node of a member is healthy and free of the taints that its update caused. */
+function isSettled({ node, machine, deployment, state }: Member, { now }: StepContext): boolean {
   if (node === undefined || !isHealthy(machine, node)) return false;
-  if (state?.marks.claim !== undefined && taintOfUpdate(node, state.marks, deployment.object, now) !== undefined) return false;
-  if (!policy.waitMinReadySeconds) return true;
-  const since = node.status?.conditions?.find(({ type }) => type === 'Ready')?.lastTransitionTime ?? '';
-  const seconds = deployment.object.spec.minReadySeconds ?? 0;
-  return seconds <= 0 || Number.isNaN(Date.parse(since)) || Date.parse(now) - Date.parse(since) >= seconds * 1000;
+  return state?.marks.claim === undefined || taintOfUpdate(node, state.marks, deployment.object, now) === undefined;
 }
 
 /** Its success is written to the machine first; the others don't wait for that (d.1). */

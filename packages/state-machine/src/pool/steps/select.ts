@@ -5,19 +5,16 @@ import { isMoment } from '../../node/marks.js';
 import { holdsSlot, type Phase } from '../../node/phase.js';
 import { type Effect, transitionFor } from '../../node/transitions.js';
 import { own } from '../../readable/own.js';
-import { budgetOf } from '../budget.js';
 import { type Decision, nameOf, recordPatch } from '../decision.js';
 import { fitting } from '../disruptions.js';
-import { orderCandidates } from '../order.js';
+import { minReadyWaits } from '../policy-facts.js';
 import { formatRecord, formerHolders, type Slot, slotId } from '../record.js';
-import { isUpToDate } from '../success.js';
-import { type DeploymentView, hasSlot, type Member, type PoolView } from '../view.js';
+import type { Member, PoolView } from '../view.js';
 import type { Write } from '../write.js';
 import { claimTime } from './claim-time.js';
 import { isDrainedElsewhere, markNode, type StepContext } from './context.js';
 import { type Grant, isPending, nextRecord } from './next-record.js';
-import { mayBegin, selectable, selectionStop } from './selectable.js';
-import { numberOf } from '../number-of.js';
+import { mayBegin } from './selectable.js';
 
 /** The pool record first, then the nodes: a crash in between leaves a slot that is taken up again, never one that nobody knows of. */
 export function planSelection(context: StepContext): readonly Decision[] {
@@ -28,10 +25,11 @@ export function planSelection(context: StepContext): readonly Decision[] {
   const grants = former.length > 0 ? [] : grantsOf(context);
   const claims = claimsOf(context, grants);
   const { selected, before } = nextRecord(view, grants);
-  const text = formatRecord({ templateHash: view.deployments[0]?.hash ?? '', selected });
+  const progress = former.length === 0 && needsGate(context) ? context.gate().progress : view.record?.progress;
+  const text = formatRecord({ templateHash: view.deployments[0]?.hash ?? '', selected, ...(progress && { progress }) });
   // Compared as text, so that one that nobody can read is replaced too.
   const standing = view.holder.metadata?.annotations?.[marks.poolRecord];
-  const isStale = standing === undefined ? Object.keys(selected).length > 0 : standing !== text;
+  const isStale = standing === undefined ? Object.keys(selected).length > 0 || progress !== undefined : standing !== text;
   const record: readonly Write[] = [
     ...before,
     ...(isStale ? [recordPatch(view.holder, text)] : []),
@@ -51,7 +49,7 @@ export function planSelection(context: StepContext): readonly Decision[] {
 
 const grantsOf = (context: StepContext): readonly Grant[] => [
   ...grantsPending(context),
-  ...(context.view.isPaused ? [] : [...grantsToPeople(context), ...grantsByBudget(context)]),
+  ...(context.view.isPaused ? [] : [...grantsToPeople(context), ...grantsByPolicy(context)]),
 ];
 
 function claimsOf(context: StepContext, grants: readonly Grant[]): readonly Write[] {
@@ -119,34 +117,24 @@ function grantsToPeople(context: StepContext): readonly Grant[] {
   const { view, policy, now } = context;
   const selected = view.members.filter((member) => !member.deployment.isAuto && member.phase === 'Selected' && mayBegin(member, context));
   const chosen = fitting(context, selected);
-  const room = policy.manualMaximumParallel === undefined ? chosen.length : Math.max(0, policy.manualMaximumParallel - view.slots.size);
+  const room =
+    policy.manualMaximumParallel === undefined
+      ? chosen.length
+      : Math.max(0, policy.manualMaximumParallel - view.slots.size - minReadyWaits(context).length);
   return chosen.slice(0, room).map((member) => grant(member, now));
 }
 
-function grantsByBudget(context: StepContext): readonly Grant[] {
-  const { view, policy, now } = context;
-  if (selectionStop(context) !== undefined) return [];
-  const rooms = new Map(view.deployments.map((deployment) => [deployment, machinesToUpdate(view, deployment)]));
-  const { free } = budgetOf(view, policy);
-  const grants: Grant[] = [];
-  // What runs the present configuration may have nothing to update: the template is young, or comes without another configuration.
-  const inOrder = orderCandidates(selectable(context), view, policy);
-  const [last, first] = [true, false].map((isLast) => inOrder.filter((member) => isUpToDate(member, view.snapshot) === isLast));
-  for (const member of fitting(context, [...first!, ...last!])) {
-    if (grants.length === free) break;
-    const room = rooms.get(member.deployment) ?? 0;
-    if (room <= 0) continue;
-    rooms.set(member.deployment, room - 1);
-    grants.push(grant(member, now));
-  }
-  return grants;
+function grantsByPolicy(context: StepContext): readonly Grant[] {
+  const start = needsGate(context) ? context.gate().start : [];
+  if (start.length === 0) return [];
+  const members = new Map(context.view.members.map((member) => [member.node?.metadata?.name, member]));
+  return start.flatMap((name) => members.get(name) ?? []).map((member) => grant(member, context.now));
 }
+
+const needsGate = ({ view }: StepContext): boolean =>
+  view.record?.progress !== undefined || view.members.some(({ phase, deployment }) => deployment.isAuto && phase !== 'Idle');
 
 const grant = (member: Member, now: string): Grant => ({
   member,
   slot: { uid: member.node?.metadata?.uid ?? '', target: member.deployment.hash, since: claimTime(member, now) },
 });
-
-/** With surge the last old machines are surplus: they are deleted, not updated. */
-const machinesToUpdate = (view: PoolView, { replicas, members }: DeploymentView): number =>
-  replicas - numberOf(members, (member) => member.isUpdated || hasSlot(view, member));

@@ -1,4 +1,6 @@
 import { isUpdatedByGardenlet } from '../../node/gardenlet.js';
+import type { PolicyBlocker } from '../../policy/gate-types.js';
+import { holdBlocker } from '../../policy/hold.js';
 import { own } from '../../readable/own.js';
 import { budgetOf, isFailureBudgetSpent, isLeaving, isRolling, numberLiving, surgeOf, wantedMachines } from '../budget.js';
 import { heldByBudget, nextAsked } from '../budget-turns.js';
@@ -15,23 +17,32 @@ export type SelectionStop =
   | 'WAITING_FOR_SURGE'
   | 'PODS_NOT_STARTING'
   | 'NO_FREE_SLOT'
+  | 'POLICY'
   | 'MANUAL'
   | 'NOTHING_TO_SELECT';
 
 /** Why one node is passed over. */
 export interface PassedOver {
-  readonly code: 'FOREIGN_CORDON' | 'NOT_READY' | 'DRAIN_IMPOSSIBLE' | 'BUDGET_IN_USE' | 'BLOCKED' | 'SCALED_DOWN' | 'GARDENLET';
+  readonly code:
+    | 'FOREIGN_CORDON'
+    | 'NOT_READY'
+    | 'DRAIN_IMPOSSIBLE'
+    | 'BUDGET_IN_USE'
+    | 'BLOCKED'
+    | 'SCALED_DOWN'
+    | 'GARDENLET'
+    | PolicyBlocker['code'];
   readonly detail: string;
 }
 
-/** The members of automatic deployments whose update may begin now. */
+/** The members of automatic deployments that could begin now, if the rollout policy agrees. */
 export const selectable = (context: StepContext): readonly Member[] =>
   context.view.members.filter(
     (member) => member.deployment.isAuto && (member.phase === 'Candidate' || member.phase === 'Selected') && mayBegin(member, context),
   );
 
 export const mayBegin = (member: Member, context: StepContext): boolean =>
-  isWaiting(member, context) && passedOver(member, context) === undefined;
+  isWaiting(member, context) && (obstacleOf(member, context) ?? heldByBudget(member, context)) === undefined;
 
 /** Without the set that its machine is to be moved to, a pause would leave the node waiting. */
 const isWaiting = (member: Member, { view }: StepContext): boolean =>
@@ -45,19 +56,28 @@ export const memberToAsk = (context: StepContext): Member | undefined =>
       (member) =>
         (member.phase === 'Selected' || (member.phase === 'Candidate' && member.deployment.isAuto)) &&
         isWaiting(member, context) &&
+        member.zone === (context.view.record?.progress?.zone ?? member.zone) &&
         obstacleOf(member, context) === undefined,
     ),
   );
 
-/** Why the pool selects nobody right now. */
+/** Why the pool selects no node right now. For `POLICY`, `context.gate().blocker` has the details. */
 export function selectionStop(context: StepContext): SelectionStop | undefined {
+  const stop = stopBeforePolicy(context, selectable(context));
+  if (stop !== undefined && stop !== 'NO_FREE_SLOT') return stop;
+  const { blocker, start, skipped } = context.gate();
+  if (blocker !== undefined) return 'POLICY';
+  return stop ?? (start.length === 0 && skipped.size > 0 ? 'NOTHING_TO_SELECT' : undefined);
+}
+
+export function stopBeforePolicy(context: StepContext, candidates: readonly Member[]): SelectionStop | undefined {
   const { view, policy } = context;
   if (view.isUnclear) return 'UNREADABLE';
   if (view.isPaused) return 'PAUSED';
   if (!view.isAuto) return 'MANUAL';
   if (isFailureBudgetSpent(view, policy)) return 'FAILURE_BUDGET_SPENT';
   if (view.deployments.some(isWaitingForSurge)) return 'WAITING_FOR_SURGE';
-  if (selectable(context).length === 0) return 'NOTHING_TO_SELECT';
+  if (candidates.length === 0) return 'NOTHING_TO_SELECT';
   if (budgetOf(view, policy).free === 0) return 'NO_FREE_SLOT';
   return barrenNodes(view, context.now).some(({ waitsUntil }) => waitsUntil !== undefined) ? 'PODS_NOT_STARTING' : undefined;
 }
@@ -71,13 +91,15 @@ function isWaitingForSurge(deployment: DeploymentView): boolean {
   );
 }
 
-/** Why a node that could be selected is not; told before anything is cordoned. */
+/** Why a node that could be selected is not, known before anything is cordoned. */
 export const passedOver = (member: Member, context: StepContext): PassedOver | undefined =>
-  obstacleOf(member, context) ?? heldByBudget(member, context);
+  obstacleOf(member, context) ?? heldByBudget(member, context) ?? (member.node && context.gate().skipped.get(nameOf(member.node)));
 
-function obstacleOf({ node, state, deployment, isScaledDown }: Member, { view, policy }: StepContext): PassedOver | undefined {
+function obstacleOf({ node, state, deployment, isScaledDown }: Member, { view, policy, now }: StepContext): PassedOver | undefined {
   if (node === undefined || state === undefined) return undefined;
   if (isScaledDown) return { code: 'SCALED_DOWN', detail: 'the cluster autoscaler chose its machine for deletion' };
+  const hold = holdBlocker(node, now);
+  if (hold !== undefined) return hold;
   const { cordoned, cordonOwner } = state.marks;
   const blocker = own(view.snapshot.blockers, nameOf(node));
   if (blocker !== undefined) return { code: 'BLOCKED', detail: blocker };
@@ -88,7 +110,7 @@ function obstacleOf({ node, state, deployment, isScaledDown }: Member, { view, p
     return { code: 'FOREIGN_CORDON', detail: 'someone else cordoned the node; uncordon it to let it be updated' };
   }
   if (deployment.isAuto && !node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')) {
-    return { code: 'NOT_READY', detail: 'the node is not ready, so nothing on it could answer' };
+    return { code: 'NOT_READY', detail: 'the node is not ready, so its agent cannot update it; repair the node or delete its machine' };
   }
   return undefined;
 }

@@ -1,5 +1,5 @@
 import { isPreserved } from '../../machine/preserved.js';
-import { isWorking, surgeOf } from '../budget.js';
+import { isWorking, numberUpdated, surgeOf } from '../budget.js';
 import { deletionOrder, isMarkedToGo } from '../deletion-order.js';
 import { numberOf } from '../number-of.js';
 import { type DeploymentView, hasSlot, type Member } from '../view.js';
@@ -14,12 +14,13 @@ export const mayBeDeleted = ({ machine, phase, isGoing, isJustMoved }: Member, n
  * being updated is never taken, and of the available ones that nobody marked only as many as the pool can spare.
  */
 export function surplusOf(
-  { view, now }: StepContext,
+  context: StepContext,
   deployment: DeploymentView,
   living: readonly Member[],
   count: number,
   spareInPool: number,
 ): readonly Member[] {
+  const { view, now } = context;
   let available = spareInPool;
   const hasFailed = ({ phase, machine }: Member): boolean => phase === 'Failed' && !isPreserved(machine, now);
   const isTaken = (member: Member): boolean => member.holdsSlot || hasSlot(view, member);
@@ -44,10 +45,18 @@ export function surplusOf(
     if (chosen.length === count) break;
     const isChosen = marked.includes(member);
     if (isWorking(view, member) && available <= 0 && !isChosen) continue;
+    if (!isChosen && isKeptByPolicy(member, context)) continue;
     if (member.isUpdated && spare <= 0 && !isChosen) continue;
     if (member.isUpdated) spare -= 1;
     if (isWorking(view, member)) available -= 1;
     chosen.push(member);
   }
   return chosen;
+}
+
+/** With surge, the last old machines are deleted instead of updated. That evicts their pods too, so holds and windows apply. */
+function isKeptByPolicy({ node, deployment, isUpdated, isReady, phase }: Member, { gate }: StepContext): boolean {
+  if (isUpdated || !isReady || phase === 'Failed' || surgeOf(deployment) === 0 || numberUpdated(deployment) < deployment.replicas)
+    return false;
+  return gate().blocker !== undefined || gate().skipped.has(node?.metadata?.name ?? '');
 }

@@ -1,8 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { explain, planNodeDrain, planPool } from '../../../src/index.js';
-import { orderCandidates } from '../../../src/pool/order.js';
-import { resolvePolicy } from '../../../src/pool/policy.js';
-import { viewPool } from '../../../src/pool/view.js';
+import { orderCandidates } from '../../../src/policy/order.js';
 import { pod, poolBeforeUpdate } from '../pool-builder.js';
 import { drive } from '../pool-driver.js';
 
@@ -24,13 +22,12 @@ describe('field reports: budgets', () => {
   });
 
   it('the order of candidates is total, and nobody is in it twice', () => {
-    const { members, ...view } = viewPool(poolBeforeUpdate({ nodes: 20, zones: 3 }));
-    const policy = resolvePolicy({ order: () => 0 });
-    const names = (list: typeof members): readonly (string | undefined)[] =>
-      orderCandidates(list, { ...view, members }, policy).map(({ node }) => node?.metadata?.name);
-    const forward = names(members);
+    const { nodes } = poolBeforeUpdate({ nodes: 20, zones: 3 });
+    const names = (list: typeof nodes): readonly (string | undefined)[] =>
+      orderCandidates(list, { nodes: [], policy: { order: () => 0 }, podsOn: () => [] }).map(({ metadata }) => metadata?.name);
+    const forward = names(nodes);
     expect(new Set(forward).size).toBe(20);
-    expect(names(members.toReversed())).toEqual(forward);
+    expect(names(nodes.toReversed())).toEqual(forward);
   });
 
   it.each([
@@ -198,8 +195,7 @@ describe('field reports: budgets', () => {
       ...node,
       metadata: { ...node.metadata, creationTimestamp: `2026-01-0${4 - index}T00:00:00Z`, ...(index === 3 ? { labels: {} } : {}) },
     }));
-    const view = viewPool({ ...start, nodes });
-    expect(orderCandidates(view.members, view, resolvePolicy({})).map(({ node }) => node?.metadata?.name)).toEqual([
+    expect(orderCandidates(nodes, { nodes: [], policy: {}, podsOn: () => [] }).map(({ metadata }) => metadata?.name)).toEqual([
       'node-04',
       'node-03',
       'node-02',

@@ -170,7 +170,7 @@ describe('the algorithm', () => {
     pool.report('node-01', 'successful');
     pool.patchNode('node-01', { status: { conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: pool.now() }] } });
     pool.settle();
-    expect(pool.selected()).toEqual(['node-01']);
+    expect(pool.cordoned()).toEqual([]);
     expect(explain(pool.world.snapshot(), policy, pool.now()).nodes[0]?.waitsFor).toBe('MIN_READY');
     pool.pass(2);
     pool.settle();

@@ -1,0 +1,105 @@
+import { marks, type Node, type PodDisruptionBudget, resources } from '@gardener-inplace/api';
+import { readiness, resultPatch } from '../node/agent.js';
+import { nameOf } from '../pool/decision.js';
+import { planPool } from '../pool/plan.js';
+import type { PoolPolicy } from '../pool/policy.js';
+import { rehearse, type Rehearsal } from '../pool/rehearse.js';
+import type { PoolSnapshot } from '../pool/snapshot.js';
+import type { PoolView } from '../pool/view.js';
+import { CheckedSnapshot } from '../readable/snapshot.js';
+import { healthyPod } from './assumptions.js';
+import { type BudgetModel, modelBudgets } from './budgets.js';
+
+/** A pool under the real planner, with agents that succeed and pods that leave when they are evicted. */
+export class SimulatedCluster {
+  private readonly world: Rehearsal;
+  private readonly budgets: BudgetModel;
+
+  constructor(
+    view: PoolView,
+    private readonly policy: PoolPolicy,
+  ) {
+    const start = optimistic(view);
+    this.world = rehearse(start);
+    this.budgets = modelBudgets(start.pods ?? [], start.budgets ?? []);
+  }
+
+  snapshot(): CheckedSnapshot {
+    const snapshot = this.world.snapshot();
+    if (snapshot.budgets?.length === 0) return new CheckedSnapshot(snapshot);
+    // Nothing updates the status of budgets here, so nodes that would have to wait for one are blocked instead.
+    const away = snapshot.nodes.filter(awaitsAgent).map(nameOf);
+    const short = snapshot.nodes.filter((node) => [...this.budgets.admit([node], away)].length === 0);
+    const blockers = Object.fromEntries(short.map((node) => [nameOf(node), 'a disruption budget of its pods is in use']));
+    return new CheckedSnapshot({ ...snapshot, blockers: { ...blockers, ...snapshot.blockers } });
+  }
+
+  /** Plans and writes until nothing changes any more. */
+  settle(now: string): void {
+    for (let round = 0, hasWritten = true; hasWritten && round < 1000; round += 1) {
+      hasWritten = false;
+      for (const { writes } of planPool(this.snapshot(), this.policy, now).filter(({ kind }) => kind !== 'fail-overdue')) {
+        for (const write of writes) {
+          if (!this.world.perform(write, now)) break;
+          hasWritten ||= !write.verb.startsWith('check-');
+        }
+      }
+    }
+  }
+
+  /** The node's agent reports success. */
+  succeed(name: string, now: string): void {
+    const node = this.world.snapshot().nodes.find((each) => nameOf(each) === name);
+    if (node === undefined) return;
+    const { vocabulary, target } = readiness(node);
+    const attempt = { ...(target !== undefined && { target }), bootID: 'simulated', started: now, ended: now };
+    this.world.change('nodes', name, resultPatch(node, vocabulary, { result: 'successful', attempt }));
+  }
+
+  /** A new machine gets its node. */
+  join(machine: string, now: string): void {
+    const body = backInService({ metadata: { name: machine } });
+    this.world.perform({ store: 'target', resource: resources.nodes, object: { name: machine }, verb: 'create', body }, now);
+    this.world.change('machines', machine, {
+      metadata: { labels: { [marks.machineNode]: machine } },
+      status: { currentStatus: { phase: 'Running' } },
+    });
+  }
+}
+
+export function awaitsAgent(node: Node): boolean {
+  const { ready, result } = readiness(node);
+  return ready && result === undefined;
+}
+
+/** Removes what would pass by itself in a cluster: restarts, terminating pods, attached volumes, budgets used up by this rollout. */
+function optimistic({ snapshot, members }: PoolView): PoolSnapshot {
+  const inFlight = new Set(members.filter(({ holdsSlot, phase }) => holdsSlot && phase !== 'Failed').map(({ node }) => node));
+  const starting = new Set(members.filter(({ isUpdated, isReady }) => isUpdated && isReady).map(({ node }) => node));
+  const hasBegun = inFlight.size + starting.size + (snapshot.awayElsewhere?.length ?? 0) > 0;
+  return {
+    ...snapshot,
+    nodes: snapshot.nodes
+      .map((node) => (inFlight.has(node) || starting.has(node) ? backInService(node) : node))
+      .map((node) => ({ ...node, status: { ...node.status, volumesAttached: [], volumesInUse: [] } })),
+    pods: (snapshot.pods ?? []).filter(({ metadata }) => metadata?.deletionTimestamp === undefined).map(healthyPod),
+    budgets: (snapshot.budgets ?? []).map((budget) => (hasBegun ? recovered(budget) : budget)),
+    otherPods: [],
+    awayElsewhere: [],
+    evictions: {},
+    isMachineControllerRunning: false,
+  };
+}
+
+function backInService(node: Node): Node {
+  const conditions = node.status?.conditions ?? [];
+  const ready = conditions.find(({ type, status }) => type === 'Ready' && status === 'True') ?? { type: 'Ready', status: 'True' };
+  const update = conditions.filter(({ type }) => type === 'InPlaceUpdate');
+  return { ...node, spec: { ...node.spec, taints: [] }, status: { ...node.status, conditions: [ready, ...update] } };
+}
+
+function recovered(budget: PodDisruptionBudget): PodDisruptionBudget {
+  const { expectedPods = 0, desiredHealthy = 0 } = budget.status ?? {};
+  if (expectedPods <= desiredHealthy) return budget;
+  return { ...budget, status: { ...budget.status, currentHealthy: expectedPods, disruptionsAllowed: expectedPods - desiredHealthy } };
+}
