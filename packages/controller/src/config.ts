@@ -1,78 +1,72 @@
-import { parseVersion } from '@gardener-inplace/api';
-import { configChecks, type ConfigCheck, type ConfigFields, parseConfig, readConfigFile } from '@gardener-inplace/kube-runtime';
-import type { PoolPolicy } from '@gardener-inplace/state-machine';
+import { isRecord, parseVersion } from '@gardener-inplace/api';
+import { type ConfigProblem, type ConfigSchema, configTypes, defineConfig, readConfigFile } from '@gardener-inplace/kube-runtime';
+import { checkPolicy, policySchema, type PoolPolicy } from '@gardener-inplace/state-machine';
 
-/** What the binary is started with: one YAML file. */
+/** The configuration file of `gardener-inplace-controller`. */
 export interface ControllerConfig {
-  /** Namespace that holds the MachineDeployments. */
+  /** Namespace of the MachineDeployments. */
   readonly namespace: string;
-  /** Path; default as kubectl, then the pod's own account. */
+  /** Path of a kubeconfig. Default: as kubectl, then the pod's service account. */
   readonly kubeconfig?: string;
-  /** Path of the kubeconfig of the cluster that holds the nodes. Default: the same cluster. */
+  /** Path of the kubeconfig for the cluster with the nodes. Default: the same cluster. */
   readonly targetKubeconfig?: string;
-  readonly policy?: Omit<PoolPolicy, 'order'> & { readonly order?: 'zone-balanced' | 'oldest' | 'fewest-pods' };
-  /** Passes over nodes whose drain would leave a pod without any other node that declares what it needs. */
+  /** How and when nodes are updated. */
+  readonly policy?: Omit<PoolPolicy, 'order'> & { readonly order?: Extract<PoolPolicy['order'], string> };
+  /** Skip a node if one of its pods needs features that no other node declares. Default: off. */
   readonly holdStrandedPods?: { readonly kubernetesVersion: string };
+  /** Default: `info`. */
   readonly logLevel?: 'debug' | 'info' | 'warn' | 'error';
-  /** Port of /healthz, /readyz and /metrics. Default 8081. */
+  /** Port of /healthz, /readyz and /metrics. Default: 8081. */
   readonly probePort?: number;
-  /** Off only where a single process is certain. Default true. */
+  /** Turn it off only if no second process can ever run. Default: true. */
   readonly leaderElection?: boolean;
 }
 
-const { text, boolean, count, port, oneOf } = configChecks;
+const { string, boolean, label, port, logLevel, object } = configTypes;
 
-/** A text of this shape. */
-export const matches =
-  (pattern: RegExp): ConfigCheck =>
-  (value) =>
-    typeof value === 'string' && pattern.test(value);
-
-const isIntOrPercent: ConfigCheck = (value) => count(value) || matches(/^\d{1,9}%$/)(value);
-
-const policy: ConfigFields = {
-  vocabulary: oneOf('gep', 'shipped'),
-  owner: text,
-  maxUnavailable: isIntOrPercent,
-  failureBudget: isIntOrPercent,
-  manualMaximumParallel: count,
-  order: oneOf('zone-balanced', 'oldest', 'fewest-pods'),
-  skipForeignCordons: boolean,
-  drainDespiteImpossibleBudgets: boolean,
-  drainTimeoutMilliseconds: count,
-  updateTimeoutMilliseconds: count,
-  maximumRejectedResults: count,
-  maximumParallelEvictions: count,
-  healthTimeoutMilliseconds: count,
-  taintAfterUpdate: boolean,
-  replaceUnhealthy: boolean,
-  waitMinReadySeconds: boolean,
+export const controllerFields: Readonly<Record<keyof ControllerConfig, ConfigSchema>> = {
+  namespace: label('Namespace of the MachineDeployments.'),
+  kubeconfig: string("Path of a kubeconfig. Default: as kubectl, then the pod's service account."),
+  targetKubeconfig: string('Path of the kubeconfig for the cluster with the nodes. Default: the same cluster.'),
+  holdStrandedPods: object(
+    'Skip a node if one of its pods needs features that no other node declares. Default: off.',
+    { kubernetesVersion: string('Version of the cluster with the nodes, for example 1.36.2.') },
+    ['kubernetesVersion'],
+  ),
+  logLevel: logLevel('Lowest level that is logged. Default: info.'),
+  probePort: port('Port of /healthz, /readyz and /metrics, in plain HTTP. Default: 8081.'),
+  leaderElection: boolean('Turn it off only if no second process can ever run. Default: true.'),
+  // Its content is left to `checkPolicy`, so that `kubectl inplace --policy` gives the same verdict in the same words.
+  policy: { type: 'object', description: 'How and when nodes are updated.' },
 };
 
-/** What may stand in each field. */
-export const controllerConfigFields: ConfigFields & Readonly<Record<keyof ControllerConfig, ConfigCheck | ConfigFields>> = {
-  namespace: matches(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/),
-  kubeconfig: text,
-  targetKubeconfig: text,
-  policy,
-  holdStrandedPods: { kubernetesVersion: (value) => typeof value === 'string' && parseVersion(value).ok },
-  logLevel: oneOf('debug', 'info', 'warn', 'error'),
-  probePort: port,
-  leaderElection: boolean,
-};
+const schemaWith = (policy: ConfigSchema): ConfigSchema =>
+  object('Configuration of the controller.', { ...controllerFields, policy }, ['namespace']);
+
+/** JSON Schema of the controller's configuration file, including the policy. */
+export const controllerConfigSchema: ConfigSchema = schemaWith({ ...policySchema, ...controllerFields.policy });
+
+/** The problems that `controllerFields` does not find. */
+export function* furtherProblems(config: unknown, prefix = ''): Generator<ConfigProblem> {
+  const { policy, holdStrandedPods } = isRecord(config) ? config : {};
+  const version = isRecord(holdStrandedPods) ? holdStrandedPods['kubernetesVersion'] : undefined;
+  if (typeof version === 'string' && !parseVersion(version).ok)
+    yield { path: `${prefix}holdStrandedPods.kubernetesVersion`, detail: 'is not a version', help: 'write it like 1.36.2' };
+  const checked = checkPolicy(isRecord(policy) ? policy : {});
+  for (const { field, detail } of checked.ok ? [] : checked.errors)
+    yield { path: `${prefix}policy.${field}`, detail, help: 'the keys are described in docs/configuration.md' };
+}
+
+const format = defineConfig<ControllerConfig>(schemaWith(controllerFields.policy), (config) => [...furtherProblems(config)]);
 
 /**
- * Checks a configuration's text.
+ * Parses and checks the controller's configuration.
  *
- * @param object what to call the text in errors, mostly its file
- * @throws ConfigError with the field and what to do.
+ * @param name what errors call the configuration, usually its file
+ * @throws ConfigError with all problems.
  */
-export const parseControllerConfig = async (content: string, object: string): Promise<ControllerConfig> =>
-  (await parseConfig(content, object, controllerConfigFields, [
-    'namespace',
-    'holdStrandedPods.kubernetesVersion',
-  ])) as unknown as ControllerConfig;
+export const parseControllerConfig = async (content: string, name: string): Promise<ControllerConfig> => format.parse(content, name);
 
-/** The same from a file. */
+/** Reads and checks the controller's configuration file. */
 export const readControllerConfig = async (path: string): Promise<ControllerConfig> =>
   parseControllerConfig(await readConfigFile(path), path);

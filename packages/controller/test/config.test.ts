@@ -21,7 +21,14 @@ describe('the configuration', () => {
     ['holding pods for no version', 'namespace: a\nholdStrandedPods: {}', 'holdStrandedPods.kubernetesVersion'],
     ['an unknown level', 'logLevel: loud', 'logLevel'],
   ])('refuses %s', async (_, text, path) => {
-    await expect(parseControllerConfig(text, 'controller.yaml')).rejects.toMatchObject({ code: 'CONFIG_INVALID', facts: { path } });
+    await expect(parseControllerConfig(text, 'controller.yaml')).rejects.toThrow(`controller.yaml ${path}: `);
+  });
+
+  it('is refused with all of its problems, including those of the policy', async () => {
+    await expect(parseControllerConfig('probePort: http\npolicy: { soak: 60, timeZone: Mars }', 'controller.yaml')).rejects.toMatchObject({
+      code: 'CONFIG_INVALID',
+      problems: [{ path: 'probePort' }, { path: 'namespace' }, { path: 'policy.soak' }, { path: 'policy.timeZone' }],
+    });
   });
 
   it('comes from a file', async () => {

@@ -1,7 +1,14 @@
-import { type AccessManifestOptions, accessManifests, checkConfig, type Manifest, programManifests } from '@gardener-inplace/kube-runtime';
+import {
+  type AccessManifestOptions,
+  accessManifests,
+  type ConfigSchema,
+  configTypes,
+  defineConfig,
+  type Manifest,
+  programManifests,
+} from '@gardener-inplace/kube-runtime';
 import { agentSecretAccess, controlAccess, disruptionAccess, eventAccess, targetAccess } from '../access.js';
-import type { ControllerConfig } from '../config.js';
-import { manifestOptionFields, requiredOptions } from './option-fields.js';
+import { type ControllerConfig, controllerFields, furtherProblems } from '../config.js';
 
 /** Options of `controllerManifests`. */
 export interface ControllerManifestOptions {
@@ -28,6 +35,27 @@ export interface ControllerManifests {
 const program = 'gardener-inplace-controller';
 const targetFolder = '/etc/gardener-inplace-target';
 
+const { string, label, name, fixedPort, object } = configTypes;
+// The pod uses its service account and what `target` mounts. Without leader election both replicas would act.
+const { kubeconfig: _kubeconfig, targetKubeconfig: _target, leaderElection: _election, ...podFields } = controllerFields;
+
+const fields: Readonly<Record<keyof ControllerManifestOptions, ConfigSchema>> = {
+  image: configTypes.image('The image that you built from the Dockerfile.'),
+  config: object("The controller's configuration.", { ...podFields, probePort: fixedPort('Port of the probes.') }, ['namespace']),
+  target: object(
+    'The cluster with the nodes.',
+    { user: string("The controller's user in the cluster with the nodes."), secret: name("Secret with that user's kubeconfig.") },
+    ['user', 'secret'],
+  ),
+  pools: { type: 'array', items: label('Name of a worker pool.') },
+  memoryMebibytes: configTypes.mebibytes('Memory of each container.'),
+};
+
+const format = defineConfig<ControllerManifestOptions>(
+  object('Options of controllerManifests.', fields, ['image', 'config']),
+  ({ config }) => [...furtherProblems(config, 'config.')],
+);
+
 /**
  * The objects that run the controller in a cluster: two restricted replicas, and an account with only the rights that they use.
  *
@@ -35,8 +63,7 @@ const targetFolder = '/etc/gardener-inplace-target';
  * @example controllerManifests({ image: 'registry.example/gardener-inplace:1', config: { namespace: 'shoot--dev--demo' } }).control;
  */
 export function controllerManifests(options: ControllerManifestOptions): ControllerManifests {
-  checkConfig(options, 'controllerManifests', manifestOptionFields, requiredOptions);
-  const { image, config, target, pools = [], memoryMebibytes = 512 } = options;
+  const { image, config, target, pools = [], memoryMebibytes = 512 } = format.check(options, 'controllerManifests');
   const { namespace, probePort = 8081 } = config;
   // Each namespace may have its own controller. They share roles that are equal, but not bindings.
   const bindingName = `${program}:${namespace}`;
