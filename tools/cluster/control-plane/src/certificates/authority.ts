@@ -19,7 +19,7 @@ export interface ClientIdentity {
 
 /** Signs all certificates of one control plane. */
 export interface Authority extends KeyPair {
-  /** For a server on loopback. */
+  /** Valid for this name, for loopback, and for the address of the Service `kubernetes`. */
   server(name: string): Promise<KeyPair>;
   client(identity: ClientIdentity): Promise<KeyPair>;
 }
@@ -90,7 +90,9 @@ export async function createAuthority(): Promise<Authority> {
     server: (name) =>
       sign([{ CN: [name] }], daySeconds, [
         new x509.SubjectAlternativeNameExtension([
+          { type: 'dns', value: name },
           { type: 'dns', value: 'localhost' },
+          { type: 'ip', value: '10.0.0.1' },
           { type: 'ip', value: '127.0.0.1' },
         ]),
         new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.serverAuth]),

@@ -21,6 +21,7 @@ export interface Plan {
   };
   readonly featureGates: Readonly<Record<string, boolean>>;
   readonly isAudited: boolean;
+  readonly serviceAccounts: boolean;
 }
 
 /**
@@ -66,7 +67,7 @@ export const etcdArguments = ({ folder, ports }: Plan): readonly string[] => [
   '--log-level=warn',
 ];
 
-/** ServiceAccount admission is off: it refuses pods until a controller has made the account of their namespace. */
+/** ServiceAccount admission is off by default: it refuses pods until a controller has made the account of their namespace. */
 export const apiServerArguments = (plan: Plan, more: readonly string[]): readonly string[] => [
   ...serving(plan, plan.ports.api),
   '--advertise-address=127.0.0.1',
@@ -78,7 +79,7 @@ export const apiServerArguments = (plan: Plan, more: readonly string[]): readonl
   '--authorization-mode=Node,RBAC',
   '--allow-privileged=true',
   '--enable-admission-plugins=NodeRestriction',
-  '--disable-admission-plugins=ServiceAccount',
+  ...(plan.serviceAccounts ? [] : ['--disable-admission-plugins=ServiceAccount']),
   '--service-cluster-ip-range=10.0.0.0/24',
   '--service-account-issuer=https://127.0.0.1',
   `--service-account-key-file=${plan.files.accounts}`,

@@ -11,6 +11,8 @@ export interface ControlPlaneOptions {
   readonly apiServerFlags?: readonly string[];
   /** Rules of an audit policy, first match first; what they ask for is a line of `audit.log` in `folder`. Default: no audit. */
   readonly audit?: readonly object[];
+  /** Whether pods need their service account and get its token, as in a real cluster. Default: false. */
+  readonly serviceAccounts?: boolean;
   /** Default 60. */
   readonly readyWithinSeconds?: number;
 }

@@ -16,7 +16,10 @@ export interface Prepared {
 }
 
 /** Chooses ports and writes certificates, keys and configurations into the folder. */
-export async function prepare(folder: string, { featureGates = {}, scheduler, audit }: ControlPlaneOptions): Promise<Prepared> {
+export async function prepare(
+  folder: string,
+  { featureGates = {}, scheduler, audit, serviceAccounts = false }: ControlPlaneOptions,
+): Promise<Prepared> {
   const [etcd, etcdPeer, api, manager, schedulerPort] = await freePorts(5);
   const inFolder = (name: string): string => join(folder, name);
   const plan: Plan = {
@@ -34,6 +37,7 @@ export async function prepare(folder: string, { featureGates = {}, scheduler, au
       auditPolicy: inFolder('audit-policy.yaml'),
     },
     featureGates,
+    serviceAccounts,
     isAudited: audit !== undefined,
   };
   const url = `https://127.0.0.1:${plan.ports.api}`;
