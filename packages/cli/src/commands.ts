@@ -1,6 +1,7 @@
 import type { Command } from './command-line/command.js';
 import type { FlagName } from './command-line/flags.js';
 import { Problem } from './problem/problem.js';
+import { policyFlags } from './command-line/flags.js';
 
 type Flags = readonly FlagName[];
 
@@ -89,9 +90,10 @@ export const commands: readonly Command[] = [
   {
     name: 'simulate',
     positionals: '[POOL]',
-    summary: 'forecast a rollout: which nodes are updated together, and when',
-    about: 'Assumes that every update succeeds and that pods leave when they are evicted. Changes nothing.',
-    flags: [...pools, 'minutes-per-node'],
+    summary: 'forecast a rollout: which nodes are updated when, and when it ends',
+    about:
+      'Assumes that every update succeeds and that pods leave when they are evicted. Changes nothing. A manual pool that you name is forecast as roll would update it.',
+    flags: [...pools, ...policyFlags, 'minutes-per-node'],
     example: 'kubectl inplace simulate -f objects.yaml --minutes-per-node 15',
     load: () => import('./commands/simulate.js'),
   },

@@ -22,6 +22,15 @@ export const flags = {
   'request-timeout': { type: 'string', value: 'DURATION', about: 'timeout for each request, or 0 for none (default: 30s)' },
   output: { type: 'string', short: 'o', value: 'FORMAT', about: 'table, wide, json, yaml, html or name (default: table)' },
   policy: { type: 'string', value: 'FILE', about: 'rollout policy, or a controller configuration that contains one' },
+  'max-unavailable': { type: 'string', value: 'N', about: 'number or percentage of nodes away at once (default: 1 in manual pools)' },
+  canary: { type: 'string', value: 'N', about: 'nodes to update before all others (default: 0, or 1 with --soak)' },
+  soak: { type: 'string', value: 'DURATION', about: 'how long the canaries must stay healthy, for example 1h' },
+  'pause-between-waves': { type: 'string', value: 'DURATION', about: 'pause after each wave, for example 10m' },
+  order: { type: 'string', value: 'ORDER', about: 'zone-balanced (default), zone-by-zone, oldest or fewest-pods' },
+  'stop-after-failures': { type: 'string', value: 'N', about: 'start no node while this many have failed' },
+  'wait-for-pods': { type: 'boolean', about: 'start a wave only when the pods of the previous one are ready again' },
+  window: { type: 'string', value: 'WINDOW', about: 'when to update: 22:00-04:00, "Sat,Sun 08:00-18:00" or shoot' },
+  'time-zone': { type: 'string', value: 'ZONE', about: 'time zone of the window, for example Europe/Berlin (default: UTC)' },
   filename: {
     type: 'string',
     short: 'f',
@@ -57,13 +66,30 @@ export const flags = {
   'target-secret': { type: 'string', value: 'NAME', about: 'Secret with the kubeconfig of --target-user' },
   for: { type: 'string', value: 'control|target', about: 'which of the two clusters to print for (default: control)' },
   watch: { type: 'boolean', short: 'w', about: 'keep running and show every change' },
-  'minutes-per-node': { type: 'string', value: 'MINUTES', about: 'assumed time to drain and update one node (default: 10)' },
+  'minutes-per-node': {
+    type: 'string',
+    value: 'MINUTES',
+    about: 'assumed time to drain and update one node (default: as measured, or 10)',
+  },
   format: { type: 'string', value: 'mermaid|dot|svg', about: 'diagram format (default: mermaid)' },
   markdown: { type: 'boolean', about: 'print the help for all commands as Markdown' },
   help: { type: 'boolean', short: 'h', about: 'show this help' },
 } as const satisfies Record<string, FlagRow>;
 
 export type FlagName = keyof typeof flags;
+
+/** Flags that set the policy key of the same name. */
+export const policyFlags = [
+  'max-unavailable',
+  'canary',
+  'soak',
+  'pause-between-waves',
+  'order',
+  'stop-after-failures',
+  'wait-for-pods',
+  'window',
+  'time-zone',
+] as const satisfies readonly FlagName[];
 
 type ValueOf<Row extends FlagRow> = Row extends { readonly type: 'boolean' }
   ? boolean

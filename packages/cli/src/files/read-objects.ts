@@ -2,7 +2,7 @@ import { isRecord } from '@gardener-inplace/api';
 import type { Call } from '../command-line/command.js';
 import { Problem } from '../problem/problem.js';
 import { documentsOf, type FileDocument } from './documents.js';
-import { readTexts } from './read-text.js';
+import { readTexts, type TextFile } from './read-text.js';
 
 /** One object as a file holds it. */
 export interface FileObject {
@@ -27,7 +27,10 @@ type Source = Pick<Call, 'stdin'>;
  * @throws Problem with the place: `FILE_UNREADABLE`, `NOT_TEXT`, `NOT_YAML`, `NOT_AN_OBJECT`, `NO_OBJECT`.
  */
 export async function readObjects(source: Source, path: string): Promise<readonly [FileObject, ...FileObject[]]> {
-  const files = await readTexts(source, path);
+  return objectsIn(await readTexts(source, path), path);
+}
+
+export function objectsIn(files: readonly TextFile[], path: string): readonly [FileObject, ...FileObject[]] {
   const [first, ...others] = files.flatMap((file) =>
     documentsOf(file).flatMap(({ value, line }) => opened(value, '', { name: file.name, line })),
   );
@@ -49,7 +52,10 @@ export async function readFiles(source: Source, paths: readonly string[]): Promi
 
 /** The only object of a file. */
 export async function readObject(source: Source, path: string): Promise<FileObject> {
-  const [object, second] = await readObjects(source, path);
+  return onlyObject(await readObjects(source, path));
+}
+
+export function onlyObject([object, second]: readonly [FileObject, ...FileObject[]]): FileObject {
   if (second === undefined) return object;
   throw new Problem('SEVERAL_OBJECTS', {
     where: second.where(),

@@ -1,59 +1,62 @@
-import { isRecord, isIntOrPercent } from '@gardener-inplace/api';
-import type { PoolPolicy } from '@gardener-inplace/state-machine';
+import { checkPolicy, type PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
+import { policyFlags } from '../command-line/flags.js';
 import { Problem } from '../problem/problem.js';
-import { readObject } from './read-objects.js';
+import { objectsIn, onlyObject } from './read-objects.js';
+import { readTexts } from './read-text.js';
 
-interface Form {
-  readonly is: (value: unknown) => boolean;
-  readonly words: string;
-}
+type Source = Pick<Call, 'flags' | 'stdin'>;
+type PolicyFlag = (typeof policyFlags)[number];
 
-const count: Form = { is: (value) => Number.isInteger(value) && Number(value) >= 0, words: 'a number from 0 on' };
-const flag: Form = { is: (value) => typeof value === 'boolean', words: 'true or false' };
-const share: Form = {
-  is: (value) => count.is(value) || (typeof value === 'string' && isIntOrPercent(value)),
-  words: 'a number from 0 on, or a percentage such as 25%',
-};
-const oneOf = (...words: readonly string[]): Form => ({
-  is: (value) => words.includes(String(value)),
-  words: `one of ${words.join(', ')}`,
-});
-
-const forms: Readonly<Partial<Record<keyof PoolPolicy, Form>>> = {
-  vocabulary: oneOf('gep', 'shipped'),
-  maxUnavailable: share,
-  failureBudget: share,
-  manualMaximumParallel: count,
-  order: oneOf('zone-balanced', 'oldest', 'fewest-pods'),
-  skipForeignCordons: flag,
-  drainDespiteImpossibleBudgets: flag,
-  drainTimeoutMilliseconds: count,
-  updateTimeoutMilliseconds: count,
-  maximumRejectedResults: count,
-  maximumParallelEvictions: count,
-};
+const keyOf = (flag: PolicyFlag): string => flag.replace(/-\w/g, (match) => match.slice(1).toUpperCase());
 
 /**
- * The policy in the controller's configuration, so that both decide alike; the defaults where no file is given. A field of the wrong
- * form is refused; one that is not known here is the controller's business.
+ * The policy from `--policy`, with flags such as `--soak` taking precedence. The file holds a policy or a whole configuration of the
+ * controller.
  *
- * @throws Problem `POLICY_INVALID` with the line, or what reading throws.
+ * @throws Problem `POLICY_INVALID` with all errors, ConfigError, or what reading throws.
  */
-export async function readPolicy(call: Pick<Call, 'flags' | 'stdin'>): Promise<PoolPolicy> {
-  const path = call.flags.policy;
-  if (path === undefined) return {};
-  const { where, value } = await readObject(call, path);
-  const policy = value['policy'] ?? {};
-  const invalid = (field: string, words: string): Problem =>
-    new Problem('POLICY_INVALID', {
-      where: `${where(field)} ${field}`,
-      detail: `is not ${words}`,
-      help: "give the controller's configuration file",
-    });
-  if (!isRecord(policy)) throw invalid('policy', 'an object');
-  for (const [field, form] of Object.entries(forms)) {
-    if (policy[field] !== undefined && !form.is(policy[field])) throw invalid(`policy.${field}`, form.words);
-  }
-  return policy;
+export async function readPolicy(call: Source): Promise<PoolPolicy> {
+  const file = call.flags.policy === undefined ? {} : await policyInFile(call, call.flags.policy);
+  const given = policyFlags.filter((flag) => call.flags[flag] !== undefined);
+  const overrides = Object.fromEntries(given.map((flag) => [keyOf(flag), valueOf(flag, call.flags[flag])]));
+  const withoutSoak = overrides['canary'] === 0 && { soak: '0s' };
+  return checked(
+    { ...file, ...withoutSoak, ...overrides },
+    (field) => `--${given.find((flag) => field.startsWith(keyOf(flag))) ?? 'policy'}`,
+  );
+}
+
+async function policyInFile(call: Source, path: string): Promise<PoolPolicy> {
+  const files = await readTexts(call, path);
+  // Read only once, because the path may be a pipe.
+  const { where, value } = onlyObject(objectsIn(files, path));
+  if (!('policy' in value || 'namespace' in value)) return checked(value, (field) => where(field));
+  if (Object.keys(value).join() === 'policy')
+    return checked(value['policy'] ?? {}, (field) => where(field === '' ? 'policy' : `policy.${field}`));
+  // The controller's own parser, so that both accept and refuse the same files.
+  const { parseControllerConfig } = await import('@gardener-inplace/controller');
+  return (await parseControllerConfig(files[0]?.text ?? '', files[0]?.name ?? path)).policy ?? {};
+}
+
+function checked(value: unknown, where: (field: string) => string): PoolPolicy {
+  const result = checkPolicy(value);
+  if (result.ok) return result.value;
+  throw new Problem('POLICY_INVALID', {
+    where: [...new Set(result.errors.map(({ field }) => where(field)))].join(', '),
+    detail: result.errors.map(({ field, detail }) => `${field || 'the policy'} ${detail}`).join('; '),
+    help: 'correct the policy; docs/policy.md describes its keys',
+  });
+}
+
+function valueOf(flag: PolicyFlag, text: string | boolean | undefined): unknown {
+  if (typeof text !== 'string' || flag === 'soak' || flag === 'pause-between-waves') return text;
+  if (flag !== 'window' || text === 'shoot') return /^\d+$/.test(text) ? Number(text) : text;
+  const [, days, start, end] = /^(?:([a-z,]+) )?([\d:]+)-([\d:]+)$/i.exec(text) ?? [];
+  if (start !== undefined) return { ...(days !== undefined && { days: days.split(',') }), start, end };
+  throw new Problem('POLICY_INVALID', {
+    where: '--window',
+    detail: `${JSON.stringify(text)} is not a window`,
+    help: 'write 22:00-04:00, "Sat,Sun 08:00-18:00" or shoot',
+  });
 }

@@ -103,18 +103,6 @@ describe('simulate', () => {
     );
   });
 
-  it.each([
-    ['policy: [1]', 'is not an object', 'policy'],
-    ['policy: {maxUnavailable: -1}', 'is not a number from 0 on, or a percentage such as 25%', 'policy.maxUnavailable'],
-    ['policy: {maxUnavailable: many}', 'is not a number from 0 on, or a percentage such as 25%', 'policy.maxUnavailable'],
-    ['policy: {order: random}', 'is not one of zone-balanced, oldest, fewest-pods', 'policy.order'],
-    ['policy: {skipForeignCordons: 1}', 'is not true or false', 'policy.skipForeignCordons'],
-  ])('does not follow a policy that is none: %s', async (stdin, detail, field) => {
-    expect((await landscape.inplaceWith({ stdin }, 'simulate', '--policy', '-')).stderr).toBe(
-      lines(`error: ${detail} (POLICY_INVALID)`, `  where: stdin:1 ${field}`, "  help: give the controller's configuration file"),
-    );
-  });
-
   it.each(['0', '-1', 'ten', ''])('needs minutes: %j', async (minutes) => {
     expect((await landscape.inplace('simulate', `--minutes-per-node=${minutes}`)).stderr).toContain('is no number of minutes (USAGE)');
   });
