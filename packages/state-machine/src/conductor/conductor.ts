@@ -2,7 +2,7 @@ import { requireTimestamp } from '@gardener-inplace/api';
 import { timestamp } from '../policy/calendar.js';
 import type { GateResult } from '../policy/gate-types.js';
 import { gateRollout } from '../policy/gate.js';
-import { formatProgress, parseProgress } from '../policy/progress.js';
+import { formatProgress } from '../policy/progress.js';
 import { rulesOf } from '../policy/rules.js';
 import type { PoolPolicy } from '../pool/policy.js';
 import { readableMetadata } from '../readable/objects.js';
@@ -12,7 +12,7 @@ import { type ConductorRecord, trimRecord } from './record.js';
 import { deadlineOf, newSlot, quietMilliseconds, seemsAutomatic } from './slots.js';
 import { nodeStatus, poolStatus } from './status.js';
 import type { ConductorBlocker, ConductorPlan, ConductorSnapshot } from './types.js';
-import { type ConductorView, gateNodes, viewConductor } from './view.js';
+import { type ConductorView, gateNodes, gateProgress, viewConductor } from './view.js';
 import { labelWrite, recordWrite } from './writes.js';
 
 /**
@@ -39,7 +39,7 @@ export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, t
     pods: view.pods,
     policy,
     freeSlots: stop === undefined ? maxUnavailable - away.length : 0,
-    progress: parseProgress(view.record?.progress),
+    progress: gateProgress(view),
     shootInfo: snapshot.shootInfo,
     admit: obstacles.admit,
     now,
@@ -84,7 +84,7 @@ function nextRecord(
   if (JSON.stringify(next) === JSON.stringify(stored.value)) return stored.value;
   // Settings are for readers only. They cause no write of their own, or conductors with different ones would overwrite each other.
   const { canary, soak } = rulesOf(policy);
-  return trimRecord({ ...next, maxUnavailable, canary: canary > 0 ? { nodes: canary, soakMilliseconds: soak } : undefined });
+  return trimRecord({ ...next, maxUnavailable, policy, canary: canary > 0 ? { nodes: canary, soakMilliseconds: soak } : undefined });
 }
 
 function requeueAt({ started, deadlineMilliseconds, record }: ConductorView, gate: GateResult, now: string): string | undefined {

@@ -1,12 +1,11 @@
 import { type Input, requireTimestamp } from '@gardener-inplace/api';
-import { parseProgress } from '../policy/progress.js';
 import type { PoolPolicy } from '../pool/policy.js';
 import type { RolloutAssumptions } from '../simulate/assumptions.js';
 import type { RolloutForecast } from '../simulate/forecast.js';
 import { simulateNodes } from '../simulate/simulate-nodes.js';
 import { findObstacles } from './obstacles.js';
 import type { ConductorSnapshot } from './types.js';
-import { gateNodes, viewConductor } from './view.js';
+import { gateNodes, gateProgress, viewConductor } from './view.js';
 
 /**
  * Predicts the rest of a conducted rollout, assuming that every update succeeds. The time per node comes from the nodes that have
@@ -21,12 +20,12 @@ export function forecastConductor(
 ): RolloutForecast {
   const now = requireTimestamp(assumptions?.now, 'forecastConductor: now');
   const view = viewConductor('forecastConductor', snapshot, policy, now);
-  const { pods, budgets, maxUnavailable, record } = view;
+  const { pods, budgets, maxUnavailable } = view;
   // The simulation has its own model of disruption budgets, in which they recover.
   const { byNode } = findObstacles(view.nodes, { pods: [], budgets: [] }, policy);
   const started = new Map([...view.started].map(([name, slot]) => [name, { ...slot, isSuperseded: false }]));
   const nodes = gateNodes({ ...view, started }, (name) => maxUnavailable === 0 || byNode.has(name));
-  const progress = parseProgress(record?.progress);
+  const progress = gateProgress(view);
   return simulateNodes(
     { nodes, pods, budgets, policy: { ...policy, maxUnavailable }, progress, shootInfo: snapshot.shootInfo },
     { ...assumptions, now },

@@ -1,4 +1,6 @@
 import type { Input, ObjectMeta, Result } from '@gardener-inplace/api';
+import { checkPolicy } from '../policy/check.js';
+import type { PoolPolicy } from '../pool/policy.js';
 
 /** The update of one node, as a conductor saw it. Times are RFC 3339. */
 export interface ConductedUpdate {
@@ -39,6 +41,8 @@ export interface ConductorRecord {
   /** The limit of the conductor that wrote last, in nodes. */
   readonly maxUnavailable: number;
   readonly canary?: { readonly nodes: number; readonly soakMilliseconds: number } | undefined;
+  /** The policy of the conductor that wrote last. Absent if this version does not accept it. `planConductor` never reads it. */
+  readonly policy?: PoolPolicy | undefined;
   readonly slots: readonly ConductorSlot[];
   /** Oldest first. At most 500: a long rollout keeps its first 100 and its latest updates. */
   readonly finished: readonly ConductedUpdate[];
@@ -126,7 +130,10 @@ export function readConductorRecord(lease: Input<ConductorLease> | undefined): R
   const text: unknown = lease?.metadata?.annotations?.[recordAnnotation];
   if (text === undefined) return { ok: true, value: undefined };
   const value = typeof text === 'string' ? parseJson(text) : undefined;
-  if (isConductorRecord(value)) return { ok: true, value: value as ConductorRecord };
+  if (isConductorRecord(value)) {
+    const record = value as ConductorRecord;
+    return { ok: true, value: checkPolicy(record.policy).ok ? record : { ...record, policy: undefined } };
+  }
   const detail = `the annotation ${recordAnnotation} is damaged or was written by a newer version`;
   return { ok: false, error: { code: 'RECORD_UNREADABLE', value: text, detail } };
 }

@@ -1,6 +1,7 @@
 import { marks, type Pod, type PodDisruptionBudget, requireOptions, resolveIntOrPercent } from '@gardener-inplace/api';
 import { readNodeObjects } from '../node-pool/node-objects.js';
 import type { GateNode } from '../policy/gate-types.js';
+import { parseProgress, type RolloutProgress } from '../policy/progress.js';
 import { type PoolPolicy, resolvePolicy } from '../pool/policy.js';
 import { type ObservedNode, observeNode } from './observe.js';
 import { type ConductedUpdate, type ConductorRecord, type ConductorSlot, maxSlots, readConductorRecord } from './record.js';
@@ -42,6 +43,16 @@ export function viewConductor(caller: string, snapshot: ConductorSnapshot, polic
   const pending = new Set(slots.filter((slot) => isPending(slot, byName.get(slot.node))).map(({ node }) => node));
   const started = new Map(slots.filter(({ node }) => !pending.has(node)).map((slot) => [slot.node, slot]));
   return { nodes, pods, budgets, ...limits, stored, record, started, pending };
+}
+
+/** The policy's state without the nodes that lost their slot unfinished. It would take them for updated, and soak them as canaries. */
+export function gateProgress({ record, stored }: ConductorView): RolloutProgress | undefined {
+  const progress = parseProgress(record?.progress);
+  if (record === undefined || progress === undefined || !stored.ok) return undefined;
+  const lost = new Set(stored.value?.slots.map(({ node }) => node));
+  for (const { node } of [...record.slots, ...record.finished]) lost.delete(node);
+  const { running, canaries } = progress;
+  return { ...progress, running: running.filter(({ name }) => !lost.has(name)), canaries: canaries.filter((name) => !lost.has(name)) };
 }
 
 /** A percentage is rounded down, but not to zero: the pool would never move. */

@@ -1,0 +1,132 @@
+import { describe, expect, it } from '@jest/globals';
+import { forecastConductor, type PoolPolicy, readConductorRecord } from '../../src/index.js';
+import { at, candidate, draining, failed, ManualPool, selections, updated } from './manual-pool.js';
+
+/** Four candidates, of which the first have been selected. */
+function begun(policy: PoolPolicy = {}): ManualPool {
+  const pool = new ManualPool({ a: candidate, b: candidate, c: candidate, d: candidate }, policy);
+  pool.run();
+  return pool;
+}
+
+describe('a canary', () => {
+  const policy = { maxUnavailable: 2, canary: 1, soak: '1h' };
+
+  it('soaks from the moment it takes pods again', () => {
+    const pool = begun(policy);
+    expect(
+      pool
+        .after(5)
+        .set('a', { ...updated, tainted: true })
+        .run().nodes[0]?.state,
+    ).toBe('returning');
+    const { record } = pool
+      .after(3)
+      .set('a', { ...updated, since: at(5) })
+      .run();
+    expect(record?.finished).toEqual([{ node: 'a', startedAt: at(0), updatedAt: at(5), endedAt: at(8), isCanary: true }]);
+    expect(selections(pool.after(59).run())).toEqual([]);
+    expect(selections(pool.after(1).run())).toEqual(['b', 'c']);
+  });
+
+  it('is needed again after a forced change, and updates that began before do not count as one', () => {
+    const pool = begun(policy);
+    pool.set('a', updated).run();
+    pool.after(60).run();
+    pool.set('a', candidate).run();
+    const plan = pool.after(5).set('b', updated).set('c', updated).run();
+    expect(plan.record).toMatchObject({ startedAt: at(60), finished: [], slots: [{ node: 'a', isCanary: true }] });
+  });
+
+  it('proves nothing if it lost its labels and only shows the success of an earlier rollout', () => {
+    const old = { ...updated, since: at(-600) };
+    const pool = new ManualPool({ a: { ...old, candidate: true }, b: candidate, c: candidate }, policy);
+    pool.run();
+    expect(pool.set('a', old).run().record).toMatchObject({ finished: [], slots: [{ node: 'b', isCanary: true }] });
+  });
+});
+
+describe('a failure', () => {
+  it('stops a pool with one slot until the node succeeds after all', () => {
+    const pool = begun();
+    expect(pool.set('a', failed).run()).toMatchObject({ state: 'stopped', blocker: { code: 'NODES_FAILED' } });
+    expect(selections(pool.set('a', updated).run())).toEqual(['b']);
+  });
+
+  it('leaves the other slots in use, unless the policy says to stop', () => {
+    const next = (policy: PoolPolicy) =>
+      selections(
+        begun({ maxUnavailable: 2, ...policy })
+          .set('a', failed)
+          .set('b', updated)
+          .run(),
+      );
+    expect([next({}), next({ stopAfterFailures: 1 })]).toEqual([['c'], []]);
+  });
+
+  it('is assumed at the deadline, which a retry restarts', () => {
+    const pool = begun({ drainTimeout: '20m', updateTimeout: '10m' });
+    expect(pool.after(29).run()).toMatchObject({ state: 'rolling', requeueAt: '2026-01-01T00:30:00Z' });
+    expect(pool.after(1).run().state).toBe('stopped');
+    pool.set('a', failed).run();
+    pool.after(600).set('a', draining).run();
+    expect([pool.after(29).run().state, pool.after(1).run().state]).toEqual(['rolling', 'stopped']);
+  });
+});
+
+describe('selections by someone else', () => {
+  it('are removed from a node that is not a candidate', () => {
+    const pool = new ManualPool({ a: { selected: true } });
+    expect(pool.run().writes.map(({ purpose }) => purpose)).toEqual(['remove-stray-selection']);
+    expect(pool.nodes.get('a')?.selected).toBe(false);
+  });
+
+  it('stop the conductor in the third round, until ten minutes have passed without one', () => {
+    const pool = new ManualPool({ a: draining, b: candidate, c: candidate, d: candidate });
+    pool.run();
+    expect(pool.set('a', updated).set('b', draining).run().state).toBe('rolling');
+    expect(
+      pool
+        .set('b', { ...updated, tainted: true })
+        .set('c', draining)
+        .run().blocker?.code,
+    ).toBe('POOL_SEEMS_AUTOMATIC');
+    expect(selections(pool.set('b', updated).set('c', updated).run())).toEqual([]);
+    expect(selections(pool.after(10).run())).toEqual(['d']);
+  });
+
+  it('do not stop it if they are one batch', () => {
+    const pool = begun();
+    expect(['b', 'c', 'd'].map((name) => pool.set(name, draining).run().state)).toEqual(['rolling', 'rolling', 'rolling']);
+  });
+});
+
+describe('the record', () => {
+  it.each(['{', 'null', '{"version":2}', '{"version":1,"slots":[null]}'])('%s is not overwritten, and nothing starts', (text) => {
+    const pool = new ManualPool({ a: candidate });
+    pool.lease = { metadata: { annotations: { 'inplace.gardener.cloud/conductor-record': text } } };
+    expect(pool.plan()).toMatchObject({ state: 'stopped', writes: [], blocker: { code: 'RECORD_UNREADABLE' } });
+  });
+
+  it('is rebuilt from the nodes if the Lease is deleted', () => {
+    const pool = begun();
+    pool.lease = undefined;
+    expect(pool.run().record?.slots).toMatchObject([{ node: 'a' }]);
+  });
+
+  it('fits into an annotation with many nodes and the longest names', () => {
+    const names = Array.from({ length: 800 }, (_, index) => String(index).padStart(253, 'n'));
+    const pool = new ManualPool(Object.fromEntries(names.map((name) => [name, candidate])), { maxUnavailable: '100%' });
+    for (let plan = pool.run(); plan.state !== 'done'; plan = pool.run()) {
+      expect(Object.values(pool.lease?.metadata.annotations ?? {}).join().length).toBeLessThan(256 * 1024);
+      for (const name of selections(plan)) pool.set(name, updated);
+    }
+    expect(readConductorRecord(pool.lease)).toMatchObject({ value: { finishedCount: 800, maxUnavailable: 200, endedAt: at(0) } });
+  });
+
+  it('gives the forecast the time that a node took, even if its end was seen a day late', () => {
+    const pool = begun();
+    pool.after(20).set('a', updated).after(1420).run();
+    expect(forecastConductor(pool.snapshot(), {}, { now: at(pool.minute) }).endsAt).toBe('2026-01-02T01:00:00Z');
+  });
+});
