@@ -23,6 +23,7 @@ export { drainLimits, evictionIntervalMilliseconds, type DrainLimits, type Force
 export type { DrainInput, DrainPlan, WaitingPod } from './drain/plan.js';
 export { checkDrain, type DrainCheckOptions } from './drain-check/drain-check.js';
 export type { DrainRisk } from './drain-check/risks.js';
+export { explainNodePool, type ExplainNodePoolOptions, type NodePoolReport } from './node-pool/explain-node-pool.js';
 export type { NodeObjects } from './node-pool/node-objects.js';
 export { nodePools, type AwayReason, type NodePool, type PoolNode } from './node-pool/node-pool.js';
 export type { HealthInput, HealthVerdict } from './machine/health.js';

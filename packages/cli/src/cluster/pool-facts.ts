@@ -1,6 +1,15 @@
 import { marks, resources, type Secret } from '@gardener-inplace/api';
 import { isKubeError, type KubeObject } from '@gardener-inplace/kube-runtime';
-import { agentSecretOf, leaderLeases, leadersOf, type LeaseFacts, type NamedPool, needsChecksum } from '@gardener-inplace/state-machine';
+import {
+  agentSecretOf,
+  conductorLease,
+  leaderLeases,
+  leadersOf,
+  type LeaseFacts,
+  type NamedPool,
+  needsChecksum,
+} from '@gardener-inplace/state-machine';
+import { type LoadedPools, shootInfoName } from '../pools/find-pool.js';
 import type { Cluster } from './cluster.js';
 
 /** Who works on the pools of a namespace; nothing where the Leases can't be read. */
@@ -16,8 +25,24 @@ export async function readLeaders(cluster: Cluster, namespace: string): Promise<
   );
 }
 
-/** The pools with what only some may read: who works on them, and which configuration their agents follow. */
-export async function withFacts(cluster: Cluster, pools: readonly NamedPool[]): Promise<readonly NamedPool[]> {
+/** Adds what not every user may read: leaders, conductors' Leases, the maintenance window and the agents' configuration. */
+export async function withFacts(cluster: Cluster, { pools, nodePools, objects }: LoadedPools): Promise<LoadedPools> {
+  const { target, options } = cluster;
+  const names = [...new Set([...pools, ...nodePools].map(({ name }) => name))];
+  const [led, leases, configMap] = await Promise.all([
+    withLeaders(cluster, pools),
+    Promise.all(names.map((name) => ifVisible(target.get(resources.leases, conductorLease(name), options)))),
+    ifVisible(target.get<KubeObject & { readonly data?: Record<string, string> }>(resources.configMaps, shootInfoName, options)),
+  ]);
+  const shootInfo = configMap?.data && { shootInfo: configMap.data };
+  return {
+    pools: led.map((pool) => ({ ...pool, snapshot: { ...pool.snapshot, ...shootInfo } })),
+    nodePools,
+    objects: { ...objects, ...shootInfo, leases: leases.filter((lease) => lease !== undefined) },
+  };
+}
+
+async function withLeaders(cluster: Cluster, pools: readonly NamedPool[]): Promise<readonly NamedPool[]> {
   const namespaces = [...new Set(pools.map(({ namespace }) => namespace))];
   const leaders = new Map(await Promise.all(namespaces.map(async (each) => [each, await readLeaders(cluster, each)] as const)));
   return Promise.all(
@@ -40,7 +65,10 @@ export async function ifVisible<T>(answer: Promise<T>): Promise<T | undefined> {
   try {
     return await answer;
   } catch (error) {
-    if (isKubeError(error) && (error.code === 403 || error.code === 404)) return undefined;
+    if (isHidden(error)) return undefined;
     throw error;
   }
 }
+
+/** For a kind that it does not have, a cluster answers 404 to its administrators and 403 to other users. */
+export const isHidden = (error: unknown): boolean => isKubeError(error) && (error.code === 403 || error.code === 404);

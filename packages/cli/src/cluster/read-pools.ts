@@ -7,61 +7,85 @@ import {
   type PodDisruptionBudget,
   resources,
 } from '@gardener-inplace/api';
-import { type KubeClient, type KubeObject, listAll, type Resource } from '@gardener-inplace/kube-runtime';
-import type { NamedPool, NodeObjects, PoolObjects } from '@gardener-inplace/state-machine';
+import { isKubeError, type KubeClient, type KubeObject, listAll, type Resource } from '@gardener-inplace/kube-runtime';
+import type { NamedPool, NodeObjects } from '@gardener-inplace/state-machine';
 import { type LoadedPools, poolsIn } from '../pools/find-pool.js';
+import { Problem } from '../problem/problem.js';
 import type { Cluster } from './cluster.js';
-import { ifVisible, withFacts } from './pool-facts.js';
+import { ifVisible, isHidden, withFacts } from './pool-facts.js';
+
+/** Lists a resource, from the server or from a cache. */
+export type Lister = <T extends KubeObject>(client: KubeClient, resource: Resource, namespace?: string) => Promise<readonly T[]>;
+
+const fromServer =
+  ({ options }: Cluster): Lister =>
+  async <T extends KubeObject>(client: KubeClient, resource: Resource, namespace?: string) =>
+    (await listAll<T>(client, resource, { ...options, namespace })).items;
+
+export const listNodes = (cluster: Cluster, list = fromServer(cluster)): Promise<readonly Node[]> => list(cluster.target, resources.nodes);
+
+export const listPods = (cluster: Cluster, list = fromServer(cluster)): Promise<readonly Pod[]> => list(cluster.target, resources.pods);
+
+const listBudgets = ({ target }: Cluster, list: Lister): Promise<readonly PodDisruptionBudget[]> =>
+  list(target, resources.podDisruptionBudgets);
 
 /** Nodes, pods and disruption budgets: what the owner of a Shoot can read. */
-export async function listNodeObjects(cluster: Cluster): Promise<Required<NodeObjects>> {
-  const [nodes, pods, budgets] = await Promise.all([listNodes(cluster), listPods(cluster), listBudgets(cluster)]);
+export async function listNodeObjects(cluster: Cluster, list = fromServer(cluster)): Promise<Required<NodeObjects>> {
+  const [nodes, pods, budgets] = await Promise.all([listNodes(cluster, list), listPods(cluster, list), listBudgets(cluster, list)]);
   return { nodes, pods, budgets };
 }
 
-async function listMachineObjects(cluster: Cluster): Promise<Omit<PoolObjects, keyof NodeObjects>> {
-  const { control, namespace } = cluster;
-  const [deployments, machineSets, machines] = await Promise.all([
-    all<MachineDeployment>(cluster, control, resources.machineDeployments, namespace),
-    all<MachineSet>(cluster, control, resources.machineSets, namespace),
-    all<Machine>(cluster, control, resources.machines, namespace),
-  ]);
-  return { deployments, machineSets, machines };
-}
-
-const listBudgets = (cluster: Cluster): Promise<readonly PodDisruptionBudget[]> =>
-  all<PodDisruptionBudget>(cluster, cluster.target, resources.podDisruptionBudgets);
-
-export const listNodes = (cluster: Cluster): Promise<readonly Node[]> => all<Node>(cluster, cluster.target, resources.nodes);
-
-export const listPods = (cluster: Cluster): Promise<readonly Pod[]> => all<Pod>(cluster, cluster.target, resources.pods);
-
 /** The in-place pools, for commands that cannot work without machines. */
-export const readPools = async (cluster: Cluster): Promise<readonly NamedPool[]> => (await readWithMachines(cluster)).pools;
-
-async function readWithMachines(cluster: Cluster): Promise<LoadedPools> {
-  const [machines, nodes] = await Promise.all([listMachineObjects(cluster), listNodeObjects(cluster)]);
-  const loaded = poolsIn({ ...machines, ...nodes });
-  return { ...loaded, pools: await withFacts(cluster, loaded.pools) };
+export async function readPools(cluster: Cluster): Promise<readonly NamedPool[]> {
+  const list = fromServer(cluster);
+  const deployments = await listDeployments(cluster, list).catch((error: unknown) => {
+    if (!isKubeError(error) || error.code !== 404) throw error;
+    throw new Problem('NO_MACHINES', {
+      where: 'API server',
+      detail: 'this command needs MachineDeployments, which this cluster does not have',
+      help: "use the seed's kubeconfig; in a Shoot's cluster, use status, simulate, roll or hold instead",
+    });
+  });
+  return (await readWithMachines(cluster, list, deployments)).pools;
 }
 
-/**
- * The pools with their machines if the user can see them, otherwise from the nodes alone. In that case `pods` or `budgets` is absent
- * from the objects if the user may not list them.
- */
-export async function readVisiblePools(cluster: Cluster): Promise<LoadedPools> {
-  if (await seesMachines(cluster)) return readWithMachines(cluster);
-  const [nodes, pods, budgets] = await Promise.all([listNodes(cluster), ifVisible(listPods(cluster)), ifVisible(listBudgets(cluster))]);
-  return poolsIn({ deployments: [], machineSets: [], machines: [], nodes, ...(pods && { pods }), ...(budgets && { budgets }) });
+/** The pools with their machines if the user can see any, otherwise from the nodes alone. */
+export async function readVisiblePools(cluster: Cluster, list = fromServer(cluster)): Promise<LoadedPools> {
+  // A user who names a separate cluster for the machines expects to find them there.
+  const expectsMachines = cluster.control !== cluster.target;
+  let refusal: unknown;
+  const deployments = await listDeployments(cluster, list).catch((error: unknown) => {
+    if (expectsMachines || !isHidden(error)) throw error;
+    refusal = error;
+    return [];
+  });
+  if (expectsMachines || deployments.length > 0) return readWithMachines(cluster, list, deployments);
+  const loaded = await readNodesAlone(cluster, list);
+  if (loaded.nodePools.length === 0 && isKubeError(refusal, 'Forbidden')) throw refusal;
+  return loaded;
 }
 
-/** A Shoot's cluster answers 404 to its administrators and 403 to other users. With a separate cluster for machines, both are errors. */
-export const seesMachines = async ({ control, target, namespace, options }: Cluster): Promise<boolean> =>
-  control !== target || (await ifVisible(control.list(resources.machineDeployments, { ...options, namespace, limit: 1 }))) !== undefined;
+const listDeployments = ({ control, namespace }: Cluster, list: Lister): Promise<readonly MachineDeployment[]> =>
+  list(control, resources.machineDeployments, namespace);
 
-const all = async <T extends KubeObject>(
-  { options }: Cluster,
-  client: KubeClient,
-  resource: Resource,
-  namespace?: string,
-): Promise<readonly T[]> => (await listAll<T>(client, resource, { ...options, namespace })).items;
+async function readWithMachines(cluster: Cluster, list: Lister, deployments: readonly MachineDeployment[]): Promise<LoadedPools> {
+  const [machineSets, machines, nodeObjects] = await Promise.all([
+    list<MachineSet>(cluster.control, resources.machineSets, cluster.namespace),
+    list<Machine>(cluster.control, resources.machines, cluster.namespace),
+    listNodeObjects(cluster, list),
+  ]);
+  return withFacts(cluster, { ...poolsIn({ deployments, machineSets, machines, ...nodeObjects }), nodePools: [] });
+}
+
+/** `pods` and `budgets` are absent from the objects if the user may not list them. */
+async function readNodesAlone(cluster: Cluster, list: Lister): Promise<LoadedPools> {
+  const [nodes, pods, budgets] = await Promise.all([
+    listNodes(cluster, list),
+    ifVisible(listPods(cluster, list)),
+    ifVisible(listBudgets(cluster, list)),
+  ]);
+  return withFacts(
+    cluster,
+    poolsIn({ deployments: [], machineSets: [], machines: [], nodes, ...(pods && { pods }), ...(budgets && { budgets }) }),
+  );
+}

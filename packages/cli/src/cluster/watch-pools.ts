@@ -1,91 +1,81 @@
-import {
-  type Machine,
-  type MachineDeployment,
-  type MachineSet,
-  type Node,
-  type Pod,
-  type PodDisruptionBudget,
-  resources,
-} from '@gardener-inplace/api';
-import { createInformer } from '@gardener-inplace/kube-runtime';
-import { type NamedPool, poolSnapshots } from '@gardener-inplace/state-machine';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { createInformer, type KubeClient, type KubeObject, type Resource } from '@gardener-inplace/kube-runtime';
 import type { Call } from '../command-line/command.js';
-import { tell } from '../output/harmless.js';
-import { type Cluster, withCluster } from './cluster.js';
-import { withFacts } from './pool-facts.js';
+import type { LoadedPools } from '../pools/find-pool.js';
+import { withCluster } from './cluster.js';
+import { isHidden } from './pool-facts.js';
+import { type Lister, readVisiblePools } from './read-pools.js';
 
-/** Changes come in swarms; one picture shows them all. */
-const settleMilliseconds = 100;
+/** Changes come in bursts, and one redraw shows them all. */
+const settleMilliseconds = 250;
+/** Holds, windows and Leases change without an event. */
+const refreshMilliseconds = 5000;
+
+export interface PoolWatcher {
+  show(pools: LoadedPools): void;
+  warn(line: string): void;
+}
 
 /**
- * Shows the pools now and after every change, until the call is interrupted. Watches that break are taken up again.
+ * Shows the pools now and after every change, until the call is interrupted. Broken watches are resumed.
  *
- * @throws KubeError where the first lists fail.
+ * @throws KubeError if the first lists fail.
  */
-export const watchPools = (call: Call, show: (pools: readonly NamedPool[]) => void): Promise<void> =>
-  withCluster(call, (cluster) => watch(call, cluster, show));
+export const watchPools = (call: Call, watcher: PoolWatcher): Promise<void> =>
+  withCluster(call, async (cluster) => {
+    const { signal } = call;
+    let [isStale, readAt, lastWarning] = [false, performance.now(), ''];
+    const onFailure = (error: unknown): void => {
+      const warning = `note: the watch was interrupted, reconnecting: ${error instanceof Error ? error.message : ''}`;
+      if (warning !== lastWarning && !signal?.aborted) watcher.warn(warning);
+      lastWarning = warning;
+    };
+    const caches = createCaches(signal, () => (isStale = true), onFailure);
+    try {
+      watcher.show(await readVisiblePools(cluster, caches.list));
+      for (let busy = 0; ;) {
+        // A large cluster is redrawn less often, so that watching it does not occupy a whole CPU.
+        await sleep(Math.min(Math.max(settleMilliseconds, 3 * busy), refreshMilliseconds), undefined, { signal });
+        if (!isStale && performance.now() - readAt < refreshMilliseconds) continue;
+        [isStale, readAt] = [false, performance.now()];
+        const pools = await readVisiblePools(cluster, caches.list).catch(onFailure);
+        if (pools) watcher.show(pools);
+        busy = performance.now() - readAt;
+      }
+    } finally {
+      await caches.stop();
+    }
+  });
 
-async function watch({ signal, stderr }: Call, cluster: Cluster, show: (pools: readonly NamedPool[]) => void): Promise<void> {
-  const { control, target, namespace } = cluster;
+/** Lists from informers. Each is started when its resource is first asked for. */
+function createCaches(signal: AbortSignal | undefined, onChange: () => unknown, onFailure: (error: unknown) => void) {
   const ending = new AbortController();
-  const until = signal === undefined ? ending.signal : AbortSignal.any([signal, ending.signal]);
-  let fail: (error: unknown) => void = () => undefined;
-  const failed = new Promise<never>((_, reject) => (fail = reject));
-  let hasSynced = false;
-  const onFailure = (error: unknown): void => {
-    // Before the first picture a failure is an answer; later it is an interruption that passes.
-    if (hasSynced) tell(stderr, `note: the watch was interrupted, reconnecting: ${error instanceof Error ? error.message : ''}`);
-    else fail(error);
-  };
-  const inControl = { namespace, onFailure };
-  const deployments = createInformer<MachineDeployment>(control, resources.machineDeployments, inControl);
-  const machineSets = createInformer<MachineSet>(control, resources.machineSets, inControl);
-  const machines = createInformer<Machine>(control, resources.machines, inControl);
-  const nodes = createInformer<Node>(target, resources.nodes, { onFailure });
-  const pods = createInformer<Pod>(target, resources.pods, { onFailure });
-  const budgets = createInformer<PodDisruptionBudget>(target, resources.podDisruptionBudgets, { onFailure });
-  const informers = [deployments, machineSets, machines, nodes, pods, budgets] as const;
+  const running: Promise<void>[] = [];
+  const caches = new Map<Resource, Promise<{ list(): readonly KubeObject[] }>>();
 
-  const drawNow = async (): Promise<void> => {
-    const pools = poolSnapshots({
-      deployments: deployments.list(),
-      machineSets: machineSets.list(),
-      machines: machines.list(),
-      nodes: nodes.list(),
-      pods: pods.list(),
-      budgets: budgets.list(),
+  async function start(client: KubeClient, resource: Resource, namespace: string | undefined) {
+    const failed = new AbortController();
+    const until = AbortSignal.any([ending.signal, failed.signal, ...(signal ? [signal] : [])]);
+    const informer = createInformer(client, resource, {
+      namespace,
+      onFailure: (error): void => (informer.hasSynced() ? onFailure(error) : failed.abort(error)),
     });
-    const known = await withFacts(cluster, pools);
-    if (!until.aborted) show(known);
-  };
-  // One picture after the other, so that the last one stays.
-  let drawn: Promise<void> = Promise.resolve();
-  const draw = (): void => void (drawn = drawn.then(drawNow).catch((error: unknown) => (until.aborted ? undefined : fail(error))));
-  const running = Promise.all(informers.map((informer) => informer.start(until)));
-  let timer: NodeJS.Timeout | undefined;
-  try {
-    await Promise.race([Promise.all(informers.map(({ synced }) => synced)), failed]);
-    hasSynced = true;
-    draw();
-    const drawSoon = (): void => void (timer ??= setTimeout(() => ((timer = undefined), draw()), settleMilliseconds));
-    for (const informer of informers) hear(informer, drawSoon);
-    await Promise.race([running, failed]);
-    signal?.throwIfAborted();
-  } finally {
-    clearTimeout(timer);
-    ending.abort();
-    await Promise.all([running, drawn]);
+    informer.onChange({ added: onChange, updated: onChange, deleted: onChange });
+    running.push(informer.start(until));
+    if (await informer.synced) return informer;
+    // A resource that the user cannot see is not asked for again.
+    if (!isHidden(until.reason)) caches.delete(resource);
+    throw until.reason;
   }
-}
 
-/** What every informer has, whatever its objects. */
-interface Source {
-  onChange(handlers: {
-    added(object: never, facts: { readonly isInitial: boolean }): unknown;
-    updated(): unknown;
-    deleted(): unknown;
-  }): unknown;
+  const list: Lister = async <T extends KubeObject>(client: KubeClient, resource: Resource, namespace?: string) => {
+    const cache = caches.get(resource) ?? start(client, resource, namespace);
+    caches.set(resource, cache);
+    return (await cache).list() as readonly T[];
+  };
+  const stop = async (): Promise<void> => {
+    ending.abort();
+    await Promise.all(running);
+  };
+  return { list, stop };
 }
-
-const hear = (source: Source, drawSoon: () => void): void =>
-  void source.onChange({ added: (_, { isInitial }) => (isInitial ? undefined : drawSoon()), updated: drawSoon, deleted: drawSoon });

@@ -1,53 +1,31 @@
-import {
-  explain,
-  type NodeReport,
-  possibleTransitions,
-  type PoolPolicy,
-  type PoolReport,
-  type Transition,
-} from '@gardener-inplace/state-machine';
+import { type NodeReport, possibleTransitions, type PoolReport, type Transition } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
-import { nowOf } from '../run-options.js';
-import { formatOf, print } from '../output/print.js';
-import { reportPool } from '../output/pool-report.js';
+import { figuresOf, type ReportedPool, reportPools } from '../output/pool-report.js';
+import { displayName } from '../output/pool-summary.js';
+import { type Answer, formatOf, print } from '../output/print.js';
+import { counted, grouped, someOf } from '../output/summarize.js';
 import { knownPools } from '../pools/find-pool.js';
-import { poolsOf } from '../pools/pool-objects.js';
+import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
+import { nowOf } from '../run-options.js';
 
-/** Why a node or a pool is where it is, and what could happen next. */
+/** Explains the state of a node or pool, and what to do about it. */
 export async function execute(call: Call): Promise<void> {
   formatOf(call);
   const subject = subjectOf(call);
-  const policy: PoolPolicy = await readPolicy(call);
-  const pools = await poolsOf(call);
-  const now = nowOf(call);
-  const pool = pools.find(({ name }) => name === subject);
-  if (pool !== undefined) {
-    const reported = reportPool(pool, policy, now);
-    print(call, {
-      data: reported,
-      blocks: () => [poolText(pool.name, reported.orchestration, reported.report)],
-      names: [`pool/${pool.name}`],
+  const policy = await readPolicy(call);
+  const loaded = await loadPools(call);
+  const answer = answerOf(subject, reportPools(loaded, policy, nowOf(call)));
+  if (answer === undefined) {
+    throw new Problem('NODE_UNKNOWN', {
+      where: subject,
+      detail: 'no in-place pool or node has this name',
+      help: knownPools([...loaded.pools, ...loaded.nodePools]),
     });
-    return;
   }
-  for (const { name, namespace, snapshot } of pools) {
-    const report = explain(snapshot, policy, now).nodes.find(({ node }) => node === subject);
-    if (report === undefined) continue;
-    const next = possibleTransitions(report.phase);
-    print(call, {
-      data: { namespace, pool: name, report, next },
-      blocks: () => [nodeText(name, report, next)],
-      names: [`node/${subject}`],
-    });
-    return;
-  }
-  throw new Problem('NODE_UNKNOWN', {
-    where: subject,
-    detail: 'no in-place pool or node has this name',
-    help: knownPools(pools),
-  });
+  tellUnknowns(call, loaded);
+  print(call, answer);
 }
 
 function subjectOf({ positionals }: Call): string {
@@ -60,48 +38,70 @@ function subjectOf({ positionals }: Call): string {
   });
 }
 
-function poolText(
-  name: string,
-  orchestration: 'Auto' | 'Manual',
-  { budget, updated, failed, isComplete, selection, warnings, nodes, next, leader }: PoolReport,
-): readonly string[] {
-  const reasons = [...new Set(nodes.map(({ waitsFor }) => waitsFor))];
+function answerOf(subject: string, pools: readonly ReportedPool[]): Answer | undefined {
+  const named = pools.find(({ pool }) => pool === subject);
+  if (named !== undefined)
+    return { data: named, blocks: ({ isWide }) => [poolText(named, isWide ? Infinity : 20)], names: [`pool/${subject}`] };
+  for (const pool of pools) {
+    const report = pool.report.nodes.find(({ node }) => node === subject);
+    if (report === undefined) continue;
+    const next = possibleTransitions(report.phase);
+    return {
+      data: { namespace: pool.namespace, pool: pool.pool, report, next },
+      blocks: ({ isWide }) => [nodeText(pool, report, isWide || pool.orchestration !== 'Unknown' ? next : [])],
+      names: [`node/${subject}`],
+    };
+  }
+  return undefined;
+}
+
+/** `limit` bounds every list, so that large pools stay readable. */
+function poolText(reported: ReportedPool, limit: number): readonly string[] {
+  const { pool, orchestration, report } = reported;
+  const { updated, failed, isComplete, warnings, nodes } = report;
+  const { total, away, limit: allowed } = figuresOf(reported);
+  const title = orchestration === 'Unknown' ? pool : `${pool} (${orchestration})`;
+  const noted = nodes.filter(({ notes }) => notes.length > 0).length;
+  const atMost = (lines: readonly string[]): readonly string[] =>
+    lines.length <= limit ? lines : [...lines.slice(0, limit), `  and ${lines.length - limit} more; use -o wide to list them all`];
+  const reasonLines = (sameCode: readonly NodeReport[]): readonly string[] =>
+    grouped(sameCode, ({ detail }) => detail).map(
+      (same) => `  ${same[0].waitsFor}: ${someOf(same.map(displayName), limit)}: ${same[0].detail}`,
+    );
   return [
-    `pool ${name} (${orchestration}): ${updated} of ${budget.replicas} nodes updated, ${failed} failed${isComplete ? ', complete' : ''}`,
-    ...(leader === undefined ? [] : [`  led by ${leader}`]),
-    `  may be away: ${budget.maxUnavailable + budget.surge} (${budget.maxUnavailable} unavailable, ${budget.surge} surge); away: ${budget.selected + budget.down} (${budget.selected} selected, ${budget.down} down)`,
-    `  selection: ${selection ?? 'goes on'}`,
-    ...warnings.map(({ code, detail, help }) => `  warning: ${detail} (${code}); ${help}`),
-    ...reasons.map((code) =>
-      reasonLine(
-        code,
-        nodes.filter(({ waitsFor }) => waitsFor === code),
-      ),
-    ),
-    ...decisions(next, leader),
+    `pool ${title}: ${updated} of ${total} nodes updated, ${failed} failed${isComplete ? ', complete' : ''}`,
+    ...(orchestration === 'Unknown' ? [`  limit: ${allowed}; away: ${away}`] : budgetLines(report, orchestration)),
+    ...atMost(warnings.map(({ code, detail, help }) => `  warning: ${detail} (${code}); ${help}`)),
+    ...grouped(nodes, ({ waitsFor }) => waitsFor).flatMap((sameCode) => atMost(reasonLines(sameCode))),
+    ...(noted === 0 ? [] : [`  note: a drain would affect pods on ${counted(noted, 'node')}; see kubectl inplace drain-check ${pool}`]),
+    ...(orchestration === 'Unknown' ? [] : atMost(nextSteps(report))),
   ];
 }
 
-function decisions(next: PoolReport['next'], leader: PoolReport['leader']): readonly string[] {
-  if (leader === 'machine-controller-manager') return [];
-  return next.length === 0 ? ['  decided now: nothing'] : ['  decided now:', ...next.map((line) => `    ${line}`)];
+function budgetLines({ budget, leader, selection }: PoolReport, orchestration: 'Auto' | 'Manual'): readonly string[] {
+  const { maxUnavailable, surge, selected, down } = budget;
+  const limit = orchestration === 'Manual' ? 'none' : `${maxUnavailable + surge} (${maxUnavailable} unavailable, ${surge} surge)`;
+  return [
+    ...(leader === undefined || leader === 'nobody' ? [] : [`  led by ${leader}`]),
+    `  limit: ${limit}; away: ${selected + down} (${selected} selected, ${down} down)`,
+    `  selection: ${selection ?? 'in progress'}`,
+  ];
 }
 
-const reasonLine = (code: string, nodes: readonly NodeReport[]): string =>
-  `  ${code}: ${nodes.map(({ node, machine }) => node || machine).join(', ')}: ${nodes[0]?.detail ?? ''}`;
+function nextSteps({ next, leader }: PoolReport): readonly string[] {
+  if (leader === 'machine-controller-manager') return [];
+  return next.length === 0 ? ['  next steps: none'] : ['  next steps:', ...next.map((line) => `    ${line}`)];
+}
 
-function nodeText(
-  pool: string,
-  { node, machine, phase, isUpdated, waitsFor, detail, evacuations, findings, notes }: NodeReport,
-  next: readonly Transition[],
-): readonly string[] {
+function nodeText({ pool, orchestration }: ReportedPool, report: NodeReport, next: readonly Transition[]): readonly string[] {
+  const { node, machine, phase, isUpdated, waitsFor, detail, evacuations, findings, notes } = report;
   return [
     `node/${node} of pool ${pool}: ${phase}`,
     `  ${waitsFor}: ${detail}`,
-    `  machine: ${machine}, ${isUpdated ? 'runs the wanted template' : 'belongs to an old template'}`,
-    ...(evacuations.length === 0 ? [] : [`  still moved away, by their own controllers: ${evacuations.join(', ')}`]),
+    ...(orchestration === 'Unknown' ? [] : [`  machine: ${machine}, ${isUpdated ? 'up to date' : 'outdated'}`]),
+    ...(evacuations.length === 0 ? [] : [`  still being moved by their own controllers: ${evacuations.join(', ')}`]),
     ...notes.map((note) => `  note: ${note}`),
-    ...findings.map(({ code, detail: odd, help }) => `  odd: ${odd} (${code}); ${help}`),
-    ...(next.length === 0 ? [] : ['  could happen next:', ...next.map(({ on, by, to, why }) => `    ${on} by ${by}: ${to}; ${why}`)]),
+    ...findings.filter(({ code }) => code !== waitsFor).map((found) => `  warning: ${found.detail} (${found.code}); ${found.help}`),
+    ...(next.length === 0 ? [] : ['  possible transitions:', ...next.map(({ on, by, to, why }) => `    ${on} by ${by}: ${to}; ${why}`)]),
   ];
 }

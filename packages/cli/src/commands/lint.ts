@@ -1,29 +1,32 @@
-import { type Finding, lint } from '@gardener-inplace/state-machine';
+import { type Finding, lint, readMarks } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { formatOf, print } from '../output/print.js';
 import { table } from '../output/block.js';
+import { tell } from '../output/harmless.js';
 import { leaderOf, nodesAndPods } from '../pools/pool-objects.js';
 
-interface OddNode {
+interface NodeFindings {
   readonly node: string;
   readonly findings: readonly Finding[];
 }
 
-/** Marks on nodes that nobody writes on purpose; exit code 1 where there are some. */
+/** Finds stale or contradictory labels and annotations on nodes. Exits with 1 if there are any. */
 export async function execute(call: Call): Promise<number> {
   formatOf(call);
   const { nodes } = await nodesAndPods(call, false);
   const leader = await leaderOf(call);
-  const odd = nodes
-    .map((node): OddNode => ({ node: node.metadata?.name ?? '', findings: lint(node, leader) }))
+  const affected = nodes
+    .map((node): NodeFindings => ({ node: node.metadata?.name ?? '', findings: lint(node, leader) }))
     .filter(({ findings }) => findings.length > 0);
+  if (leader === undefined && nodes.some((node) => readMarks(node).claim !== undefined))
+    tell(call.stderr, 'note: nodes do not show which controller is running; assuming gardener-inplace-controller');
   print(call, {
-    data: { nodes: odd },
-    blocks: () => [odd.length === 0 ? ['No problems found.'] : table(['NAME', 'CODE', 'DETAIL', 'HELP'], odd.flatMap(rowsOf))],
-    names: odd.map(({ node }) => `node/${node}`),
+    data: { nodes: affected },
+    blocks: () => [affected.length === 0 ? ['No problems found.'] : table(['NAME', 'CODE', 'DETAIL', 'HELP'], affected.flatMap(rowsOf))],
+    names: affected.map(({ node }) => `node/${node}`),
   });
-  return odd.length === 0 ? 0 : 1;
+  return affected.length === 0 ? 0 : 1;
 }
 
-const rowsOf = ({ node, findings }: OddNode): readonly (readonly string[])[] =>
+const rowsOf = ({ node, findings }: NodeFindings): readonly (readonly string[])[] =>
   findings.map(({ code, detail, help }) => [node, code, detail, help]);

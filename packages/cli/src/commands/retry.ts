@@ -1,7 +1,9 @@
 import { withCluster } from '../cluster/cluster.js';
-import { readPools } from '../cluster/read-pools.js';
+import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
 import { tell } from '../output/harmless.js';
+import { indexMembers, type PoolMember } from '../pools/members.js';
+import { tellUnknowns } from '../pools/pool-objects.js';
 import { nowOf } from '../run-options.js';
 import { confirm } from '../steering/confirm.js';
 import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
@@ -10,19 +12,21 @@ import { writeNode } from '../steering/node-write.js';
 import { requireNodeRights } from '../steering/require-rights.js';
 import { retryPatch } from '../steering/retry.js';
 
-/** Has failed nodes updated again. Everything is checked before the first node is touched. */
+/** Retries failed updates. Everything is checked before the first node is touched. */
 export async function execute(call: Call): Promise<void> {
   const dryRun = dryRunOf(call);
   const names = nodeNames(call);
   await withCluster(call, async (cluster) => {
-    const pools = await readPools(cluster);
-    const patches = names.map((name) => retryPatch(pools, name, nowOf(call)));
+    const loaded = await readVisiblePools(cluster);
+    const members = names.map(indexMembers(loaded));
+    const decide = (member: PoolMember) => retryPatch(member, nowOf(call));
+    const patches = members.map(decide);
     if (dryRun !== 'client') await requireNodeRights(cluster, patches);
+    tellUnknowns(call, loaded);
     if (dryRun === 'none') await confirm(call, `drain and retry ${names.join(', ')}`);
-    for (const name of names) {
-      if (dryRun !== 'client')
-        await writeNode(cluster, pools, name, (current) => retryPatch(current, name, nowOf(call)), dryRun === 'server');
-      tell(call.stdout, `node/${name} retried${dryRunSuffix(dryRun)}`);
+    for (const member of members) {
+      if (dryRun !== 'client') await writeNode(cluster, member, decide, dryRun === 'server');
+      tell(call.stdout, `node/${member.name} retried${dryRunSuffix(dryRun)}`);
     }
   });
 }

@@ -1,59 +1,68 @@
-import { explain, type NamedPool } from '@gardener-inplace/state-machine';
-import { type Cluster, withCluster } from '../cluster/cluster.js';
-import { readPools } from '../cluster/read-pools.js';
+import { holdOf } from '@gardener-inplace/state-machine';
+import { withCluster } from '../cluster/cluster.js';
+import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
 import { tell } from '../output/harmless.js';
 import { nowOf } from '../run-options.js';
-import { onlyPool } from '../pools/find-pool.js';
+import { reportPools } from '../output/pool-report.js';
+import { type LoadedPools, narrowPools } from '../pools/find-pool.js';
+import { indexMembers, membersOf, type PoolMember } from '../pools/members.js';
+import { tellUnknowns } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
 import { confirm } from '../steering/confirm.js';
 import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
 import { writeNode } from '../steering/node-write.js';
 import { requireNodeRights } from '../steering/require-rights.js';
-import { selectableNodes, selectionPatch } from '../steering/selection.js';
+import { selectionPatch } from '../steering/selection.js';
 import { exitCodeFor } from '../steering/unchanged.js';
 
 /** Selects nodes of manual pools. Everything is checked before the first node is touched. */
 export async function execute(call: Call): Promise<number> {
   const dryRun = dryRunOf(call);
   return withCluster(call, async (cluster) => {
-    const pools = onlyPool(await readPools(cluster), call.flags.pool);
-    const names = namesOf(call, pools);
-    const patches = new Map(names.map((name) => [name, selectionPatch(pools, name, nowOf(call))]));
-    const open = names.filter((name) => patches.get(name) !== undefined);
-    if (dryRun !== 'client') await requireNodeRights(cluster, [...patches.values()]);
+    const loaded = narrowPools(await readVisiblePools(cluster), call.flags.pool);
+    const members = call.flags.all ? allCandidates(call, loaded) : nodeNames(call).map(indexMembers(loaded));
+    const decide = (member: PoolMember) => selectionPatch(member, nowOf(call));
+    const patches = members.map(decide);
+    const open = members.filter((_, index) => patches[index] !== undefined).map(({ name }) => name);
+    if (dryRun !== 'client') await requireNodeRights(cluster, patches);
+    tellUnknowns(call, loaded);
+    tellObstacles(call, loaded, new Set(open));
     if (open.length > 0 && dryRun === 'none') await confirm(call, `drain and update ${open.join(', ')}`);
-    tellObstacles(call, pools, open);
     let isChanged = false;
-    for (const name of names) {
-      const isWritten = dryRun === 'client' ? open.includes(name) : await select(call, cluster, pools, name, dryRun === 'server');
-      tell(call.stdout, `node/${name} ${isWritten ? `selected${dryRunSuffix(dryRun)}` : 'unchanged'}`);
+    for (const member of members) {
+      const isWritten = dryRun === 'client' ? open.includes(member.name) : await writeNode(cluster, member, decide, dryRun === 'server');
+      tell(call.stdout, `node/${member.name} ${isWritten ? `selected${dryRunSuffix(dryRun)}` : 'unchanged'}`);
       isChanged ||= isWritten;
     }
     return exitCodeFor(call, isChanged);
   });
 }
 
-const select = (call: Call, cluster: Cluster, pools: readonly NamedPool[], name: string, dryRun: boolean): Promise<boolean> =>
-  writeNode(cluster, pools, name, (current) => selectionPatch(current, name, nowOf(call)), dryRun);
+const usage = (detail: string, help: string): Problem => new Problem('USAGE', { where: 'kubectl inplace select', detail, help });
 
-function namesOf(call: Call, pools: readonly NamedPool[]): readonly string[] {
-  if (!call.flags.all) return nodeNames(call);
-  if (call.positionals.length === 0) return selectableNodes(pools);
-  throw new Problem('USAGE', {
-    where: 'kubectl inplace select',
-    detail: 'node names cannot be combined with --all',
-    help: 'use one or the other',
-  });
+function allCandidates(call: Call, loaded: LoadedPools): readonly PoolMember[] {
+  if (call.positionals.length > 0) throw usage('node names cannot be combined with --all', 'use one or the other');
+  if (loaded.nodePools.length > 0 && call.flags.pool === undefined)
+    throw usage('--all needs --pool here, because nodes do not show which pools are manual', 'add --pool, or use kubectl inplace roll');
+  const candidates = membersOf(loaded).filter(({ phase, machine }) => phase === 'Candidate' && machine?.isAuto !== true);
+  const held = candidates.filter(({ node }) => holdOf(node, nowOf(call)) !== undefined);
+  for (const { name } of held) tell(call.stderr, `note: skipping node/${name}, which is held`);
+  return candidates.filter((member) => !held.includes(member));
 }
 
-/** A choice that can't be taken up now is told at once, not discovered later. */
-function tellObstacles(call: Call, pools: readonly NamedPool[], names: readonly string[]): void {
-  const usual = ['MANUAL', 'SLOT', 'NO_FREE_SLOT', 'NOTHING_TO_SELECT'];
-  for (const { snapshot } of pools) {
-    for (const { node, waitsFor, detail } of explain(snapshot, {}, nowOf(call)).nodes) {
-      if (names.includes(node) && !usual.includes(waitsFor)) tell(call.stderr, `note: node/${node} waits: ${detail}`);
+/** A selection cannot be taken back, so its consequences are shown before the confirmation. */
+function tellObstacles(call: Call, loaded: LoadedPools, names: ReadonlySet<string>): void {
+  const usual = new Set(['MANUAL', 'SLOT', 'NO_FREE_SLOT', 'NOTHING_TO_SELECT']);
+  for (const { orchestration, report } of reportPools(loaded, {}, nowOf(call))) {
+    for (const { node, waitsFor, detail, notes } of report.nodes.filter((each) => names.has(each.node))) {
+      if (orchestration !== 'Unknown' && !usual.has(waitsFor)) tell(call.stderr, `note: node/${node} waits: ${detail}`);
+      if (orchestration === 'Unknown' && waitsFor !== 'SELECTION')
+        tell(call.stderr, `warning: roll would not select node/${node} now: ${detail}`);
+      for (const note of notes) tell(call.stderr, `warning: node/${node}: ${note}`);
     }
   }
+  if (loaded.nodePools.length > 0 && names.size > 1)
+    tell(call.stderr, `warning: all ${names.size} nodes are drained at the same time; kubectl inplace roll keeps to a limit`);
 }

@@ -1,18 +1,53 @@
-import type { NamedPool, PoolPolicy } from '@gardener-inplace/state-machine';
+import type { PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
-import { nowOf } from '../run-options.js';
-import { reportPool, statusBlocks } from '../output/pool-report.js';
+import type { Block } from '../output/block.js';
+import { tell } from '../output/harmless.js';
+import { createLiveView, heightOf } from '../output/live-view.js';
+import { type ReportedPool, reportPools, statusBlocks } from '../output/pool-report.js';
+import { summaryBlocks } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
-import { onlyPool } from '../pools/find-pool.js';
-import { poolsOf } from '../pools/pool-objects.js';
+import { textOf } from '../output/text.js';
+import { type LoadedPools, narrowPools } from '../pools/find-pool.js';
+import { loadPools, noPools, tellUnknowns } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
+import { nowOf } from '../run-options.js';
 
-/** Where pools and nodes stand, once or on every change. */
+/** Shows the progress of pools and nodes, once or on every change. */
 export async function execute(call: Call): Promise<void> {
   formatOf(call);
   const policy = await readPolicy(call);
-  if (!call.flags.watch) return print(call, answerOf(call, await poolsOf(call), policy));
+  if (call.flags.watch) return watch(call, policy);
+  const loaded = await loadPools(call);
+  const answer = answerOf(call, loaded, policy);
+  tellUnknowns(call, loaded);
+  print(call, answer);
+}
+
+function answerOf(call: Call, all: LoadedPools, policy: PoolPolicy): Answer {
+  const loaded = narrowPools(all, call.positionals[0]);
+  const pools = reportPools(loaded, policy, nowOf(call));
+  return {
+    data: { pools },
+    blocks: ({ isWide }) => (isWide ? statusBlocks(pools, true) : fittingBlocks(call, pools)),
+    names: pools.flatMap(({ report }) => report.nodes.map(({ node }) => `node/${node}`)),
+  };
+}
+
+const maxListedNodes = 100;
+
+/** People get a summary if a line per node would be too much. A script that reads the table once always gets every node. */
+function fittingBlocks({ stdout, flags }: Call, pools: readonly ReportedPool[]): readonly Block[] {
+  const width = stdout.columns || 80;
+  const isLarge = pools.reduce((sum, { report }) => sum + report.nodes.length, 0) > maxListedNodes;
+  if (isLarge && (stdout.isTTY || flags.watch)) return [...summaryBlocks(pools, width), ['Use -o wide to list every node.']];
+  const tables = statusBlocks(pools, false);
+  if (!stdout.isTTY || !flags.watch) return tables;
+  const lines = textOf(tables).trimEnd().split('\n');
+  return lines.length <= heightOf(stdout) && lines.every((line) => line.length <= width) ? tables : summaryBlocks(pools, width);
+}
+
+async function watch(call: Call, policy: PoolPolicy): Promise<void> {
   if (call.flags.filename !== undefined) {
     throw new Problem('USAGE', {
       where: 'kubectl inplace status --watch',
@@ -21,28 +56,24 @@ export async function execute(call: Call): Promise<void> {
     });
   }
   const { watchPools } = await import('../cluster/watch-pools.js');
-  await watchPools(call, createScreen(call, policy));
-}
-
-function answerOf(call: Call, all: readonly NamedPool[], policy: PoolPolicy): Answer {
-  const pools = onlyPool(all, call.positionals[0]).map((pool) => reportPool(pool, policy, nowOf(call)));
-  return {
-    data: { pools },
-    blocks: ({ isWide }) => statusBlocks(pools, isWide),
-    names: pools.flatMap(({ report }) => report.nodes.map(({ node }) => `node/${node}`)),
-  };
-}
-
-/** Prints only what differs from what was printed last. On a terminal the new picture replaces the old one. */
-function createScreen(call: Call, policy: PoolPolicy): (pools: readonly NamedPool[]) => void {
+  // The other formats promise complete output, so they are never cut to the size of the terminal.
+  const view = formatOf(call) === 'table' ? createLiveView(call.stdout) : undefined;
   let last: string | undefined;
-  const separator = call.stdout.isTTY ? '\u001B[H\u001B[J' : '\n';
-  return (pools) => {
-    let text = '';
-    print({ ...call, stdout: { write: (part) => (text += part) } }, answerOf(call, pools, policy));
-    if (text === last) return;
-    const isFirst = last === undefined && !call.stdout.isTTY;
-    call.stdout.write(isFirst ? text : separator + text);
-    last = text;
-  };
+  await watchPools(call, {
+    show(loaded) {
+      let text = '';
+      print({ ...call, stdout: { write: (part) => (text += part) } }, answerOf(call, loaded, policy));
+      if (last === undefined) tellUnknowns(call, loaded);
+      if (last === undefined && text === '') tell(call.stderr, noPools);
+      if (view !== undefined) view.update(text);
+      else if (text !== last) call.stdout.write(last === undefined ? text : separatorOf(call) + text);
+      last = text;
+    },
+    warn: (line) => (view === undefined ? tell(call.stderr, line) : view.log(line, call.stderr)),
+  });
+}
+
+function separatorOf(call: Call): string {
+  if (call.stdout.isTTY) return '\u001B[H\u001B[J';
+  return formatOf(call) === 'yaml' ? '---\n' : '\n';
 }

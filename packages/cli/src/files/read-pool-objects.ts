@@ -1,11 +1,19 @@
-import type { Machine, MachineDeployment, MachineSet, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import type { PoolObjects } from '@gardener-inplace/state-machine';
+import {
+  isRecord,
+  type Machine,
+  type MachineDeployment,
+  type MachineSet,
+  type Node,
+  type Pod,
+  type PodDisruptionBudget,
+} from '@gardener-inplace/api';
 import type { StructureKind } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { tell } from '../output/harmless.js';
+import { type ClusterObjects, shootInfoName } from '../pools/find-pool.js';
 import { identityOf } from '../validation/identity.js';
 import { kindError, kindOf, structureProblem, typed } from './kinds.js';
-import { readFiles } from './read-objects.js';
+import { type FileObject, readFiles } from './read-objects.js';
 
 const kinds = [
   'MachineDeployment',
@@ -21,7 +29,7 @@ const kinds = [
  *
  * @throws Problem `STRUCTURE` for an object that is not what its kind says, or what reading throws.
  */
-export async function readPoolObjects(call: Pick<Call, 'stdin' | 'stderr'>, paths: readonly string[]): Promise<PoolObjects> {
+export async function readPoolObjects(call: Pick<Call, 'stdin' | 'stderr'>, paths: readonly string[]): Promise<ClusterObjects> {
   const found: Record<(typeof kinds)[number], unknown[]> = {
     MachineDeployment: [],
     MachineSet: [],
@@ -30,7 +38,8 @@ export async function readPoolObjects(call: Pick<Call, 'stdin' | 'stderr'>, path
     Pod: [],
     PodDisruptionBudget: [],
   };
-  for (const object of await readFiles(call, paths)) {
+  const objects = await readFiles(call, paths);
+  for (const object of objects) {
     const stated = kindOf(object.value);
     const kind = kinds.find((name) => name === stated);
     if (kind !== undefined) found[kind].push(typed(object, kind));
@@ -47,5 +56,16 @@ export async function readPoolObjects(call: Pick<Call, 'stdin' | 'stderr'>, path
     nodes: found.Node as readonly Node[],
     pods: found.Pod as readonly Pod[],
     budgets: found.PodDisruptionBudget as readonly PodDisruptionBudget[],
+    leases: objects.map(({ value }) => value).filter(({ kind }) => kind === 'Lease'),
+    ...shootInfoIn(objects),
   };
+}
+
+function shootInfoIn(objects: readonly FileObject[]): Pick<ClusterObjects, 'shootInfo'> {
+  const data = objects.find(({ value }) => {
+    const { namespace, name } = identityOf(value);
+    return value['kind'] === 'ConfigMap' && namespace === shootInfoName.namespace && name === shootInfoName.name;
+  })?.value['data'];
+  if (!isRecord(data)) return {};
+  return { shootInfo: Object.fromEntries(Object.entries(data).filter((entry): entry is [string, string] => typeof entry[1] === 'string')) };
 }

@@ -1,25 +1,44 @@
-import { explain, type NamedPool, type NodeReport, type PoolPolicy, type PoolReport, viewPool } from '@gardener-inplace/state-machine';
+import {
+  explain,
+  explainNodePool,
+  type NamedPool,
+  type NodePoolReport,
+  type NodeReport,
+  type PoolPolicy,
+  type PoolReport,
+  viewPool,
+} from '@gardener-inplace/state-machine';
+import { conductorFacts, type LoadedPools } from '../pools/find-pool.js';
 import { type Block, table } from './block.js';
 
-/** A pool with its report; also what JSON shows. */
-export interface ReportedPool {
-  readonly namespace: string;
-  readonly pool: string;
-  readonly orchestration: 'Auto' | 'Manual';
-  readonly report: PoolReport;
-}
+/** A pool with its report, as JSON shows it. Nodes alone show neither a namespace nor who selects them. */
+export type ReportedPool = { readonly namespace: string; readonly pool: string } & (
+  | { readonly orchestration: 'Auto' | 'Manual'; readonly report: PoolReport }
+  | { readonly orchestration: 'Unknown'; readonly report: NodePoolReport }
+);
 
-export const reportPool = ({ namespace, name, snapshot }: NamedPool, policy: PoolPolicy, now: string): ReportedPool => ({
+const reportPool = ({ namespace, name, snapshot }: NamedPool, policy: PoolPolicy, now: string): ReportedPool => ({
   namespace,
   pool: name,
   orchestration: viewPool(snapshot).isAuto ? 'Auto' : 'Manual',
   report: explain(snapshot, policy, now),
 });
 
-/** One line a pool, then one line a node. Namespaces are named where there are several. */
+/** An empty policy means that the user gave none. */
+export const reportPools = ({ pools, nodePools, objects }: LoadedPools, policy: PoolPolicy, now: string): readonly ReportedPool[] => [
+  ...pools.map((pool) => reportPool(pool, policy, now)),
+  ...nodePools.map((pool): ReportedPool => ({
+    namespace: '',
+    pool: pool.name,
+    orchestration: 'Unknown',
+    report: explainNodePool(pool, { ...conductorFacts(objects, pool.name), ...(Object.keys(policy).length > 0 && { policy }), now }),
+  })),
+];
+
+/** One line per pool, then one line per node. Namespaces are shown if there are several. */
 export function statusBlocks(pools: readonly ReportedPool[], isWide: boolean): readonly Block[] {
   if (pools.length === 0) return [];
-  const isMixed = new Set(pools.map(({ namespace }) => namespace)).size > 1;
+  const isMixed = spansNamespaces(pools);
   const space = ({ namespace }: ReportedPool): readonly string[] => (isMixed ? [namespace] : []);
   const titles = isMixed ? ['NAMESPACE'] : [];
   const poolTable = table(
@@ -30,26 +49,42 @@ export function statusBlocks(pools: readonly ReportedPool[], isWide: boolean): r
     [...titles, 'NAME', 'POOL', ...(isWide ? ['ZONE', 'MACHINE'] : []), 'PHASE', 'UPDATED', 'REASON', 'DETAIL'],
     pools.flatMap((pool) => pool.report.nodes.map((node) => [...space(pool), ...nodeCells(pool, node, isWide)])),
   );
-  return [...leaderLines(pools), poolTable, nodeTable];
+  const header = pools.flatMap(headerLines);
+  return [...(header.length === 0 ? [] : [header]), poolTable, nodeTable];
 }
 
-/** Who carries out what is told; nothing where nobody knows. */
-const leaderLines = (pools: readonly ReportedPool[]): readonly Block[] => {
-  const lines = pools.flatMap(({ pool, report: { leader } }) => (leader === undefined ? [] : [`pool ${pool} is led by ${leader}`]));
-  return lines.length === 0 ? [] : [lines];
-};
+export const spansNamespaces = (pools: readonly ReportedPool[]): boolean => new Set(pools.map(({ namespace }) => namespace)).size > 1;
 
-const poolCells = ({ pool, orchestration, report }: ReportedPool): readonly (string | number)[] => [
-  pool,
-  orchestration,
-  report.budget.replicas,
-  report.updated,
-  report.failed,
-  report.budget.selected + report.budget.down,
-  // In a manual pool the person is the limit.
-  orchestration === 'Manual' ? '' : report.budget.maxUnavailable + report.budget.surge,
-  stateOf(report),
-];
+function headerLines({ pool, orchestration, report }: ReportedPool): readonly string[] {
+  const leader = orchestration === 'Unknown' ? undefined : report.leader;
+  return [
+    ...(leader === undefined || leader === 'nobody' ? [] : [`pool ${pool} is led by ${leader}`]),
+    ...report.warnings.slice(0, 3).map(({ detail, help }) => `warning: pool ${pool}: ${detail}; ${help}`),
+  ];
+}
+
+/** The figures that both kinds of report have, under one set of names. */
+export function figuresOf({ orchestration, report }: ReportedPool): { total: number; away: number; limit: number | string; state: string } {
+  const outcome = report.isComplete ? 'Complete' : report.failed > 0 ? 'Failed' : undefined;
+  if (orchestration === 'Unknown') {
+    const { nodes, away, limit = '<unknown>', isRolling } = report;
+    return { total: nodes.length, away, limit, state: outcome ?? (isRolling ? 'Updating' : 'Idle') };
+  }
+  const { replicas, selected, down, maxUnavailable, surge } = report.budget;
+  return {
+    total: replicas,
+    away: selected + down,
+    // Gardener allows no limit in a manual pool.
+    limit: orchestration === 'Manual' ? '' : maxUnavailable + surge,
+    state: outcome ?? (report.selection === 'PAUSED' ? 'Paused' : 'Updating'),
+  };
+}
+
+function poolCells(reported: ReportedPool): readonly (string | number)[] {
+  const { pool, orchestration, report } = reported;
+  const { total, away, limit, state } = figuresOf(reported);
+  return [pool, orchestration === 'Unknown' ? '<unknown>' : orchestration, total, report.updated, report.failed, away, limit, state];
+}
 
 const nodeCells = ({ pool }: ReportedPool, report: NodeReport, isWide: boolean): readonly string[] => [
   report.missingNode ?? report.node,
@@ -60,9 +95,3 @@ const nodeCells = ({ pool }: ReportedPool, report: NodeReport, isWide: boolean):
   report.waitsFor,
   report.detail,
 ];
-
-const stateOf = ({ isComplete, selection, failed }: PoolReport): string => {
-  if (isComplete) return 'Complete';
-  if (failed > 0) return 'Failed';
-  return selection === 'PAUSED' ? 'Paused' : 'Updating';
-};

@@ -1,6 +1,29 @@
-import { type NamedPool, type NodePool, nodePools, type PoolObjects, poolSnapshots } from '@gardener-inplace/state-machine';
+import {
+  conductorLease,
+  type ConductorSnapshot,
+  type NamedPool,
+  type NodePool,
+  nodePools,
+  type PoolObjects,
+  poolSnapshots,
+} from '@gardener-inplace/state-machine';
 import { someOf } from '../output/summarize.js';
 import { Problem } from '../problem/problem.js';
+
+export const shootInfoName = { namespace: 'kube-system', name: 'shoot-info' } as const;
+
+/** Everything that was read from a cluster or from files. */
+export interface ClusterObjects extends PoolObjects {
+  readonly leases?: readonly NonNullable<ConductorSnapshot['lease']>[];
+  /** The `data` of the ConfigMap `kube-system/shoot-info`. */
+  readonly shootInfo?: Readonly<Record<string, string>>;
+}
+
+/** What a conductor of the pool reads besides nodes, pods and budgets. */
+export function conductorFacts({ leases = [], shootInfo }: ClusterObjects, pool: string): Pick<ConductorSnapshot, 'lease' | 'shootInfo'> {
+  const { namespace, name } = conductorLease(pool);
+  return { lease: leases.find(({ metadata }) => metadata?.namespace === namespace && metadata.name === name), shootInfo };
+}
 
 /** The pools that a user can see. At most one of the two lists has entries. */
 export interface LoadedPools {
@@ -8,10 +31,10 @@ export interface LoadedPools {
   readonly pools: readonly NamedPool[];
   /** Pools read from their nodes alone, when no MachineDeployment is visible. */
   readonly nodePools: readonly NodePool[];
-  readonly objects: PoolObjects;
+  readonly objects: ClusterObjects;
 }
 
-export const poolsIn = (objects: PoolObjects): LoadedPools =>
+export const poolsIn = (objects: ClusterObjects): LoadedPools =>
   objects.deployments.length === 0
     ? { pools: [], nodePools: nodePools(objects), objects }
     : { pools: poolSnapshots(objects), nodePools: [], objects };

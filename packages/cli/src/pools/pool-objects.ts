@@ -3,6 +3,7 @@ import { type Leader, type NamedPool, type PoolObjects, poolSnapshots } from '@g
 import type { Call } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
 import { tell } from '../output/harmless.js';
+import { counted, someOf } from '../output/summarize.js';
 import { type LoadedPools, poolsIn } from './find-pool.js';
 
 /** The client is loaded only where a cluster is asked. */
@@ -19,7 +20,7 @@ export async function poolsOf(call: Call): Promise<readonly NamedPool[]> {
   const pools = objects ? poolSnapshots(objects) : await (await cluster()).poolsFromCluster(call);
   const missing = objects && whatIsMissing(objects);
   if (missing !== undefined) tell(call.stderr, `note: ${missing}`);
-  else if (pools.length === 0) call.stderr.write('No in-place pools found.\n');
+  else if (pools.length === 0) tell(call.stderr, noPools);
   return pools;
 }
 
@@ -27,11 +28,25 @@ export async function poolsOf(call: Call): Promise<readonly NamedPool[]> {
 export async function loadPools(call: Call): Promise<LoadedPools> {
   const { filename } = call.flags;
   const loaded = filename ? poolsIn(await readPoolObjects(call, filename)) : await (await cluster()).visiblePoolsFromCluster(call);
+  const unlabelled = loaded.objects.nodes.length - loaded.nodePools.reduce((sum, { members }) => sum + members.length, 0);
+  if (filename && loaded.objects.deployments.length === 0 && unlabelled > 0)
+    tell(call.stderr, `note: skipping ${counted(unlabelled, 'node')}: listed twice, or without a name or the label ${marks.pool}`);
   if (loaded.nodePools.length > 0) return loaded;
   const missing = filename && whatIsMissing(loaded.objects);
   if (missing !== undefined) tell(call.stderr, `note: ${missing}`);
-  else if (loaded.pools.length === 0) call.stderr.write('No in-place pools found.\n');
+  else if (loaded.pools.length === 0) tell(call.stderr, noPools);
   return loaded;
+}
+
+export const noPools = 'No in-place pools found.';
+
+/** Says what cannot be known when pools were read from their nodes alone. */
+export function tellUnknowns({ stderr, flags }: Call, { nodePools, objects: { pods, budgets } }: LoadedPools): void {
+  if (nodePools.length === 0) return;
+  tell(stderr, "note: no machines are visible, and nodes do not show a pool's strategy, limit, target version or timeouts");
+  if (pods === undefined || budgets === undefined)
+    tell(stderr, `note: you may not list ${pods === undefined ? 'pods' : 'disruption budgets'}, so they were not checked`);
+  else if (flags.filename !== undefined && pods.length === 0) tell(stderr, 'note: the files contain no pods, so none were checked');
 }
 
 const whereNodesAre = "Nodes are in the Shoot's cluster: add `kubectl get nodes,pods,pdb -A -o yaml` from there with another -f";
@@ -45,8 +60,7 @@ function whatIsMissing({ deployments, machineSets, machines, nodes }: PoolObject
   const present = new Set(nodes.map(({ metadata }) => metadata?.name));
   const absent = machines.flatMap(({ metadata }) => metadata?.labels?.[marks.machineNode] || []).filter((name) => !present.has(name));
   if (absent.length === 0) return undefined;
-  const names = `${absent.slice(0, 5).join(', ')}${absent.length > 5 ? ` and ${absent.length - 5} more` : ''}`;
-  return `the files contain no Node for ${names}, so these machines count as away. ${whereNodesAre}`;
+  return `the files contain no Node for ${someOf(absent)}, so these machines count as away. ${whereNodesAre}`;
 }
 
 /** Nodes alone, and pods where asked for: the clusters that they are in may hold no machines. */

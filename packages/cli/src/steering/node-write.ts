@@ -1,8 +1,9 @@
 import { type Node, resources } from '@gardener-inplace/api';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
-import type { NamedPool, NodePatch } from '@gardener-inplace/state-machine';
+import type { NodePatch } from '@gardener-inplace/state-machine';
 import type { Cluster } from '../cluster/cluster.js';
-import { readPools } from '../cluster/read-pools.js';
+import { readVisiblePools } from '../cluster/read-pools.js';
+import { indexMembers, type PoolMember } from '../pools/members.js';
 
 /** How often a node is looked at again when something else changed it meanwhile; kubelets write every few seconds. */
 const attempts = 5;
@@ -15,25 +16,24 @@ const attempts = 5;
  */
 export async function writeNode(
   cluster: Cluster,
-  first: readonly NamedPool[],
-  name: string,
-  decide: (pools: readonly NamedPool[]) => NodePatch | undefined,
+  first: PoolMember,
+  decide: (member: PoolMember) => NodePatch | undefined,
   dryRun: boolean,
 ): Promise<boolean> {
-  for (let attempt = 1, pools = first; ; attempt += 1) {
-    const patch = decide(pools);
+  for (let attempt = 1, member = first; ; attempt += 1) {
+    const patch = decide(member);
     if (patch === undefined) return false;
     try {
       await cluster.target.patch<Node>(
         resources.nodes,
-        { name },
+        { name: member.name },
         { type: patch.subresource === 'status' ? 'strategic' : 'merge', body: patch.body },
         { ...cluster.options, subresource: patch.subresource, dryRun },
       );
       return true;
     } catch (error) {
       if (!isKubeError(error, 'Conflict') || attempt === attempts) throw error;
-      pools = await readPools(cluster);
+      member = indexMembers(await readVisiblePools(cluster))(member.name);
     }
   }
 }

@@ -1,32 +1,35 @@
-import { encodeEffects, type NamedPool, type NodePatch, transitionFor } from '@gardener-inplace/state-machine';
-import { findPlace } from '../pools/find-place.js';
+import { encodeEffects, type NodePatch, transitionFor } from '@gardener-inplace/state-machine';
+import type { PoolMember } from '../pools/members.js';
 import { Problem } from '../problem/problem.js';
 
 /**
- * The patch by which a person has a failed node updated again, towards the template that is wanted now. Its new claim shuts out
- * whatever an agent still writes about the failed run.
+ * The patch that retries a failed update. Under our controller it writes a new claim, so that a late result of the failed attempt is
+ * ignored.
  *
- * @throws Problem where the node did not fail.
+ * @throws Problem if the node has not failed.
  */
-export function retryPatch(pools: readonly NamedPool[], name: string, now: string): NodePatch | undefined {
-  const { pool, member } = findPlace(pools, name);
-  const { node, state, phase, group } = member;
-  const isManaged = pool.snapshot.leader === 'machine-controller-manager';
+export function retryPatch({ name, pool, node, phase, marks, machine }: PoolMember, now: string): NodePatch | undefined {
+  // Without the machines, only a claim shows that our controller is in charge. It replaces a target that is out of date.
+  const target = machine === undefined ? marks.claim?.target : machine.targetHash;
+  const isManaged = target === undefined || machine?.leader === 'machine-controller-manager';
   const row = transitionFor(phase, isManaged ? 'drain-requested' : 'retry-requested', 'user');
   if (row === undefined) {
+    const mayHaveTimedOut = machine === undefined && (phase === 'Ready' || phase === 'Updating');
     throw new Problem('NOT_FAILED', {
-      where: `node/${name} of pool ${pool.name}`,
+      where: `node/${name} of pool ${pool}`,
       detail: `the node did not fail: it is ${phase}`,
-      help: `see kubectl inplace explain ${name}`,
+      help: mayHaveTimedOut
+        ? 'nodes do not show timeouts, and a late result still counts; check the log of the node agent'
+        : `see kubectl inplace explain ${name}`,
     });
   }
-  return encodeEffects(node, row.then, {
-    // It also closes a gate that is a condition; the gate of the GEP is a label, and closed in either vocabulary.
+  // machine-controller-manager drains only a selected node, and the label may have been removed since the failure.
+  return encodeEffects(node, isManaged && marks.candidate ? [...row.then, 'add selected'] : row.then, {
+    // This vocabulary resets the condition as well as the labels of GEP-0031.
     vocabulary: 'shipped',
     now,
     owner: '',
-    claim: { target: group.hash, since: now },
-    // Without a claim of ours machine-controller-manager selected the node, and drains it by that label.
-    keepsSelection: isManaged || !group.isAuto || state.marks.claim === undefined,
+    ...(target !== undefined && { claim: { target, since: now } }),
+    keepsSelection: isManaged || machine?.isAuto !== true || marks.claim === undefined,
   });
 }

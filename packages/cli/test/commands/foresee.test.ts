@@ -20,8 +20,8 @@ describe('explain', () => {
     expect(all.slice(0, 4)).toEqual([
       'node/hand-1 of pool hand: Candidate',
       '  MANUAL: label the node as selected to update it',
-      '  machine: machine-hand-1, belongs to an old template',
-      '  could happen next:',
+      '  machine: machine-hand-1, outdated',
+      '  possible transitions:',
     ]);
     expect(all).toContain('    user-selected by user: Selected; in a manual pool a person chooses the node');
   });
@@ -30,10 +30,10 @@ describe('explain', () => {
     const { stdout } = await landscape.inplace('explain', 'auto');
     expect(stdout.split('\n').slice(0, 6)).toEqual([
       'pool auto (Auto): 0 of 3 nodes updated, 0 failed',
-      '  may be away: 1 (1 unavailable, 0 surge); away: 0 (0 selected, 0 down)',
+      '  limit: 1 (1 unavailable, 0 surge); away: 0 (0 selected, 0 down)',
       '  selection: NOTHING_TO_SELECT',
       '  NOTHING_TO_SELECT: auto-1, auto-2, auto-3: no node can be selected now',
-      '  decided now:',
+      '  next steps:',
       '    start MachineDeployment/auto-z1: the template changed',
     ]);
   });
@@ -53,7 +53,7 @@ describe('explain', () => {
     cluster.store.put(resources.pods, { metadata, spec: { nodeName: 'hand-1', containers: [] } });
     const { stdout } = await landscape.inplace('explain', 'hand-1');
     cluster.store.remove(resources.pods, metadata);
-    expect(stdout).toContain('  still moved away, by their own controllers: default/vm\n');
+    expect(stdout).toContain('  still being moved by their own controllers: default/vm\n');
   });
 
   it('knows nothing of other nodes', async () => {

@@ -68,7 +68,7 @@ describe('where machine-controller-manager leads', () => {
 
 it.each([
   ['our controller', 'gardener-inplace-controller', '2026-11-30T11:59:58Z', 'pool workers is led by gardener-inplace-controller'],
-  ['nobody', 'gardener-inplace-controller', '2026-11-30T11:00:00Z', 'pool workers is led by nobody'],
+  ['nobody', 'gardener-inplace-controller', '2026-11-30T11:00:00Z', 'see their Leases in the namespace of the machines'],
 ])('status tells that %s leads', async (_, name, renewTime, line) => {
   lease(name, renewTime);
   expect((await landscape.inplace('status')).stdout).toContain(`${line}\n`);

@@ -86,3 +86,9 @@ function indexFeatures(nodes: readonly Node[], requiredFeatures: (pod: Pod) => r
     return hosts.some(({ metadata }) => metadata?.name !== nodeOf(pod)) ? [] : required;
   };
 }
+
+/** One sentence for each kind of risk, about the first pod that has it. */
+export const notesOf = (risks: readonly DrainRisk[]): readonly string[] =>
+  [...groupBy(risks, ({ kind, help }) => kind + help).values()].flatMap(([first, ...others]) =>
+    first ? [`pod ${first.pod} ${first.detail}${others.length === 0 ? '' : ` (${others.length} more like it)`}; ${first.help}`] : [],
+  );

@@ -61,8 +61,8 @@ const doNotDisturb: Check = (pod) => {
   return {
     kind: 'DO_NOT_DISTURB',
     effect: 'disrupts',
-    detail: `asks not to be evicted (${mark}), but a drain that has started evicts it anyway`,
-    help: 'let it finish first: hold the node, or have the policy wait for such pods',
+    detail: `asks not to be evicted (${mark}), but is evicted after podHoldTimeout or if its node is selected by hand`,
+    help: 'to let it finish, hold the node or raise podHoldTimeout',
   };
 };
 

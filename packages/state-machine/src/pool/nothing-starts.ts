@@ -8,7 +8,7 @@ import type { PoolView } from './view.js';
 /** So long after an update the next node waits for pods to run on the updated one. */
 const timeoutMilliseconds = 30 * 60_000;
 /** Pods that are younger may still be pulling their images: that holds the next node up, and is no news for people. */
-const startMilliseconds = 5 * 60_000;
+export const startMilliseconds = 5 * 60_000;
 
 /** An updated node whose pods can't run there. */
 export interface BarrenNode {
@@ -28,7 +28,7 @@ export const barrenNodes = (view: PoolView, now: string): readonly BarrenNode[] 
   view.members.flatMap((member) => {
     if (!member.isUpdated || member.phase !== 'Idle' || member.node === undefined) return [];
     const updated = member.state && lastUpdateTimes(member.state.marks)?.ended;
-    const pods = updated === undefined ? [] : failing(view, nameOf(member.node));
+    const pods = updated === undefined ? [] : failingPods(view.podsOf(nameOf(member.node)), view.snapshot.pods ?? []);
     if (updated === undefined || pods.length === 0) return [];
     const end = updated + timeoutMilliseconds;
     const oldest = Math.min(...pods.map(({ metadata }) => Date.parse(metadata?.creationTimestamp ?? now)));
@@ -49,13 +49,13 @@ export function whoseAreNotStarting(view: PoolView, now: string): string {
 }
 
 /** The pods that tell that a node is at fault: all of it, or all that could run elsewhere too. One broken application is no sign of that. */
-function failing(view: PoolView, node: string): readonly Pod[] {
-  const pods = view.podsOf(node).filter((pod) => isExpected(pod));
+export function failingPods(onNode: readonly Pod[], all: readonly Pod[]): readonly Pod[] {
+  const pods = onNode.filter((pod) => isExpected(pod));
   if (!pods.some(isRunning)) return pods;
   const movable = pods.filter((pod) => staysBecause(pod) === undefined);
   if (movable.length === 0 || movable.some(isRunning)) return [];
   const owners = new Set(movable.map(ownerOf));
-  const runsElsewhere = (): boolean => (view.snapshot.pods ?? []).some((pod) => isRunning(pod) && owners.has(ownerOf(pod)));
+  const runsElsewhere = (): boolean => all.some((pod) => isRunning(pod) && owners.has(ownerOf(pod)));
   return owners.size > 1 || runsElsewhere() ? movable : [];
 }
 

@@ -28,7 +28,7 @@ export const warningsOf = (view: PoolView, policy: ResolvedPolicy, now: string):
   ...unreadable({ maxUnavailable: policy.maxUnavailable }).map((limit) => limitUnreadable(`${limit} of the policy`, 'it counts')),
 ];
 
-const nothingStarts = ({ node, pods }: BarrenNode): PoolWarning => ({
+export const nothingStarts = ({ node, pods }: Pick<BarrenNode, 'node' | 'pods'>): PoolWarning => ({
   code: 'NOTHING_STARTS',
   detail: `none of the ${pods} pods on node ${node} runs since its update`,
   help: 'look at their events; pause the pool if the update is the cause',

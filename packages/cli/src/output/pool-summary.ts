@@ -1,0 +1,48 @@
+import { holdsSlot, type NodeReport } from '@gardener-inplace/state-machine';
+import { wrap } from '../help/help.js';
+import type { Block } from './block.js';
+import { progressBar } from './live-view.js';
+import { figuresOf, type ReportedPool, spansNamespaces } from './pool-report.js';
+import { grouped, someOf } from './summarize.js';
+
+/** A progress bar per pool, then nodes grouped by reason, the most urgent first. Its length does not depend on the number of nodes. */
+export function summaryBlocks(pools: readonly ReportedPool[], width: number): readonly Block[] {
+  const isMixed = spansNamespaces(pools);
+  const titleOf = ({ namespace, pool }: ReportedPool): string => (isMixed ? `${namespace}/${pool}` : pool);
+  const titleWidth = Math.max(...pools.map((pool) => titleOf(pool).length));
+  const bars = pools.map((pool) => {
+    const { total, away, state } = figuresOf(pool);
+    const { updated, failed } = pool.report;
+    const progress = `${progressBar(updated, total, 16)} ${updated}/${total} updated, ${failed} failed, ${away} away`;
+    return `${titleOf(pool).padEnd(titleWidth)}  ${state.padEnd(8)} ${progress}`;
+  });
+  const warnings = grouped(
+    pools.flatMap(({ report }) => report.warnings),
+    ({ code }) => code,
+  );
+  const open = pools.flatMap(({ report }) => report.nodes).filter(({ waitsFor }) => waitsFor !== 'DONE' && waitsFor !== 'IDLE');
+  const groups = [...grouped(open, ({ waitsFor }) => waitsFor)].sort((a, b) => urgency(b[0]) - urgency(a[0]) || a.length - b.length);
+  return [
+    bars,
+    warnings.flatMap(([{ detail, help }]) => wrap(`warning: ${detail}; ${help}`, width)),
+    groups.flatMap((group) => groupLines(group, width)),
+  ].filter((lines) => lines.length > 0);
+}
+
+const urgency = ({ phase, waitsFor }: NodeReport): number => (phase === 'Failed' || waitsFor === 'OVERDUE' ? 2 : Number(holdsSlot(phase)));
+
+export const displayName = ({ node, machine }: NodeReport): string => node || machine;
+
+function groupLines(group: readonly [NodeReport, ...NodeReport[]], width: number): readonly string[] {
+  const [first] = group;
+  const names = group.map(displayName);
+  const heading = (count: number): string => `${first.waitsFor}: ${someOf(names, count)}`;
+  const example = group.every(({ detail }) => detail === first.detail) ? '' : `${displayName(first)}: `;
+  const [one = '', two, ...rest] = wrap(example + first.detail, width - 2);
+  return [
+    heading([8, 5, 3, 2].find((count) => heading(count).length <= width) ?? 1),
+    `  ${one}`,
+    ...(two === undefined ? [] : [`  ${two}`]),
+    ...(rest.length === 0 ? [] : [`  ${rest.join(' ')}`]),
+  ];
+}

@@ -1,0 +1,156 @@
+import { marks, type Node, resources } from '@gardener-inplace/api';
+import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { type Landscape, startLandscape } from '../landscape/landscape.js';
+import { lines, runCommand } from '../run-command.js';
+
+const candidate = { [marks.candidate]: 'true' };
+const failed = { ...candidate, [marks.selected]: 'true', [marks.updateResult]: 'failed' };
+
+const node = (name: string, labels: Record<string, string>, reason = 'CandidateForUpdate', annotations = {}): Node => ({
+  apiVersion: 'v1',
+  kind: 'Node',
+  metadata: { name, labels: { [marks.pool]: 'gpu', ...labels }, annotations },
+  status: {
+    conditions: [
+      { type: 'Ready', status: 'True' },
+      { type: 'InPlaceUpdate', status: 'True', reason, lastTransitionTime: '2026-11-30T11:00:00Z' },
+    ],
+  },
+});
+
+let shoot: Landscape;
+const refuse = (resource: string, code: number): void =>
+  void shoot.cluster.faults.add({ match: { resource }, effect: { type: 'error', code, reason: code === 403 ? 'Forbidden' : 'NotFound' } });
+
+beforeEach(async () => {
+  shoot = await startLandscape([]);
+  const nodes = [
+    node('gpu-1', {}, 'UpdateSuccessful'),
+    node('gpu-2', failed, 'UpdateFailed', { [marks.updateFailedReason]: 'disk full', [marks.updatingOsVersion]: '2.0' }),
+    node('gpu-3', candidate),
+    node('gpu-4', candidate, undefined, { 'inplace.gardener.cloud/hold': '{"reason":"exam"}' }),
+  ];
+  for (const each of nodes) shoot.cluster.store.put(resources.nodes, each);
+  const spec = { nodeName: 'gpu-3', containers: [{ name: 'main', image: 'notebook' }] };
+  shoot.cluster.store.put(resources.pods, { metadata: { namespace: 'lab', name: 'notebook' }, spec, status: { phase: 'Running' } });
+});
+
+afterEach(() => shoot.stop());
+
+describe.each([403, 404])('in a cluster that answers %d for machines', (code) => {
+  beforeEach(() => ['machinedeployments', 'machinesets', 'machines', 'leases', 'configmaps'].forEach((name) => refuse(name, code)));
+
+  it('status shows the pool and says what it cannot know', async () => {
+    expect(await shoot.inplace('status')).toEqual({
+      code: 0,
+      stdout: lines(
+        'NAME   SELECTS     NODES   UPDATED   FAILED   AWAY   LIMIT       STATE',
+        'gpu    <unknown>   4       1         1        1      <unknown>   Failed',
+        '',
+        'NAME    POOL   PHASE       UPDATED   REASON      DETAIL',
+        'gpu-1   gpu    Idle        true      DONE        updated; nothing to do',
+        'gpu-2   gpu    Failed      false     FAILED      disk full; fix the cause, then run kubectl inplace retry',
+        'gpu-3   gpu    Candidate   false     SELECTION   waiting to be selected; in a manual pool, use kubectl inplace roll or select',
+        'gpu-4   gpu    Candidate   false     HELD        held until it is released (exam); to end the hold, run kubectl inplace release gpu-4',
+      ),
+      stderr: lines("note: no machines are visible, and nodes do not show a pool's strategy, limit, target version or timeouts"),
+    });
+  });
+
+  it.each(['status', 'explain gpu', 'explain gpu-3', 'drain-check gpu', 'lint'])('%s gives the same answer on files', async (command) => {
+    const { stdout } = await shoot.inplace(...command.split(' '));
+    expect(await runCommand([...command.split(' '), '-f', '-'], { stdin: shoot.cluster.save() })).toMatchObject({ code: 0, stdout });
+  });
+
+  it('select warns about pods, labels candidates and skips held nodes', async () => {
+    const { stdout, stderr } = await shoot.inplace('select', '--all', '--pool', 'gpu', '--yes');
+    expect(stdout).toBe('node/gpu-3 selected\n');
+    expect(stderr).toMatch(/skipping node\/gpu-4.*lab\/notebook has no controller/s);
+    expect(shoot.node('gpu-3').metadata?.labels?.[marks.selected]).toBe('true');
+  });
+
+  it('retry clears the result and resets the condition, without a claim', async () => {
+    expect((await shoot.inplace('retry', 'gpu-2', '--yes')).code).toBe(0);
+    const { metadata, status } = shoot.node('gpu-2');
+    expect({ ...metadata?.labels, ...metadata?.annotations }).toEqual({ [marks.pool]: 'gpu', ...candidate, [marks.selected]: 'true' });
+    expect(status?.conditions?.find(({ type }) => type === 'InPlaceUpdate')?.reason).toBe('CandidateForUpdate');
+  });
+
+  it('status --watch redraws in place, without access to pods', async () => {
+    refuse('pods', 403);
+    const interrupt = new AbortController();
+    const frames: string[] = [];
+    const write = (text: string): void =>
+      frames.push(text) === 1 ? shoot.changeNode('gpu-3', () => node('gpu-3', {}, 'UpdateSuccessful')) : interrupt.abort();
+    const outcome = await shoot.inplaceWith({ stdout: { write, isTTY: true }, signal: interrupt.signal }, 'status', '--watch');
+    expect(outcome).toMatchObject({ code: 130, stderr: expect.stringContaining('you may not list pods') });
+    expect(frames[1]).toContain(`\u001B[${frames[0]!.split('\n').length - 1}F`);
+    expect(frames[1]).toContain('2/4 updated, 1 failed');
+  });
+});
+
+describe('with nodes alone', () => {
+  it.each([
+    ['select gpu-3 gpu-1 --yes', 'NO_CANDIDATE'],
+    ['select gpu-3 gpu-4 --yes', 'HELD'],
+    ['select --all --yes', 'USAGE'],
+    ['retry gpu-2 gpu-3 --yes', 'NOT_FAILED'],
+    ['pause gpu', 'NO_MACHINES'],
+    ['drain-check cpu', 'POOL_UNKNOWN'],
+    ['drain-check --fail-on all', 'USAGE'],
+  ])('%s fails with %s and changes nothing', async (command, problem) => {
+    refuse('machinedeployments', 404);
+    const before = shoot.cluster.store.list(resources.nodes);
+    expect(await shoot.inplace(...command.split(' '))).toMatchObject({ code: 1, stderr: expect.stringContaining(`(${problem})`) });
+    expect(shoot.cluster.store.list(resources.nodes)).toEqual(before);
+  });
+
+  it('drain-check gives kind, reason and cure, and fails on request', async () => {
+    expect(await shoot.inplace('drain-check', 'gpu', '--fail-on', 'disrupts')).toMatchObject({
+      code: 1,
+      stdout: lines(
+        'BARE_POD: disrupts the workload',
+        '  lab/notebook on gpu-3 has no controller, so it is not recreated after eviction',
+        '  help: save its work, or run it from a Deployment, StatefulSet or Job',
+        '',
+        'Checked 3 nodes. 1 pod on 1 node affected.',
+      ),
+    });
+  });
+
+  it('drain-check infers the features that a pod needs', async () => {
+    const declared = { declaredFeatures: ['RestartAllContainersOnContainerExits'], nodeInfo: { kubeletVersion: 'v1.36.2' } };
+    shoot.changeNode('gpu-3', (found) => ({ ...found, status: { ...found.status, ...declared } }));
+    const containers = [{ name: 'main', restartPolicyRules: [{ action: 'RestartAllContainers' }] }];
+    shoot.cluster.store.put(resources.pods, { metadata: { namespace: 'lab', name: 'trainer' }, spec: { nodeName: 'gpu-3', containers } });
+    expect((await shoot.inplace('drain-check', 'gpu-3')).stdout).toContain(
+      'lab/trainer on gpu-3 needs RestartAllContainersOnContainerExits',
+    );
+  });
+
+  it('drain-check gives no all-clear without seeing pods', async () => {
+    refuse('pods', 403);
+    expect((await shoot.inplace('drain-check')).stderr).toContain('(ACCESS_MISSING)');
+    expect((await runCommand(['drain-check', '-f', '-'], { stdin: JSON.stringify(node('a', {})) })).stderr).toContain('(NO_PODS)');
+  });
+
+  it('5,000 nodes fit a small terminal, failures first', async () => {
+    const items = Array.from({ length: 5000 }, (_, index) => node(`gpu-${index}`, index === 4999 ? failed : index < 2500 ? {} : candidate));
+    let text = '';
+    const stdout = { write: (part: string) => (text += part), isTTY: true, columns: 80 };
+    await runCommand(['status', '-f', '-'], { stdin: JSON.stringify({ kind: 'List', items }), stdout });
+    expect(text).toBe(
+      lines(
+        'gpu  Failed   [########--------] 2500/5000 updated, 1 failed, 1 away',
+        '',
+        'FAILED: gpu-4999',
+        '  the node agent reported a failure; fix the cause, then run kubectl inplace',
+        '  retry',
+        'SELECTION: gpu-2500, gpu-2501, gpu-2502, gpu-2503, gpu-2504 and 2494 more',
+        '  waiting to be selected; in a manual pool, use kubectl inplace roll or select',
+        '',
+        'Use -o wide to list every node.',
+      ),
+    );
+  });
+});

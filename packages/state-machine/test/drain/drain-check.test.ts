@@ -1,0 +1,71 @@
+import type { Pod } from '@gardener-inplace/api';
+import { describe, expect, it } from '@jest/globals';
+import { checkDrain, type DrainCheckOptions, type NodeObjects } from '../../src/index.js';
+import { budget, node, type NodeTraits, ownedBy, pod, since } from '../node-pool/builders.js';
+
+const check = (objects: Partial<NodeObjects>, options?: Partial<DrainCheckOptions>) =>
+  checkDrain({ nodes: [node('a'), node('b')], pods: [pod('a'), pod('b')], budgets: [], ...objects }, { nodeNames: ['a'], ...options }).map(
+    ({ kind, effect }) => `${kind} ${effect}`,
+  );
+
+const scratch = { volumes: [{ name: 'data', emptyDir: {} }] };
+
+describe('checkDrain', () => {
+  it.each<[string, Pod, string[]]>([
+    ['a pod with a replica elsewhere', {}, []],
+    ['a bare pod', { metadata: { ownerReferences: [] } }, ['BARE_POD disrupts']],
+    ['a single replica', { metadata: ownedBy('StatefulSet', 'db') }, ['SINGLE_REPLICA disrupts']],
+    [
+      "the autoscaler's mark",
+      { metadata: { annotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' } } },
+      ['DO_NOT_DISTURB disrupts'],
+    ],
+    ['our mark', { metadata: { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } } }, ['DO_NOT_DISTURB disrupts']],
+    ['a finalizer', { metadata: { finalizers: ['example.com/backup'] } }, ['FINALIZER delays']],
+    ['the pod of a Job', { metadata: { ...ownedBy('Job', 'report'), finalizers: ['batch.kubernetes.io/job-tracking'] } }, []],
+    ['10 minutes of grace', { spec: { terminationGracePeriodSeconds: 600 } }, []],
+    ['an hour of grace', { spec: { terminationGracePeriodSeconds: 3600 } }, ['LONG_GRACE_PERIOD delays']],
+    ['more grace than the drain allows', { spec: { terminationGracePeriodSeconds: 3601 } }, ['LONG_GRACE_PERIOD disrupts']],
+    ['an emptyDir', { spec: scratch }, ['LOCAL_DATA disrupts']],
+    ['a hostPath', { spec: { volumes: [{ name: 'data', hostPath: { path: '/data' } }] } }, ['LOCAL_DATA disrupts']],
+    ['a DaemonSet pod', { metadata: ownedBy('DaemonSet', 'logs'), spec: scratch }, []],
+    ['a finished pod', { spec: scratch, status: { phase: 'Succeeded' } }, []],
+    ['a terminating pod', { spec: scratch, metadata: { deletionTimestamp: since, finalizers: ['a/b'] } }, ['FINALIZER delays']],
+  ])('judges %s', (_, traits, expected) => {
+    expect(check({ pods: [pod('a', traits), pod('b')] }, { drainTimeoutMilliseconds: 3_600_000 })).toEqual(expected);
+  });
+
+  it.each([
+    [[budget(2, 1)], []],
+    [[budget(2, 1), budget(2, 1)], []],
+    [[budget(2, 0)], ['IMPOSSIBLE_BUDGET blocks']],
+    [[budget(1, 0)], ['BUDGET_USED_UP delays']],
+    [[budget(2, 1), budget(2, 1, 'other')], ['SEVERAL_BUDGETS blocks']],
+  ])('judges disruption budgets (%#)', (budgets, expected) => {
+    expect(check({ budgets })).toEqual(expected);
+  });
+
+  it('counts only ready replicas on other nodes, across the ReplicaSets of a Deployment', () => {
+    const revision = (hash: string): Pod => ({
+      metadata: { ...ownedBy('ReplicaSet', `web-${hash}`), labels: { 'pod-template-hash': hash } },
+    });
+    expect(check({ pods: [pod('a'), pod('b', { status: { phase: 'Pending' } })] })).toEqual(['SINGLE_REPLICA disrupts']);
+    expect(check({ pods: [pod('a'), pod('a', { metadata: { name: 'twin' } })] })).toHaveLength(2);
+    expect(check({ pods: [pod('a', revision('old')), pod('b', revision('new'))] })).toEqual([]);
+  });
+
+  it.each<[NodeTraits, string[]]>([
+    [{ features: ['A', 'B'] }, []],
+    [{ features: ['A'] }, ['MISSING_FEATURES disrupts']],
+    [{ features: ['A', 'B'], cordoned: true }, ['MISSING_FEATURES disrupts']],
+  ])('looks for declared features on another node with %j', (other, expected) => {
+    expect(check({ nodes: [node('a', { features: ['A', 'B'] }), node('b', other)] }, { requiredFeatures: () => ['A', 'B'] })).toEqual(
+      expected,
+    );
+  });
+
+  it('gives no all-clear for a misspelt node or forgotten pods', () => {
+    expect(() => check({}, { nodeNames: ['z'] })).toThrow('"z" is not among the nodes');
+    expect(() => check({ pods: undefined as never })).toThrow('"pods" is required');
+  });
+});
