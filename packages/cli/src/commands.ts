@@ -98,6 +98,37 @@ export const commands: readonly Command[] = [
     load: () => import('./commands/simulate.js'),
   },
   {
+    name: 'roll',
+    positionals: 'POOL',
+    summary: 'update all nodes of a manual pool, a few at a time',
+    about:
+      'Needs access to the nodes only. No node starts while --max-unavailable nodes are away for any reason. After Ctrl-C, running updates finish, and the next call continues with the same policy.',
+    flags: [...cluster, 'policy', ...policyFlags, 'wait', 'follow', 'yes', 'dry-run'],
+    example: 'kubectl inplace roll gpu --canary 1 --soak 1h --dry-run=client',
+    exitCodes: { 1: 'the rollout stopped and needs attention', 3: 'only held nodes are left' },
+    load: () => import('./commands/roll.js'),
+  },
+  {
+    name: 'hold',
+    positionals: 'NODE…',
+    summary: 'leave nodes out of rollouts for a while',
+    about:
+      'The conductor and our controller skip a held node, and it takes no slot. machine-controller-manager ignores holds in automatic pools. A hold does not stop an update that has begun.',
+    flags: [...cluster, 'until', 'reason', 'dry-run', 'exit-code'],
+    example: 'kubectl inplace hold gpu-3 --until 3d --reason "training run"',
+    exitCodes: { 3: 'nothing was changed (with --exit-code)' },
+    load: () => import('./commands/hold.js'),
+  },
+  {
+    name: 'release',
+    positionals: 'NODE…',
+    summary: 'end the hold on nodes',
+    flags: [...cluster, 'dry-run', 'exit-code'],
+    example: 'kubectl inplace release gpu-3',
+    exitCodes: { 3: 'nothing was changed (with --exit-code)' },
+    load: () => import('./commands/hold.js'),
+  },
+  {
     name: 'select',
     positionals: 'NODE…',
     summary: 'start the update of nodes in a manual pool',
@@ -155,10 +186,10 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'manifests',
-    positionals: 'controller|webhook|agent',
+    positionals: 'controller|webhook|agent|conductor',
     summary: 'print the objects that install a component',
     about:
-      'Pipe the output to kubectl apply. The controller needs --image and -n. The webhook also needs --kubernetes-version and --ca-file. The agent needs --pools; it runs as a systemd unit, so only its roles are printed.',
+      'Pipe the output to kubectl apply. The controller needs --image and -n. The webhook also needs --kubernetes-version and --ca-file. The agent needs --pools; it runs as a systemd unit, so only its roles are printed. The conductor needs --image, -n and --pools, and takes a policy.',
     flags: [
       'image',
       'namespace',
@@ -172,6 +203,8 @@ export const commands: readonly Command[] = [
       'target-user',
       'target-secret',
       'for',
+      'policy',
+      ...policyFlags,
       'output',
     ],
     example: 'kubectl inplace manifests controller --image registry.example/gardener-inplace:1 -n shoot--dev--demo',

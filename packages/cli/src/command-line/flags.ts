@@ -65,6 +65,10 @@ export const flags = {
   'target-user': { type: 'string', value: 'USER', about: "the component's user in a second cluster that it works on" },
   'target-secret': { type: 'string', value: 'NAME', about: 'Secret with the kubeconfig of --target-user' },
   for: { type: 'string', value: 'control|target', about: 'which of the two clusters to print for (default: control)' },
+  follow: { type: 'boolean', about: 'keep running, and roll the pool whenever it has candidates' },
+  wait: { type: 'string', value: 'DURATION', about: 'how long to wait for the first candidate (default: 0s)' },
+  until: { type: 'string', value: 'TIME|DURATION', about: 'end of the hold: RFC 3339, or 8h or 3d (default: until released)' },
+  reason: { type: 'string', value: 'TEXT', about: 'why the node is held; shown wherever the hold is' },
   watch: { type: 'boolean', short: 'w', about: 'keep running and show every change' },
   'minutes-per-node': {
     type: 'string',

@@ -1,6 +1,7 @@
 import type { Manifest } from '@gardener-inplace/kube-runtime';
 import type { Call } from '../command-line/command.js';
-import type { FlagName } from '../command-line/flags.js';
+import { type FlagName, policyFlags } from '../command-line/flags.js';
+import { conductor } from './conductor.js';
 import { agent, controller, webhook } from './programs.js';
 
 /** Something that `kubectl inplace manifests` can print. */
@@ -16,4 +17,5 @@ export const components: Readonly<Record<string, Component>> = {
   controller: { flags: [...deployment, 'pools'], manifests: controller },
   webhook: { flags: [...deployment, 'kubernetes-version', 'ca-file', 'tls-secret'], manifests: webhook },
   agent: { flags: ['image', 'namespace', 'pools', 'secrets'], manifests: agent },
+  conductor: { flags: ['image', 'namespace', 'pools', 'memory', 'policy', ...policyFlags], manifests: conductor },
 };

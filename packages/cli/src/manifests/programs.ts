@@ -83,7 +83,7 @@ const flagOfOption = new Map<string, FlagName>([
 ]);
 
 /** Reports a generator's problems at the flag or the line that caused them. */
-function locatingProblems<T>(call: Call, file: FileObject | undefined, generate: () => T): T {
+export function locatingProblems<T>(call: Call, file: FileObject | undefined, generate: () => T): T {
   const locate = ({ path = '', detail, help }: ConfigErrorFacts): ConfigErrorFacts => {
     const flag = flagOfOption.get(path.replace(/\[\d+\]$/, ''));
     const field = path.replace(/^config\.?/, '');

@@ -1,0 +1,67 @@
+import { durationMilliseconds, type Node, resources, timeOf } from '@gardener-inplace/api';
+import { isKubeError } from '@gardener-inplace/kube-runtime';
+import { decodeNode, type Hold, holdPatch } from '@gardener-inplace/state-machine';
+import { type Cluster, withCluster } from '../cluster/cluster.js';
+import type { Call } from '../command-line/command.js';
+import { tell } from '../output/harmless.js';
+import { Problem } from '../problem/problem.js';
+import { nowOf } from '../run-options.js';
+import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
+import { nodeNames } from '../steering/node-names.js';
+import { exitCodeFor } from '../steering/unchanged.js';
+
+const maxReasonLength = 500;
+
+/** `hold` and `release`. Every node is looked up before the first one is changed. */
+export async function execute(call: Call): Promise<number> {
+  const [names, dryRun] = [nodeNames(call), dryRunOf(call)];
+  const hold = call.command === 'hold' ? requestedHold(call) : undefined;
+  const body = holdPatch(hold);
+  const result = hold === undefined ? 'released' : `held until ${hold.until ?? 'it is released'}`;
+  const differs = ({ metadata }: Node): boolean =>
+    Object.entries(body.metadata.annotations).some(([key, value]) => (metadata?.annotations?.[key] ?? null) !== value);
+  return withCluster(call, async (cluster) => {
+    const nodes = await Promise.all(names.map((name) => getNode(cluster, name)));
+    const options = { ...cluster.options, dryRun: dryRun === 'server' };
+    for (const node of nodes) {
+      const name = node.metadata?.name ?? '';
+      const isSent = differs(node) && dryRun !== 'client';
+      // The server's answer shows whether a selection came first.
+      const after = isSent ? await cluster.target.patch<Node>(resources.nodes, { name }, { type: 'merge', body }, options) : node;
+      tell(call.stdout, `node/${name} ${differs(node) ? result + dryRunSuffix(dryRun) : 'unchanged'}`);
+      if (hold !== undefined && !['Idle', 'Candidate'].includes(decodeNode(after).phase))
+        tell(call.stderr, `warning: node/${name} is already selected; the hold does not stop an update that has begun`);
+    }
+    return exitCodeFor(call, nodes.some(differs));
+  });
+}
+
+async function getNode({ target, options }: Cluster, name: string): Promise<Node> {
+  try {
+    return await target.get<Node>(resources.nodes, { name }, options);
+  } catch (error) {
+    if (!isKubeError(error, 'NotFound')) throw error;
+    throw new Problem('NODE_UNKNOWN', { where: `node/${name}`, detail: 'no node has this name', help: 'kubectl get nodes lists them' });
+  }
+}
+
+const usage = (flag: string, detail: string, help: string): Problem =>
+  new Problem('USAGE', { where: `kubectl inplace hold --${flag}`, detail, help });
+
+function requestedHold(call: Call): Hold {
+  const { until, reason } = call.flags;
+  if (reason !== undefined && reason.length > maxReasonLength)
+    throw usage('reason', `the reason has ${reason.length} characters`, `use at most ${maxReasonLength}`);
+  return { ...(until !== undefined && { until: endOf(until, Date.parse(nowOf(call))) }), ...(reason && { reason }) };
+}
+
+/** A time without an offset is refused: a hold that ends hours earlier than intended would go unnoticed. */
+function endOf(text: string, now: number): string {
+  const duration = durationMilliseconds(text.replace(/^(\d+)d/, (_, days: string) => `${Number(days) * 24}h`));
+  const time = /T.+(Z|[+-]\d\d:\d\d)$/.test(text) ? timeOf(text) : undefined;
+  const end = duration.ok ? now + duration.value : time;
+  const help = 'use a duration such as 8h or 3d, or a time such as 2030-01-31T18:00:00+01:00';
+  if (end === undefined) throw usage('until', `${JSON.stringify(text)} is neither a duration nor a time with a UTC offset`, help);
+  if (end <= now) throw usage('until', `${JSON.stringify(text)} is not in the future`, help);
+  return new Date(Math.ceil(end / 1000) * 1000).toISOString().replace('.000', '');
+}

@@ -1,0 +1,20 @@
+import type { AccessRule } from '@gardener-inplace/kube-runtime';
+import { conductorLease } from '@gardener-inplace/state-machine';
+
+export const shootInfoReference = { namespace: 'kube-system', name: 'shoot-info' } as const;
+
+/** What a conductor needs in the whole cluster. `roll` checks these rules, and the manifests grant them. */
+export const clusterRules: readonly AccessRule[] = [
+  { apiGroups: [''], resources: ['nodes'], verbs: ['list', 'watch', 'patch'] },
+  { apiGroups: [''], resources: ['pods'], verbs: ['list', 'watch'] },
+  { apiGroups: ['policy'], resources: ['poddisruptionbudgets'], verbs: ['list', 'watch'] },
+];
+
+/** What it needs in kube-system. RBAC cannot limit `create` to one name, so the manifests contain the Lease instead of that right. */
+export const systemRules = (pool: string, needsShootInfo: boolean): readonly AccessRule[] => [
+  { apiGroups: ['coordination.k8s.io'], resources: ['leases'], resourceNames: [conductorLease(pool).name], verbs: ['get', 'patch'] },
+  ...(needsShootInfo ? [{ apiGroups: [''], resources: ['configmaps'], resourceNames: [shootInfoReference.name], verbs: ['get'] }] : []),
+];
+
+/** The pool's name becomes part of a label selector and of the Lease's name. */
+export const isPoolName = (name: string): boolean => /^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/.test(name);

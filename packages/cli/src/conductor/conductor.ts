@@ -1,0 +1,79 @@
+import { isKubeError, type KubeError, sleep, systemClock } from '@gardener-inplace/kube-runtime';
+import { type ConductorPlan, type ConductorWrite, planConductor, type PoolPolicy } from '@gardener-inplace/state-machine';
+import type { Cluster } from '../cluster/cluster.js';
+import type { PoolReader } from './pool-reader.js';
+import type { Reporter } from './reporter.js';
+
+export interface Conductor {
+  readonly cluster: Cluster;
+  readonly reader: PoolReader;
+  readonly policy: PoolPolicy;
+  readonly reporter: Reporter;
+  /** Whether to return with this plan. */
+  readonly isFinal: (plan: ConductorPlan) => boolean;
+}
+
+/** Changes come in bursts; one pass handles them all. */
+const settleMilliseconds = 250;
+/** The Lease and the ConfigMap are not watched, so they are read at least this often. */
+const resyncMilliseconds = 10_000;
+/** With the backoff, a little over ten minutes: enough for a restart of the control plane. */
+const maxFailures = 70;
+
+/** Reads, decides and applies until a plan is final. Rejects when interrupted, or with an error that retrying does not fix. */
+export async function conduct(conductor: Conductor): Promise<ConductorPlan> {
+  const { cluster, reader, reporter } = conductor;
+  const { signal } = cluster.options;
+  for (let failures = 0; ;) {
+    signal?.throwIfAborted();
+    const begun = performance.now();
+    try {
+      const { plan, isFinal } = await reconcile(conductor);
+      if (isFinal) return plan;
+      failures = 0;
+      // The larger the cluster, the longer a pass takes, and the more rest this process and the API server get.
+      await sleep(systemClock, Math.min(resyncMilliseconds, settleMilliseconds + 2 * (performance.now() - begun)), signal);
+      const due = plan.requeueAt === undefined ? Infinity : Date.parse(plan.requeueAt) - Date.parse(cluster.now());
+      await reader.waitForChange(Math.max(0, Math.min(due, resyncMilliseconds)));
+    } catch (error) {
+      failures += 1;
+      if (signal?.aborted || !isTransient(error) || failures > maxFailures) throw error;
+      if (!isLostRace(error)) reporter.warn(`${error.message}; retrying`);
+      const backoff = Math.min(resyncMilliseconds, 100 * 2 ** failures) * (0.75 + Math.random() / 2);
+      await sleep(systemClock, Math.max(backoff, (error.retryAfterSeconds ?? 0) * 1000), signal);
+    }
+  }
+}
+
+async function reconcile({ cluster, reader, policy, reporter, isFinal }: Conductor) {
+  const decide = async (source: 'cached' | 'live') => {
+    const snapshot = await reader.snapshot(source);
+    const plan = planConductor(snapshot, policy, cluster.now());
+    return { snapshot, plan, isFinal: isFinal(plan) };
+  };
+  const preview = await decide('cached');
+  const decided = preview.plan.writes.length > 0 || preview.isFinal ? await decide('live') : preview;
+  reporter.beforeWrites(decided.plan);
+  for (const write of decided.plan.writes) {
+    await send(cluster, write);
+    reporter.written(write);
+  }
+  reporter.show(decided.plan, decided.snapshot);
+  return decided;
+}
+
+export async function send({ target, options }: Cluster, write: ConductorWrite, dryRun = false): Promise<void> {
+  options.signal?.throwIfAborted();
+  if (write.verb === 'create') await target.create(write.resource, write.body, { ...options, dryRun });
+  else await target.patch(write.resource, write.object, { type: write.type, body: write.body }, { ...options, dryRun });
+}
+
+/** Another conductor was faster, or the node changed or left after it was read. */
+const isLostRace = ({ code }: KubeError): boolean => code === 409 || code === 404;
+
+const isTransient = (error: unknown): error is KubeError =>
+  isKubeError(error) &&
+  (isLostRace(error) ||
+    [410, 429].includes(error.code) ||
+    error.code >= 500 ||
+    ['ClientNetwork', 'ClientTimeout', 'ClientResponse'].includes(error.reason));

@@ -1,0 +1,81 @@
+import type { ConductorNode, ConductorPlan, RolloutForecast } from '@gardener-inplace/state-machine';
+import { table } from '../output/block.js';
+import { progressBar } from '../output/live-view.js';
+import { counted, grouped } from '../output/summarize.js';
+import { textOf } from '../output/text.js';
+
+export interface Progress {
+  readonly pool: string;
+  readonly plan: ConductorPlan;
+  readonly forecast: Pick<RolloutForecast, 'endsAt' | 'left'> | undefined;
+  readonly now: string;
+}
+
+const doneOf = (nodes: readonly ConductorNode[]): number => nodes.filter(({ state }) => state === 'done').length;
+
+/** @example durationOf(5_400_000) // '1h30m' */
+export function durationOf(milliseconds: number): string {
+  const seconds = Math.max(0, Math.round(milliseconds / 1000));
+  const [minutes, hours] = [Math.floor(seconds / 60), Math.floor(seconds / 3600)];
+  if (seconds < 120) return `${seconds}s`;
+  if (hours === 0) return `${minutes}m`;
+  return hours < 48 ? `${hours}h${minutes % 60}m` : `${Math.floor(hours / 24)}d${hours % 24}h`;
+}
+
+/** @example '3 of 12 nodes up to date, 2 away (limit 2), 1 failed' */
+export function countsOf({ nodes, maxUnavailable }: ConductorPlan): string {
+  const failed = nodes.filter(({ state }) => state === 'failed').length;
+  const held = nodes.filter(({ blocker }) => blocker?.code === 'HELD').length;
+  return [
+    `${doneOf(nodes)} of ${counted(nodes.length, 'node')} up to date`,
+    `${nodes.filter(({ isAway }) => isAway).length} away (limit ${maxUnavailable})`,
+    ...(failed > 0 ? [`${failed} failed`] : []),
+    ...(held > 0 ? [`${held} held`] : []),
+  ].join(', ');
+}
+
+/** One line, or none if no further node will be updated. */
+export function expectedEnd({ forecast, now }: Progress): readonly string[] {
+  if (forecast?.endsAt === undefined) return [];
+  const end = Math.max(Date.parse(forecast.endsAt), Date.parse(now));
+  const except = forecast.left.length === 0 ? '' : `, except for ${counted(forecast.left.length, 'node')}`;
+  return [`expected end ${new Date(end).toISOString().slice(0, 16)}Z (in ${durationOf(end - Date.parse(now))})${except}`];
+}
+
+/** Waiting for a slot or for the current wave is what a healthy rollout does. */
+export const waitOf = ({ state, blocker }: ConductorPlan): string | undefined =>
+  blocker === undefined || (state === 'rolling' && ['NO_FREE_SLOT', 'WAVE_UPDATING', 'NODES_SKIPPED'].includes(blocker.code))
+    ? undefined
+    : `${state === 'stopped' ? 'stopped' : 'waiting'}: ${blocker.detail}`;
+
+/** Why a node is skipped, unless it is merely not its turn. */
+export const skipOf = ({ blocker }: ConductorNode): string | undefined =>
+  blocker?.code === 'OTHER_ZONE_FIRST' || blocker?.code === 'BUDGET_IN_USE' ? undefined : blocker?.detail;
+
+/** The view for a terminal of this size. It lists only the nodes that need attention, failures first. */
+export function progressView(progress: Progress, height: number, width: number): string {
+  const { pool, plan } = progress;
+  const zones = grouped(plan.nodes, ({ zone }) => zone ?? '').map(
+    (nodes) => `${nodes[0].zone ?? '<none>'} ${doneOf(nodes)}/${nodes.length}`,
+  );
+  const head = [
+    `${pool} ${progressBar(doneOf(plan.nodes), plan.nodes.length, 40)}`,
+    countsOf(plan),
+    ...(zones.length > 1 ? [`zones: ${zones.sort().join(', ')}`] : []),
+    ...expectedEnd(progress),
+    ...(waitOf(plan)?.match(new RegExp(`\\S.{0,${Math.max(20, width) - 1}}(?=\\s|$)|\\S+`, 'g')) ?? []),
+  ];
+  const rank = ({ state, isAway }: ConductorNode): number => (state === 'failed' ? 0 : isAway ? 1 : 2);
+  const notable = plan.nodes.filter((node) => node.isAway || skipOf(node) !== undefined).sort((a, b) => rank(a) - rank(b));
+  const shown = notable.slice(0, Math.max(0, height - head.length - 3));
+  const rows = shown.map((node) => rowOf(node, progress));
+  const more = notable.length > shown.length ? `and ${notable.length - shown.length} more; see kubectl inplace status ${pool}\n` : '';
+  return textOf([head, ...(rows.length > 0 ? [table(['NODE', 'STATE', 'FOR', 'NOTE'], rows)] : [])]) + more;
+}
+
+function rowOf(node: ConductorNode, { plan, now }: Progress): readonly string[] {
+  const slot = plan.record?.slots.find((each) => each.node === node.name);
+  const origin = slot?.foreignRound === undefined ? '-' : 'selected by someone else';
+  const age = slot === undefined ? '-' : durationOf(Date.parse(now) - Date.parse(slot.startedAt));
+  return [node.name, node.state, age, skipOf(node) ?? node.detail ?? (slot?.isCanary ? 'canary' : origin)];
+}

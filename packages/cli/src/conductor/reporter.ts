@@ -1,0 +1,119 @@
+import {
+  type ConductorNode,
+  type ConductorPlan,
+  type ConductorSnapshot,
+  type ConductorWrite,
+  forecastConductor,
+  type NodeObjects,
+  type PoolPolicy,
+  resolvePolicy,
+} from '@gardener-inplace/state-machine';
+import type { Call } from '../command-line/command.js';
+import { tell } from '../output/harmless.js';
+import { createLiveView, heightOf, type LiveView } from '../output/live-view.js';
+import { counted, someOf } from '../output/summarize.js';
+import { drainRisks } from '../pools/drain-risks.js';
+import { nowOf } from '../run-options.js';
+import { countsOf, durationOf, expectedEnd, type Progress, progressView, skipOf, waitOf } from './progress.js';
+
+const maxLinesOfOneKind = 10;
+const forecastLifetimeMilliseconds = 60_000;
+
+/** Prints a line for each event of a rollout. On a terminal it also keeps a summary below them, redrawn in place. */
+export class Reporter {
+  private readonly view: LiveView;
+  /** The last line printed about each subject, so that nothing is repeated. */
+  private readonly printed = new Map<string, string | undefined>();
+  private readonly running = new Set<string>();
+  private forecast: { readonly key: string; readonly value: Progress['forecast'] } | undefined;
+
+  constructor(
+    private readonly call: Call,
+    private readonly policy: PoolPolicy,
+    private readonly objects: () => NodeObjects,
+  ) {
+    this.view = createLiveView(call.stdout);
+  }
+
+  warn(text: string): void {
+    if (this.isNew('warning', text)) this.view.log(`warning: ${text}`, this.call.stderr);
+  }
+
+  /** Reports what has happened since the last plan, and the pods that this one puts at risk. */
+  beforeWrites(plan: ConductorPlan): void {
+    const names = plan.writes.filter(({ purpose }) => purpose === 'select').map(({ object }) => object.name);
+    for (const node of plan.nodes) if (!names.includes(node.name)) this.logChange(node, plan);
+    if (names.length === 0 || !this.isNew('risks', names.join())) return;
+    const stderr = { write: (text: string) => this.view.log(text.trimEnd(), this.call.stderr) };
+    const risks = drainRisks({ ...this.call, stderr }, this.objects(), names, resolvePolicy(this.policy).drainTimeoutMilliseconds);
+    const lines = risks.map(({ pod, node, detail }) => `pod ${pod} on ${node} ${detail}`);
+    for (const line of limited(lines, 'drain-check')) this.warn(line);
+  }
+
+  written({ purpose, object: { name } }: ConductorWrite, suffix = ''): void {
+    if (purpose === 'select') {
+      this.running.add(name);
+      this.log(`node/${name} selected${suffix}`);
+    } else if (purpose === 'remove-stray-selection') {
+      this.log(`node/${name} unselected${suffix}: it is not a candidate, and would be drained as soon as the next rollout begins`);
+    }
+  }
+
+  show(plan: ConductorPlan, snapshot: ConductorSnapshot): void {
+    const { stdout } = this.call;
+    this.printed.delete('warning');
+    const skipped = plan.nodes.filter((node) => this.isNew(`skip/${node.name}`, skipOf(node)));
+    const lines = skipped.map((node) => `node/${node.name} skipped: ${skipOf(node)}`);
+    for (const line of limited(lines, 'explain')) this.log(line);
+
+    const now = nowOf(this.call);
+    const progress = { pool: snapshot.pool, plan, now, forecast: this.forecastOf(plan, snapshot, now) };
+    if (stdout.isTTY) return this.view.update(progressView(progress, heightOf(stdout), stdout.columns || 80));
+    const [counts, wait] = [countsOf(plan), waitOf(plan)];
+    if (this.isNew('counts', counts)) this.log([`pool ${snapshot.pool}: ${counts}`, ...expectedEnd(progress)].join('; '));
+    if (this.isNew('wait', wait)) this.log(wait);
+  }
+
+  interrupted(): void {
+    const rest = this.running.size === 0 ? '' : ` ${counted(this.running.size, 'update')} will still finish: ${someOf([...this.running])}.`;
+    tell(this.call.stderr, `Interrupted.${rest} Run the same command again to continue.`);
+  }
+
+  private logChange({ name, state, detail }: ConductorNode, { record }: ConductorPlan): void {
+    if (this.isNew(`failure/${name}`, state === 'failed' ? detail : undefined)) this.log(`node/${name} failed: ${detail}`);
+    if (state === 'done' && this.running.has(name)) {
+      const update = record?.finished.findLast(({ node }) => node === name);
+      const took = update?.endedAt && durationOf(Date.parse(update.endedAt) - Date.parse(update.startedAt));
+      this.log(took ? `node/${name} updated in ${took}` : `node/${name} is back in service`);
+    }
+    if (state === 'done' || state === 'waiting' || state === 'failed') this.running.delete(name);
+    else if (!this.running.has(name)) {
+      this.running.add(name);
+      this.log(`node/${name} is being updated`);
+    }
+  }
+
+  /** A forecast simulates the rest of the rollout, which is too much work for every change of a pod. */
+  private forecastOf(plan: ConductorPlan, snapshot: ConductorSnapshot, now: string): Progress['forecast'] {
+    if (plan.state !== 'rolling' && plan.state !== 'waiting') return undefined;
+    const key = [countsOf(plan), plan.blocker?.code, Math.floor(Date.parse(now) / forecastLifetimeMilliseconds)].join();
+    if (this.forecast?.key !== key) this.forecast = { key, value: forecastConductor(snapshot, this.policy, { now }) };
+    return this.forecast.value;
+  }
+
+  private isNew(subject: string, line: string | undefined): line is string {
+    const before = this.printed.get(subject);
+    if (line === undefined) this.printed.delete(subject);
+    else this.printed.set(subject, line);
+    return line !== undefined && line !== before;
+  }
+
+  private log(line: string): void {
+    this.view.log(`${nowOf(this.call).slice(0, 19)}Z ${line}`);
+  }
+}
+
+const limited = (lines: readonly string[], command: string): readonly string[] =>
+  lines.length <= maxLinesOfOneKind
+    ? lines
+    : [...lines.slice(0, maxLinesOfOneKind), `and ${lines.length - maxLinesOfOneKind} more; see kubectl inplace ${command}`];

@@ -1,0 +1,51 @@
+import { accessManifests, configTypes, defineConfig, type Manifest, programManifests } from '@gardener-inplace/kube-runtime';
+import { conductorLease, type PoolPolicy } from '@gardener-inplace/state-machine';
+import { stringify } from 'yaml';
+import type { Call } from '../command-line/command.js';
+import { clusterRules, systemRules } from '../conductor/access.js';
+import { readPolicy } from '../files/read-policy.js';
+import { locatingProblems, mebibytesOf } from './programs.js';
+
+interface Options {
+  readonly image: string;
+  readonly namespace: string;
+  readonly pools: readonly string[];
+  readonly memoryMebibytes?: number;
+}
+
+/** The objects' name is also a label value, which may have 63 characters. */
+const poolName = { ...configTypes.label('Name of a manual pool.'), maxLength: 45, title: 'a lowercase DNS label of at most 45 characters' };
+
+const fields = {
+  image: configTypes.image('Image that contains kubectl-inplace.'),
+  namespace: configTypes.label('Namespace of the Deployments.'),
+  pools: { type: 'array', items: poolName, description: 'Manual pools, separated by commas.' },
+  memoryMebibytes: configTypes.mebibytes('Memory of each container.'),
+};
+const format = defineConfig<Options>(configTypes.object('Options of the conductor.', fields, ['image', 'namespace', 'pools']));
+
+/** One Deployment per pool, so that each has its own policy and can be removed by itself. */
+export async function conductor(call: Call): Promise<readonly Manifest[]> {
+  const { image, namespace, pools, memory } = call.flags;
+  const given = { image, namespace, pools: pools?.split(','), memoryMebibytes: mebibytesOf(memory) };
+  const options = locatingProblems(call, undefined, () => format.check(given, 'conductor'));
+  const policy = await readPolicy(call);
+  return [...new Set(options.pools)].flatMap((pool) => poolManifests(pool, policy, options));
+}
+
+function poolManifests(pool: string, policy: PoolPolicy, { image, namespace, memoryMebibytes = 512 }: Options): readonly Manifest[] {
+  const lease = conductorLease(pool);
+  const { name } = lease;
+  const subject = { kind: 'ServiceAccount', name, namespace } as const;
+  const command = ['kubectl-inplace', 'roll', pool, '--follow', '--yes', '--policy', '/etc/gardener-inplace/config.yaml'];
+  const configText = stringify({ maxUnavailable: 1, ...policy });
+  const program = programManifests({ name, namespace, image, container: 'conductor', command, configText, replicas: 1, memoryMebibytes });
+  return [
+    // It has no annotations here, so applying it again keeps the record of a running rollout.
+    { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { ...lease, labels: { 'app.kubernetes.io/name': name } } },
+    ...accessManifests({ program: name, rules: clusterRules, subject }),
+    ...accessManifests({ program: name, namespace: lease.namespace, rules: systemRules(pool, policy.window === 'shoot'), subject }),
+    // The conductor may be evicted at any moment, by a drain of its own as well.
+    ...program.filter(({ kind }) => kind !== 'PodDisruptionBudget'),
+  ];
+}

@@ -1,0 +1,32 @@
+import { marks } from '@gardener-inplace/api';
+import { planConductor } from '@gardener-inplace/state-machine';
+import { expect, it } from '@jest/globals';
+import { progressView } from '../../src/conductor/progress.js';
+import { lines } from '../run-command.js';
+import { candidate, gpuNode } from './shoot-cluster.js';
+
+it('fits 5,000 nodes into a small terminal, failures first', () => {
+  const now = '2026-11-30T12:00:00Z';
+  const nodes = Array.from({ length: 5000 }, (_, index) =>
+    gpuNode(
+      `gpu-${index}`,
+      { [marks.zone]: `z${index % 2}`, ...(index >= 1000 && candidate) },
+      index === 4999 ? 'UpdateFailed' : undefined,
+    ),
+  );
+  const plan = planConductor({ pool: 'gpu', lease: undefined, nodes, pods: [], budgets: [] }, { maxUnavailable: 100 }, now);
+  const forecast = { endsAt: '2026-11-30T18:50:00Z', left: ['gpu-4999'] };
+  expect(progressView({ pool: 'gpu', plan, forecast, now }, 9, 80)).toBe(
+    lines(
+      'gpu [########--------------------------------]',
+      '1000 of 5000 nodes up to date, 100 away (limit 100), 1 failed',
+      'zones: z0 500/2500, z1 500/2500',
+      'expected end 2026-11-30T18:50Z (in 6h50m), except for 1 node',
+      '',
+      'NODE       STATE      FOR   NOTE',
+      'gpu-4999   failed     0s    the node agent reported a failure',
+      'gpu-1000   selected   0s    -',
+      'and 98 more; see kubectl inplace status gpu',
+    ),
+  );
+});

@@ -1,0 +1,111 @@
+import { marks, resources } from '@gardener-inplace/api';
+import type { Fault } from '@gardener-inplace/test-cluster';
+import { afterEach, beforeEach, expect, it } from '@jest/globals';
+import { lines } from '../run-command.js';
+import { candidate, interruptAt, type ShootCluster, startShootCluster } from './shoot-cluster.js';
+
+let shoot: ShootCluster;
+beforeEach(async () => void (shoot = await startShootCluster(['a', 'b'])));
+afterEach(() => shoot.stop());
+
+it('updates one node after the other, with the expected end and the pods at risk', async () => {
+  shoot.cluster.store.put(resources.pods, { metadata: { namespace: 'lab', name: 'notebook' }, spec: { nodeName: 'b' } });
+  expect(await shoot.run('roll gpu --yes')).toEqual({
+    code: 0,
+    stderr: expect.stringMatching(/^warning: pod lab\/notebook on b .*\n$/),
+    stdout: lines(
+      '2026-11-30T12:00:00Z node/a selected',
+      '2026-11-30T12:00:00Z pool gpu: 0 of 2 nodes up to date, 1 away (limit 1); expected end 2026-11-30T12:20Z (in 20m)',
+      '2026-11-30T12:00:00Z node/a updated in 0s',
+      '2026-11-30T12:00:00Z node/b selected',
+      '2026-11-30T12:00:00Z pool gpu: 1 of 2 nodes up to date, 1 away (limit 1); expected end 2026-11-30T12:10Z (in 10m)',
+      '2026-11-30T12:00:00Z node/b updated in 0s',
+      '2026-11-30T12:00:00Z pool gpu: 2 of 2 nodes up to date, 0 away (limit 1)',
+      'No node of pool gpu is waiting for an update.',
+    ),
+  });
+});
+
+it('starts nothing after Ctrl-C, and the next call continues with the same soak', async () => {
+  const first = await shoot.run('roll gpu --yes --soak 1h', interruptAt('node/a selected'));
+  expect(first).toMatchObject({ code: 130, stderr: expect.stringContaining('1 update will still finish: a.') });
+  const second = await shoot.run('roll gpu --yes', interruptAt('lasts until 2026-11-30T13:00:00Z'));
+  expect([second.stderr, shoot.selections]).toEqual([expect.stringContaining('{"soak":"1h"}'), ['a']]);
+  const third = await shoot.run('roll gpu --yes', { now: () => new Date('2026-11-30T13:00:00Z') });
+  expect([third.code, shoot.selections]).toEqual([0, ['a', 'b']]);
+});
+
+it('selects each node once when two run at the same time', async () => {
+  const both = await Promise.all([shoot.run('roll gpu --yes'), shoot.run('roll gpu --yes')]);
+  expect([...both.map(({ code }) => code), ...shoot.selections]).toEqual([0, 0, 'a', 'b']);
+});
+
+it('does not trust a cache that has missed a cordon', async () => {
+  shoot.put('c', {});
+  shoot.cluster.faults.add({ match: { resource: 'nodes' }, effect: { type: 'watch', end: 'silence' } });
+  shoot.cluster.onRequest(({ verb, resource }) => {
+    if (verb === 'watch' && resource === 'nodes')
+      shoot.cluster.store.put(resources.nodes, { ...shoot.node('c'), spec: { unschedulable: true } });
+  });
+  await shoot.run('roll gpu --yes', interruptAt('pool gpu:'));
+  expect(shoot.selections).toEqual([]);
+});
+
+it.each<[string, Fault['effect']]>([
+  ['leases', { type: 'reset', afterWrite: true }],
+  ['nodes', { type: 'reset', afterWrite: true }],
+  ['nodes', { type: 'error', code: 503 }],
+])('continues after a write to %s meets %j', async (resource, effect) => {
+  shoot.cluster.faults.add({ match: { resource, verb: ['create', 'patch'] }, times: 1, effect });
+  expect(await shoot.run('roll gpu --yes')).toMatchObject({ code: 0, stderr: expect.stringContaining('; retrying') });
+  expect(shoot.selections).toEqual(['a', 'b']);
+});
+
+it('selects nothing if it may not write the Lease', async () => {
+  shoot.cluster.faults.add({ match: { resource: 'leases', verb: 'create' }, effect: { type: 'error', code: 403 } });
+  expect([(await shoot.run('roll gpu --yes')).code, shoot.selections]).toEqual([1, []]);
+});
+
+it('exits with 1 and names the node when a failure uses up the limit', async () => {
+  shoot.onSelected = (name) => shoot.put(name, { ...candidate, [marks.selected]: 'true', [marks.updateResult]: 'failed' }, 'UpdateFailed');
+  expect(await shoot.run('roll gpu --yes')).toMatchObject({ code: 1, stderr: expect.stringMatching(/failed on a .*NODES_FAILED.*retry/s) });
+});
+
+it('exits with 3 when only held nodes are left, and reports a stray selection', async () => {
+  shoot.put('c', { [marks.selected]: 'true' });
+  await shoot.run('hold a --reason exam');
+  const { code, stdout } = await shoot.run('roll gpu --yes');
+  expect([code, shoot.selections]).toEqual([3, ['b']]);
+  expect(stdout).toMatch(/node\/c unselected.*node\/a skipped: held.*exam.*Only held nodes are left: a\./s);
+});
+
+it.each([
+  ['--wait 1h', 0],
+  ['--follow', 130],
+])('with %s picks up a rollout that begins later', async (flag, expected) => {
+  for (const name of ['a', 'b']) shoot.put(name, {});
+  const interrupt = new AbortController();
+  const write = (line: string): void => {
+    if (!line.includes('2 of 2')) return;
+    if (shoot.selections.length === 0) shoot.put('b', candidate);
+    else interrupt.abort();
+  };
+  const { code } = await shoot.run(`roll gpu --yes ${flag}`, { stdout: { write }, signal: interrupt.signal });
+  expect([code, shoot.selections]).toEqual([expected, ['b']]);
+});
+
+it.each([
+  ['roll gpu --dry-run=client', 0, 'node/a selected (dry run)'],
+  ['roll gpu --dry-run=server', 0, 'node/a selected (server dry run)'],
+  ['roll gpu', 1, 'drain and update 2 nodes of pool gpu, 1 at a time'],
+  ['roll --yes', 1, 'exactly one pool'],
+  ['roll cpu --yes', 1, 'available pools: gpu'],
+  ['roll gpu,a=b --yes', 1, 'not a valid pool name'],
+  ['roll gpu --yes --wait soon', 1, 'not a duration'],
+  ['roll gpu --yes --soak long', 1, 'POLICY_INVALID'],
+])('%s writes nothing', async (line, expected, text) => {
+  const before = shoot.cluster.save();
+  const { code, stdout, stderr } = await shoot.run(line);
+  expect([code, stdout + stderr]).toEqual([expected, expect.stringContaining(text)]);
+  expect(shoot.cluster.save()).toBe(before);
+});
