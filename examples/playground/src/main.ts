@@ -5,16 +5,17 @@ import { parseArgs } from 'node:util';
 import { interruption } from '@gardener-inplace-examples/quickstart';
 import { startPlayground } from './playground.js';
 
-const usage = `usage: npm run playground -- [--nodes-only]
+const usage = `usage: npm run playground -- [--nodes-only] [--no-controller]
 
 Runs a simulated cluster with a pending update until you press Ctrl-C.
-  --nodes-only  hide Gardener's objects from kubectl, as in a Shoot's own cluster`;
+  --nodes-only     hide Gardener's objects from kubectl, as in a Shoot's own cluster
+  --no-controller  leave the pending update to a controller of your own`;
 
 async function main(): Promise<void> {
-  const { values } = parseArgs({ options: { 'nodes-only': { type: 'boolean' }, help: { type: 'boolean', short: 'h' } } });
+  const { values } = parseArgs({ options: { 'nodes-only': { type: 'boolean' }, 'no-controller': { type: 'boolean' }, help: { type: 'boolean', short: 'h' } } });
   if (values.help) return console.log(usage);
   console.log('Starting 15 simulated nodes and updating the automatic pool...');
-  const playground = await startPlayground({ nodesOnly: values['nodes-only'] ?? false });
+  const playground = await startPlayground({ nodesOnly: values['nodes-only'] ?? false, noController: values['no-controller'] ?? false });
   const interrupted = interruption();
   const folder = await mkdtemp(join(tmpdir(), 'playground-'));
   try {

@@ -14,18 +14,30 @@ export interface Playground {
   stop(): Promise<void>;
 }
 
+export interface PlaygroundOptions {
+  /** kubectl finds none of Gardener's kinds, as in a Shoot's own cluster. */
+  readonly nodesOnly: boolean;
+  /** Stops the controller once the playground is ready, so that another one can take over. */
+  readonly noController: boolean;
+}
+
+const log = createLogger({ level: 'error' });
+
 /**
  * Starts the quickstart's Shoot in this process and changes its versions. Resolves when the automatic pool is updated and the nodes of
- * the manual pool wait to be selected. With `nodesOnly`, kubectl finds none of Gardener's kinds, as in a Shoot's own cluster.
+ * the manual pool wait to be selected.
  */
-export async function startPlayground({ nodesOnly = false } = {}): Promise<Playground> {
+export async function startPlayground({ nodesOnly, noController }: PlaygroundOptions): Promise<Playground> {
   const quickstart = createRequire(import.meta.url).resolve('@gardener-inplace-examples/quickstart/package.json');
   const manifests = await readManifests(dirname(quickstart));
   const cluster = await startTestCluster();
   const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'playground', fieldManager: 'playground' });
   const stopping = new AbortController();
-  const running = startActors(client, manifests, stopping.signal);
+  const handOver = new AbortController();
+  const controller = runPoolController({ control: client, namespace: technicalID, log }, handOver.signal);
+  const running = Promise.all([controller, startActors(client, manifests, stopping.signal)]);
   const stop = async (): Promise<void> => {
+    handOver.abort();
     stopping.abort();
     await running.catch(() => undefined);
     await client.close();
@@ -37,13 +49,17 @@ export async function startPlayground({ nodesOnly = false } = {}): Promise<Playg
     await stop();
     throw error;
   }
+  if (noController) {
+ handOver.abort();
+ await controller;
+}
   if (nodesOnly) hideGardener(cluster);
   return { kubeconfig: cluster.kubeconfig().replace('namespace: default', `namespace: ${technicalID}`), stop };
 }
 
-/** The real controller; everything around it is simulated. */
+/** Simulates everything around the controller. */
 function startActors(client: KubeClient, { shoot, nodes }: Manifests, signal: AbortSignal): Promise<unknown> {
-  const common = { client, control: client, target: client, log: createLogger({ level: 'error' }) };
+  const common = { client, control: client, target: client, log };
   const kubelets = simulation.startKubelets(common, signal);
   const hosts = new Map<string, simulation.MemoryHost>();
   const inventory = nodes.map((node): simulation.Server => {
@@ -61,7 +77,6 @@ function startActors(client: KubeClient, { shoot, nodes }: Manifests, signal: Ab
     simulation.startWorkloads(common, signal).stopped,
     simulation.startMachineProvider({ ...common, namespace: technicalID, inventory }, signal).stopped,
     simulation.startGardenlet({ ...common, technicalID, minReadySeconds: 0, operatingSystem: () => ({}) }, signal).stopped,
-    runPoolController({ control: client, namespace: technicalID, log: common.log }, signal),
   ]);
 }
 

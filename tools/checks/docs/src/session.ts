@@ -64,6 +64,7 @@ function createFolder({ path, blocks }: Page, { root, scratch, binaries }: Works
 const environment = (folder: string, { root, scratch }: Workspace): NodeJS.ProcessEnv => ({
   PATH: [join(folder, '.bin'), join(scratch, 'store/node_modules/.bin'), process.env['PATH']].join(delimiter),
   HOME: folder,
+  TMPDIR: folder,
   KUBECONFIG: join(folder, '.kubeconfig'),
   NODE_OPTIONS: `--import=${pathToFileURL(join(root, 'scripts/loopback-only.mjs')).href}`,
   REPO: root,
@@ -71,8 +72,9 @@ const environment = (folder: string, { root, scratch }: Workspace): NodeJS.Proce
 });
 
 async function startCluster(name: string): Promise<Playground> {
-  if (name === 'demo' || name === 'demo nodes-only') return startPlayground({ nodesOnly: name !== 'demo' });
-  if (name !== 'real') throw new Error(`unknown cluster "${name}"; use demo, demo nodes-only or real`);
+  const [nodesOnly, noController] = [name === 'demo nodes-only', name === 'demo no-controller'];
+  if (name === 'demo' || nodesOnly || noController) return startPlayground({ nodesOnly, noController });
+  if (name !== 'real') throw new Error(`unknown cluster "${name}"; see docs/maintainers/documentation.md`);
   const controlPlane = await startControlPlane();
   return { kubeconfig: controlPlane.kubeconfig(), stop: () => controlPlane.stop() };
 }
