@@ -1,4 +1,4 @@
-export type { Surroundings } from './actor/actor.js';
+export type { SimulationOptions, Surroundings } from './actor/actor.js';
 export { type AgentsOptions, startAgents } from './agents/agents.js';
 export { type Approval, type ApprovalQuestion, judge as judgeSigningRequest } from './certificates/approval.js';
 export { type CertificateAuthority, createCertificateAuthority, type SigningOptions } from './certificates/authority.js';

@@ -1,7 +1,7 @@
 import type { Node, ResourceType } from '@gardener-inplace/api';
 import { type ClosableKubeClient, createKubeClient, type KubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
 import { startTestCluster, type TestCluster, type TestClusterOptions } from '@gardener-inplace/test-cluster';
-import { createVirtualTime, type Surroundings, type VirtualTime } from '../src/index.js';
+import { createVirtualTime, type SimulationOptions, type VirtualTime } from '../src/index.js';
 
 /** An empty cluster, a client, and a way to wait for what the simulation does to it. */
 export interface SimulatedWorld {
@@ -51,7 +51,7 @@ export const nodeNamed = (name: string, labels: Readonly<Record<string, string>>
 
 /** The same with a time of its own: an hour is over as soon as its work is done. */
 export async function startVirtualWorld(): Promise<
-  SimulatedWorld & { readonly time: VirtualTime; readonly surroundings: Surroundings & { readonly client: KubeClient } }
+  SimulatedWorld & { readonly time: VirtualTime; readonly surroundings: SimulationOptions & { readonly client: KubeClient } }
 > {
   const time = createVirtualTime({ now: Date.parse('2026-12-01T08:00:00Z') });
   const world = await startWorld({ now: () => new Date(time.clock.now()) });

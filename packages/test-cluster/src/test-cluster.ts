@@ -7,11 +7,11 @@ import type { CustomResource } from './served/resource-definition.js';
 import type { Store } from './store/store.js';
 
 export interface TestClusterOptions {
-  /** Default: a free one. The server listens on 127.0.0.1 only. */
+  /** Port on 127.0.0.1. Default: any free port. */
   readonly port?: number;
-  /** PEM texts. With them the server speaks HTTPS; `caBundle` is what clients trust, by default the certificate itself. */
+  /** PEM certificate and key for HTTPS. Clients trust `caBundle`, by default the certificate itself. Default: plain HTTP. */
   readonly tls?: ServingCertificate & { readonly caBundle?: string };
-  /** Served beyond the built-in table. */
+  /** Additional custom resources to serve. */
   readonly resources?: readonly CustomResource[];
   /**
    * Whether a namespace must exist before something is created in it. Default: it is created. `default`, `kube-node-lease`, `kube-public` and
@@ -22,9 +22,9 @@ export interface TestClusterOptions {
   readonly webhookServices?: WebhookServices;
   /** How many writes the watch history holds. Default 10,000. */
   readonly compactAfter?: number;
-  /** Default 60,000. */
+  /** Interval between watch bookmarks. Default: 60,000. */
   readonly bookmarkIntervalMilliseconds?: number;
-  /** Default: the real clock. */
+  /** Source of timestamps. Default: the system clock. */
   readonly now?: () => Date;
 }
 
@@ -37,6 +37,7 @@ export interface Watches {
   drop(how: 'close' | 'reset', resource?: string): void;
 }
 
+/** A running in-memory API server. */
 export interface TestCluster {
   /** `http://127.0.0.1:PORT`, or https. */
   readonly url: string;
@@ -47,9 +48,12 @@ export interface TestCluster {
   readonly watches: Watches;
   /** Open connections. */
   readonly connections: number;
-  /** Called after every stored write of a client; what it throws is a warning of the process. Returns a function that ends it. */
+  /** Calls the listener after every stored client write. Exceptions become process warnings. Returns a function that unsubscribes. */
   onWrite(listener: (write: WriteRecord) => void): () => void;
-  /** Called for every request, before faults; what it throws is a warning of the process. Returns a function that ends it. */
+  /**
+   * Calls the listener for every request, before faults apply. Exceptions become process warnings. Returns a function that
+   * unsubscribes.
+   */
   onRequest(listener: (request: RequestFacts) => void): () => void;
   /** The whole state as YAML. */
   save(): string;

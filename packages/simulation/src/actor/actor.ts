@@ -11,13 +11,16 @@ import {
   systemClock,
 } from '@gardener-inplace/kube-runtime';
 
-/** What everything in the simulation is given. */
-export interface Surroundings {
+/** Options shared by all simulated components. */
+export interface SimulationOptions {
   readonly client: KubeClient;
   readonly log: Logger;
-  /** For all waits and times. Connections keep real time, whatever this says. Default: the machine's own. */
+  /** Clock for waits and timestamps. Connections always use real time. Default: the system clock. */
   readonly clock?: Clock | undefined;
 }
+
+/** @deprecated Use `SimulationOptions`. */
+export type Surroundings = SimulationOptions;
 
 /** One level-driven loop of the simulation: keys in, one look at the world each, until the signal aborts. */
 export interface ActorOptions {

@@ -1,25 +1,24 @@
 import { type Node, resources } from '@gardener-inplace/api';
 import { createInformer, type ReconcileResult, systemClock } from '@gardener-inplace/kube-runtime';
 import { attemptPatch, readiness, resultPatch } from '@gardener-inplace/state-machine';
-import { asInformers, startActor, type Surroundings, unlessGone, waking } from '../actor/actor.js';
+import { asInformers, startActor, type SimulationOptions, unlessGone, waking } from '../actor/actor.js';
 import type { HostFacts, MemoryHost } from '../kubelets/host.js';
 import { demandGiven, isClient, isFunction, isLog } from '../actor/demand-given.js';
 
-export interface AgentsOptions extends Surroundings {
-  /** The host under a node; a node without one has no agent. */
+export interface AgentsOptions extends SimulationOptions {
+  /** Returns the host of a node. A node without one has no agent. */
   readonly hosts: (node: string) => MemoryHost | undefined;
-  /** What the update makes of the host, or why it fails. */
+  /** Returns the host's state after the update, or the reason why the update fails. */
   readonly update: (node: Node) => Partial<Omit<HostFacts, 'isUp' | 'bootID'>> | { readonly failure: string };
-  /** How long the machine is away for an update. Default 60,000. */
+  /** Duration of the reboot. Default: 60,000. */
   readonly rebootMilliseconds?: number;
-  /** Nodes that are worked on at the same time. Default 8. */
+  /** Maximum number of nodes processed at the same time. Default: 8. */
   readonly concurrency?: number;
 }
 
 /**
- * Stands in for the node agents of many nodes: once a node is told ready, its attempt is recorded, its host reboots into what the update
- * makes of it, and the result is reported in the vocabulary of the ready mark. For fleets that are too large for real agents; those of
- * `@gardener-inplace/node-agent` do what is left out here.
+ * Simulates the agents of many nodes. When a node is ready for its update, the agent records the attempt, reboots the host and
+ * reports the result. Use it for fleets that are too large for real agents.
  */
 export function startAgents(options: AgentsOptions, signal: AbortSignal): { readonly stopped: Promise<void> } {
   demandGiven('startAgents', options, { client: isClient, log: isLog, hosts: isFunction, update: isFunction }, signal);

@@ -1,7 +1,7 @@
 import type { Node } from '@gardener-inplace/api';
 import type { CertificateFacts } from './certificate-facts.js';
 
-/** A request as the API server stored it: who asks is what the server saw. */
+/** A stored signing request, with the requester that the API server authenticated. */
 export interface ApprovalQuestion {
   readonly signerName: string;
   readonly username: string;
@@ -12,6 +12,7 @@ export interface ApprovalQuestion {
   readonly node: (name: string) => Node | undefined;
 }
 
+/** The decision on a signing request. */
 export type Approval = { readonly type: 'Approved' | 'Denied'; readonly reason: string; readonly message: string };
 
 /** Signers that are judged here. */
@@ -25,10 +26,8 @@ const nodePrefix = 'system:node:';
 const agentPrefix = 'gardener.cloud:node-agent:machine:';
 
 /**
- * What the approvers of a Gardener cluster say to a request: kube-controller-manager to client certificates of kubelets, gardener's to
- * serving certificates of kubelets and to client certificates of node agents. Undefined: nobody's business here, or not recognised; the
- * request then waits for a person.
- *
+ * Decides a signing request as kube-controller-manager (kubelet client certificates) or Gardener (kubelet serving and node agent
+ * certificates) would. Returns undefined for other requests, which need manual approval.
  * @source Kubernetes, built-in signers and `csrapproving`; Gardener, `csrapprover` of the resource manager
  */
 export function judge(question: ApprovalQuestion): Approval | undefined {

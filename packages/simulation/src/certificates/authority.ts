@@ -2,7 +2,7 @@
 import 'reflect-metadata';
 import * as x509 from '@peculiar/x509';
 
-/** Signs what was approved, where no kube-controller-manager does. */
+/** Signs certificates in a cluster without kube-controller-manager. */
 export interface CertificateAuthority {
   /** PEM. */
   readonly certificate: string;
@@ -26,14 +26,15 @@ const skewMilliseconds = 5 * 60_000;
 const tenYears = 10 * 365 * 86_400_000;
 
 /**
- * Makes an authority of its own.
+ * Creates a self-signed certificate authority.
  * @param name its common name
  * @param now Milliseconds since 1970.
- * @throws TypeError without a name, or where `now` is no time.
+ * @throws TypeError if the name is empty or `now` is not a valid time.
  */
 export async function createCertificateAuthority(name: string, now: number = Date.now()): Promise<CertificateAuthority> {
   if (typeof name !== 'string' || name === '') throw new TypeError('createCertificateAuthority needs a name');
-  if (!Number.isFinite(now) || Number.isNaN(new Date(now + tenYears).getTime())) throw new TypeError(`now is no time: ${String(now)}`);
+  if (!Number.isFinite(now) || Number.isNaN(new Date(now + tenYears).getTime()))
+    throw new TypeError(`now is not a valid time: ${String(now)}`);
   const keys = await crypto.subtle.generateKey(algorithm, false, ['sign', 'verify']);
   const own = await x509.X509CertificateGenerator.createSelfSigned({
     name: [{ CN: [name] }],

@@ -1,13 +1,13 @@
 import { type Node, resources } from '@gardener-inplace/api';
 import { createInformer, type KubeObject, keyOf, type ReconcileResult, systemClock } from '@gardener-inplace/kube-runtime';
-import { asInformers, startActor, type Surroundings, unlessGone } from '../actor/actor.js';
+import { asInformers, startActor, type SimulationOptions, unlessGone } from '../actor/actor.js';
 import { judge, signers } from './approval.js';
 import type { CertificateAuthority } from './authority.js';
 import { factsOf } from './certificate-facts.js';
 import { demandGiven, isClient, isLog } from '../actor/demand-given.js';
 
-export interface CertificateApproverOptions extends Surroundings {
-  /** Signs what is approved. Without one that is left to the cluster, as to kube-controller-manager of a real one. */
+export interface CertificateApproverOptions extends SimulationOptions {
+  /** Signs approved requests. Default: signing is left to the cluster's kube-controller-manager. */
   readonly authority?: CertificateAuthority;
 }
 
@@ -30,8 +30,8 @@ const [shortestSeconds, longestSeconds] = [600, 365 * 86_400];
 const { certificateSigningRequests: requests } = resources;
 
 /**
- * Approves or denies the signing requests of kubelets and node agents by the checks that real approvers make; what it does not recognise
- * waits for a person. With an authority it also signs what was approved for the signers it judges, for 10 minutes to a year.
+ * Approves or denies the signing requests of kubelets and node agents, using the checks of the real approvers. Other requests stay
+ * pending. With `authority` it also issues the certificates, valid for 10 minutes to a year.
  */
 export function startCertificateApprover(options: CertificateApproverOptions, signal: AbortSignal): { readonly stopped: Promise<void> } {
   demandGiven('startCertificateApprover', options, { client: isClient, log: isLog }, signal);

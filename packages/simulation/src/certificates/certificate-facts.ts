@@ -2,7 +2,7 @@
 import 'reflect-metadata';
 import { Pkcs10CertificateRequest, SubjectAlternativeNameExtension } from '@peculiar/x509';
 
-/** What a request asks to be certified. */
+/** The contents of a certificate request. */
 export interface CertificateFacts {
   readonly commonName: string;
   readonly organizations: readonly string[];

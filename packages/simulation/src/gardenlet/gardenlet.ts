@@ -9,7 +9,7 @@ import {
   type Worker,
 } from '@gardener-inplace/api';
 import { createInformer, type KubeClient, keyOf, type ReconcileResult } from '@gardener-inplace/kube-runtime';
-import { asInformers, startActor, type Surroundings } from '../actor/actor.js';
+import { asInformers, startActor, type SimulationOptions } from '../actor/actor.js';
 import { applySpec } from './apply-spec.js';
 import { closeOperation } from './close-operation.js';
 import { demandGiven, isClient, isFunction, isLog, isText } from '../actor/demand-given.js';
@@ -17,7 +17,7 @@ import { demandGiven, isClient, isFunction, isLog, isText } from '../actor/deman
 /** What an operating system's extension adds to a configuration. */
 export type OperatingSystemExtension = (osc: OperatingSystemConfig, pool: ShootWorker, shoot: Shoot) => OperatingSystemConfigStatus;
 
-export interface GardenletOptions extends Omit<Surroundings, 'client'> {
+export interface GardenletOptions extends Omit<SimulationOptions, 'client'> {
   /** API server that holds Shoots, Workers and machines. */
   readonly control: KubeClient;
   /** API server of the Shoot itself: agent Secrets go there. */
@@ -25,13 +25,13 @@ export interface GardenletOptions extends Omit<Surroundings, 'client'> {
   /** Namespace of the Shoot's control plane, for example `shoot--dev--demo`. */
   readonly technicalID: string;
   readonly operatingSystem: OperatingSystemExtension;
-  /** Capacities of machine types are taken from here; a machine controller of Gardener asks for them. Default: none is told. */
+  /** Source of the machine types' capacities, which Gardener's machine controller needs. Default: capacities are omitted. */
   readonly cloudProfile?: CloudProfile;
   /** Seconds that a node must have been ready before its machine counts. Default: what the worker extension asks for, 500. */
   readonly minReadySeconds?: number;
 }
 
-const lookAgainMilliseconds = 500;
+const requeueMilliseconds = 500;
 
 /**
  * Stands in for gardenlet, the worker extension and the operating system's extension of one Shoot: turns it into a Worker,
@@ -56,7 +56,7 @@ export function startGardenlet(options: GardenletOptions, signal: AbortSignal): 
     const applied = await applySpec(shoot, options, abort);
     if (applied === undefined) return;
     // Sets and machines are not watched, and health is a matter of time too.
-    if (!(await closeOperation(applied, options, abort))) return { againAfterMilliseconds: lookAgainMilliseconds };
+    if (!(await closeOperation(applied, options, abort))) return { againAfterMilliseconds: requeueMilliseconds };
   };
 
   const actor = startActor({ name: 'gardenlet', informers: asInformers(shoots, workers, deployments), reconcile, log, clock }, signal);

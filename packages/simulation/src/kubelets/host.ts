@@ -1,6 +1,6 @@
 import { type Clock, sleep, systemClock } from '@gardener-inplace/kube-runtime';
 
-/** The machine under a kubelet, as the kubelet finds it when it looks. */
+/** The state of the machine that a kubelet runs on. */
 export interface HostFacts {
   /** False while the machine reboots. */
   readonly isUp: boolean;
@@ -14,26 +14,28 @@ export interface HostFacts {
   readonly cpuManagerPolicy?: string;
 }
 
+/** The machine that a simulated kubelet runs on. */
 export interface Host {
   facts(): Promise<HostFacts>;
-  /** Tells its kubelet that there is something to see; returns the way to stop. A host without it is looked at after `restart`. */
+  /** Subscribes to changes and returns a function that unsubscribes. Without it, call `Kubelets.restart` after a change. */
   onChange?(listener: () => void): () => void;
 }
 
+/** Options of `MemoryHost.reboot`. */
 export interface Reboot {
-  /** How long the machine is away. Default 60,000. */
+  /** Duration of the reboot. Default: 60,000. */
   readonly milliseconds?: number;
-  /** What comes up otherwise than it went down. */
+  /** What has changed after the reboot. */
   readonly facts?: Partial<Omit<HostFacts, 'isUp' | 'bootID'>>;
-  /** Default: the machine's own. */
+  /** Default: the system clock. */
   readonly clock?: Clock;
   readonly signal?: AbortSignal;
 }
 
-/** A host that is only memory, for tests and large simulations. */
+/** An in-memory host, for tests and large simulations. */
 export interface MemoryHost extends Host {
   change(facts: Partial<HostFacts>): void;
-  /** Goes down and comes up in the next boot; resolves then. Of a signal that aborts the machine stays down. */
+  /** Resolves when the host is up again. If the signal aborts, the host stays down. */
   reboot(reboot?: Reboot): Promise<void>;
 }
 

@@ -1,25 +1,25 @@
 import { type Node, type Pod, resources } from '@gardener-inplace/api';
 import { createInformer, type ReconcileResult, systemClock } from '@gardener-inplace/kube-runtime';
-import { type Actor, asInformers, startActor, type Surroundings, unlessGone, unlessThere, waking } from '../actor/actor.js';
+import { type Actor, asInformers, startActor, type SimulationOptions, unlessGone, unlessThere, waking } from '../actor/actor.js';
 import type { Host, HostFacts } from './host.js';
 import { type LeaseTimes, renewLeases, usualLeaseTimes } from './leases.js';
 import { nodeStatus, registration } from './node-status.js';
 import { createSightings, runPods, type Sightings } from './run-pods.js';
 import { demandGiven, isClient, isLog } from '../actor/demand-given.js';
 
-export interface KubeletsOptions extends Surroundings {
-  /** From a pod's arrival to its running, milliseconds. Default 100. */
+export interface KubeletsOptions extends SimulationOptions {
+  /** How long a pod takes to start. Default: 100. */
   readonly podStartMilliseconds?: number;
-  /** From the wish that a pod goes to its end, milliseconds. Default 100. */
+  /** How long a pod takes to terminate. Default: 100. */
   readonly podStopMilliseconds?: number;
-  /** Nodes that are worked on at the same time. Default 8. */
+  /** Maximum number of nodes processed at the same time. Default: 8. */
   readonly concurrency?: number;
   /**
-   * Whether the Node of a machine that goes down is told at once not to be ready. `false` leaves that to `startNodeLifecycle`, which notices
-   * that the lease is not renewed. Default: true.
+   * Whether a Node becomes not ready as soon as its host goes down. With `false`, `startNodeLifecycle` does that when the Lease
+   * expires. Default: true.
    */
   readonly tellsDown?: boolean;
-  /** How often each kubelet renews its lease, and how long that is good. `none`: no leases. Default: every 10 s for 40 s, as kubelets do. */
+  /** Renewal interval and duration of the node Leases, or `none`. Default: every 10 s, valid for 40 s. */
   readonly leases?: LeaseTimes | 'none';
 }
 
@@ -42,7 +42,7 @@ interface Seat {
 }
 
 /**
- * Starts the kubelets; none has a node before `join`.
+ * Starts the simulated kubelets. Add nodes with `join`.
  * @example startKubelets({ client, log }, signal).join(node, memoryHost({ osImage: 'Garden Linux 1592.1.0', kubeletVersion: '1.35.4' }));
  */
 export function startKubelets(options: KubeletsOptions, signal: AbortSignal): Kubelets {

@@ -4,6 +4,7 @@ import { unlessThere } from '../actor/actor.js';
 
 export const leaseNamespace = 'kube-node-lease';
 
+/** Renewal interval and duration of a node Lease. */
 export interface LeaseTimes {
   readonly renewMilliseconds: number;
   readonly durationSeconds: number;

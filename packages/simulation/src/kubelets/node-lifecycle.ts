@@ -1,21 +1,19 @@
 import { type Node, type Pod, resources, type Taint } from '@gardener-inplace/api';
 import { createInformer, type ReconcileResult, systemClock } from '@gardener-inplace/kube-runtime';
-import { asInformers, startActor, type Surroundings, unlessGone } from '../actor/actor.js';
+import { asInformers, startActor, type SimulationOptions, unlessGone } from '../actor/actor.js';
 import { leaseNamespace, type NodeLease } from './leases.js';
 import { demandGiven, isClient, isLog } from '../actor/demand-given.js';
 
-export interface NodeLifecycleOptions extends Surroundings {
-  /** For how long a lease may stay as it is before its node counts as lost. Default 50, as kube-controller-manager has it. */
+export interface NodeLifecycleOptions extends SimulationOptions {
+  /** How long a Lease may go unrenewed before its node counts as unreachable. Default: 50, as in kube-controller-manager. */
   readonly graceSeconds?: number;
 }
 
 const unreachable = 'node.kubernetes.io/unreachable';
 
 /**
- * Stands in for the node life cycle controller: a node whose kubelet stops renewing its lease is told to be of unknown readiness, tainted as
- * unreachable, and its pods not to be ready; once it reports again the taint goes. A node that never had a lease is left alone. Not needed
- * where kube-controller-manager runs.
- *
+ * Simulates the node lifecycle controller. When a node's Lease expires, its readiness becomes Unknown, it is tainted as unreachable,
+ * and its pods become not ready. Nodes without a Lease are ignored. Not needed if kube-controller-manager runs.
  * @source Kubernetes, `--node-monitor-grace-period`
  */
 export function startNodeLifecycle(options: NodeLifecycleOptions, signal: AbortSignal): { readonly stopped: Promise<void> } {

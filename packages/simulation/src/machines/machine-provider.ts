@@ -1,9 +1,9 @@
 import { type Machine, type MachineClass, marks, type Node, resources } from '@gardener-inplace/api';
 import { createInformer, type KubeClient, keyOf, type ReconcileResult, systemClock } from '@gardener-inplace/kube-runtime';
-import { asInformers, startActor, type Surroundings, unlessGone } from '../actor/actor.js';
+import { asInformers, startActor, type SimulationOptions, unlessGone } from '../actor/actor.js';
 import { demandGiven, isClient, isList, isLog, isText } from '../actor/demand-given.js';
 
-/** A machine that stands in a rack: the node it will be, and the way to switch it on. */
+/** A physical server that the machine provider can assign to a Machine. */
 export interface Server {
   /** The Node it registers; its labels tell pool and zone. */
   readonly node: Node;
@@ -13,7 +13,7 @@ export interface Server {
   release(): Promise<void>;
 }
 
-export interface MachineProviderOptions extends Omit<Surroundings, 'client'> {
+export interface MachineProviderOptions extends Omit<SimulationOptions, 'client'> {
   /** Client of the cluster with the Machines. */
   readonly control: KubeClient;
   /** Client of the cluster with the Nodes. May be the same. */

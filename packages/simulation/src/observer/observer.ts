@@ -5,7 +5,7 @@ import { createRestartJudge, restartTitle } from './invariants/restart.js';
 import { type JudgedPrograms, programsNamed } from './programs.js';
 import type { Observed, ObservedWrite, PoolExpectation, Violation, World } from './world.js';
 
-/** One promise and how often it was broken. */
+/** An invariant and the number of times it was violated. */
 export interface Verdict {
   /** Of the architecture's list; 0 for declared features. */
   readonly number: number;
@@ -13,20 +13,20 @@ export interface Verdict {
   readonly broken: number;
 }
 
-/** What is to be said of a world that came to rest. */
+/** The observer's final report. */
 export interface Conclusion {
   readonly verdicts: readonly Verdict[];
   readonly violations: readonly Violation[];
 }
 
-/** Watches every write of a cluster and judges it. Shares no code with those it watches. */
+/** Checks every write against the invariants. Shares no code with the programs it checks. */
 export interface Observer {
   /** Takes note of a write, in the order in which it was stored. */
   see(write: ObservedWrite): void;
-  /** Broken promises so far; progress is judged by `conclude` only. */
+  /** Violations so far. Progress is checked only by `conclude`. */
   readonly violations: readonly Violation[];
   /**
-   * Judges what stands now as the end: every pool must have come to rest, updated and clean.
+   * Checks the final state: every pool must be fully updated, with no marks left.
    * @param now RFC 3339
    */
   conclude(now: string): Conclusion;
@@ -45,7 +45,7 @@ export interface Observer {
 /**
  * Creates an observer.
  * @param judged for programs under names of their own
- * @throws TypeError for a pool without a name or a budget, and a program that no user agent can name: neither would ever be judged.
+ * @throws TypeError if a pool has no name or budget, or a program name is not a valid user agent.
  * @example
  * const observer = createObserver([{ name: 'workers', isManual: false, budget: 3 }]);
  * cluster.onWrite((write) => observer.see(write));
@@ -109,5 +109,5 @@ function demandPools(pools: readonly PoolExpectation[]): void {
   if (!Array.isArray(pools)) throw new TypeError('createObserver needs a list of pools');
   for (const pool of pools as readonly (PoolExpectation | undefined)[])
     if (!pool?.name || !(pool.isManual || pool.budget >= 0))
-      throw new TypeError(`no pool with a name and a budget: ${JSON.stringify(pool)}`);
+      throw new TypeError(`a pool needs a name and a budget: ${JSON.stringify(pool)}`);
 }

@@ -1,7 +1,7 @@
 /** The program behind a user agent: what stands before its version. */
 export const programOf = (userAgent: string): string => userAgent.split(/[/ ]/)[0] ?? '';
 
-/** Whom the promises are about: what stands before the version in the user agents of these programs. */
+/** The user agents, without version, of the programs whose writes are checked. */
 export interface JudgedPrograms {
   /** Decides on machines. Default `gardener-inplace-controller`. */
   readonly controller?: string;
@@ -25,7 +25,7 @@ export function programsNamed({
 }: JudgedPrograms): Programs {
   for (const [program, name] of Object.entries({ controller, nodeAgent, admission })) {
     if (typeof name === 'string' && name !== '' && programOf(name) === name && !isPerson(name)) continue;
-    throw new TypeError(`${program} ${JSON.stringify(name)} is not what stands before the version in a program's user agent`);
+    throw new TypeError(`${program} ${JSON.stringify(name)} must be the program's own user agent, without the version`);
   }
   const ours = [controller, nodeAgent, admission, 'kubectl-inplace'];
   return {

@@ -1,4 +1,4 @@
-/** One stored write, as an API server's audit tells it. */
+/** One stored write, as in an audit log. */
 export interface ObservedWrite {
   readonly verb: string;
   readonly resource: { readonly plural: string };
@@ -58,6 +58,7 @@ export interface World {
   get(plural: string, name: string): Observed | undefined;
 }
 
+/** A pool and the budget that the observer holds it to. */
 export interface PoolExpectation {
   /** Label `worker.gardener.cloud/pool` of its nodes. */
   readonly name: string;
@@ -66,7 +67,7 @@ export interface PoolExpectation {
   readonly budget: number;
 }
 
-/** One broken promise. */
+/** One violation of an invariant. */
 export interface Violation {
   readonly invariant: number;
   readonly at: string;

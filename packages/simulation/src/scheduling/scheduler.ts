@@ -1,11 +1,11 @@
 import { type Node, type Pod, resources } from '@gardener-inplace/api';
 import { feasibleNodes, type Scheduler as FeatureScheduler } from '@gardener-inplace/declared-features';
 import { createInformer, keyOf, type ReconcileResult } from '@gardener-inplace/kube-runtime';
-import { asInformers, startActor, type Surroundings, unlessGone } from '../actor/actor.js';
+import { asInformers, startActor, type SimulationOptions, unlessGone } from '../actor/actor.js';
 import { accepts, leastLoaded } from './placement.js';
 import { demandGiven, isClient, isLog, isObject } from '../actor/demand-given.js';
 
-export interface SchedulerOptions extends Surroundings {
+export interface SchedulerOptions extends SimulationOptions {
   /** Version and gates of the scheduler: they decide which features a pod needs. */
   readonly features: FeatureScheduler;
 }

@@ -3,20 +3,21 @@ import { type Clock, createManualClock, type KubeClient } from '@gardener-inplac
 import { type Activity, createActivity } from './activity.js';
 
 export interface VirtualTimeOptions {
-  /** Milliseconds since 1970 at the beginning. Default: now. */
+  /** Start time, in milliseconds since 1970. Default: now. */
   readonly now?: number;
-  /** Time goes on after no call ran and no event came for so long, in real milliseconds. Default 2; give more for a server that is far away. */
+  /** Real time without requests or events after which the clock advances. Raise it for a remote server. Default: 2. */
   readonly quietMilliseconds?: number;
-  /** A call that takes longer, in real milliseconds, no longer holds time. Default 1000. */
+  /** Real time after which a slow request stops holding the clock. Default: 1,000. */
   readonly stallMilliseconds?: number;
-  /** Time goes on by at least so much, so that what is due at about the same time happens together. Default 100. */
+  /** Smallest step of the clock, so that timers that are close together fire together. Default: 100. */
   readonly stepMilliseconds?: number;
 }
 
+/** A virtual clock and the means to advance it. */
 export interface VirtualTime {
-  /** For everything that is to live in this time. */
+  /** Pass this to every component that should use virtual time. */
   readonly clock: Clock;
-  /** The same client, whose calls and events hold time while they are under way. */
+  /** Wraps a client so that the clock waits for its requests and events. */
   observe(client: KubeClient): KubeClient;
   /**
    * Lets time pass, as fast as the work in it allows, until the condition holds.
@@ -26,12 +27,11 @@ export interface VirtualTime {
 }
 
 /** After so many stalls without a timer that is due, nothing will happen any more. */
-const patienceInStalls = 30;
+const maximumIdleStalls = 30;
 
 /**
- * Time that stands still while something happens and jumps to the next timer when nothing does: hours of a rollout in seconds. Connections
- * keep real time, so it works with any API server.
- *
+ * Creates a clock that waits while requests are in flight and otherwise skips to the next timer, so hours pass in seconds.
+ * Connections use real time, so it works with any API server.
  * @example
  * const time = createVirtualTime();
  * const client = time.observe(connection);
@@ -63,7 +63,7 @@ export function createVirtualTime(options: VirtualTimeOptions = {}): VirtualTime
         const due = clock.nextDue;
         if (due === undefined) {
           idle += 1;
-          if (idle > patienceInStalls) throw new Error('nothing is left to happen, and what was waited for has not');
+          if (idle > maximumIdleStalls) throw new Error('nothing is left to happen, and what was waited for has not');
           await realSleep(stallMilliseconds / 10);
           continue;
         }

@@ -1,6 +1,6 @@
 import { type LabelSelector, type Node, type ObjectMeta, type Pod, type PodSpec, resources } from '@gardener-inplace/api';
 import { createInformer, keyOf, type ReconcileResult } from '@gardener-inplace/kube-runtime';
-import { asInformers, startActor, type Surroundings, unlessGone, waking } from '../actor/actor.js';
+import { asInformers, startActor, type SimulationOptions, unlessGone, waking } from '../actor/actor.js';
 import { createUnseenPods } from './unseen-pods.js';
 import { demandGiven, isClient, isLog } from '../actor/demand-given.js';
 
@@ -16,9 +16,9 @@ export interface Workload {
   };
 }
 
-export type WorkloadsOptions = Surroundings;
+export type WorkloadsOptions = SimulationOptions;
 
-/** Keeps Deployments (directly, without ReplicaSets in between) and DaemonSets at their pods. Resolves when stopped. */
+/** Creates and replaces the pods of Deployments (without ReplicaSets) and DaemonSets. */
 export function startWorkloads(options: WorkloadsOptions, signal: AbortSignal): { readonly stopped: Promise<void> } {
   demandGiven('startWorkloads', options, { client: isClient, log: isLog }, signal);
   const { client, log, clock } = options;

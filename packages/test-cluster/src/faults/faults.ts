@@ -1,9 +1,9 @@
 import { checkFault, matches } from './match.js';
 
-/** What a request wants, as faults and audits see it. */
+/** The verb of a request. */
 export type Verb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection' | 'discovery';
 
-/** Which requests a fault hits; what is left out matches everything. */
+/** Selects the requests that a fault applies to. An omitted field matches everything. */
 export interface FaultMatch {
   readonly verb?: Verb | readonly Verb[];
   /** Plural, such as `nodes`. */
@@ -16,6 +16,7 @@ export interface FaultMatch {
   readonly userAgent?: string | RegExp;
 }
 
+/** What a fault does to a request. */
 export type FaultEffect =
   /** The request waits before it is carried out. */
   | { readonly type: 'latency'; readonly milliseconds: number }
@@ -34,7 +35,7 @@ export type FaultEffect =
   | { readonly type: 'reset'; readonly afterWrite?: boolean }
   /** No answer ever comes; the connection stays open. */
   | { readonly type: 'hang' }
-  /** The answer comes in pieces of so many bytes, each so long after the last. Watches are not hit. */
+  /** The response is sent in chunks of `bytes`, one every `everyMilliseconds`. Does not apply to watches. */
   | { readonly type: 'drip'; readonly bytes: number; readonly everyMilliseconds: number }
   /** A list or get is answered from an older state. */
   | { readonly type: 'stale'; readonly resourceVersion: string }
@@ -48,6 +49,7 @@ export type FaultEffect =
       readonly afterEvents?: number;
     };
 
+/** An effect and the requests it applies to. */
 export interface Fault {
   readonly match?: FaultMatch;
   /** How many requests it hits before it is gone. Default: every one until it is removed. */
@@ -55,7 +57,7 @@ export interface Fault {
   readonly effect: FaultEffect;
 }
 
-/** Trouble on demand. Of several faults that match a request all latencies and the first other effect apply. */
+/** Fault injection. If several faults match a request, all latencies and the first other effect apply. */
 export interface Faults {
   /**
    * Returns a function that takes the fault away.
@@ -66,6 +68,7 @@ export interface Faults {
   clear(): void;
 }
 
+/** A request as `onRequest` reports it. */
 export interface RequestFacts {
   readonly verb: Verb;
   readonly resource?: string | undefined;

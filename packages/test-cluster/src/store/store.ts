@@ -24,7 +24,7 @@ export interface Store {
   compact(): void;
 }
 
-/** The least that a test has to say of an object. */
+/** The minimum that `Store.put` needs. */
 export interface SeedObject {
   readonly metadata?: ObjectMeta;
 }
