@@ -12,7 +12,9 @@ Runs a simulated cluster with a pending update until you press Ctrl-C.
   --no-controller  leave the pending update to a controller of your own`;
 
 async function main(): Promise<void> {
-  const { values } = parseArgs({ options: { 'nodes-only': { type: 'boolean' }, 'no-controller': { type: 'boolean' }, help: { type: 'boolean', short: 'h' } } });
+  const { values } = parseArgs({
+    options: { 'nodes-only': { type: 'boolean' }, 'no-controller': { type: 'boolean' }, help: { type: 'boolean', short: 'h' } },
+  });
   if (values.help) return console.log(usage);
   console.log('Starting 15 simulated nodes and updating the automatic pool...');
   const playground = await startPlayground({ nodesOnly: values['nodes-only'] ?? false, noController: values['no-controller'] ?? false });

@@ -50,9 +50,9 @@ export async function startPlayground({ nodesOnly, noController }: PlaygroundOpt
     throw error;
   }
   if (noController) {
- handOver.abort();
- await controller;
-}
+    handOver.abort();
+    await controller;
+  }
   if (nodesOnly) hideGardener(cluster);
   return { kubeconfig: cluster.kubeconfig().replace('namespace: default', `namespace: ${technicalID}`), stop };
 }
