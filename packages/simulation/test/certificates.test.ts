@@ -102,9 +102,9 @@ describe('a certificate authority', () => {
     [undefined, 0, 'createCertificateAuthority needs a name'],
     ['', 0, 'createCertificateAuthority needs a name'],
     [5, 0, 'createCertificateAuthority needs a name'],
-    ['a', Number.NaN, 'now is no time: NaN'],
-    ['a', 8.64e15, 'now is no time: 8640000000000000'],
-    ['a', null, 'now is no time: null'],
+    ['a', Number.NaN, 'now is not a valid time: NaN'],
+    ['a', 8.64e15, 'now is not a valid time: 8640000000000000'],
+    ['a', null, 'now is not a valid time: null'],
   ])('of the name %j at %j is none', async (name, now, message) => {
     await expect(createCertificateAuthority(name as string, now as number)).rejects.toThrow(new TypeError(message));
   });

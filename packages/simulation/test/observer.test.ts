@@ -114,17 +114,17 @@ describe('the observer', () => {
     [{ admission: null }, 'admission null'],
     [{ controller: 'kubectl' }, 'controller "kubectl"'],
   ])('refuses %j, whom it would never judge', (judged, what) => {
-    const message = `${what} is not what stands before the version in a program's user agent`;
+    const message = `${what} must be the program's own user agent, without the version`;
     expect(() => createObserver([], judged as never)).toThrow(new TypeError(message));
   });
 
   it.each([
     [undefined, 'createObserver needs a list of pools'],
     [{}, 'createObserver needs a list of pools'],
-    [[null], 'no pool with a name and a budget: null'],
-    [[{ isManual: false, budget: 1 }], 'no pool with a name and a budget: {"isManual":false,"budget":1}'],
-    [[{ name: 'a', isManual: false, budget: 'x' }], 'no pool with a name and a budget: {"name":"a","isManual":false,"budget":"x"}'],
-    [[{ name: 'a', isManual: false }], 'no pool with a name and a budget: {"name":"a","isManual":false}'],
+    [[null], 'a pool needs a name and a budget: null'],
+    [[{ isManual: false, budget: 1 }], 'a pool needs a name and a budget: {"isManual":false,"budget":1}'],
+    [[{ name: 'a', isManual: false, budget: 'x' }], 'a pool needs a name and a budget: {"name":"a","isManual":false,"budget":"x"}'],
+    [[{ name: 'a', isManual: false }], 'a pool needs a name and a budget: {"name":"a","isManual":false}'],
   ])('refuses the pools %j, which it could not judge', (pools, message) => {
     expect(() => createObserver(pools as never)).toThrow(new TypeError(message));
   });
