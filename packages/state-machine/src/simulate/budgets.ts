@@ -41,3 +41,10 @@ export function modelBudgets(pods: readonly Pod[], budgets: readonly PodDisrupti
     },
   };
 }
+
+/** The budget once the pods that a rollout has evicted are ready again. */
+export function recovered(budget: PodDisruptionBudget): PodDisruptionBudget {
+  const { expectedPods = 0, desiredHealthy = 0 } = budget.status ?? {};
+  if (expectedPods <= desiredHealthy) return budget;
+  return { ...budget, status: { ...budget.status, currentHealthy: expectedPods, disruptionsAllowed: expectedPods - desiredHealthy } };
+}

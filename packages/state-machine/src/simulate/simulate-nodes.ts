@@ -8,7 +8,7 @@ import { type GateContext, observe, zoneOf } from '../policy/observe.js';
 import { orderCandidates } from '../policy/order.js';
 import { nameOf } from '../pool/decision.js';
 import { assume, healthyNode, healthyPod, type RolloutAssumptions } from './assumptions.js';
-import { type BudgetModel, modelBudgets } from './budgets.js';
+import { type BudgetModel, modelBudgets, recovered } from './budgets.js';
 import type { RolloutForecast } from './forecast.js';
 import { ForecastRecorder, nextChance } from './recorder.js';
 
@@ -23,7 +23,7 @@ export function simulateNodes(input: NodeRollout, assumptions: Input<RolloutAssu
   const progress = observe(context);
   const assumed = assume('simulate', assumptions, { rules: context.rules, durations: progress.durations, size: input.nodes.length });
   const recorder = new ForecastRecorder(assumed, context.rules);
-  const pool = new SimulatedPool({ ...context, progress }, modelBudgets(input.pods ?? [], input.budgets ?? []));
+  const pool = new SimulatedPool({ ...context, progress }, modelBudgets(input.pods ?? [], (input.budgets ?? []).map(recovered)));
   for (const { name, since } of progress.running)
     if (context.nodeNamed(name)?.state === 'updating') pool.start(name, recorder.resume(name, since));
 

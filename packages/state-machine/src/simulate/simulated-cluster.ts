@@ -1,5 +1,6 @@
-import { marks, type Node, type PodDisruptionBudget, resources } from '@gardener-inplace/api';
+import { marks, type Node, resources } from '@gardener-inplace/api';
 import { readiness, resultPatch } from '../node/agent.js';
+import { decodeNode } from '../node/decode.js';
 import { nameOf } from '../pool/decision.js';
 import { planPool } from '../pool/plan.js';
 import type { PoolPolicy } from '../pool/policy.js';
@@ -8,7 +9,9 @@ import type { PoolSnapshot } from '../pool/snapshot.js';
 import type { PoolView } from '../pool/view.js';
 import { CheckedSnapshot } from '../readable/snapshot.js';
 import { healthyPod } from './assumptions.js';
-import { type BudgetModel, modelBudgets } from './budgets.js';
+import { type BudgetModel, modelBudgets, recovered } from './budgets.js';
+
+const inProgress: ReadonlySet<string> = new Set(['Draining', 'Ready', 'Updating']);
 
 /** A pool under the real planner, with agents that succeed and pods that leave when they are evicted. */
 export class SimulatedCluster {
@@ -28,7 +31,7 @@ export class SimulatedCluster {
     const snapshot = this.world.snapshot();
     if (snapshot.budgets?.length === 0) return new CheckedSnapshot(snapshot);
     // Nothing updates the status of budgets here, so nodes that would have to wait for one are blocked instead.
-    const away = snapshot.nodes.filter(awaitsAgent).map(nameOf);
+    const away = snapshot.nodes.filter((node) => inProgress.has(decodeNode(node).phase)).map(nameOf);
     const short = snapshot.nodes.filter((node) => [...this.budgets.admit([node], away)].length === 0);
     const blockers = Object.fromEntries(short.map((node) => [nameOf(node), 'a disruption budget of its pods is in use']));
     return new CheckedSnapshot({ ...snapshot, blockers: { ...blockers, ...snapshot.blockers } });
@@ -96,10 +99,4 @@ function backInService(node: Node): Node {
   const ready = conditions.find(({ type, status }) => type === 'Ready' && status === 'True') ?? { type: 'Ready', status: 'True' };
   const update = conditions.filter(({ type }) => type === 'InPlaceUpdate');
   return { ...node, spec: { ...node.spec, taints: [] }, status: { ...node.status, conditions: [ready, ...update] } };
-}
-
-function recovered(budget: PodDisruptionBudget): PodDisruptionBudget {
-  const { expectedPods = 0, desiredHealthy = 0 } = budget.status ?? {};
-  if (expectedPods <= desiredHealthy) return budget;
-  return { ...budget, status: { ...budget.status, currentHealthy: expectedPods, disruptionsAllowed: expectedPods - desiredHealthy } };
 }
