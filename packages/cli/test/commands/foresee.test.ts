@@ -81,36 +81,3 @@ describe('plan', () => {
     expect(landscape.cluster.store.resourceVersion).toBe(before);
   });
 });
-
-describe('simulate', () => {
-  it('foresees the waves, and names what a person would have to do', async () => {
-    expect(await landscape.inplace('simulate', '--minutes-per-node', '15')).toEqual({
-      code: 0,
-      stdout: lines(
-        'POOL   WAVE   AFTER   COUNT   NODES',
-        'auto   1      0m      1       auto-1',
-        'auto   2      15m     1       auto-2',
-        'auto   3      30m     1       auto-3',
-      ),
-      stderr: 'note: pool hand: not updated: hand-1; kubectl inplace explain hand tells why\n',
-    });
-  });
-
-  it('follows the policy of the controller', async () => {
-    const stdin = 'namespace: shoot--dev--demo\npolicy:\n  maxUnavailable: 2\n';
-    expect((await landscape.inplaceWith({ stdin }, 'simulate', 'auto', '--policy', '-')).stdout).toBe(
-      lines('POOL   WAVE   AFTER   COUNT   NODES', 'auto   1      0m      2       auto-1,auto-2', 'auto   2      10m     1       auto-3'),
-    );
-  });
-
-  it.each(['0', '-1', 'ten', ''])('needs minutes: %j', async (minutes) => {
-    expect((await landscape.inplace('simulate', `--minutes-per-node=${minutes}`)).stderr).toContain('is no number of minutes (USAGE)');
-  });
-
-  it('has nothing to say of a pool that is up to date', async () => {
-    const { deployment, oldSet } = poolFixture('done', 'Auto', 0);
-    landscape.cluster.store.put(resources.machineDeployments, deployment);
-    landscape.cluster.store.put(resources.machineSets, { ...oldSet, spec: { ...oldSet.spec, template: deployment.spec.template } });
-    expect(await landscape.inplace('simulate', 'done')).toMatchObject({ code: 0, stdout: 'no node would be updated\n' });
-  });
-});

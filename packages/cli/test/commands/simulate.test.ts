@@ -1,0 +1,91 @@
+import { marks, resources } from '@gardener-inplace/api';
+import { parseControllerConfig } from '@gardener-inplace/controller';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { type Landscape, startLandscape } from '../landscape/landscape.js';
+import { poolFixture } from '../landscape/pools.js';
+import { lines, runCommand } from '../run-command.js';
+
+let landscape: Landscape;
+
+beforeAll(async () => {
+  landscape = await startLandscape([poolFixture('auto', 'Auto', 3), poolFixture('hand', 'Manual', 1), poolFixture('empty', 'Auto', 0)]);
+  const data = { maintenanceBegin: '220000+0100', maintenanceEnd: '230000+0100' };
+  const shootInfo = { metadata: { namespace: 'kube-system', name: 'shoot-info' }, data };
+  landscape.cluster.store.put(resources.configMaps, shootInfo);
+});
+
+afterAll(() => landscape.stop());
+
+const withPolicy = (stdin: string, ...words: readonly string[]) =>
+  landscape.inplaceWith({ stdin }, 'simulate', 'auto', '--policy', '-', ...words);
+
+describe('simulate', () => {
+  it('shows the waves, the end, and the nodes that wait for a person', async () => {
+    const { stdout } = await landscape.inplace('simulate', '--minutes-per-node', '15');
+    expect(stdout).toContain(
+      lines(
+        'POOL   WAVE   AFTER   COUNT   NODES',
+        'auto   1      0m      1       auto-1',
+        'auto   2      15m     1       auto-2',
+        'auto   3      30m     1       auto-3',
+        '',
+        'Pool auto: the last node is back at 2026-11-30T12:45:00Z, in 45m.',
+      ),
+    );
+    expect(stdout).toContain('Not updated: hand-1: ');
+  });
+
+  it('forecasts a named manual pool as roll would update it', async () => {
+    expect((await landscape.inplace('simulate', 'hand')).stdout).toContain(
+      'in 10m.\n  Assumes 10m per node, and that kubectl inplace roll',
+    );
+  });
+
+  it('works from nodes alone, and names the pods that will be hurt', async () => {
+    const labels = { [marks.pool]: 'gpu', [marks.candidate]: 'true' };
+    const status = { conditions: [{ type: 'Ready', status: 'True' }] };
+    const items = [
+      ...['a', 'b'].map((name) => ({ apiVersion: 'v1', kind: 'Node', metadata: { name, labels }, status })),
+      { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'notebook', namespace: 'dev' }, spec: { nodeName: 'b' } },
+    ];
+    const { stdout } = await runCommand(['simulate', '-f', '-', '--soak', '1h'], { stdin: JSON.stringify({ kind: 'List', items }) });
+    expect(stdout).toMatch(/in 80m[^]*Canary: a[^]*dev\/notebook on b/);
+  });
+
+  it.each(['0', '-1', 'ten', ''])('refuses %j minutes', async (minutes) => {
+    expect((await landscape.inplace('simulate', `--minutes-per-node=${minutes}`)).stderr).toContain('is not a number of minutes (USAGE)');
+  });
+
+  it('says so if there is nothing to update', async () => {
+    expect(await landscape.inplace('simulate', 'empty')).toMatchObject({ code: 0, stdout: 'No node would be updated.\n' });
+  });
+});
+
+describe('--policy', () => {
+  it.each([
+    ['namespace: demo\npolicy: {maxUnavailable: 2}', [], '2026-11-30T12:20'],
+    ['policy: {maxUnavailable: 3}', [], '2026-11-30T12:10'],
+    ['window: shoot', [], '2026-11-30T21:30'],
+    ['window:\n  start: 22:00\n  end: 04:00\nexcludedDays: [2026-11-30]', [], '2026-12-01T00:30'],
+    ['soak: 1h', ['--soak', '2h'], '2026-11-30T14:30'],
+    ['soak: 1h', ['--canary', '0'], '2026-11-30T12:30'],
+    ['{}', ['--window', 'Sat,Sun 08:00-18:00', '--time-zone', 'Asia/Tokyo'], '2026-12-04T23:30'],
+  ])('%j with %j ends at %s', async (file, flags, end) => {
+    expect((await withPolicy(file, ...flags)).stdout).toContain(`back at ${end}`);
+  });
+
+  it.each([
+    ['soak: 5\norder: random', [], /soak must be a duration.*order must be one of.*\n {2}where: stdin:1, stdin:2/],
+    ['policy: [1]', [], /the policy must be an object/],
+    ['{}', ['--canary', 'two'], /canary must be a whole number.*\n {2}where: --canary/],
+    ['{}', ['--window', 'at night'], /is not a window/],
+  ])('%j with %j is refused', async (file, flags, error) => {
+    expect((await withPolicy(file, ...flags)).stderr).toMatch(error);
+  });
+
+  it.each(['policy: {sock: 1h}', 'policy: {waitForPods: yes}', 'logLevel: loud'])('refuses %s, as the controller does', async (line) => {
+    const file = `namespace: demo\n${line}`;
+    await expect(parseControllerConfig(file, 'file')).rejects.toMatchObject({ name: 'ConfigError' });
+    expect(await withPolicy(file)).toMatchObject({ stdout: '', stderr: expect.stringContaining('CONFIG_') });
+  });
+});
