@@ -57,13 +57,12 @@ it('a controller that is killed after any of its writes is followed by one that 
     const next = pool.startController(undefined, { clock: ahead(time.clock, [0, 300_000, -300_000][writes % 3]!) });
     await time.runUntil(() => pool.isRolled(className));
     await next.stop();
-    if (claims.size !== 2)
-      expect({ writes, identities: identities(), mostAway, claims: claims.size }).toEqual({
-        writes,
-        identities: before,
-        mostAway: 1,
-        claims: 2,
-      });
+    expect({ writes, identities: identities(), mostAway, claims: claims.size }).toEqual({
+      writes,
+      identities: before,
+      mostAway: 1,
+      claims: 2,
+    });
   }
   expect(writes).toBeGreaterThan(25);
   expect(pool.inVain).toEqual([]);

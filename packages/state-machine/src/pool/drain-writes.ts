@@ -22,12 +22,17 @@ export function drainWrites(
       : end.length > 0
         ? 'the grace periods of its pods must end before the drain deadline'
         : 'the node must be empty before it is updated';
+  // After a crash between the condition and the deletion, only the deletion is left to do.
+  const conditionFor = ({ status }: Pod) =>
+    status?.conditions?.some((each) => each.type === 'DisruptionTarget' && each.status === 'True')
+      ? {}
+      : { condition: disruption(why, now) };
   return {
     why,
     writes: [
       ...evict.map((pod): Write => ({ ...about(pod), verb: 'evict' })),
-      ...end.map((pod): Write => ({ ...about(pod), verb: 'delete', condition: disruption(why, now) })),
-      ...remove.map((pod): Write => ({ ...about(pod), verb: 'delete', gracePeriodSeconds: 0, condition: disruption(why, now) })),
+      ...end.map((pod): Write => ({ ...about(pod), verb: 'delete', ...conditionFor(pod) })),
+      ...remove.map((pod): Write => ({ ...about(pod), verb: 'delete', gracePeriodSeconds: 0, ...conditionFor(pod) })),
     ],
   };
 }

@@ -82,12 +82,19 @@ function move(deployment: DeploymentView, to: MachineSet, members: readonly Memb
     kind: 'move',
     subject: `MachineSet/${nameOf(to)}`,
     why: `${members.map(({ machine }) => nameOf(machine)).join(', ')} reached its template`,
-    writes: [...(isEmpty(deployment, to) ? [noteMove(to, now)] : []), ...sources.flatMap(movesFrom)],
+    writes: [...(isEmpty(deployment, to) ? fenceSet(to, members, now) : []), ...sources.flatMap(movesFrom)],
   };
 }
 
-/** Whoever is about to delete the set, since nothing is in it, fails on the note. */
-const noteMove = (to: MachineSet, now: string): Write => setPatch(to, { metadata: { annotations: { [marks.lastMove]: now } } });
+/**
+ * Writes to an empty set, so that a deletion which was decided earlier fails on its version. The value is the time of the claim, not the
+ * current time: after a crash the next plan sees that the write was made, and goes on to the machines.
+ */
+function fenceSet(to: MachineSet, members: readonly Member[], now: string): readonly Write[] {
+  const times = members.map(({ state }) => state?.marks.claim?.since ?? state?.marks.reasonSince ?? now);
+  if (times.includes(to.metadata?.annotations?.[marks.lastMove] ?? '')) return [];
+  return [setPatch(to, { metadata: { annotations: { [marks.lastMove]: times[0] } } })];
+}
 
 /** Gives a node back once its machine is seen in the set it reached: marks off, uncordon and autoscaler where they were ours. */
 export function planReleases(context: StepContext): readonly Decision[] {

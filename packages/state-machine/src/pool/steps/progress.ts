@@ -61,31 +61,50 @@ function drainAnew(context: StepContext, member: Member, { target }: Claim): Dec
 }
 
 /**
- * The machine first: a move that an orchestrator which leads no more has in hand was decided on an older version of it and comes too late.
- * That it is being updated is told once the node is ready: to machine-controller-manager, should it take over in between, a machine in that
- * phase whose node nobody selected is away for good.
+ * The Machine's phase changes only after the node is ready. If machine-controller-manager took over in between, it would count a Machine in
+ * phase `InPlaceUpdating` whose node is not selected as unavailable forever.
  */
 function markReady(context: StepContext, { node, machine, state }: Member): Decision | undefined {
   const row = transitionFor('Draining', 'drained', 'orchestrator')!;
-  const { policy, now } = context;
+  const claim = state!.marks.claim!;
   return {
     kind: 'mark-ready',
     subject: `Node/${nameOf(node!)}`,
     why: row.why,
     writes: [
-      checkDrained(nameOf(node!), state!.marks.claim!.since),
-      policy.vocabulary === 'shipped'
-        ? inPlaceStatus(machine, 'Running', 'Processing', now)
-        : machinePatch(machine, { metadata: { annotations: { [marks.readyFor]: claimId(state!.marks.claim!) } } }),
+      checkDrained(nameOf(node!), claim.since),
+      ...fenceMachine(context, machine, claim),
       ...markNode(context, { node, state }, row.then),
     ],
   };
 }
 
-const inPlaceStatus = (machine: Member['machine'], phase: MachinePhase, state: MachineLastOperation['state'], now: string): Write =>
+/**
+ * Writes to the Machine, so that a move which a former leader decided earlier fails on its version. Once per claim is enough; repeating it
+ * would keep a controller that crashes after this write from ever reaching the next one.
+ */
+function fenceMachine({ policy, now }: StepContext, machine: Member['machine'], claim: Claim): readonly Write[] {
+  const id = claimId(claim);
+  if (policy.vocabulary !== 'shipped')
+    return machine.metadata?.annotations?.[marks.readyFor] === id
+      ? []
+      : [machinePatch(machine, { metadata: { annotations: { [marks.readyFor]: id } } })];
+  const description = `In-place update: drained for ${id}`;
+  return machine.status?.lastOperation?.description === description
+    ? []
+    : [inPlaceStatus(machine, 'Running', 'Processing', now, description)];
+}
+
+const inPlaceStatus = (
+  machine: Member['machine'],
+  phase: MachinePhase,
+  state: MachineLastOperation['state'],
+  now: string,
+  description = `In-place update: ${phase}`,
+): Write =>
   machineStatus(machine, {
     currentStatus: { phase, lastUpdateTime: now },
-    lastOperation: { type: 'InPlaceUpdate', state, description: `In-place update: ${phase}`, lastUpdateTime: now },
+    lastOperation: { type: 'InPlaceUpdate', state, description, lastUpdateTime: now },
   });
 
 const isUntold = ({ policy }: StepContext, { machinePhase }: Member): boolean =>
