@@ -2,16 +2,16 @@ import type { KubeObject } from '../client/port.js';
 import type { HandlerSet } from './handlers.js';
 import { keyOf, type Store } from './store.js';
 
-const isSameObject = (a: KubeObject, b: KubeObject): boolean => a.metadata?.uid === b.metadata?.uid;
-const isSameVersion = (a: KubeObject, b: KubeObject): boolean =>
+export const isSameObject = (a: KubeObject, b: KubeObject): boolean => a.metadata?.uid === b.metadata?.uid;
+export const isSameVersion = (a: KubeObject, b: KubeObject): boolean =>
   a.metadata?.resourceVersion !== undefined && a.metadata.resourceVersion === b.metadata?.resourceVersion;
 
 /** Puts what the server says into the store and tells the handlers what changed by it. */
 export interface Applier<T> {
-  /** Returns whether it was news. */
+  /** Returns whether the store changed. */
   upsert(object: T, isInitial: boolean): boolean;
   remove(object: T): void;
-  /** A whole list: what is missing from it was deleted unseen. Returns how many objects it was news of. */
+  /** A whole list: what is missing from it was deleted unseen. Returns how many objects changed. */
   replace(objects: readonly T[], isInitial: boolean): number;
 }
 
@@ -46,16 +46,16 @@ export const createApplier = <T extends KubeObject>(store: Store<T>, handlers: H
       if (known !== undefined) removeKey(key, isSameObject(known, object) ? object : known, !isSameObject(known, object));
     },
     replace: (objects, isInitial) => {
-      const listed = new Set(objects.map(keyOf));
-      let news = 0;
+      const listed = new Set(store.size === 0 ? [] : objects.map((object) => store.get(keyOf(object))));
+      let changes = 0;
       for (const key of store.keys()) {
         const known = store.get(key);
-        if (known === undefined || listed.has(key)) continue;
+        if (known === undefined || listed.has(known)) continue;
         removeKey(key, known, true);
-        news += 1;
+        changes += 1;
       }
-      for (const object of objects) if (upsert(object, isInitial)) news += 1;
-      return news;
+      for (const object of objects) if (upsert(object, isInitial)) changes += 1;
+      return changes;
     },
   };
 };

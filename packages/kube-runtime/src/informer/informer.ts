@@ -2,11 +2,11 @@ import type { KubeClient, KubeObject, Resource } from '../client/port.js';
 import { type Clock, systemClock } from '../clock/clock.js';
 import { configChecks } from '../process/config.js';
 import { demandOptions, has } from '../process/demand-options.js';
-import { createApplier } from './apply.js';
+import { createApplier, isSameObject, isSameVersion } from './apply.js';
 import { type ChangeHandlers, createHandlerSet } from './handlers.js';
 import { createHealthTracker, type InformerHealth } from './health.js';
 import { reflect } from './reflector.js';
-import { createStore, type Indexers } from './store.js';
+import { createStore, type Indexers, keyOf } from './store.js';
 import { deepFreeze, withoutManagedFields } from './trim.js';
 
 export interface InformerOptions<T extends KubeObject> {
@@ -99,6 +99,9 @@ export const createInformer = <T extends KubeObject>(
   const handlers = createHandlerSet<T>(onHandlerError);
   const applier = createApplier(store, handlers);
   const enter = (object: T): T => {
+    // A relist keeps the stored copy of an unchanged object; otherwise the cache would be in memory twice until the list ends.
+    const known = store.get(keyOf(object));
+    if (known !== undefined && isSameObject(known, object) && isSameVersion(known, object)) return known;
     const trimmed = withoutManagedFields(object);
     const entered = attemptOr(() => transform(trimmed), trimmed, onHandlerError);
     return options.freeze ? deepFreeze(entered) : entered;

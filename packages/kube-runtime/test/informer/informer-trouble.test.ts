@@ -99,6 +99,19 @@ describe('§2 §9.f trouble', () => {
     expect(told.slice(2)).toEqual(['deleted a@1 last known']);
   });
 
+  it('a relist does not build a second copy of unchanged objects', async () => {
+    const transformed: unknown[] = [];
+    const { clock, current } = await play([page('10', node('a'), node('b')), page('30', node('a'), node('b', '20'))], {
+      transform: (object) => {
+        transformed.push(object.metadata?.name);
+        return object;
+      },
+    });
+    current().fail(failure(410, 'Expired'));
+    await clock.advance(1000);
+    expect(transformed).toEqual(['a', 'b', 'b']);
+  });
+
   it('§2.m a namesake that came while nobody watched is a deletion and an addition', async () => {
     const { told, clock, current } = await play([page('10', node('a', '1', 'first')), page('30', node('a', '20', 'second'))]);
     current().fail(failure(410, 'Expired'));
