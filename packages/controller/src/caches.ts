@@ -9,16 +9,24 @@ import {
   resources,
 } from '@gardener-inplace/api';
 import { createInformer, type Informer, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
-import { poolNameOf } from '@gardener-inplace/state-machine';
+import { type CheckedObject, poolNameOf, readObject } from '@gardener-inplace/state-machine';
+import { createPodReader, readNode } from './cached-objects.js';
 
-/** Everything the controller reads, kept current in memory. Nothing is decided before all of it has synced. */
+/** An unreadable deployment must still be found in its pool, where it stops all decisions. */
+export interface CachedDeployment extends CheckedObject<MachineDeployment> {
+  readonly poolName: string;
+  readonly poolKey: string;
+  readonly isInPlace: boolean;
+}
+
+/** Everything the controller reads, checked once on arrival. Nothing is decided before all of it has synced. */
 export interface Caches {
-  readonly deployments: Informer<MachineDeployment>;
-  readonly machineSets: Informer<MachineSet>;
-  readonly machines: Informer<Machine>;
-  readonly nodes: Informer<Node>;
-  readonly pods: Informer<Pod>;
-  readonly budgets: Informer<PodDisruptionBudget>;
+  readonly deployments: Informer<CachedDeployment>;
+  readonly machineSets: Informer<CheckedObject<MachineSet>>;
+  readonly machines: Informer<CheckedObject<Machine>>;
+  readonly nodes: Informer<CheckedObject<Node>>;
+  readonly pods: Informer<CheckedObject<Pod>>;
+  readonly budgets: Informer<CheckedObject<PodDisruptionBudget>>;
 }
 
 export const index = {
@@ -27,7 +35,6 @@ export const index = {
   node: 'node',
   pool: 'pool',
   poolName: 'poolName',
-  namespace: 'namespace',
   claimed: 'claimed',
 } as const;
 
@@ -35,13 +42,14 @@ const byOwner = (object: KubeObject): readonly string[] => (object.metadata?.own
 const byUid = (object: KubeObject): readonly string[] => (object.metadata?.uid === undefined ? [] : [object.metadata.uid]);
 
 /** The pool that a node's label names, as a list of one or none. */
-export const poolNamesOf = (node: Node | undefined): readonly string[] => {
+export const poolNamesOf = (node: KubeObject | undefined): readonly string[] => {
   const name = node?.metadata?.labels?.[marks.pool];
   return name === undefined ? [] : [name];
 };
 
 /** Nodes that some pool updates are found under one key. */
-const claimedOf = ({ metadata }: Node): readonly string[] => (metadata?.annotations?.[marks.target] === undefined ? [] : [index.claimed]);
+const claimedOf = ({ metadata }: KubeObject): readonly string[] =>
+  metadata?.annotations?.[marks.target] === undefined ? [] : [index.claimed];
 
 /** Key of a pool in the work queue. */
 export const poolKey = (deployment: MachineDeployment): string => `${deployment.metadata?.namespace ?? ''}/${poolNameOf(deployment)}`;
@@ -53,41 +61,56 @@ export interface CacheOptions {
   readonly target: KubeClient;
   /** Namespace of the machines. Default: all. */
   readonly namespace?: string | undefined;
+  /** If given, pods keep the fields from which their required features are inferred. */
+  readonly schedulerVersion?: string | undefined;
   readonly onFailure?: ((error: unknown) => void) | undefined;
 }
 
+const readDeployment = (deployment: MachineDeployment): CachedDeployment => ({
+  ...readObject('MachineDeployment', deployment),
+  poolName: poolNameOf(deployment),
+  poolKey: poolKey(deployment),
+  isInPlace: deployment.spec?.strategy?.type === 'InPlaceUpdate',
+});
+
 /** Creates the caches; `start` fills them. */
-export function createCaches({ control, target, namespace, onFailure }: CacheOptions): Caches {
+export function createCaches({ control, target, namespace, schedulerVersion, onFailure }: CacheOptions): Caches {
   const inControl = { namespace, onFailure };
+  // An informer has one type for what arrives and what it stores: `transform` receives the raw object.
   return {
-    deployments: createInformer<MachineDeployment>(control, resources.machineDeployments, {
+    deployments: createInformer<CachedDeployment>(control, resources.machineDeployments, {
       ...inControl,
+      transform: (raw: KubeObject) => readDeployment(raw as MachineDeployment),
       indexers: {
         [index.uid]: byUid,
-        [index.pool]: (deployment) => [poolKey(deployment)],
-        [index.poolName]: (deployment) => [poolNameOf(deployment)],
+        [index.pool]: (deployment) => [deployment.poolKey],
+        [index.poolName]: (deployment) => [deployment.poolName],
       },
     }),
-    machineSets: createInformer<MachineSet>(control, resources.machineSets, {
+    machineSets: createInformer<CheckedObject<MachineSet>>(control, resources.machineSets, {
       ...inControl,
+      transform: (raw) => readObject('MachineSet', raw),
       indexers: { [index.uid]: byUid, [index.owner]: byOwner },
     }),
-    machines: createInformer<Machine>(control, resources.machines, {
+    machines: createInformer<CheckedObject<Machine>>(control, resources.machines, {
       ...inControl,
-      indexers: { [index.owner]: byOwner, [index.node]: (machine) => [machine.metadata?.labels?.[marks.machineNode] ?? ''] },
+      transform: (raw) => readObject('Machine', raw),
+      indexers: { [index.owner]: byOwner, [index.node]: ({ metadata }) => [metadata.labels?.[marks.machineNode] ?? ''] },
     }),
-    nodes: createInformer<Node>(target, resources.nodes, {
+    nodes: createInformer<CheckedObject<Node>>(target, resources.nodes, {
       onFailure,
+      transform: readNode,
       indexers: { [index.poolName]: poolNamesOf, [index.claimed]: claimedOf },
     }),
-    pods: createInformer<Pod>(target, resources.pods, {
+    pods: createInformer<CheckedObject<Pod>>(target, resources.pods, {
       onFailure,
-      indexers: {
-        [index.node]: (pod) => [pod.spec?.nodeName ?? ''],
-        [index.namespace]: (pod) => [pod.metadata?.namespace ?? ''],
-      },
+      transform: createPodReader(schedulerVersion),
+      indexers: { [index.node]: ({ value }) => [value?.spec?.nodeName ?? ''] },
     }),
-    budgets: createInformer<PodDisruptionBudget>(target, resources.podDisruptionBudgets, { onFailure }),
+    budgets: createInformer<CheckedObject<PodDisruptionBudget>>(target, resources.podDisruptionBudgets, {
+      onFailure,
+      transform: (raw) => readObject('PodDisruptionBudget', raw),
+    }),
   };
 }
 

@@ -1,4 +1,3 @@
-import type { MachineDeployment, Node, PodDisruptionBudget } from '@gardener-inplace/api';
 import {
   type Clock,
   createWorkQueue,
@@ -6,25 +5,24 @@ import {
   informerCheck,
   isKubeError,
   type KubeClient,
-  type KubeObject,
   type Logger,
   type Metrics,
   type ReconcileReport,
+  type ReconcileResult,
   runController,
   sleep,
   systemClock,
-  type WorkQueue,
 } from '@gardener-inplace/kube-runtime';
-import { type Decision, hasRelevantChange, type PoolPolicy } from '@gardener-inplace/state-machine';
+import type { Decision, PoolPolicy } from '@gardener-inplace/state-machine';
 import { createAgentSecrets } from './agent-secrets.js';
-import { type Caches, createCaches, informersOf, poolKey } from './caches.js';
+import { type Caches, createCaches, informersOf } from './caches.js';
+import { enqueueOnChange } from './enqueue.js';
 import { recordEvents } from './events.js';
 import { createEvictionMemory } from './eviction-memory.js';
 import { createPoolWrites, type PoolWrites } from './own-writes.js';
 import { createRefusalBackoff, type RefusalBackoff } from './refusal-backoff.js';
 import { type PoolReconciler, reconcilePool } from './reconcile-pool.js';
 import { createRivalGuard, type RivalGuard } from './rival-guard.js';
-import { concerned, isInPlace, ownersOf } from './snapshot.js';
 import { createStatusPace, type StatusPace } from './status-pace.js';
 
 export interface ControllerOptions {
@@ -91,7 +89,13 @@ export async function runPoolController(options: ControllerOptions, signal: Abor
   signal.addEventListener('abort', stop, { once: true });
   if (signal.aborted) stop();
 
-  const caches = createCaches({ control, target, namespace, onFailure: (error) => reportFailure(log, error, caches) });
+  const caches = createCaches({
+    control,
+    target,
+    namespace,
+    schedulerVersion: options.holdStrandedPods?.kubernetesVersion,
+    onFailure: (error) => reportFailure(log, error, caches),
+  });
   const queue = createWorkQueue({ clock, observer: metrics?.queue('pool') });
   const now = (): Date => new Date(clock.now());
   const evictions = createEvictionMemory(now);
@@ -121,8 +125,16 @@ export async function runPoolController(options: ControllerOptions, signal: Abor
     },
   });
 
+  const activePools = new Set<string>();
+  const reconcile = async (key: string, context: { readonly signal: AbortSignal }): Promise<ReconcileResult> => {
+    activePools.add(key);
+    const result = await reconcilePool(key, reconcilerFor(key), context.signal);
+    if (result === undefined) activePools.delete(key);
+    return result;
+  };
+
   await refuseRivals(guard, options, stopping.signal);
-  enqueueOnChange(caches, queue);
+  enqueueOnChange(caches, queue, activePools);
   const running = informersOf(caches).map((informer) => informer.start(stopping.signal));
   options.onWatching?.(informerCheck({ ...caches }));
   void logWhenSynced(log, caches, namespace);
@@ -136,7 +148,7 @@ export async function runPoolController(options: ControllerOptions, signal: Abor
       clock,
       cancelled,
       concurrency: options.concurrency ?? 4,
-      reconcile: (key, context) => reconcilePool(key, reconcilerFor(key), context.signal),
+      reconcile,
       onReconciled: (report) => {
         if (report.error !== undefined)
           log.warn({ pool: report.key, reconcileID: report.reconcileID, err: report.error }, 'Reconcile of pool failed');
@@ -168,23 +180,8 @@ const reportFailure = (log: Logger, error: unknown, caches: Caches): void => {
 /** A namespace without pools is nothing wrong, and mostly the wrong one. */
 async function logWhenSynced(log: Logger, caches: Caches, namespace: string): Promise<void> {
   const filled = await Promise.all(informersOf(caches).map(({ synced }) => synced));
-  const pools = new Set(caches.deployments.list().filter(isInPlace).map(poolKey)).size;
+  const pools = new Set(caches.deployments.list().flatMap(({ isInPlace, poolKey }) => (isInPlace ? [poolKey] : []))).size;
   if (filled.every(Boolean)) log.info({ namespace, pools, nodes: caches.nodes.list().length }, 'Pools are followed');
-}
-
-/** Whatever changes, the pools it may concern are looked at as a whole. */
-function enqueueOnChange(caches: Caches, queue: WorkQueue): void {
-  const on = <T extends KubeObject>(keysOf: (object: T) => readonly string[]) => {
-    const add = (object: T): void => keysOf(object).forEach((key) => queue.add(key));
-    return { added: add, updated: add, deleted: add };
-  };
-  caches.deployments.onChange(on<MachineDeployment>((deployment) => [poolKey(deployment)]));
-  caches.machineSets.onChange(on((set) => concerned.machineSet(caches, ownersOf(set.metadata))));
-  caches.machines.onChange(on((machine) => concerned.machine(caches, ownersOf(machine.metadata))));
-  const onNode = on<Node>((node) => concerned.node(caches, node.metadata?.name ?? ''));
-  caches.nodes.onChange({ ...onNode, updated: (node, before) => hasRelevantChange(before, node) && onNode.updated(node) });
-  caches.pods.onChange(on((pod) => concerned.node(caches, pod.spec?.nodeName ?? '')));
-  caches.budgets.onChange(on<PodDisruptionBudget>((budget) => concerned.budget(caches, budget)));
 }
 
 /** Before anything is written: a lease that changes between two looks has a living holder. Leases that can't be read are no permission. */

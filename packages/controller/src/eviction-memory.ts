@@ -1,11 +1,11 @@
 import type { EvictionOutcome } from '@gardener-inplace/kube-runtime';
 import { type EvictionAnswer, evictionIntervalMilliseconds } from '@gardener-inplace/state-machine';
 
-/** What the API answered to evictions: this process's own memory, safe to lose. */
+/** The API server's answers to recent evictions. It is kept in memory only and is safe to lose. */
 export interface EvictionMemory {
   remember(uid: string, outcome: EvictionOutcome): void;
-  /** By pod uid; pods that nobody asked to leave for an hour are forgotten. */
-  answers(now: Date): Readonly<Record<string, EvictionAnswer>>;
+  /** For `evictions` of a snapshot, by pod UID. Answers older than an hour are dropped. */
+  answers(now?: Date): Readonly<Record<string, EvictionAnswer>>;
 }
 
 /** After these an eviction is asked for again, although nothing seems to have changed. */
@@ -13,7 +13,12 @@ const slowRetrySeconds = 30;
 const acceptedRetrySeconds = 5;
 const forgottenAfterMilliseconds = 60 * 60 * 1000;
 
-export function createEvictionMemory(clock: () => Date): EvictionMemory {
+/**
+ * Creates the memory that paces evictions. Pass it to `applyDecision`, and put its `answers()` in the next snapshot as `evictions`.
+ *
+ * @param clock default: the system clock.
+ */
+export function createEvictionMemory(clock: () => Date = () => new Date()): EvictionMemory {
   const known = new Map<string, Remembered>();
   return {
     remember: (uid, outcome) => {
@@ -21,7 +26,7 @@ export function createEvictionMemory(clock: () => Date): EvictionMemory {
       if (answer === undefined) known.delete(uid);
       else known.set(uid, remembered(answer, clock().getTime(), known.get(uid)));
     },
-    answers: (now) => {
+    answers: (now = clock()) => {
       for (const [uid, { retryAt }] of known) if (Date.parse(retryAt) + forgottenAfterMilliseconds <= now.getTime()) known.delete(uid);
       return Object.fromEntries(known);
     },
@@ -48,7 +53,7 @@ interface Answer {
   readonly seconds: number;
 }
 
-function answerOf(result: EvictionOutcome): Answer | undefined {
+export function answerOf(result: EvictionOutcome): Answer | undefined {
   switch (result.outcome) {
     case 'gone':
     case 'replaced':
@@ -65,7 +70,7 @@ function answerOf(result: EvictionOutcome): Answer | undefined {
       // Also what a webhook answers that moves the pod in its own time; asking it often may begin a second move.
       return {
         outcome: 'throttled',
-        detail: 'the API server, or a webhook of it, does not want to be asked now',
+        detail: 'the API server or an admission webhook asked to retry later',
         seconds: Math.max(slowRetrySeconds, result.retryAfterSeconds),
       };
     case 'severalBudgets':

@@ -1,4 +1,6 @@
 export { agentSecretAccess, controlAccess, disruptionAccess, eventAccess, targetAccess } from './access.js';
+export { applyDecision, type ApplyDecisionOptions, type ApplyDecisionResult } from './apply-decision.js';
+export { createEvictionMemory, type EvictionMemory } from './eviction-memory.js';
 export { poolKey } from './caches.js';
 export { controllerManifests, type ControllerManifestOptions, type ControllerManifests } from './manifests/controller-manifests.js';
 export type { Manifest } from '@gardener-inplace/kube-runtime';

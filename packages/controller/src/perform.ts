@@ -1,6 +1,6 @@
 import { type Condition, type Pod, resources } from '@gardener-inplace/api';
 import { evictPod, isKubeError, type KubeClient, type KubeObject, listAll } from '@gardener-inplace/kube-runtime';
-import { podsToDrain, type Write } from '@gardener-inplace/state-machine';
+import { type Decision, podsToDrain, type Write } from '@gardener-inplace/state-machine';
 import type { EvictionMemory } from './eviction-memory.js';
 import type { PoolWrites } from './own-writes.js';
 
@@ -10,7 +10,7 @@ export type Performed = { readonly done: true } | Refusal;
 export interface Refusal {
   readonly done: false;
   readonly why: string;
-  /** The world moved on (conflict, gone): daily business. Otherwise the server failed or forbids it. */
+  /** The object has changed or is gone, which is routine. Otherwise the server failed or denied the request. */
   readonly isOvertaken: boolean;
   /** From the server, where it named a time. */
   readonly retryAfterSeconds?: number | undefined;
@@ -19,15 +19,25 @@ export interface Refusal {
 export interface Performer {
   readonly control: KubeClient;
   readonly target: KubeClient;
-  readonly ownWrites: PoolWrites;
-  readonly evictions: EvictionMemory;
+  readonly ownWrites: Pick<PoolWrites, 'remember' | 'forget'>;
+  readonly evictions: Pick<EvictionMemory, 'remember'>;
 }
 
 const done: Performed = { done: true };
 const overtaken = (why: string): Refusal => ({ done: false, why, isOvertaken: true });
 
+/** Performs the writes of a decision in order, up to the first refusal, which it returns. */
+export async function performWrites({ writes }: Decision, performer: Performer, signal: AbortSignal): Promise<Refusal | undefined> {
+  for (const write of writes) {
+    signal.throwIfAborted();
+    const performed = await perform(write, performer, signal);
+    if (!performed.done) return performed;
+  }
+  return undefined;
+}
+
 /** Performs one write with its precondition. Rejects only when it is told to stop. */
-export async function perform(write: Write, performer: Performer, signal: AbortSignal): Promise<Performed> {
+async function perform(write: Write, performer: Performer, signal: AbortSignal): Promise<Performed> {
   try {
     return await request(write, performer, signal);
   } catch (error) {
@@ -52,7 +62,7 @@ async function request(write: Write, { control, target, ownWrites, evictions }: 
       return done;
     }
     case 'delete':
-      if (write.condition !== undefined) await sayWhy(client, write, write.condition, signal);
+      if (write.condition !== undefined) await setCondition(client, write, write.condition, signal);
       await ownWrites.forget(resource.plural, key, write.uid, () =>
         client.delete(resource, object, {
           signal,
@@ -82,8 +92,8 @@ async function request(write: Write, { control, target, ownWrites, evictions }: 
   }
 }
 
-/** Beside the point where it fails: a right that older installations lack must not keep a node from being emptied. */
-async function sayWhy(
+/** Best effort: a permission that older installations lack must not block a drain. */
+async function setCondition(
   client: KubeClient,
   { resource, object, uid }: Extract<Write, { verb: 'delete' }>,
   condition: Condition,

@@ -1,7 +1,9 @@
 import type { Logger, ReconcileResult } from '@gardener-inplace/kube-runtime';
 import {
   agentSecretOf,
+  type CheckedSnapshot,
   type Decision,
+  readSnapshot,
   needsChecksum,
   requeueAfter,
   planPool,
@@ -11,13 +13,15 @@ import {
 import type { AgentSecrets } from './agent-secrets.js';
 import type { Caches } from './caches.js';
 import type { EvictionMemory } from './eviction-memory.js';
-import { perform, type Performer, type Refusal } from './perform.js';
+import type { PoolWrites } from './own-writes.js';
+import { performWrites, type Performer, type Refusal } from './perform.js';
 import type { RefusalBackoff } from './refusal-backoff.js';
-import { snapshotOf } from './snapshot.js';
+import { type PoolObjects, snapshotOf } from './snapshot.js';
 import type { StatusPace } from './status-pace.js';
 
 export interface PoolReconciler extends Performer {
   readonly caches: Caches;
+  readonly ownWrites: PoolWrites;
   readonly evictions: EvictionMemory;
   readonly policyOf: (pool: string) => PoolPolicy;
   readonly clock: () => Date;
@@ -36,11 +40,11 @@ export interface PoolReconciler extends Performer {
 /** The event that a cache waits for wakes the pool; this is for the case that it got lost. */
 const behindMilliseconds = 1000;
 
-/** With what the pool's agents follow, where a decision may depend on it. */
-async function withChecksum(snapshot: PoolSnapshot, { agentSecrets }: PoolReconciler, signal: AbortSignal): Promise<PoolSnapshot> {
-  const secret = needsChecksum(snapshot) ? agentSecretOf(snapshot) : undefined;
+/** Adds the checksum of the agents' configuration if a decision may depend on it. */
+async function readPool(objects: PoolObjects, { agentSecrets }: PoolReconciler, signal: AbortSignal): Promise<CheckedSnapshot> {
+  const secret = needsChecksum(objects) ? agentSecretOf(objects) : undefined;
   const checksum = secret && (await agentSecrets.checksumOf(secret, signal));
-  return checksum === undefined ? snapshot : { ...snapshot, expected: { checksum } };
+  return readSnapshot(checksum === undefined ? objects : { ...objects, expected: { checksum } });
 }
 
 /** Reads one pool, decides, applies. The next event, or the time returned, brings the next round. */
@@ -54,8 +58,8 @@ export async function reconcilePool(key: string, reconciler: PoolReconciler, sig
     isMachineControllerRunning: reconciler.isMachineControllerRunning(),
   });
   if (found === undefined) return;
-  const snapshot = await withChecksum(found, reconciler, signal);
-  const decisions = planPool(snapshot, policyOf(key), now.toISOString());
+  const pool = await readPool(found, reconciler, signal);
+  const decisions = planPool(pool, policyOf(key), now.toISOString());
   const refusals: Refusal[] = [];
   const waits: number[] = [];
   for (const decision of decisions) {
@@ -65,11 +69,11 @@ export async function reconcilePool(key: string, reconciler: PoolReconciler, sig
       waits.push(pause);
       continue;
     }
-    const refusal = await carryOut(decision, reconciler, signal);
+    const refusal = await performWrites(decision, reconciler, signal);
     if (refusal === undefined) {
       statusPace.written(decision);
       log[quiet.has(kind) ? 'debug' : 'info']({ pool: key, decision: kind, subject, why }, 'Decision carried out');
-      onDecision(key, decision, snapshot);
+      onDecision(key, decision, pool.snapshot);
     } else {
       refusals.push(refusal);
       log[refusal.isOvertaken ? 'debug' : 'warn']({ pool: key, decision: kind, subject, refusal: refusal.why }, 'Decision refused');
@@ -78,20 +82,10 @@ export async function reconcilePool(key: string, reconciler: PoolReconciler, sig
   if (refusals.length > 0) return { againAfterMilliseconds: backoff.afterRefusals(refusals) };
   backoff.forget();
   if (decisions.length > waits.length) return { againAfterMilliseconds: 0 };
-  const look = requeueAfter(snapshot, now.toISOString());
-  if (look !== undefined) waits.push(look);
+  const requeue = requeueAfter(pool, now.toISOString());
+  if (requeue !== undefined) waits.push(requeue);
   return waits.length === 0 ? undefined : { againAfterMilliseconds: Math.min(...waits) };
 }
 
-/** What happens all the time is no news in a log. */
+/** Routine decisions, logged at level debug. */
 const quiet: ReadonlySet<Decision['kind']> = new Set(['status', 'size', 'record']);
-
-/** Why the decision's rest was dropped; undefined when all of it was written. */
-async function carryOut({ writes }: Decision, reconciler: PoolReconciler, signal: AbortSignal): Promise<Refusal | undefined> {
-  for (const write of writes) {
-    signal.throwIfAborted();
-    const performed = await perform(write, reconciler, signal);
-    if (!performed.done) return performed;
-  }
-  return undefined;
-}

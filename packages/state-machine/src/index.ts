@@ -27,6 +27,7 @@ export { explainNodePool, type ExplainNodePoolOptions, type NodePoolReport } fro
 export type { NodeObjects } from './node-pool/node-objects.js';
 export { nodePools, type AwayReason, type NodePool, type PoolNode } from './node-pool/node-pool.js';
 export type { HealthInput, HealthVerdict } from './machine/health.js';
+export { trimPod } from './drain/trim-pod.js';
 export { agentSecretOf, needsChecksum } from './pool/agent-secret.js';
 export { budgetOf, maxUnavailableOf, surgeOf, type Budget } from './pool/budget.js';
 export type { Decision, DecisionKind } from './pool/decision.js';
@@ -42,7 +43,8 @@ export { rehearse, type Rehearsal } from './pool/rehearse.js';
 export { poolSnapshots, type NamedPool, type PoolObjects } from './pool/pool-snapshots.js';
 export { formatRecord, type PoolRecord, type Slot } from './pool/record.js';
 export type { EvictionAnswer, PoolSnapshot } from './pool/snapshot.js';
-export type { PassedOver, SelectionStop } from './pool/steps/selectable.js';
+export type { SelectionStop } from './pool/steps/selectable.js';
+export type { PassedOver } from './pool/steps/passed-over.js';
 export { viewPool, type DeploymentView, type Member, type PoolView } from './pool/view.js';
 export type { ObjectName, Store, Write } from './pool/write.js';
 export {

@@ -1,8 +1,8 @@
 import type { Pod, Toleration } from '@gardener-inplace/api';
 
-const mirrorAnnotation = 'kubernetes.io/config.mirror';
+export const mirrorAnnotation = 'kubernetes.io/config.mirror';
 /** Agreed between the descheduler and those who move a workload in their own time, for example KubeVirt a virtual machine. */
-const evictionInProgress = 'descheduler.alpha.kubernetes.io/eviction-in-progress';
+export const evictionInProgress = 'descheduler.alpha.kubernetes.io/eviction-in-progress';
 const cordonTaint = 'node.kubernetes.io/unschedulable';
 
 /** Why a pod does not have to leave its node before the update. `returned`: it tolerates the cordon and was made after it. */
@@ -28,7 +28,7 @@ const hasReturned = ({ metadata, spec }: Pod, cordonedSince: string): boolean =>
   Date.parse(metadata?.creationTimestamp ?? '') > Date.parse(cordonedSince) - clocksDifferByMilliseconds &&
   spec?.tolerations?.some(toleratesCordon) === true;
 
-const toleratesCordon = ({ key = '', operator = 'Equal', value = '', effect = '' }: Toleration): boolean =>
+export const toleratesCordon = ({ key = '', operator = 'Equal', value = '', effect = '' }: Toleration): boolean =>
   (effect === '' || effect === 'NoSchedule') &&
   (operator === 'Exists' ? key === '' || key === cordonTaint : key === cordonTaint && value === '');
 

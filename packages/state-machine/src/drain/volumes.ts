@@ -58,6 +58,9 @@ const attachable = [
   'vsphereVolume',
 ];
 
+export const isAttachable = (volume: Readonly<Record<string, unknown>>): boolean =>
+  attachable.some((source) => volume[source] !== undefined);
+
 /**
  * Volumes that a node's kubelet has still in use although their pods have left: a restart now could damage them. Which volume belongs to
  * which claim is not known here, so as many are left out as the pods that stay may use.
@@ -69,11 +72,7 @@ export function leftInUse(node: Node, pods: readonly Pod[]): readonly string[] {
   const mounts = pods
 
     .filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed')
-    .flatMap((pod) =>
-      (pod.spec?.volumes ?? [])
-        .filter((volume) => attachable.some((source) => volume[source] !== undefined))
-        .map((volume) => [pod, volume] as const),
-    );
+    .flatMap((pod) => (pod.spec?.volumes ?? []).filter(isAttachable).map((volume) => [pod, volume] as const));
   const claims = new Set(
     mounts.map(([pod, { name, persistentVolumeClaim }]) =>
       persistentVolumeClaim === undefined

@@ -1,0 +1,41 @@
+import { expect, it } from '@jest/globals';
+import type { Pod } from '@gardener-inplace/api';
+import { requiredForScheduling } from '@gardener-inplace/declared-features';
+import { createPodReader, hasPodChanged, readNode } from '../src/cached-objects.js';
+import { enqueueOnChange } from '../src/enqueue.js';
+
+const replica = (name: string, more: Partial<Pod> = {}): Pod => ({
+  metadata: { name, labels: { app: 'web' }, ...more.metadata },
+  spec: { nodeName: 'node-01', containers: [{ name: 'main', image: 'web' }], ...more.spec },
+  status: { phase: 'Running', ...more.status },
+});
+
+it('stores the labels and status of replicas once, and no containers or images', () => {
+  const [a, b] = [replica('a'), replica('b')].map(createPodReader(undefined));
+  expect(a?.value).toEqual({ ...replica('a'), spec: { nodeName: 'node-01' } });
+  expect(a?.metadata.labels).toBe(b?.metadata.labels);
+  expect(a?.value?.status).toBe(b?.value?.status);
+  expect(readNode({ status: { images: [{}], volumesInUse: ['data'] } as never }).value).toEqual({ status: { volumesInUse: ['data'] } });
+});
+
+it('keeps what tells the features that a pod requires', () => {
+  const { value } = createPodReader('1.36.2')(replica('a', { spec: { hostNetwork: true, hostUsers: false } }));
+  expect(requiredForScheduling(value!, '1.36.2')).toEqual({ ok: true, value: ['UserNamespacesHostNetworkSupport'] });
+});
+
+it('ignores a change of a pod that no decision reads', () => {
+  const read = createPodReader(undefined);
+  expect(hasPodChanged(read(replica('a')), read(replica('a', { metadata: { resourceVersion: '2', annotations: { a: 'b' } } })))).toBe(
+    false,
+  );
+  expect(hasPodChanged(read(replica('a')), read(replica('a', { status: { phase: 'Failed' } })))).toBe(true);
+});
+
+it('enqueues the active pools for a changed budget without reading any cache', () => {
+  const enqueued: string[] = [];
+  const unreadable = { onChange: () => undefined };
+  const budgets = { onChange: ({ updated }: { updated: (budget: object) => void }) => updated({ metadata: { namespace: 'shop' } }) };
+  const caches = { deployments: unreadable, machineSets: unreadable, machines: unreadable, nodes: unreadable, pods: unreadable, budgets };
+  enqueueOnChange(caches as never, { addAfter: (key: string) => enqueued.push(key) } as never, new Set(['shoot/rolling']));
+  expect(enqueued).toEqual(['shoot/rolling']);
+});

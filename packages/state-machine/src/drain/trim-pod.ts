@@ -1,0 +1,67 @@
+import type { Condition, Pod } from '@gardener-inplace/api';
+import { doNotDisturbMark } from '../drain-check/do-not-disturb.js';
+import { type ObjectInput, readablePod } from '../readable/objects.js';
+import { evictionInProgress, mirrorAnnotation, toleratesCordon } from './pods.js';
+import { isAttachable } from './volumes.js';
+
+type ContainerStatuses = NonNullable<Pod['status']>['containerStatuses'];
+
+/**
+ * Reduces a pod to the fields that `planPool` reads, for a cache. The plan is the same as with the whole pod. `explain` and `checkDrain`
+ * read more, such as local volumes.
+ *
+ * @example pods.set(key, readObject('Pod', trimPod(pod)));
+ */
+export function trimPod(pod: ObjectInput<Pod>): Pod {
+  const { metadata = {}, spec, status } = readablePod(pod);
+  // Absent fields are undefined rather than omitted, which gives all pods one compact layout in memory.
+  return {
+    metadata: {
+      name: metadata.name,
+      namespace: metadata.namespace,
+      uid: metadata.uid,
+      resourceVersion: metadata.resourceVersion,
+      creationTimestamp: metadata.creationTimestamp,
+      deletionTimestamp: metadata.deletionTimestamp,
+      deletionGracePeriodSeconds: metadata.deletionGracePeriodSeconds,
+      finalizers: metadata.finalizers,
+      labels: metadata.labels,
+      annotations: trimAnnotations(metadata.annotations),
+      ownerReferences: metadata.ownerReferences,
+    },
+    spec: {
+      nodeName: spec?.nodeName,
+      priority: spec?.priority,
+      terminationGracePeriodSeconds: spec?.terminationGracePeriodSeconds,
+      tolerations: only(spec?.tolerations, toleratesCordon),
+      volumes: only(spec?.volumes, isAttachable),
+    },
+    status: {
+      phase: status?.phase,
+      conditions: only(status?.conditions, ({ type }) => type === 'Ready' || type === 'DisruptionTarget')?.map(trimCondition),
+      initContainerStatuses: waitingReasons(status?.initContainerStatuses),
+      containerStatuses: waitingReasons(status?.containerStatuses),
+    },
+  } as Pod;
+}
+
+function only<T>(items: readonly T[] | undefined, isKept: (item: T) => boolean): readonly T[] | undefined {
+  const kept = items?.filter(isKept);
+  // `filter` leaves room for more entries; the copy has the exact size.
+  return kept?.length ? kept.slice() : undefined;
+}
+
+function trimAnnotations(annotations: Readonly<Record<string, string>> = {}): Readonly<Record<string, string>> | undefined {
+  const mark = doNotDisturbMark({ metadata: { annotations } })?.split('=')[0];
+  const kept = only(Object.entries(annotations), ([key]) => key === mirrorAnnotation || key === evictionInProgress || key === mark);
+  return kept && Object.fromEntries(kept);
+}
+
+/** The time matters only for how long a pod has been unready. */
+const trimCondition = ({ type, status, lastTransitionTime }: Condition) =>
+  status === 'True' ? { type, status } : { type, status, lastTransitionTime };
+
+const waitingReasons = (statuses: ContainerStatuses) =>
+  only(statuses, ({ state }) => state?.waiting !== undefined)?.map(({ state }) => ({
+    state: { waiting: { reason: state?.waiting?.reason } },
+  }));
