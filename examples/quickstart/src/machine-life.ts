@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Node } from '@gardener-inplace/api';
 import type { Host, HostFacts } from '@gardener-inplace/simulation';
-import type { MachineOptions } from './machine.js';
+import type { MachineOptions } from './machine-options.js';
 import type { Program } from './programs.js';
 
 export interface LifeOptions extends MachineOptions {

@@ -1,21 +1,6 @@
-import type { Node } from '@gardener-inplace/api';
-import type { Host, HostFacts, Kubelets, Server } from '@gardener-inplace/simulation';
-import type { MachineAgent } from './agent.js';
+import type { Host, HostFacts, Server } from '@gardener-inplace/simulation';
 import { type Life, startLife } from './machine-life.js';
-import type { Programs } from './programs.js';
-
-export interface MachineOptions {
-  readonly node: Node;
-  /** The machine's files: one directory. */
-  readonly root: string;
-  /** Version of the operating system it comes with. */
-  readonly osVersion: string;
-  readonly kubelets: Kubelets;
-  readonly programs: Programs;
-  readonly agent: MachineAgent;
-  /** Told when something on the machine failed that nobody waits for. */
-  readonly onFailure: (error: unknown) => void;
-}
+import type { MachineOptions } from './machine-options.js';
 
 /** A machine of the example: a directory for its disk, a real agent process, a simulated kubelet. */
 export interface Machine extends Server, Host {

@@ -1,6 +1,6 @@
 import type { Admit } from './admission/admission.js';
 import type { WriteRecord } from './audit/write-record.js';
-import type { NamespaceController } from './namespaces/namespace-controller.js';
+import type { NamespaceController } from './namespaces/namespace-checks.js';
 import type { ServedResources } from './served/served-resources.js';
 import type { StoreEngine } from './store/store.js';
 

@@ -1,6 +1,6 @@
 import type { PoolExpectation } from '@gardener-inplace/simulation';
 import { QuickstartProblem } from '../problem.js';
-import type { Manifests } from './manifests.js';
+import type { Manifests } from './contents.js';
 import { poolsOf } from './pools.js';
 
 const annotationOf = (pool: string): string => `quickstart.example.com/budget-${pool}`;

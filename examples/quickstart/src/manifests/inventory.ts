@@ -1,7 +1,7 @@
 import { marks } from '@gardener-inplace/api';
 import { shareOf } from '@gardener-inplace/worker-pool';
 import { QuickstartProblem } from '../problem.js';
-import type { Manifests } from './manifests.js';
+import type { Manifests } from './contents.js';
 import { poolsOf } from './pools.js';
 
 /**

@@ -5,18 +5,10 @@ import { QuickstartProblem } from '../problem.js';
 import { checkBudgets } from './expectations.js';
 import { checkInventory } from './inventory.js';
 import { readObjects } from './read-objects.js';
+import type { Manifests } from './contents.js';
 
 export { expectationsOf } from './expectations.js';
 export { poolsOf } from './pools.js';
-
-/** Everything that the example's YAML files say. */
-export interface Manifests {
-  readonly cloudProfile: CloudProfile;
-  readonly shoot: Shoot;
-  /** The machines in the racks. */
-  readonly nodes: readonly Node[];
-  readonly workloads: readonly KubeObject[];
-}
 
 /**
  * Reads and checks the files of a directory before anything is started.

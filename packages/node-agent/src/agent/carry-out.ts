@@ -1,5 +1,6 @@
 import { monotonic } from '../monotonic.js';
-import { done, failed, recordFailure, type Step, type StepContext, type StepName, type StepOutcome } from '../steps/step.js';
+import { done, failed, recordFailure, type Step, type StepContext, type StepOutcome } from '../steps/step.js';
+import type { StepName } from '../steps/step-name.js';
 import { noteBoot } from '../steps/rewrite-config.js';
 import { steps } from '../steps/steps.js';
 import { updateOs } from '../steps/update-os.js';

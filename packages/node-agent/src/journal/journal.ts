@@ -1,7 +1,7 @@
 import type { Attempt } from '@gardener-inplace/state-machine';
 import type { PodReference } from '../ports.js';
 import type { Plan } from '../plan/plan.js';
-import type { StepName } from '../steps/step.js';
+import type { StepName } from '../steps/step-name.js';
 
 /**
  * What the agent did and what it is about to do, on disk before it happens. One file, replaced as a whole: there is no torn

@@ -3,7 +3,8 @@ import type { Order, Run } from '../journal/journal.js';
 import { untilHealthy } from './await-kubelet.js';
 import { untilNodeShows } from './await-node-status.js';
 import { withApplied } from './node-patch.js';
-import { done, recordFailure, type Step, type StepContext, type StepName, type StepOutcome } from './step.js';
+import { done, recordFailure, type Step, type StepContext, type StepOutcome } from './step.js';
+import type { StepName } from './step-name.js';
 
 /** The end of an ordered run: result, end of the attempt, and what the node now runs, in one patch. */
 export const report: Step = {

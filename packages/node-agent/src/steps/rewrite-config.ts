@@ -1,7 +1,8 @@
 import type { Run } from '../journal/journal.js';
 import { fetchedAndPresent, withLost } from '../plan/lost-plan.js';
 import { commandUnits } from './command-units.js';
-import { done, type Step, type StepContext, type StepName } from './step.js';
+import { done, type Step, type StepContext } from './step.js';
+import type { StepName } from './step-name.js';
 import { writeChanged, writeFiles } from './write-files.js';
 import { writeUnits } from './write-units.js';
 

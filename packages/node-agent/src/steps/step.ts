@@ -2,29 +2,7 @@ import type { OperatingSystemConfig } from '@gardener-inplace/api';
 import type { Failure, Run } from '../journal/journal.js';
 import type { Ports } from '../ports.js';
 import type { Settings } from '../settings.js';
-
-export type StepName =
-  | 'record-attempt'
-  | 'write-files'
-  | 'write-units'
-  | 'restart-agent'
-  | 'command-units'
-  | 'await-kubelet'
-  | 'remove-files'
-  | 'update-os'
-  | 'rewrite-files'
-  | 'rewrite-units'
-  | 'restart-units'
-  | 'await-kubelet-after-boot'
-  | 'sync-tokens'
-  | 'renew-agent-credentials'
-  | 'rebootstrap-kubelet'
-  | 'await-node-status'
-  | 'record-applied'
-  | 'reload-agent-credentials'
-  | 'list-pods'
-  | 'restart-pods'
-  | 'report';
+import type { StepName } from './step-name.js';
 
 /** The run under way. `run` is what the journal on disk says, always. */
 export interface StepContext {

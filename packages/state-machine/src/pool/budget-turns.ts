@@ -3,7 +3,7 @@ import { nameOf } from './decision.js';
 import type { BlockedPod } from './disruptions.js';
 import { refusalOf, restsUntil } from './refusal.js';
 import type { StepContext } from './steps/context.js';
-import type { PassedOver } from './steps/selectable.js';
+import type { PassedOver } from './steps/passed-over.js';
 import { hasSlot, type Member } from './view.js';
 import { isoTime } from './iso-time.js';
 

@@ -8,7 +8,8 @@ import type { SnapshotInput } from '../readable/snapshot.js';
 import { nameOf } from './decision.js';
 import type { BlockedPod } from './disruptions.js';
 import type { PoolPolicy } from './policy.js';
-import { contextOf, type StepContext } from './steps/context.js';
+import type { StepContext } from './steps/context.js';
+import { contextOf } from './steps/create-context.js';
 import type { Member } from './view.js';
 import { isoTime } from './iso-time.js';
 

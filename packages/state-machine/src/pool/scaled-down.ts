@@ -1,6 +1,5 @@
-import { type MachineDeployment, marks } from '@gardener-inplace/api';
+import { type Machine, type MachineDeployment, marks } from '@gardener-inplace/api';
 import { type Decision, deploymentPatch, nameOf } from './decision.js';
-import type { DeploymentView } from './view.js';
 
 const entriesOf = ({ metadata }: MachineDeployment): readonly string[] => metadata?.annotations?.[marks.triggerDeletion]?.split(',') ?? [];
 
@@ -17,7 +16,10 @@ export const scaledDownMachines = (deployment: MachineDeployment): ReadonlySet<s
   new Set(entriesOf(deployment).map(machineOf).filter(Boolean));
 
 /** Takes machines that are gone or on their way off the list: it is cleaned by whoever deletes them. */
-export function forgetDeleted({ object: deployment, members }: DeploymentView): readonly Decision[] {
+export function forgetDeleted(
+  deployment: MachineDeployment,
+  members: readonly { readonly machine: Machine; readonly isGoing: boolean }[],
+): readonly Decision[] {
   const entries = entriesOf(deployment);
   if (entries.length === 0) return [];
   const living = new Set(members.filter(({ isGoing }) => !isGoing).map(({ machine }) => nameOf(machine)));

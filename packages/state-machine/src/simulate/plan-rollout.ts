@@ -7,7 +7,7 @@ import { nameOf } from '../pool/decision.js';
 import { explain } from '../pool/explain.js';
 import { gateNodes } from '../pool/policy-facts.js';
 import { type PoolPolicy, resolvePolicy } from '../pool/policy.js';
-import { contextOf } from '../pool/steps/context.js';
+import { contextOf } from '../pool/steps/create-context.js';
 import { type PoolView, viewPool } from '../pool/view.js';
 import { readSnapshot, type SnapshotInput } from '../readable/snapshot.js';
 import { assume, type Assumed, type RolloutAssumptions } from './assumptions.js';

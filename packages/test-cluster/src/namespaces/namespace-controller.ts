@@ -2,22 +2,12 @@ import { forbidden, notFound } from '../errors/api-error.js';
 import { prepareCreate } from '../objects/prepare-create.js';
 import { deletionOf } from '../objects/deletion.js';
 import { referenceOf } from '../kube-object.js';
-import type { ResourceDefinition } from '../served/resource-definition.js';
 import type { ServedResources } from '../served/served-resources.js';
 import type { StoreEngine } from '../store/store.js';
+import type { NamespaceController } from './namespace-checks.js';
 
 /** `created`: writing into a namespace that is not there creates it. `required`: it is refused (404), as on a real cluster. */
 export type NamespacePolicy = 'created' | 'required';
-
-export interface NamespaceController {
-  /** Throws a 403 when the namespace is on its way out: nothing can be created in it, not even an eviction. */
-  demandStaying(name: string, created: { readonly resource: ResourceDefinition; readonly name: string }): void;
-  /** Throws when no object can be created in the namespace: 404 when it must exist and does not, 403 when it is on its way out. */
-  demandUsable(name: string, created: { readonly resource: ResourceDefinition; readonly name: string }): void;
-  /** Demands the same, then makes a namespace that is not there yet. */
-  ensure(name: string, created: { readonly resource: ResourceDefinition; readonly name: string }): void;
-  stop(): void;
-}
 
 const noOptions = {
   gracePeriodSeconds: undefined,

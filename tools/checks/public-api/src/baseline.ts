@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readSurface, type Surface } from './programs/surface.js';
+import { readSurface } from './programs/surface.js';
+import type { Surface } from './programs/compare-surfaces.js';
 import { type Declarations, packDeclarations, readDeclarations, unpackDeclarations } from './types/declarations.js';
 
 /** What programs and people could rely on at some commit. */

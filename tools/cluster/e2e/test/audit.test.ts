@@ -5,7 +5,8 @@ import { afterEach, describe, expect, it } from '@jest/globals';
 import { type AuditedCall, readAuditLog } from '../src/simulation/rollout/audit-log.js';
 import { evictionCheck } from '../src/simulation/rollout/evictions.js';
 import { users } from '../src/simulation/rollout/rights.js';
-import { attribute, nobody, type StoredChange } from '../src/simulation/rollout/stored-writes.js';
+import { attribute, type StoredChange } from '../src/simulation/rollout/stored-writes.js';
+import { nobody } from '../src/simulation/rollout/verdicts.js';
 
 const controller = 'gardener-inplace-controller/1';
 

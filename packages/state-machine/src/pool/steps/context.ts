@@ -3,15 +3,12 @@ import { encodeEffects } from '../../node/encode.js';
 import type { Claim } from '../../node/marks.js';
 import type { Effect } from '../../node/transitions.js';
 import type { GateResult } from '../../policy/gate-types.js';
-import type { SnapshotInput } from '../../readable/snapshot.js';
 import { nodePatch } from '../decision.js';
-import { type Disruptions, disruptionsOf } from '../disruptions.js';
+import type { Disruptions } from '../disruptions.js';
 import { isMeltdown } from '../meltdown.js';
-import { type PoolPolicy, type ResolvedPolicy, resolvePolicy } from '../policy.js';
-import { type Member, type PoolView, viewPool } from '../view.js';
+import type { ResolvedPolicy } from '../policy.js';
+import type { Member, PoolView } from '../view.js';
 import type { Write } from '../write.js';
-import { gatePool } from './gate.js';
-import { memberToAsk } from './selectable.js';
 
 /** What every step decides on. */
 export interface StepContext {
@@ -26,16 +23,6 @@ export interface StepContext {
   readonly asked: () => Member | undefined;
   /** What the rollout policy allows now. */
   readonly gate: () => GateResult;
-}
-
-export function contextOf(snapshot: SnapshotInput, policy: PoolPolicy, now: string): StepContext {
-  const view = viewPool(snapshot);
-  const resolved = resolvePolicy(policy);
-  const facts = { view, policy: resolved, now, isMeltdown: isMeltdown(view, resolved), disruptions: disruptionsOf(view) };
-  let asked: readonly [Member | undefined] | undefined;
-  let gate: GateResult | undefined;
-  const context: StepContext = { ...facts, asked: () => (asked ??= [memberToAsk(context)])[0], gate: () => (gate ??= gatePool(context)) };
-  return context;
 }
 
 /** The write that gives a member's node the effects of a transition, as a list of one or none. */

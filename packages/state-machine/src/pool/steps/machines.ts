@@ -53,7 +53,7 @@ export function planMachines(context: StepContext): readonly Decision[] {
     const chosen = surplus > 0 ? surplusOf(context, deployment, removable, surplus, spare) : [];
     return given(deployment, 'delete-surplus', chosen, 'more than the deployment wants');
   };
-  return view.deployments.flatMap((deployment) => [...decideOn(deployment), ...forgetDeleted(deployment)]);
+  return view.deployments.flatMap((deployment) => [...decideOn(deployment), ...forgetDeleted(deployment.object, deployment.members)]);
 }
 
 /** A machine that a list names twice is no surplus. */

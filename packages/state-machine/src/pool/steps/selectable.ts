@@ -1,5 +1,4 @@
 import { isUpdatedByGardenlet } from '../../node/gardenlet.js';
-import type { PolicyBlocker } from '../../policy/gate-types.js';
 import { holdBlocker } from '../../policy/hold.js';
 import { own } from '../../readable/own.js';
 import { budgetOf, isFailureBudgetSpent, isLeaving, isRolling, numberLiving, surgeOf, wantedMachines } from '../budget.js';
@@ -8,6 +7,7 @@ import { nameOf } from '../decision.js';
 import { barrenNodes } from '../nothing-starts.js';
 import { type DeploymentView, hasSlot, type Member } from '../view.js';
 import type { StepContext } from './context.js';
+import type { PassedOver } from './passed-over.js';
 
 /** Why nothing more is selected in the pool at this moment; undefined where selection goes on. */
 export type SelectionStop =
@@ -20,20 +20,6 @@ export type SelectionStop =
   | 'POLICY'
   | 'MANUAL'
   | 'NOTHING_TO_SELECT';
-
-/** Why one node is passed over. */
-export interface PassedOver {
-  readonly code:
-    | 'FOREIGN_CORDON'
-    | 'NOT_READY'
-    | 'DRAIN_IMPOSSIBLE'
-    | 'BUDGET_IN_USE'
-    | 'BLOCKED'
-    | 'SCALED_DOWN'
-    | 'GARDENLET'
-    | PolicyBlocker['code'];
-  readonly detail: string;
-}
 
 /** The members of automatic deployments that could begin now, if the rollout policy agrees. */
 export const selectable = (context: StepContext): readonly Member[] =>

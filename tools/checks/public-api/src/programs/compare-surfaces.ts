@@ -1,5 +1,7 @@
 import type { Difference } from '../difference.js';
-import type { Surface } from './surface.js';
+
+/** What programs offer, by place: commands, flags (`--output=` takes a value) and paths of HTTP requests. */
+export type Surface = Readonly<Record<string, readonly string[]>>;
 
 /** What the programs offered and offer no longer. */
 export const compareSurfaces = (before: Surface, after: Surface): readonly Difference[] =>

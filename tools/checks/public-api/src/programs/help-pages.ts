@@ -1,4 +1,4 @@
-import type { Surface } from './surface.js';
+import type { Surface } from './compare-surfaces.js';
 
 /** Reads what `kubectl inplace help --markdown` prints: a heading for every command, below it a list or table of its flags. */
 export function helpPages(markdown: string): Surface {

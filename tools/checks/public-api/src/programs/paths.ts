@@ -2,7 +2,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Surface } from './surface.js';
+import type { Surface } from './compare-surfaces.js';
 
 interface KubeRuntime {
   createKubeClient(options: object): Promise<{ close(): Promise<void> }>;

@@ -4,9 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { flagsIn, helpPages } from './help-pages.js';
 import { readPaths } from './paths.js';
-
-/** What programs offer, by place: commands, flags (`--output=` takes a value) and paths of HTTP requests. */
-export type Surface = Readonly<Record<string, readonly string[]>>;
+import type { Surface } from './compare-surfaces.js';
 
 const run = promisify(execFile);
 

@@ -1,7 +1,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import type { KubeClient, KubeObject, Resource } from '@gardener-inplace/kube-runtime';
 import type { AuditedCall } from './audit-log.js';
-import type { JudgedWrite } from './verdicts.js';
+import { type JudgedWrite, nobody } from './verdicts.js';
 
 /** A change as a watch told it. etcd counts all changes of all kinds in one row, so versions are in order. */
 export interface StoredChange {
@@ -38,9 +38,6 @@ export async function startRecording(client: KubeClient, kinds: readonly Resourc
   ended.catch(() => undefined);
   return { changes: () => changes.toSorted((one, other) => one.revision - other.revision), ended };
 }
-
-/** Stands for whoever made a change that no call accounts for. */
-export const nobody = 'nobody';
 
 const verbs = { ADDED: 'create', MODIFIED: 'patch', DELETED: 'delete' } as const;
 const keyOf = (plural: string, namespace: string | undefined, name: string): string => `${plural}/${namespace ?? ''}/${name}`;

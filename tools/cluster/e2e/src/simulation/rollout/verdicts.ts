@@ -2,7 +2,9 @@ import { expectationsOf, type Manifests, poolsOf } from '@gardener-inplace-examp
 import { createObserver, type ObservedWrite } from '@gardener-inplace/simulation';
 import type { Check } from '../../check.js';
 import { eventually, unless } from '../eventually.js';
-import { nobody } from './stored-writes.js';
+
+/** Stands for whoever made a change that no call accounts for. */
+export const nobody = 'nobody';
 
 export interface JudgedWrite extends ObservedWrite {
   readonly revision: number;

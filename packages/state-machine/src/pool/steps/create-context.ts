@@ -1,0 +1,19 @@
+import type { GateResult } from '../../policy/gate-types.js';
+import type { SnapshotInput } from '../../readable/snapshot.js';
+import { disruptionsOf } from '../disruptions.js';
+import { isMeltdown } from '../meltdown.js';
+import { type PoolPolicy, resolvePolicy } from '../policy.js';
+import { type Member, viewPool } from '../view.js';
+import { gatePool } from './gate.js';
+import { memberToAsk } from './selectable.js';
+import type { StepContext } from './context.js';
+
+export function contextOf(snapshot: SnapshotInput, policy: PoolPolicy, now: string): StepContext {
+  const view = viewPool(snapshot);
+  const resolved = resolvePolicy(policy);
+  const facts = { view, policy: resolved, now, isMeltdown: isMeltdown(view, resolved), disruptions: disruptionsOf(view) };
+  let asked: readonly [Member | undefined] | undefined;
+  let gate: GateResult | undefined;
+  const context: StepContext = { ...facts, asked: () => (asked ??= [memberToAsk(context)])[0], gate: () => (gate ??= gatePool(context)) };
+  return context;
+}

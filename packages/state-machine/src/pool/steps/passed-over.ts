@@ -1,0 +1,15 @@
+import type { PolicyBlocker } from '../../policy/gate-types.js';
+
+/** Why one node is passed over. */
+export interface PassedOver {
+  readonly code:
+    | 'FOREIGN_CORDON'
+    | 'NOT_READY'
+    | 'DRAIN_IMPOSSIBLE'
+    | 'BUDGET_IN_USE'
+    | 'BLOCKED'
+    | 'SCALED_DOWN'
+    | 'GARDENLET'
+    | PolicyBlocker['code'];
+  readonly detail: string;
+}
