@@ -1,6 +1,5 @@
 import type { Command } from './command-line/command.js';
 import type { FlagName } from './command-line/flags.js';
-import { Problem } from './problem/problem.js';
 import { policyFlags } from './command-line/flags.js';
 
 type Flags = readonly FlagName[];
@@ -235,14 +234,3 @@ export const commands: readonly Command[] = [
     load: () => import('./commands/help.js'),
   },
 ];
-
-/** The command of that name; a `Problem` where there is none. */
-export function commandNamed(name: string): Command {
-  const command = commands.find((row) => row.name === name);
-  if (command !== undefined) return command;
-  throw new Problem('USAGE', {
-    where: 'kubectl inplace',
-    detail: `unknown command ${JSON.stringify(name)}`,
-    help: `commands: ${commands.map((row) => row.name).join(', ')}`,
-  });
-}

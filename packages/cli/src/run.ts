@@ -1,5 +1,6 @@
 import { readArguments } from './command-line/arguments.js';
-import { commandNamed, commands } from './commands.js';
+import { commandNamed } from './command-line/command.js';
+import { commands } from './commands.js';
 import { configProblems } from './problem/config-problems.js';
 import { explainFailure } from './problem/explain-failure.js';
 import { completions } from './help/completion.js';
@@ -42,12 +43,12 @@ async function dispatch([name, ...words]: readonly string[], options: RunOptions
     options.stdout.write(completions(words, commands));
     return 0;
   }
-  const command = commandNamed(name);
+  const command = commandNamed(commands, name);
   const { positionals, flags } = readArguments(command, words);
   if (flags.help) {
     options.stdout.write(commandHelp(command));
     return 0;
   }
   const { execute } = await command.load();
-  return (await execute({ ...options, command: name, positionals, flags })) ?? 0;
+  return (await execute({ ...options, command: name, positionals, flags }, commands)) ?? 0;
 }

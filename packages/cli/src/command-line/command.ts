@@ -1,4 +1,5 @@
 import type { FlagName, FlagValues } from './flags.js';
+import { Problem } from '../problem/problem.js';
 import type { RunOptions } from '../run-options.js';
 
 /** One call of a command. */
@@ -9,7 +10,7 @@ export interface Call extends RunOptions {
 }
 
 /** Runs a command; resolves to its exit code, 0 when nothing is returned. Trouble is thrown as a `Problem`. */
-export type Execute = (call: Call) => Promise<number | void>;
+export type Execute = (call: Call, commands: readonly Command[]) => Promise<number | void>;
 
 /** A row of the table of commands: what `--help` prints and how the command is found. */
 export interface Command {
@@ -25,4 +26,15 @@ export interface Command {
   readonly exitCodes?: Readonly<Record<number, string>>;
   /** Loads the command's module only when it is called. */
   readonly load: () => Promise<{ readonly execute: Execute }>;
+}
+
+/** The command of that name; a `Problem` where there is none. */
+export function commandNamed(commands: readonly Command[], name: string): Command {
+  const command = commands.find((row) => row.name === name);
+  if (command !== undefined) return command;
+  throw new Problem('USAGE', {
+    where: 'kubectl inplace',
+    detail: `unknown command ${JSON.stringify(name)}`,
+    help: `commands: ${commands.map((row) => row.name).join(', ')}`,
+  });
 }

@@ -1,11 +1,10 @@
-import type { Call } from '../command-line/command.js';
-import { commandNamed, commands } from '../commands.js';
+import { type Call, type Command, commandNamed } from '../command-line/command.js';
 import { commandHelp, overview } from '../help/help.js';
 import { markdownHelp } from '../help/markdown.js';
 
 /** Help for one command, for all, or as Markdown. */
-export async function execute({ flags, positionals, stdout }: Call): Promise<void> {
+export async function execute({ flags, positionals, stdout }: Call, commands: readonly Command[]): Promise<void> {
   const [name] = positionals;
   if (flags.markdown) stdout.write(markdownHelp(commands));
-  else stdout.write(name === undefined ? overview(commands) : commandHelp(commandNamed(name)));
+  else stdout.write(name === undefined ? overview(commands) : commandHelp(commandNamed(commands, name)));
 }
