@@ -2,7 +2,6 @@ import { resources } from '@gardener-inplace/api';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { type Landscape, startLandscape } from '../landscape/landscape.js';
 import { poolFixture } from '../landscape/pools.js';
-import { lines } from '../run-command.js';
 
 let landscape: Landscape;
 

@@ -9,16 +9,12 @@ import {
   type ObjectMeta,
   type Pod,
 } from '@gardener-inplace/api';
-import { marks } from '@gardener-inplace/api';
 import { drainBlockers } from '../drain/budgets.js';
 import { podsToDrain } from '../drain/pods.js';
-import { readiness, resultPatch } from '../node/agent.js';
 import { readableMetadata } from '../readable/objects.js';
 import { readSnapshot } from '../readable/snapshot.js';
 import { mergePatch, strategicPatch } from './merge.js';
-import { planPool } from './plan.js';
 import type { PoolSnapshot } from './snapshot.js';
-import { viewPool } from './view.js';
 import type { Write } from './write.js';
 
 interface Stored {
