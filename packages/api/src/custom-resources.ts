@@ -2,7 +2,7 @@ import type { resources } from './resources.js';
 
 /** How a cluster serves a kind that it knows through a CustomResourceDefinition only. */
 export interface CustomResourceTraits {
-  /** What kubectl takes for the plural. */
+  /** Short names that kubectl accepts. */
   readonly shortNames: readonly string[];
   /** Whether status has a subresource of its own. */
   readonly hasStatus: boolean;

@@ -79,7 +79,7 @@ export const marks = {
   // Ours, beyond both vocabularies: node annotations unless said otherwise.
   /** Who cordoned the node: only a cordon of ours is undone by us. */
   cordonOwner: 'inplace.gardener.cloud/cordoned-by',
-  /** What the node is to become. */
+  /** The template that the node is being updated to. */
   target: 'inplace.gardener.cloud/target',
   /** When the node was selected, RFC 3339. */
   selectedSince: 'inplace.gardener.cloud/selected-since',
@@ -106,11 +106,11 @@ export const marks = {
   gardenletDrainStart: 'in-place-update.node-agent.gardener.cloud/drain-start-time',
   /** Keys of the taints that the node had when it was selected, with commas between them. */
   taintsBefore: 'inplace.gardener.cloud/taints-before',
-  /** What the agent holds back until the node is empty, or why it cannot carry a config out; for people. */
+  /** Human-readable note on what the agent defers until the node is drained, or why it cannot apply a config. */
   heldBack: 'inplace.gardener.cloud/held-back',
   /** On the MachineSet: when machines were moved to it last, RFC 3339. */
   lastMove: 'inplace.gardener.cloud/last-move',
-  /** On the MachineSet: when its template became the wanted one, and what agents followed then: `<revision> <RFC 3339> <checksum>`. */
+  /** On the MachineSet: when its template became the desired one, and what agents followed then: `<revision> <RFC 3339> <checksum>`. */
   wantedSince: 'inplace.gardener.cloud/wanted-since',
   /** On the MachineDeployment: who is selected (architecture: the pool record). */
   poolRecord: 'inplace.gardener.cloud/pool-record',

@@ -2,7 +2,7 @@
 const rank = (unit: number): number => (unit >= 0xe000 ? unit - 0x800 : unit >= 0xd800 ? unit + 0x2000 : unit);
 
 /**
- * Orders texts by their UTF-8 bytes, the order of `status.declaredFeatures`: `/`, digits, capitals, lower case.
+ * Orders strings by their UTF-8 bytes, the order of `status.declaredFeatures`: `/`, digits, capitals, lower case.
  * Never by locale.
  */
 export const byBytes = (a: string, b: string): number => {
@@ -24,6 +24,6 @@ const isSorted = (names: readonly unknown[]): names is readonly string[] => {
   return true;
 };
 
-/** The distinct names, in byte order. Anything that is no text is left out. */
+/** The distinct names, in byte order. Anything that is not a string is left out. */
 export const sortedNames = (names: readonly unknown[]): readonly string[] =>
   isSorted(names) ? names : [...new Set(names)].filter((name) => typeof name === 'string').sort(byBytes);

@@ -2,13 +2,13 @@ import { isMechanismOn } from './registry/gates.js';
 import type { Registry } from './registry/registry.js';
 import { forVersion, releaseOf, type Release } from './registry/releases.js';
 
-/** The scheduler, API server or kubelet that asks. Everything is optional: `{ version: '1.36.3' }` is a component as it was released. */
+/** The scheduler, API server or kubelet to act as. `{ version: '1.36.3' }` selects the defaults of that release. */
 export interface Component {
   /** Its own version; inference needs it. */
   readonly version?: string | null;
-  /** Whose behaviour to follow where releases differ. By default the one of `version`. */
+  /** The release whose behavior to follow. Default: that of `version`. */
   readonly release?: Release;
-  /** What it knows. By default what its release came with. */
+  /** The features that it knows. Default: those of its release. */
   readonly registry?: Registry;
   /** Its gates; those not listed have the default of the release. */
   readonly featureGates?: Readonly<Record<string, boolean>>;

@@ -20,7 +20,7 @@ export const featureSetOf = (registry: Registry, names: Iterable<string>): Featu
     [...names].map((name) => registry.positions.get(name) ?? -1),
   );
 
-/** What the first set has and the second has not, in rising order. Error `SIZE_MISMATCH` for sets over different registries. */
+/** Returns the positions that are only in the first set, ascending. Error `SIZE_MISMATCH` for sets from different registries. */
 export function difference(a: FeatureSet, b: FeatureSet): Result<readonly number[]> {
   if (a.size !== b.size) {
     return { ok: false, error: { code: 'SIZE_MISMATCH', value: [a.size, b.size], detail: `size mismatch: ${a.size} and ${b.size}` } };

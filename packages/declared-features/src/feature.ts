@@ -35,9 +35,9 @@ export interface FeatureRequirements {
  * @source KEP-5328 "Feature interface"
  */
 export interface Feature {
-  /** As it stands in `status.declaredFeatures`. Compared whole and case-sensitively. */
+  /** The name in `status.declaredFeatures`. Case-sensitive. */
   readonly name: string;
-  /** The last version, inclusive, at which anyone still has to care. Absent, or not a version: no end. */
+  /** The last version in which the feature is declared and required. No limit if absent or invalid. */
   readonly maxVersion?: string;
   readonly requirements: FeatureRequirements;
   /** Whether a node of this configuration declares the feature. */

@@ -5,7 +5,7 @@ import { isPastMaxVersion, type Registry } from './registry/registry.js';
 import { isBuiltIn, registryFor } from './registry/releases.js';
 import { readVersion } from './version.js';
 
-/** Names of required features in byte order, or why they could not be told. */
+/** Names of the required features in byte order, or an error. */
 export type Requirement = Result<readonly string[]>;
 
 type Version = string | null | undefined;
@@ -34,7 +34,7 @@ const infer = (registry: Registry, targetVersion: Version, isNeeded: (feature: F
 };
 
 /**
- * The features a node must declare for the pod to run on it. Users never write them down: they follow from the pod's fields.
+ * Infers from a pod's spec which features a node must declare to run it.
  *
  * ```ts
  * const required = requiredForScheduling(pod, '1.36.2');
@@ -55,8 +55,7 @@ export function requiredForScheduling(
 }
 
 /**
- * The features the pod's node must declare for a running pod to change from one form into the other. The pair of objects decides;
- * by which request the change came plays no part.
+ * Infers from the old and new pod which features the node must declare to apply the update.
  *
  * ```ts
  * requiredForUpdate(podWith({ cpu: '1' }), podWith({ cpu: '2' }), '1.36.2');

@@ -11,10 +11,9 @@ const matched: Match = { isMatch: true };
 const fewNames = 16;
 
 /**
- * Whether every required feature is declared. A missing list declares nothing; no requirement is always met.
+ * Checks whether every required feature is declared. A missing list declares nothing, and an empty requirement always matches.
  *
- * The order of the declared names and repeated ones play no part. Upstream loses names in a list that is not sorted and would refuse
- * nodes for no visible reason. Names nobody knows are harmless on either side: they are compared as they stand.
+ * Order and duplicates are ignored, whereas upstream loses names from an unsorted list. Unknown names are compared like any other.
  *
  * ```ts
  * match(['A', 'B'], ['B', 'C']); // { isMatch: false, unsatisfied: ['A'] }
@@ -31,7 +30,7 @@ export function match(required: readonly string[], declared: readonly string[] |
 }
 
 /**
- * The same for a node that may not exist: error `NODE_MISSING`, unless nothing is required, for then nobody looks at the node.
+ * {@link match} for a Node. Returns the error `NODE_MISSING` if features are required and the node is missing.
  *
  * ```ts
  * matchNode(['A'], undefined); // { ok: false, error: { code: 'NODE_MISSING', … } }

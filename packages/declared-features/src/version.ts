@@ -15,7 +15,7 @@ const numbersOf = (text: string): readonly bigint[] => text.split('.').map(BigIn
 
 /**
  * Reads a version: semantic where it is one, otherwise the numbers it begins with (`v0.0.0-master+$Format:%H$` is 0.0.0).
- * Undefined if there are not at least two numbers, or for a text of more than 256 characters.
+ * Undefined if there are not at least two numbers, or for a string of more than 256 characters.
  *
  * This is not Gardener's reading (see `parseVersion` of the api package): missing parts, pre-releases and odd suffixes count differently.
  *

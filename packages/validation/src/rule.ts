@@ -1,18 +1,18 @@
-/** Kinds of complaint, as in the Kubernetes API. */
+/** Error types, as in the Kubernetes API. */
 export type ErrorType = 'Invalid' | 'Forbidden' | 'Required' | 'NotSupported' | 'Duplicate';
 
-/** What a complaint is about, for programs; `problem` tells several wordings of one rule apart. */
+/** Machine-readable details of an error. `problem` selects among the messages of a rule. */
 export type Params = Readonly<Record<string, unknown>>;
 
-/** One complaint: data first, so that a webhook, a form and a table can each say it their way. */
+/** A validation error for one field. */
 export interface FieldError {
-  /** Id of the rule that complains, for example `V-SHOOT-07`. */
+  /** Id of the violated rule, for example `V-SHOOT-07`. */
   readonly rule: string;
   readonly type: ErrorType;
   /** Path of the field, for example `spec.provider.workers[1].machine.type`. */
   readonly field: string;
   readonly value?: unknown;
-  /** A sentence for people. */
+  /** Human-readable description. */
   readonly detail: string;
   readonly params: Params;
 }
@@ -65,7 +65,7 @@ class Step implements FieldPath {
  */
 export const fieldPath = (first: string, ...rest: readonly string[]): FieldPath => new Step(undefined, first).child(...rest);
 
-/** A complaint before it has a rule's name and words. */
+/** A violation found by a check. The runner adds the rule id and message to make it a {@link FieldError}. */
 export interface Finding {
   readonly type: ErrorType;
   readonly path: FieldPath;
@@ -73,22 +73,22 @@ export interface Finding {
   readonly params: Params;
 }
 
-/** One thing that must hold. Pure: the same context gives the same findings; whatever is in the objects, it answers. */
+/** A validation rule. Its check is pure and must not throw, whatever the objects contain. */
 export interface Rule<Context> {
   readonly id: string;
   /** What must hold, in one sentence. */
   readonly sentence: string;
-  /** When the rule complains, and how. */
+  /** When the rule reports an error, and of which type. */
   readonly condition: string;
-  /** What lifts it. */
+  /** Cases that the rule does not apply to. */
   readonly exceptions?: string;
-  /** Where it comes from. */
+  /** The upstream function or document that the rule follows. */
   readonly source: string;
   /** First Gardener release with the rule. */
   readonly since?: string;
-  /** When it complains, the rules after it in its block are not asked. */
+  /** If this rule fails, the remaining rules of its block are skipped. Default false. */
   readonly decisive?: boolean;
-  /** Stricter than upstream: asked only under `strict`. */
+  /** Run this rule only with `strict: true`. Default false. */
   readonly strict?: boolean;
   /** Its messages, keyed by `ID` or `ID/problem`. `{name}` is replaced by that parameter of a finding. Default: its sentence. */
   readonly messages?: Readonly<Record<string, string>>;
@@ -100,15 +100,15 @@ const finding =
   (path: FieldPath, value?: unknown, params: Params = {}): Finding =>
     value === undefined ? { type, path, params } : { type, path, value, params };
 
-/** The value can't be right here. */
+/** Reports an invalid value. */
 export const invalid = /* @__PURE__ */ finding('Invalid');
-/** The value may be right, but not now or not in this combination. */
+/** Reports a well-formed value that is not allowed in this state or combination. */
 export const forbidden = /* @__PURE__ */ finding('Forbidden');
-/** A value is missing. */
+/** Reports a missing value. */
 export const required = /* @__PURE__ */ finding('Required');
-/** The value is none of those that exist. */
+/** Reports a value that is not among the supported ones. */
 export const notSupported = /* @__PURE__ */ finding('NotSupported');
-/** The value was given before. */
+/** Reports a repeated value. */
 export const duplicate = /* @__PURE__ */ finding('Duplicate');
 
 type Words = Readonly<Record<string, string>>;
@@ -122,20 +122,20 @@ const showOne = (value: unknown): string => {
   return typeof value === 'number' || typeof value === 'boolean' ? String(value) : 'that';
 };
 
-/** Texts, numbers and lists of them are shown; other values have no short form. */
+/** Strings, numbers and lists of them are shown; other values have no short form. */
 const show = (value: unknown): string => (Array.isArray(value) ? shorten(value.slice(0, 40).map(showOne).join(', ')) : showOne(value));
 
 const fill = (template: string, params: Params): string =>
   template.replace(/\{([A-Za-z]+)\}/g, (_, name: string) => (Object.hasOwn(params, name) ? show(params[name]) : 'none'));
 
-/** Words a complaint. A rule without words of its own says its sentence. */
+/** Words a violation. A rule without words of its own says its sentence. */
 export function describe(rule: string, params: Params, sentence: string, words: Words = {}): string {
   const key = typeof params['problem'] === 'string' ? `${rule}/${params['problem']}` : rule;
   const template = Object.hasOwn(words, key) ? words[key] : undefined;
   return template === undefined ? sentence : fill(template, params);
 }
 
-/** Rules that are asked in order until a decisive one complains. */
+/** Rules that run in order until a decisive one fails. */
 export type Block<Context> = readonly Rule<Context>[];
 
 const toError = <Context>(rule: Rule<Context>, { type, path, value, params }: Finding): FieldError => ({
@@ -148,12 +148,12 @@ const toError = <Context>(rule: Rule<Context>, { type, path, value, params }: Fi
 });
 
 /**
- * Asks rules about a context: built-in ones, your own, or both.
+ * Runs built-in or custom rules against a context and returns their errors.
  *
  * ```ts
  * runRules([noMinorVersionSkip], shootUpdate(old, shoot, {}));
  * ```
- * @param strict also ask the rules that are stricter than upstream
+ * @param strict also run the rules that are stricter than upstream
  */
 export function runRules<Context>(rules: Block<Context>, context: Context, strict = true): readonly FieldError[] {
   const errors: FieldError[] = [];
@@ -167,7 +167,7 @@ export function runRules<Context>(rules: Block<Context>, context: Context, stric
   return errors;
 }
 
-/** Asks several blocks; a decisive complaint ends its own block only. */
+/** Asks several blocks; a decisive violation ends its own block only. */
 export function runBlocks<Context>(blocks: readonly Block<Context>[], context: Context, strict: boolean): readonly FieldError[] {
   const errors: FieldError[] = [];
   for (const rules of blocks) for (const error of runRules(rules, context, strict)) errors.push(error);

@@ -1,13 +1,13 @@
 import type { ErrorType, FieldError } from './rule.js';
 
-/** A complaint as the Kubernetes API words it. */
+/** One error in a Kubernetes `Status`. */
 export interface StatusCause {
   readonly reason: string;
   readonly message: string;
   readonly field: string;
 }
 
-/** The answer of an API server that refuses an object. */
+/** The response of an API server that rejects an object. */
 export interface Status {
   readonly kind: 'Status';
   readonly apiVersion: 'v1';
@@ -19,7 +19,7 @@ export interface Status {
   readonly code: 422;
 }
 
-/** What an object is, as far as an error message needs it. */
+/** Kind and API group of the rejected object. */
 export interface StatusKind {
   readonly kind: string;
   readonly group?: string;
@@ -43,7 +43,7 @@ const words: Readonly<Record<ErrorType, string>> = {
 
 const longest = 120;
 
-/** Values are shown only where the complaint is about the value, and only while they are short. */
+/** Values are shown only where the violation is about the value, and only while they are short. */
 const shown = ({ type, value }: FieldError): string => {
   if (type === 'Forbidden' || type === 'Required') return '';
   if (typeof value === 'string') return `: ${JSON.stringify(value.length > longest ? `${value.slice(0, longest)}…` : value)}`;
@@ -62,7 +62,7 @@ const summary = (causes: readonly StatusCause[]): string => {
 };
 
 /**
- * Complaints as the `metav1.Status` that an API server or a webhook answers with: code 422, reason `Invalid`, one cause each.
+ * Converts errors to a `metav1.Status` with code 422, reason `Invalid` and one cause per error.
  *
  * ```ts
  * toStatus({ kind: 'Shoot', group: 'core.gardener.cloud' }, 'crazy-botany', validateShootUpdate(old, shoot));

@@ -19,10 +19,9 @@ import { machineDeploymentRules, machineDeploymentState } from './rules/machine-
 import { admissionRules, shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
 
 /**
- * May this Shoot be created? An empty list says yes.
+ * Validates a new Shoot. Returns an empty list if it is valid, and never throws on a malformed Shoot.
  *
- * Static rules only: what the CloudProfile allows is {@link admitShoot}'s question, defaults are {@link defaultShoot}'s work.
- * Any shape of input is answered, none throws.
+ * Runs the static rules only. {@link admitShoot} checks the CloudProfile, and {@link defaultShoot} applies defaults.
  */
 export function validateShootCreate(shoot: Input<Shoot>, options: ValidationOptions = {}): readonly FieldError[] {
   const state = shootState(shoot, options);
@@ -30,7 +29,7 @@ export function validateShootCreate(shoot: Input<Shoot>, options: ValidationOpti
 }
 
 /**
- * May this Shoot become that one? An empty list says yes. Pools are matched by name; `status` is read from the new Shoot.
+ * Validates a Shoot update. Returns an empty list if it is allowed. Pools are matched by name, and `status` is read from the new Shoot.
  *
  * ```ts
  * for (const { field, detail } of validateShootUpdate(old, shoot)) console.error(`${field}: ${detail}`);
@@ -42,7 +41,7 @@ export function validateShootUpdate(old: Input<Shoot>, shoot: Input<Shoot>, opti
   return runBlocks(shootUpdateRules, update, update.settings.strict);
 }
 
-/** A request to store a Shoot. Nothing is asked when neither spec nor metadata changed, and nothing on deletion. */
+/** A request to store a Shoot. Deletions, and updates that change neither spec nor metadata, are not checked. */
 export interface ShootAdmissionRequest extends AdmissionRequest {
   readonly old?: Shoot;
   readonly shoot: Shoot;
@@ -50,8 +49,8 @@ export interface ShootAdmissionRequest extends AdmissionRequest {
 }
 
 /**
- * Does the CloudProfile allow the machine images this Shoot chooses? Ask it after {@link validateShootCreate} or
- * {@link validateShootUpdate} had nothing to say. `options.now` decides what has expired.
+ * Checks a Shoot's versions, images, machine types and zones against its CloudProfile. Call it after {@link validateShootCreate} or
+ * {@link validateShootUpdate} has passed. `options.now` determines which versions have expired.
  */
 export function admitShoot(
   request: Pick<ShootAdmissionRequest, 'operation'> & Input<Omit<ShootAdmissionRequest, 'operation'>>,
@@ -62,17 +61,13 @@ export function admitShoot(
   return runBlocks(admissionRules, admission, admission.settings.strict);
 }
 
-/**
- * Are the machine image versions of a CloudProfile readable?
- */
+/** Validates the machine image versions of a CloudProfile. */
 export function validateCloudProfile(profile: Input<CloudProfile>, options: ValidationOptions = {}): readonly FieldError[] {
   const state = profileState(profile, options);
   return runBlocks(cloudProfileRules, state, state.settings.strict);
 }
 
-/**
- * Does a NamespacedCloudProfile leave its parent's versions alone? With `old` it is updated, without it is created.
- */
+/** Validates a NamespacedCloudProfile against its parent. Pass `old` for an update. */
 export function validateNamespacedCloudProfile(
   request: {
     readonly profile: Input<NamespacedCloudProfile>;
@@ -87,7 +82,7 @@ export function validateNamespacedCloudProfile(
 }
 
 /**
- * Would the machine controller act on this MachineDeployment? What fails here it drops without a word.
+ * Validates a MachineDeployment. machine-controller-manager does not reconcile one that fails these rules.
  *
  * @source machine-controller-manager ValidateMachineDeployment
  */
@@ -99,9 +94,7 @@ export function validateMachineDeployment(
   return runBlocks(machineDeploymentRules, state, state.settings.strict);
 }
 
-/**
- * Is a Worker complete, and unchanged where it must be? With `old` it is updated.
- */
+/** Validates the required and immutable fields of a Worker. Pass `old` for an update. */
 export function validateWorkerResource(
   request: { readonly worker: Input<Worker>; readonly old?: Input<Worker> },
   options: ValidationOptions = {},
@@ -111,9 +104,7 @@ export function validateWorkerResource(
   return runBlocks(workerRules, state, state.settings.strict);
 }
 
-/**
- * Is the in-place section of an OperatingSystemConfig complete, and is it unchanged where it must be? With `old` it is updated.
- */
+/** Validates the in-place section and immutable fields of an OperatingSystemConfig. Pass `old` for an update. */
 export function validateOperatingSystemConfig(
   request: { readonly operatingSystemConfig: Input<OperatingSystemConfig>; readonly old?: Input<OperatingSystemConfig> },
   options: ValidationOptions = {},

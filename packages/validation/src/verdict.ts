@@ -48,8 +48,8 @@ interface Objects {
 }
 
 /**
- * May this Shoot be created, or change like this? Takes the API server's steps: structure, defaults, rules, CloudProfile.
- * `reviewShoot` of `@gardener-inplace/worker-pool` adds what the change does to each pool.
+ * Decides whether a Shoot may be created or updated, in the API server's steps: structure, defaults, rules, CloudProfile. `reviewShoot`
+ * in `@gardener-inplace/worker-pool` adds the effect on each pool.
  *
  * ```ts
  * const { allowed, errors } = judgeShoot({ old, shoot, cloudProfile }, { now: new Date() });

@@ -2,7 +2,7 @@ import { operations, toPlain, type Input, type Shoot } from '@gardener-inplace/a
 import { isAbsent } from './values.js';
 
 /**
- * The operations that an annotation asks for: separated by `;`, blanks around them removed, each once.
+ * Splits an operation annotation at `;`, trims the entries and removes duplicates.
  *
  * ```ts
  * operationsIn(' retry ;retry; '); // ['retry']
@@ -29,8 +29,7 @@ export function withOperation(shoot: Shoot, operation: string | undefined, key: 
 }
 
 /**
- * The Shoot with both operation annotations in normal form, as a write stores it; ` force-in-place-update ` becomes
- * effective by that. An annotation that asks for nothing is removed.
+ * Normalizes both operation annotations as the API server does, trimming whitespace and removing an empty annotation.
  *
  * ```ts
  * normalizeOperations(shoot).metadata?.annotations?.['gardener.cloud/operation']; // 'reconcile' for ' reconcile;reconcile '

@@ -51,14 +51,12 @@ export const machineCount = (value: unknown): Result<number> =>
  */
 export function textOf(value: unknown): Result<string> {
   if (isAbsent(value)) return ok('');
-  return typeof value === 'string' ? ok(value) : fail('TEXT_EXPECTED', value, 'is not a text; in YAML it needs quotes');
+  return typeof value === 'string' ? ok(value) : fail('TEXT_EXPECTED', value, 'is not a string; put it in quotes in YAML');
 }
 
-/** A value as a sentence shows it: what people put into a manifest need not have a text. @internal */
+/** A value as a sentence shows it: what people put into a manifest need not have a string. @internal */
 export const shown = (value: unknown): string =>
-  typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean'
-    ? String(value).slice(0, 200)
-    : 'something that is no text';
+  typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value).slice(0, 200) : 'a non-string value';
 
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> => typeof value === 'object' && value !== null;
 

@@ -44,7 +44,7 @@ describe('odd content means what it says', () => {
   );
 
   it.each([undefined, null, 5, {}])('there is no checksum of %j', (text) => {
-    const message = 'the checksum of a Secret is that of its text, and there is none';
+    const message = 'secretChecksum: the content of osc.yaml must be a string';
     expect(() => workerPool.secretChecksum(text as never)).toThrow(new TypeError(message));
   });
 

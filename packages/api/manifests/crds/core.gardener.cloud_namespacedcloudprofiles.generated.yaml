@@ -43,7 +43,7 @@ spec:
          "machineImages":{"description":"Operating systems on offer.","type":"array",
          "items":{"description":"An operating system with its versions.","type":"object",
          "properties":{
-         "name":{"description":"What pools name it.","type":"string"},
+         "name":{"description":"Name by which pools refer to it.","type":"string"},
          "updateStrategy":{"description":"How far automatic maintenance moves a pool; unrelated to a pool's `updateStrategy`. Default `major`.","type":"string","enum":["patch","minor","major"],"nullable":true},
          "versions":{"description":"In any order.","type":"array",
          "items":{"description":"One version of an operating system image.","type":"object",
@@ -80,7 +80,7 @@ spec:
          "machineTypes":{"description":"Machine types on offer.","type":"array",
          "items":{"description":"A kind of machine that the infrastructure has.","type":"object",
          "properties":{
-         "name":{"description":"What pools name it.","type":"string"},
+         "name":{"description":"Name by which pools refer to it.","type":"string"},
          "cpu":{"description":"Cores.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
          "gpu":{"description":"Number of devices.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
          "memory":{"description":"Bytes.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
@@ -103,12 +103,12 @@ spec:
          "items":{"type":"object",
          "properties":{
          "key":{"description":"Key of the label.","type":"string"},
-         "operator":{"description":"What is asked of it; `NotIn` and `DoesNotExist` hold for an absent label.","type":"string","enum":["In","NotIn","Exists","DoesNotExist"]},
+         "operator":{"description":"How the label is compared. `NotIn` and `DoesNotExist` match an absent label.","type":"string","enum":["In","NotIn","Exists","DoesNotExist"]},
          "values":{"description":"For `In` and `NotIn`, of which there is at least one; absent otherwise.","type":"array",
          "items":{"type":"string"},"nullable":true}},"required":["key","operator"]},"nullable":true}},"nullable":true},
          "providerConfig":{"description":"The provider extension's own section.","x-kubernetes-preserve-unknown-fields":true},
          "bastion":{"description":"Passed through.","x-kubernetes-preserve-unknown-fields":true},
-         "limits":{"description":"Most nodes of a Shoot.","type":"object",
+         "limits":{"description":"Limits for each Shoot.","type":"object",
          "properties":{
          "maxNodesTotal":{"description":"Number of nodes over all pools. Default: no limit.","type":"integer","nullable":true}},"nullable":true},
          "machineCapabilities":{"description":"Capabilities by which machine types and images are matched, each as `{ name, values }`, preferred values first.","type":"array",
@@ -142,7 +142,7 @@ spec:
          "machineImages":{"description":"Operating systems on offer.","type":"array",
          "items":{"description":"An operating system with its versions.","type":"object",
          "properties":{
-         "name":{"description":"What pools name it.","type":"string"},
+         "name":{"description":"Name by which pools refer to it.","type":"string"},
          "updateStrategy":{"description":"How far automatic maintenance moves a pool; unrelated to a pool's `updateStrategy`. Default `major`.","type":"string","enum":["patch","minor","major"],"nullable":true},
          "versions":{"description":"In any order.","type":"array",
          "items":{"description":"One version of an operating system image.","type":"object",
@@ -179,7 +179,7 @@ spec:
          "machineTypes":{"description":"Machine types on offer.","type":"array",
          "items":{"description":"A kind of machine that the infrastructure has.","type":"object",
          "properties":{
-         "name":{"description":"What pools name it.","type":"string"},
+         "name":{"description":"Name by which pools refer to it.","type":"string"},
          "cpu":{"description":"Cores.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
          "gpu":{"description":"Number of devices.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
          "memory":{"description":"Bytes.","anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true,"pattern":"^[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+|[numkMGTPE]|[KMGTPE]i)?$","nullable":true},
@@ -202,12 +202,12 @@ spec:
          "items":{"type":"object",
          "properties":{
          "key":{"description":"Key of the label.","type":"string"},
-         "operator":{"description":"What is asked of it; `NotIn` and `DoesNotExist` hold for an absent label.","type":"string","enum":["In","NotIn","Exists","DoesNotExist"]},
+         "operator":{"description":"How the label is compared. `NotIn` and `DoesNotExist` match an absent label.","type":"string","enum":["In","NotIn","Exists","DoesNotExist"]},
          "values":{"description":"For `In` and `NotIn`, of which there is at least one; absent otherwise.","type":"array",
          "items":{"type":"string"},"nullable":true}},"required":["key","operator"]},"nullable":true}},"nullable":true},
          "providerConfig":{"description":"The provider extension's own section.","x-kubernetes-preserve-unknown-fields":true},
          "bastion":{"description":"Passed through.","x-kubernetes-preserve-unknown-fields":true},
-         "limits":{"description":"Most nodes of a Shoot.","type":"object",
+         "limits":{"description":"Limits for each Shoot.","type":"object",
          "properties":{
          "maxNodesTotal":{"description":"Number of nodes over all pools. Default: no limit.","type":"integer","nullable":true}},"nullable":true},
          "machineCapabilities":{"description":"Capabilities by which machine types and images are matched, each as `{ name, values }`, preferred values first.","type":"array",

@@ -23,7 +23,7 @@ spec:
          "apiVersion":{"type":"string"},
          "kind":{"type":"string"},
          "metadata":{"type":"object"},
-         "spec":{"description":"What is wanted.","type":"object",
+         "spec":{"description":"Desired state.","type":"object",
          "properties":{
          "type":{"description":"The OS extension that is responsible; never changes.","type":"string","nullable":true},
          "purpose":{"description":"First boot, or every later change; never changes.","type":"string","enum":["provision","reconcile"],"nullable":true},
@@ -35,24 +35,24 @@ spec:
          "cgroupDriver":{"description":"`systemd` or `cgroupfs`.","type":"string","nullable":true},
          "containerd":{"description":"For purpose `reconcile` only.","type":"object",
          "properties":{
-         "sandboxImage":{"description":"Image of the container that holds a pod together.","type":"string"},
-         "plugins":{"description":"Changes of its own section.","type":"array",
+         "sandboxImage":{"description":"Image of the pause container.","type":"string"},
+         "plugins":{"description":"Changes to the `plugins` section.","type":"array",
          "items":{"description":"A part of the section `plugins` in containerd's configuration.","type":"object",
          "properties":{
          "op":{"description":"`add` (default) or `remove`.","type":"string","nullable":true},
-         "path":{"description":"Steps that lead to the part.","type":"array",
+         "path":{"description":"Path of the table under `plugins`.","type":"array",
          "items":{"type":"string"}},
-         "values":{"description":"What is put there. Absent: an empty table.","x-kubernetes-preserve-unknown-fields":true}},"required":["path"],"nullable":true},"nullable":true},
-         "registries":{"description":"Registries whose images come from elsewhere.","type":"array",
-         "items":{"description":"A registry whose images come from elsewhere.","type":"object",
+         "values":{"description":"Values to set. Default: an empty table.","x-kubernetes-preserve-unknown-fields":true}},"required":["path"],"nullable":true},"nullable":true},
+         "registries":{"description":"Registry mirrors.","type":"array",
+         "items":{"description":"Mirror settings for one registry.","type":"object",
          "properties":{
          "upstream":{"description":"Name of the registry in an image, such as `docker.io`.","type":"string"},
-         "server":{"description":"Address of the registry itself, asked where no host has the image.","type":"string","nullable":true},
-         "hosts":{"description":"Asked in this order.","type":"array",
+         "server":{"description":"URL of the registry itself, used if no mirror has the image.","type":"string","nullable":true},
+         "hosts":{"description":"Mirrors, tried in this order.","type":"array",
          "items":{"description":"Where containerd looks for an image first.","type":"object",
          "properties":{
-         "url":{"description":"Where the mirror answers.","type":"string"},
-         "capabilities":{"description":"What is asked of it: `pull`, `resolve`. Default both.","type":"array",
+         "url":{"description":"URL of the mirror.","type":"string"},
+         "capabilities":{"description":"Operations that the mirror supports: `pull`, `resolve`. Default both.","type":"array",
          "items":{"type":"string"},"nullable":true},
          "caCerts":{"description":"Paths of certificate authorities on the node that its certificate is checked against.","type":"array",
          "items":{"type":"string"},"nullable":true},
@@ -83,8 +83,8 @@ spec:
          "inline":{"description":"The content itself.","type":"object",
          "properties":{
          "encoding":{"description":"`b64` for Base64. Default: as it is.","type":"string","enum":["","b64"],"nullable":true},
-         "data":{"description":"The content, so encoded.","type":"string"}},"required":["data"],"nullable":true},
-         "secretRef":{"description":"The content lies in a Secret of the object's namespace; gardenlet puts it inline for node agents.","type":"object",
+         "data":{"description":"The encoded content.","type":"string"}},"required":["data"],"nullable":true},
+         "secretRef":{"description":"The content is in a Secret of the object's namespace; gardenlet puts it inline for node agents.","type":"object",
          "properties":{
          "name":{"description":"Name of the Secret.","type":"string"},
          "dataKey":{"description":"Key in its `data`.","type":"string"}},"required":["name","dataKey"],"nullable":true},
@@ -95,11 +95,11 @@ spec:
          "transmitUnencoded":{"description":"Whether the OS extension leaves the content as it is on its way to the node. Default false.","type":"boolean","nullable":true}}}},"required":["path","content"],"nullable":true},"nullable":true},
          "inPlaceUpdates":{"description":"Shipped spelling of the versions that nodes must reach. Absent for pools that are not updated in place.","type":"object",
          "properties":{
-         "operatingSystemVersion":{"description":"Wanted OS version; may be empty. GEP-0031: `spec.osVersion`.","type":"string"},
-         "kubelet":{"description":"Wanted kubelet version including the patch. GEP-0031: `spec.kubeletVersion`.","type":"string"},
+         "operatingSystemVersion":{"description":"Desired OS version; may be empty. GEP-0031: `spec.osVersion`.","type":"string"},
+         "kubelet":{"description":"Desired kubelet version including the patch. GEP-0031: `spec.kubeletVersion`.","type":"string"},
          "credentialsRotation":{"description":"GEP-0031: `spec.credentialsRotation`.","type":"object",
          "properties":{
-         "certificateAuthorities":{"description":"Of the cluster: the node gets new client certificates.","type":"object",
+         "certificateAuthorities":{"description":"Rotation of the cluster CAs: the node gets new client certificates.","type":"object",
          "properties":{
          "lastInitiationTime":{"description":"When the pool's rotation began. Null or absent: not known.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true}},"nullable":true},
          "serviceAccountKey":{"description":"The node gets new tokens.","type":"object",
@@ -109,13 +109,13 @@ spec:
          "kubeletVersion":{"description":"GEP-0031 spelling of `inPlaceUpdates.kubelet`.","type":"string","nullable":true},
          "credentialsRotation":{"description":"GEP-0031 spelling of `inPlaceUpdates.credentialsRotation`.","type":"object",
          "properties":{
-         "certificateAuthorities":{"description":"Of the cluster: the node gets new client certificates.","type":"object",
+         "certificateAuthorities":{"description":"Rotation of the cluster CAs: the node gets new client certificates.","type":"object",
          "properties":{
          "lastInitiationTime":{"description":"When the pool's rotation began. Null or absent: not known.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true}},"nullable":true},
          "serviceAccountKey":{"description":"The node gets new tokens.","type":"object",
          "properties":{
          "lastInitiationTime":{"description":"When the pool's rotation began. Null or absent: not known.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true}},"nullable":true}},"nullable":true}},"nullable":true},
-         "status":{"description":"What the OS extension makes of it.","type":"object",
+         "status":{"description":"Status reported by the OS extension.","type":"object",
          "properties":{
          "inPlaceUpdates":{"description":"How nodes are updated in place, where the OS extension can.","type":"object",
          "properties":{
@@ -145,8 +145,8 @@ spec:
          "inline":{"description":"The content itself.","type":"object",
          "properties":{
          "encoding":{"description":"`b64` for Base64. Default: as it is.","type":"string","enum":["","b64"],"nullable":true},
-         "data":{"description":"The content, so encoded.","type":"string"}},"required":["data"],"nullable":true},
-         "secretRef":{"description":"The content lies in a Secret of the object's namespace; gardenlet puts it inline for node agents.","type":"object",
+         "data":{"description":"The encoded content.","type":"string"}},"required":["data"],"nullable":true},
+         "secretRef":{"description":"The content is in a Secret of the object's namespace; gardenlet puts it inline for node agents.","type":"object",
          "properties":{
          "name":{"description":"Name of the Secret.","type":"string"},
          "dataKey":{"description":"Key in its `data`.","type":"string"}},"required":["name","dataKey"],"nullable":true},
@@ -169,9 +169,9 @@ spec:
          "lastTransitionTime":{"description":"Moves when `status` (for nodes also: `reason`) changes.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
          "lastUpdateTime":{"description":"When it was last written. Of Gardener and machine deployments.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
          "lastHeartbeatTime":{"description":"When it was last confirmed. Of nodes and machines.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
-         "lastProbeTime":{"description":"When it was last asked. Of pods.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
-         "reason":{"description":"One word in CamelCase, for machines.","type":"string","nullable":true},
-         "message":{"description":"For people.","type":"string","nullable":true},
+         "lastProbeTime":{"description":"When it was last probed. Pods only.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "reason":{"description":"Machine-readable reason in CamelCase.","type":"string","nullable":true},
+         "message":{"description":"Human-readable description.","type":"string","nullable":true},
          "codes":{"description":"Kinds of errors, as Gardener classifies them.","type":"array",
          "items":{"type":"string"},"nullable":true},
          "observedGeneration":{"description":"The generation that was looked at.","type":"integer","nullable":true}},"required":["type","status"],"nullable":true},"nullable":true},
@@ -179,18 +179,18 @@ spec:
          "properties":{
          "type":{"description":"`Create`, `Reconcile`, `Delete`, `Migrate` or `Restore`.","type":"string"},
          "state":{"description":"`Processing`, `Succeeded`, `Error` (tried again), `Failed` (given up), `Pending` or `Aborted`.","type":"string"},
-         "description":{"description":"For people.","type":"string","nullable":true},
-         "lastUpdateTime":{"description":"When it last moved.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
+         "description":{"description":"Human-readable description.","type":"string","nullable":true},
+         "lastUpdateTime":{"description":"When it last changed.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true},
          "progress":{"description":"Percent.","type":"integer","nullable":true}},"required":["type","state"],"x-kubernetes-preserve-unknown-fields":true,"nullable":true},
          "lastError":{"description":"Why it did not succeed.","type":"object",
          "properties":{
-         "description":{"description":"For people.","type":"string"},
+         "description":{"description":"Human-readable description.","type":"string"},
          "taskID":{"description":"Which step of the operation failed.","type":"string","nullable":true},
          "codes":{"description":"For example `ERR_INFRA_QUOTA_EXCEEDED`.","type":"array",
          "items":{"type":"string"},"nullable":true},
          "lastUpdateTime":{"description":"When it was reported last.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$","nullable":true}},"required":["description"],"x-kubernetes-preserve-unknown-fields":true,"nullable":true},
-         "providerStatus":{"description":"The extension's own.","x-kubernetes-preserve-unknown-fields":true},
-         "state":{"description":"The extension's memory for a migration.","x-kubernetes-preserve-unknown-fields":true},
+         "providerStatus":{"description":"Provider-specific status.","x-kubernetes-preserve-unknown-fields":true},
+         "state":{"description":"State that the extension saves for a migration.","x-kubernetes-preserve-unknown-fields":true},
          "resources":{"description":"Objects that belong to the state.","type":"array",
          "items":{"x-kubernetes-preserve-unknown-fields":true},"nullable":true},
          "observedGeneration":{"description":"Generation that the extension saw last.","type":"integer","nullable":true}},"x-kubernetes-preserve-unknown-fields":true,"nullable":true}},"required":["spec"]}

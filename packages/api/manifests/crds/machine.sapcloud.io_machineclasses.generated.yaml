@@ -18,7 +18,7 @@ spec:
       served: true
       storage: true
       schema:
-        openAPIV3Schema: {"type":"object","description":"The recipe for machines of one template: another name is what starts an update.",
+        openAPIV3Schema: {"type":"object","description":"Provider settings for creating machines. Pointing a deployment to a new class starts an update.",
          "properties":{
          "apiVersion":{"type":"string"},
          "kind":{"type":"string"},
@@ -37,9 +37,9 @@ spec:
          "properties":{
          "capacity":{"description":"Resources of a machine.","type":"object",
          "additionalProperties":{"anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true},"nullable":true},
-         "virtualCapacity":{"description":"Resources that are no hardware.","type":"object",
+         "virtualCapacity":{"description":"Resources that are not backed by hardware.","type":"object",
          "additionalProperties":{"anyOf":[{"type":"integer"},{"type":"string"}],"x-kubernetes-int-or-string":true},"nullable":true},
          "instanceType":{"description":"The infrastructure's type of machine.","type":"string","nullable":true},
-         "region":{"description":"Where it is.","type":"string","nullable":true},
-         "zone":{"description":"Where in the region.","type":"string","nullable":true},
+         "region":{"description":"Region of the machine.","type":"string","nullable":true},
+         "zone":{"description":"Availability zone of the machine.","type":"string","nullable":true},
          "architecture":{"description":"CPU architecture.","type":"string","nullable":true}},"nullable":true}}}

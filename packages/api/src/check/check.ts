@@ -20,8 +20,8 @@ const walkFor = (kind: Kind, unknownFields: UnknownFields): Walk =>
   unknownFields === 'error' ? new Walk(true) : new Walk(false, gardenKinds.includes(kind) ? mayBeNewer : undefined);
 
 /**
- * Where a value differs from the structure of its kind: the first 1000 problems, as data. `checkStructure` of the validation package
- * turns them into messages. A Date counts as its RFC 3339 string.
+ * Checks a value against the schema of its kind and returns up to 1000 problems. `checkStructure` in the validation package turns them
+ * into messages. A Date counts as its RFC 3339 string.
  *
  * ```ts
  * check('Node', { spec: { unschedulable: 'yes' } });

@@ -26,7 +26,7 @@ export const formats = {
   quantity: (text: string): boolean => parseQuantity(text.trim()).ok,
 };
 
-/** Far more than an API server stores. YAML aliases can make a small file stand for billions of values. */
+/** Far more than API server stores. YAML aliases can make a small file stand for billions of values. */
 const maxValues = 5_000_000;
 const maxProblems = 1_000;
 

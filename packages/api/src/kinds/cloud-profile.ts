@@ -77,7 +77,7 @@ export interface ContainerRuntimeInterface {
 
 /** An operating system with its versions. */
 export interface MachineImage {
-  /** What pools name it. */
+  /** Name by which pools refer to it. */
   readonly name: string;
   /** How far automatic maintenance moves a pool; unrelated to a pool's `updateStrategy`. Default `major`. */
   readonly updateStrategy?: 'patch' | 'minor' | 'major';
@@ -91,7 +91,7 @@ export interface MachineImage {
 
 /** A kind of machine that the infrastructure has. */
 export interface MachineType {
-  /** What pools name it. */
+  /** Name by which pools refer to it. */
   readonly name: string;
   /** Cores. */
   readonly cpu?: QuantityString;
@@ -143,7 +143,7 @@ export interface CloudProfileSpec {
   readonly providerConfig?: unknown;
   /** Passed through. */
   readonly bastion?: unknown;
-  /** Most nodes of a Shoot. */
+  /** Limits for each Shoot. */
   readonly limits?: {
     /** Number of nodes over all pools. Default: no limit. */
     readonly maxNodesTotal?: Integer;

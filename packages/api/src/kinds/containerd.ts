@@ -4,9 +4,9 @@
  * @source Gardener, pkg/apis/extensions/v1alpha1/types_operatingsystemconfig.go
  */
 export interface RegistryHost {
-  /** Where the mirror answers. */
+  /** URL of the mirror. */
   readonly url: string;
-  /** What is asked of it: `pull`, `resolve`. Default both. */
+  /** Operations that the mirror supports: `pull`, `resolve`. Default both. */
   readonly capabilities?: readonly string[];
   /** Paths of certificate authorities on the node that its certificate is checked against. */
   readonly caCerts?: readonly string[];
@@ -14,13 +14,13 @@ export interface RegistryHost {
   readonly overridePath?: boolean;
 }
 
-/** A registry whose images come from elsewhere. */
+/** Mirror settings for one registry. */
 export interface RegistryConfig {
   /** Name of the registry in an image, such as `docker.io`. */
   readonly upstream: string;
-  /** Address of the registry itself, asked where no host has the image. */
+  /** URL of the registry itself, used if no mirror has the image. */
   readonly server?: string;
-  /** Asked in this order. */
+  /** Mirrors, tried in this order. */
   readonly hosts?: readonly RegistryHost[];
   /** Whether the node waits until a host answers before it is used. Default false. */
   readonly readinessProbe?: boolean;
@@ -30,18 +30,18 @@ export interface RegistryConfig {
 export interface ContainerdPlugin {
   /** `add` (default) or `remove`. */
   readonly op?: string;
-  /** Steps that lead to the part. */
+  /** Path of the table under `plugins`. */
   readonly path: readonly string[];
-  /** What is put there. Absent: an empty table. */
+  /** Values to set. Default: an empty table. */
   readonly values?: unknown;
 }
 
-/** How containerd runs on a node. The node agent writes its configuration before an update is waited for. */
+/** containerd settings of a node. The node agent applies them before it waits for a drain. */
 export interface ContainerdConfig {
-  /** Image of the container that holds a pod together. */
+  /** Image of the pause container. */
   readonly sandboxImage: string;
-  /** Changes of its own section. */
+  /** Changes to the `plugins` section. */
   readonly plugins?: readonly ContainerdPlugin[];
-  /** Registries whose images come from elsewhere. */
+  /** Registry mirrors. */
   readonly registries?: readonly RegistryConfig[];
 }

@@ -24,9 +24,9 @@ export interface KubeletReserved {
 export interface KubeletEviction {
   /** Free memory. Default 100Mi as a hard threshold, 200Mi as a soft one. */
   readonly memoryAvailable?: string;
-  /** Free space where images lie. Default 5% as a hard threshold, 10% as a soft one. */
+  /** Free space on the image filesystem. Default 5% as a hard threshold, 10% as a soft one. */
   readonly imageFSAvailable?: string;
-  /** Free inodes where images lie. Default 5% as a hard threshold, 10% as a soft one. */
+  /** Free inodes on the image filesystem. Default 5% as a hard threshold, 10% as a soft one. */
   readonly imageFSInodesFree?: string;
   /** Free space of the node. Default 5% as a hard threshold, 10% as a soft one. */
   readonly nodeFSAvailable?: string;
@@ -36,15 +36,15 @@ export interface KubeletEviction {
 
 /** How long a soft threshold may be exceeded before pods are evicted. Default 1m30s each. */
 export interface KubeletEvictionGracePeriod {
-  /** Of free memory. */
+  /** Grace period for free memory. */
   readonly memoryAvailable?: DurationString;
-  /** Of free space where images lie. */
+  /** Grace period for free space on the image filesystem. */
   readonly imageFSAvailable?: DurationString;
-  /** Of free inodes where images lie. */
+  /** Grace period for free inodes on the image filesystem. */
   readonly imageFSInodesFree?: DurationString;
-  /** Of free space of the node. */
+  /** Grace period for free space on the node filesystem. */
   readonly nodeFSAvailable?: DurationString;
-  /** Of free inodes of the node. */
+  /** Grace period for free inodes on the node filesystem. */
   readonly nodeFSInodesFree?: DurationString;
 }
 
@@ -52,9 +52,9 @@ export interface KubeletEvictionGracePeriod {
 export interface KubeletEvictionMinimumReclaim {
   /** Bytes of memory. */
   readonly memoryAvailable?: QuantityString;
-  /** Bytes where images lie. */
+  /** Bytes on the image filesystem. */
   readonly imageFSAvailable?: QuantityString;
-  /** Inodes where images lie. */
+  /** Inodes on the image filesystem. */
   readonly imageFSInodesFree?: QuantityString;
   /** Bytes of the node. */
   readonly nodeFSAvailable?: QuantityString;
@@ -81,9 +81,9 @@ export interface KubeletConfig {
   readonly evictionSoftGracePeriod?: KubeletEvictionGracePeriod;
   /** How much each eviction frees at least. */
   readonly evictionMinimumReclaim?: KubeletEvictionMinimumReclaim;
-  /** How long a node stays under pressure at least. Default 4m0s. */
+  /** Minimum time before a node leaves a pressure condition. Default 4m0s. */
   readonly evictionPressureTransitionPeriod?: DurationString;
-  /** Seconds that a pod gets to end, at most, when a soft threshold is exceeded. Default 90. */
+  /** Maximum termination grace period for soft evictions, in seconds. Default 90. */
   readonly evictionMaxPodGracePeriod?: Integer;
   /** `none` (default) or `static`. A change updates nodes in place, and the node agent deletes the kubelet's CPU state. */
   readonly cpuManagerPolicy?: string;
@@ -96,26 +96,26 @@ export interface KubeletConfig {
     /** `NoSwap` or `LimitedSwap` (default). */
     readonly swapBehavior?: string;
   };
-  /** Most pods on a node. Default 110. */
+  /** Maximum number of pods on a node. Default 110. */
   readonly maxPods?: Integer;
-  /** Most process ids of a pod. Default: no limit. */
+  /** Maximum number of processes in a pod. Default: no limit. */
   readonly podPidsLimit?: Integer;
-  /** Bytes of a log file before the next one is begun. Default 100Mi. */
+  /** Size at which a log file is rotated. Default 100Mi. */
   readonly containerLogMaxSize?: QuantityString;
-  /** Most log files of a container. */
+  /** Maximum number of log files per container. */
   readonly containerLogMaxFiles?: Integer;
   /** Whether CPU limits are enforced. Default true. */
   readonly cpuCFSQuota?: boolean;
   /** Younger unused images are kept. Default 2m0s. */
   readonly imageMinimumGCAge?: DurationString;
-  /** Older unused images go, even where there is space. Default 0s: they stay. */
+  /** Unused images older than this are removed regardless of disk usage. Default 0s: no limit. */
   readonly imageMaximumGCAge?: DurationString;
-  /** Percent of the disk: from then on images are removed. Default 50. */
+  /** Disk usage at which image garbage collection starts, in percent. Default 50. */
   readonly imageGCHighThresholdPercent?: Integer;
-  /** Percent of the disk: until then images are removed. Default 40. */
+  /** Disk usage at which image garbage collection stops, in percent. Default 40. */
   readonly imageGCLowThresholdPercent?: Integer;
   /**
-   * Whose right to an image that is there already is checked, such as `NeverVerifyPreloadedImages`.
+   * When credentials are verified for an image that is already on the node, such as `NeverVerifyPreloadedImages`.
    *
    * @since Kubernetes 1.35
    */
@@ -128,7 +128,7 @@ export interface KubeletConfig {
   readonly preloadedImagesVerificationAllowlist?: readonly string[];
   /** Whether images are pulled one after another. Default true. */
   readonly serializeImagePulls?: boolean;
-  /** Most pulls at the same time, where they are not one after another. Default: no limit. */
+  /** Maximum number of parallel image pulls. Default: no limit. */
   readonly maxParallelImagePulls?: Integer;
   /** Pulls per second; 0 is no limit. Default 5. */
   readonly registryPullQPS?: Integer;

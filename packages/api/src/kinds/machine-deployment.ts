@@ -12,7 +12,7 @@ export type OrchestrationType = 'Auto' | 'Manual' | 'auto' | 'manual';
 export interface MachineDeploymentStrategy {
   /** Required; anything else fails validation (V-MD-01). */
   readonly type?: 'Recreate' | 'RollingUpdate' | 'InPlaceUpdate';
-  /** For type `InPlaceUpdate`. Both limits are required, for orchestration `Manual` too, where they mean nothing. */
+  /** For type `InPlaceUpdate`. Both limits are required, even though `Manual` orchestration ignores them. */
   readonly inPlaceUpdate?: {
     /** Additional machines while updating; percentages are rounded up. */
     readonly maxSurge?: IntOrString;
@@ -31,16 +31,16 @@ export interface MachineDeploymentStrategy {
 }
 
 /**
- * How many machines are wanted, and which.
+ * Desired state of a MachineDeployment.
  *
  * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */
 export interface MachineDeploymentSpec {
-  /** Wanted machines. Default 0. */
+  /** Desired number of machines. Default 0. */
   readonly replicas?: Integer;
   /** Its `matchLabels` must be among the template's labels. */
   readonly selector?: LabelSelector;
-  /** Another `spec.class.name` starts an update. */
+  /** Machine template. Changing `spec.class.name` starts an update. */
   readonly template: MachineTemplate;
   /** How a changed template reaches the machines. */
   readonly strategy?: MachineDeploymentStrategy;
@@ -48,7 +48,7 @@ export interface MachineDeploymentSpec {
   readonly minReadySeconds?: Integer;
   /** How many empty old sets are kept. Default: all. */
   readonly revisionHistoryLimit?: Integer;
-  /** Nothing new is begun while true. */
+  /** While true, no new update starts. */
   readonly paused?: boolean;
   /** Asks for an earlier template; removed once that is done. Deprecated upstream. */
   readonly rollbackTo?: {
@@ -62,7 +62,7 @@ export interface MachineDeploymentSpec {
 }
 
 /**
- * What was counted.
+ * Observed state of a MachineDeployment.
  *
  * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */
@@ -77,11 +77,11 @@ export interface MachineDeploymentStatus {
   readonly readyReplicas?: Integer;
   /** Machines in phase `Running` or `Available`. */
   readonly availableReplicas?: Integer;
-  /** Wanted machines that are not available. */
+  /** Desired machines that are not available. */
   readonly unavailableReplicas?: Integer;
   /** Failed machines that are kept for inspection. */
   readonly preservedFailedReplicas?: Integer;
-  /** Enters the template hash after two templates had the same. */
+  /** Number of template hash collisions. It is part of the next hash. */
   readonly collisionCount?: Integer;
   /** Machines that failed, and why. */
   readonly failedMachines?: readonly FailedMachine[];
@@ -91,8 +91,8 @@ export interface MachineDeploymentStatus {
 
 /** The machines of one pool in one zone. */
 export interface MachineDeployment extends KubernetesObject<'machine.sapcloud.io/v1alpha1', 'MachineDeployment'> {
-  /** What is wanted. */
+  /** Desired state. */
   readonly spec: MachineDeploymentSpec;
-  /** What was seen. */
+  /** Observed state. */
   readonly status?: MachineDeploymentStatus;
 }

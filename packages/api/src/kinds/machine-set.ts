@@ -2,18 +2,18 @@ import type { ClassSpec, FailedMachine, MachineLastOperation, MachineTemplate } 
 import type { Condition, Integer, KubernetesObject, LabelSelector } from './meta.js';
 
 /**
- * How many machines of one template are wanted.
+ * Desired state of a MachineSet.
  *
  * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */
 export interface MachineSetSpec {
-  /** Wanted machines. Default 0. */
+  /** Desired number of machines. Default 0. */
   readonly replicas?: Integer;
   /** Selects the machines of the set, by the template hash too. */
   readonly selector?: LabelSelector;
-  /** What its machines are made of. */
+  /** Template for its machines. */
   readonly template?: MachineTemplate;
-  /** Older place of the class. */
+  /** Legacy location of the class reference. */
   readonly machineClass?: ClassSpec;
   /** Seconds. Ignored when available machines are counted. */
   readonly minReadySeconds?: Integer;
@@ -22,12 +22,12 @@ export interface MachineSetSpec {
 }
 
 /**
- * What was counted.
+ * Observed state of a MachineSet.
  *
  * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */
 export interface MachineSetStatus {
-  /** Machines that there are. */
+  /** Current number of machines. */
   readonly replicas?: Integer;
   /** Machines that have all labels of the template. */
   readonly fullyLabeledReplicas?: Integer;
@@ -37,13 +37,13 @@ export interface MachineSetStatus {
   readonly availableReplicas?: Integer;
   /** Failed machines that are kept for inspection. */
   readonly preservedFailedReplicas?: Integer;
-  /** How many of them are kept by themselves. */
+  /** Number of failed machines that were preserved automatically. */
   readonly autoPreserveFailedMachineCount?: Integer;
   /** Generation that the controller saw last. */
   readonly observedGeneration?: Integer;
   /** Conditions sit here, not under `conditions`: types `ReplicaFailure` and `Frozen`. */
   readonly machineSetCondition?: readonly Condition[];
-  /** What was done last. */
+  /** The last operation. */
   readonly lastOperation?: MachineLastOperation;
   /** Machines that failed, and why. */
   readonly failedMachines?: readonly FailedMachine[];
@@ -56,8 +56,8 @@ export interface MachineSetStatus {
  * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */
 export interface MachineSet extends KubernetesObject<'machine.sapcloud.io/v1alpha1', 'MachineSet'> {
-  /** What is wanted. */
+  /** Desired state. */
   readonly spec: MachineSetSpec;
-  /** What was seen. */
+  /** Observed state. */
   readonly status?: MachineSetStatus;
 }

@@ -1,13 +1,13 @@
 import type { Condition, DurationString, Integer, KubernetesObject, ObjectMeta, SecretReference, Timestamp } from './meta.js';
 import type { Taint } from './shoot-worker.js';
 
-/** Reference from a machine to the recipe it is made by. */
+/** Reference to a MachineClass. */
 export interface ClassSpec {
   /** `machine.sapcloud.io`. */
   readonly apiGroup?: string;
   /** `MachineClass`. */
   readonly kind?: string;
-  /** In a deployment's template, **another name is what starts an update**. */
+  /** Name of the class. Changing it in a deployment's template starts an update. */
   readonly name?: string;
 }
 
@@ -17,7 +17,7 @@ export interface ClassSpec {
  * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */
 export interface MachineConfiguration {
-  /** How long draining may take before the machine is deleted all the same. Default 2h. */
+  /** How long draining may take before the machine is deleted anyway. Default 2h. */
   readonly drainTimeout?: DurationString;
   /** How long a machine may be unhealthy before it counts as failed. Default 10m. */
   readonly healthTimeout?: DurationString;
@@ -48,28 +48,28 @@ export interface NodeTemplate {
 }
 
 /**
- * What a machine is made of.
+ * Desired state of a Machine.
  *
  * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */
 export interface MachineSpec extends MachineConfiguration {
-  /** The recipe it is made by. */
+  /** The MachineClass that it is created from. */
   readonly class: ClassSpec;
   /** Set once the machine exists at the infrastructure. */
   readonly providerID?: string;
-  /** What its node gets. */
+  /** Labels, annotations and taints for its node. */
   readonly nodeTemplate?: NodeTemplate;
 }
 
-/** What the machines of a set or a deployment are made of. */
+/** Template for the machines of a set or deployment. */
 export interface MachineTemplate {
   /** Labels and annotations of the machines. A set adds the label `machine-template-hash`. */
   readonly metadata?: ObjectMeta;
-  /** What each of them is made of. */
+  /** Spec of each machine. */
   readonly spec: MachineSpec;
 }
 
-/** Where a machine stands. `Available` and `Running` machines count as available, `Running` ones as ready. */
+/** Phase of a machine. `Available` and `Running` count as available, `Running` also as ready. */
 export type MachinePhase =
   | ''
   | 'Pending'
@@ -87,27 +87,27 @@ export type MachinePhase =
 export interface MachineLastOperation {
   /** `Create`, `Update`, `InPlaceUpdate`, `DrainNode`, `HealthCheck` or `Delete`. */
   readonly type?: string;
-  /** How far it is. */
+  /** State of the operation. */
   readonly state?: 'Processing' | 'Failed' | 'Successful';
-  /** For people. */
+  /** Human-readable description. */
   readonly description?: string;
-  /** The provider driver's own. */
+  /** Error code from the provider driver. */
   readonly errorCode?: string;
-  /** When it last moved. */
+  /** When it last changed. */
   readonly lastUpdateTime?: Timestamp;
 }
 
 /**
- * How a machine is.
+ * Observed state of a Machine.
  *
  * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */
 export interface MachineStatus {
   /** Copy of the node's conditions. */
   readonly conditions?: readonly Condition[];
-  /** Where it stands. */
+  /** Current phase and its timing. */
   readonly currentStatus?: {
-    /** Where it stands, in one word. */
+    /** Current phase. */
     readonly phase?: MachinePhase;
     /** Whether a timeout of this phase is running. */
     readonly timeoutActive?: boolean;
@@ -118,9 +118,9 @@ export interface MachineStatus {
   };
   /** What the machine controller did last. */
   readonly lastOperation?: MachineLastOperation;
-  /** Text of the provider driver's own. */
+  /** State saved by the provider driver. */
   readonly lastKnownState?: string;
-  /** Under which it is reached; filled only where there is no target cluster. */
+  /** Network addresses. Only set if there is no target cluster. */
   readonly addresses?: readonly {
     /** `Hostname`, `InternalIP` or `ExternalIP`. */
     readonly type: string;
@@ -130,22 +130,22 @@ export interface MachineStatus {
 }
 
 /**
- * One machine: what stands behind one node. Its label `node` names the node.
+ * The machine behind a node. Its `node` label names the node.
  *
  * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */
 export interface Machine extends KubernetesObject<'machine.sapcloud.io/v1alpha1', 'Machine'> {
-  /** What it is made of. */
+  /** Desired state. */
   readonly spec: MachineSpec;
-  /** How it is. */
+  /** Observed state. */
   readonly status?: MachineStatus;
 }
 
 /** A machine that failed, as its set and deployment report it. */
 export interface FailedMachine {
-  /** Of the machine. */
+  /** Name of the machine. */
   readonly name?: string;
-  /** Of the machine at the infrastructure. */
+  /** The provider's id of the machine. */
   readonly providerID?: string;
   /** Name of its set. */
   readonly ownerRef?: string;
@@ -153,7 +153,7 @@ export interface FailedMachine {
   readonly lastOperation?: MachineLastOperation;
 }
 
-/** The recipe for machines of one template: another name is what starts an update. */
+/** Provider settings for creating machines. Pointing a deployment to a new class starts an update. */
 export interface MachineClass extends KubernetesObject<'machine.sapcloud.io/v1alpha1', 'MachineClass'> {
   /** Name of the provider driver. */
   readonly provider?: string;
@@ -167,13 +167,13 @@ export interface MachineClass extends KubernetesObject<'machine.sapcloud.io/v1al
   readonly nodeTemplate?: {
     /** Resources of a machine. */
     readonly capacity?: Readonly<Record<string, string | number>>;
-    /** Resources that are no hardware. */
+    /** Resources that are not backed by hardware. */
     readonly virtualCapacity?: Readonly<Record<string, string | number>>;
     /** The infrastructure's type of machine. */
     readonly instanceType?: string;
-    /** Where it is. */
+    /** Region of the machine. */
     readonly region?: string;
-    /** Where in the region. */
+    /** Availability zone of the machine. */
     readonly zone?: string;
     /** CPU architecture. */
     readonly architecture?: string;

@@ -33,16 +33,16 @@ export type QuantityString = string | number;
  */
 export type IntOrString = number | string;
 
-/** Texts by name. */
+/** A map of strings. */
 export type StringMap = Readonly<Record<string, string>>;
 
-/** What every kind has in front of its own fields. */
+/** Fields common to all Kubernetes objects. */
 export interface KubernetesObject<ApiVersion extends string, Kind extends string> {
   /** Group and version that the object is written in. An item of a list may lack it. */
   readonly apiVersion?: ApiVersion;
   /** Name of the kind. An item of a list may lack it. */
   readonly kind?: Kind;
-  /** Which object it is, and what the server keeps about it. */
+  /** Object metadata. */
   readonly metadata?: ObjectMeta;
 }
 
@@ -52,7 +52,7 @@ export interface ObjectMeta {
   readonly name?: string;
   /** Prefix from which the server makes a name, where none is given. */
   readonly generateName?: string;
-  /** Absent where objects of the kind live in none. */
+  /** Absent for cluster-scoped objects. */
   readonly namespace?: string;
   /** Unique over the lifetime of the cluster: a recreated object of the same name has another uid. */
   readonly uid?: string;
@@ -66,11 +66,11 @@ export interface ObjectMeta {
   readonly deletionTimestamp?: Timestamp;
   /** Seconds. */
   readonly deletionGracePeriodSeconds?: Integer;
-  /** What selectors ask for. */
+  /** Labels, which selectors can match. */
   readonly labels?: StringMap;
-  /** Notes that no selector asks for, such as `gardener.cloud/operation`. */
+  /** Annotations, such as `gardener.cloud/operation`. */
   readonly annotations?: StringMap;
-  /** Objects that this one belongs to: it goes with the last of them. */
+  /** Owners of this object. It is garbage collected when all of them are gone. */
   readonly ownerReferences?: readonly OwnerReference[];
   /** Each name holds the object back from deletion until its owner removes it. */
   readonly finalizers?: readonly string[];
@@ -88,7 +88,7 @@ export interface OwnerReference {
   readonly kind: string;
   /** Name of the owner, in the same namespace or in none. */
   readonly name: string;
-  /** Uid of the owner: another object of its name owns nothing. */
+  /** UID of the owner. */
   readonly uid: string;
   /** At most one owner manages an object. */
   readonly controller?: boolean;
@@ -108,11 +108,11 @@ export interface Condition {
   readonly lastUpdateTime?: Timestamp;
   /** When it was last confirmed. Of nodes and machines. */
   readonly lastHeartbeatTime?: Timestamp;
-  /** When it was last asked. Of pods. */
+  /** When it was last probed. Pods only. */
   readonly lastProbeTime?: Timestamp | null;
-  /** One word in CamelCase, for machines. */
+  /** Machine-readable reason in CamelCase. */
   readonly reason?: string;
-  /** For people. */
+  /** Human-readable description. */
   readonly message?: string;
   /** Kinds of errors, as Gardener classifies them. */
   readonly codes?: readonly string[];
@@ -128,7 +128,7 @@ export interface LabelSelector {
   readonly matchExpressions?: readonly {
     /** Key of the label. */
     readonly key: string;
-    /** What is asked of it; `NotIn` and `DoesNotExist` hold for an absent label. */
+    /** How the label is compared. `NotIn` and `DoesNotExist` match an absent label. */
     readonly operator: 'In' | 'NotIn' | 'Exists' | 'DoesNotExist';
     /** For `In` and `NotIn`, of which there is at least one; absent otherwise. */
     readonly values?: readonly string[];
@@ -159,9 +159,9 @@ export interface GardenerLastOperation {
   readonly type: string;
   /** `Processing`, `Succeeded`, `Error` (tried again), `Failed` (given up), `Pending` or `Aborted`. */
   readonly state: string;
-  /** For people. */
+  /** Human-readable description. */
   readonly description?: string;
-  /** When it last moved. */
+  /** When it last changed. */
   readonly lastUpdateTime?: Timestamp;
   /** Percent. */
   readonly progress?: Integer;
@@ -174,7 +174,7 @@ export interface GardenerLastOperation {
  * @open
  */
 export interface GardenerLastError {
-  /** For people. */
+  /** Human-readable description. */
   readonly description: string;
   /** Which step of the operation failed. */
   readonly taskID?: string;

@@ -30,7 +30,7 @@ export interface NodeSystemInfo {
 }
 
 /**
- * What is wanted of a node.
+ * Desired state of a Node.
  *
  * @open
  */
@@ -46,7 +46,7 @@ export interface NodeSpec {
 }
 
 /**
- * How a node is.
+ * Observed state of a Node.
  *
  * @open
  */
@@ -72,7 +72,7 @@ export interface NodeStatus {
    * @quantities
    */
   readonly allocatable?: StringMap;
-  /** Under which it is reached. */
+  /** Network addresses of the node. */
   readonly addresses?: readonly {
     /** `Hostname`, `InternalIP`, `ExternalIP`, `InternalDNS` or `ExternalDNS`. */
     readonly type: string;
@@ -92,8 +92,8 @@ export interface NodeStatus {
 
 /** The Node fields that matter for updates and for declared features. */
 export interface Node extends KubernetesObject<'v1', 'Node'> {
-  /** What is wanted of it. */
+  /** Desired state. */
   readonly spec?: NodeSpec;
-  /** How it is, as its kubelet reports. */
+  /** Observed state, as reported by the kubelet. */
   readonly status?: NodeStatus;
 }

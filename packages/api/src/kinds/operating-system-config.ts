@@ -8,7 +8,7 @@ import type { Condition, GardenerLastError, GardenerLastOperation, Integer, Kube
  * @source Gardener, pkg/apis/extensions/v1alpha1/types_operatingsystemconfig.go
  */
 export interface CredentialsRotation {
-  /** Of the cluster: the node gets new client certificates. */
+  /** Rotation of the cluster CAs: the node gets new client certificates. */
   readonly certificateAuthorities?: {
     /** When the pool's rotation began. Null or absent: not known. */
     readonly lastInitiationTime?: Timestamp | null;
@@ -21,16 +21,16 @@ export interface CredentialsRotation {
 }
 
 /**
- * Wanted state of a node that is updated in place. Present only for such pools and purpose `reconcile`; its presence switches the
+ * Desired state of a node that is updated in place. Present only for such pools and purpose `reconcile`; its presence switches the
  * feature on for the node agent.
  *
  * @since Gardener 1.113
  * @source Gardener, pkg/apis/extensions/v1alpha1/types_operatingsystemconfig.go
  */
 export interface OperatingSystemConfigInPlaceUpdates {
-  /** Wanted OS version; may be empty. GEP-0031: `spec.osVersion`. */
+  /** Desired OS version; may be empty. GEP-0031: `spec.osVersion`. */
   readonly operatingSystemVersion: string;
-  /** Wanted kubelet version including the patch. GEP-0031: `spec.kubeletVersion`. */
+  /** Desired kubelet version including the patch. GEP-0031: `spec.kubeletVersion`. */
   readonly kubelet: string;
   /** GEP-0031: `spec.credentialsRotation`. */
   readonly credentialsRotation?: CredentialsRotation;
@@ -71,10 +71,10 @@ export interface File {
     readonly inline?: {
       /** `b64` for Base64. Default: as it is. */
       readonly encoding?: '' | 'b64';
-      /** The content, so encoded. */
+      /** The encoded content. */
       readonly data: string;
     };
-    /** The content lies in a Secret of the object's namespace; gardenlet puts it inline for node agents. */
+    /** The content is in a Secret of the object's namespace; gardenlet puts it inline for node agents. */
     readonly secretRef?: {
       /** Name of the Secret. */
       readonly name: string;
@@ -106,7 +106,7 @@ export interface OSUpdate {
 }
 
 /**
- * What the control plane wants of a node.
+ * Desired configuration of a node.
  *
  * @source Gardener, pkg/apis/extensions/v1alpha1/types_operatingsystemconfig.go
  */
@@ -146,7 +146,7 @@ export interface OperatingSystemConfigSpec {
   readonly credentialsRotation?: CredentialsRotation;
 }
 
-/** What the OS extension answers. */
+/** Status reported by the OS extension. */
 export interface OperatingSystemConfigStatus {
   /** How nodes are updated in place, where the OS extension can. */
   readonly inPlaceUpdates?: {
@@ -172,9 +172,9 @@ export interface OperatingSystemConfigStatus {
   readonly lastOperation?: GardenerLastOperation;
   /** Why it did not succeed. */
   readonly lastError?: GardenerLastError;
-  /** The extension's own. */
+  /** Provider-specific status. */
   readonly providerStatus?: unknown;
-  /** The extension's memory for a migration. */
+  /** State that the extension saves for a migration. */
   readonly state?: unknown;
   /** Objects that belong to the state. */
   readonly resources?: readonly unknown[];
@@ -185,8 +185,8 @@ export interface OperatingSystemConfigStatus {
 
 /** What a node runs: files, units, and for in-place pools the versions it must reach. */
 export interface OperatingSystemConfig extends KubernetesObject<'extensions.gardener.cloud/v1alpha1', 'OperatingSystemConfig'> {
-  /** What is wanted. */
+  /** Desired state. */
   readonly spec: OperatingSystemConfigSpec;
-  /** What the OS extension makes of it. */
+  /** Status reported by the OS extension. */
   readonly status?: OperatingSystemConfigStatus;
 }

@@ -13,7 +13,7 @@ export interface PodDisruptionBudget extends KubernetesObject<'policy/v1', 'PodD
     /** `IfHealthyBudget` (default) protects pods that aren't ready too; `AlwaysAllow` lets them go. */
     readonly unhealthyPodEvictionPolicy?: string;
   };
-  /** What was counted. */
+  /** Observed state. */
   readonly status?: {
     /** Evictions that would be granted now. */
     readonly disruptionsAllowed?: Integer;

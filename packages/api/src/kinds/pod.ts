@@ -23,7 +23,7 @@ export interface ResourceRequirements {
 export interface Container {
   /** Unique in the pod. */
   readonly name: string;
-  /** Where its image is. */
+  /** Container image. */
   readonly image?: string;
   /** Overrides that of the pod; `Always` makes an init container a sidecar. */
   readonly restartPolicy?: string;
@@ -85,7 +85,7 @@ export interface Toleration {
   readonly value?: string;
   /** Effect of the taint. Absent: each. */
   readonly effect?: string;
-  /** For effect `NoExecute`: seconds before the pod has to go all the same. Absent: it stays. */
+  /** For effect `NoExecute`: seconds before the pod has to go anyway. Absent: it stays. */
   readonly tolerationSeconds?: Integer;
 }
 
@@ -99,9 +99,9 @@ export interface PodSpec {
   readonly nodeName?: string;
   /** Run side by side; at least one. */
   readonly containers?: readonly Container[];
-  /** Run one after another before those; sidecars among them go on. */
+  /** Run in order before the containers. Sidecars keep running. */
   readonly initContainers?: readonly Container[];
-  /** Added to a running pod, to look into it. */
+  /** Debug containers added to a running pod. */
   readonly ephemeralContainers?: readonly Container[];
   /** What containers may mount. */
   readonly volumes?: readonly PodVolume[];
@@ -121,7 +121,7 @@ export interface PodSpec {
   readonly terminationGracePeriodSeconds?: Integer;
   /** Labels that its node must have. */
   readonly nodeSelector?: StringMap;
-  /** Taints that do not keep it away. */
+  /** Taints that the pod tolerates. */
   readonly tolerations?: readonly Toleration[];
 }
 
@@ -158,7 +158,7 @@ export interface ContainerStatus {
 }
 
 /**
- * How a pod is.
+ * Observed state of a Pod.
  *
  * @open
  */
@@ -171,7 +171,7 @@ export interface PodStatus {
   readonly conditions?: readonly Condition[];
   /** One word in CamelCase, such as `Evicted`. */
   readonly reason?: string;
-  /** For people. */
+  /** Human-readable description. */
   readonly message?: string;
   /** When the kubelet took it on. */
   readonly startTime?: Timestamp;
@@ -185,6 +185,6 @@ export interface PodStatus {
 export interface Pod extends KubernetesObject<'v1', 'Pod'> {
   /** What it runs. */
   readonly spec?: PodSpec;
-  /** How it is, as the kubelet reports. */
+  /** Observed state, as reported by the kubelet. */
   readonly status?: PodStatus;
 }

@@ -48,7 +48,7 @@ export interface ShootMachineImage {
   readonly name?: string;
   /** Default: the highest version that fits. A pool that is updated in place never goes back (V-SHOOT-15). */
   readonly version?: string;
-  /** Counts when it is asked whether the image changed (V-ADM-04). */
+  /** Provider-specific settings. A change counts as a change of the image. */
   readonly providerConfig?: unknown;
 }
 
@@ -84,9 +84,9 @@ export interface Taint {
 export interface ShootWorker {
   /** Unique among the pools; pools are matched by it everywhere (V-SHOOT-36). */
   readonly name: string;
-  /** Fewest machines, over all zones. */
+  /** Minimum number of machines, over all zones. */
   readonly minimum?: Integer;
-  /** Most machines, over all zones. */
+  /** Maximum number of machines, over all zones. */
   readonly maximum?: Integer;
   /** Default: rolling 1, `AutoInPlaceUpdate` 0; refused for `ManualInPlaceUpdate` (V-SHOOT-21). */
   readonly maxSurge?: IntOrString;
@@ -100,7 +100,7 @@ export interface ShootWorker {
     readonly type: string;
     /** CPU architecture. Default: that of the machine type, else `amd64`. */
     readonly architecture?: string;
-    /** Operating system. Default: M-01, and M-02 for a pool that has one already. */
+    /** Operating system. Default: the pool's current image, or for a new pool the first suitable one in the CloudProfile. */
     readonly image?: ShootMachineImage;
   };
   /** What is absent here is inherited from `spec.kubernetes`; `kubelet` as a whole, never field by field. */
@@ -122,15 +122,15 @@ export interface ShootWorker {
   readonly kubeletDataVolumeName?: string;
   /** Availability zones; machines are distributed over them. */
   readonly zones?: readonly string[];
-  /** Of every node. */
+  /** Labels for every node. */
   readonly labels?: StringMap;
-  /** Of every node. */
+  /** Annotations for every node. */
   readonly annotations?: StringMap;
-  /** Of every node. */
+  /** Taints for every node. */
   readonly taints?: readonly Taint[];
   /** Whether system components may run here. Default true. */
   readonly systemComponents?: {
-    /** Whether they may. Default true. */
+    /** Allows system components on this pool. Default true. */
     readonly allow?: boolean;
   };
   /** Passed through. */

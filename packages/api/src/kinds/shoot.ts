@@ -80,9 +80,9 @@ export interface ShootSpec {
   readonly maintenance?: ShootMaintenance;
   /** A hibernated cluster has no nodes; pending updates are forgotten. */
   readonly hibernation?: {
-    /** Whether the cluster sleeps. Default false. Refused while a service account key rotates (V-SHOOT-39). */
+    /** Whether the cluster is hibernated. Default false. Refused while a service account key rotates (V-SHOOT-39). */
     readonly enabled?: boolean;
-    /** When it falls asleep and wakes up; passed through. */
+    /** Hibernation schedules; passed through. */
     readonly schedules?: readonly unknown[];
   };
   /** What Gardener runs in the cluster. */
@@ -111,11 +111,11 @@ export type RotationPhase =
   | 'Completing'
   | 'Completed';
 
-/** A pool parked out of a rollout. */
+/** A pool whose rollout is deferred. */
 export interface PendingWorkersRollout {
   /** Name of the pool. */
   readonly name: string;
-  /** The time that still holds for the pool. Absent: none does. */
+  /** Start of the last rotation that the pool took part in, if any. */
   readonly lastInitiationTime?: Timestamp;
 }
 
@@ -123,7 +123,7 @@ export interface PendingWorkersRollout {
 export interface CredentialRotation {
   /** Absent or empty: never rotated. */
   readonly phase?: RotationPhase | '';
-  /** When it was last started. Part of the in-place hash of every pool that is not parked. */
+  /** When it was last started. Part of the in-place hash of every pool that is not deferred. */
   readonly lastInitiationTime?: Timestamp;
   /** When every node had the new credential. */
   readonly lastInitiationFinishedTime?: Timestamp;
@@ -131,7 +131,7 @@ export interface CredentialRotation {
   readonly lastCompletionTriggeredTime?: Timestamp;
   /** When the old credential was last dropped. */
   readonly lastCompletionTime?: Timestamp;
-  /** Pools parked out of this rotation. Not to be confused with pools whose in-place update is pending. */
+  /** Pools deferred from this rotation. Not to be confused with pools whose in-place update is pending. */
   readonly pendingWorkersRollouts?: readonly PendingWorkersRollout[];
   /** Of the etcd encryption key only: completes by itself once prepared. */
   readonly autoCompleteAfterPrepared?: boolean;
@@ -148,7 +148,7 @@ export interface ShootInPlaceUpdatesStatus {
   readonly pendingWorkerUpdates?: {
     /** Orchestrated by the controller; cleared when the Worker is ready. */
     readonly autoInPlaceUpdate?: readonly string[];
-    /** Orchestrated by people; each name goes when its pool's hash is recorded. */
+    /** Updated manually; each name goes when its pool's hash is recorded. */
     readonly manualInPlaceUpdate?: readonly string[];
   };
   /** By pool name, the hash of the settings that all nodes of the pool have reached. */
@@ -184,7 +184,7 @@ export interface ShootStatus {
   readonly constraints?: readonly Condition[];
   /** Health of the cluster. */
   readonly conditions?: readonly Condition[];
-  /** Whether it sleeps (V-SHOOT-31). */
+  /** Whether the cluster is hibernated. */
   readonly hibernated?: boolean;
   /** Types `Create`, `Reconcile`, `Delete`, `Migrate`, `Restore`; states `Processing`, `Succeeded`, `Error`, `Failed`, `Pending`, `Aborted`. */
   readonly lastOperation?: GardenerLastOperation;
@@ -197,8 +197,8 @@ export interface ShootStatus {
 
 /** A Kubernetes cluster that Gardener manages. */
 export interface Shoot extends KubernetesObject<'core.gardener.cloud/v1beta1', 'Shoot'> {
-  /** What is asked for. */
+  /** Desired state. */
   readonly spec: ShootSpec;
-  /** What was observed. */
+  /** Observed state. */
   readonly status?: ShootStatus;
 }

@@ -22,9 +22,9 @@ export interface WorkerPool {
   readonly name: string;
   /** The infrastructure's type of machine. */
   readonly machineType: string;
-  /** Fewest machines, of all zones together. */
+  /** Minimum number of machines, of all zones together. */
   readonly minimum: Integer;
-  /** Most machines, of all zones together. */
+  /** Maximum number of machines, of all zones together. */
   readonly maximum: Integer;
   /** Required here: pools of strategy `ManualInPlaceUpdate` arrive as 0. */
   readonly maxSurge: IntOrString;
@@ -62,11 +62,11 @@ export interface WorkerPool {
   readonly architecture?: string;
   /** One MachineDeployment each. */
   readonly zones?: readonly string[];
-  /** Of every node. */
+  /** Labels for every node. */
   readonly labels?: StringMap;
-  /** Of every node. */
+  /** Annotations for every node. */
   readonly annotations?: StringMap;
-  /** Of every node. */
+  /** Taints for every node. */
   readonly taints?: readonly Taint[];
   /** Root disk. */
   readonly volume?: Volume;
@@ -85,7 +85,7 @@ export interface WorkerPool {
      */
     readonly capacity?: StringMap;
     /**
-     * Quantities of resources that are no hardware, by name.
+     * Quantities of resources that are not backed by hardware, by name.
      *
      * @quantities
      */
@@ -122,7 +122,7 @@ export interface WorkerSpec {
 }
 
 /**
- * What the provider extension answers.
+ * Status reported by the provider extension.
  *
  * @source Gardener, pkg/apis/extensions/v1alpha1/types_worker.go
  */
@@ -133,21 +133,21 @@ export interface WorkerStatus {
   readonly lastOperation?: GardenerLastOperation;
   /** Why it did not succeed. */
   readonly lastError?: GardenerLastError;
-  /** The provider extension's own. */
+  /** Provider-specific status. */
   readonly providerStatus?: unknown;
-  /** The provider extension's memory for a migration. */
+  /** State that the extension saves for a migration. */
   readonly state?: unknown;
   /** Objects that belong to the state. */
   readonly resources?: readonly unknown[];
   /** Generation that the extension saw last. */
   readonly observedGeneration?: Integer;
-  /** What the pools became. */
+  /** The MachineDeployments created for the pools. */
   readonly machineDeployments?: readonly {
     /** Name of the MachineDeployment. */
     readonly name: string;
-    /** Fewest machines of it: its zone's share. */
+    /** This zone's share of the pool's minimum. */
     readonly minimum: Integer;
-    /** Most machines of it: its zone's share. */
+    /** This zone's share of the pool's maximum. */
     readonly maximum: Integer;
     /** For the cluster autoscaler: higher is preferred. */
     readonly priority?: Integer;
@@ -171,8 +171,8 @@ export interface WorkerStatus {
 
 /** What gardenlet asks a provider extension to run. */
 export interface Worker extends KubernetesObject<'extensions.gardener.cloud/v1alpha1', 'Worker'> {
-  /** What is asked for. */
+  /** Desired state. */
   readonly spec: WorkerSpec;
-  /** What was answered. */
+  /** Observed state. */
   readonly status?: WorkerStatus;
 }

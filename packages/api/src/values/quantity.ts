@@ -35,7 +35,7 @@ const scale = (digits: bigint, power: number): bigint =>
 
 /**
  * Reads a Kubernetes quantity: a decimal number with a suffix `n u m k M G T P E`, `Ki Mi Gi Ti Pi Ei`, or an exponent such as `e3`.
- * The amount is exact at any size, in a text of at most 1000 characters; beyond nine decimal places it is rounded away from zero. Unlike upstream, amounts above 2^63 - 1
+ * The amount is exact at any size, in a string of at most 1000 characters; beyond nine decimal places it is rounded away from zero. Unlike upstream, amounts above 2^63 - 1
  * are not capped.
  *
  * ```ts
@@ -62,7 +62,7 @@ export function parseQuantity(text: string | number): Result<Quantity> {
 }
 
 /**
- * Orders two quantities by amount; how they are written plays no part.
+ * Orders two quantities by amount; how they are written is ignored.
  *
  * ```ts
  * compareQuantities('1Ki', '1024'); // { ok: true, value: 0 }

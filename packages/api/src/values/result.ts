@@ -1,5 +1,5 @@
 /**
- * An answer, or why there is none. Values never throw: input comes from manifests that people write.
+ * A value or an error. Invalid input is returned as an error and not thrown, since it usually comes from a manifest.
  *
  * ```ts
  * const version = parseVersion('1.31.2');
@@ -9,15 +9,15 @@
  */
 export type Result<T> =
   | {
-      /** There is an answer. */
+      /** The call succeeded. */
       readonly ok: true;
-      /** The answer. */
+      /** The result. */
       readonly value: T;
     }
   | {
-      /** There is none. */
+      /** The call failed. */
       readonly ok: false;
-      /** Why. */
+      /** Why it failed. */
       readonly error: ValueError;
     };
 
@@ -27,7 +27,7 @@ export interface ValueError {
   readonly code: string;
   /** The value as it was given. */
   readonly value: unknown;
-  /** One sentence for a person. */
+  /** Human-readable description. */
   readonly detail: string;
 }
 

@@ -29,7 +29,7 @@ const wildcard = /^[xX*]$/;
 
 const isSpace = (character: string | undefined): boolean => character !== undefined && ' \t\n\f\r'.includes(character);
 
-/** Spaces around the right side play no part; around the left side they make it no version. */
+/** Spaces around the right side are ignored; around the left side they make it no version. */
 const trimmed = (text: string): string => {
   let [from, to] = [0, text.length];
   while (from < to && isSpace(text[from])) from += 1;
@@ -77,7 +77,7 @@ const holds: Readonly<Record<VersionOperator, (version: SemVer, bound: Bound) =>
  */
 export function compareVersions(a: string, operator: VersionOperator, b: string): Result<boolean> {
   if (typeof operator !== 'string' || !Object.hasOwn(holds, operator))
-    return fail('VERSION_OPERATOR_UNKNOWN', operator, 'is none of < <= > >= =');
+    return fail('VERSION_OPERATOR_UNKNOWN', operator, 'is not one of < <= > >= =');
   const bound = parseBound(b);
   if (!bound.ok) return bound;
   const version = toSemVer(a);
@@ -92,8 +92,7 @@ export function compareVersions(a: string, operator: VersionOperator, b: string)
 export const isVersionLowerThan = (a: string, b: string): Result<boolean> => compareVersions(a, '<', b);
 
 /**
- * Whether a move leaves out a Kubernetes minor version. The next minor with any patch is no skip; a pre-release of the one after,
- * and every new major version, is.
+ * Whether an update skips a Kubernetes minor version. A pre-release two minors up and any new major version count as a skip.
  *
  * ```ts
  * skipsMinor('1.31.4', '1.33.0'); // { ok: true, value: true }

@@ -8,9 +8,9 @@ export interface Version {
   readonly minor: number;
   /** Third number. */
   readonly patch: number;
-  /** Text behind `-`, or empty. */
+  /** The part after `-`, or empty. */
   readonly prerelease: string;
-  /** Text behind `+`, or empty. */
+  /** The part after `+`, or empty. */
   readonly build: string;
 }
 
@@ -52,7 +52,7 @@ const readVersion = /* @__PURE__ */ cached((text): Result<Version> => {
 /**
  * Reads a version loosely: an optional `v`, one to three numbers (leading zeros are fine), `-prerelease`, `+build`.
  * A Debian suffix (`~`) is not part of this grammar; {@link normalizeVersion} drops it. Numbers above 2^53 - 1 are refused,
- * and so are texts of more than 256 characters.
+ * and so are strings of more than 256 characters.
  *
  * ```ts
  * parseVersion('v1.31'); // { ok: true, value: { major: 1, minor: 31, patch: 0, prerelease: '', build: '' } }

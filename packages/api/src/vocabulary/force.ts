@@ -20,7 +20,7 @@ export function isUpdateForced(shoot: Input<Shoot>): Reading<boolean> {
           disagreement(
             `metadata.annotations[${operations.gepForceAnnotation}]`,
             `metadata.annotations[${operations.annotation}]`,
-            `${operations.gepForceAnnotation} is ${shown(gep)}, yet the operation is ${operations.force}`,
+            `${operations.gepForceAnnotation} is ${shown(gep)}, but the operation is ${operations.force}`,
           ),
         ]
       : [];

@@ -18,7 +18,7 @@ const minimaDisagree = (path: string, section: ImageInPlaceUpdates | undefined):
   const comment = section?.minVersionForInPlaceUpdate ?? undefined;
   const field = section?.minVersionForUpdate ?? undefined;
   if (comment === undefined || field === undefined || comment === field) return [];
-  const detail = `${path} names two minima: ${shown(comment)} and ${shown(field)}`;
+  const detail = `${path} sets two different minimums: ${shown(comment)} and ${shown(field)}`;
   return [disagreement(`${path}.minVersionForInPlaceUpdate`, `${path}.minVersionForUpdate`, detail)];
 };
 

@@ -24,7 +24,7 @@ const readGepFields = (spec: OperatingSystemConfigSpec): OperatingSystemConfigIn
 
 /**
  * The versions and credentials that a node must reach in place. Undefined: the node isn't updated in place. A version that
- * GEP-0031 fields leave out reads as empty text.
+ * GEP-0031 fields leave out reads as an empty string.
  *
  * ```ts
  * inPlaceSpecOf({ spec: { osVersion: '1631.0', kubeletVersion: '1.30.4' } }).value;
@@ -70,8 +70,8 @@ export function writeInPlaceSpec(
 const isList = (update: OSUpdate | readonly OSUpdate[] | undefined): update is readonly OSUpdate[] => Array.isArray(update);
 
 /**
- * The program that updates the operating system. GEP-0031 shows a list; its first entry is the answer, and different further
- * entries are reported, because only one program can run.
+ * Returns the command that updates the operating system. If the GEP-0031 list has different entries, the first is used and a conflict
+ * is reported.
  */
 export function osUpdateOf(configInput: Input<OperatingSystemConfig>): Reading<OSUpdate | undefined> {
   const config = toPlain<OperatingSystemConfig>(configInput);
@@ -83,7 +83,7 @@ export function osUpdateOf(configInput: Input<OperatingSystemConfig>): Reading<O
     ? [
         {
           path: [`${path}[1]`, `${path}[0]`] as const,
-          detail: `${path} lists ${update.length} programs where one can run`,
+          detail: `${path} lists ${update.length} commands, but only one can run`,
           help: `keep one; until then ${path}[0] counts`,
         },
       ]

@@ -9,8 +9,8 @@ const shippedSpelling = { auto: 'Auto', manual: 'Manual', Auto: 'Auto', Manual: 
 const gepSpelling = { Auto: 'auto', Manual: 'manual' } as const;
 
 /**
- * Who selects the nodes of a deployment that is updated in place. Undefined: nobody is named, or an unknown name is. There is one
- * field for both spellings, so they can't contradict each other.
+ * Returns whether the nodes of an in-place deployment are selected automatically or manually. Undefined if the field is absent or
+ * unknown.
  *
  * @source GEP-0031 "MachineDeployment API" (`auto`, `manual`); shipped as `Auto`, `Manual`
  */

@@ -8,7 +8,7 @@ import { disagreement, type Reading, type Vocabulary } from './vocabulary.js';
 export interface PendingWorkers {
   /** Orchestrated by the controller. */
   readonly auto: readonly string[];
-  /** Orchestrated by people. */
+  /** Updated manually. */
   readonly manual: readonly string[];
 }
 

@@ -1,19 +1,19 @@
-/** Which names are spoken: those of the GEP-0031 text, or those of the components that were shipped. */
+/** Which field and label names to use: those in GEP-0031 (`gep`) or those in Gardener's releases (`shipped`). */
 export type Vocabulary = 'gep' | 'shipped';
 
 /** Both spellings are used and disagree. */
 export interface VocabularyConflict {
   /** The two fields that disagree, relative to the object that was read: GEP-0031 spelling first. */
   readonly path: readonly [gep: string, shipped: string];
-  /** One sentence for a person. */
+  /** Human-readable description. */
   readonly detail: string;
   /** What to do about it. */
   readonly help: string;
 }
 
-/** One answer, whichever spelling it was found in. Where the spellings contradict each other, the shipped one is the answer. */
+/** A value read in either vocabulary. If both are set and disagree, the shipped one wins. */
 export interface Reading<T> {
-  /** The one answer, from whichever spelling has it. */
+  /** The value. */
   readonly value: T;
   /** Empty unless both spellings are used and disagree. */
   readonly conflicts: readonly VocabularyConflict[];

@@ -36,7 +36,7 @@ describe('isUpdateForced reads either spelling', () => {
       conflicts: [
         {
           path: [`metadata.annotations[${gep}]`, `metadata.annotations[${operation}]`],
-          detail: `${gep} is false, yet the operation is ${force}`,
+          detail: `${gep} is false, but the operation is ${force}`,
           help: `keep one of the two spellings; until then metadata.annotations[${operation}] counts`,
         },
       ],

@@ -103,7 +103,7 @@ describe('osUpdateOf', () => {
       conflicts: [
         {
           path: ['status.inPlaceUpdates.osUpdate[1]', 'status.inPlaceUpdates.osUpdate[0]'],
-          detail: 'status.inPlaceUpdates.osUpdate lists 2 programs where one can run',
+          detail: 'status.inPlaceUpdates.osUpdate lists 2 commands, but only one can run',
           help: 'keep one; until then status.inPlaceUpdates.osUpdate[0] counts',
         },
       ],

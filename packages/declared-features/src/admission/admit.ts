@@ -25,14 +25,14 @@ export interface ClusterNodes<N = Node> {
 
 export interface AdmissionState<N = Node> {
   readonly nodes: ClusterNodes<N>;
-  /** Whether the cache holds every node yet. Upstream waits up to ten seconds for that; waiting is the caller's business. Default: it does. */
+  /** Whether the node cache has synced. Upstream waits up to ten seconds for that; here the caller does the waiting. Default: synced. */
   readonly isReady?: boolean;
 }
 
 /**
- * What the plugin `NodeDeclaredFeatureValidator` says to a request: updates of bound pods that their node can't carry out are refused,
- * and from 1.37 on ResourceSlices whose devices hand out a node's own resources where the node can't do that. Everything else passes;
- * creating a pod is never checked. Where looking up a node fails, or the object can't be read, the answer is no.
+ * Decides a request as the `NodeDeclaredFeatureValidator` admission plugin does. Rejects updates of bound pods that need a feature
+ * their node lacks and, from 1.37 on, ResourceSlices with node-allocatable resources that the node does not support. Pod creation is
+ * not checked. A failed node lookup or a malformed object is rejected.
  *
  * ```ts
  * const verdict = admit(review.request, { nodes: index }, { version: '1.36.2' });

@@ -62,7 +62,7 @@ const problemWithExpression = (requirement: Requirement): string | undefined => 
 
 const problemWithField = (requirement: Requirement): string | undefined => {
   const { key, operator, given } = read(requirement);
-  if (key !== 'metadata.name') return `"${key}" is not a node field that can be selected by`;
+  if (key !== 'metadata.name') return `"${key}" is not a selectable node field`;
   if (operator !== 'In' && operator !== 'NotIn') return `"${operator}" is not an operator for node fields`;
   return given.length === 1 ? undefined : `${operator} needs one value`;
 };
@@ -70,7 +70,7 @@ const problemWithField = (requirement: Requirement): string | undefined => {
 /** Why a selector can't be used, or undefined. @internal */
 export const problemWith = (selector: NodeSelector): string | undefined => {
   const terms: unknown = selector.nodeSelectorTerms ?? [];
-  if (typeof selector !== 'object' || !Array.isArray(terms)) return 'it holds no list of terms';
+  if (typeof selector !== 'object' || !Array.isArray(terms)) return 'nodeSelectorTerms is not a list';
   return list(selector.nodeSelectorTerms)
     .flatMap((term) => [...list(term.matchExpressions).map(problemWithExpression), ...list(term.matchFields).map(problemWithField)])
     .find((problem) => problem !== undefined);

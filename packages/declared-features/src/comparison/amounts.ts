@@ -5,7 +5,7 @@ type Amount = string | number | null | undefined;
 const readable = (amount: Amount): string | number => (typeof amount === 'string' ? amount.trim() : (amount ?? 0));
 
 /**
- * Whether two quantities are the same amount, however written (`1` and `1000m`); none at all is zero. Text that is no quantity equals
+ * Whether two quantities are the same amount, however written (`1` and `1000m`); none at all is zero. Text that is not a quantity equals
  * only itself, so a change of it counts as a change.
  */
 export const areAmountsEqual = (a: Amount, b: Amount): boolean => {

@@ -7,7 +7,7 @@ const mountsWithOptions = (container: Container | null | undefined): boolean =>
   entriesOf(container?.volumeMounts).some((mount) => entriesOf(mount?.bindMountOptions).length > 0);
 
 /**
- * Bind mounts with options such as `noexec`; which options plays no part here. Ephemeral containers count, though adding one
+ * Bind mounts with options such as `noexec`; which options is ignored here. Ephemeral containers count, though adding one
  * later is an update and asks for nothing.
  *
  * @since Kubernetes 1.37

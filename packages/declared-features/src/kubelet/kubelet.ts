@@ -24,7 +24,7 @@ const admitted: PodAdmission = { admit: true };
 const unavailable = (names: readonly string[]): string => `Pod requires node features that are not available: ${names.join(', ')}`;
 
 /**
- * Whether a kubelet lets a pod run: asked for every new pod, and after a restart for every pod that is already there.
+ * Decides whether the kubelet admits a pod. The kubelet checks every new pod, and all existing pods after a restart.
  *
  * ```ts
  * admitPod(pod, { version: '1.36.2', declaredFeatures: [] }); // { admit: false, reason: 'PodFeatureUnsupported', … }
@@ -55,8 +55,8 @@ export interface PodUpdate {
 }
 
 /**
- * A pod that runs on the node was changed. Without a remembered old pod there is nothing to compare; 1.35 doesn't guard against that,
- * here it is skipped in every release.
+ * Checks an update of a running pod as the kubelet does. Without an old pod the check is skipped, even for 1.35, which lacks that
+ * guard.
  *
  * @source KEP-5328 "Kubelet admission"
  */

@@ -1,9 +1,9 @@
 import { settle, type Component } from '../component.js';
 
 /**
- * The list a Node has after a kubelet's status sync: what was discovered, whatever anyone else wrote there. With the gate off, or if
- * nothing was discovered (undefined or null, not an empty list), the field is left as it is, so an old list stays for good. Upstream's
- * discovery that finds nothing has no list at all, where `discover` answers with an empty one: pass `undefined` then.
+ * Returns the Node's list after a kubelet status sync, which overwrites it with the discovered features. If the gate is off, or the
+ * discovered list is undefined or null, the stored list is kept. To match upstream, pass `undefined` when `discover` returns an empty
+ * list.
  *
  * ```ts
  * const found = discover(configuration);

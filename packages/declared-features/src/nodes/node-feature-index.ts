@@ -7,29 +7,28 @@ import { createGroupFinder, feasibleNodes, type FeasibleNodes } from './feasible
 import { createGroup, nodesOf, put, take, type Group, type Place } from './group.js';
 
 /**
- * Nodes grouped by what they declare. Thousands of nodes share few lists, so a question is answered once per list instead of once per
- * node. Answers come in a stable order: lists by when they were first seen, nodes of a list by when they joined it.
+ * Nodes grouped by their declared features, so that a query costs one check per distinct list instead of one per node. Results are in
+ * insertion order, first by list and then by node.
  *
- * While you walk through an answer the index may change: you get every node that keeps its features exactly once. Whether you still get
- * one that leaves or changes meanwhile is open. An answer is about the lists there were when it was asked for: ask again after changes.
- * A node that is renamed is another node: remove the old name.
+ * The index may change while you iterate over a result. Nodes whose features stay the same appear exactly once; others may or may not
+ * appear. A result only covers the lists that existed at the time of the query. To rename a node, remove the old name.
  */
 export interface NodeFeatureIndex<N extends Input<Node> = Node> {
   /** How many nodes there are. */
   readonly size: number;
   /** How many different lists they declare. */
   readonly signatures: number;
-  /** Takes in a node that was seen. False for an object without a name: it is left out. */
+  /** Adds a node. Returns false and ignores it if it has no name. */
   add(node: N): boolean;
-  /** Takes in a node's new state. `add` and `update` do the same, so an event that comes twice or late does no harm. */
+  /** Updates a node. Equivalent to `add`, so repeated events are harmless. */
   update(node: N): boolean;
-  /** Forgets a node. False if it was not there. */
+  /** Removes a node. Returns false if it was not in the index. */
   remove(name: string): boolean;
   get(name: string): N | undefined;
   values(): Iterable<N>;
   /** The nodes that declare everything required. Takes one step per signature, however many nodes there are. */
   feasible(required: readonly string[]): FeasibleNodes<N>;
-  /** Why the other nodes don't: grouped by what they lack, nearest first. */
+  /** Groups the nodes that do not match by the features they lack, closest match first. */
   explain(required: readonly string[]): Explanation<N>;
 }
 

@@ -8,7 +8,7 @@ export interface BlockedNode {
   readonly node: string;
   /** Features for which no other node would be left, or that a pod tied to the node would miss. */
   readonly features: readonly string[];
-  /** Pods of this node that would have nowhere to go. Empty if it is only the last refuge for pods of others. */
+  /** Pods on this node that could not run elsewhere. Empty if only pods from other nodes depend on it. */
   readonly pods: readonly PodReference[];
 }
 

@@ -7,7 +7,7 @@ export interface Step {
   readonly loses: readonly number[];
   /** Classes the node takes in only afterwards. */
   readonly gains: readonly number[];
-  /** Classes whose pods leave the node for good and so need another. */
+  /** Classes whose pods leave the node permanently and so need another. */
   readonly displaces: readonly number[];
 }
 

@@ -2,7 +2,7 @@ import type { Input, Pod } from '@gardener-inplace/api';
 import { nameOf, readable } from '../reading.js';
 import { textOf } from '../text.js';
 
-/** Which pod. */
+/** Identifies a pod. */
 export interface PodReference {
   readonly namespace: string;
   readonly name: string;

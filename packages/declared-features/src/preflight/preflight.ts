@@ -12,25 +12,25 @@ import { createRefuges } from './steps.js';
 
 export interface PreflightInput<N = Node, P = Pod> {
   readonly nodes: Iterable<N>;
-  /** All pods; those without a node, and those that have ended, play no part. */
+  /** All pods; those without a node, and those that have ended, are ignored. */
   readonly pods: Iterable<P>;
   /** One change, or several for different nodes; of two for one node the later counts. */
   readonly change: NodeChange | readonly NodeChange[];
-  /** Decides what the scheduler requires. By default the newest kubelet version in sight: the control plane is never older. */
+  /** Determines what the scheduler requires. Default: the newest kubelet version among the nodes and changes. */
   readonly controlPlaneVersion?: string;
   /** Features of your own, used for every version instead of the built-in ones. */
   readonly registry?: Registry;
 }
 
 export interface StrandedPod extends AffectedPod {
-  /** `no-node`: nothing else takes it in once all is done. `tied`: it belongs to its node (DaemonSet, static pod). */
+  /** `no-node`: no node can run it after the change. `tied`: it cannot leave its node (DaemonSet or static pod). */
   readonly reason: 'no-node' | 'tied';
 }
 
 export interface Preflight {
   /** What changes per node; nodes that keep their features are not listed. */
   readonly changes: readonly { readonly node: string; readonly gained: readonly string[]; readonly lost: readonly string[] }[];
-  /** Pods that the kubelet would refuse if it restarted with them on the node: they end as Failed (`PodFeatureUnsupported`) for good. */
+  /** Pods that the kubelet would refuse if it restarted with them on the node: they end as Failed (`PodFeatureUnsupported`) permanently. */
   readonly refused: readonly AffectedPod[];
   /** Pods that a kubelet without the mechanism would go on running with the feature silently missing. */
   readonly ignored: readonly AffectedPod[];
@@ -40,15 +40,15 @@ export interface Preflight {
   readonly order: readonly string[];
   /** Nodes that are left over, because updating them would strand pods. */
   readonly blocked: readonly BlockedNode[];
-  /** Pods of which nobody can say what they need. */
+  /** Pods whose requirements could not be inferred. */
   readonly unreadable: readonly (PodReference & { readonly detail: string })[];
 }
 
 /**
- * What a planned change of nodes' features does to the pods that run there, before any node is touched: which would be refused on
- * restart, which could move nowhere, and in which order the nodes can go so that none is stranded.
+ * Predicts how a change to node features affects running pods: which ones the kubelet would reject after a restart, which could not be
+ * rescheduled, and in which order to update the nodes to avoid that.
  *
- * Only features and cordons are weighed: whether a node has room, or tolerates the pod, is the scheduler's business.
+ * Considers only features and cordons, not capacity or taints.
  *
  * ```ts
  * const { refused, order, blocked } = preflight({ nodes, pods, change: { kubeletVersion: '1.35.4' } });

@@ -28,7 +28,7 @@ const isElsewhere = (name: string, nodes: Iterable<Input<Node>>): boolean => {
 };
 
 /**
- * Nodes whose drain would leave a pod without any node that declares what it needs, with the reason. Said before anything is cordoned.
+ * Finds the nodes that run a pod whose required features no other node declares. Call it before cordoning.
  *
  * @returns by node name
  */
@@ -44,7 +44,7 @@ export function strandedPods(input: StrandedPodsInput<Input<Node>, Input<Pod>>):
       const which = `${subject.namespace}/${subject.name}`;
       return required.ok
         ? `pod ${which} needs ${required.value.join(', ')}, which no other node declares`
-        : `what pod ${which} needs can't be told: ${required.error.detail}`;
+        : `cannot infer the features that pod ${which} needs: ${required.error.detail}`;
     }
     return undefined;
   };

@@ -48,7 +48,7 @@ const registries: Readonly<Record<Release, Registry>> = {
 export const forVersion = (minor: Release): Registry => registries[Object.hasOwn(registries, minor) ? minor : releaseOf(minor)];
 
 /**
- * The release a version belongs to. A version after the last one known here, a development build (`0.0.0-…`), a text that is no
+ * The release a version belongs to. A version after the last one known here, a development build (`0.0.0-…`), a string that is no
  * version, and none at all count as `latest`.
  */
 export function releaseOf(version: string | null | undefined): Release {

@@ -3,8 +3,7 @@ import type { FeatureRequirements } from '../feature.js';
 import type { Registry } from './registry.js';
 
 /**
- * Which gates and runtime flags a node needs for a feature: what an autoscaler has to know of a node that doesn't exist yet.
- * Error `FEATURE_UNKNOWN` for a name that is not registered.
+ * Returns the feature gates and runtime flags that a node needs to declare a feature. Error `FEATURE_UNKNOWN` if it is not registered.
  *
  * ```ts
  * requirementsOf(forVersion('1.37'), 'VolumeBindMountOptions');

@@ -15,8 +15,8 @@ export function retiredFeatures(version: string, registry: Registry = registryFo
 }
 
 /**
- * Names in a node's list that a component of this version no longer reads: retired, removed, or never known. They do no harm; they show
- * a kubelet that is older, or newer, than whoever asks, or a list that nobody keeps up to date.
+ * Lists the declared names that a component of this version ignores: retired, removed or unknown ones. They are harmless, but indicate
+ * version skew or a stale list.
  *
  * ```ts
  * leftovers(['GuaranteedQoSPodCPUResize'], '1.36.0'); // ['GuaranteedQoSPodCPUResize']
@@ -33,7 +33,7 @@ export function leftovers(
 
 /**
  * The `maxVersion` to give a feature whose gate is locked on from a minor: as long as a supported kubelet, up to three minors older,
- * may still have it off. Undefined for a text that is no version.
+ * may still have it off. Undefined for a string that is not a version.
  *
  * ```ts
  * recommendedMaxVersion('1.38'); // '1.40'

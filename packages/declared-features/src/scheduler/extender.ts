@@ -35,8 +35,8 @@ interface InputLookup {
 }
 
 /**
- * An extender's filter verb: what a kube-scheduler without the plugin asks over HTTP. Answers as the plugin would, and names the
- * missing features. It is not consulted about preemption.
+ * Implements the filter verb of a scheduler extender, for a kube-scheduler without the plugin. Decides as the plugin does, and names
+ * the missing features. Not used for preemption.
  *
  * ```ts
  * const answer = extenderFilter(JSON.parse(body), { version: '1.36.2' });

@@ -21,7 +21,8 @@ export const nodeView = (node: Input<Node>, scheduler: Scheduler): readonly stri
 };
 
 /**
- * Whether a node will do for a pod. The reason is worded as the release words it, which since 1.36 names no feature; `missing` does.
+ * Checks whether a node declares the features that a pod needs. The reason matches kube-scheduler's, which names no features since
+ * 1.36; `missing` lists them.
  *
  * ```ts
  * filter(['A'], node, { version: '1.36.2' }); // { status: 'UnschedulableAndUnresolvable', reasons: […], missing: ['A'] }
@@ -42,8 +43,7 @@ export function filter(required: readonly string[] | null | undefined, node: Inp
 }
 
 /**
- * The nodes that both extension points leave over for a pod. All of them if the plugin is off or nothing is required, none if the
- * requirement can't be told.
+ * Returns the nodes that pass PreFilter and Filter: all if the plugin is off or nothing is required, none if inference fails.
  *
  * ```ts
  * feasibleNodes(pod, nodes, { version: '1.36.2' }).map((node) => node.metadata?.name);

@@ -5,7 +5,7 @@ import { match } from '../match.js';
 import { declaredFeaturesOf, readable } from '../reading.js';
 import { settleScheduler, type Scheduler } from './scheduler.js';
 
-/** Whether an event is a reason to try a rejected pod again. `error` is set where that could not be told; the pod is queued then. */
+/** Whether to retry a rejected pod after an event. If that cannot be determined, `error` is set and the pod is queued. */
 export interface QueueingHint {
   readonly hint: 'Queue' | 'QueueSkip';
   readonly error?: string;
@@ -14,7 +14,7 @@ export interface QueueingHint {
 const queue: QueueingHint = { hint: 'Queue' };
 const queueSkip: QueueingHint = { hint: 'QueueSkip' };
 
-/** Events the plugin wants to hear of, as `Resource/Action`. None while it is off. */
+/** The events that the plugin registers for, as `Resource/Action`. Empty if it is off. */
 export function registeredEvents(scheduler: Scheduler): readonly string[] {
   const { isOn, release } = settleScheduler(scheduler);
   if (!isOn) return [];
@@ -37,18 +37,15 @@ export const classifyNodeUpdate = (
   settleScheduler(scheduler).isOn && !haveSameList(oldNode, newNode) ? 'UpdateNodeDeclaredFeature' : undefined;
 
 /**
- * A node was added (no old node) or changed. As upstream, it isn't checked whether the change helps: an added node always queues, and
- * so does a node that lost or merely reordered its features. `isHelpful` answers more sharply.
+ * The queueing hint for an added or changed node. As upstream, any new node or changed feature list queues the pod. `isHelpful` is more
+ * precise.
  *
  * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */
 export const nodeQueueingHint = (oldNode: Input<Node> | null | undefined, newNode: Input<Node>): QueueingHint =>
   oldNode && haveSameList(oldNode, newNode) ? queueSkip : queue;
 
-/**
- * Whether the event turned a node that would not do into one that does: what a scheduler of your own may ask instead of the hint, so
- * that a feature that goes away, or a list that is merely reordered, wakes nobody.
- */
+/** Whether an event made a node feasible for the pod. Use it instead of the queueing hint to avoid needless retries. */
 export const isHelpful = (required: readonly string[], oldNode: Input<Node> | null | undefined, newNode: Input<Node>): boolean =>
   match(required, declaredFeaturesOf(newNode)).isMatch && !(oldNode && match(required, declaredFeaturesOf(oldNode)).isMatch);
 

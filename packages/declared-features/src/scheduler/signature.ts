@@ -8,7 +8,7 @@ import { settleScheduler, type Scheduler } from './scheduler.js';
  * The plugin's part of a pod's signature: pods of one signature fit the same nodes and may be scheduled in one batch. Since 1.36 one
  * digit per registered feature, in 1.35 the sorted names.
  *
- * Whether the plugin is on plays no part, but a version is needed: without one the pod can't be signed.
+ * Whether the plugin is on is ignored, but a version is needed: without one the pod can't be signed.
  *
  * ```ts
  * podSignature(pod, { version: '1.36.2' }); // { ok: true, value: '00010' }

@@ -3,9 +3,8 @@ import { settle, type Component } from '../component.js';
 type List = readonly string[] | null | undefined;
 
 /**
- * The list an API server stores. Creating a Node takes it over unless the gate is off. A plain update never changes status. An update
- * of the status doesn't ask the gate, so a newer kubelet's list is stored even where nobody will read it. An empty list is stored as none, and a server of
- * before 1.35 has no such field.
+ * Returns the list that an API server stores. Creation drops it if the gate is off, a plain update never changes it, and a status
+ * update stores it regardless of the gate. An empty list is dropped, and servers before 1.35 have no such field.
  *
  * ```ts
  * storedFeatures('create', { new: ['A'] }, { version: '1.35.2' }); // undefined: the gate is off by default

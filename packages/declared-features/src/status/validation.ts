@@ -16,15 +16,15 @@ const maximumBytes = 253;
 const featureName = /^[A-Z][a-zA-Z0-9]*(?:\/[a-zA-Z][a-zA-Z0-9]*)*$/;
 
 /**
- * Whether a text may be the name of a declared feature: segments of ASCII letters and digits parted by `/`, none empty, none beginning
+ * Whether a string may be the name of a declared feature: segments of ASCII letters and digits separated by `/`, none empty, none beginning
  * with a digit, the first with a capital; at most 253 bytes. It need not be registered anywhere.
  */
 export const isFeatureName = (name: unknown): name is string =>
   typeof name === 'string' && name.length <= maximumBytes && featureName.test(name);
 
 /**
- * What an API server has against a list of declared features: names that are none, and neighbours that are equal or out of order. A
- * name that comes twice apart from each other shows as an error of order only. A missing list is fine.
+ * Validates `status.declaredFeatures` as the API server does: names must be well-formed, sorted and unique. Duplicates that are not
+ * adjacent are reported as unsorted. A missing list is valid.
  *
  * ```ts
  * validateDeclaredFeatures(['B', 'A']); // [{ type: 'Invalid', field: 'status.declaredFeatures[1]', … }]
@@ -43,7 +43,7 @@ export function validateDeclaredFeatures(list: readonly string[] | null | undefi
 }
 
 const path = 'status.declaredFeatures';
-const formDetail = `invalid feature name: must be CamelCase segments parted by '/', such as Feature or Feature/SubFeature, of at most ${maximumBytes} bytes`;
+const formDetail = `invalid feature name: must be CamelCase segments separated by '/', such as Feature or Feature/SubFeature, of at most ${maximumBytes} bytes`;
 
 const problemWithOrder = (field: string, previous: unknown, name: unknown): readonly DeclaredFeaturesError[] => {
   if (typeof previous !== 'string' || typeof name !== 'string') return [];

@@ -39,7 +39,7 @@ describe('a list of declared features', () => {
         'Invalid status.declaredFeatures[1]: list must be sorted alphabetically',
       ],
     ],
-    ['with something that is no text', ['A', 7, 'B'], ['Invalid status.declaredFeatures[1]: invalid feature name']],
+    ['with a non-string value', ['A', 7, 'B'], ['Invalid status.declaredFeatures[1]: invalid feature name']],
     ['that is no list', 'A', ['Invalid status.declaredFeatures: must be a list']],
   ])('%s', (_, list, expected) => {
     expect(found(list)).toEqual(expected);

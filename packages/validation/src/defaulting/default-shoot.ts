@@ -24,8 +24,8 @@ function strategyDefaults(pool: Members, defaultStrategy: string): Members {
 }
 
 /**
- * A pool with the defaults that depend on its strategy: the strategy itself, bounds, health timeout, system components. What is set
- * stays, 0 and false too; a pool that is updated by hand gets no bounds.
+ * Applies a pool's defaults: update strategy, surge and unavailability limits, health timeout and system components. Values that are
+ * set are kept, including 0 and false. A manual pool gets no limits.
  *
  * @source Gardener, `SetDefaults_Worker`
  */
@@ -40,8 +40,8 @@ const swapDefaults = (kubelet: unknown): Members =>
     : { failSwapOn: true };
 
 /**
- * The Shoot with the API's defaults in every pool. Validate the answer: rules look at what is there, not at what would be filled in.
- * Input of any shape is accepted; an entry that is not a pool stays as it is.
+ * Applies the API's defaults to every pool. Call it before validating, because rules only see the values that are present. Malformed
+ * entries are left unchanged.
  *
  * ```ts
  * validateShootCreate(defaultShoot(shoot), { featureGates: { InPlaceNodeUpdates: true } });

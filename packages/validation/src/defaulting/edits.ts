@@ -66,7 +66,7 @@ export const gathered = (value: unknown, steps: readonly Completion[]): Required
   unresolved: steps.flatMap(({ unresolved = [] }) => unresolved),
 });
 
-/** Assigned once, by the scheduler or on creation. The server refuses, or picks anew, if an update leaves them out. */
+/** Assigned once, by the scheduler or on creation. The server refuses, or picks again, if an update leaves them out. */
 const assigned: readonly (readonly string[])[] = [
   ['seedName'],
   ['schedulerName'],

@@ -1,4 +1,3 @@
-import type { CloudProfile, Shoot } from '@gardener-inplace/api';
 import { kubernetesOffersIn, type KubernetesOffer } from '../model/cloud-profile.js';
 import type { Pool } from '../model/shoot.js';
 import { beginsWith, highestVersion, isTooOpen, prefixOf, stageOf, type Prefix } from '../model/versions.js';

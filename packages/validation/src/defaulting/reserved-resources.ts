@@ -1,4 +1,4 @@
-import { formatQuantity, parseQuantity, type CloudProfile, type Shoot } from '@gardener-inplace/api';
+import { formatQuantity, parseQuantity } from '@gardener-inplace/api';
 import { memberAt, type Members } from '../model/input.js';
 import { machineTypesIn } from '../model/machine-types.js';
 import type { Pool, ShootView } from '../model/shoot.js';

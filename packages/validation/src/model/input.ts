@@ -5,8 +5,8 @@ export interface ValidationOptions {
   /** Gardener's feature gates. `InPlaceNodeUpdates` is alpha and off by default; it guards creation and new pools only. */
   readonly featureGates?: { readonly InPlaceNodeUpdates?: boolean };
   /**
-   * Whose spelling the server speaks: error paths use it, and `gep` also honours the GEP-0031 force annotation, which no
-   * released Gardener reads. Default `shipped`.
+   * The vocabulary of the server, used in error paths. `gep` also honors the GEP-0031 force annotation, which no Gardener release
+   * reads. Default `shipped`.
    */
   readonly vocabulary?: Vocabulary;
   /** The current time, as a Date or in RFC 3339; any other value is a TypeError. Default: none, so no date has passed. */
@@ -66,7 +66,7 @@ export function textOf(value: unknown): string | undefined {
   return typeof text === 'string' ? text : undefined;
 }
 
-/** The texts in a list. */
+/** The strings in a list. */
 export const textsOf = (value: unknown): readonly string[] => entriesOf(value).filter((entry) => typeof entry === 'string');
 
 /** A value of the wrong type at a place that rules look at. */
@@ -136,7 +136,7 @@ export function createReader(): Reader {
     members: (parent, path, ...names) => follow(parent, path, names, 'an object', isMembers),
     // A hole in a list is an entry that is not there; left a hole, it would be passed over.
     list: (parent, path, ...names) => Array.from(follow(parent, path, names, 'a list', isList) ?? []),
-    text: (parent, path, ...names) => follow(parent, path, names, 'a text', isText),
+    text: (parent, path, ...names) => follow(parent, path, names, 'a string', isText),
     flag: (parent, path, ...names) => follow(parent, path, names, 'true or false', isFlag),
     defects: () => [...found.values()],
   };

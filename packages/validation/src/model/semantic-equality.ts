@@ -130,9 +130,9 @@ const isSame = (left: unknown, right: unknown, looked: { count: number }): boole
 };
 
 /**
- * Whether two values mean the same to the Kubernetes API: absent and empty lists and maps are equal, quantities, times and durations
- * are compared by amount, an absent section and an empty one differ. Sections of extensions mean what those like, so that in them only
- * what says the same is equal. Any shape is fine, cyclic and very deep ones too.
+ * Compares two values as the Kubernetes API does. Absent and empty lists or maps are equal, but an absent section differs from an empty
+ * one. Quantities, times and durations are compared by value, and provider configuration literally. Handles cyclic and deeply nested
+ * input.
  *
  * ```ts
  * semanticallyEqual({ kubeReserved: { memory: '1Gi' }, zones: [] }, { kubeReserved: { memory: '1024Mi' } }); // true

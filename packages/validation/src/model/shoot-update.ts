@@ -3,7 +3,7 @@ import type { FieldPath } from '../rule.js';
 import { contradictionAt, settingsOf, type InputProblems, type Settings, type ValidationOptions } from './input.js';
 import { readShoot, type Pool, type ShootView } from './shoot.js';
 
-/** What rules about one Shoot look at. */
+/** Context for rules about one Shoot. */
 export interface ShootState extends InputProblems {
   readonly shoot: ShootView;
   readonly settings: Settings;
@@ -15,7 +15,7 @@ export interface PoolPair {
   readonly before: Pool | undefined;
 }
 
-/** What rules about the update of a Shoot look at. */
+/** Context for rules about a Shoot update. */
 export interface ShootUpdate extends ShootState {
   readonly old: ShootView;
   /** Pools of the new Shoot in order; matched by name, never by position. */
@@ -34,13 +34,13 @@ const stateOf = (shoot: ShootView, settings: Settings): ShootState => ({
   contradictions: shoot.conflicts.map((conflict) => contradictionAt(undefined, conflict, settings.vocabulary)),
 });
 
-/** Context for rules about one Shoot, of any shape. */
+/** Builds the context for rules about one Shoot. Accepts malformed input. */
 export function shootState(shoot: unknown, options: ValidationOptions): ShootState {
   const settings = settingsOf(options);
   return stateOf(readShoot(shoot, settings.vocabulary), settings);
 }
 
-/** Context for rules about an update, of any shape. */
+/** Builds the context for rules about a Shoot update. Accepts malformed input. */
 export function shootUpdate(old: unknown, shoot: unknown, options: ValidationOptions): ShootUpdate {
   const settings = settingsOf(options);
   const [before, after] = [readShoot(old, settings.vocabulary), readShoot(shoot, settings.vocabulary)];

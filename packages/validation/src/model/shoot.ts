@@ -118,7 +118,7 @@ export interface PendingPools {
   readonly manual: readonly string[];
 }
 
-/** A Shoot as the rules see it: read once, then only asked. */
+/** A Shoot, parsed once for all rules. */
 export interface ShootView {
   /** The Shoot as it was given; an empty object when that was not an object. */
   readonly object: Members;

@@ -15,7 +15,7 @@ export interface UpdateStep extends PoolVersions {
   readonly changes: readonly ('kubernetes' | 'image')[];
   /** Ids of the rules the step breaks. Empty: it is allowed. */
   readonly rulesBroken: readonly string[];
-  /** What the step leads to although it has expired: allowed for pools that exist. Left out where nothing has. */
+  /** Which of the step's new versions have expired. Existing pools may still use them. Absent if none has. */
   readonly expired?: readonly ('kubernetes' | 'image')[];
 }
 
@@ -24,7 +24,7 @@ export interface PathReason {
   /** Position in `steps`. */
   readonly step: number;
   readonly rule: string;
-  /** A sentence for people. */
+  /** Human-readable description. */
   readonly detail: string;
 }
 
@@ -117,7 +117,7 @@ export function kubernetesBroken(from: string, to: string, { target, catalog, st
   if (!offer) broken.push({ rule: 'PATH-01', detail: `the CloudProfile does not offer Kubernetes ${to}` });
   if (offer && stageOf(offer) === 'unavailable') broken.push({ rule: 'PATH-01', detail: `Kubernetes ${to} is not available yet` });
   if (offer && to !== target.kubernetes && stageOf(offer) === 'preview')
-    broken.push({ rule: 'PATH-02', detail: `Kubernetes ${to} is a preview and no place to stop` });
+    broken.push({ rule: 'PATH-02', detail: `Kubernetes ${to} is a preview and cannot be an intermediate step` });
   return broken;
 }
 
@@ -150,7 +150,7 @@ export function imageBroken(
   if (stage === 'unavailable') broken.push({ rule: 'V-ADM-05', detail: `image version ${to.version} is not available yet` });
   if (isBack && stage === 'expired') broken.push({ rule: 'V-ADM-05', detail: `image version ${to.version} has expired` });
   if (to.version !== target.image.version && stage === 'preview')
-    broken.push({ rule: 'PATH-02', detail: `image version ${to.version} is a preview and no place to stop` });
+    broken.push({ rule: 'PATH-02', detail: `image version ${to.version} is a preview and cannot be an intermediate step` });
   return broken;
 }
 

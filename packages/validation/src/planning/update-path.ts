@@ -19,7 +19,7 @@ import { cheapestWay, weights, type Costs } from './path-search.js';
 
 type Image = PoolVersions['image'];
 
-/** Text that is no version comes before every version. */
+/** Text that is not a version comes before every version. */
 const order = (a: string, b: string): number => {
   const result = orderVersions(a, b);
   return result.ok ? result.value : Number(orderVersions(a, a).ok) - Number(orderVersions(b, b).ok);
@@ -127,12 +127,12 @@ function contextOf(request: Input<UpdatePathRequest>): PathContext & { readonly 
 }
 
 /**
- * The shortest way to update a pool in place from one pair of versions to another. A step may change Kubernetes and image at
- * once: it is still one update of every node. Among equally short ways the one that is on later versions sooner wins.
+ * Finds the shortest sequence of in-place updates from one pair of Kubernetes and image versions to another. One step may change both.
+ * Among equally short paths, the one that reaches newer versions sooner wins.
  *
- * A preview is no place to stop, but it may be the target. A pool that exists may go to a version that has expired, as Gardener's
- * forced updates do: a way with fewer of them is preferred, even a longer one, and those that remain are named in `expired`.
- * A version that is not available yet is never allowed. When there is no allowed way, the answer is the chain that breaks the fewest rules, each named.
+ * A preview version is used only as the target, and a version that is not yet available is never used. Expired versions are avoided
+ * even if that makes the path longer; unavoidable ones are listed in `expired`. If no path is allowed, returns the one that breaks the
+ * fewest rules, with the reasons.
  *
  * ```ts
  * const path = planUpdatePath({ current, target, cloudProfile, now: new Date().toISOString() });

@@ -10,7 +10,7 @@ import { admissionRules, shootCreateRules, shootUpdateRules } from './shoot-rule
 import { knownFeatures } from './shoot/kubernetes-minors.js';
 import { knownStructure } from './structure.js';
 
-/** A rule without its check: for tables, help texts and translations. */
+/** A rule without its check: for tables, help strings and translations. */
 export type RuleDescription = Omit<Rule<never>, 'check' | 'decisive' | 'messages'>;
 
 const allRules = (): readonly Omit<Rule<never>, 'check'>[] =>

@@ -126,7 +126,7 @@ export function boundOf(given: unknown): Bound {
 const leadingNumber = /^[+-]?\d{1,15}$/;
 
 /**
- * Whether a bound lets nothing happen. Upstream reads a text that is neither number nor percentage as 0, so an unreadable bound
+ * Whether a bound lets nothing happen. Upstream reads a string that is neither number nor percentage as 0, so an unreadable bound
  * is reported twice: for its form, and as one half of a pair of zeros.
  */
 export function isZero(given: unknown): boolean {

@@ -134,7 +134,7 @@ export const orchestrationType: Rule<MachineDeploymentState> = {
   },
 };
 
-/** Machines that the deployment does not select would be created for ever. */
+/** Machines that the deployment does not select would be created forever. */
 export const selectorMatchesTemplate: Rule<MachineDeploymentState> = {
   id: 'V-MD-04',
   sentence: 'The selector of a MachineDeployment selects the machines of its template.',

@@ -156,10 +156,10 @@ const specUpdateRules: Block<ShootUpdate> = [
   noStepBackToPreRelease,
 ];
 
-/** Pools that are being updated stay as they are. An unreadable control plane version ends it. */
+/** The rules that reject changes to a pool while it is being updated in place. */
 export const pendingLockRules: Block<ShootUpdate> = [pendingLockControlPlaneVersion, pendingLockPoolVersion, pendingLock];
 
-/** Everything asked when a Shoot is created, in upstream's order. */
+/** The rules for a new Shoot, in Gardener's order. */
 export const shootCreateRules: readonly Block<ShootState>[] = [
   inputRules,
   [featureGateOnCreation],
@@ -168,7 +168,7 @@ export const shootCreateRules: readonly Block<ShootState>[] = [
   settingRules,
 ];
 
-/** Everything asked when a Shoot is updated, in upstream's order. */
+/** The rules for a Shoot update, in Gardener's order. */
 export const shootUpdateRules: readonly Block<ShootUpdate>[] = [
   inputRules,
   specUpdateRules,

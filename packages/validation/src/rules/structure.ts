@@ -119,9 +119,9 @@ function toError(kind: string, found: StructureProblem): FieldError {
 }
 
 /**
- * Does an object have the fields and types of its kind? Ask this first: rules read a field of the wrong type as absent. It knows
- * every field of Gardener's kinds up to v1.155, and takes a Date for a time. Returns at most 1000 errors; an error about the object as
- * a whole has the kind as its `field`.
+ * Checks that an object has the fields and types of its kind, as of Gardener v1.155. Call it before the rules, which treat a field of
+ * the wrong type as absent. Times may be Dates. Returns at most 1000 errors; an error about the whole object has the kind as its
+ * `field`.
  *
  * ```ts
  * checkStructure('Shoot', { spec: { kubernetes: { version: 1.3 }, provider: {} } })[0];

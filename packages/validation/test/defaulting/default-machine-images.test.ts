@@ -73,7 +73,7 @@ describe('M-01: the newest version that fits', () => {
   });
 });
 
-describe('M-02: a pool that stays with its image keeps its version', () => {
+describe('a pool that stays with its image keeps its version', () => {
   const old = inPlacePool(image({ name: 'gardenlinux', version: '1.0.0', providerConfig: { a: 1 } }));
   const kept = (given: unknown) => {
     const { shoot: completed } = defaultMachineImages({

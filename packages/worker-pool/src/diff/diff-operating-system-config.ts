@@ -7,25 +7,25 @@ import { classify, needsEmptyNode, type InPlaceFlags, type NodeFacts } from './i
 import { diffUnits, mergeUnits, type UnitChanges } from './units.js';
 
 export interface OperatingSystemConfigChanges {
-  /** `whenReady`: only on an empty node, and everything waits together. */
+  /** `whenReady` means that all changes wait until the node is drained. */
   readonly timing: 'nothing' | 'atOnce' | 'whenReady';
   readonly flags: InPlaceFlags;
-  /** The node runs another operating system than desired, yet nothing new was asked for. */
+  /** The running OS version differs from the desired one, although the desired one has not changed. */
   readonly osDrifted: boolean;
   readonly files: FileChanges;
   readonly units: UnitChanges;
 }
 
 /**
- * What a node has to do to get from the configuration it applied last to the desired one, and whether it must be empty
- * for it. Without an applied configuration (first boot) everything is applied at once.
+ * Computes the changes from the applied configuration to the desired one, and whether they need a drain. On first boot, with no applied
+ * configuration, everything is applied immediately.
  *
  * ```ts
  * const changes = diffOperatingSystemConfig(applied, desired, { runningOsVersion: '1592.6', hostName: 'node-1' });
  * if (changes.ok && changes.value.timing === 'whenReady') waitForReadyMark();
  * ```
  * Errors: `OS_VERSION_UNKNOWN`, `OS_VERSION_INCOMPARABLE`, `VERSION_UNPARSABLE`, `KUBELET_CONFIG_MISSING`,
- * `KUBELET_CONFIG_UNREADABLE`, or a reserved resource that is no quantity.
+ * `KUBELET_CONFIG_UNREADABLE`, or a reserved resource that is not a quantity.
  *
  * @source gardener-node-agent, `computeOperatingSystemConfigChanges`
  */

@@ -8,7 +8,7 @@ import { isMinorUpdate } from './kubelet-version.js';
 import { isSameOsVersion } from './os-version.js';
 import { rotationChanges } from './rotation-changes.js';
 
-/** What asks for an empty node, in the shape in which node agents store it. */
+/** The changes that need a drain, in the format that node agents store. */
 export interface InPlaceFlags {
   readonly operatingSystem: boolean;
   readonly kubelet: { readonly minorVersion: boolean; readonly config: boolean; readonly cpuManagerPolicy: boolean };
@@ -26,16 +26,15 @@ export interface NodeFacts {
   /** Reads the text of the kubelet's configuration. Default `JSON.parse`; pass a YAML parser where it may be YAML. */
   readonly parse?: ((text: string) => unknown) | undefined;
   /**
-   * What a running operating system means that isn't the desired one although the desired one didn't change: a node that
-   * drifted (`report`), or an update (`update`, as upstream does). Default `report`, because for an update nobody would
-   * ever empty the node, and everything else would wait with it.
+   * What to do if the running OS version differs from an unchanged desired version: `report` the drift, or `update` as Gardener does.
+   * Default `report`, because no drain would be scheduled for such an update, and it would block all other changes.
    */
   readonly osDrift?: 'report' | 'update' | undefined;
   /** See `isSameOsVersion`. */
   readonly exactOsVersion?: boolean | undefined;
 }
 
-/** Nothing asks for an empty node. */
+/** Flags for a change that needs no drain. */
 export const noFlags: InPlaceFlags = {
   operatingSystem: false,
   kubelet: { minorVersion: false, config: false, cpuManagerPolicy: false },
@@ -44,8 +43,8 @@ export const noFlags: InPlaceFlags = {
 };
 
 /**
- * Whether anything asks for an empty node. A flag that is not there may be one that asks: a node that is emptied in vain is better than
- * one that is updated under its pods.
+ * Whether any change needs a drain. A missing flag counts as set, since an unnecessary drain is safer than update under running
+ * pods.
  *
  * ```ts
  * needsEmptyNode(noFlags); // false
@@ -120,7 +119,7 @@ function kubeletConfigOf(osc: OperatingSystemConfig, { parse = JSON.parse }: Nod
   } catch (error) {
     return fail('KUBELET_CONFIG_UNREADABLE', text.value, `${kubeletConfigPath} can't be read: ${firstLineOf(error)}`);
   }
-  return fail('KUBELET_CONFIG_UNREADABLE', text.value, `${kubeletConfigPath} holds no settings`);
+  return fail('KUBELET_CONFIG_UNREADABLE', text.value, `${kubeletConfigPath} contains no settings`);
 }
 
 /** Further lines quote the text, which may hold a password. */

@@ -2,7 +2,7 @@ import { parseQuantity, type ValueError } from '@gardener-inplace/api';
 import { isAbsent } from '../values.js';
 import { stableJson } from '../encoding.js';
 
-/** The part of a `KubeletConfiguration` (kubelet.config.k8s.io) that can ask for an empty node. */
+/** The fields of a `KubeletConfiguration` (kubelet.config.k8s.io) that need a drain when they change. */
 export interface KubeletConfiguration {
   readonly evictionHard?: Readonly<Record<string, string | undefined>> | null | undefined;
   readonly kubeReserved?: Readonly<Record<string, string | number | undefined>> | null | undefined;
@@ -14,7 +14,7 @@ export interface KubeletConfigChange {
   /** Hard eviction thresholds or reserved resources differ. */
   readonly configChanged: boolean;
   readonly cpuManagerPolicyChanged: boolean;
-  /** A reserved resource that is no quantity; `configChanged` says nothing then. */
+  /** Set if a reserved resource is not a valid quantity. `configChanged` is then meaningless. */
   readonly error?: ValueError;
 }
 
@@ -22,8 +22,7 @@ const evictionSignals = ['memory.available', 'imagefs.available', 'imagefs.inode
 const reservedResources = ['cpu', 'memory', 'ephemeral-storage', 'pid'];
 
 /**
- * Which changes of a kubelet configuration need an empty node. Values are compared by their text: the file on the node is
- * text, and the kubelet restarts for it either way. Every other setting is applied at once.
+ * Finds the kubelet configuration changes that need a drain. Values are compared as strings, as they appear in the file on the node.
  *
  * ```ts
  * compareKubeletConfig({ cpuManagerPolicy: 'none' }, { cpuManagerPolicy: 'static' });

@@ -2,8 +2,7 @@ import { parseVersion, type Result } from '@gardener-inplace/api';
 import { ok } from '../result.js';
 
 /**
- * Whether going from one kubelet version to another changes the minor version, so that the node must be empty for it.
- * A patch is applied at once. The major version isn't looked at.
+ * Whether a kubelet update changes the minor version and so needs a drain. The major version is ignored.
  *
  * ```ts
  * isMinorUpdate('1.31.1', '1.31.9'); // { ok: true, value: false }

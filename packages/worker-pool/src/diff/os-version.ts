@@ -32,13 +32,12 @@ export function detectOsVersion(osRelease: string | null | undefined): Result<st
   const name = /^PRETTY_NAME=(.*)$/m.exec(osRelease)?.[1];
   const version = name === undefined || name.length > longest ? undefined : /(?<!\w)[vV]?(\d+(?:\.\d+)*)\b/.exec(name)?.[1];
   return version === undefined
-    ? fail('OS_VERSION_NOT_FOUND', name ?? osRelease, 'PRETTY_NAME in /etc/os-release names no version')
+    ? fail('OS_VERSION_NOT_FOUND', name ?? osRelease, 'PRETTY_NAME in /etc/os-release contains no version')
     : ok(version);
 }
 
 /**
- * The version of the running operating system, as far as it matters: undefined for a node that isn't updated in place,
- * whose file is then not looked at. Errors: those of {@link detectOsVersion}.
+ * Returns the running OS version, or undefined for a node that is not updated in place. Errors: see {@link detectOsVersion}.
  *
  * ```ts
  * const running = runningOsVersionFor(desired, osRelease);
@@ -53,15 +52,14 @@ export const runningOsVersionFor = (
 
 export interface CompareOsVersions {
   /**
-   * Compare every number, as many as there are, and a suffix (`-102`) if both sides have one. Off, a desired version of one
-   * or two numbers is a release line that covers everything in it, suffixes don't count, and four numbers are an error.
-   * Default off: image names and cluster-wide hashes are made for that.
+   * Compare all version parts, and the suffix (`-102`) if both sides have one. Default false: a desired version with one or two parts
+   * matches its whole release line, suffixes are ignored, and four parts are an error.
    */
   readonly exact?: boolean | undefined;
 }
 
 /**
- * Whether the running operating system is the desired one. The direction plays no part: a newer one isn't the same either.
+ * Whether the running OS version is the desired one. A newer version does not match.
  *
  * ```ts
  * isSameOsVersion('1592.6.3', '1592.6'); // { ok: true, value: true }: 1592.6 is a release line

@@ -7,9 +7,8 @@ export interface RotationChanges {
 }
 
 /**
- * Which credentials were rotated between two configurations. Where the applied one knew of no rotation, a time that
- * appears is a rotation. Where it knew of one, a time that differs, appears or vanishes is, provided both name the
- * credential: control planes write both credentials together.
+ * Finds the credentials that were rotated between two configurations. If the applied one has no rotation section, any new time counts.
+ * Otherwise any change of the time counts, provided that both configurations list the credential.
  *
  * ```ts
  * rotationChanges(applied.spec.inPlaceUpdates, desired.spec.inPlaceUpdates).serviceAccountKey;

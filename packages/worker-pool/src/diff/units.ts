@@ -18,7 +18,7 @@ export interface UnitCommand {
 export interface UnitChanges {
   /** New or different, or one of their files changed. */
   readonly changed: readonly ChangedUnit[];
-  /** A unit with `content` is ours as a whole; of others only the drop-ins are. */
+  /** Removed units. For a unit without `content`, only its drop-ins are removed. */
   readonly deleted: readonly Unit[];
   /** What to do with the changed units once their files are written. */
   readonly commands: readonly UnitCommand[];

@@ -4,9 +4,9 @@ import { isAbsent } from '../values.js';
 import { normalizeOperations, operationOf, operationsIn, withOperation } from '../operations.js';
 
 export interface GenerationChange {
-  /** Whether the write makes the Shoot reconcile. */
+  /** Whether the write triggers a reconciliation. */
   readonly increased: boolean;
-  /** The Shoot as it is stored: operations in normal form, what the write itself carried out removed. */
+  /** The Shoot as it is stored, with operations normalized and consumed ones removed. */
   readonly shoot: Shoot;
 }
 
@@ -14,9 +14,8 @@ export interface GenerationChange {
 const startsReconciliation = /^(?:rotate-|rollout-workers)/;
 
 /**
- * Whether writing a Shoot makes it reconcile. A change of the spec does, and so does a request for deletion; of the
- * operations those that need a reconciliation. `force-in-place-update` does not: it only permits, and stays. After a
- * failed operation nothing but `retry` counts as an operation.
+ * Decides whether a write to a Shoot triggers a reconciliation. A spec change, a deletion and operations that need a reconciliation do;
+ * `force-in-place-update` does not. After a failed operation, `retry` is the only operation that counts.
  *
  * ```ts
  * generationChange(old, { ...old, metadata: { annotations: { 'gardener.cloud/operation': 'reconcile' } } }).increased; // true

@@ -30,12 +30,12 @@ export interface BuildMachineDeployments {
   readonly technicalID: string;
   /** `Shoot.status.credentials`: a rotation is a reason to update in place. */
   readonly credentials?: Credentials | undefined;
-  /** Texts of the provider that force new nodes; for pools updated in place, that cause an update. */
+  /** Provider-specific hash inputs. A change replaces the nodes, or updates them in an in-place pool. */
   readonly additionalData?: readonly string[] | undefined;
   readonly additionalDataInPlace?: readonly string[] | undefined;
-  /** The provider's recipe. Default: machine type, image and zone. */
+  /** Provider section of the MachineClass. Default: machine type, image and zone. */
   readonly providerSpec?: ((pool: WorkerPool, zone: string) => object) | undefined;
-  /** Deployments that stand already: sizes that the autoscaler chose are kept within the bounds. */
+  /** Existing deployments. Their replica counts are kept, within the pool's minimum and maximum. */
   readonly existing?: readonly MachineDeployment[] | undefined;
   /** Default `shipped`. */
   readonly vocabulary?: Vocabulary | undefined;

@@ -20,8 +20,8 @@ export interface MaintenanceVersions {
 }
 
 /**
- * The image versions among which maintenance may choose for a pool. A pool that is updated in place stays or goes where an
- * update in place leads: to versions that support it and accept the current one. There is no direction check here.
+ * Lists the image versions that maintenance may choose for a pool. For an in-place pool, these support in-place updates from its
+ * current version. Lower versions are not filtered out.
  *
  * ```ts
  * maintenanceVersions(pool, image.versions).versions.map(({ version }) => version);

@@ -22,15 +22,13 @@ export interface ReleaseManualPools {
   readonly vocabulary?: Vocabulary | undefined;
   /** Hash per pool that its nodes should have reached. Default: computed from the Shoot. */
   readonly desiredHashes?: Readonly<Record<string, string>> | undefined;
-  /** The seed that asks; a Shoot of another seed is left alone. */
+  /** The caller's seed. Shoots of other seeds are left unchanged. */
   readonly seedName?: string | undefined;
 }
 
 /**
- * When the hashes recorded in the Worker changed: pools, automatic ones too, leave the pending list once their
- * recorded hash is the desired one. When the last manual one leaves while a credential rotation waits for it, the Shoot is told
- * to reconcile, because nothing else would wake it.
- * Errors: a pool whose hash can't be computed.
+ * Removes pools, manual or automatic, from the pending list once the Worker has recorded their desired hash. If a credential rotation
+ * was waiting for the last manual pool, also requests a reconciliation. Returns an error if a hash cannot be computed.
  *
  * ```ts
  * if (wakesShootStatus({ event: 'update', old, worker })) shoot = releaseManualPools(shoot, worker);
@@ -90,7 +88,7 @@ export interface WorkerEvent {
 }
 
 /**
- * Whether an event on a Worker is a reason to look at the Shoot's pending pools: recorded hashes appeared or changed.
+ * Whether a Worker event added or changed recorded hashes, so that the Shoot's pending pools need to be checked.
  *
  * ```ts
  * wakesShootStatus({ event: 'update', old, worker });
@@ -104,7 +102,7 @@ export function wakesShootStatus(change: InputOptions<WorkerEvent, 'old' | 'work
   return event === 'update' && !sameContent(recordedHashesOf(old) ?? {}, recordedHashesOf(worker) ?? {});
 }
 
-/** A constraint in `Shoot.status.constraints`; without the times, which whoever writes it knows. */
+/** An entry of `Shoot.status.constraints`. The caller adds the timestamps. */
 export interface ManualConstraint {
   readonly type: 'ManualInPlaceWorkersUpdated';
   readonly status: 'False' | 'Progressing';
@@ -115,8 +113,8 @@ export interface ManualConstraint {
 }
 
 /**
- * Tells people that pools wait for them to select nodes. Undefined: nothing waits, or the Shoot has no nodes, and the
- * constraint isn't listed. While the Shoot is busy without an error it is `Progressing`, which asks nobody to act yet.
+ * Builds the constraint that lists manual pools with nodes still to be selected. Undefined if there are none or the Shoot has no nodes.
+ * Its status is `Progressing` while an operation is running without errors.
  *
  * ```ts
  * manualConstraint(shoot)?.message;
@@ -132,7 +130,7 @@ export function manualConstraint(shootInput: Input<Shoot>): ManualConstraint | u
     type: 'ManualInPlaceWorkersUpdated',
     status: isPardoned(shoot) ? 'Progressing' : 'False',
     reason: 'WorkerPoolsWithManualInPlaceUpdateStrategyPending',
-    message: `Nodes of these pools wait to be selected for their in-place update: ${pools.join(', ')}`,
+    message: `Nodes of these pools are waiting to be selected for their in-place update: ${pools.join(', ')}`,
     pools,
   };
 }

@@ -108,9 +108,8 @@ function kubeletParts({ shoot, pool, kubeletConfig, kubeletImage }: BuildOperati
 }
 
 /**
- * What the nodes of a pool must reach, or nothing: only pools that are updated in place carry it, and only the
- * configuration that an existing node reconciles to. As soon as one rotation is known both are named, so that the node
- * agent can tell a rotation that appears from one it has never heard of.
+ * Builds `spec.inPlaceUpdates` of an OperatingSystemConfig. Undefined unless the pool is updated in place and the purpose is
+ * `reconcile`. If either credential was rotated, both are listed, so that the node agent can detect a first rotation of the other.
  *
  * ```ts
  * inPlaceSectionOf(shoot, pool, 'reconcile'); // { operatingSystemVersion: '1592.1.0', kubelet: '1.32.3' }

@@ -62,9 +62,8 @@ export const recordedHashesOf = (worker: Input<Worker> | undefined): Readonly<Re
 export const noPools: PendingWorkers = { auto: [], manual: [] };
 
 /**
- * Before a Worker is touched: the pools whose nodes will be updated in place, added to those pending already. A pool is
- * pending unless the Worker knows it and has recorded its desired hash, so all of them are while a cluster is created.
- * Errors: a pool whose hash can't be computed.
+ * Adds in-place pools to the pending list unless the Worker has recorded their desired hash. Call it before updating the Worker. In a
+ * new cluster, all of them are pending. Returns an error if a hash cannot be computed.
  *
  * ```ts
  * const pending = addPendingPools(shoot, worker);
@@ -102,9 +101,8 @@ export function addPendingPools(
 const union = (names: readonly string[], more: readonly string[]): readonly string[] => [...new Set([...names, ...more])];
 
 /**
- * After the Worker became ready: pools that the controller orchestrates are done; those that people orchestrate may have
- * machines left. Once nothing is pending, a force that stood on the Shoot is withdrawn. A Shoot that has no Worker is left alone: one
- * without pools, and one that hosts its own control plane on machines that Gardener does not manage.
+ * Removes automatic pools from the pending list. Call it when the Worker is ready. Once nothing is pending, also removes the force
+ * annotation. Shoots without a Worker (workerless, or self-hosted on unmanaged machines) are left unchanged.
  *
  * ```ts
  * if (isReady(worker)) shoot = clearPendingAfterWorkerReady(shoot);
@@ -132,8 +130,7 @@ export function withdrawForceWhenDone(shoot: Shoot, vocabulary: Vocabulary): Sho
 }
 
 /**
- * At the start of an operation: names of pools that no longer exist are dropped from the pending pools and from those
- * parked out of a rotation; a hibernated Shoot has no nodes, so all names are.
+ * Removes deleted pools from the pending and deferred lists, or all pools if the Shoot is hibernated. Call it when an operation starts.
  *
  * ```ts
  * prunePendingPools({ ...shoot, spec: { ...shoot.spec, hibernation: { enabled: true } } }).status?.inPlaceUpdates; // undefined

@@ -26,9 +26,8 @@ export interface RecordedHashes {
 }
 
 /**
- * What a Worker records at the end of a successful reconciliation: per pool that is updated in place the hash its nodes
- * have reached. A pool that people orchestrate keeps its entry until each of its deployments is updated; until then, new
- * pools have none. Errors: no options; a pool whose hash can't be computed.
+ * Computes the hashes that a Worker records for its in-place pools after a successful reconciliation. A manual pool keeps its previous
+ * entry, if any, until all its deployments are updated. Returns an error if the options are missing or a hash cannot be computed.
  *
  * ```ts
  * const workerPoolToHashMap = recordedHashes({ pools: worker.spec.pools, machineDeployments, current });

@@ -13,7 +13,7 @@ import { countOf, isAbsent, listOf, shown } from '../values.js';
 
 export interface DeploymentRollout {
   readonly machineDeployment: MachineDeployment;
-  /** The deployment's sets; without them it isn't asked whether the wanted one exists yet. */
+  /** The deployment's MachineSets. If omitted, the existence of the new set is not checked. */
   readonly machineSets?: readonly MachineSet[] | undefined;
   /** The deployment existed before and got a class that none of its sets had. */
   readonly isClassNew?: boolean | undefined;
@@ -37,8 +37,8 @@ export interface RolloutAnswer {
 }
 
 /**
- * Whether a Worker's deployments are where they should be. Old machines of pools that people orchestrate count as
- * settled as long as none of them is being updated: nobody knows when they will be selected.
+ * Whether a Worker's deployments have finished rolling out. Old machines of manual pools are not waited for unless one is being
+ * updated.
  *
  * ```ts
  * rolloutAnswer([{ machineDeployment, machineSets, oldMachines }]).waitsFor.map(({ detail }) => detail);
@@ -123,7 +123,7 @@ const expectations = [
 ] as const satisfies readonly (readonly [string, Condition['status'], boolean])[];
 
 /**
- * Whether a MachineDeployment is healthy, by its conditions. Numbers of machines are not compared: a pool that people
+ * Whether a MachineDeployment is healthy, by its conditions. Numbers of machines are not compared: a pool that users
  * orchestrate is healthy while some of its machines still wait.
  *
  * ```ts

@@ -10,9 +10,8 @@ import {
 import { listOf } from '../values.js';
 
 /**
- * After an operation succeeded: credential rotations move on. Old credentials may be dropped (`Prepared`) only when no
- * node uses them: no pool parked, and none pending that people orchestrate. Pools that the controller orchestrates are
- * done whenever an operation succeeds.
+ * Advances credential rotations after a successful operation. A rotation becomes `Prepared` only when no pool is deferred and no manual
+ * pool is pending.
  *
  * ```ts
  * const shoot = advanceRotations(current, '2025-01-01T00:00:00Z');

@@ -43,8 +43,8 @@ export interface BuildWorker {
 }
 
 /**
- * The Worker that asks a provider extension for the Shoot's pools, with every inherited value filled in.
- * Errors: there must be a Shoot; the name of a rolled pool's agent Secret needs a version, times and quantities that can be parsed.
+ * Builds the Worker for a Shoot's pools, with inherited values filled in. Returns an error if the Shoot is missing, or if a rolling
+ * pool has a version, time or quantity that cannot be parsed.
  *
  * ```ts
  * const worker = buildWorker({ shoot, namespace: 'shoot--dev--a' });
@@ -56,7 +56,7 @@ export function buildWorker(input: InputOptions<BuildWorker, 'shoot' | 'cloudPro
   const options = toPlain<BuildWorker>(input);
   const shoot = options?.shoot;
   // A Worker of no Shoot would ask for no machines at all.
-  if (typeof shoot !== 'object' || shoot === null) return fail('NO_SHOOT', shoot, 'a Worker is built of a Shoot, and there is none');
+  if (typeof shoot !== 'object' || shoot === null) return fail('NO_SHOOT', shoot, 'a Shoot is required to build a Worker');
   const technicalID = shoot?.status?.['technicalID'];
   const namespace = options.namespace ?? (typeof technicalID === 'string' ? technicalID : shoot?.metadata?.namespace);
   const credentialsOf = credentialsOfPools(shoot?.status?.credentials);

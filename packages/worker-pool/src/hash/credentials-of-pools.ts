@@ -3,7 +3,7 @@ import { listOf } from '../values.js';
 import type { Credentials } from './hash-item.js';
 
 /**
- * The credentials as they matter to one pool after the other: of the pools parked out of a rotation each sees only itself. A list that is
+ * The credentials as they matter to one pool after the other: of the pools deferred from a rotation each sees only itself. A list that is
  * searched for every pool takes time in the square of their number.
  *
  * @internal

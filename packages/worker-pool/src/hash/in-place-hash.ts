@@ -7,7 +7,7 @@ import { combinedHash } from './sha256.js';
 
 /** What decides whether the nodes of a pool are up to date. */
 export interface InPlaceHashInput {
-  /** Only to find the pool among those parked out of a rotation; the name itself is not hashed. */
+  /** Only to find the pool among those deferred from a rotation; the name itself is not hashed. */
   readonly poolName: string;
   /** Effective version; only `major.minor` counts. */
   readonly kubernetesVersion: string;
@@ -40,7 +40,7 @@ export function inPlaceHashItems(options: InputOptions<InPlaceHashInput, 'creden
 /**
  * The hash that tells whether a pool's nodes must be updated in place: 16 hexadecimal digits, equal to what Gardener
  * records in `Worker.status.inPlaceUpdates.workerPoolToHashMap`. Errors: no input; a version, time or quantity that can't be parsed; what
- * should be a text and is none.
+ * should be a string and is none.
  *
  * ```ts
  * inPlaceHash({ poolName: 'a', kubernetesVersion: '1.32.0' }); // { ok: true, value: '89e7871a154fd3d0' }

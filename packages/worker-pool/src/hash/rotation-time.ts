@@ -3,8 +3,8 @@ import { listOf } from '../values.js';
 import { fail, ok } from '../result.js';
 
 /**
- * When the credentials that a pool uses were last rotated: the time a pool was parked with if it was left out of the
- * current rotation (possibly none), else the time of the rotation.
+ * Returns the start of the last credential rotation that applies to a pool. A pool whose rollout is deferred keeps its earlier time, if
+ * any.
  *
  * ```ts
  * lastInitiationTime({ lastInitiationTime: '2024-05-01T10:00:00Z', pendingWorkersRollouts: [{ name: 'a' }] }, 'a'); // undefined

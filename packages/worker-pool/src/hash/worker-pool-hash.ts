@@ -8,15 +8,15 @@ export interface WorkerPoolHashInput extends InPlaceHashInput {
   readonly updateStrategy?: UpdateStrategy | undefined;
   /** For a rolled pool it carries the hash of everything that forces new nodes. */
   readonly nodeAgentSecretName?: string | null | undefined;
-  /** Texts a provider adds for rolled pools. */
+  /** Strings a provider adds for rolled pools. */
   readonly additionalData?: readonly string[] | undefined;
-  /** Texts a provider adds for pools that are updated in place. */
+  /** Strings a provider adds for pools that are updated in place. */
   readonly additionalDataInPlace?: readonly string[] | undefined;
 }
 
 /**
  * Suffix of a pool's machine class: 5 hexadecimal digits. A new suffix is what starts an update.
- * Errors: no input; no name of the agent's Secret; additional data that is no list of texts; for pools that are updated in place also those of
+ * Errors: no input; no name of the agent's Secret; additional data that is not a list of strings; for pools that are updated in place also those of
  * {@link inPlaceHash}.
  *
  * ```ts
@@ -29,7 +29,7 @@ export function workerPoolHash(input: InputOptions<WorkerPoolHashInput, 'credent
   if (input?.nodeAgentSecretName === undefined) requireOptions('workerPoolHash', input, [], ['poolName']);
   const { poolName, nodeAgentSecretName, updateStrategy } = input;
   if (!nodeAgentSecretName || typeof nodeAgentSecretName !== 'string') {
-    return fail('NO_AGENT_SECRET_NAME', nodeAgentSecretName, `the worker pool "${shown(poolName)}" names no Secret of the node agent`);
+    return fail('NO_AGENT_SECRET_NAME', nodeAgentSecretName, `the worker pool "${shown(poolName)}" has no nodeAgentSecretName`);
   }
   const items = isInPlace(updateStrategy) ? [inPlaceHash(input), ...textsIn(input.additionalDataInPlace)] : textsIn(input.additionalData);
   return chain(all(items), (rest) => combinedHash([nodeAgentSecretName, ...rest], 5));
@@ -37,5 +37,7 @@ export function workerPoolHash(input: InputOptions<WorkerPoolHashInput, 'credent
 
 const textsIn = (data: readonly string[] | null | undefined): readonly Result<string>[] => {
   if (isAbsent(data)) return [];
-  return Array.isArray(data) ? Array.from<unknown, Result<string>>(data, textOf) : [fail('LIST_EXPECTED', data, 'is not a list of texts')];
+  return Array.isArray(data)
+    ? Array.from<unknown, Result<string>>(data, textOf)
+    : [fail('LIST_EXPECTED', data, 'is not a list of strings')];
 };

@@ -13,7 +13,7 @@ export interface PoolEffect {
   readonly fate: PoolFate;
   /** Why the nodes are replaced or updated. */
   readonly triggers: readonly Trigger[];
-  /** Changes that reach untouched nodes without emptying them. */
+  /** Changes that are applied to existing nodes without a drain. */
   readonly atOnce: readonly Trigger[];
   /** Changes that only new machines get, because updating in place doesn't change what a machine was made with. */
   readonly unreached: readonly Trigger[];
@@ -27,7 +27,7 @@ export interface PoolEffect {
   readonly error?: ValueError;
 }
 
-/** Texts of the infrastructure provider that force new nodes of a rolled pool, for example for data volumes. */
+/** Strings of the infrastructure provider that force new nodes of a rolled pool, for example for data volumes. */
 export type ProviderData = (pool: ShootWorker, shoot: Shoot) => readonly string[];
 
 const quiet = { triggers: [], atOnce: [], unreached: [], drains: false } as const;
@@ -96,7 +96,7 @@ function providerTriggers(before: PlacedPool, after: PlacedPool, providerData: P
   return was === is ? [] : [trigger('providerData', after.path, was, is)];
 }
 
-/** A size that is no number says nothing, and who is told that nothing is drained should be able to rely on it. */
+/** A size that is not a number says nothing, and who is told that nothing is drained should be able to rely on it. */
 const hasMachines = ({ maximum, minimum }: ShootWorker): boolean => {
   const most: unknown = maximum ?? minimum;
   return typeof most !== 'number' || most > 0;

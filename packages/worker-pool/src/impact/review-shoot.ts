@@ -17,7 +17,7 @@ export interface ShootReview extends ShootJudgement {
 }
 
 /**
- * May this Shoot change, and what does the change do? The webhook, the command line and pages all ask this function.
+ * Decides whether a Shoot change is allowed, and reports its effect on each pool. The webhook and the CLI both use it.
  *
  * ```ts
  * const { allowed, errors, impact } = reviewShoot({ old, shoot, cloudProfile }, { now: new Date() });

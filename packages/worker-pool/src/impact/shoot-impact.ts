@@ -10,7 +10,7 @@ export interface PoolImpact extends PoolEffect {
   readonly pool: string;
   /** Path of the pool in the new Shoot; of a removed pool, in the old one. */
   readonly path: string;
-  /** What forbids the change of this pool. */
+  /** The errors that concern this pool. */
   readonly blockedBy: readonly FieldError[];
 }
 
@@ -19,7 +19,7 @@ export interface ShootImpact {
   readonly pools: readonly PoolImpact[];
   /** Whether an API server would accept the change. */
   readonly allowed: boolean;
-  /** Everything that forbids it, also what concerns no single pool. */
+  /** All errors, including those that are not about a pool. */
   readonly errors: readonly FieldError[];
 }
 
@@ -28,8 +28,8 @@ export interface ShootImpactOptions extends ValidationOptions {
 }
 
 /**
- * What changing a Shoot causes, pool by pool, and whether it is allowed. A new Shoot without a status is taken to have
- * that of the old one, as an API server does. Operations that the change newly asks for count as well.
+ * Reports the effect of a Shoot change on each pool, and whether it is allowed. Newly requested operations are included. If the new
+ * Shoot has no status, the old status is used.
  *
  * ```ts
  * const { pools } = shootImpact(old, { ...old, spec: { ...old.spec, kubernetes: { version: '1.33.0' } } }, cloudProfile);

@@ -3,7 +3,7 @@ import { isAbsent } from '../values.js';
 import { all, map, ok } from '../result.js';
 import { stableJson } from '../encoding.js';
 
-/** Where the kubelet's configuration lies on a node. */
+/** Path of the kubelet configuration on a node. */
 export const kubeletConfigPath = '/var/lib/kubelet/config/kubelet';
 const kubeletPath = '/opt/bin/kubelet';
 

@@ -82,7 +82,7 @@ export function nodeAgentSecretOf(osc: Input<OperatingSystemConfig>, options: No
 /**
  * Checksum of the text under `osc.yaml`: its SHA-256 in 64 hexadecimal digits.
  *
- * @throws TypeError for what is no text.
+ * @throws TypeError for what is not a string.
  * ```ts
  * secretChecksum(''); // 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855'
  * ```
@@ -90,6 +90,6 @@ export function nodeAgentSecretOf(osc: Input<OperatingSystemConfig>, options: No
  */
 export const secretChecksum = (text: string): string => {
   // Any checksum would tell a node that it has applied something.
-  if (typeof text !== 'string') throw new TypeError('the checksum of a Secret is that of its text, and there is none');
+  if (typeof text !== 'string') throw new TypeError('secretChecksum: the content of osc.yaml must be a string');
   return sha256Hex(text);
 };

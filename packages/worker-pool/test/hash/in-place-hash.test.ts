@@ -95,7 +95,7 @@ describe('the in-place hash of a pool', () => {
   it('does not hash a version that YAML read as a number', () => {
     expect(inPlaceHash({ ...full, machineImageVersion: 1592.1 as unknown as string })).toEqual({
       ok: false,
-      error: { code: 'TEXT_EXPECTED', value: 1592.1, detail: 'is not a text; in YAML it needs quotes' },
+      error: { code: 'TEXT_EXPECTED', value: 1592.1, detail: 'is not a string; put it in quotes in YAML' },
     });
   });
 

@@ -61,7 +61,7 @@ describe('the pool hash', () => {
   it('needs the name of the Secret', () => {
     expect(workerPoolHash({ ...inPlace, nodeAgentSecretName: undefined })).toEqual({
       ok: false,
-      error: { code: 'NO_AGENT_SECRET_NAME', value: undefined, detail: 'the worker pool "test-worker" names no Secret of the node agent' },
+      error: { code: 'NO_AGENT_SECRET_NAME', value: undefined, detail: 'the worker pool "test-worker" has no nodeAgentSecretName' },
     });
   });
 });

@@ -53,7 +53,7 @@ describe('the constraint that asks people to select nodes', () => {
       type: 'ManualInPlaceWorkersUpdated',
       status: 'False',
       reason: 'WorkerPoolsWithManualInPlaceUpdateStrategyPending',
-      message: 'Nodes of these pools wait to be selected for their in-place update: n, m',
+      message: 'Nodes of these pools are waiting to be selected for their in-place update: n, m',
       pools: ['n', 'm'],
     });
   });

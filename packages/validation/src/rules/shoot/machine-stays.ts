@@ -110,7 +110,7 @@ export const frozenAcrossSwitch: Rule<ShootUpdate> = {
   strict: true,
   messages: {
     'STRICT-01':
-      'cannot change from {from} to {to}, also not while the pool switches between automatic and manual: an in-place update keeps the machine',
+      'cannot change from {from} to {to}, even while the pool switches between automatic and manual: an in-place update keeps the machine',
   },
   check: (update) =>
     switchingPairs(update).flatMap((pair) => [machineType, imageName, containerRuntime, volume].flatMap((field) => field(pair))),

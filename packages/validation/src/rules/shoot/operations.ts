@@ -47,7 +47,7 @@ export const knownOperation: Rule<ShootState> = {
   decisive: true,
   messages: {
     'V-SHOOT-27/unknown': '"{operation}" is not an operation: use one of {supported}, rotate-rollout-workers=… or rollout-workers=…',
-    'V-SHOOT-27/alone': '{operation} cannot be asked for together with another operation: request it separately',
+    'V-SHOOT-27/alone': '{operation} cannot be combined with another operation: request it separately',
     'V-SHOOT-27/unmanaged': '{operation} is not possible: the machines of this self-hosted Shoot are not managed',
   },
   check: ({ shoot }) => [...firstOf(shoot, immediateOperations(shoot)), ...firstOf(shoot, maintenanceOperations(shoot))].slice(0, 1),

@@ -117,7 +117,7 @@ function lockedPairs(update: ShootUpdate): readonly ExistingPair[] {
 
 const isVersion = (text: string): boolean => parseVersion(text).ok;
 
-/** Whether two versions are the same release; spelling (`v1.31` and `1.31.0`) and build metadata play no part. */
+/** Whether two versions are the same release; spelling (`v1.31` and `1.31.0`) and build metadata are ignored. */
 function isSameVersion(a: string, b: string): boolean {
   const [left, right] = [parseVersion(a), parseVersion(b)];
   if (!left.ok || !right.ok) return false;

@@ -26,8 +26,8 @@ export const workersOrWorkerless: Rule<ShootUpdate> = {
   source: 'validateWorkerUpdate',
   decisive: true,
   messages: {
-    'V-SHOOT-33/removed': 'a Shoot with workers cannot lose the last one: keep a pool',
-    'V-SHOOT-33/added': 'a Shoot without workers cannot get any: create another Shoot',
+    'V-SHOOT-33/removed': 'the last worker pool cannot be removed: keep at least one',
+    'V-SHOOT-33/added': 'workers cannot be added to a workerless Shoot: create another Shoot',
   },
   check: ({ old, shoot }) => {
     const [had, has] = [old.pools.length > 0, shoot.pools.length > 0];
