@@ -7,8 +7,9 @@ const read = (path: string) => readFileSync(join(root, path), 'utf8');
 
 /** Every row of the page: line, demand, who shows it: packages and quoted tests, apart by semicolons. */
 const rows = read('docs/maintainers/conventions.md')
+  .replaceAll('\n  ', ' ')
   .split('\n')
-  .map((line) => /^\| (\d+\.\w+) \| (.+) \| (.+) \|$/.exec(line))
+  .map((line) => /^- \*\*(\d+\.\w+)\*\* (.+)\. Shown by: (.+)$/.exec(line))
   .filter((match) => match !== null)
   .map(([, id = '', demand = '', shownBy = '']) => ({ id, demand, shownBy: shownBy.split('; ') }));
 
