@@ -33,7 +33,7 @@ const outOfServiceTaint = 'node.kubernetes.io/out-of-service';
  * Why a drain is forced, if it is: a person asked, its deadline passed, or the node has been ill for five minutes. On a node that does
  * not answer only a person's word counts.
  *
- * @source machine-controller e.3; field reports B15, D06, D09, H25
+ * @source machine-controller-manager, machine_util.go
  */
 export function forceReason({ machine, node, since, now, timeoutMilliseconds, isMeltdown }: ForceInput): ForceReason | undefined {
   if (machine.metadata?.labels?.[marks.forceDrain]?.toLowerCase() === 'true') return 'asked';
@@ -60,12 +60,12 @@ export interface DrainLimits {
  * An eviction counts as another attempt only so long after the last one that counted, however often it is asked for: the number of
  * attempts is a time to be patient. Milliseconds.
  *
- * @source machine-controller e.2
+ * @source machine-controller-manager, drain.go
  */
 export const evictionIntervalMilliseconds = 20_000;
 const forced: DrainLimits = { attemptMilliseconds: 60_000, evictions: 1 };
 
-/** Force has short limits of its own, whatever the drain's are (D07); an ill node keeps the drain's. */
+/** Force has short limits of its own, whatever the drain's are; an ill node keeps the drain's. */
 export const drainLimits = (reason: ForceReason | undefined, timeoutMilliseconds: number, maxEvictRetries = 360): DrainLimits =>
   reason === 'asked' || reason === 'deadline'
     ? forced

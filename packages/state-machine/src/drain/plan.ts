@@ -73,7 +73,7 @@ type Step = 'evict' | 'end' | 'remove' | Omit<WaitingPod, 'pod'>;
  * What to do next to empty a node: evict what may be asked for now, wait for what is on its way out or was refused for a while, delete
  * what must go by force.
  *
- * @source machine-controller e.2, e.3; field reports D03, D06, D07, D08, D09, D16, D17, D23
+ * @source machine-controller-manager, drain.go
  */
 export function planDrain(input: DrainInput): DrainPlan {
   const { pods, force, limits, maximumParallel, volumes = [], time } = input;

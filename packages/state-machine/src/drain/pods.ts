@@ -37,7 +37,7 @@ export const toleratesCordon = ({ key = '', operator = 'Equal', value = '', effe
  * terminating are among them: the node is not empty until they are gone.
  *
  * @param cordonedSince RFC 3339; with it pods that came back although the node is cordoned are left out.
- * @source machine-controller e.1, e.2
+ * @source machine-controller-manager, drain.go
  */
 export function podsToDrain(pods: readonly Pod[], cordonedSince?: string): readonly Pod[] {
   return pods
@@ -49,8 +49,6 @@ export function podsToDrain(pods: readonly Pod[], cordonedSince?: string): reado
 /**
  * Whether the pod's own controller has begun to move it away. An eviction that is refused meanwhile is no failure, and another one may
  * begin a second move.
- *
- * @source field reports D17, D18
  */
 export const isMoving = ({ metadata }: Pod): boolean => metadata?.annotations?.[evictionInProgress] !== undefined;
 

@@ -15,7 +15,7 @@ const claimsOf = (pod: Pod): readonly string[] => [
  * Claims that one pod of a node uses alone, as `namespace/name`, by pod. A volume that two pods share is not detached when one of
  * them leaves, so nobody waits for it.
  *
- * @source machine-controller e.2
+ * @source machine-controller-manager, drain.go
  * @example exclusiveClaims([web, database]) // Map { 'default/database' => ['default/data'] }
  */
 export function exclusiveClaims(pods: readonly Pod[]): ReadonlyMap<string, readonly string[]> {

@@ -2,7 +2,7 @@ import { durationMilliseconds, type Machine, type MachineLastOperation, type Mac
 import { decodeNode } from '../node/decode.js';
 import { isPreserved } from './preserved.js';
 
-/** Conditions that make a machine unhealthy where it names none itself. @source machine-controller T-20, a.5 */
+/** Conditions that make a machine unhealthy where it names none itself. @source machine-controller-manager, machine_util.go */
 const listedByDefault = 'KernelDeadlock,ReadonlyFilesystem,DiskPressure,NetworkUnavailable';
 
 /** Whether a node is ready and shows none of the conditions that its machine lists as trouble. */
@@ -43,7 +43,7 @@ export interface HealthVerdict {
  * Replaced is one machine after another, and none while nodes melt down together. Machines that are updated in place are not being
  * replaced, so they hold nobody up.
  *
- * @source machine-controller T-36, f.4, f.5, H20, H21; field report B15
+ * @source machine-controller-manager, machine_util.go
  */
 export function judgeHealth(input: HealthInput): HealthVerdict | undefined {
   const { machine, node, now, healthTimeoutMilliseconds, machines, missing, isMeltdown } = input;

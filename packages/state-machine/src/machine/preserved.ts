@@ -1,6 +1,6 @@
 import { marks, type Machine } from '@gardener-inplace/api';
 
-/** Whether a machine is kept for a person to look at: nothing deletes it before the time is up. @source machine-controller f.8 */
+/** Whether a machine is kept for a person to look at: nothing deletes it before the time is up. @source machine-controller-manager, machine_util.go */
 export const isPreserved = (machine: Machine, now: string): boolean => preservedUntil(machine, now) !== undefined;
 
 /** Until when it is kept, in milliseconds; undefined where it is not. */
@@ -14,6 +14,6 @@ export const preservedUntil = (machine: Machine, now: string): number | undefine
  * Whether machine-controller-manager marked the machine as just moved. Until the mark is gone the machine belongs to no surplus: its
  * set may not count it yet.
  *
- * @source machine-controller a.3, b.2, T-30
+ * @source machine-controller-manager, machineset.go
  */
 export const isJustMoved = ({ metadata }: Machine): boolean => metadata?.labels?.[marks.updateResult] === 'successful';

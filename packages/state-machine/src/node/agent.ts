@@ -21,7 +21,7 @@ export interface Readiness {
 /**
  * Reads the orchestrator's word to the agent, from either vocabulary.
  *
- * @source GEP-0031 "Gardener Node Agent"; node-agent (c) step 11
+ * @source GEP-0031 "Gardener Node Agent"
  * @example if (readiness(node).ready) await update();
  */
 export function readiness(node: Node): Readiness {
@@ -54,7 +54,7 @@ const messageLimit = 4096;
 /**
  * Merge patch that reports the end of a run: result, its text and the end of the attempt in one write.
  *
- * @source GEP-0031; node-agent (d)
+ * @source GEP-0031 "Gardener Node Agent"
  */
 export function resultPatch(node: Input<Node>, vocabulary: 'gep' | 'shipped', outcome: Outcome): object {
   requireOptions('resultPatch', outcome, ['result', 'attempt']);

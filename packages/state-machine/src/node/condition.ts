@@ -13,7 +13,7 @@ const messages: Readonly<Record<InPlaceReason, string>> = {
   UpdateFailed: 'Node in-place update failed: ',
 };
 
-/** The condition of the shipped vocabulary, without its times. `detail` is the reason of a failure. @source machine-controller a.4 */
+/** The condition of the shipped vocabulary, without its times. `detail` is the reason of a failure. @source machine-controller-manager, machine_util.go */
 export const inPlaceConditionFor = (reason: InPlaceReason, detail = ''): Condition => ({
   type: marks.inPlaceCondition,
   status: 'True',
@@ -34,7 +34,7 @@ const reasons: Readonly<Record<Exclude<Phase, 'Idle'>, InPlaceReason>> = {
 /** The reason by which readers of the shipped vocabulary know a phase. */
 export const conditionReasonOf = (phase: Exclude<Phase, 'Idle'>): InPlaceReason => reasons[phase];
 
-/** A result that stands before the node was told anything belongs to an earlier update; a failure is told all the same (T-21, T-22). */
+/** A result that stands before the node was told anything belongs to an earlier update; a failure is told all the same. */
 const isUntold = (phase: Phase, reason: string | undefined): boolean =>
   reason === 'CandidateForUpdate' || (reason === 'SelectedForUpdate' && phase === 'Succeeded');
 
@@ -42,7 +42,7 @@ const isUntold = (phase: Phase, reason: string | undefined): boolean =>
  * The `InPlaceUpdate` condition that a node's marks call for; the one that stands where no update holds the node. We write it only
  * where it is an order (`ReadyForUpdate`) or a verdict, and here is what it means at any other time.
  *
- * @source machine-controller T-06, T-09, T-21, T-22
+ * @source machine-controller-manager, machine_util.go
  */
 export function conditionOf(input: Input<Node>): Condition | undefined {
   const node = readableNode(input);
@@ -58,7 +58,7 @@ export function conditionOf(input: Input<Node>): Condition | undefined {
  * What a condition becomes when it is written over a standing one: the transition time is kept only where status and reason both
  * stay; without type or status nothing is written.
  *
- * @source machine-controller a.4
+ * @source machine-controller-manager, machine_util.go
  */
 export function mergeCondition(standingInput: Input<Condition> | undefined, wantedInput: Input<Condition>): Condition | undefined {
   const standing = toPlain<Condition | undefined>(standingInput);

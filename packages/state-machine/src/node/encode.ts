@@ -52,7 +52,7 @@ const writers: Readonly<Record<Effect, Writer>> = {
   'protect from autoscaler': (draft, _, __, node) => {
     const { annotations = {} } = node.metadata ?? {};
     if (annotations[marks.autoscalerScaleDownDisabledByUs] !== undefined) return;
-    // What stood before ours must stand again afterwards (H24).
+    // What stood before ours must stand again afterwards.
     const previous = annotations[marks.autoscalerScaleDownDisabled];
     draft.annotations[marks.autoscalerScaleDownDisabled] = 'true';
     draft.annotations[marks.autoscalerScaleDownDisabledByUs] = 'true';
@@ -147,11 +147,11 @@ const writers: Readonly<Record<Effect, Writer>> = {
     for (const effect of ['remove selected', 'drop claim', 'remove result'] as const) writers[effect](draft, found, context, node);
     draft.labels[marks.readyForUpdate] = null;
     draft.labels[marks.readyToUpdate] = null;
-    // Where machine-controller-manager began the rollout (T-04, T-31).
+    // Where machine-controller-manager began the rollout.
     const standing = node.spec?.taints ?? [];
     if (standing.some(isSoftTaint)) draft.taints = standing.filter((taint) => !isSoftTaint(taint));
   },
-  // Beside the uncordon, so that no pod lands between the two (H15); once, however often it is asked for (X02).
+  // Beside the uncordon, so that no pod lands between the two; once, however often it is asked for.
   taint: (draft, _, __, node) => {
     const standing = draft.taints ?? node.spec?.taints ?? [];
     if (standing.some(({ key }) => key === marks.criticalComponentsTaint)) return;

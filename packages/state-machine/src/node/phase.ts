@@ -1,7 +1,7 @@
 /**
  * Where one node stands in an in-place update; `phaseMeanings` says what each phase means.
  *
- * @source GEP-0031 "Worker Update Strategies"; machine-controller b.0
+ * @source machine-controller-manager, deployment_inplace.go
  */
 export const phases = ['Idle', 'Candidate', 'Selected', 'Draining', 'Ready', 'Updating', 'Succeeded', 'Failed'] as const;
 export type Phase = (typeof phases)[number];

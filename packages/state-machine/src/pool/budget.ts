@@ -58,14 +58,14 @@ export const wantedMachines = (deployment: DeploymentView): number =>
  * The pool-wide maxUnavailable: the policy's where given, else the sum over the deployments, each rounded down. 0 becomes 1 only
  * where surge is 0 too, so that a pool can move at all; never more than the replicas.
  *
- * @source architecture; machine-controller c.4
+ * @source machine-controller-manager, deployment_inplace.go
  */
 export function maxUnavailableOf(view: PoolView, policy: ResolvedPolicy): number {
   const limits = limitsOfPool(view, policy);
   return limits === undefined ? 0 : Math.min(atLeastOne(limits), view.replicas);
 }
 
-/** Whether the limits let nothing be away, and 1 is taken instead (field report B10). */
+/** Whether the limits let nothing be away, and 1 is taken instead. */
 export function isBudgetRaised(view: PoolView, policy: ResolvedPolicy): boolean {
   const limits = limitsOfPool(view, policy);
   return limits !== undefined && limits.surge === 0 && limits.unavailable === 0;

@@ -106,7 +106,7 @@ export const isNotedOtherwise = (set: MachineSet, wanted: number): boolean =>
 /**
  * Sizes a set of a deployment that wants so many machines. The note of that number follows where there is one.
  *
- * @source machine-controller a.2, c.6
+ * @source machine-controller-manager, deployment_sync.go
  */
 export const setSize = (set: MachineSet, replicas: number, wanted: number): Write => {
   const noted = numbersNoted(set).map(([key]) => [key, String(wanted)] as const);

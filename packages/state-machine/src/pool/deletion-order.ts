@@ -13,7 +13,7 @@ type Key = (machine: Machine) => number | string;
  * that were just moved not at all.
  *
  * @param deployment theirs: names what the cluster autoscaler chose. Default: nothing is chosen.
- * @source machine-controller d.3, H26
+ * @source machine-controller-manager, controller_utils.go
  */
 export function deletionOrder(machines: readonly Machine[], now: string, deployment?: MachineDeployment): readonly Machine[] {
   const chosen = deployment === undefined ? new Set<string>() : scaledDownMachines(deployment);

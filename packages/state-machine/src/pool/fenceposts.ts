@@ -26,7 +26,7 @@ export interface StatedLimits {
  * stated, or negative, counts as 0.
  *
  * @returns the error of the limit that is neither an integer nor a percentage
- * @source machine-controller c.4; Kubernetes' rule for Deployments; field report X08
+ * @source machine-controller-manager, deployment_util.go
  * @example resolveFenceposts({ replicas: 10, maxSurge: '25%', maxUnavailable: '25%' }) // { ok: true, value: { surge: 3, unavailable: 2 } }
  */
 export function resolveFenceposts(limits: StatedLimits): Result<Fenceposts> {

@@ -6,8 +6,6 @@ import { numberOf } from './number-of.js';
 /**
  * Whether more nodes are down at once than a rollout could account for: a zone or a network is out, and whatever is done to a single
  * node because of its state makes it worse. Nodes that the agent restarts don't count.
- *
- * @source field report B15
  */
 export function isMeltdown(view: PoolView, policy: ResolvedPolicy): boolean {
   const { maxUnavailable } = budgetOf(view, policy);

@@ -13,7 +13,7 @@ import { contextOf } from './steps/create-context.js';
 import type { Member } from './view.js';
 import { isoTime } from './iso-time.js';
 
-/** Longest wait for volumes after a drain's deadline: a node that is down may never say that they are gone (machine-controller a.5). */
+/** Longest wait for volumes after a drain's deadline: a node that is down may never say that they are gone. */
 const detachMilliseconds = 2 * 60_000;
 /** So long a node is kept cordoned for a budget that allows nothing, where nobody stated a drain timeout. */
 const askMilliseconds = 15 * 60_000;

@@ -20,7 +20,7 @@ export type Success =
  * Judges a success. An agent that records its attempt is believed for the target it recorded; of one that records none, as Gardener's, only
  * what the node has applied tells.
  *
- * @source architecture, invariant 4; machine-controller H2, H3
+ * @source machine-controller-manager, deployment_inplace.go
  */
 export function judgeSuccess(member: Member, snapshot: PoolSnapshot, now: string): Success {
   const { state, deployment } = member;

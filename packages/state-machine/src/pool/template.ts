@@ -18,7 +18,7 @@ function canonical(value: unknown): string {
  * What makes a template another template: labels (without the hash label) and class. Node template, machine configuration and the
  * kind of the class are copied to existing machines and never start an update.
  *
- * @source machine-controller a.6
+ * @source machine-controller-manager, deployment_util.go
  */
 function identityOf(template: MachineTemplate): string {
   const { [marks.templateHash]: _, ...labels } = template.metadata?.labels ?? {};

@@ -10,7 +10,7 @@ import { decide, decideEach } from './decide.js';
  * Nodes whose machine belongs to an old template become candidates, one patch each; nodes whose machine has the wanted template and
  * that were not told to update are let go.
  *
- * @source machine-controller T-03, T-05; architecture "start"
+ * @source machine-controller-manager, deployment_inplace.go
  */
 export function planCandidates(context: StepContext): readonly Decision[] {
   return decideEach(context.view.members, (member) => {

@@ -9,7 +9,7 @@ import { decideEach } from './decide.js';
  * Configuration that starts no update is copied down: from the deployment to the set of its template, from every set to its machines.
  * Marks that machine-controller-manager left on machines it moved go too.
  *
- * @source machine-controller a.1, T-28, T-30
+ * @source machine-controller-manager, machineset.go
  */
 export function planConfiguration({ view }: StepContext): readonly Decision[] {
   return view.deployments.flatMap((deployment) => [...configureSet(deployment), ...configureMachines(deployment)]);

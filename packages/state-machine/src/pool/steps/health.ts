@@ -25,7 +25,7 @@ const mayBeOver = (phase: string | undefined): boolean =>
 /**
  * Marks machines whose time to be healthy is over, one at a time. Only where the policy asks for it; otherwise they wait for a person.
  *
- * @source machine-controller T-36, f.4, H20, H21
+ * @source machine-controller-manager, machine_util.go
  */
 export function planHealth(context: StepContext): readonly Decision[] {
   if (!context.policy.replaceUnhealthy) return [];

@@ -15,7 +15,7 @@ import { mayBeDeleted, surplusOf } from './surplus.js';
  * size of a set differs from the machines it owns: a move may be in flight. For the same reason machines that were just moved are no
  * surplus.
  *
- * @source machine-controller c.2, c.3, d.3, T-33, T-34, T-37; architecture "surplus"
+ * @source machine-controller-manager, deployment_inplace.go
  */
 export function planMachines(context: StepContext): readonly Decision[] {
   const { view, policy, now } = context;
@@ -65,7 +65,7 @@ const distinct = (members: readonly Member[]): readonly Member[] => [
 const isLost = ({ machine, machinePhase, phase, isJustMoved }: Member, now: string): boolean =>
   machinePhase === 'Failed' && phase !== 'Updating' && !isPreserved(machine, now) && !isJustMoved;
 
-/** A pause stops rollouts, and no deployment whose machines all have one template, even a former one, from following its number (c.6). */
+/** A pause stops rollouts, and no deployment whose machines all have one template, even a former one, from following its number. */
 const isAtRest = ({ object: deployment, members }: DeploymentView): boolean =>
   deployment.spec.paused === true && members.every(({ set }) => set === members[0]?.set);
 
@@ -158,7 +158,7 @@ function deleteFrom(deployment: DeploymentView, kind: 'delete-surplus' | 'replac
 const othersUnchanged = ({ sets }: DeploymentView, set: MachineSet): readonly Write[] =>
   sets.filter((other) => other !== set).map((other) => unchanged(resources.machineSets, other));
 
-/** Labels of the template that a machine reached, without those of its former one, for a move (field report H14). */
+/** Labels of the template that a machine reached, without those of its former one, for a move. */
 export const labelsAfterMove = (from: MachineSet, to: MachineSet): Readonly<Record<string, string | null>> => ({
   ...Object.fromEntries(
     [...Object.keys(from.spec.selector?.matchLabels ?? {}), ...Object.keys(from.spec.template?.metadata?.labels ?? {})].map((key) => [

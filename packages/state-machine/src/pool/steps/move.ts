@@ -15,7 +15,7 @@ import { decide, decideEach } from './decide.js';
 import { isEmpty, numberOwned } from '../budget.js';
 
 /**
- * The template that a node reached: mostly the claim's, which a newer one may have made an old one (H3). Undefined where it isn't finished:
+ * The template that a node reached: mostly the claim's, which a newer one may have made an old one. Undefined where it isn't finished:
  * success is believed of a node that works, and one that is not healthy keeps its slot.
  */
 function reachedTarget(context: StepContext, member: Member): string | undefined {
@@ -33,7 +33,7 @@ function isSettled({ node, machine, deployment, state }: Member, { now }: StepCo
   return state?.marks.claim === undefined || taintOfUpdate(node, state.marks, deployment.object, now) === undefined;
 }
 
-/** Its success is written to the machine first; the others don't wait for that (d.1). */
+/** Its success is written to the machine first; the others don't wait for that. */
 const isUntold = ({ machinePhase }: Member, { vocabulary }: ResolvedPolicy): boolean =>
   vocabulary === 'shipped' && (machinePhase === 'InPlaceUpdating' || machinePhase === 'InPlaceUpdateFailed');
 
@@ -42,7 +42,7 @@ const isUntold = ({ machinePhase }: Member, { vocabulary }: ResolvedPolicy): boo
  * its size. The size of the new set follows in the next plan. Sizes are absolute, and nothing creates or deletes while they differ; nor
  * does machine-controller-manager, should it take over in between: the marks of moved machines tell it what is missing.
  *
- * @source machine-controller (d), b.2; architecture "move"
+ * @source machine-controller-manager, deployment_inplace.go
  */
 export function planMoves(context: StepContext): readonly Decision[] {
   return context.view.deployments.flatMap((deployment) => {

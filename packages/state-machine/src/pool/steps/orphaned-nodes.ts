@@ -16,8 +16,6 @@ const givenBack: readonly Effect[] = ['clear marks', 'uncordon', 'release autosc
 /**
  * Nodes whose machine is gone or belongs to another pool are given back once: our marks and our cordon off, the gate first, so that no
  * agent begins meanwhile. Only nodes that are known to have been ours: by the record, a claim for one of our sets, or the pool's label.
- *
- * @source field report H09
  */
 export function planOrphanedNodes(context: StepContext): readonly Decision[] {
   const { view } = context;

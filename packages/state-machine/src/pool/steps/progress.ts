@@ -53,7 +53,7 @@ function finishAtOnce(context: StepContext, member: Member): Decision | undefine
   return row && decide('acknowledge', subjectOf(member), row.why, markNode(context, member, row.then));
 }
 
-/** The deadline counts from now (field report D06), or from the end of the run where the agent's clock is ahead. */
+/** The deadline counts from now, or from the end of the run where the agent's clock is ahead. */
 function drainAnew(context: StepContext, member: Member, { target }: Claim): Decision | undefined {
   const since = claimTime(member, context.now);
   const row = transitionFor('Draining', 'run-over', 'orchestrator')!;
@@ -115,7 +115,7 @@ const isBeingUpdated = ({ machine: { status }, machinePhase, isUpdated }: Member
   machinePhase === 'InPlaceUpdating' ||
   (!isUpdated && status?.lastOperation?.type === 'InPlaceUpdate' && status.lastOperation.state === 'Processing');
 
-/** A rebooting node must not be judged unhealthy (H1). */
+/** A rebooting node must not be judged unhealthy. */
 const updateMachineStatus = ({ now }: StepContext, member: Member): Decision | undefined =>
   decide('acknowledge', subjectOf(member), 'its machine is being updated', [
     inPlaceStatus(member.machine, 'InPlaceUpdating', 'Processing', now),
@@ -138,7 +138,7 @@ function watchDeadline(context: StepContext, member: Member): Decision | undefin
   return decide('fail-overdue', subjectOf(member), row.why, writes);
 }
 
-/** Also the time of a node that is gone runs: its machine would be waited for without end (field report H12). */
+/** Also the time of a node that is gone runs: its machine would be waited for without end. */
 function watchLost(context: StepContext, { machine }: Member): Decision | undefined {
   const { phase: told, lastUpdateTime = '' } = machine.status?.currentStatus ?? {};
   const timeout = timeoutOf(machine.spec.inPlaceUpdateTimeout, context.policy.updateTimeoutMilliseconds);
@@ -179,7 +179,7 @@ function acceptSuccess(context: StepContext, member: Member): Decision | undefin
   ]);
 }
 
-/** Another run may bring the right target, but not for ever: whoever watches must be told (H22). */
+/** Another run may bring the right target, but not for ever: whoever watches must be told. */
 function reject(context: StepContext, member: Member): Decision | undefined {
   const { attempt, claim, rejectedResults } = member.state!.marks;
   const isHopeless = rejectedResults >= context.policy.maximumRejectedResults;

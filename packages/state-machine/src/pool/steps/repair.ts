@@ -8,8 +8,6 @@ import { decide, decideEach } from './decide.js';
 /**
  * Undoes what others did to a node in our hands, before anything else is decided on it: an open gate of an earlier update, a lost
  * cordon, a lost candidate label, a cordon of ours that nothing else tells of any more.
- *
- * @source field reports C04, C09, H04; machine-controller H2
  */
 export function planRepairs(context: StepContext): readonly Decision[] {
   return decideEach(context.view.members, (member) => {

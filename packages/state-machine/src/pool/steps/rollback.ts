@@ -8,7 +8,7 @@ import type { StepContext } from './context.js';
  * A wanted rollback: the template of an earlier revision becomes the wanted one, and the request is cleared in the same patch. A
  * revision that is not known, or that is wanted already, only clears the request.
  *
- * @source machine-controller a.1, c.7
+ * @source machine-controller-manager, deployment_rollback.go
  */
 export function planRollbacks({ view }: StepContext): readonly Decision[] {
   return view.deployments.flatMap((deployment) => {

@@ -82,7 +82,7 @@ function deploymentDecision({ view, policy, now }: StepContext, deployment: Depl
   ];
 }
 
-/** Whoever waits for a rollout ends at a machine that failed, in an update or otherwise (f.2). @source machine-controller c.10 */
+/** Whoever waits for a rollout ends at a machine that failed, in an update or otherwise. @source machine-controller-manager, deployment_sync.go */
 function failedMachines({ members }: DeploymentView): readonly FailedMachine[] {
   const failed: FailedMachine[] = [];
   for (const { machine, set } of members) {
@@ -104,7 +104,7 @@ const paused = 'DeploymentPaused';
  * Whether the progress deadline has passed since the last machine was updated. People take the time they need: in a manual pool the
  * deadline does not run; it starts anew when a pause ends.
  *
- * @source machine-controller a.1, c.8
+ * @source machine-controller-manager, deployment_progress.go
  */
 function isLate({ object: deployment, isAuto }: DeploymentView, updatedReplicas: number, now: string): boolean {
   const { progressDeadlineSeconds } = deployment.spec;

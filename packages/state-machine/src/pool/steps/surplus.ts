@@ -27,7 +27,7 @@ export function surplusOf(
   const idle = living.filter((member) => !member.isScaledDown && (!isTaken(member) || hasFailed(member)));
   const chosen: Member[] = [];
   const old = idle.filter(({ isUpdated }) => !isUpdated);
-  // A new machine goes only where there are more of them than are wanted: in an old one's stead it would be made again (c.5).
+  // A new machine goes only where there are more of them than are wanted: in an old one's stead it would be made again.
   let spare = numberOf(living, ({ isUpdated }) => isUpdated) - deployment.replicas;
   // With surge only: without, nothing is made in its stead, and the choice counts during a rollout too.
   const isMarked = ({ machine, isUpdated }: Member): boolean =>
