@@ -7,6 +7,37 @@ settings:
 importers:
 
   .:
+    dependencies:
+      '@kubernetes/client-node':
+        specifier: ^1.4.0
+        version: 1.4.0(bare-buffer@3.7.3)(supports-color@8.1.1)
+      '@noble/hashes':
+        specifier: ^2.4.0
+        version: 2.4.0
+      '@peculiar/x509':
+        specifier: ^2.2.0
+        version: 2.2.0
+      ajv:
+        specifier: ^8.20.0
+        version: 8.20.0
+      pino:
+        specifier: ^10.4.0
+        version: 10.4.0
+      prom-client:
+        specifier: ^15.1.3
+        version: 15.1.3
+      reflect-metadata:
+        specifier: ^0.2.2
+        version: 0.2.2
+      rfc6902:
+        specifier: ^5.4.0
+        version: 5.4.0
+      semver:
+        specifier: ^7.8.6
+        version: 7.8.6
+      yaml:
+        specifier: ^2.9.1
+        version: 2.9.1
     devDependencies:
       '@arethetypeswrong/core':
         specifier: 0.18.5
@@ -53,9 +84,6 @@ importers:
       typescript:
         specifier: 7.0.2
         version: 7.0.2
-      yaml:
-        specifier: 2.9.1
-        version: 2.9.1
 
   bench:
     dependencies:
@@ -5094,7 +5122,7 @@ snapshots:
 
   '@types/node-fetch@2.6.13':
     dependencies:
-      '@types/node': 24.19.4
+      '@types/node': 20.19.43
       form-data: 4.0.6
 
   '@types/node@12.20.55': {}
@@ -5113,7 +5141,7 @@ snapshots:
 
   '@types/stream-buffers@3.0.8':
     dependencies:
-      '@types/node': 24.19.4
+      '@types/node': 20.19.43
 
   '@types/yargs-parser@21.0.3': {}
 

@@ -9,15 +9,17 @@ import { jestInCommonJS } from './packages/jest-in-commonjs.mjs';
 import { checkCommands, loadEntries } from './packages/load-entries.mjs';
 import { pack } from './packages/pack.mjs';
 import { readTarballs } from './packages/read-tarballs.mjs';
+import { checkRootDependencies } from './packages/root-package.mjs';
 import { typeCheckConsumers } from './packages/type-check-consumers.mjs';
+import { since } from './stages/duration.mjs';
 
-const begun = performance.now();
-const say = (line) => console.log(`[${((performance.now() - begun) / 1000).toFixed(1)} s] ${line}`);
+const say = (line) => console.log(`[${since()}] ${line}`);
 
 const elsewhere = realpathSync(mkdtempSync(join(tmpdir(), 'gardener-inplace-')));
 const problems = [];
 /** @type {(packed: any[]) => [string, () => string[] | Promise<string[]>][]} */
 const steps = (packed) => [
+  ['an installation from a git URL gets every dependency', checkRootDependencies],
   ['the packages stay below their ceilings', () => checkCeilings(packed, say)],
   ['publint and attw read the tarballs', () => readTarballs(packed)],
   ['the tarballs install in an empty folder', () => installTarballs(packed, elsewhere, say)],

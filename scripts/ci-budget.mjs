@@ -1,6 +1,7 @@
 // Prints the deadlines of .ci/run as the table in CONTRIBUTING.md; `--check` compares instead, and holds the plan to its
 // limits: the clock of the whole run, the stages that are never left out, and a root command behind each.
 import { readFileSync, writeFileSync } from 'node:fs';
+import { formatDuration } from './stages/duration.mjs';
 import { inRoot, readJson } from './stages/root.mjs';
 
 /** A run of CI is ended after 90 minutes. */
@@ -13,9 +14,6 @@ const stages = [...ciRun.matchAll(/^stage '([^']+)' (\d+) (.+)$/gm)].map(([, tit
   seconds: Number(seconds),
   command: command.replace('$command', 'npm run'),
 }));
-/** As people write it: `5 min 40 s`. */
-const spoken = (seconds) =>
-  [seconds >= 60 ? `${Math.floor(seconds / 60)} min` : '', seconds % 60 === 0 ? '' : `${seconds % 60} s`].filter(Boolean).join(' ');
 
 /** The two commands that everybody relies on begin at once, so that no clock leaves them out. */
 const neverLeftOut = ['npm test', 'npm start'];
@@ -23,8 +21,8 @@ const neverLeftOut = ['npm test', 'npm start'];
 const table = [
   '| Stage | Command | At most |',
   '| --- | --- | --- |',
-  ...stages.map(({ title, seconds, command }) => `| ${title} | \`${command}\` | ${spoken(seconds)} |`),
-  `| all of them | \`.ci/run\` | ${spoken(clock)} |`,
+  ...stages.map(({ title, seconds, command }) => `| ${title} | \`${command}\` | ${formatDuration(seconds)} |`),
+  `| all of them | \`.ci/run\` | ${formatDuration(clock)} |`,
 ].join('\n');
 
 const document = inRoot('CONTRIBUTING.md');
@@ -38,7 +36,7 @@ const wanted = from < 0 || to < from ? undefined : `${written.slice(0, from)}${b
 
 const { scripts } = readJson(inRoot('package.json'));
 const problems = [
-  ...(clock <= longestClock ? [] : [`.ci/run may take ${spoken(clock)}, more than ${spoken(longestClock)}`]),
+  ...(clock <= longestClock ? [] : [`.ci/run may take ${formatDuration(clock)}, more than ${formatDuration(longestClock)}`]),
   ...(neverLeftOut.every((command, index) => stages[index]?.command === command)
     ? []
     : [`.ci/run has to begin with ${neverLeftOut.join(' and ')}`]),
@@ -54,5 +52,5 @@ if (process.argv.includes('--check')) {
 } else if (wanted !== undefined) writeFileSync(document, wanted);
 
 problems.forEach((problem) => console.log(problem));
-console.log(`${stages.length} stages of CI, ${spoken(clock)} at most: ${problems.length} problems`);
+console.log(`${stages.length} stages of CI, ${formatDuration(clock)} at most: ${problems.length} problems`);
 process.exitCode = problems.length === 0 ? 0 : 1;

@@ -7,11 +7,12 @@ import { arch } from 'node:os';
 import { loadEntries } from './packages/load-entries.mjs';
 import { published } from './packages/pack.mjs';
 import { execute } from './packages/execute.mjs';
-import { inRoot } from './stages/root.mjs';
+import { formatDuration } from './stages/duration.mjs';
+import { inRoot, readJson } from './stages/root.mjs';
 import { jest } from './stages/jest.mjs';
 import { outOfTime } from './stages/stage.mjs';
 
-const versions = ['20.20.2', '22.23.3', '24.21.0'];
+const versions = readJson(inRoot('tools/upstream/support.json')).node;
 const major = (version) => Number(version.split('.')[0]);
 
 /** The stage of CI ends after 620 s; the tests end early enough to say what they saw. */
@@ -19,7 +20,7 @@ const endOfTests = 600;
 const shortestRun = 60;
 const begun = performance.now();
 const elapsed = () => Math.round((performance.now() - begun) / 1000);
-const say = (line) => console.log(`[${elapsed()} s] ${line}`);
+const say = (line) => console.log(`[${formatDuration(elapsed())}] ${line}`);
 
 /** The program of one Node version: this very one where its major is the same, else the one from npm. */
 const programOf = async (version) => {
@@ -31,7 +32,7 @@ const programOf = async (version) => {
   writeFileSync(`${folder}/package.json`, JSON.stringify({ private: true }));
   const flags = ['--no-audit', '--no-fund', '--ignore-scripts', '--no-package-lock', '--prefer-offline', '--loglevel=error'];
   const { ok, stderr } = await execute('npm', ['install', ...flags, `node-linux-${arch()}@${version}`], { cwd: folder });
-  if (!ok) throw new Error(`cannot be had: ${stderr.trim()}`);
+  if (!ok) throw new Error(`could not be installed: ${stderr.trim()}`);
   return program;
 };
 
@@ -74,7 +75,7 @@ for (const version of newer) {
     sum.skipped += 1;
     continue;
   }
-  say(`Node ${version}: the tests, ${seconds} s at most`);
+  say(`Node ${version}: the tests, ${formatDuration(seconds)} at most`);
   const { code, ...counts } = await jest(['--silent'], { node: await programOf(version), milliseconds: seconds * 1_000 });
   for (const key of Object.keys(sum)) sum[key] += counts[key];
   if (code !== outOfTime) continue;

@@ -1,9 +1,11 @@
 import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join, resolve } from 'node:path';
 import { defineConfig } from 'tsup';
 import { pure } from '../../tsup.base.ts';
 
-/** It asks to be kept with every copy. */
-const license = readFileSync('node_modules/@noble/hashes/LICENSE', 'utf8');
+/** The license must accompany every copy of the library. */
+const license = readFileSync(join(createRequire(resolve('package.json')).resolve('@noble/hashes/sha2.js'), '../LICENSE'), 'utf8');
 
 const entry = ['src/index.ts', 'src/gardenlet.ts'];
 const esm = { ...pure, entry, format: 'esm', clean: ['dist/*.js', 'dist/*.js.map'] } as const;

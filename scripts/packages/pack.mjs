@@ -1,4 +1,4 @@
-import { mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { inRoot, packageNames, readJson, root } from '../stages/root.mjs';
 import { execute } from './execute.mjs';
 
@@ -15,16 +15,15 @@ export const published = () =>
     .filter(({ manifest }) => manifest.private !== true)
     .map(({ folder, manifest }) => ({ folder, name: manifest.name, manifest, entries: entriesOf(manifest) }));
 
-/** Packs all published packages as they would be published. */
-export const pack = async () => {
-  const out = inRoot('.cache/tarballs');
-  rmSync(out, { recursive: true, force: true });
+/** Packs packages as they would be published. Other tarballs in the folder stay: a project may refer to them. */
+export const pack = async (packages = published(), out = inRoot('.cache/tarballs')) => {
   mkdirSync(out, { recursive: true });
   const pnpm = readJson(inRoot('package.json')).packageManager;
-  const result = await execute('npx', ['-y', pnpm, '-r', '--filter', './packages/*', 'pack', '--json', '--pack-destination', out], {
+  const filters = packages.flatMap(({ name }) => ['--filter', name]);
+  const result = await execute('npx', ['-y', pnpm, '-r', ...filters, 'pack', '--json', '--pack-destination', out], {
     cwd: root,
   });
   if (!result.ok) throw new Error(`packing failed: ${result.stderr}${result.stdout}`);
   const files = new Map([JSON.parse(result.stdout)].flat().map(({ name, filename }) => [name, filename]));
-  return published().map((pkg) => ({ ...pkg, tarball: files.get(pkg.name) }));
+  return packages.map((pkg) => ({ ...pkg, tarball: files.get(pkg.name) }));
 };

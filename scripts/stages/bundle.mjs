@@ -26,12 +26,13 @@ const isFresh = (name, hash) =>
  * imports of the others external, so that each one's bundle depends on its own sources alone.
  * @returns {Promise<number>} the exit code of the first that failed
  */
-export const bundle = async (stdio, names = packageNames()) => {
+export const bundle = async (stdio, names = packageNames(), onStart = (_name) => {}) => {
   const stale = names.map((name) => ({ name, hash: inputsHash(name) })).filter(({ name, hash }) => !isFresh(name, hash));
   let failed = 0;
   const worker = async () => {
     for (let next = stale.shift(); next; next = stale.shift()) {
       const { name, hash } = next;
+      onStart(name);
       const code = await node([inRoot('node_modules/tsup/dist/cli-default.js')], { cwd: inRoot('packages', name), stdio });
       if (code !== 0) {
         console.error(`bundling packages/${name} failed`);

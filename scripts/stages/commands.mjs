@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
+import { rehearse } from '../release/rehearse.mjs';
 import { check, test } from './test.mjs';
 import { build } from './build.mjs';
+import { packCommand } from './pack.mjs';
 import { inRoot } from './root.mjs';
 import { node, reporterTo, stage } from './stage.mjs';
 
@@ -53,5 +55,6 @@ export const commands = {
     (await build({ projects: ['tools/checks/docs'], types: true })) ||
     stage('docs', () => node([inRoot('tools/checks/docs/dist/main.js'), ...args], { stdio: 'inherit' })),
   'node-matrix': script('node-matrix', 'scripts/node-matrix.mjs'),
-  'release:rehearse': script('release:rehearse', 'scripts/release-rehearse.mjs'),
+  'release:rehearse': rehearse,
+  pack: packCommand,
 };

@@ -1,4 +1,7 @@
-const needed = { major: 20, minor: 19 };
+import { inRoot, readJson } from './root.mjs';
+
+const oldest = readJson(inRoot('package.json')).engines.node.match(/\d+/g).map(Number);
+const needed = { major: oldest[0], minor: oldest[1] };
 
 /** Ends with one clear line on a Node that can't run the project, instead of failing somewhere inside a tool. */
 export const requireNode = () => {

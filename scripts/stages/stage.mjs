@@ -1,8 +1,6 @@
 import { spawn } from 'node:child_process';
+import { since } from './duration.mjs';
 import { root } from './root.mjs';
-
-const begun = performance.now();
-const seconds = (from) => `${((performance.now() - from) / 1000).toFixed(1)} s`;
 
 /**
  * Stage lines go to standard error where standard output belongs to a machine, as with `bench --json`.
@@ -20,7 +18,7 @@ export const stage = async (title, work, report = reporterTo('stdout')) => {
   const ended = (await work()) ?? 0;
   // To CI a 2 means "not built yet"; the compiler means a type error by it.
   const code = ended === 2 ? 1 : ended;
-  report(`== ${title}: ${code === 0 ? 'done' : `FAILED with exit code ${code}`} in ${seconds(from)}, ${seconds(begun)} in all`);
+  report(`== ${title}: ${code === 0 ? 'done' : `FAILED with exit code ${code}`} in ${since(from)} (${since()} total)`);
   return code;
 };
 

@@ -1,4 +1,5 @@
 import { build } from './build.mjs';
+import { formatDuration } from './duration.mjs';
 import { jest } from './jest.mjs';
 import { inRoot } from './root.mjs';
 import { node, outOfTime, stage } from './stage.mjs';
@@ -40,7 +41,7 @@ const runAll = async (jestArgs, afterwards) => {
     const { code, ...counts } = await jest(jestArgs, { milliseconds: process.env.CI ? longestJest : undefined });
     Object.assign(tests, counts);
     if (code === outOfTime) {
-      console.log(`the tests found no end within ${longestJest / 1_000} s`);
+      console.log(`the tests timed out after ${formatDuration(longestJest / 1_000)}`);
       tests.failed += 1;
     }
     return code;

@@ -1,0 +1,38 @@
+// Builds `gardener-inplace` and `kubectl-inplace` when npm installs this repository from a git URL. npm runs this script
+// twice in its clone, and package managers also run it in a developer's checkout, where it does nothing.
+import { closeSync, existsSync, openSync, writeSync } from 'node:fs';
+import { assemblePrograms, isAssembled } from './packages/root-package.mjs';
+import { bundle } from './stages/bundle.mjs';
+import { since } from './stages/duration.mjs';
+import { requireNode } from './stages/require-node.mjs';
+import { inRoot, packageNames, root } from './stages/root.mjs';
+import { run, toStderr } from './stages/stage.mjs';
+
+/** npm hides the output of this script unless it fails, so progress goes straight to the terminal. */
+const progress = (step) => {
+  const line = `gardener-inplace: ${step} (${since()})\n`;
+  try {
+    const terminal = openSync('/dev/tty', 'w');
+    writeSync(terminal, `\r${line}`);
+    closeSync(terminal);
+  } catch {
+    process.stderr.write(line);
+  }
+};
+
+const orExit = (code) => code === 0 || process.exit(code);
+
+// npm has no documented sign of a git installation: it sets this variable for the first run, and clones into this folder.
+const isGitInstall = process.env._PACOTE_NO_PREPARE_ !== undefined || /[\\/]_cacache[\\/]tmp[\\/]git-clone/.test(root);
+
+if (isGitInstall && !isAssembled()) {
+  requireNode();
+  if (!existsSync(inRoot('node_modules/tsup'))) {
+    progress('installing the build tools');
+    orExit(await run('npm', ['install', '--global=false', '--include=dev', '--ignore-scripts', '--prefix', root], { stdio: toStderr }));
+  }
+  const names = packageNames();
+  orExit(await bundle(toStderr, names, (name) => progress(`building ${name}, ${names.indexOf(name) + 1} of ${names.length}`)));
+  await assemblePrograms();
+  progress('built; npm is now installing it');
+}

@@ -1,0 +1,84 @@
+// The maintainer's side: the real `release:version` and `release:publish`, run in the sandbox's copy of the repository.
+/** @import { Sandbox } from './sandbox.mjs' */
+import assert from 'node:assert/strict';
+import { appendFileSync, readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { published } from '../packages/pack.mjs';
+import { readJson } from '../stages/root.mjs';
+import { commitAll, runIn, scope, writeFiles } from './sandbox.mjs';
+
+const manifestIn = (repository, folder) => readJson(join(repository, 'packages', folder, 'package.json'));
+
+/** @returns {Promise<string[]>} every `name@version` in the registry, sorted */
+const releasesIn = async (registry) => {
+  const lists = published().map(async ({ name }) => {
+    const { versions = {} } = await (await fetch(registry + name)).json();
+    assert.doesNotMatch(JSON.stringify(Object.values(versions).map(({ dependencies }) => dependencies)), /workspace:/);
+    return Object.keys(versions).map((version) => `${name}@${version}`);
+  });
+  return sorted((await Promise.all(lists)).flat());
+};
+
+const sorted = (texts) => texts.toSorted((a, b) => a.localeCompare(b));
+
+/** The changelog entry of a package's current version. */
+export const changelogEntry = (repository, folder) =>
+  readFileSync(join(repository, 'packages', folder, 'CHANGELOG.md'), 'utf8')
+    .split(/^## /m)
+    .find((entry) => entry.startsWith(`${manifestIn(repository, folder).version}\n`)) ?? '';
+
+/** @param {Sandbox} sandbox */
+export const version = async ({ repository }) => {
+  await runIn(repository, ['pnpm', 'install', '--frozen-lockfile']);
+  await runIn(repository, ['pnpm', 'run', 'release:version']);
+  for (const { folder, name, manifest } of published()) {
+    if (manifest.version === '0.0.0') assert.equal(manifestIn(repository, folder).version, '0.1.0', `${name} must start at 0.1.0`);
+    assert.notEqual(changelogEntry(repository, folder), '', `${name} has no changelog entry for its version`);
+  }
+  assert.deepEqual(readdirSync(join(repository, '.changeset')), ['config.json']);
+  await commitAll(repository, 'Release');
+};
+
+/** @param {Sandbox} sandbox */
+export const publish = async ({ repository, registry, npmrc }) => {
+  // Both the scope and each manifest name the sandbox's registry, so a maintainer's own settings cannot send a package elsewhere.
+  appendFileSync(join(repository, '.npmrc'), `${npmrc}${registry.replace('http:', '')}:_authToken=rehearsal\n`);
+  for (const { folder } of published()) {
+    const manifest = manifestIn(repository, folder);
+    writeFiles(repository, {
+      [`packages/${folder}/package.json`]: { ...manifest, publishConfig: { ...manifest.publishConfig, registry } },
+    });
+  }
+  for (const client of ['npm', 'pnpm'])
+    assert.equal(
+      (await runIn(repository, [client, 'config', 'get', `${scope}:registry`])).trim(),
+      registry,
+      `${client} would publish elsewhere`,
+    );
+
+  await runIn(repository, ['pnpm', 'run', 'release:publish']);
+  const expected = sorted(published().map(({ name, folder }) => `${name}@${manifestIn(repository, folder).version}`));
+  assert.deepEqual(await releasesIn(registry), expected);
+  assert.deepEqual(sorted((await runIn(repository, ['git', 'tag'])).trim().split('\n')), expected);
+};
+
+/**
+ * A fix to a package in the middle of the graph must release neither its dependencies nor its dependents.
+ * @param {Sandbox} sandbox
+ */
+export const publishFix = async ({ repository, registry, project }) => {
+  const name = `${scope}/validation`;
+  const before = await releasesIn(registry);
+  const next = manifestIn(repository, 'validation').version.replace(/\d+$/, (patch) => String(Number(patch) + 1));
+  appendFileSync(join(repository, 'packages/validation/src/index.ts'), "export const rehearsal = 'fixed';\n");
+  writeFiles(repository, { '.changeset/fix.md': `---\n'${name}': patch\n---\n\nA rehearsed fix.\n` });
+  await commitAll(repository, 'Fix validation');
+  await runIn(repository, ['pnpm', 'run', 'release:version']);
+  await runIn(repository, ['pnpm', 'run', 'release:publish']);
+  assert.deepEqual(await releasesIn(registry), sorted([...before, `${name}@${next}`]));
+
+  const user = project('after-fix');
+  await runIn(user, ['npm', 'install', '--prefer-online', `${scope}/worker-pool`]);
+  assert.equal(await runIn(user, ['node', '--print', `require('${name}').rehearsal`]), 'fixed\n');
+  assert.match(readFileSync(join(user, 'node_modules', name, 'CHANGELOG.md'), 'utf8'), /A rehearsed fix/);
+};

@@ -1,0 +1,84 @@
+import { install } from '../stages/install.mjs';
+import { stage } from '../stages/stage.mjs';
+import { installByName, installFromGit, installTarballs, npxFromGit, quickstartFromRegistry } from './installing.mjs';
+import { publish, publishFix, version } from './publishing.mjs';
+import { previousRelease, rollBackTo } from './rollback.mjs';
+import { createSandbox } from './sandbox.mjs';
+import { clientNode2, jest, oldestTypeScript, support, vite, vitest } from './toolchains.mjs';
+
+const usage = `Usage: pnpm release:rehearse [--all] [--keep]
+
+Releases a copy of the working tree to a temporary registry on loopback, and tries the result as a user.
+  --all   also try pnpm, yarn, Vite, jest, vitest, the oldest TypeScript and client-node 2; run this before a release
+  --keep  keep the temporary folder`;
+
+const noHistory = 'this clone lacks the previous release; run `git fetch --unshallow --tags`';
+
+const extraSteps = [
+  { title: 'install by name with pnpm', run: installByName('pnpm') },
+  { title: 'install by name with yarn', run: installByName('yarn') },
+  { title: 'Vite', run: vite },
+  { title: 'jest', run: jest },
+  { title: 'vitest', run: vitest },
+  { title: `TypeScript ${support.oldestTypeScript}`, run: oldestTypeScript },
+  { title: 'client-node 2', run: clientNode2 },
+];
+
+/** @returns {{ title: string, run: (sandbox: import('./sandbox.mjs').Sandbox) => Promise<void>, isEssential?: boolean, skip?: string }[]} */
+const stepsFor = (all, previous) => [
+  { title: 'npx from a git URL runs the quickstart', run: npxFromGit },
+  { title: 'npm install from a git URL', run: installFromGit },
+  { title: 'npm run pack, and its install line', run: installTarballs },
+  { title: 'versions and changelogs', run: version, isEssential: true },
+  { title: 'publish', run: publish, isEssential: true },
+  { title: 'install by name with npm: ESM, CommonJS, types, programs', run: installByName('npm') },
+  { title: 'the quickstart on the published packages', run: quickstartFromRegistry },
+  {
+    title: `the previous release (${previous ?? 'missing'}) finishes a rollout`,
+    run: rollBackTo(previous),
+    skip: previous ? undefined : noHistory,
+  },
+  ...(all ? extraSteps : []),
+  { title: 'a second release publishes only what changed', run: publishFix },
+];
+
+const reportFailure = (error) => {
+  console.log(error.message);
+  return 1;
+};
+
+/**
+ * The command `release:rehearse`; docs/maintainers/releasing.md explains it.
+ * @param {string[]} args
+ */
+export const rehearse = async (args) => {
+  const other = args.find((arg) => arg !== '--all' && arg !== '--keep');
+  if (other !== undefined) {
+    console.log(other === '--help' ? usage : `Unknown argument "${other}".\n${usage}`);
+    return other === '--help' ? 0 : 1;
+  }
+  const [all, keep] = [args.includes('--all'), args.includes('--keep')];
+  const previous = await previousRelease();
+  if (all && previous === undefined) return reportFailure(new Error(`Cannot rehearse everything: ${noHistory}.`));
+  if ((await stage('install', install)) !== 0) return 1;
+
+  // Exiting, unlike dying from the signal, removes the temporary folder.
+  process.once('SIGINT', () => process.exit(130)).once('SIGTERM', () => process.exit(143));
+  console.log('Copying the repository and starting a registry.');
+  const sandbox = await createSandbox({ keep });
+  if (keep) console.log(`The files are in ${sandbox.folder}`);
+  const steps = stepsFor(all, previous);
+  const counts = { passed: 0, failed: 0 };
+  for (const { title, run, isEssential, skip } of steps) {
+    if (skip !== undefined) {
+      console.log(`== ${title}: skipped, ${skip}`);
+      continue;
+    }
+    const code = await stage(title, () => run(sandbox).catch(reportFailure));
+    counts[code === 0 ? 'passed' : 'failed'] += 1;
+    if (code !== 0 && isEssential) break;
+  }
+  await sandbox.stop();
+  console.log(`${counts.passed} passed, ${counts.failed} failed, ${steps.length - counts.passed - counts.failed} skipped`);
+  return counts.failed === 0 ? 0 : 1;
+};

@@ -1,0 +1,81 @@
+// Can an operator roll back in the middle of a rollout? The quickstart kills its controller halfway. From then on, every
+// controller, node agent and kubectl plugin that starts is the previous release, and finds what this release has stored.
+/** @import { Sandbox } from './sandbox.mjs' */
+import assert from 'node:assert/strict';
+import { cpSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { execute } from '../packages/execute.mjs';
+import { copyQuickstart } from '../packages/root-package.mjs';
+import { root } from '../stages/root.mjs';
+import { assertRolledOut } from './installing.mjs';
+import { changelogEntry } from './publishing.mjs';
+import { runIn, scope } from './sandbox.mjs';
+
+/** Stands in for the previous release until there is one. It is also the baseline of `pnpm api`. */
+const beforeFirstRelease = '58ec471b4b91d646c0b213ce6a89035e8710e9f0';
+
+const programs = ['controller', 'node-agent', 'cli'];
+
+/** A release that cannot simply be rolled back says what to do in a sentence that begins like this. */
+const warning = 'Before you roll back';
+
+/** @returns {Promise<string | undefined>} a tag or commit; undefined in a clone without that history */
+export const previousRelease = async () => {
+  const git = (...args) => execute('git', args, { cwd: root });
+  const tag = await git('describe', '--tags', '--abbrev=0', '--match', `${scope}/*`, 'HEAD^');
+  if (tag.ok) return tag.stdout.trim();
+  return (await git('rev-parse', '--verify', '--short', `${beforeFirstRelease}^{commit}`)).stdout.trim() || undefined;
+};
+
+const buildRelease = async (revision, folder) => {
+  mkdirSync(folder);
+  await runIn(root, ['git', 'archive', '--output', `${folder}.tar`, revision]);
+  await runIn(folder, ['tar', '-xf', `${folder}.tar`]);
+  await runIn(folder, ['pnpm', 'install', '--frozen-lockfile']);
+  await runIn(folder, ['pnpm', '--recursive', '--filter', './packages/*', 'run', 'build']);
+};
+
+/** Takes the place of a program, logs each start, and switches releases at the controller's second start. */
+const launcher = (name, previous, log) => `
+import { appendFileSync, readFileSync } from 'node:fs';
+const log = ${JSON.stringify(log)};
+const isRolledBack = readFileSync(log, 'utf8').includes('${name === 'controller' ? 'current' : 'previous'} controller');
+appendFileSync(log, isRolledBack ? 'previous ${name}\\n' : 'current ${name}\\n');
+await import(isRolledBack ? ${JSON.stringify(pathToFileURL(previous).href)} : './current.js');
+`;
+
+/**
+ * @param {string} revision
+ * @returns {(sandbox: Sandbox) => Promise<void>}
+ */
+export const rollBackTo = (revision) => async (sandbox) => {
+  const previous = join(sandbox.folder, 'previous');
+  await buildRelease(revision, previous);
+  // Below the npm project, whose third-party packages it shares.
+  const project = sandbox.project('npm/rollback', { 'starts.log': '' });
+  const log = join(project, 'starts.log');
+  cpSync(join(project, '../node_modules', scope), join(project, 'node_modules', scope), { recursive: true });
+  for (const name of programs) {
+    const dist = join(project, 'node_modules', scope, name, 'dist');
+    renameSync(join(dist, 'bin.js'), join(dist, 'current.js'));
+    writeFileSync(join(dist, 'bin.js'), launcher(name, join(previous, 'packages', name, 'dist/bin.js'), log));
+  }
+  try {
+    assertRolledOut(await runIn(project, ['node', await copyQuickstart(join(project, 'quickstart'))]));
+  } catch (error) {
+    const isNew = (entry, name) => !entry.startsWith(`${versionIn(previous, name)}\n`);
+    const warned = programs.find((name) => {
+      const entry = changelogEntry(sandbox.repository, name);
+      return entry.includes(warning) && isNew(entry, name);
+    });
+    if (!warned) throw new Error(`${error.message}\nFix this, or add "${warning}, ..." to the changeset of the program.`, { cause: error });
+    console.log(`${revision} cannot finish the rollout; the changelog of ${warned} says what to do first.`);
+    return;
+  }
+  const starts = readFileSync(log, 'utf8').split('\n');
+  for (const start of ['current controller', 'current node-agent', 'previous controller', 'previous node-agent'])
+    assert.ok(starts.includes(start), `the ${start} never ran`);
+};
+
+const versionIn = (checkout, name) => JSON.parse(readFileSync(join(checkout, 'packages', name, 'package.json'), 'utf8')).version;

@@ -1,0 +1,118 @@
+// What `--all` adds: the published packages in the bundlers, test runners and compilers that users have.
+/** @import { Sandbox } from './sandbox.mjs' */
+import assert from 'node:assert/strict';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { published } from '../packages/pack.mjs';
+import { pure } from '../packages/type-check-consumers.mjs';
+import { inRoot, readJson } from '../stages/root.mjs';
+import { runIn, scope } from './sandbox.mjs';
+
+export const support = readJson(inRoot('tools/upstream/support.json'));
+
+const entriesOf = (packages) => packages.flatMap(({ entries }) => entries).filter((entry) => !entry.endsWith('.json'));
+const reexports = (packages) =>
+  entriesOf(packages)
+    .map((entry, index) => `export * as entry${index} from '${entry}';\n`)
+    .join('');
+const install = (project, packages, ...others) => runIn(project, ['npm', 'install', ...packages.map(({ name }) => name), ...others]);
+const runTool = (project, tool, ...args) => runIn(project, [join(project, 'node_modules/.bin', tool), ...args]);
+
+/** @param {Sandbox} sandbox */
+export const vite = async (sandbox) => {
+  const packages = published().filter(({ folder }) => pure.includes(folder));
+  const project = sandbox.project('with-vite', {
+    'index.html': '<script type="module" src="./main.js"></script>',
+    'all.js': reexports(packages),
+    'main.js': `import * as all from './all.js';
+      import { checkShoot } from '${scope}/api/check';
+      globalThis.all = all;
+      console.log(JSON.stringify(checkShoot({ spec: { kubernetes: { version: [] } } })));`,
+    // Vite only warns when it replaces a Node built-in.
+    'vite.config.js': `export default {
+      build: { modulePreload: false, rollupOptions: { onwarn: ({ message }) => { throw new Error(message); } } },
+    };`,
+  });
+  await install(project, packages, 'vite@7');
+  await runTool(project, 'vite', 'build');
+  const assets = join(project, 'dist/assets');
+  assert.match(await runIn(assets, ['node', ...readdirSync(assets)]), /kubernetes\W+version/);
+};
+
+/** Defines `roundTrip`, which stores a node in a test cluster and reads its name back. */
+const roundTrip = (load, kubeconfig = 'cluster.kubeconfig()') => `
+const roundTrip = async () => {
+  const { resources } = await ${load}('${scope}/api');
+  const cluster = await (await ${load}('${scope}/test-cluster')).startTestCluster();
+  const client = await (await ${load}('${scope}/kube-runtime')).createKubeClient({ kubeconfig: ${kubeconfig}, userAgent: 'user/1.0' });
+  try {
+    await client.create(resources.nodes, { metadata: { name: 'node-1' } });
+    return (await client.list(resources.nodes)).items[0].metadata.name;
+  } finally {
+    await client.close();
+    await cluster.stop();
+  }
+};
+`;
+
+const suite = (load) => `${roundTrip(load)}
+it.each(${JSON.stringify(entriesOf(published()))})('%s loads', async (entry) => expect(Object.keys(await ${load}(entry))).not.toEqual([]));
+it('talks to a test cluster', async () => expect(await roundTrip()).toBe('node-1'));
+`;
+
+/** @param {Sandbox} sandbox */
+export const jest = async (sandbox) => {
+  const project = sandbox.project('with-jest', { 'package.json': { private: true }, 'user.test.js': suite('require') });
+  await install(project, published(), 'jest@30');
+  await runTool(project, 'jest', '--testTimeout=60000');
+};
+
+/** @param {Sandbox} sandbox */
+export const vitest = async (sandbox) => {
+  const project = sandbox.project('with-vitest', { 'user.test.js': suite('import') });
+  await install(project, published(), 'vitest@3');
+  await runTool(project, 'vitest', 'run', '--globals', '--testTimeout=60000');
+};
+
+/** @param {Sandbox} sandbox */
+export const oldestTypeScript = async (sandbox) => {
+  const source = `${reexports(published())}
+    import { compareVersions } from '${scope}/api';
+    // @ts-expect-error: this line would compile if the types had turned into any
+    export const wrong: number = compareVersions('1.0', '<', '2.0');`;
+  const project = sandbox.project('with-typescript', { 'esm.mts': source, 'cjs.cts': source });
+  // Newer types of Node need a newer compiler themselves.
+  await install(project, published(), `typescript@${support.oldestTypeScript}`, '@types/node@20.11.30');
+  const tsc = (...args) => runTool(project, 'tsc', '--strict', '--noEmit', '--target', 'es2022', '--types', 'node', ...args);
+  await tsc('--module', 'node16', 'esm.mts', 'cjs.cts');
+  await tsc('--module', 'esnext', '--moduleResolution', 'bundler', 'esm.mts');
+};
+
+/**
+ * The override of docs/support.md leaves a single copy of client-node, and a kubeconfig with an auth provider works through it.
+ * @param {Sandbox} sandbox
+ */
+export const clientNode2 = async (sandbox) => {
+  const name = '@kubernetes/client-node';
+  const project = sandbox.project('with-client-node', {
+    'package.json': { private: true, type: 'module', dependencies: { [name]: '^2.0.0' }, overrides: { [name]: `$${name}` } },
+    'main.js': `import { writeFileSync } from 'node:fs';
+      import { parse } from 'yaml';
+      const withProvider = (text) => {
+        const config = parse(text);
+        writeFileSync('token', 'rehearsal');
+        config.users[0].user = { 'auth-provider': { name: 'tokenFile', config: { tokenFile: 'token' } } };
+        return JSON.stringify(config, null, 2);
+      };
+      ${roundTrip('import', 'withProvider(cluster.kubeconfig())')}
+      console.log(await roundTrip());`,
+  });
+  const node = `node-${process.platform}-${process.arch}`;
+  await install(project, published(), 'yaml', `${node}@${support.node.at(-1)}`);
+  const copies = JSON.parse(await runIn(project, ['npm', 'query', `[name="${name}"]`]));
+  assert.deepEqual(
+    copies.map(({ version }) => version.split('.')[0]),
+    ['2'],
+  );
+  assert.equal(await runIn(project, [join(project, 'node_modules', node, 'bin/node'), 'main.js']), 'node-1\n');
+};
