@@ -1,6 +1,7 @@
 import { isMechanismOn } from './registry/gates.js';
+import type { Minor } from './registry/minors.generated.js';
 import type { Registry } from './registry/registry.js';
-import { forVersion, releaseOf, type Release } from './registry/releases.js';
+import { forVersion, knownMinors, releaseOf, type Release } from './registry/releases.js';
 
 /** The scheduler, API server or kubelet to act as. `{ version: '1.36.3' }` selects the defaults of that release. */
 export interface Component {
@@ -30,6 +31,6 @@ export const settle = ({ version, release = releaseOf(version), registry = forVe
   isOn: isMechanismOn(release, featureGates),
 });
 
-/** Whether a release has what came with 1.36, or with 1.37. @internal */
-export const isSince = (release: Release, minor: '1.36' | '1.37'): boolean =>
-  release === 'latest' || release === '1.37' || (minor === '1.36' && release === '1.36');
+/** Whether a release is this minor or a later one. @internal */
+export const isSince = (release: Release, minor: Minor): boolean =>
+  release === 'latest' || (release !== 'none' && knownMinors.indexOf(release) >= knownMinors.indexOf(minor));

@@ -1,3 +1,4 @@
+import { newestMinor } from '../registry/releases.js';
 import { requireOptions, type Input, type Node, type Pod } from '@gardener-inplace/api';
 import type { Registry } from '../registry/registry.js';
 import { isLater, readVersion } from '../version.js';
@@ -108,7 +109,7 @@ export function preflight(input: PreflightInput<Input<Node>, Input<Pod>>): Prefl
 }
 
 /** Used where no kubelet says its version. */
-const latestKnown = '1.37.0';
+const latestKnown = `${newestMinor}.0`;
 
 const newest = (versions: Iterable<string>): string => {
   let best: string | undefined;

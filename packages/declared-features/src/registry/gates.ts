@@ -1,16 +1,9 @@
-import { releaseOf, type Release } from './releases.js';
+import { minors } from './minors.generated.js';
+import { byRelease, releaseOf, type Release } from './releases.js';
 
 type Gates = Readonly<Record<string, boolean>>;
 
-const on136: Gates = {
-  ExtendWebSocketsToKubelet: true,
-  InPlacePodLevelResourcesVerticalScaling: true,
-  InPlacePodVerticalScalingInitContainers: true,
-  NodeDeclaredFeatures: true,
-  RestartAllContainersOnContainerExits: true,
-};
-
-const defaults: Readonly<Record<Release, Gates>> = { none: {}, '1.35': {}, '1.36': on136, '1.37': on136, latest: on136 };
+const defaults = byRelease<Gates>({}, (minor) => Object.fromEntries(minors[minor].gatesOn.map((gate) => [gate, true])));
 
 /**
  * The gates of a kubelet as a release sets them, for those that declare a feature; the rest are off. Spread your own settings over them.

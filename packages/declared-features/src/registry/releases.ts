@@ -1,6 +1,8 @@
+import type { Feature } from '../feature.js';
 import { draNodeAllocatableResources } from '../features/dra-node-allocatable-resources.js';
 import { draOptionalNodeOperations } from '../features/dra-optional-node-operations.js';
 import { extendWebSocketsToKubelet } from '../features/extend-websockets-to-kubelet.js';
+import { gated } from '../features/gated.js';
 import { guaranteedCpuResize } from '../features/guaranteed-cpu-resize.js';
 import { initContainersResize } from '../features/init-containers-resize.js';
 import { memoryBackedVolumesResize } from '../features/memory-backed-volumes-resize.js';
@@ -9,34 +11,52 @@ import { restartAllContainers } from '../features/restart-all-containers.js';
 import { userNamespacesHostNetwork } from '../features/user-namespaces-host-network.js';
 import { volumeBindMountOptions } from '../features/volume-bind-mount-options.js';
 import { readVersion } from '../version.js';
+import { type Minor, minors } from './minors.generated.js';
 import { createRegistry, type Registry } from './registry.js';
 
-/** A Kubernetes minor with declared features. `none` stands for every release before 1.35, `latest` is 1.37. */
-export type Release = 'none' | '1.35' | '1.36' | '1.37' | 'latest';
+/** A Kubernetes minor with declared features. `none` stands for every release before 1.35, `latest` for the newest known one. */
+export type Release = 'none' | Minor | 'latest';
 
-const features136 = [
+/** Each feature as it behaves in the newest minor that has it. `pnpm kubernetes` records which minors those are. */
+const implementations: readonly Feature[] = [
+  draNodeAllocatableResources,
+  draOptionalNodeOperations,
   extendWebSocketsToKubelet,
+  guaranteedCpuResize,
   initContainersResize,
+  memoryBackedVolumesResize,
   podLevelResourcesResize,
   restartAllContainers,
   userNamespacesHostNetwork,
-];
-const features137 = [
-  ...features136,
-  draNodeAllocatableResources,
-  draOptionalNodeOperations,
-  memoryBackedVolumesResize,
   volumeBindMountOptions,
 ];
-const registry137 = createRegistry(features137);
 
-const registries: Readonly<Record<Release, Registry>> = {
-  none: createRegistry([]),
-  '1.35': createRegistry([guaranteedCpuResize, podLevelResourcesResize135, restartAllContainers]),
-  '1.36': createRegistry(features136),
-  '1.37': registry137,
-  latest: registry137,
-};
+/** Features that behaved differently in an older minor. */
+const variants: Readonly<Partial<Record<Minor, readonly Feature[]>>> = { '1.35': [podLevelResourcesResize135] };
+
+/** A feature that no pod ever needs takes no code: its gates and runtime flags say it all. */
+const registryOf = (minor: Minor): Registry =>
+  createRegistry(
+    minors[minor].features.map(({ name, gates, runtimeFlags, maxVersion }) => {
+      const feature =
+        [...(variants[minor] ?? []), ...implementations].find((each) => each.name === name) ?? gated(name, runtimeFlags, gates);
+      return maxVersion === undefined ? feature : { ...feature, maxVersion };
+    }),
+  );
+
+/** Oldest first. @internal */
+export const knownMinors = Object.keys(minors) as readonly Minor[];
+
+/** @internal */
+export const newestMinor = knownMinors.at(-1)!;
+
+/** One value for each release; `latest` shares that of the newest minor. @internal */
+export function byRelease<T>(none: T, valueOf: (minor: Minor) => T): Readonly<Record<Release, T>> {
+  const values = Object.fromEntries(knownMinors.map((minor) => [minor, valueOf(minor)])) as Record<Minor, T>;
+  return { none, ...values, latest: values[newestMinor] };
+}
+
+const registries = byRelease(createRegistry([]), registryOf);
 
 /**
  * The features that a Kubernetes minor was released with. Any other text is read as a version, as `releaseOf` does.
@@ -55,8 +75,7 @@ export function releaseOf(version: string | null | undefined): Release {
   const [major, minor] = typeof version === 'string' ? (readVersion(version)?.numbers ?? []) : [];
   if (major === undefined || minor === undefined || (major === 0n && minor === 0n)) return 'latest';
   if (major < 1n || (major === 1n && minor < 35n)) return 'none';
-  if (major > 1n || minor > 37n) return 'latest';
-  return minor === 35n ? '1.35' : minor === 36n ? '1.36' : '1.37';
+  return major > 1n ? 'latest' : (knownMinors[Number(minor) - 35] ?? 'latest');
 }
 
 /**

@@ -1,0 +1,15 @@
+/** What `pnpm kubernetes` reads about a feature from upstream's sources. */
+export interface FeatureFacts {
+  readonly name: string;
+  readonly gates: readonly string[];
+  readonly runtimeFlags: readonly string[];
+  /** The predicates that upstream has, and that our implementation must have too. */
+  readonly predicates: readonly ('isNeededToRun' | 'isNeededToUpdate')[];
+  readonly maxVersion?: string;
+}
+
+export interface MinorFacts {
+  /** The features' gates that are on by default. */
+  readonly gatesOn: readonly string[];
+  readonly features: readonly FeatureFacts[];
+}
