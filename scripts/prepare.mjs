@@ -8,7 +8,7 @@ import { requireNode } from './stages/require-node.mjs';
 import { inRoot, packageNames, root } from './stages/root.mjs';
 import { run, toStderr } from './stages/stage.mjs';
 
-/** npm hides the output of this script unless it fails, so progress goes straight to the terminal. */
+/** npm hides the output of this script, so progress goes straight to the terminal. */
 const progress = (step) => {
   const line = `gardener-inplace: ${step} (${since()})\n`;
   try {
@@ -26,6 +26,8 @@ const orExit = (code) => code === 0 || process.exit(code);
 const isGitInstall = process.env._PACOTE_NO_PREPARE_ !== undefined || /[\\/]_cacache[\\/]tmp[\\/]git-clone/.test(root);
 
 if (isGitInstall && !isAssembled()) {
+  // npx, unlike npm install, says nothing when this script fails.
+  process.once('exit', (code) => code === 0 || progress('the build failed; `npm install` with the same URL shows why'));
   requireNode();
   if (!existsSync(inRoot('node_modules/tsup'))) {
     progress('installing the build tools');

@@ -31,6 +31,9 @@ const script = (name, file) => async (args) => {
   return prepared === 0 ? stage(name, () => node([inRoot(file), ...args], { stdio: 'inherit' })) : prepared;
 };
 
+const upkeep = (name) => (args) =>
+  program(name, { file: 'tools/upstream/upkeep/dist/main.js', parts: ['tools/upstream/upkeep'] })([name, ...args]);
+
 export const commands = {
   start: program('start', { file: 'examples/quickstart/dist/main.js', parts: ['examples/quickstart'] }),
   test,
@@ -56,5 +59,8 @@ export const commands = {
     stage('docs', () => node([inRoot('tools/checks/docs/dist/main.js'), ...args], { stdio: 'inherit' })),
   'node-matrix': script('node-matrix', 'scripts/node-matrix.mjs'),
   'release:rehearse': rehearse,
+  kubernetes: upkeep('kubernetes'),
+  gardener: upkeep('gardener'),
+  support: upkeep('support'),
   pack: packCommand,
 };

@@ -10,7 +10,9 @@ import { readGoOpenApi } from './go-openapi.js';
 import { mapValues, type Schema } from './schema.js';
 
 /** Oldest first, from the first release with in-place updates. The older ones add fields that were removed or renamed since. */
-const releases = ['v1.113.0', 'v1.125.0', 'v1.155.2'];
+const { gardener: releases } = JSON.parse(readFileSync(new URL('../../../upstream/support.json', import.meta.url), 'utf8')) as {
+  readonly gardener: readonly string[];
+};
 
 /** Go types that decode JSON in their own way, which OpenAPI describes only in part. */
 const customDecoding: Readonly<Record<string, Fields>> = {

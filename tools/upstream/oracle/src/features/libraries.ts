@@ -1,21 +1,29 @@
+import { readFileSync } from 'node:fs';
+import { type Release, releaseOf } from '@gardener-inplace/declared-features';
 import type { GoSource } from '../harness/go-program.js';
 
 /** A release of the library that upstream's components share. */
 export interface Library {
-  readonly release: '1.35' | '1.36' | '1.37';
+  readonly release: Release;
   /** Version of the component that asks. */
   readonly target: string;
   readonly source: GoSource;
 }
 
-export const newest: Library = { release: '1.37', target: '1.37.2', source: { folder: 'features', name: 'features-1.37' } };
+const { kubernetes } = JSON.parse(readFileSync(new URL('../../../support.json', import.meta.url), 'utf8')) as {
+  readonly kubernetes: readonly string[];
+};
 
-export const libraries: readonly Library[] = [
-  {
-    release: '1.35',
-    target: '1.35.10',
-    source: { folder: 'features', name: 'features-1.35', moduleFile: 'kubernetes-1.35.mod', tags: 'kubernetes_1_35' },
-  },
-  { release: '1.36', target: '1.36.6', source: { folder: 'features', name: 'features-1.36', moduleFile: 'kubernetes-1.36.mod' } },
-  newest,
-];
+/** Oldest first. go.mod pins the newest; 1.35 had another Go interface. */
+export const libraries: readonly Library[] = kubernetes.map((target) => {
+  const release = releaseOf(target);
+  const source = {
+    folder: 'features',
+    name: `features-${release}`,
+    ...(target !== kubernetes.at(-1) && { moduleFile: `kubernetes-${release}.mod` }),
+    ...(release === '1.35' && { tags: 'kubernetes_1_35' }),
+  };
+  return { release, target, source };
+});
+
+export const newest: Library = libraries.at(-1)!;

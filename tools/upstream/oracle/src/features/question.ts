@@ -14,7 +14,7 @@ export interface Question {
   readonly declared: readonly string[];
   readonly node: {
     readonly featureGates: Readonly<Record<string, boolean>>;
-    readonly runtimeFeatures: { readonly userNamespacesHostNetwork: boolean; readonly mountOptions: boolean };
+    readonly runtimeFeatures: Readonly<Record<string, boolean>>;
     readonly cpuManagerPolicy: string;
   };
   readonly version: string;
@@ -32,16 +32,15 @@ export interface Answer {
   readonly ending: { readonly unreadable: boolean; readonly declared: boolean; readonly required: boolean } | null;
 }
 
-/** Gates that are read under another name than the feature's. */
-const otherGates = ['InPlacePodVerticalScalingExclusiveCPUs'];
-
 const unknownName = 'Zzz';
 const outOfOrder = 0.2;
 
 export const ask =
   ({ release, target }: Library) =>
   (random: Random): Question => {
-    const { names } = forVersion(release);
+    const { names, features } = forVersion(release);
+    const gates = features.flatMap(({ requirements }) => requirements.featureGates);
+    const flags = features.flatMap(({ requirements }) => Object.keys(requirements.runtimeFeatures ?? {}));
     const spec = podSpec(random);
     const declared = [...random.some(names, 0.5), ...random.some([unknownName], 0.1)];
     return {
@@ -50,8 +49,8 @@ export const ask =
       oldPod: podOf(changed(spec, random), random),
       declared: random.chance(outOfOrder) ? declared.reverse() : declared,
       node: {
-        featureGates: Object.fromEntries(random.some([...names, ...otherGates], 0.5).map((name) => [name, random.chance(0.8)])),
-        runtimeFeatures: { userNamespacesHostNetwork: random.chance(0.5), mountOptions: random.chance(0.5) },
+        featureGates: Object.fromEntries(random.some([...new Set([...names, ...gates])], 0.5).map((name) => [name, random.chance(0.8)])),
+        runtimeFeatures: Object.fromEntries(flags.map((flag) => [flag, random.chance(0.5)])),
         cpuManagerPolicy: random.pick(['none', 'static', '']),
       },
       version: versionText(random),

@@ -1,0 +1,53 @@
+import { parseArgs } from 'node:util';
+import { addGardener } from './gardener.js';
+import { addKubernetes } from './kubernetes.js';
+import { type Report, restore } from './repository.js';
+import { changeSupport, checkSupport, readSupport } from './support.js';
+
+const usage = `Usage:
+  pnpm kubernetes VERSION   add the next Kubernetes minor (1.38), or refresh a supported one; needs Go
+  pnpm gardener VERSION     move to a newer Gardener release (1.156 or 1.156.1); needs Go
+  pnpm support [--node 26.1.0] [--oldest-node 22.12] [--oldest-typescript 5.4]
+                            change these versions and rewrite the support table
+
+See docs/maintainers/upkeep.md.`;
+
+function perform(command: string | undefined, args: string[]): Report {
+  const string = { type: 'string' } as const;
+  if (command === 'support')
+    return changeSupport(parseArgs({ args, options: { node: string, 'oldest-node': string, 'oldest-typescript': string } }).values);
+  const [version, ...rest] = args;
+  if (version !== undefined && rest.length === 0) {
+    if (command === 'kubernetes') return addKubernetes(version);
+    if (command === 'gardener') return addGardener(version);
+  }
+  throw new Error(usage);
+}
+
+const bullets = (items: readonly string[]): string => items.map((item) => `- ${item.replaceAll('\n', '\n  ')}`).join('\n');
+
+function main([command, ...args]: string[]): number {
+  if (command === '--check') {
+    const problems = checkSupport(readSupport());
+    console.log(problems.join('\n') || 'The support table is up to date.');
+    return problems.length === 0 ? 0 : 1;
+  }
+  if (args.includes('--help')) {
+    console.log(usage);
+    return 0;
+  }
+  const { done, decisions } = perform(command, args);
+  console.log(`\nDone:\n${bullets(done)}\n`);
+  console.log(decisions.length === 0 ? 'Nothing to decide.' : `For you to decide:\n${bullets(decisions)}`);
+  return 0;
+}
+
+// Ctrl-C also ends the program that we are waiting for. That counts as a failure, which restores the files.
+process.on('SIGINT', () => undefined);
+try {
+  process.exitCode = main(process.argv.slice(2));
+} catch (error) {
+  restore();
+  console.error(`${error instanceof Error ? error.message : String(error)}\nNo files were changed.`);
+  process.exitCode = 1;
+}

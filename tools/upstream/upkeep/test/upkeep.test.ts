@@ -1,0 +1,104 @@
+import { describe, expect, it } from '@jest/globals';
+import { addGardener, changedFiles, fieldPaths } from '../src/gardener.js';
+import { gateDefault, readApiFields, readFeatures } from '../src/go-source.js';
+import { addKubernetes, featureDecisions, withField, withMinor } from '../src/kubernetes.js';
+import { checkSupport, readSupport, withFlags } from '../src/support.js';
+
+const method = (name: string, result: string): string => `func (s *sample) ${name}() any {\n\t// A comment.\n\treturn ${result}\n}\n`;
+
+const feature = ({ name = 'Gpu', run = 'usesGpu(pod)', end = 'nil', registry = '\tgpu.Feature,\n' } = {}) => {
+  const source = [
+    `const (\n\tdeclared = "${name}"\n\tgate     = "GpuGate"\n)\n`,
+    method('Name', 'declared'),
+    method('Discover', 'node.FeatureGates.Enabled(gate) && node.RuntimeFeatures.GpuSlices'),
+    method('InferForScheduling', run),
+    method('InferForUpdate', 'false'),
+    method('MaxVersion', end),
+  ];
+  return readFeatures(new Map(Object.entries({ 'gpu.go': source.join(''), 'registry.go': `var all = {\n${registry}}` })));
+};
+
+describe('pnpm kubernetes', () => {
+  it.each([
+    ['nil', undefined],
+    ['version.MustParse("1.41.0")', '1.41.0'],
+    ['version.MajorMinor(1, 41)', '1.41'],
+  ])('reads a feature whose last version is %s', (end, maxVersion) => {
+    expect(feature({ end })).toMatchObject([
+      { name: 'Gpu', gates: ['GpuGate'], runtimeFlags: ['gpuSlices'], predicates: ['isNeededToRun'], maxVersion },
+    ]);
+  });
+
+  it('refuses sources that it does not understand', () => {
+    expect(() => feature({ end: 'computed()' })).toThrow('Cannot read the last version in gpu.go');
+    expect(() => feature({ registry: '\tgpu.Feature,\n\ttpu.Feature,\n' })).toThrow('registers 2 features, but 1');
+  });
+
+  it("takes a gate's default from its latest stage up to the minor", () => {
+    const source = '\tGpu: {\n\t\t{at("1.36"), Default: false},\n\t\t{at("1.38"), Default: true},\n\t},\n';
+    expect([35, 37, 38].map((minor) => gateDefault(source, 'Gpu', minor))).toEqual([undefined, false, true]);
+  });
+
+  it.each([
+    [{}, []],
+    [{ run: 'other(pod)' }, ['  Gpu (gpu.go)']],
+    [{ name: 'Tpu' }, ['  Tpu: isNeededToRun (gpu.go)', '  Gpu']],
+  ])('after the change %j, asks a person about %j', (change, items) => {
+    expect(featureDecisions(feature(), feature(change)).map((decision) => decision.split('\n')[1])).toEqual(items);
+  });
+
+  it('appends a new minor and replaces a known one', () => {
+    const table = withMinor(withMinor('type Minor = never;\nconst minors = {\n};\n', '1.37', [], ['Old']), '1.38', feature(), []);
+    expect(table).toContain("type Minor = '1.37' | '1.38';");
+    expect(withMinor(table, '1.37', [], ['New'])).toBe(table.replace('Old', 'New'));
+  });
+
+  it('adds a scalar field once, and leaves other fields to a person', () => {
+    const [mode, parts] = readApiFields(
+      'type Mode string\ntype Spec struct {\n\tMode *Mode `json:"mode"`\n\tParts []Part `json:"parts"`\n}',
+    ).values();
+    const extended = 'export interface Spec {\n  /** New. */\n  readonly mode?: string;\n}\n';
+    expect(withField('export interface Spec {\n}\n', mode!, 'New.')).toBe(extended);
+    expect(withField(extended, mode!, 'New.')).toBe(extended);
+    expect(withField(extended, parts!, 'New.')).toBeUndefined();
+  });
+
+  it.each(['latest', '1.34', '1.99', '2.0'])('refuses %s', (version) => {
+    expect(() => addKubernetes(version)).toThrow(/not a Kubernetes version|Cannot add/);
+  });
+});
+
+describe('pnpm gardener', () => {
+  it('refuses a branch name', () => expect(() => addGardener('master')).toThrow('not a Gardener version'));
+
+  it('lists changed, removed and added code about in-place updates', () => {
+    const before = { changed: 'InPlace(1)', comment: 'InPlace() // a', other: 'dns(1)', removed: 'InPlace()' };
+    const after = { changed: 'InPlace(2)', comment: 'InPlace() // b', other: 'dns(2)', added: 'InPlace()' };
+    expect(changedFiles(new Map(Object.entries(before)), new Map(Object.entries(after)))).toEqual(['changed', 'removed', 'added']);
+  });
+
+  it('names fields by their paths', () => {
+    expect(fieldPaths('A:\n  b:\n    - c: string\n      d: string\n  e: time\n')).toEqual(['A', 'A.b', 'A.b.c', 'A.b.d', 'A.e']);
+  });
+});
+
+describe('pnpm support', () => {
+  const support = { ...readSupport(), node: ['20.20.0', '22.20.0'], oldestNode: '20.19' };
+
+  it.each([
+    [{ node: '24.1.0' }, ['20.20.0', '22.20.0', '24.1.0']],
+    [{ node: '22.21.0' }, ['20.20.0', '22.21.0']],
+    [{ 'oldest-node': '22.12' }, ['22.20.0']],
+  ])('%j tests with %j', (flags, node) => expect(withFlags(support, flags).node).toEqual(node));
+
+  it('refuses to promise a Node that is not tested', () => {
+    expect(() => withFlags(support, { 'oldest-node': '18.0' })).toThrow('would be untested');
+  });
+
+  it('notices a table and a Go module that disagree with support.json', () => {
+    expect(checkSupport({ ...readSupport(), gardener: ['v1.1.0'] })).toEqual([
+      'docs/support.md is out of date: run `pnpm support`',
+      expect.stringContaining('the oracle uses gardener'),
+    ]);
+  });
+});
