@@ -64,8 +64,10 @@ async function reconcile({ cluster, reader, policy, reporter, isFinal }: Conduct
 
 export async function send({ target, options }: Cluster, write: ConductorWrite, dryRun = false): Promise<void> {
   options.signal?.throwIfAborted();
-  if (write.verb === 'create') await target.create(write.resource, write.body, { ...options, dryRun });
-  else await target.patch(write.resource, write.object, { type: write.type, body: write.body }, { ...options, dryRun });
+  // Ctrl-C does not abort a write that is on its way: it might be applied without being reported.
+  const request = { ...options, signal: undefined, dryRun };
+  if (write.verb === 'create') await target.create(write.resource, write.body, request);
+  else await target.patch(write.resource, write.object, { type: write.type, body: write.body }, request);
 }
 
 /** Another conductor was faster, or the node changed or left after it was read. */

@@ -27,7 +27,9 @@ it('updates one node after the other, with the expected end and the pods at risk
 });
 
 it('starts nothing after Ctrl-C, and the next call continues with the same soak', async () => {
-  const first = await shoot.run('roll gpu --yes --soak 1h', interruptAt('node/a selected'));
+  const interrupt = new AbortController();
+  shoot.cluster.onWrite(({ name }) => name === 'a' && interrupt.abort());
+  const first = await shoot.run('roll gpu --yes --soak 1h', { signal: interrupt.signal });
   expect(first).toMatchObject({ code: 130, stderr: expect.stringContaining('1 update will still finish: a.') });
   const second = await shoot.run('roll gpu --yes', interruptAt('lasts until 2026-11-30T13:00:00Z'));
   expect([second.stderr, shoot.selections]).toEqual([expect.stringContaining('{"soak":"1h"}'), ['a']]);
