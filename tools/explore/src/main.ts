@@ -1,4 +1,5 @@
 import { parseArgs } from 'node:util';
+import { conductorConfigurations } from './conductor/conductor.js';
 import { configurationsFor } from './configurations.js';
 import { runMutations } from './mutations/run-mutations.js';
 import { exploreAll } from './pool.js';
@@ -8,7 +9,7 @@ const usage = `usage: pnpm explore [--deep] [--seed N] [--only TEXT] [--minutes 
 
   --deep       what takes hours
   --seed       of the walks, 1 by default
-  --only       pools whose name has this in it; each line of a run begins with the name
+  --only       pools or mutations whose name contains this text; each line of a run begins with the name
   --minutes    end after so long, smallest pools first; by default every pool is explored
   --mutations  break the state machine on purpose, and see that it is found`;
 
@@ -38,13 +39,13 @@ async function run(): Promise<boolean> {
     console.log(usage);
     return true;
   }
-  if (values.mutations) return (await runMutations()) === 0;
+  if (values.mutations) return (await runMutations(values.only)) === 0;
   const minutes = values.minutes === undefined ? undefined : Number(values.minutes);
   if (minutes !== undefined && !(minutes > 0 && minutes <= 10_000)) {
     console.error(`--minutes ${values.minutes}: give a number from 0 to 10000`);
     return false;
   }
-  const all = configurationsFor(values.deep);
+  const all = [...configurationsFor(values.deep), ...conductorConfigurations(values.deep)];
   const asked = all.filter(({ name }) => name.includes(values.only));
   if (asked.length === 0) {
     console.error([`no pool has ${JSON.stringify(values.only)} in its name; there are:`, ...all.map(({ name }) => `  ${name}`)].join('\n'));

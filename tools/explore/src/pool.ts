@@ -1,9 +1,10 @@
 import { Worker } from 'node:worker_threads';
+import type { ConductorConfiguration } from './conductor/world.js';
 import type { Configuration } from './model/configuration.js';
 import type { Outcome } from './search/finding.js';
 
 export interface Job {
-  readonly configuration: Configuration;
+  readonly configuration: Configuration | ConductorConfiguration;
   /** Address of the module that is examined. */
   readonly subject: string;
   readonly seed: number;

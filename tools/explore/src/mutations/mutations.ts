@@ -1,3 +1,4 @@
+import type { ConductorConfiguration } from '../conductor/world.js';
 import type { Configuration } from '../model/configuration.js';
 
 /** A mistake that a reviewer could miss, what it breaks, and a small configuration that shows it. */
@@ -10,7 +11,7 @@ export interface Mutation {
   /** Occurs exactly once; otherwise the mutation no longer applies, which is an error. */
   readonly find: string;
   readonly replace: string;
-  readonly shownBy: Configuration;
+  readonly shownBy: Configuration | ConductorConfiguration;
 }
 
 const base: Configuration = {
