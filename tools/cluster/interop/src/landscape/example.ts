@@ -46,10 +46,13 @@ const workloadOf = (replicas: number, maxUnavailable: number): readonly KubeObje
 const secretOf = (name: string, data: Readonly<Record<string, string>>): KubeObject =>
   ({ metadata: { name, namespace: technicalID }, stringData: data }) as KubeObject;
 
-export async function readExample(): Promise<Example> {
+/** Makes a scene's pools out of the quickstart's. */
+export type PoolLayout = (pools: readonly ShootWorker[]) => readonly ShootWorker[];
+
+export async function readExample(layout: PoolLayout = (pools) => pools.map(small)): Promise<Example> {
   const manifests = await readManifests(home);
   const { shoot, cloudProfile } = manifests;
-  const pools = poolsOf(manifests).map(small);
+  const pools = layout(poolsOf(manifests));
   return {
     shoot: { ...shoot, spec: { ...shoot.spec, provider: { ...shoot.spec.provider, workers: pools } } },
     cloudProfile,

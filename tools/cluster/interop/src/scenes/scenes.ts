@@ -1,4 +1,6 @@
 import type { Check } from '@gardener-inplace-tools/e2e/check';
+import { conductRollout, twelveManualNodes } from '../conductor/conductor.js';
+import type { PoolLayout } from '../landscape/example.js';
 import type { Ending, Leader } from '../programs/leaders.js';
 import { scaleDown } from './autoscaler.js';
 import { all, image, kubernetes, reserved } from './changes.js';
@@ -17,6 +19,8 @@ export interface Scene {
   /** Who makes the machines, and leads until a hand-over. */
   readonly leader: Leader;
   readonly agents: Leader;
+  /** Default: three automatic nodes and a manual one, in one zone. */
+  readonly pools?: PoolLayout;
   /** Whether it belongs to what is played when nothing is asked for. */
   readonly isDefault: boolean;
   play(stage: Stage): AsyncIterable<Check>;
@@ -119,6 +123,15 @@ export const scenes: readonly Scene[] = [
     agents: 'ours',
     isDefault: true,
     play: (stage) => rollout(stage, newSystem),
+  },
+  {
+    name: 'conductor',
+    title: 'two conductors roll 12 manual nodes in 3 zones under machine-controller-manager',
+    leader: 'original',
+    agents: 'original',
+    pools: twelveManualNodes,
+    isDefault: false,
+    play: conductRollout,
   },
   underOurController('newer-image', 'a newer image is asked for after a node got its order', (stage) =>
     overtake(stage, image('1592.4.0'), image('1877.2.0')),

@@ -2,7 +2,7 @@ import { createWorkloads, type createUndo, poolsOf } from '@gardener-inplace-exa
 import type { Check } from '@gardener-inplace-tools/e2e/check';
 import { eventually, unless } from '@gardener-inplace-tools/e2e/simulation/eventually';
 import { resources } from '@gardener-inplace/api';
-import { type Example, readExample } from '../landscape/example.js';
+import { type Example, type PoolLayout, readExample } from '../landscape/example.js';
 import { type Landscape, startLandscape } from '../landscape/landscape.js';
 import { look } from '../landscape/look.js';
 import type { Leader } from '../programs/leaders.js';
@@ -22,6 +22,7 @@ export interface StageOptions {
   readonly originals: Originals;
   readonly leader: Leader;
   readonly agents: Leader;
+  readonly pools?: PoolLayout;
   readonly undo: ReturnType<typeof createUndo>;
   readonly keep: boolean;
   readonly report: (line: string) => void;
@@ -30,8 +31,8 @@ export interface StageOptions {
 const limitSeconds = 180;
 
 /** Two clusters, a leader, a Shoot and its workload. */
-export async function raiseStage({ leader, ...options }: StageOptions): Promise<Stage> {
-  const example = await readExample();
+export async function raiseStage({ leader, pools, ...options }: StageOptions): Promise<Stage> {
+  const example = await readExample(pools);
   const landscape = await startLandscape({ ...options, example });
   await landscape.leaders.handOver(leader);
   const history = await followNodes(landscape.clusters);
