@@ -16,7 +16,7 @@ import { type AdmissionRequest, allowed, type Handler, type Verdict } from './re
 export type OptionsOf = () => ValidationOptions;
 
 export interface ShootHandlerOptions {
-  /** The CloudProfile that a Shoot names; undefined where there is none, which refuses the Shoot. */
+  /** Looks up the CloudProfile of a Shoot. If it returns undefined, the Shoot is refused. */
   readonly cloudProfileOf: (shoot: Shoot) => CloudProfile | undefined;
   /** Called for each request. Default of `now`: the system's clock. */
   readonly optionsOf?: OptionsOf;
@@ -123,7 +123,7 @@ export const machineDeploymentHandler =
 
 export interface DeclaredFeaturesHandlerOptions {
   readonly nodes: ClusterNodes;
-  /** Whether every node is known yet. */
+  /** Whether the node cache has synced. */
   readonly isReady: () => boolean;
   /** Version and gates of the API server. */
   readonly server: Component;

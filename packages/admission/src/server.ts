@@ -8,22 +8,22 @@ import type { Answer, Route } from './routes.js';
 export interface AdmissionServerOptions {
   /** By path, for example `/validate/shoots`. */
   readonly routes: Readonly<Record<string, Route>>;
-  /** Files with the server's certificate and key; without them plain HTTP is spoken, on loopback only. */
+  /** Files with the serving certificate and its key. Default: plain HTTP on loopback. */
   readonly tls?: CertificateFiles | undefined;
   /** Default 9443; 0 takes any free port. */
   readonly port?: number | undefined;
   /** Default: all addresses with TLS, loopback without. */
   readonly host?: string | undefined;
   readonly log: Logger;
-  /** Answered under /readyz. Default: always. */
+  /** Readiness, served at /readyz. Default: always ready. */
   readonly isReady?: (() => boolean) | undefined;
-  /** A request that takes longer is answered 504. Default 4,000: below a webhook's `timeoutSeconds: 5`. */
+  /** Slower requests get status 504. Default: 4,000, to fit a webhook's `timeoutSeconds: 5`. */
   readonly deadlineMilliseconds?: number | undefined;
-  /** Default 7 MiB. */
+  /** Maximum size of a request. Default: 7 MiB. */
   readonly maximumBodyBytes?: number | undefined;
-  /** How often the certificate's files are looked at. Default 10,000. */
+  /** How often the certificate files are checked for changes. Default: 10,000. */
   readonly certificatePollMilliseconds?: number | undefined;
-  /** Told of requests to `routes` and of reads of the certificate; `webhook` of `createMetrics` counts them. */
+  /** Observes requests and certificate reads. Pass `createMetrics(…).webhook` to count them. */
   readonly observer?: WebhookObserver | undefined;
 }
 
@@ -70,9 +70,9 @@ export async function startAdmissionServer(options: AdmissionServerOptions): Pro
       : watchCertificate(tls, pair, certificatePollMilliseconds, {
           changed: (renewed) => {
             (server as TlsServer).setSecureContext(renewed);
-            log.info({}, 'Certificate of webhook replaced');
+            log.info({}, 'Webhook certificate reloaded');
           },
-          broken: (err) => log.error({ err }, 'Certificate of webhook can not be used; the old one stays'),
+          broken: (err) => log.error({ err }, 'New webhook certificate is unusable; keeping the old one'),
           read: (isUsable) => observer?.certificateRead(isUsable),
         });
   const bound = (server.address() as AddressInfo).port;
@@ -110,7 +110,7 @@ async function serve(
   const answered = answer(request, options)
     .then(written)
     .catch((err: unknown) => {
-      if (!request.complete || response.destroyed) log.debug({ err }, 'Client of webhook went away');
+      if (!request.complete || response.destroyed) log.debug({ err }, 'Webhook client disconnected');
       else log.error({ err }, 'Admission request failed');
       return written(failure(500, 'the request could not be answered'));
     });
@@ -153,7 +153,7 @@ async function answer(request: IncomingMessage, options: AdmissionServerOptions)
     return isReady() ? { code: 200, body: { status: 'ok' } } : failure(503, 'the caches are not filled yet');
   const route = routeOf(request, options);
   if (route === undefined) return failure(404, 'no such path');
-  if (request.method !== 'POST') return failure(405, 'only POST is answered here');
+  if (request.method !== 'POST') return failure(405, 'only POST is supported');
   if (!/^application\/json\b/.test(request.headers['content-type'] ?? '')) return failure(415, 'the body must be application/json');
   const text = await read(request, maximumBodyBytes);
   if (text === undefined) return failure(413, `the body is larger than ${maximumBodyBytes} bytes`);

@@ -17,12 +17,12 @@ import { createSources } from './sources.js';
 export interface WebhookOptions {
   readonly client: KubeClient;
   readonly log: Logger;
-  /** Without `now`: that is the time of each request. */
+  /** Validation options. `now` is the time of each request. */
   readonly validation?: Omit<ValidationOptions, 'now'> | undefined;
   /** Version and gates of the API server and scheduler; decides which features count. */
   readonly server: Component;
   readonly clock?: (() => Date) | undefined;
-  /** What must be answered; only what that takes is followed. Default: whatever this cluster allows. */
+  /** What to check. Only the kinds needed for it are watched. Default: whatever the cluster allows. */
   readonly questions?: readonly WebhookQuestion[] | undefined;
 }
 

@@ -233,7 +233,7 @@ describe('an AdmissionReview', () => {
 
   it.each([
     [null, 'the body is not a JSON object'],
-    [{ kind: 'AdmissionReview', apiVersion: 'admission.k8s.io/v1beta1' }, 'the body is no AdmissionReview of admission.k8s.io/v1'],
+    [{ kind: 'AdmissionReview', apiVersion: 'admission.k8s.io/v1beta1' }, 'the body is not an AdmissionReview of admission.k8s.io/v1'],
     [{ kind: 'AdmissionReview', apiVersion: 'admission.k8s.io/v1' }, 'the review has no request'],
     [{ kind: 'AdmissionReview', apiVersion: 'admission.k8s.io/v1', request: {} }, 'the request has no uid'],
     [{ kind: 'AdmissionReview', apiVersion: 'admission.k8s.io/v1', request: { uid: 'a' } }, 'the request names no resource'],

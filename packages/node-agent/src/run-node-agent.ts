@@ -10,7 +10,7 @@ export interface NodeAgentOptions extends Partial<Omit<Settings, 'nodeName' | 't
   readonly ports: Ports;
   readonly nodeName: string;
   readonly timeouts?: Partial<Timeouts>;
-  /** Ends the agent. It is listened to, never aborted. */
+  /** Stops the agent. */
   readonly signal: AbortSignal;
 }
 
@@ -77,7 +77,7 @@ async function attempt(agent: Agent): Promise<Reconciliation | Trouble> {
     return await reconcile(agent);
   } catch (error) {
     agent.signal.throwIfAborted();
-    agent.ports.logger.error({ detail: error instanceof Error ? error.message : String(error) }, 'cannot go on now');
+    agent.ports.logger.error({ detail: error instanceof Error ? error.message : String(error) }, 'reconcile failed; will retry');
     return { then: 'retry', isRefused: isKubeError(error) && error.code === 401 };
   }
 }

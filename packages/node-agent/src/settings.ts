@@ -1,20 +1,20 @@
 /** Every phase has one deadline of its own; none is nested in another. Milliseconds. */
 export interface Timeouts {
-  /** One run of the OS update command. */
+  /** Limit for one run of the OS update command. Default: 10 minutes. */
   readonly osCommand: number;
-  /** Between two runs after a network problem. */
+  /** Pause before the command is retried after a network problem. Default: 30 seconds. */
   readonly osRetryPause: number;
-  /** No further run is started this long after the first. */
+  /** How long after its first run the command may be retried. Default: 5 minutes. */
   readonly osRetryWindow: number;
-  /** From the command's success to another boot id. */
+  /** How long to wait for the reboot after the command succeeded. Default: 15 minutes. */
   readonly reboot: number;
-  /** From a restart of the kubelet, or a boot, to its first healthy answer. */
+  /** How long to wait for a healthy kubelet after a restart or reboot. Default: 5 minutes. */
   readonly kubeletHealth: number;
-  /** An attempt whose step keeps failing for so long has failed. */
+  /** How long any other step may keep failing before the update fails. Default: 10 minutes. */
   readonly step: number;
-  /** Between two looks at something that is awaited. */
+  /** Interval between checks while the agent waits for something. Default: 1 second. */
   readonly poll: number;
-  /** Everything is looked at again, without any event. */
+  /** Interval between reconciliations when nothing changes. Default: 10 minutes. */
   readonly resync: number;
 }
 
@@ -22,7 +22,7 @@ export interface Settings {
   readonly nodeName: string;
   /** Used while the Node does not exist or does not name its Secret. */
   readonly secretName?: string;
-  /** The agent's own unit is never restarted by the agent: it ends, and its supervisor starts it again. */
+  /** The agent's own unit. When it changes, the agent exits and its supervisor restarts it. */
   readonly ownUnit: string;
   /** The agent's kubeconfig; renewed with a certificate authority rotation. */
   readonly agentKubeconfig: string;

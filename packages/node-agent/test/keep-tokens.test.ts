@@ -14,5 +14,5 @@ it('tokens are written at the start and every hour, and sooner after trouble, wh
   };
   await keepTokens({ ...ports, tokens: { sync } }, stop.signal);
   expect(seen).toEqual([0, 60, 120, 121, 122, 182]);
-  expect(log).toEqual(['a token is not written {"detail":"away"}']);
+  expect(log).toEqual(['cannot write a token {"detail":"away"}']);
 });

@@ -83,7 +83,7 @@ describe('files that had to be fetched', () => {
     expect(memory.files.has(`${paths.units}/kubelet.service`)).toBe(true);
     expect(memory.files.get('/opt/from-secret')?.content).toBe('old');
     expect(memory.files.has('/etc/from-secret')).toBe(false);
-    expect(memory.log.filter((line) => line.startsWith('a lost file is not written again'))).toHaveLength(1);
+    expect(memory.log.filter((line) => line.startsWith('cannot restore a missing file'))).toHaveLength(1);
     const next = config({ files: [textFile('/etc/new', 'new')] });
     memory.setSecret(secretOf(next));
     await runUntilIdle(memory);

@@ -191,7 +191,7 @@ describe('an operating system that does not come up as ordered', () => {
     const memory = await failedNode(() => ({ exitCode: 1, output: 'Network problems' }));
     expect(memory.commands).toHaveLength(10);
     expect(annotationsOf(memory)[marks.updateFailedReason]).toBe(
-      'OS_UPDATE_RETRIES_EXHAUSTED: the OS update did not get through in 10 runs within 300 s',
+      'OS_UPDATE_RETRIES_EXHAUSTED: the OS update did not succeed in 10 runs within 300 s',
     );
   });
 

@@ -96,10 +96,10 @@ const isTexts = (value: unknown): boolean => Array.isArray(value) && value.every
 
 /** Each once, however many rules ask for it. */
 function singleAccesses(rules: readonly AccessRule[]): readonly SingleAccess[] {
-  if (!isList(rules)) throw new TypeError('the rules to ask for are no list');
+  if (!isList(rules)) throw new TypeError('the access rules must be a list');
   for (const rule of rules)
     if (![rule?.apiGroups, rule?.resources, rule?.verbs, rule?.resourceNames ?? []].every(isTexts))
-      throw new TypeError(`no rule of apiGroups, resources and verbs: ${JSON.stringify(rule)}`);
+      throw new TypeError(`a rule needs apiGroups, resources and verbs: ${JSON.stringify(rule)}`);
   const single = rules.flatMap(({ apiGroups, resources, verbs, resourceNames = [] }) =>
     apiGroups.flatMap((group) =>
       resources.flatMap((resource) =>
@@ -157,7 +157,7 @@ export class MissingAccessError extends Error {
     const [granted, denied] = [rules(false), rules(true)];
     return [
       ...(granted === '[]' ? [] : [`bind ${role} with the rules ${granted}`]),
-      ...(denied === '[]' ? [] : [`no role grants what is denied: ask who runs the server about ${denied}`]),
+      ...(denied === '[]' ? [] : [`no role overrides an explicit denial: ask the cluster administrator about ${denied}`]),
     ].join('; ');
   }
 }

@@ -60,7 +60,7 @@ const parse = (answer: Answer, what: string): object => {
   throw new KubeError({
     code: 0,
     reason: 'ClientResponse',
-    message: `${what} was answered ${answer.code} with text that is no JSON object`,
+    message: `${what} was answered ${answer.code} with a body that is not a JSON object`,
   });
 };
 
@@ -68,7 +68,7 @@ const serialize = (body: unknown, what: string): string | undefined => {
   try {
     return JSON.stringify(body);
   } catch {
-    throw new KubeError({ code: 0, reason: 'ClientRequest', message: `${what} cannot be sent: its body is no JSON` });
+    throw new KubeError({ code: 0, reason: 'ClientRequest', message: `${what} cannot be sent: its body cannot be serialized as JSON` });
   }
 };
 

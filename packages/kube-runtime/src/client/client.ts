@@ -19,19 +19,19 @@ export interface KubeClientOptions {
   readonly kubeconfig?: KubeconfigSource | KubeConfigShape | undefined;
   /** Default: the kubeconfig's current context. */
   readonly context?: string | undefined;
-  /** The server described directly; no kubeconfig is read. */
+  /** Address and credentials of the server, instead of a kubeconfig. */
   readonly server?: ServerOptions | undefined;
   /** Name and version of the program, as in `node-agent/1.2.3`; the platform is added. */
   readonly userAgent: string;
-  /** Names the writer in managedFields, on every write that names none itself. */
+  /** Default field manager of writes. */
   readonly fieldManager?: string | undefined;
-  /** A warning that the server attached to an answer; each text is told once. */
+  /** Called once for each distinct warning that the server sends. */
   readonly onWarning?: ((text: string) => void) | undefined;
-  /** Every finished request; see `createMetrics().observeRequest`. */
+  /** Called after every request; see `createMetrics().observeRequest`. */
   readonly onRequest?: ((facts: RequestFacts) => void) | undefined;
-  /** Default 256 MiB. */
+  /** Maximum size of a response. Default: 256 MiB. */
   readonly maximumResponseBytes?: number | undefined;
-  /** Default 10, watches apart. */
+  /** Maximum number of concurrent requests, not counting watches. Default: 10. */
   readonly maximumRequestsInFlight?: number | undefined;
   readonly clock?: Clock | undefined;
 }
@@ -200,7 +200,11 @@ const itemsOf = <T extends KubeObject>(resource: Resource, items: unknown): read
   const list: readonly unknown[] = items === null || items === undefined ? [] : Array.isArray(items) ? items : [null];
   return list.map((item) => {
     if (isKubeObject(item)) return withKind(resource, item as T);
-    throw new KubeError({ code: 0, reason: 'ClientResponse', message: `the list of ${resource.plural} holds something that is no object` });
+    throw new KubeError({
+      code: 0,
+      reason: 'ClientResponse',
+      message: `the list of ${resource.plural} contains an item that is not an object`,
+    });
   });
 };
 

@@ -6,7 +6,7 @@ export const isExpired = (error: unknown): boolean =>
   isKubeError(error) && (error.code === 410 || error.reason === 'Expired' || error.reason === 'Gone');
 
 export interface ListAllOptions<T> extends Omit<ListOptions, 'continue'> {
-  /** Applied page by page, so that what it leaves out never piles up. */
+  /** Applied to the objects of each page as it arrives, so that dropped fields never accumulate in memory. */
   readonly transform?: ((object: T) => T) | undefined;
 }
 
@@ -32,7 +32,7 @@ export const listAll = async <T extends KubeObject>(
     for (const item of page.items) items.push(transform(item));
     if (page.continue === undefined) return { items, resourceVersion: page.resourceVersion };
     if (read.has(page.continue))
-      throw new KubeError({ code: 0, reason: 'ClientResponse', message: `the list of ${resource.plural} goes round in a circle` });
+      throw new KubeError({ code: 0, reason: 'ClientResponse', message: `the list of ${resource.plural} repeats a continue token` });
     read.add(page.continue);
     try {
       page = await client.list<T>(resource, { ...options, ...anyVersion, limit, continue: page.continue });

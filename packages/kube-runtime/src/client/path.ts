@@ -28,7 +28,7 @@ export const creationPath = (resource: Resource, namespace: string | undefined):
 
 /** Path of one object, or of its subresource. */
 export const objectPath = (resource: Resource, reference: ObjectReference, subresource?: string): string => {
-  const { namespace, name } = reference ?? refuse(`which ${resource.kind} is not said`);
+  const { namespace, name } = reference ?? refuse(`the name of the ${resource.kind} is missing`);
   return `${creationPath(resource, namespace)}/${segment(name, 'name')}${subresource === undefined ? '' : `/${segment(subresource, 'subresource')}`}`;
 };
 

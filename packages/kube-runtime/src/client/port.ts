@@ -42,7 +42,7 @@ export interface ObjectReference {
 
 export interface CallOptions {
   readonly signal?: AbortSignal | undefined;
-  /** Default 30,000 ms; a watch has its own limit. */
+  /** Time limit of the request; watches have their own. Default: 30,000. */
   readonly timeoutMilliseconds?: number | undefined;
 }
 
@@ -50,7 +50,7 @@ export interface WriteOptions extends CallOptions {
   /** Names the writer in managedFields. Default: the client's. */
   readonly fieldManager?: string | undefined;
   readonly dryRun?: boolean | undefined;
-  /** What the server does about fields it does not know. `Strict` refuses them: for objects that people wrote. Default: the server's, `Warn`. */
+  /** How the server treats unknown fields. Use `Strict` for hand-written objects. Default: the server's, `Warn`. */
   readonly fieldValidation?: 'Ignore' | 'Warn' | 'Strict' | undefined;
 }
 
@@ -62,7 +62,7 @@ export interface ListOptions extends CallOptions {
   readonly limit?: number | undefined;
   readonly continue?: string | undefined;
   readonly resourceVersion?: string | undefined;
-  /** How the version is meant. Unset, it means exactly that one as soon as there is a `limit`, and else one not older. */
+  /** How `resourceVersion` is matched. Default: exactly if there is a `limit`, otherwise not older. */
   readonly resourceVersionMatch?: 'Exact' | 'NotOlderThan' | undefined;
 }
 
@@ -77,9 +77,9 @@ export interface WatchOptions extends CallOptions {
   readonly labelSelector?: string | undefined;
   readonly fieldSelector?: string | undefined;
   readonly resourceVersion?: string | undefined;
-  /** The server ends the watch after so many seconds. */
+  /** The server ends the watch after this many seconds. */
   readonly timeoutSeconds?: number | undefined;
-  /** A stream on which so long nothing arrives, not even a bookmark, is taken for dead and rejects with `ClientTimeout`. Default: no such limit. */
+  /** Rejects with `ClientTimeout` if nothing arrives for this long, not even a bookmark. Default: no limit. */
   readonly idleMilliseconds?: number | undefined;
 }
 
@@ -111,7 +111,7 @@ export interface DeleteOptions extends WriteOptions {
 }
 
 export interface EvictOptions extends CallOptions {
-  /** The pod's uid: an eviction never hits a namesake. */
+  /** The pod's UID, so that a newer pod with the same name is never evicted. */
   readonly uid?: string | undefined;
   readonly gracePeriodSeconds?: number | undefined;
   readonly dryRun?: boolean | undefined;

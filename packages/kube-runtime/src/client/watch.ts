@@ -2,7 +2,8 @@ import { isKubeError, KubeError } from './error.js';
 import type { KubeObject, Resource, WatchEvent } from './port.js';
 import { errorOfStatus } from './status.js';
 
-const unreadable = (): KubeError => new KubeError({ code: 0, reason: 'ClientResponse', message: 'the watch sent a line that is no event' });
+const unreadable = (): KubeError =>
+  new KubeError({ code: 0, reason: 'ClientResponse', message: 'the watch sent a line that is not an event' });
 
 /** May it be read as an object of Kubernetes? */
 export const isKubeObject = (value: unknown): value is KubeObject =>

@@ -7,7 +7,7 @@ const unsendable = (message: string): KubeError => new KubeError({ code: 0, reas
 /** An object that is sent as a whole: the server wants to be told what it is given, and the resource knows. */
 export const wholeObject = (resource: Resource, object: unknown): KubeObject => {
   if (typeof object === 'object' && object !== null && !Array.isArray(object)) return withKind(resource, object);
-  throw unsendable(`what is written as a ${resource.kind} is no object`);
+  throw unsendable(`the ${resource.kind} to write must be an object`);
 };
 
 export const patchTypes: Readonly<Record<Patch['type'], string>> = {
@@ -25,7 +25,7 @@ export const patchBody = (resource: Resource, patch: Patch): unknown => {
   if (
     patch.type === 'json' ? !Array.isArray(patch.body) : typeof patch.body !== 'object' || patch.body === null || Array.isArray(patch.body)
   )
-    throw unsendable(`the body of the ${patch.type} patch of a ${resource.kind} is no ${patch.type === 'json' ? 'list' : 'object'}`);
+    throw unsendable(`the body of the ${patch.type} patch of a ${resource.kind} must be ${patch.type === 'json' ? 'a list' : 'an object'}`);
   // Only this one is a whole object, and says which.
   return patch.type === 'apply' ? withKind(resource, patch.body) : patch.body;
 };

@@ -1,16 +1,16 @@
 import { type Clock, systemClock } from './clock.js';
 
 export interface BackoffOptions {
-  /** Default 800. */
+  /** First delay. Default: 800. */
   readonly initialMilliseconds?: number;
-  /** Default 30,000. */
+  /** Longest delay. Default: 30,000. */
   readonly maximumMilliseconds?: number;
-  /** Default 2. */
+  /** Growth of the delay with each failure. Default: 2. */
   readonly factor?: number;
-  /** After so long without a failure the next one starts small again. Default 120,000. */
+  /** The delay is reset after this long without a failure. Default: 120,000. */
   readonly resetAfterMilliseconds?: number;
   readonly clock?: Clock;
-  /** Uniform in [0, 1). */
+  /** Source of jitter, uniform in [0, 1). */
   readonly random?: () => number;
 }
 

@@ -17,7 +17,7 @@ export interface EventRecorderOptions {
   readonly reportingController: string;
   /** Unique per process. Default: host name and process id. */
   readonly reportingInstance?: string | undefined;
-  /** An event was given up: the queue was full, or the server would not have it. */
+  /** Called when an event is dropped because the queue is full or the server refused it. */
   readonly onDropped?: ((reason: 'full' | 'spam' | 'refused', error?: unknown) => void) | undefined;
   readonly clock?: Clock | undefined;
   readonly random?: (() => number) | undefined;

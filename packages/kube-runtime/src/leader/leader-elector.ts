@@ -15,13 +15,13 @@ export interface LeaderElectorOptions {
   readonly name: string;
   /** Unique per process. Default: host name and a UUID. */
   readonly identity?: string | undefined;
-  /** How long others wait after our last sign of life. Default 15,000. */
+  /** How long other candidates wait after the last renewal. Default: 15,000. */
   readonly leaseMilliseconds?: number | undefined;
-  /** How long renewing may fail before we give up. Default 10,000. */
+  /** How long renewals may fail before the leader steps down. Default: 10,000. */
   readonly renewDeadlineMilliseconds?: number | undefined;
-  /** Between attempts. Default 2,000. */
+  /** Interval between attempts. Default: 2,000. */
   readonly retryMilliseconds?: number | undefined;
-  /** An attempt failed; it is the place to log that. */
+  /** Called when an attempt fails. */
   readonly onFailure?: ((error: unknown) => void) | undefined;
   readonly clock?: Clock | undefined;
   readonly random?: (() => number) | undefined;
@@ -69,7 +69,7 @@ export const createLeaderElector = (options: LeaderElectorOptions): LeaderElecto
   const { leaseMilliseconds = 15_000, renewDeadlineMilliseconds = 10_000, retryMilliseconds = 2000 } = options;
   const { clock = systemClock, random = Math.random, identity = `${hostname()}_${randomUUID()}`, onFailure } = options;
   if (!(leaseMilliseconds > renewDeadlineMilliseconds && renewDeadlineMilliseconds > retryMilliseconds * jitterFactor)) {
-    throw new RangeError('a lease must outlast the renew deadline, and that the retry period times 1.2');
+    throw new RangeError('a lease must outlast the renew deadline, which must exceed 1.2 retry periods');
   }
   // Half the deadline, so that one call that hangs cannot lose the lease.
   const lock = createLeaseLock({ ...options, identity, leaseMilliseconds, requestMilliseconds: renewDeadlineMilliseconds / 2, clock });

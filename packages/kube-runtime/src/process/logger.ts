@@ -16,9 +16,9 @@ export interface Logger {
 }
 
 export interface LoggerOptions {
-  /** Default `info`. */
+  /** Lowest level that is logged. Default: `info`. */
   readonly level?: 'debug' | 'info' | 'warn' | 'error' | 'fatal' | 'silent' | undefined;
-  /** On every line, such as `{ component: 'node-agent', version }`. */
+  /** Added to every line, such as `{ component: 'node-agent', version }`. */
   readonly fields?: LogFields | undefined;
   /** Default: standard error, written at once, so that nothing is lost at exit. */
   readonly destination?: { write(line: string): void } | undefined;

@@ -8,10 +8,10 @@ import { demandOptions } from './demand-options.js';
 import { type WebhookObserver, webhookMetrics } from './webhook-metrics.js';
 
 export interface MetricsOptions {
-  /** Told by `build_info`. */
+  /** Name of the program, a label of `build_info`. */
   readonly program: string;
   readonly version: string;
-  /** Memory, garbage collection, event-loop delay of the process. Default true. */
+  /** Whether to collect memory, garbage collection and event loop metrics. Default: true. */
   readonly withProcess?: boolean | undefined;
 }
 
@@ -85,8 +85,8 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
     'method',
     'host',
   ]);
-  const requestSeconds = histogramOf('rest_client_request_duration_seconds', 'Time until the answer’s head.', ['method', 'host']);
-  const depth = gaugeOf('workqueue_depth', 'Keys that wait.', ['name']);
+  const requestSeconds = histogramOf('rest_client_request_duration_seconds', 'Time until the response headers arrive.', ['method', 'host']);
+  const depth = gaugeOf('workqueue_depth', 'Keys waiting in the queue.', ['name']);
   const adds = counterOf('workqueue_adds_total', 'Keys added.', ['name']);
   const retries = counterOf('workqueue_retries_total', 'Keys added again after a failure.', ['name']);
   const queueSeconds = histogramOf('workqueue_queue_duration_seconds', 'How long keys waited.', ['name']);
@@ -129,7 +129,7 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
   totalOf('reflector_lists_total', 'Lists begun.', ({ totals }) => totals.lists);
   totalOf('reflector_watches_total', 'Watches begun.', ({ totals }) => totals.watches);
   totalOf('reflector_failures_total', 'Lists and watches that failed.', ({ totals }) => totals.failures);
-  totalOf('reflector_missed_total', 'Objects of which only a safety-net list brought news.', ({ totals }) => totals.missed);
+  totalOf('reflector_missed_total', 'Changes that a watch missed and a periodic list found.', ({ totals }) => totals.missed);
   const stateOf = (name: string, help: string, read: (health: InformerHealth) => number) =>
     new Gauge({
       name,

@@ -9,13 +9,13 @@ export interface ProbeServerOptions {
   readonly port?: number | undefined;
   /** Default: all addresses, since the kubelet probes from outside the pod. */
   readonly host?: string | undefined;
-  /** Is the process sane? Answered under /healthz. Not a place for checks of other systems: a restart does not mend those. */
+  /** Liveness checks, served at /healthz. Don't check other systems here: a restart won't fix them. */
   readonly healthz?: Readonly<Record<string, Check>> | undefined;
-  /** Can it do its work? Answered under /readyz. */
+  /** Readiness checks, served at /readyz. */
   readonly readyz?: Readonly<Record<string, Check>> | undefined;
-  /** Answered under /metrics. */
+  /** Served at /metrics. */
   readonly metrics?: { readonly contentType: string; text(): Promise<string> } | undefined;
-  /** Of one check. Default 2,000. */
+  /** Time limit of one check. Default: 2,000. */
   readonly checkTimeoutMilliseconds?: number | undefined;
 }
 

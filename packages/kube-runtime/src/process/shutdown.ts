@@ -19,7 +19,7 @@ export interface ShutdownOptions {
    */
   readonly steps: readonly ShutdownStep[];
   readonly log: Logger;
-  /** For all steps together; below the pod's terminationGracePeriodSeconds. Default 30,000. */
+  /** Time limit of all steps together. Keep it below the pod's terminationGracePeriodSeconds. Default: 30,000. */
   readonly budgetMilliseconds?: number | undefined;
   readonly clock?: Clock | undefined;
   /** Default: the process itself. */

@@ -41,7 +41,7 @@ function causeAndHelp(error: unknown): readonly [string, string] {
   if (code?.startsWith('ERR_OSSL') === true)
     return [`CERTIFICATE_INVALID: certificate, key: ${message}`, 'name a certificate and its key, both PEM'];
   if (code?.startsWith('ERR_PARSE_ARGS') === true) return [`ARGUMENTS_INVALID: command line: ${message}`, 'see --help'];
-  return [`START_FAILED: program: ${message}`, 'see the message, and the log'];
+  return [`START_FAILED: program: ${message}`, 'see the log for details'];
 }
 
 /** A kubeconfig is to blame only where no server was asked, or it asks as somebody whom the server refuses. */
@@ -49,5 +49,5 @@ function causeAndHelpOfServer({ code, reason, message }: KubeError): readonly [s
   const isOurs = code === 401 || code === 403 || reason === 'ClientConfiguration' || reason === 'ClientCredentials';
   return isOurs
     ? [`${reason}: kubeconfig: ${message}`, 'correct the kubeconfig, or name another']
-    : [`${reason}: API server: ${message}`, 'see whether the server is well, and can be reached from here'];
+    : [`${reason}: API server: ${message}`, 'check that the API server is healthy and reachable'];
 }

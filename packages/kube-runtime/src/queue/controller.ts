@@ -33,17 +33,17 @@ export interface ControllerOptions {
   readonly queue: WorkQueue;
   /** Reads the state behind the key and converges. May be called any number of times with the same key, never twice at once. */
   readonly reconcile: (key: string, context: ReconcileContext) => Promise<ReconcileResult> | ReconcileResult;
-  /** Stops: takes no more keys, waits for what runs. */
+  /** Stops the controller: it takes no more keys and waits for running reconciles. */
   readonly signal: AbortSignal;
-  /** Stops at once: running reconciles are aborted too. For a lost lease. */
+  /** Also aborts running reconciles. Use it when the lease is lost. */
   readonly cancelled?: AbortSignal | undefined;
   /** Caches that must be filled before work starts. */
   readonly informers?: readonly { readonly synced: Promise<boolean> }[] | undefined;
-  /** Default 120,000. */
+  /** How long to wait for the caches to sync. Default: 120,000. */
   readonly syncTimeoutMilliseconds?: number | undefined;
-  /** Default 1. */
+  /** Maximum number of concurrent reconciles. Default: 1. */
   readonly concurrency?: number | undefined;
-  /** For one run. Default 300,000. */
+  /** Time limit of one reconcile. Default: 300,000. */
   readonly deadlineMilliseconds?: number | undefined;
   /** How long running reconciles may go on after `signal`. Default 20,000. */
   readonly drainMilliseconds?: number | undefined;

@@ -13,9 +13,9 @@ export interface FailureDelayOptions {
   readonly baseMilliseconds?: number | undefined;
   /** Longest delay of a key. Default 1,000,000. */
   readonly maximumMilliseconds?: number | undefined;
-  /** Retries of all keys together. Default 10. */
+  /** Maximum retries per second, across all keys. Default: 10. */
   readonly perSecond?: number | undefined;
-  /** Retries that may come at once. Default 100. */
+  /** Retries allowed in a burst. Default: 100. */
   readonly burst?: number | undefined;
 }
 

@@ -87,21 +87,21 @@ describe('§10.7 missing rights are said before work starts', () => {
   });
 
   it.each([
-    [undefined, 'the rules to ask for are no list'],
-    [{}, 'the rules to ask for are no list'],
-    [[null], 'no rule of apiGroups, resources and verbs: null'],
-    [[{ apiGroups: [''], resources: ['nodes'] }], 'no rule of apiGroups, resources and verbs: {"apiGroups":[""],"resources":["nodes"]}'],
+    [undefined, 'the access rules must be a list'],
+    [{}, 'the access rules must be a list'],
+    [[null], 'a rule needs apiGroups, resources and verbs: null'],
+    [[{ apiGroups: [''], resources: ['nodes'] }], 'a rule needs apiGroups, resources and verbs: {"apiGroups":[""],"resources":["nodes"]}'],
     [
       [{ apiGroups: [''], resources: [5], verbs: ['get'] }],
-      'no rule of apiGroups, resources and verbs: {"apiGroups":[""],"resources":[5],"verbs":["get"]}',
+      'a rule needs apiGroups, resources and verbs: {"apiGroups":[""],"resources":[5],"verbs":["get"]}',
     ],
     [
       [{ apiGroups: [''], resources: ['nodes'], verbs: ['get'], resourceNames: 'node-1' }],
-      'no rule of apiGroups, resources and verbs: {"apiGroups":[""],"resources":["nodes"],"verbs":["get"],"resourceNames":"node-1"}',
+      'a rule needs apiGroups, resources and verbs: {"apiGroups":[""],"resources":["nodes"],"verbs":["get"],"resourceNames":"node-1"}',
     ],
     [
       [{ nonResourceURLs: ['/healthz'], verbs: ['get'] }],
-      'no rule of apiGroups, resources and verbs: {"nonResourceURLs":["/healthz"],"verbs":["get"]}',
+      'a rule needs apiGroups, resources and verbs: {"nonResourceURLs":["/healthz"],"verbs":["get"]}',
     ],
   ])('asks nothing for %j', async (given, message) => {
     const { asked, client } = serverThatAllows();
@@ -113,9 +113,9 @@ describe('§10.7 missing rights are said before work starts', () => {
     [
       { denied: true, reason: 'nodes belong to team b' },
       '(denied: nodes belong to team b)',
-      'no role grants what is denied: ask who runs the server about RULE',
+      'no role overrides an explicit denial: ask the cluster administrator about RULE',
     ],
-    [{ denied: true }, '(denied)', 'no role grants what is denied: ask who runs the server about RULE'],
+    [{ denied: true }, '(denied)', 'no role overrides an explicit denial: ask the cluster administrator about RULE'],
     [{ denied: false, reason: 'no such user' }, '(no such user)', 'bind a ClusterRole with the rules RULE'],
     [{ evaluationError: 'clusterrole "a" not found' }, '(clusterrole "a" not found)', 'bind a ClusterRole with the rules RULE'],
     [{ reason: 'not a node\nno rule\n' }, '(not a node; no rule)', 'bind a ClusterRole with the rules RULE'],
@@ -143,7 +143,7 @@ describe('§10.7 missing rights are said before work starts', () => {
     expect(error.message).toBe('may not get, patch nodes; delete nodes (denied: never)');
     expect(error.help).toBe(
       'bind a ClusterRole with the rules [{"apiGroups":[""],"resources":["nodes"],"verbs":["get","patch"]}]; ' +
-        'no role grants what is denied: ask who runs the server about [{"apiGroups":[""],"resources":["nodes"],"verbs":["delete"]}]',
+        'no role overrides an explicit denial: ask the cluster administrator about [{"apiGroups":[""],"resources":["nodes"],"verbs":["delete"]}]',
     );
   });
 

@@ -96,8 +96,8 @@ describe('errors', () => {
   });
 
   it.each([
-    [undefined, 'which Node is not said'],
-    [null, 'which Node is not said'],
+    [undefined, 'the name of the Node is missing'],
+    [null, 'the name of the Node is missing'],
     [{}, 'name undefined cannot be addressed'],
     [{ name: null }, 'name null cannot be addressed'],
     [{ name: 5 }, 'name 5 cannot be addressed'],
@@ -115,8 +115,8 @@ describe('errors', () => {
     const object = value as never;
     const failures = [client.create(nodes, object), client.replace(nodes, object)].map(failureOf);
     expect((await Promise.all(failures)).map(({ reason, message }) => [reason, message])).toEqual([
-      ['ClientRequest', 'what is written as a Node is no object'],
-      ['ClientRequest', 'what is written as a Node is no object'],
+      ['ClientRequest', 'the Node to write must be an object'],
+      ['ClientRequest', 'the Node to write must be an object'],
     ]);
     expect(server.seen).toEqual([]);
   });
@@ -125,11 +125,11 @@ describe('errors', () => {
     [undefined, 'a patch of a Node needs a type: merge, strategic, json, apply'],
     [{ body: {} }, 'a patch of a Node needs a type: merge, strategic, json, apply'],
     [{ type: 'constructor', body: {} }, 'a patch of a Node needs a type: merge, strategic, json, apply'],
-    [{ type: 'apply', body: null }, 'the body of the apply patch of a Node is no object'],
-    [{ type: 'apply' }, 'the body of the apply patch of a Node is no object'],
-    [{ type: 'merge', body: 'text' }, 'the body of the merge patch of a Node is no object'],
-    [{ type: 'strategic', body: [] }, 'the body of the strategic patch of a Node is no object'],
-    [{ type: 'json', body: {} }, 'the body of the json patch of a Node is no list'],
+    [{ type: 'apply', body: null }, 'the body of the apply patch of a Node must be an object'],
+    [{ type: 'apply' }, 'the body of the apply patch of a Node must be an object'],
+    [{ type: 'merge', body: 'text' }, 'the body of the merge patch of a Node must be an object'],
+    [{ type: 'strategic', body: [] }, 'the body of the strategic patch of a Node must be an object'],
+    [{ type: 'json', body: {} }, 'the body of the json patch of a Node must be a list'],
   ])('a patch that is %j is not sent', async (patch, message) => {
     const { client, server } = await start((_, response) => json(response, 200, node('a')));
     const failure = await failureOf(client.patch(nodes, { name: 'a' }, patch as never));

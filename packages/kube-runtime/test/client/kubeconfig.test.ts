@@ -46,11 +46,11 @@ describe('a kubeconfig', () => {
     [{ 'client-key-data': {} }, {}, "client-key-data of the kubeconfig's user is not a text"],
     [{ tokenFile: true }, {}, "tokenFile of the kubeconfig's user is not a text"],
     [{ as: 5 }, {}, "as of the kubeconfig's user is not a text"],
-    [{ as: 'jane', 'as-groups': 'dev' }, {}, "as-groups of the kubeconfig's user is not a list of texts"],
-    [{ as: 'jane', 'as-user-extra': { a: 'b' } }, {}, "as-user-extra of the kubeconfig's user is not lists of texts by name"],
+    [{ as: 'jane', 'as-groups': 'dev' }, {}, "as-groups of the kubeconfig's user is not a list of strings"],
+    [{ as: 'jane', 'as-user-extra': { a: 'b' } }, {}, "as-user-extra of the kubeconfig's user is not a map of string lists"],
     [{ exec: 'login' }, {}, "exec of the kubeconfig's user is not an object"],
     [{ exec: { command: ['login'] } }, {}, "command of the kubeconfig's exec is not a text"],
-    [{ exec: { command: 'login', args: '--now' } }, {}, "args of the kubeconfig's exec is not a list of texts"],
+    [{ exec: { command: 'login', args: '--now' } }, {}, "args of the kubeconfig's exec is not a list of strings"],
     [{ exec: { command: 'login', env: [null] } }, {}, "env of the kubeconfig's exec is not a list of names and values"],
     [{ exec: { command: 'login', env: [{ value: '12345' }] } }, {}, "env of the kubeconfig's exec is not a list of names and values"],
     [{ exec: { command: 'login', env: [{ name: '', value: '' }] } }, {}, "env of the kubeconfig's exec is not a list of names and values"],
@@ -81,10 +81,7 @@ describe('a kubeconfig', () => {
 
   it.each([5, true, {}, [], null])('that is %j is none', async (value) => {
     const failure = await failureOf(createKubeClient({ kubeconfig: value as never, userAgent: 'spec/1' }));
-    expect([failure.reason, failure.message]).toEqual([
-      'ClientConfiguration',
-      'the kubeconfig is neither its text, its path nor a KubeConfig',
-    ]);
+    expect([failure.reason, failure.message]).toEqual(['ClientConfiguration', 'the kubeconfig must be YAML, a path or a KubeConfig']);
   });
 
   it('from a file, with paths relative to it', async () => {
@@ -116,7 +113,7 @@ describe('a kubeconfig', () => {
   });
 
   it.each([
-    ['that is no YAML', 'a: [\nsecret: hunter2', 'the kubeconfig is no YAML or JSON object'],
+    ['that is no YAML', 'a: [\nsecret: hunter2', 'the kubeconfig is not a YAML or JSON object'],
     ['without a current context', '{}', 'the kubeconfig names no current context'],
     ['whose context is missing', '{"current-context": "x"}', 'the kubeconfig has no context "x"'],
     [

@@ -9,7 +9,7 @@ describe('§2 §9.f trouble', () => {
     ['500', failure(500, 'InternalError')],
     ['connection reset (§13.6)', failure(0, 'ClientNetwork')],
     ['client limit on a silent connection (§13.4)', failure(0, 'ClientTimeout')],
-    ['a line that is no event', failure(0, 'ClientResponse')],
+    ['a line that is not an event', failure(0, 'ClientResponse')],
   ])('§2.g %s: resumes the watch from the last version, once, without a list', async (_, error) => {
     const { source, clock, current } = await play([page('10')]);
     current().send({ type: 'ADDED', object: node('a', '11') });

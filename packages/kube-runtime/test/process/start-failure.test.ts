@@ -27,11 +27,11 @@ describe('a program that cannot start says what, where and what to do', () => {
     ],
     [
       new KubeError({ code: 503, reason: 'ServiceUnavailable', message: 'starting' }),
-      'ServiceUnavailable: API server: starting\n  help: see whether the server is well, and can be reached from here',
+      'ServiceUnavailable: API server: starting\n  help: check that the API server is healthy and reachable',
     ],
     [
       new KubeError({ code: 0, reason: 'ClientNetwork', message: 'GET /a failed: ECONNREFUSED' }),
-      'ClientNetwork: API server: GET /a failed: ECONNREFUSED\n  help: see whether the server is well, and can be reached from here',
+      'ClientNetwork: API server: GET /a failed: ECONNREFUSED\n  help: check that the API server is healthy and reachable',
     ],
     [
       new ConfigError('CONFIG_INVALID', { object: 'a.yaml', path: 'port', detail: "can't be -1", help: 'known fields: port' }),
@@ -47,11 +47,11 @@ describe('a program that cannot start says what, where and what to do', () => {
     ],
     [
       new AggregateError([Object.assign(new Error('x'), { code: 'EADDRINUSE', port: 80 }), new Error('late')]),
-      'PORT_UNUSABLE: port 80: EADDRINUSE\n  help: name another port\nSTART_FAILED: program: late\n  help: see the message, and the log',
+      'PORT_UNUSABLE: port 80: EADDRINUSE\n  help: name another port\nSTART_FAILED: program: late\n  help: see the log for details',
     ],
-    [new AggregateError([], 'none'), 'START_FAILED: program: none\n  help: see the message, and the log'],
-    [{ code: 7 }, 'START_FAILED: program: unknown\n  help: see the message, and the log'],
-    [undefined, 'START_FAILED: program: unknown\n  help: see the message, and the log'],
-    [new Error('late'), 'START_FAILED: program: late\n  help: see the message, and the log'],
+    [new AggregateError([], 'none'), 'START_FAILED: program: none\n  help: see the log for details'],
+    [{ code: 7 }, 'START_FAILED: program: unknown\n  help: see the log for details'],
+    [undefined, 'START_FAILED: program: unknown\n  help: see the log for details'],
+    [new Error('late'), 'START_FAILED: program: late\n  help: see the log for details'],
   ])('%s', (error, text) => expect(describeStartFailure(error)).toBe(text));
 });

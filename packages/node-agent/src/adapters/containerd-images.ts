@@ -11,7 +11,7 @@ export interface ContainerdImagesOptions {
   readonly root?: string;
   /** Program and first arguments. Default `['ctr']`. */
   readonly program?: readonly string[];
-  /** One pull. Default 5 min. */
+  /** Time limit of one pull. Default: 5 minutes. */
   readonly deadlineMilliseconds?: number;
 }
 

@@ -24,7 +24,7 @@ export const execute = (program: readonly string[], args: readonly string[], opt
       const said = `${output}${errorOutput}`.trim().slice(-2000);
       reject(
         new Error(
-          `${[command, ...prefix, ...args].join(' ')}: ${error.killed ? 'stopped at its deadline' : `exit ${error.code ?? error.signal}`}${said === '' ? '' : `: ${said}`}`,
+          `${[command, ...prefix, ...args].join(' ')}: ${error.killed ? 'timed out' : `exit ${error.code ?? error.signal}`}${said === '' ? '' : `: ${said}`}`,
         ),
       );
     });

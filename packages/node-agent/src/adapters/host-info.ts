@@ -5,9 +5,9 @@ import type { FileSystem, HostInfo } from '../ports.js';
 
 export interface HostInfoOptions {
   readonly root?: string;
-  /** A path on this machine. Default: the kernel's, or `run/boot-id` below a root other than `/`. */
+  /** File with the boot ID, not relative to `root`. Default: the kernel's, or `run/boot-id` below a root other than `/`. */
   readonly bootIdPath?: string;
-  /** Where a root other than `/` has no /etc/hostname. */
+  /** Used as the host name if a root other than `/` has no /etc/hostname. */
   readonly nodeName: string;
 }
 

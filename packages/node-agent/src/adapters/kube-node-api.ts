@@ -4,10 +4,10 @@ import type { Clock, NodeApi } from '../ports.js';
 
 export interface NodeApiOptions {
   readonly nodeName: string;
-  /** Where the Secret with the config and those of tokens are. Default `kube-system`. */
+  /** Namespace of the Secrets with the config and the tokens. Default: `kube-system`. */
   readonly namespace?: string;
   readonly clock: Clock;
-  /** Ends the calls that are under way. */
+  /** Aborts requests in progress. */
   readonly signal?: AbortSignal;
 }
 

@@ -6,7 +6,7 @@ import { kubeconfigBelowRoot } from './rooted-kubeconfig.js';
 
 export interface KubeconfigAccessOptions {
   readonly nodeName: string;
-  /** Default `/`. */
+  /** Directory with the node's files. Default: `/`. */
   readonly root?: string;
   readonly clock: Clock;
 }

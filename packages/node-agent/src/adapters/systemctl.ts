@@ -5,9 +5,9 @@ import { unitProcessFrom } from './unit-properties.js';
 export interface SystemctlOptions {
   /** Program and first arguments. Default `['systemctl']`. */
   readonly program?: readonly string[];
-  /** Where the node's files are, for a stand-in: `INPLACE_ROOT` in its environment. */
+  /** Directory with the node's files. A replacement for systemctl gets it as `INPLACE_ROOT`. */
   readonly root?: string;
-  /** One job. Default 90 s, as in systemd. */
+  /** Time limit of one job. Default: 90 seconds, as in systemd. */
   readonly deadlineMilliseconds?: number;
 }
 

@@ -55,12 +55,12 @@ async function carryOutStep(step: Step, context: StepContext): Promise<StepOutco
       const detail = error instanceof Error ? error.message : String(error);
       if (context.run().failure !== undefined && step.name !== 'report') {
         // The failure is told in any case. What was not put right is left over for the next attempt.
-        ports.logger.error({ step: step.name, detail }, 'after the failed update a step met trouble');
+        ports.logger.error({ step: step.name, detail }, 'a step failed while cleaning up the failed update');
         return done;
       }
       if (!canFail(step, context)) throw error;
       if (monotonic(ports.clock) >= deadline) return failed('STEP_FAILED', `${step.name}: ${detail}`);
-      ports.logger.error({ step: step.name, detail }, 'a step of the update met trouble and is repeated');
+      ports.logger.error({ step: step.name, detail }, 'an update step failed and will be retried');
       await ports.clock.sleep(pause, signal);
     }
   }

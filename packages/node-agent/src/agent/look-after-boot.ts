@@ -22,7 +22,7 @@ export async function lookAfterBoot(journal: Journal, ports: Ports, settings: Se
   if (journal.seenBoot === bootID) return journal;
   const seen = { ...journal, seenBoot: bootID };
   const next = (await withLostConfig(seen, journal.applied, bootID, ports, settings)) ?? seen;
-  if (next !== seen) ports.logger.info({ boot: bootID }, 'units of the applied config are gone: it is written again');
+  if (next !== seen) ports.logger.info({ boot: bootID }, 'units of the applied config are missing; applying it again');
   await writeJournal(ports.files, next);
   return next;
 }

@@ -21,7 +21,7 @@ export async function otherSystem({ ports, config }: StepContext): Promise<Failu
   const wanted = inPlaceSpecOf(config).value?.operatingSystemVersion ?? '';
   if (wanted === '') return undefined;
   const running = detectOsVersion(await ports.host.osRelease());
-  if (!running.ok) return { code: 'STEP_FAILED', detail: `the running operating system can't be told: ${running.error.detail}` };
+  if (!running.ok) return { code: 'STEP_FAILED', detail: `cannot determine the running OS version: ${running.error.detail}` };
   const same = isSameOsVersion(running.value, wanted);
   if (!same.ok) return { code: 'STEP_FAILED', detail: same.error.detail };
   return same.value

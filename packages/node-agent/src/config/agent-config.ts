@@ -15,7 +15,7 @@ export interface AgentConfig {
   readonly ctr: readonly string[] | undefined;
   readonly commandPrefix: readonly string[] | undefined;
   readonly kubeletHealthURL: string | undefined;
-  /** A path on this machine. */
+  /** File with the boot ID, not relative to `root`. */
   readonly bootIdPath: string | undefined;
   readonly ownUnit: string | undefined;
   /** URL of the API server, and a file on the node with its certificate authorities, for kubeconfigs that the agent writes. */

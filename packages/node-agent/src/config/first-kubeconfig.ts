@@ -32,7 +32,7 @@ export async function writeFirstKubeconfig(config: AgentConfig, logger: Logger, 
   );
   if (kubeconfig === undefined) return;
   if ('text' in kubeconfig) await files.write(config.kubeconfig, kubeconfig.text, 0o600);
-  else logger.error({ detail: kubeconfig.problem, help: 'set apiServer in the config file' }, 'the agent gets no kubeconfig');
+  else logger.error({ detail: kubeconfig.problem, help: 'set apiServer in the config file' }, 'cannot create a kubeconfig for the agent');
 }
 
 const firstPause = 1000;
@@ -50,7 +50,7 @@ export async function insist<T>(
     } catch (error) {
       if (signal.aborted) return undefined;
       const detail = error instanceof Error ? error.message : String(error);
-      logger.error({ detail, seconds: pause / 1000 }, 'the agent gets no certificate yet and asks again');
+      logger.error({ detail, seconds: pause / 1000 }, 'no certificate was issued yet; retrying');
       await clock.sleep(pause, signal).catch(() => undefined);
     }
   }

@@ -15,7 +15,7 @@ export async function keepTokens(
       (error: unknown) => (error instanceof Error ? error.message : String(error)),
     );
     if (signal.aborted) return;
-    if (problem !== undefined && problem !== told) logger.error({ detail: problem }, 'a token is not written');
+    if (problem !== undefined && problem !== told) logger.error({ detail: problem }, 'cannot write a token');
     told = problem;
     await clock.sleep(problem === undefined ? hour : minute, signal).catch(() => undefined);
   }

@@ -101,7 +101,7 @@ export function createCredentialManager(agent: CredentialContext, changed: () =>
       return await work();
     } catch (error) {
       signal.throwIfAborted();
-      logger.error({ detail: error instanceof Error ? error.message : String(error) }, 'cannot look after credentials now');
+      logger.error({ detail: error instanceof Error ? error.message : String(error) }, 'cannot check the credentials; will retry');
       return false;
     }
   };
@@ -125,7 +125,7 @@ export function createCredentialManager(agent: CredentialContext, changed: () =>
         if (isTimeToTry && !isAsking) void renew(isOver);
         await bootstrapKubelet(agent);
         // The agent may need the token itself.
-        if (!mustRenew) tell(await forgetBootstrapCredentials(agent), 'the bootstrap credentials of the kubelet stay');
+        if (!mustRenew) tell(await forgetBootstrapCredentials(agent), 'keeping the bootstrap credentials of the kubelet');
         return false;
       }),
   };

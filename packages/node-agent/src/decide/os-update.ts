@@ -75,7 +75,7 @@ export function decideOsUpdate(
   if (record.state === 'interrupted' && record.runs < interruptedRuns) return { do: 'run' };
   return fail(
     'OS_UPDATE_RETRIES_EXHAUSTED',
-    `the OS update did not get through in ${record.runs} runs within ${timeouts.osRetryWindow / 1000} s`,
+    `the OS update did not succeed in ${record.runs} runs within ${timeouts.osRetryWindow / 1000} s`,
   );
 }
 

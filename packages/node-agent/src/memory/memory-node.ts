@@ -14,15 +14,15 @@ export interface MemoryNodeOptions {
   readonly hostName?: string;
   readonly osRelease?: string | undefined;
   readonly bootID?: string;
-  /** What the OS update command does to the node, and how it ends. Default: it does nothing, well. */
+  /** Simulates the OS update command. Default: it succeeds without changing anything. */
   readonly command?: (request: CommandRequest, node: MemoryNode) => CommandResult | Promise<CommandResult>;
-  /** Default: healthy. */
+  /** Simulates the kubelet's health check. Default: healthy. */
   readonly kubelet?: () => { readonly healthy: boolean; readonly detail: string };
-  /** What runs for kubelet.service. Default: always the same process, started again 5 s after its end. */
+  /** Simulates the process of kubelet.service. Default: one stable process with a restart delay of 5 seconds. */
   readonly kubeletProcess?: () => UnitProcess | undefined;
   /** Whether a kubelet that is bootstrapped gets its certificate. Default true. */
   readonly signsKubelet?: boolean;
-  /** Told before every change of the node or of the cluster; what it throws prevents the change. */
+  /** Called before every change to the node or the cluster. Throw to prevent the change. */
   readonly beforeEffect?: (effect: string) => void;
   /** Units that cannot be restarted. */
   readonly failingUnits?: readonly string[];

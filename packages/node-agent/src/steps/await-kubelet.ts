@@ -52,7 +52,7 @@ export async function untilHealthy({ ports, settings, signal }: StepContext): Pr
 const crashLoop = (needed: number | undefined): string =>
   needed === undefined
     ? ''
-    : `; it answered, but no process of it for longer than ${needed / 1000} s: see "journalctl -u ${kubeletUnit}" on the node`;
+    : `; it answered, but never stayed up for longer than ${needed / 1000} s: see "journalctl -u ${kubeletUnit}" on the node`;
 
 /** What Gardener's kubelet.service has; counts where the init system doesn't say. */
 const usualRestart = 5000;

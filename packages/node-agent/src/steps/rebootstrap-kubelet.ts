@@ -37,13 +37,16 @@ async function writeBootstrapKubeconfig(context: StepContext): Promise<StepOutco
   if (first === undefined) {
     return failed(
       'NO_BOOTSTRAP_KUBECONFIG',
-      `neither ${paths.kubeletBootstrapKubeconfig} nor what it is made of exists: the kubelet cannot be bootstrapped again; ` +
+      `neither ${paths.kubeletBootstrapKubeconfig} nor the credentials to create it exist: the kubelet cannot be bootstrapped again; ` +
         `put a new bootstrap token into ${paths.bootstrapToken}`,
     );
   }
   const trial = await tryKubeconfigs(context, [first, ...others]);
   if ('refusal' in trial) {
-    return failed('BAD_KUBECONFIG', `the kubelet keeps its certificate, because the API server takes no request with it: ${trial.refusal}`);
+    return failed(
+      'BAD_KUBECONFIG',
+      `the kubelet keeps its certificate, because the API server refuses requests made with it: ${trial.refusal}`,
+    );
   }
   if (trial.accepted !== present) await files.write(paths.kubeletBootstrapKubeconfig, trial.accepted, 0o600);
   return undefined;
@@ -72,7 +75,7 @@ async function untilCertified(context: StepContext): Promise<StepOutcome> {
       return failed(
         'KUBELET_WITHOUT_CERTIFICATE',
         `${problem} after ${settings.timeouts.step / 1000} s${healthy ? '' : ` (${detail})`}: approve the kubelet's ` +
-          `CertificateSigningRequest. It goes on asking with ${paths.kubeletBootstrapKubeconfig}`,
+          `CertificateSigningRequest. It keeps retrying with ${paths.kubeletBootstrapKubeconfig}`,
       );
     }
     await ports.clock.sleep(settings.timeouts.poll, signal);

@@ -38,7 +38,7 @@ export async function writeChanged(context: StepContext, kept: ReadonlySet<strin
       if (run().restores !== true && run().failure === undefined) throw error;
       ports.logger.error(
         { path: file.path, detail: error instanceof Error ? error.message : String(error) },
-        'a lost file is not written again',
+        'cannot restore a missing file',
       );
       if (!isLasting(error)) problems.push(error);
     }

@@ -50,14 +50,14 @@ describe('the OS update command', () => {
     });
   });
 
-  it('is stopped at its deadline together with its children', async () => {
+  it('is timed out together with its children', async () => {
     const command = script('slow', 'echo begun; sleep 30 & wait');
     const result = await commands.run(request(command, { deadlineMilliseconds: 3000 }), signal);
     expect(result).toEqual({ exitCode: undefined, problem: 'stopped after 3 s', output: 'begun\n' });
     await untilGone();
   });
 
-  it('is stopped at its deadline together with what left its process group', async () => {
+  it('is timed out together with what left its process group', async () => {
     const command = script('slow', 'setsid sleep 30 & sleep 30');
     await commands.run(request(command, { deadlineMilliseconds: 300 }), signal);
     await untilGone();
@@ -200,8 +200,6 @@ describe('systemctl', () => {
 
   it('does not wait for ever', async () => {
     const program = join(root, script('systemctl', 'exec sleep 30'));
-    await expect(createSystemctl({ program: [program], deadlineMilliseconds: 200 }).stop('a.service')).rejects.toThrow(
-      'stopped at its deadline',
-    );
+    await expect(createSystemctl({ program: [program], deadlineMilliseconds: 200 }).stop('a.service')).rejects.toThrow('timed out');
   });
 });

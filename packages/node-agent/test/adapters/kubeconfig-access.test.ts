@@ -28,7 +28,7 @@ describe('a kubeconfig that is tried', () => {
   });
 
   it.each([
-    ['is none', 'secret words', 'the kubeconfig is no YAML or JSON object'],
+    ['is none', 'secret words', 'the kubeconfig is not a YAML or JSON object'],
     ['leads to no server', kubeconfigOf({}, { server: 'http://127.0.0.1:1' }), 'GET /api/v1/nodes/node-1 failed: ECONNREFUSED'],
     ['names a file that is not there', kubeconfigOf({ tokenFile: '/no/token' }), '/no/token cannot be read: ENOENT'],
   ])('and %s is refused, without its text', async (_, kubeconfig, refusal) => {

@@ -119,7 +119,7 @@ describe('a kubelet whose certificate is signed late', () => {
     await rotate(memory, signedAfter(memory, Infinity));
     expect(resultOf(memory)).toBe(
       'KUBELET_WITHOUT_CERTIFICATE: /var/lib/kubelet/pki/kubelet-client-current.pem is not there after 600 s: ' +
-        "approve the kubelet's CertificateSigningRequest. It goes on asking with /var/lib/kubelet/kubeconfig-bootstrap",
+        "approve the kubelet's CertificateSigningRequest. It keeps retrying with /var/lib/kubelet/kubeconfig-bootstrap",
     );
     expect(readKubeconfig(memory, kubelet.bootstrap)['client-certificate-data']).toBe('old certificate');
     await rotate(memory, signedAfter(memory, 60_000), '2026-01-02T00:00:00Z');
@@ -142,13 +142,13 @@ describe('a rotation that cannot succeed leaves what is there:', () => {
       "the API server refuses the kubelet's present certificate",
       files,
       { access: accessOf(isNew) },
-      'BAD_KUBECONFIG: the kubelet keeps its certificate, because the API server takes no request with it: 401 Unauthorized',
+      'BAD_KUBECONFIG: the kubelet keeps its certificate, because the API server refuses requests made with it: 401 Unauthorized',
     ],
     [
       'the kubelet has no way in',
       withoutCertificate,
       {},
-      'NO_BOOTSTRAP_KUBECONFIG: neither /var/lib/kubelet/kubeconfig-bootstrap nor what it is made of exists: the kubelet cannot be ' +
+      'NO_BOOTSTRAP_KUBECONFIG: neither /var/lib/kubelet/kubeconfig-bootstrap nor the credentials to create it exist: the kubelet cannot be ' +
         'bootstrapped again; put a new bootstrap token into /var/lib/gardener-node-agent/credentials/bootstrap-token',
     ],
   ])('%s', async (_, present, ports, problem) => {

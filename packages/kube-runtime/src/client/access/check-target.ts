@@ -11,8 +11,8 @@ const isText = (value: unknown): boolean => typeof value === 'string';
 const text: Kind = { is: isText, name: 'a text' };
 const truth: Kind = { is: (value) => typeof value === 'boolean', name: 'true or false' };
 const isTexts = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
-const texts: Kind = { is: isTexts, name: 'a list of texts' };
-const listsByName: Kind = { is: (value) => isFields(value) && Object.values(value).every(isTexts), name: 'lists of texts by name' };
+const texts: Kind = { is: isTexts, name: 'a list of strings' };
+const listsByName: Kind = { is: (value) => isFields(value) && Object.values(value).every(isTexts), name: 'a map of string lists' };
 const object: Kind = { is: isFields, name: 'an object' };
 
 const clusterFields: Readonly<Record<string, Kind>> = {

@@ -85,7 +85,7 @@ const read = (output: string, command: string): { readonly credential: ExecCrede
   try {
     status = (JSON.parse(output) as { status?: typeof status }).status;
   } catch {
-    throw failed(`the credential plugin ${command} answered with text that is no JSON`);
+    throw failed(`the credential plugin ${command} answered with invalid JSON`);
   }
   const text = (value: unknown) => (typeof value === 'string' && value !== '' ? value : undefined);
   const [token, certificate, key] = [text(status?.token), text(status?.clientCertificateData), text(status?.clientKeyData)];
@@ -109,7 +109,7 @@ const run = (plugin: ExecPlugin, cluster: object | undefined, clock: Clock, sign
     if (signal.aborted) return reject(failed(`the credential plugin ${command} was stopped`));
     const interactive = interactiveMode !== 'Never' && process.stdin.isTTY === true;
     if (interactiveMode === 'Always' && !interactive)
-      return reject(failed(`the credential plugin ${command} asks questions: run the command in a terminal, with its input left alone`));
+      return reject(failed(`the credential plugin ${command} is interactive: run the command in a terminal without redirecting its input`));
     const spec = { interactive, ...(cluster !== undefined && { cluster }) };
     const child = spawn(command, [...(args ?? [])], {
       env: {
@@ -138,7 +138,7 @@ const run = (plugin: ExecPlugin, cluster: object | undefined, clock: Clock, sign
     let size = 0;
     child.stdout.on('data', (chunk: Buffer) => {
       size += chunk.length;
-      if (size > longestOutput) end('answered with too much');
+      if (size > longestOutput) end('printed too much output');
       else chunks.push(chunk);
     });
     child.on('error', (failure) => {

@@ -111,7 +111,7 @@ const parseYaml = (text: string): Fields => {
   } catch {
     // The parser's message quotes the text, which holds credentials.
   }
-  throw unusable('the kubeconfig is no YAML or JSON object');
+  throw unusable('the kubeconfig is not a YAML or JSON object');
 };
 
 /** Joins kubeconfigs as kubectl does: whoever names something first wins, and so does the first current context. */
