@@ -1,0 +1,29 @@
+# One image for the controller, the webhook and the conductor: see docs/install.md.
+ARG BUILD_BASE=docker.io/library/node:24-slim
+ARG BASE=docker.io/library/node:24-slim
+
+# The result is plain JavaScript, so this stage runs on the builder's platform whatever the target is.
+FROM --platform=$BUILDPLATFORM ${BUILD_BASE} AS build
+WORKDIR /source
+COPY . .
+# The cli package depends on the other programs. Versions come from the lock file.
+RUN pnpm="npx --yes $(node --print 'require("./package.json").packageManager')" \
+  && $pnpm install --frozen-lockfile --ignore-scripts \
+  && for package in packages/*; do (cd "$package" && node /source/node_modules/tsup/dist/cli-default.js) || exit 1; done \
+  && $pnpm --filter @gardener-inplace/cli deploy --prod --ignore-scripts /app \
+  && mkdir /app/bin \
+  && ln -s ../dist/bin.js /app/bin/kubectl-inplace \
+  && ln -s ../node_modules/@gardener-inplace/controller/dist/bin.js /app/bin/gardener-inplace-controller \
+  && ln -s ../node_modules/@gardener-inplace/admission/dist/bin.js /app/bin/gardener-inplace-admission
+
+# Nothing runs in this stage, so building for another platform needs no emulation.
+FROM ${BASE}
+LABEL org.opencontainers.image.title="gardener-inplace" \
+  org.opencontainers.image.source="https://github.com/gardener-inplace/gardener-inplace" \
+  org.opencontainers.image.licenses="Apache-2.0"
+COPY --from=build /app /app
+COPY LICENSE /app/
+ENV PATH=/app/bin:$PATH
+USER 65532:65532
+ENTRYPOINT []
+CMD ["gardener-inplace-controller", "--help"]
