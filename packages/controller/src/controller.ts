@@ -19,6 +19,7 @@ import { type Caches, createCaches, informersOf } from './caches.js';
 import { enqueueOnChange } from './enqueue.js';
 import { recordEvents } from './events.js';
 import { createEvictionMemory } from './eviction-memory.js';
+import { createNodeGauge } from './node-gauge.js';
 import { createPoolWrites, type PoolWrites } from './own-writes.js';
 import { createRefusalBackoff, type RefusalBackoff } from './refusal-backoff.js';
 import { type PoolReconciler, reconcilePool } from './reconcile-pool.js';
@@ -102,6 +103,7 @@ export async function runPoolController(options: ControllerOptions, signal: Abor
   const ownWrites = createPoolWrites(caches, clock);
   const decisions = metrics?.counter('gardener_inplace_decisions_total', 'Decisions carried out.', ['decision']);
   for (const [name, informer] of Object.entries(caches)) metrics?.informer(name, informer as Caches['nodes']);
+  const countNodes = metrics && createNodeGauge(metrics);
   const perPool = new Map<string, PoolMemory>();
   const guard = createRivalGuard(control, namespace, clock);
   const agentSecrets = createAgentSecrets(target, log, clock);
@@ -111,6 +113,7 @@ export async function runPoolController(options: ControllerOptions, signal: Abor
     target,
     evictions,
     agentSecrets,
+    countNodes,
     isMachineControllerRunning: guard.isMachineControllerRunning,
     clock: now,
     log,

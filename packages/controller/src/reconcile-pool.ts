@@ -13,6 +13,7 @@ import {
 import type { AgentSecrets } from './agent-secrets.js';
 import type { Caches } from './caches.js';
 import type { EvictionMemory } from './eviction-memory.js';
+import type { NodeGauge } from './node-gauge.js';
 import type { PoolWrites } from './own-writes.js';
 import { performWrites, type Performer, type Refusal } from './perform.js';
 import type { RefusalBackoff } from './refusal-backoff.js';
@@ -27,6 +28,7 @@ export interface PoolReconciler extends Performer {
   readonly clock: () => Date;
   readonly holdStrandedPods?: { readonly kubernetesVersion: string } | undefined;
   readonly log: Logger;
+  readonly countNodes?: NodeGauge | undefined;
   readonly agentSecrets: AgentSecrets;
   readonly isMachineControllerRunning: () => boolean;
   /** Of this pool. */
@@ -57,7 +59,7 @@ export async function reconcilePool(key: string, reconciler: PoolReconciler, sig
     kubernetesVersion: reconciler.holdStrandedPods?.kubernetesVersion,
     isMachineControllerRunning: reconciler.isMachineControllerRunning(),
   });
-  if (found === undefined) return;
+  if (found === undefined) return void reconciler.countNodes?.(key);
   const pool = await readPool(found, reconciler, signal);
   const decisions = planPool(pool, policyOf(key), now.toISOString());
   const refusals: Refusal[] = [];
@@ -79,6 +81,8 @@ export async function reconcilePool(key: string, reconciler: PoolReconciler, sig
       log[refusal.isOvertaken ? 'debug' : 'warn']({ pool: key, decision: kind, subject, refusal: refusal.why }, 'Decision refused');
     }
   }
+  // Skipped when another round follows at once.
+  if (refusals.length > 0 || decisions.length === waits.length) reconciler.countNodes?.(key, pool);
   if (refusals.length > 0) return { againAfterMilliseconds: backoff.afterRefusals(refusals) };
   backoff.forget();
   if (decisions.length > waits.length) return { againAfterMilliseconds: 0 };
