@@ -683,6 +683,21 @@ importers:
         specifier: 1.16.22
         version: 1.16.22
 
+  tools/generate/configuration:
+    dependencies:
+      '@gardener-inplace/admission':
+        specifier: workspace:^
+        version: link:../../../packages/admission
+      '@gardener-inplace/controller':
+        specifier: workspace:^
+        version: link:../../../packages/controller
+      '@gardener-inplace/kube-runtime':
+        specifier: workspace:^
+        version: link:../../../packages/kube-runtime
+      '@gardener-inplace/node-agent':
+        specifier: workspace:^
+        version: link:../../../packages/node-agent
+
   tools/generate/reference:
     devDependencies:
       typescript:
@@ -734,6 +749,8 @@ importers:
       '@gardener-inplace/validation':
         specifier: workspace:^
         version: link:../../../packages/validation
+
+  tools/upstream/upkeep: {}
 
 packages:
 
