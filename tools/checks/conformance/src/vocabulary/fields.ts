@@ -24,7 +24,7 @@ import type { FieldWithoutCounterpart, SpelledField } from './field.js';
 const sameJson = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 const operationOf = (shoot: Shoot): string | undefined => shoot.metadata?.annotations?.[operations.annotation];
 
-/** Table a7 of the API reference, for Shoots. */
+/** Fields that GEP-0031 spells differently, in Shoots. */
 export const shootFields: readonly SpelledField<Shoot>[] = [
   {
     name: 'status.inPlaceUpdates.pendingWorkerUpdates',
@@ -53,7 +53,7 @@ export const imageVersionField: SpelledField<MachineImageVersion> = {
 const rewriteVersion = (version: MachineImageVersion): MachineImageVersion =>
   (imageVersionField.isIn(version) ? imageVersionField.rewrite(version) : undefined) ?? version;
 
-/** Table a7, for CloudProfiles and NamespacedCloudProfiles. */
+/** Fields that GEP-0031 spells differently, in CloudProfiles and NamespacedCloudProfiles. */
 export const profileFields: readonly SpelledField<CloudProfile>[] = [
   {
     name: imageVersionField.name,
@@ -73,7 +73,7 @@ export const profileFields: readonly SpelledField<CloudProfile>[] = [
 
 const hasKubeletConfig = (pool: WorkerPool): boolean => pool.kubeletConfig !== undefined;
 
-/** Table a7, for Workers. */
+/** Fields that GEP-0031 spells differently, in Workers. */
 export const workerFields: readonly SpelledField<Worker>[] = [
   {
     name: 'pools[].kubeletConfig',
@@ -90,7 +90,7 @@ export const workerFields: readonly SpelledField<Worker>[] = [
   },
 ];
 
-/** Table a7, for OperatingSystemConfigs. */
+/** Fields that GEP-0031 spells differently, in OperatingSystemConfigs. */
 export const operatingSystemConfigFields: readonly SpelledField<OperatingSystemConfig>[] = [
   {
     name: 'spec.inPlaceUpdates',
