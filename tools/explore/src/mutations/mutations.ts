@@ -87,7 +87,7 @@ export const mutations: readonly Mutation[] = [
     'mark ready without a live look at the pods',
     '2 order',
     'pool/steps/progress.ts',
-    ['checkDrained(nameOf(node!), state!.marks.claim!.since),', ''],
+    ['checkDrained(nameOf(node!), claim.since),', ''],
     { faults: 1, lag: 1, rarities: true },
   ),
   mutation(
@@ -138,7 +138,7 @@ export const mutations: readonly Mutation[] = [
     'select by itself in a manual pool',
     '7 manual',
     'pool/view.ts',
-    ["isAuto: orchestrationTypeOf(deployment).value !== 'Manual'", 'isAuto: orchestrationTypeOf(deployment).value !== undefined'],
+    ["isAuto: orchestrationTypeOf(object).value !== 'Manual'", 'isAuto: orchestrationTypeOf(object).value !== undefined'],
     { mode: 'Manual' },
   ),
   mutation('forget the taints of others', '8 foreign marks', encode, ['draft.taints = [...standing, {', 'draft.taints = [{'], {
@@ -162,7 +162,7 @@ export const mutations: readonly Mutation[] = [
     'never give up on an agent',
     '9 progress',
     'pool/steps/progress.ts',
-    ['if (!(Date.parse(now) - Date.parse(since) > timeout))', 'if (timeout > 0)'],
+    ['const isOver = Date.parse(now) - Date.parse(since) > timeout', 'const isOver = false'],
     { agent: 'silent', deadlines: true, faults: 2 },
   ),
   mutation('take up no slot that a dead process recorded', '9 progress', select, ['  ...grantsPending(context),\n', ''], { faults: 1 }),
