@@ -81,7 +81,7 @@ const unknownProfile = (field: string, value: string | undefined): FieldError =>
   type: 'Invalid',
   field,
   value,
-  detail: 'no such CloudProfile is known here',
+  detail: 'CloudProfile not found',
   params: {},
 });
 
@@ -129,7 +129,11 @@ export interface DeclaredFeaturesHandlerOptions {
   readonly server: Component;
 }
 
-/** Updates of running pods, and from 1.37 on ResourceSlices, that their node can't carry out. @source KEP-5328 */
+/**
+ * Rejects updates of running pods, and from 1.37 on ResourceSlices, that need a feature their node does not declare.
+ *
+ * @source KEP-5328
+ */
 export const declaredFeaturesHandler =
   ({ nodes, isReady, server }: DeclaredFeaturesHandlerOptions): Handler =>
   ({ operation, resource, subResource, object, oldObject }) => {

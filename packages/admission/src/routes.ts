@@ -1,7 +1,7 @@
 import { extenderFilter, type ExtenderArgs, type NodeLookup, type Scheduler } from '@gardener-inplace/declared-features';
 import { type AdmissionReview, answerReview, type FailureListener, type Handler, reviewProblem } from './review.js';
 
-/** An answer over HTTP. */
+/** An HTTP response. */
 export interface Answer {
   readonly code: number;
   readonly body: object;

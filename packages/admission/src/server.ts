@@ -30,7 +30,7 @@ export interface AdmissionServerOptions {
 export interface AdmissionServer {
   readonly url: string;
   readonly port: number;
-  /** Takes no more, and lets what has begun be answered. */
+  /** Stops accepting requests and waits for those in progress. */
   stop(): Promise<void>;
 }
 

@@ -27,9 +27,9 @@ export interface WebhookOptions {
 }
 
 export interface Webhook {
-  /** Every path, also of questions that are not answered here: those get 503. */
+  /** All routes. Those for checks that are unavailable respond with 503. */
   readonly routes: Readonly<Record<string, Route>>;
-  /** Whether it is known which questions can be answered, and one can; of `questions`, whether all can. */
+  /** Whether discovery has finished and at least one check is available or, with `questions`, all of those are. */
   readonly hasSynced: () => boolean;
   /** Resolves with true when `hasSynced` does, with false where the webhook was stopped before. */
   readonly synced: Promise<boolean>;
@@ -37,7 +37,7 @@ export interface Webhook {
   readonly stopped: Promise<void>;
 }
 
-/** Every route over caches of the cluster: CloudProfiles for Shoots, Nodes for pods and the extender. */
+/** Starts the CloudProfile and Node caches, and returns the routes that use them. */
 export function startWebhook(
   { client, log, validation = {}, server, clock = () => new Date(), questions: asked }: WebhookOptions,
   signal: AbortSignal,

@@ -1,6 +1,6 @@
 import type { AccessRule } from '@gardener-inplace/kube-runtime';
 
-/** What an agent does in its cluster, in all namespaces. RBAC can't say "its own Node": let an admission policy compare the names. */
+/** The agent's cluster-wide RBAC rules. RBAC cannot limit an agent to its own Node; use an admission policy for that. */
 export const agentAccess: readonly AccessRule[] = [
   { apiGroups: [''], resources: ['nodes'], verbs: ['get', 'watch', 'patch'] },
   { apiGroups: [''], resources: ['pods'], verbs: ['list', 'delete'] },
@@ -8,14 +8,14 @@ export const agentAccess: readonly AccessRule[] = [
 ];
 
 /**
- * What it does in `kube-system`, where the pool's configuration and the tokens are. A Role of these rules shows every node all Secrets
- * there: where their names are known, take those of `agentSecretAccessTo`.
+ * The agent's RBAC rules in `kube-system`. They let every node read all Secrets there, so prefer `agentSecretAccessTo` if you know the
+ * names.
  */
 export const agentSecretAccess: readonly AccessRule[] = [{ apiGroups: [''], resources: ['secrets'], verbs: ['get', 'watch'] }];
 
 /**
- * The same for the named Secrets alone, since the agent reads and watches each by its name; no rule where none is named. A pool whose
- * configuration moves to another Secret needs both names until the last of its nodes follows.
+ * RBAC rules for the named Secrets only; empty if none is named. If a pool moves to another Secret, list both until all its nodes have
+ * switched.
  *
  * @example agentSecretAccessTo(['gardener-node-agent-pool-a', 'gardener-valitail']);
  */

@@ -1,9 +1,9 @@
 /** Where things are on a node. */
 export const paths = {
-  /** Ours alone. */
+  /** The agent's journal. */
   journal: '/var/lib/gardener-inplace-node-agent/journal.json',
   lastApplied: '/var/lib/gardener-inplace-node-agent/last-applied-osc.yaml',
-  /** The config of the run that the journal tells of: a run is finished with what it began with. */
+  /** The config of the current run, kept so that the run finishes with the config it started with. */
   inProgress: '/var/lib/gardener-inplace-node-agent/in-progress-osc.yaml',
   lock: '/var/lib/gardener-inplace-node-agent/agent.lock',
   commandOutput: '/var/lib/gardener-inplace-node-agent/os-update.log',

@@ -7,7 +7,7 @@ export interface FileSystem {
   read(path: string): Promise<Uint8Array | undefined>;
   /** All or nothing, also across a power failure: temporary file, fsync, rename, fsync of the directory. */
   write(path: string, content: Uint8Array | string, mode: number): Promise<void>;
-  /** Absent is fine. */
+  /** Removes a file. Succeeds if it does not exist. */
   remove(path: string): Promise<void>;
   /** Removes a directory and what is in it; absent is fine. */
   removeTree(path: string): Promise<void>;
@@ -79,7 +79,7 @@ export interface NodeApi {
   getSecret(name: string): Promise<Secret | undefined>;
   /** Every pod bound to this node. */
   listPods(): Promise<readonly Pod[]>;
-  /** Only the pod of that uid; gone is fine. */
+  /** Deletes the pod with that UID. Succeeds if it is already gone. */
   deletePod(pod: PodReference): Promise<void>;
   /** Calls back whenever the Node may have changed. Keeps trying until the signal ends it. */
   watchNode(changed: () => void, signal: AbortSignal): void;
@@ -105,7 +105,7 @@ export interface HostInfo {
   /** Text of /etc/os-release; `undefined` when there is none. */
   osRelease(): Promise<string | undefined>;
   hostname(): Promise<string>;
-  /** Another one after every boot. */
+  /** An id that changes with every boot. */
   bootID(): Promise<string>;
 }
 
@@ -130,7 +130,7 @@ export interface CertificateSubject {
   readonly organization: string;
 }
 
-/** The API server as another kubeconfig than the agent's own reaches it: a new one, before it replaces the old one, or the kubelet's. */
+/** Access to the API server with another kubeconfig: a new one for the agent, or the kubelet's. */
 export interface KubeconfigAccess {
   /** Why it can't be used now; `undefined` when the server takes it. Rejects only with the signal's reason. */
   refusalOf(kubeconfig: string, signal: AbortSignal): Promise<string | undefined>;
@@ -156,7 +156,7 @@ export interface ImageFile {
   readonly mode: number;
 }
 
-/** What the agent needs from the world. The optional ones are needed only for what their name says. */
+/** The agent's interfaces to the host and the cluster. Optional ones are needed only for the corresponding feature. */
 export interface Ports {
   readonly files: FileSystem;
   readonly services: ServiceManager;

@@ -14,7 +14,7 @@ export interface NodeAgentOptions extends Partial<Omit<Settings, 'nodeName' | 't
   readonly signal: AbortSignal;
 }
 
-/** Why the agent ended: it was told to, or its process must begin anew (own unit or credentials changed). */
+/** Why the agent ended: it was told to, or its process must begin again (own unit or credentials changed). */
 export type NodeAgentEnd = 'stopped' | 'restart';
 
 /**

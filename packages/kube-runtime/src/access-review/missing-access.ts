@@ -1,7 +1,7 @@
 import { isKubeError, KubeError } from '../client/error.js';
 import type { CallOptions, KubeClient, KubeObject, Resource } from '../client/port.js';
 
-/** What somebody may do: a rule of a Role or ClusterRole. */
+/** A rule of a Role or ClusterRole. */
 export interface AccessRule {
   /** Empty for the core group. */
   readonly apiGroups: readonly string[];
@@ -14,14 +14,14 @@ export interface AccessRule {
 
 /** A rule that is missing, and what the server says about it. */
 export interface MissingAccess extends AccessRule {
-  /** In the words of the server; mostly it has none. */
+  /** The server's reason, usually absent. */
   readonly reason?: string;
-  /** Something in the server denies it, whatever rules there are. */
+  /** An authorizer denies it explicitly, so adding a rule will not help. */
   readonly isDenied?: true;
 }
 
 export interface AccessQuestion extends CallOptions {
-  /** Where it is to be done. Default, and if empty: everywhere. */
+  /** Namespace to check. Default: all namespaces. */
   readonly namespace?: string | undefined;
 }
 
@@ -39,8 +39,8 @@ interface Review extends KubeObject {
 }
 
 /**
- * Which of the rules the client's user lacks, as the smallest rules that would grant them; empty when none. Asks one SelfSubjectAccessReview
- * per verb, resource and name. A server that knows no such reviews has nobody to refuse.
+ * Returns the smallest rules that would grant the access that the client's user lacks. Sends one SelfSubjectAccessReview per verb,
+ * resource and name. A server without that API is assumed to allow everything.
  *
  * @throws KubeError where the server does not answer, or neither yes nor no; TypeError for what is no rule about resources.
  * @example await missingAccess(client, [{ apiGroups: [''], resources: ['nodes', 'nodes/status'], verbs: ['patch'] }]);

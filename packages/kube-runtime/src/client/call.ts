@@ -89,7 +89,7 @@ const statusOf = (text: string): unknown => {
   }
 };
 
-/** Calls back once for each text; after a thousand texts it may begin to repeat itself. */
+/** Calls back once for each text; after a thousand strings it may begin to repeat itself. */
 const once = (callback: ((text: string) => void) | undefined): ((text: string) => void) => {
   const told = new Set<string>();
   return (text) => {

@@ -43,7 +43,7 @@ export interface ClosableKubeClient extends KubeClient {
 
 const pods: Resource = { group: '', version: 'v1', plural: 'pods', kind: 'Pod', namespaced: true };
 
-/** A watch that names no end gets one: a half-open connection must not stay unnoticed for ever. */
+/** A watch that names no end gets one: a half-open connection must not stay unnoticed forever. */
 const defaultWatchSeconds = 600;
 /** The server ends the watch first; this much later the client concludes that nobody is there. */
 const watchGraceMilliseconds = 15_000;

@@ -1,4 +1,4 @@
-/** Machine-readable answer of an API server, or of the way to it (`reason` then starts with `Client`). */
+/** Details of a failed request. For client-side and network failures, `reason` starts with `Client`. */
 export interface KubeErrorFacts {
   /** HTTP status; 0 when no answer came. */
   readonly code: number;

@@ -36,8 +36,8 @@ const difference = (before: Json, after: Json): Json =>
   );
 
 /**
- * Writes what differs, under the version it was decided on; sends nothing when nothing differs. Fields that `after` leaves as they are
- * stay with whoever writes them. A stale version rejects with a `KubeError` of reason `Conflict`: read and decide again.
+ * Patches the fields that differ, with the resourceVersion as a precondition. Sends nothing if nothing differs. On a stale version it
+ * rejects with a `KubeError` of reason `Conflict`; read the object and decide again.
  *
  * @param before The object as read.
  * @param after The same object as it should be.

@@ -1,7 +1,7 @@
 import type { Clock } from './clock.js';
 import { onAbort } from './on-abort.js';
 
-/** Resolves after the time, or at once when the signal aborts: whoever sleeps asks the signal next. Never rejects, leaves no timer behind. */
+/** Resolves after the delay, or early if the signal aborts. It never rejects, so check the signal afterwards. */
 export const sleep = (clock: Clock, milliseconds: number, signal?: AbortSignal): Promise<void> =>
   new Promise((resolve) => {
     if (signal?.aborted) return resolve();

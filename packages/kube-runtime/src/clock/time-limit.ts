@@ -6,9 +6,9 @@ export interface TimeLimit {
   readonly signal: AbortSignal;
   /** Why the signal aborted. */
   readonly cause: () => 'timeout' | 'caller' | undefined;
-  /** Counts anew from now. */
+  /** Counts again from now. */
   restart(milliseconds: number): void;
-  /** Stops counting; the function that comes back counts anew, from its call. */
+  /** Stops counting; the function that comes back counts again, from its call. */
   hold(): () => void;
   /** Must be called once the work is over: lets go of the timer and of the caller's signal. */
   release(): void;

@@ -13,7 +13,7 @@ export interface EventReference {
   readonly resourceVersion?: string;
 }
 
-/** Something worth telling people who look at an object. */
+/** An event to record. */
 export interface Occurrence {
   /** The object it is about, as read from the server, or a reference to it. */
   readonly regarding: KubeObject | EventReference;
@@ -23,7 +23,7 @@ export interface Occurrence {
   readonly reason: string;
   /** What was done or tried, as a constant such as `Evicting`. */
   readonly action: string;
-  /** For people. Cut at 1,024 bytes. */
+  /** Human-readable message, truncated to 1,024 bytes. */
   readonly note: string;
 }
 

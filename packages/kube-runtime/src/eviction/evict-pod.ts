@@ -8,9 +8,9 @@ export interface PodToEvict {
   readonly uid?: string | undefined;
 }
 
-/** What the server made of an eviction. Times are what it asked for, or what is customary. */
+/** The outcome of an eviction. Retry delays come from the server, or are defaults. */
 export type EvictionOutcome =
-  /** Agreed to; the pod may still be there. Wait until its uid is gone. */
+  /** Accepted. The pod may still be terminating. */
   | { readonly outcome: 'accepted' }
   /** No such pod any more. */
   | { readonly outcome: 'gone' }
@@ -18,7 +18,7 @@ export type EvictionOutcome =
   | { readonly outcome: 'replaced' }
   /** A disruption budget forbids it for now. */
   | { readonly outcome: 'blocked'; readonly budget: string | undefined; readonly message: string; readonly retryAfterSeconds: number }
-  /** The server has too much to do. */
+  /** The server is throttling requests. */
   | { readonly outcome: 'throttled'; readonly retryAfterSeconds: number }
   /** More than one budget covers the pod: the server evicts none of those, until somebody changes the budgets. */
   | { readonly outcome: 'severalBudgets'; readonly message: string }
@@ -66,8 +66,8 @@ export const evictionOutcomeOf = (error: KubeError): EvictionOutcome => {
 };
 
 /**
- * Asks for one eviction and says what came of it. Never waits and never deletes instead: when to try again, and for how long, is the
- * caller's decision. Rejects only with what is no answer of the client at all.
+ * Requests one eviction and returns the outcome. It never retries or falls back to deletion. Rejects only with errors that do not come
+ * from the client.
  *
  * @example
  * const result = await evictPod(client, { namespace: 'shop', name: 'cart-0', uid });

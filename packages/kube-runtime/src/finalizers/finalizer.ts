@@ -6,14 +6,13 @@ export interface Finalizer<T> {
   /** Qualified by a domain of yours, for example `machines.example.org/disk`. */
   readonly name: string;
   /**
-   * Undoes what lies outside of the cluster. It must bear to be called again: a process may end between it and the release. While it rejects
-   * the object stays, so say in the object's status why, and let the reconcile fail to be called again. What it writes to the object itself
-   * makes the release a `Conflict`, so write only what differs.
+   * Removes external resources. Must be idempotent. While it rejects, the object stays; report the reason in its status and retry the
+   * reconcile. Writing to the object makes the finalizer's removal fail with `Conflict`, so write only real changes.
    */
   readonly cleanUp: (object: T) => Promise<void>;
 }
 
-/** Whether something may be made for the object, or it is on its way out. */
+/** Whether the object is active or being deleted. */
 export type Finalized<T> = { readonly isLeaving: false; readonly object: T } | { readonly isLeaving: true };
 
 const qualified = /^([a-z0-9]([-a-z0-9]*[a-z0-9])?\.)+[a-z0-9]([-a-z0-9]*[a-z0-9])?\/[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;

@@ -1,6 +1,6 @@
-/** What a handler is told besides the object. */
+/** Extra information for an `added` handler. */
 export interface AddedFacts {
-  /** Part of the first list or of a replay, not news: work for it may wait behind live changes. */
+  /** Whether the object comes from the initial list or a replay. Such work can have low priority. */
   readonly isInitial: boolean;
 }
 

@@ -18,7 +18,7 @@ export interface InformerHealth {
     readonly lists: number;
     readonly watches: number;
     readonly failures: number;
-    /** Objects that a list made as a safety net was news of. More than what happens in the moment between watch and list: events get lost. */
+    /** Changes that a periodic relist found before the watch did. More than a few means that events are being lost. */
     readonly missed: number;
   };
 }

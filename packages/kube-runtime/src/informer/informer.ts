@@ -20,16 +20,16 @@ export interface InformerOptions<T extends KubeObject> {
   readonly transform?: ((object: T) => T) | undefined;
   /** Freezes what is stored, so that a test fails where a cached object is changed. */
   readonly freeze?: boolean | undefined;
-  /** Objects a page. Default 500. */
+  /** Objects per page. Default: 500. */
   readonly pageSize?: number | undefined;
-  /** A fresh list as a safety net, even though nothing is known to be wrong. Default 10 hours, plus up to a tenth. */
+  /** Interval between precautionary relists. Default: 10 hours, plus up to 10% jitter. */
   readonly relistMilliseconds?: number | undefined;
   /**
-   * A watch on which so long nothing arrives, not even a bookmark, is taken for half-open and opened anew from the last version. API servers
-   * send a bookmark about every minute; where one sends none, give more. Default 150,000.
+   * A watch that is silent for this long is reopened. API servers send a bookmark about once a minute; raise this for one that doesn't.
+   * Default: 150,000.
    */
   readonly idleMilliseconds?: number | undefined;
-  /** A handler, an indexer or the transformation threw; it is the place to log that. */
+  /** Called when a handler, indexer or transform throws. */
   readonly onHandlerError?: ((error: unknown) => void) | undefined;
   /** A list or watch failed and will be repeated, or an event of another kind was left out. */
   readonly onFailure?: ((error: unknown) => void) | undefined;
@@ -49,7 +49,7 @@ export interface Informer<T extends KubeObject> {
   list(): readonly T[];
   /** @throws RangeError for an index that was not declared. */
   byIndex(index: string, value: string): readonly T[];
-  /** Hears changes from now on, after what is already there as `added`. Returns the way to stop. */
+  /** Subscribes to changes, after replaying the existing objects as `added`. Returns a function that unsubscribes. */
   onChange(handlers: ChangeHandlers<T>): () => void;
   health(): InformerHealth;
 }
@@ -134,7 +134,7 @@ export const createInformer = <T extends KubeObject>(
 
   return {
     start: async (signal) => {
-      if (state !== 'new') throw new Error('an informer is started once');
+      if (state !== 'new') throw new Error('an informer can only be started once');
       state = 'running';
       const { namespace, labelSelector, fieldSelector, pageSize = 500 } = options;
       const { relistMilliseconds = tenHours, idleMilliseconds = twoBookmarksAndAHalf } = options;

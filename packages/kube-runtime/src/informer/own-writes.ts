@@ -4,7 +4,7 @@ import { demandOptions, has } from '../process/demand-options.js';
 import { keyOf } from './store.js';
 
 export interface OwnWritesOptions {
-  /** A cache that shows nothing for so long is believed again, so that a lost event cannot block a key for ever. Default 10,000. */
+  /** How long to wait for a write to appear in the cache, so that a lost event cannot block a key. Default: 10,000. */
   readonly patienceMilliseconds?: number | undefined;
   readonly clock?: Clock | undefined;
 }
@@ -21,7 +21,7 @@ export interface OwnWrites<T extends KubeObject> {
 }
 
 /**
- * Creates the memory for one cache.
+ * Creates the write tracker for one cache.
  *
  * @throws ConfigError without one.
  * @example

@@ -43,7 +43,7 @@ const foreign = ({ kind }: KubeObject, { plural }: Resource): KubeError =>
   new KubeError({ code: 0, reason: 'ClientResponse', message: `the watch of ${plural} sent an event of kind ${kind}; it is left out` });
 
 /**
- * Lists, then watches from the list's version, for ever, until the signal aborts. One loop owns one list or one watch at a time, so
+ * Lists, then watches from the list's version, forever, until the signal aborts. One loop owns one list or one watch at a time, so
  * there is never a second stream. A broken stream is resumed from the last version; only a forgotten version costs a new list.
  */
 export const reflect = async <T extends KubeObject>(

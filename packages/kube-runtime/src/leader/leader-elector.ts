@@ -27,9 +27,9 @@ export interface LeaderElectorOptions {
   readonly random?: (() => number) | undefined;
 }
 
-/** What the work of a leader is given. */
+/** Passed to the leader's work function. */
 export interface Leadership {
-  /** Stop: on a clean end, or with the lease. */
+  /** Aborts on shutdown or when the lease is lost. */
   readonly signal: AbortSignal;
   /** The lease is lost: another may already lead. Abort whatever runs. */
   readonly lost: AbortSignal;
@@ -47,7 +47,7 @@ export interface LeaderElector {
   isLeader(): boolean;
   /** Who holds the lease, as last seen. */
   leader(): string | undefined;
-  /** A reason for a failing health probe: we believe to lead, long after the lease ran out. */
+  /** Health check. Fails if this process still acts as leader long after its lease expired. */
   check(): string | undefined;
 }
 

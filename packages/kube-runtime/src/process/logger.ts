@@ -4,7 +4,7 @@ import { isKubeError } from '../client/error.js';
 export type LogFields = Readonly<Record<string, unknown>>;
 type Write = (fields: LogFields, message: string) => void;
 
-/** What is asked of a logger: facts as fields, then a constant message. A pino logger is one; so is any object with these methods. */
+/** A structured logger that takes fields, then a constant message. Compatible with pino. */
 export interface Logger {
   readonly debug: Write;
   readonly info: Write;

@@ -15,7 +15,7 @@ export interface MetricsOptions {
   readonly withProcess?: boolean | undefined;
 }
 
-/** Numbers of a program, under the names that dashboards for Kubernetes controllers know. */
+/** A program's metrics, named as in other Kubernetes controllers. */
 export interface Metrics {
   readonly contentType: string;
   /** All metrics in Prometheus' text format. */
@@ -26,7 +26,7 @@ export interface Metrics {
   readonly queue: (name: string) => QueueObserver;
   /** Give it to `runController` as `onReconciled`. */
   readonly observeReconcile: (report: Pick<ReconcileReport, 'controller' | 'result' | 'seconds'>) => void;
-  /** Give it to an admission server. Its metrics are there from when it is first asked for: only who serves a webhook has them. */
+  /** Pass this to an admission server. Its metrics are registered on first use. */
   readonly webhook: WebhookObserver;
   /** Follows a cache from now on. */
   informer(name: string, informer: { health(): InformerHealth }): void;
@@ -93,7 +93,7 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
   const workSeconds = histogramOf('workqueue_work_duration_seconds', 'How long keys were worked on.', ['name']);
   const reconciles = counterOf('controller_runtime_reconcile_total', 'Reconciles by result.', ['controller', 'result']);
   const reconcileErrors = counterOf('controller_runtime_reconcile_errors_total', 'Reconciles that failed.', ['controller']);
-  const terminalErrors = counterOf('controller_runtime_terminal_reconcile_errors_total', 'Reconciles that failed for good.', [
+  const terminalErrors = counterOf('controller_runtime_terminal_reconcile_errors_total', 'Reconciles that failed with a terminal error.', [
     'controller',
   ]);
   const reconcileSeconds = histogramOf('controller_runtime_reconcile_time_seconds', 'Time of one reconcile.', ['controller']);
@@ -142,7 +142,7 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
     });
   stateOf('informer_objects', 'Objects in the cache.', ({ objects }) => objects);
   stateOf('informer_synced', '1 once the cache is filled.', ({ hasSynced }) => (hasSynced ? 1 : 0));
-  stateOf('informer_quiet_seconds', 'Time since the server was last heard.', ({ quietMilliseconds }) => quietMilliseconds / 1000);
+  stateOf('informer_quiet_seconds', 'Time since the last response from the server.', ({ quietMilliseconds }) => quietMilliseconds / 1000);
 
   let webhook: WebhookObserver | undefined;
   return {

@@ -4,9 +4,9 @@ import { startTimeLimit } from '../clock/time-limit.js';
 import { demandOptions, has } from './demand-options.js';
 import type { Logger } from './logger.js';
 
-/** One thing to end. */
+/** One step of a shutdown. */
 export interface ShutdownStep {
-  /** Said in logs when it takes too long. */
+  /** Name of the step in logs. */
   readonly name: string;
   /** The signal aborts when the whole budget is used up. */
   stop(signal: AbortSignal): unknown;
@@ -38,7 +38,7 @@ export interface Shutdown {
   readonly signal: AbortSignal;
   /** Begins as a signal would, and exits with the code. Later calls change nothing. */
   begin(reason: string, code?: number): Promise<void>;
-  /** Takes the handlers off again. */
+  /** Removes the signal handlers. */
   dispose(): void;
 }
 

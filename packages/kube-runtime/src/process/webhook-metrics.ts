@@ -4,7 +4,7 @@ import { Counter, Gauge, Histogram, type Registry } from 'prom-client';
 export interface WebhookObserver {
   /** A request to the webhook of this path begins. */
   begun(webhook: string): void;
-  /** It was answered with this HTTP status code; also where nobody waits for the answer any more. */
+  /** Called with the HTTP status when a request ends, even if the client has disconnected. */
   ended(facts: { readonly webhook: string; readonly code: number; readonly seconds: number }): void;
   /** The certificate's files were read, and can be used or not. */
   certificateRead(isUsable: boolean): void;

@@ -1,9 +1,9 @@
 import { isKubeError } from '../client/error.js';
 
-/** What a reconcile answers: nothing when done, or that it wants to look again. Failures are thrown. */
+/** The result of a reconcile: nothing if it is done, or a request to requeue. Failures are thrown. */
 export type ReconcileResult = void | { readonly againAfterMilliseconds: number };
 
-/** A failure that trying again cannot mend. It is reported and counted, and the key waits for its next change. */
+/** An error that a retry cannot fix. It is reported and counted, and the key is not retried until it changes. */
 export class TerminalError extends Error {
   override readonly name = 'TerminalError';
 }
@@ -15,8 +15,8 @@ export type Retry = { readonly kind: 'backoff' } | { readonly kind: 'after'; rea
 const passing = new Set([401, 403, 408, 409, 410, 429]);
 
 /**
- * Sorts a failure: a server that names a time is taken at its word; conflicts, servers in trouble and broken connections back off; any
- * other refusal is final.
+ * Decides how to retry an error. Retry-After is honored; conflicts, server errors and network errors back off; other rejections are
+ * final.
  */
 export const retryFor = (error: unknown): Retry => {
   if (error instanceof TerminalError) return { kind: 'never' };

@@ -3,9 +3,9 @@ export interface QueueObserver {
   depth?(keys: number): void;
   added?(): void;
   retried?(): void;
-  /** A key left the queue after waiting so long. */
+  /** Called with the time that a key waited in the queue. */
   taken?(waitedSeconds: number): void;
-  /** A key was worked on for so long. */
+  /** Called with the time that a key took to process. */
   finished?(workedSeconds: number): void;
   /** Asked when metrics are read. */
   running?(ages: () => readonly number[]): void;

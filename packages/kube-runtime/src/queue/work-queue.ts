@@ -13,13 +13,13 @@ export interface WorkQueueOptions extends FailureDelayOptions {
 
 /** Keys to work on. A key waits at most once, and is never worked on twice at the same time. */
 export interface WorkQueue {
-  /** Now. A wake-up that was set for later is dropped: whoever works on the key decides anew. */
+  /** Queues a key now, and cancels any delayed add for it. */
   add(key: string, options?: { readonly priority?: Priority }): void;
-  /** Not before so many milliseconds; of two wake-ups the earlier counts. */
+  /** Queues a key after a delay in milliseconds. The earliest of several delays wins. */
   addAfter(key: string, milliseconds: number): void;
-  /** After a wait that grows with every call, until `forget`. */
+  /** Queues a key after a backoff that grows with every call, until `forget`. */
   addAfterFailure(key: string): void;
-  /** Starts the count of failures anew. */
+  /** Resets the backoff of a key. */
   forget(key: string): void;
   failures(key: string): number;
   /** The next key, once there is one; undefined when the queue was shut down. Every key that is taken must be given back with `done`. */

@@ -17,7 +17,7 @@ const deadline = 15 * 60_000;
 const lifetimeSeconds = 720 * 3600;
 
 /**
- * Client certificates by CertificateSigningRequest of the cluster's own signer; somebody else approves.
+ * Requests client certificates with CertificateSigningRequests. Another component must approve them.
  *
  * @source gardener-node-agent, `RequestAndStoreKubeconfig`
  */

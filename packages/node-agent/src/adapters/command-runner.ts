@@ -13,8 +13,8 @@ export interface CommandRunnerOptions {
   /** Put before the command, such as `systemd-run --scope --quiet`: it then outlives the agent's own unit. */
   readonly prefix?: readonly string[];
   /**
-   * Runs the command under a small Node.js program that notes how it ended, for the next agent. Without it, a command that ended while
-   * no agent watched counts as failed unless the machine boots. Default true, false in a single executable.
+   * Runs the command under a small Node.js supervisor that records its result for a restarted agent. Without it, a command that exits
+   * while the agent is down counts as failed unless the machine reboots. Default: true, or false in a single executable.
    */
   readonly supervise?: boolean;
 }
@@ -25,8 +25,8 @@ const outputLimit = 64 * 1024;
 const isSingleExecutable = (): boolean => process.getBuiltinModule?.('node:sea').isSea() ?? false;
 
 /**
- * Runs the OS update command apart from the agent: in a process group of its own and with a file for its output, so that a killed
- * agent takes neither the command nor what it said with it. The attempt in its environment is how the next agent finds it.
+ * Runs the OS update command in its own process group, with its output in a file, so that both survive if the agent is killed. A
+ * restarted agent finds the process by the attempt id in its environment.
  */
 export function createCommandRunner({
   root = '/',

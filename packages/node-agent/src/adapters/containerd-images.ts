@@ -15,7 +15,7 @@ export interface ContainerdImagesOptions {
   readonly deadlineMilliseconds?: number;
 }
 
-/** Files out of container images, by containerd's own command line: pull, mount a read-only view, copy, unmount. */
+/** Extracts files from container images with `ctr`. */
 export function createContainerdImages({
   root = '/',
   program = ['ctr'],

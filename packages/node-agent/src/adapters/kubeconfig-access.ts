@@ -11,7 +11,7 @@ export interface KubeconfigAccessOptions {
   readonly clock: Clock;
 }
 
-/** A connection for each question: the answer must not come from one that was opened with other credentials. */
+/** Tests and uses other kubeconfigs. Each call opens a new connection, so that it cannot reuse one with different credentials. */
 export const createKubeconfigAccess = ({ nodeName, root = '/', clock }: KubeconfigAccessOptions): KubeconfigAccess => {
   const withClient = async <T>(kubeconfig: string, use: (client: ClosableKubeClient) => Promise<T>): Promise<T> => {
     const client = await openKubeconfig({ text: await kubeconfigBelowRoot(root, kubeconfig) });

@@ -29,7 +29,7 @@ export const createRootedFiles = (root: string): FileSystem => {
 export async function replaceFile(path: string, mode: number, fill: (file: FileHandle) => Promise<void>): Promise<void> {
   const directory = dirname(path);
   const created = await mkdir(directory, { recursive: true, mode: 0o755 });
-  // Always the same name, so what a killed process left is not kept. It is made anew: nobody's link is written through.
+  // Always the same name, so what a killed process left is not kept. It is made again: nobody's link is written through.
   const temporary = join(directory, `.${basename(path)}.inplace-new`);
   await rm(temporary, { force: true });
   try {

@@ -11,8 +11,8 @@ export interface TokenFile {
 const tokenMode = 0o640;
 
 /**
- * Tokens that come from Secrets and are read by programs from files. Each is written although another one can't be; then the sync rejects.
- * A Secret that the agent may not read is left out, as no wait changes that.
+ * Copies tokens from Secrets to files. If one fails, the others are still written and the sync then rejects. Secrets that the agent may
+ * not read are skipped.
  */
 export const createTokenSync = (
   tokens: readonly TokenFile[],

@@ -11,7 +11,7 @@ export interface SystemctlOptions {
   readonly deadlineMilliseconds?: number;
 }
 
-/** systemd by its command line, which waits for the end of each job and tells how it ended. */
+/** Controls systemd with `systemctl`, which waits for each job and reports whether it succeeded. */
 export function createSystemctl({
   program = ['systemctl'],
   root = '/',

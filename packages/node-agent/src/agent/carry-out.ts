@@ -67,7 +67,7 @@ async function carryOutStep(step: Step, context: StepContext): Promise<StepOutco
 }
 
 /**
- * What begins or ends an attempt is repeated for ever: until it is told, nothing may be made of it. An API server that is away says
+ * What begins or ends an attempt is repeated forever: until it is told, nothing may be made of it. An API server that is away says
  * nothing about the node either.
  */
 const canFail = ({ name }: Step, { run }: StepContext): boolean =>

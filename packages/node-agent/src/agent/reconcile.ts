@@ -29,7 +29,7 @@ export interface Agent {
   readonly signal: AbortSignal;
 }
 
-/** One look at the world and one move. Everything is read anew: nothing is remembered but the journal. */
+/** One look at the world and one move. Everything is read again: nothing is remembered but the journal. */
 export async function reconcile(agent: Agent): Promise<Reconciliation> {
   const { ports, settings } = agent;
   const last = await readJournal(ports.files);

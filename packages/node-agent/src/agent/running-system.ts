@@ -3,7 +3,7 @@ import { detectOsVersion, isSameOsVersion } from '@gardener-inplace/worker-pool'
 import type { Failure, FailureCode } from '../journal/journal.js';
 import type { StepContext } from '../steps/step.js';
 
-/** Failures that a boot into the wanted operating system disproves. */
+/** Failures that a boot into the desired operating system disproves. */
 const osFailures: readonly FailureCode[] = ['OS_UPDATE_FAILED', 'OS_UPDATE_RETRIES_EXHAUSTED', 'OS_ROLLED_BACK', 'OS_NOT_REBOOTED'];
 
 /**

@@ -17,7 +17,7 @@ import { createSystemctl } from '../adapters/systemctl.js';
 import type { Ports } from '../ports.js';
 import type { AgentConfig } from './agent-config.js';
 
-/** Every port on the real machine, or below a root that stands for one. */
+/** Creates the agent's adapters for the real machine, or for the directory in `root`. */
 export function portsFromConfig(config: AgentConfig, client: ClosableKubeClient, logger: Logger, signal: AbortSignal): Ports {
   const { nodeName, root, bootIdPath } = config;
   const files = createRootedFiles(root);

@@ -23,6 +23,6 @@ export function validityOf(pem: Uint8Array | string): Validity | undefined {
 
 /**
  * When a certificate is to be renewed: between 76 and 84 % of its life. Nodes that got theirs in the same minute ask for the next one
- * hours apart, and an agent that is started anew asks no earlier or later for it.
+ * hours apart, and an agent that is started again asks no earlier or later for it.
  */
 export const renewalTime = ({ from, to, spread }: Validity): number => from + (to - from) * (0.76 + 0.08 * spread);

@@ -32,7 +32,7 @@ export async function forgetBootstrapCredentials(context: CredentialContext): Pr
   return reason;
 }
 
-/** A kubeconfig for the kubelet. It names the file of the authorities, which is read anew at each start and so followed when they rotate. */
+/** A kubeconfig for the kubelet. It names the file of the authorities, which is read again at each start and so followed when they rotate. */
 export async function kubeletKubeconfig(
   { ports, settings }: CredentialContext,
   { cluster, authorities }: Destination,

@@ -9,7 +9,7 @@ export interface CredentialManager {
   /** What must be there before a config starts the kubelet. */
   readonly prepare: () => Promise<void>;
   /**
-   * Looks at all credentials once. Answers whether the process must begin anew, to use other ones.
+   * Looks at all credentials once. Answers whether the process must begin again, to use other ones.
    *
    * @param isRefused the API server has just answered that it doesn't know the agent
    */
@@ -57,7 +57,7 @@ export function createCredentialManager(agent: CredentialContext, changed: () =>
   };
   const help =
     `approve its CertificateSigningRequest, or put a new bootstrap token into ${paths.bootstrapToken} ` +
-    `or a new kubeconfig at ${settings.agentKubeconfig}: the agent notices either by itself`;
+    `or a new kubeconfig at ${settings.agentKubeconfig}: the agent detects both automatically`;
 
   /** Whether there is another kubeconfig to begin with: one that was asked for, or that a person or a rotation put there. */
   const isReplaced = async (kubeconfig: Uint8Array): Promise<boolean> => {

@@ -3,8 +3,8 @@ import type { CommandResult } from '../ports.js';
 export type CommandVerdict = 'installed' | 'retriable' | 'final';
 
 /**
- * What the end of an OS update command means. A network problem is worth another run, also where the output names a fatal problem
- * besides; every other failure is final.
+ * Classifies the result of an OS update command. A network error is retried, even if the output also shows a fatal error. Any other
+ * failure is final.
  *
  * @source gardener-node-agent, `updateOSInPlace`
  * @example classifyCommand({ exitCode: 1, output: 'Network problems: timeout' }) // 'retriable'

@@ -6,10 +6,10 @@ import { emptyPlan, type Plan, type PlanProblem } from '../plan/plan.js';
 
 export interface Facts {
   readonly journal: Journal;
-  /** Of the config in the Secret; undefined while there is none. */
+  /** Checksum of the config in the Secret, if there is one. */
   readonly checksum: string | undefined;
   readonly node: Node | undefined;
-  /** The config has an in-place section: without one no order is meant for this node. */
+  /** Whether the config has an in-place section. Without one, update orders are ignored. */
   readonly isInPlace: boolean;
   /** The running operating system is not the one that the config wants, or cannot be told. Default false. */
   readonly isOtherOs?: boolean;
@@ -22,14 +22,14 @@ export type Next =
   /** A newer config replaces one that needed no order and is not through yet. */
   | { readonly do: 'abandon'; readonly run: Run }
   | { readonly do: 'start'; readonly plan: Plan; readonly order: Readiness | undefined }
-  /** The Node does not say what was applied: said again from the disk. */
+  /** The Node does not show the applied config, so it is reported again. */
   | { readonly do: 'report-applied' }
   | { readonly do: 'wait'; readonly for: WaitReason; readonly problem?: PlanProblem; readonly plan?: Plan };
 
 export type WaitReason = 'config' | 'retry' | 'change' | 'corrected-config' | 'node' | 'ready';
 
 /**
- * What the agent does next. Level-driven: the same facts give the same answer, however the process came to them.
+ * Decides the agent's next action. The result depends only on the given facts.
  *
  * @source gardener-node-agent, `Reconcile` and `performInPlaceUpdate`
  */
@@ -76,6 +76,6 @@ function answer(checksum: string, node: Node | undefined, order: Readiness | und
   const plan = isOtherOs ? { ...emptyPlan, flags: { ...noFlags, operatingSystem: true } } : emptyPlan;
   if (order !== undefined && (isOtherOs || !readMarks(node).results.includes('successful'))) return { do: 'start', plan, order };
   if (node.metadata?.annotations?.[marks.appliedChecksum] !== checksum) return { do: 'report-applied' };
-  // After a late rollback people see on the Node that the operating system is not the wanted one.
+  // After a late rollback people see on the Node that the operating system is not the desired one.
   return { do: 'wait', for: 'change', ...(isOtherOs && { plan }) };
 }

@@ -15,23 +15,23 @@ export interface OsUpdateFacts {
   readonly hasBegun?: boolean;
   /** Milliseconds since the epoch. */
   readonly now: number;
-  /** Milliseconds on the clock that nobody corrects. Ages are told by it where the record has such moments, too. */
+  /** Monotonic time in milliseconds. Used for durations if the record also has monotonic times. */
   readonly monotonic?: number;
 }
 
 export type OsUpdateDecision =
   | { readonly do: 'finish' }
   | { readonly do: 'run' }
-  /** The command ended while no agent watched: it is not known how. */
+  /** The command exited while the agent was down, with an unknown result. */
   | { readonly do: 'note-interruption' }
   | { readonly do: 'stop-command'; readonly failure: Failure }
   | { readonly do: 'wait'; readonly for: 'command' | 'retry' | 'reboot' }
   | { readonly do: 'fail'; readonly failure: Failure };
 
 /**
- * The next move of an OS update, from the journal and the facts alone. The boot id tells a reboot from a restarted agent: only
- * another boot into the old version is a rollback; a success without another boot is none until the deadline, and a failure is none
- * until the pause for a reboot is over.
+ * Decides the next step of an OS update from the journal and the node's state. The boot id distinguishes a reboot from an agent
+ * restart: only a new boot into the old version is a rollback. After the command exits, the agent waits for a possible reboot before it
+ * reports a failure.
  */
 export function decideOsUpdate(
   facts: OsUpdateFacts,
@@ -83,7 +83,7 @@ export function decideOsUpdate(
 const ageOf = (record: OsUpdateRecord, moment: 'since' | 'firstRun', { now, monotonic }: OsUpdateFacts): number =>
   Math.max(0, monotonic === undefined || record.monotonic === undefined ? now - record[moment] : monotonic - record.monotonic[moment]);
 
-/** An agent that is killed with its command each time must not repeat it for ever. */
+/** An agent that is killed with its command each time must not repeat it forever. */
 const interruptedRuns = 3;
 
 const failure = (code: Failure['code'], detail: string): Failure => ({ code, detail });

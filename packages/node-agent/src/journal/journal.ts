@@ -3,20 +3,17 @@ import type { PodReference } from '../ports.js';
 import type { Plan } from '../plan/plan.js';
 import type { StepName } from '../steps/step-name.js';
 
-/**
- * What the agent did and what it is about to do, on disk before it happens. One file, replaced as a whole: there is no torn
- * state to read, and a process that was killed anywhere goes on from here.
- */
+/** The agent's write-ahead journal. The file is replaced atomically, so an agent that is killed at any point can resume from it. */
 export interface Journal {
   readonly format: 1;
   /** Checksum of the config that was applied completely; its text is the last-applied file. */
   readonly applied?: string;
   readonly run?: Run;
-  /** Claim of the order that was answered last; forgotten when the gate is seen closed, because an open one is a new order then. */
+  /** Claim of the last completed order. Cleared when the ready mark is removed, so that the next mark counts as a new order. */
   readonly answered?: string;
   /** The boot on which the agent last looked whether the applied config is still there. */
   readonly seenBoot?: string;
-  /** What abandoned runs touched: compared with nothing, simply done again or undone. */
+  /** What abandoned runs changed. It is rewritten or removed unconditionally, since it may be half applied. */
   readonly leftovers?: Plan;
 }
 
@@ -36,7 +33,7 @@ export interface Run {
   /** Units that were restarted or stopped, while others failed. */
   readonly commanded?: readonly string[];
   readonly osUpdate?: OsUpdateRecord;
-  /** Listed before the first one is deleted: those that follow them are never touched. */
+  /** The pods to restart, listed before the first deletion so that their replacements are not deleted too. */
   readonly pods?: readonly PodReference[];
   readonly failure?: Failure;
   /** Nothing is left to do: the result, if any, is on the Node. */
@@ -52,17 +49,17 @@ export interface Order {
 export interface OsUpdateRecord {
   /** `running` is written before the command starts, `installed` when it ended well. */
   readonly state: 'running' | 'installed' | 'interrupted' | 'retriable';
-  /** Boot of the run that the state tells of. */
+  /** Id of the boot in which the command ran. */
   readonly bootID: string;
   readonly runs: number;
   /** Milliseconds since the epoch: start of the first run, and moment of the state. */
   readonly firstRun: number;
   readonly since: number;
-  /** The same moments on the clock that nobody corrects; they count on that boot. */
+  /** The same times on the monotonic clock, valid within that boot. */
   readonly monotonic?: { readonly firstRun: number; readonly since: number };
   /** What the command runner knows this run of the command by; the run's id where it is absent. */
   readonly attempt?: string;
-  /** How the command ended, where it ended badly. It is final only when no boot followed: systemd ends the command that reboots, too. */
+  /** Why the command failed. Final only if no reboot follows, because a reboot also kills the command. */
   readonly failure?: Failure;
 }
 

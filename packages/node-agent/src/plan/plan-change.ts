@@ -19,10 +19,7 @@ export interface PlanFacts {
   readonly leftovers: Plan | undefined;
 }
 
-/**
- * What it takes to get from the applied config to the desired one; or why that cannot be told or done, in which case nothing is
- * applied and nobody drains the node in vain.
- */
+/** Plans the change from the applied config to the desired one. If that is not possible, returns the problem, and nothing is applied. */
 export function planChange(
   applied: OperatingSystemConfig | undefined,
   desired: OperatingSystemConfig,

@@ -2,7 +2,7 @@ import { type InPlaceFlags, noFlags } from '@gardener-inplace/worker-pool';
 
 /** What one run has to do, as names: contents come from the config of the run. Small enough for the journal, and pure data. */
 export interface Plan {
-  /** The parts that only an empty node may go through. */
+  /** The changes that need a drain. */
   readonly flags: InPlaceFlags;
   readonly files: { readonly changed: readonly string[]; readonly removed: readonly string[] };
   readonly units: {
@@ -12,7 +12,7 @@ export interface Plan {
     readonly removedDropIns: readonly { readonly unit: string; readonly dropIn: string }[];
     readonly commands: readonly UnitCommand[];
   };
-  /** The agent's own unit, binary or config changes: its supervisor must start it anew. */
+  /** The agent's own unit, binary or config changes: its supervisor must start it again. */
   readonly restartsAgent: boolean;
 }
 

@@ -5,8 +5,7 @@ import { done, type Step } from './step.js';
 const mirrorAnnotation = 'kubernetes.io/config.mirror';
 
 /**
- * Pods that are left after the drain, those of DaemonSets too, start anew on the updated node. Mirror pods only reflect files on
- * the node; their kubelet was restarted.
+ * The pods to restart after an update: all that remain after the drain, including DaemonSet pods, but not mirror pods.
  *
  * @source gardener-node-agent, `deleteRemainingPods`
  */

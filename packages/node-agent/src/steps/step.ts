@@ -25,7 +25,7 @@ export type StepOutcome =
   | { readonly is: 'pending' }
   /** The order was taken back before anything was done. */
   | { readonly is: 'withdrawn' }
-  /** Done, and the agent's process must begin anew. */
+  /** Done, and the agent's process must begin again. */
   | { readonly is: 'restart' };
 
 /**

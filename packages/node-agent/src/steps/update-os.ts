@@ -125,7 +125,7 @@ async function note({ ports, run, record }: StepContext, bootID: string, moment:
   });
 }
 
-/** Moments that only the time of day tells, or that another clock told, begin anew, once: a corrected clock makes them worthless. */
+/** Moments that only the time of day tells, or that another clock told, begin again, once: a corrected clock makes them worthless. */
 async function adoptClock({ ports, run, record }: StepContext): Promise<void> {
   const { osUpdate } = run();
   const ticks = monotonic(ports.clock);

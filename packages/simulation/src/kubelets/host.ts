@@ -7,7 +7,7 @@ export interface HostFacts {
   readonly bootID: string;
   /** `PRETTY_NAME` of the os-release file. */
   readonly osImage: string;
-  /** Of the kubelet that runs, for example `1.36.2`. */
+  /** Version of the running kubelet, for example `1.36.2`. */
   readonly kubeletVersion: string;
   readonly featureGates?: Readonly<Record<string, boolean>>;
   readonly runtimeFeatures?: Readonly<Record<string, boolean>>;

@@ -29,7 +29,7 @@ export interface Kubelets {
   join(node: Node, host: Host): void;
   /** Looks at the host again now: it rebooted, or its kubelet was restarted. */
   restart(nodeName: string): void;
-  /** The machine is gone for good. */
+  /** Stops simulating a node whose machine was removed. */
   leave(nodeName: string): void;
   readonly stopped: Promise<void>;
 }
@@ -85,7 +85,7 @@ export function startKubelets(options: KubeletsOptions, signal: AbortSignal): Ku
     );
   };
 
-  /** Creates the Node. A machine that left meanwhile takes it along, or it would stand for ever. */
+  /** Creates the Node. A machine that left meanwhile takes it along, or it would stand forever. */
   const register = async (seat: Seat, facts: HostFacts, abort: AbortSignal): Promise<Node | undefined> => {
     const node = await unlessThere(client.create<Node>(resources.nodes, registration(seat.manifest, facts), { signal: abort }));
     const { name = '', uid } = node?.metadata ?? {};

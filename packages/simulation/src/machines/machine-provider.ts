@@ -9,7 +9,7 @@ export interface Server {
   readonly node: Node;
   /** Boots it as this node, with the labels of its machine. A server that is booted already stays as it is. */
   boot(node: Node): Promise<void>;
-  /** Ends what runs on it and wipes it: it can be booted again, as another node of its name. */
+  /** Shuts the server down and wipes it, so that it can be booted as a new node. */
   release(): Promise<void>;
 }
 

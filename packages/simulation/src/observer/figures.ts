@@ -9,9 +9,9 @@ export interface PoolFigures {
   readonly updated: number;
   /** Rounds in which nodes were taken: one or more at once. */
   readonly waves: number;
-  /** Nodes that were taken at the same time, at most. */
+  /** The highest number of nodes selected at the same time. */
   readonly mostAtOnce: number;
-  /** The longest time that a node was not ready or cordoned; one that still is counts until the time of asking. */
+  /** The longest time that a node was not ready or cordoned, including outages that are still going on. */
   readonly longestUnavailableMilliseconds: number;
   /** Writes to anything of the pool (nodes, machines, sets, records, status, evictions, events), by program. */
   readonly writes: Readonly<Record<string, number>>;

@@ -7,7 +7,7 @@ import type { Observed, ObservedWrite, PoolExpectation, Violation, World } from 
 
 /** An invariant and the number of times it was violated. */
 export interface Verdict {
-  /** Of the architecture's list; 0 for declared features. */
+  /** Number of the invariant in docs/architecture.md; 0 for declared features. */
   readonly number: number;
   readonly title: string;
   readonly broken: number;
@@ -37,7 +37,7 @@ export interface Observer {
   figures(pool: string, now: string): PoolFigures;
   /** Writes that belong to no pool, by program. */
   writesOutsidePools(): Readonly<Record<string, number>>;
-  /** Starts counting anew: what was built up before a rollout is not part of it. */
+  /** Resets the figures, for example after setup. */
   resetFigures(): void;
   readonly writes: number;
 }

@@ -20,7 +20,7 @@ export interface FaultMatch {
 export type FaultEffect =
   /** The request waits before it is carried out. */
   | { readonly type: 'latency'; readonly milliseconds: number }
-  /** Answered with a Status; with `afterWrite` the request was carried out all the same, and only writes are hit. */
+  /** Answered with a Status; with `afterWrite` the request was carried out anyway, and only writes are hit. */
   | {
       readonly type: 'error';
       readonly code: number;
@@ -31,7 +31,7 @@ export type FaultEffect =
     }
   /** 409, as if someone else had written in between. */
   | { readonly type: 'conflict' }
-  /** The connection is reset instead of an answer; with `afterWrite` the request was carried out all the same, and only writes are hit. */
+  /** The connection is reset instead of an answer; with `afterWrite` the request was carried out anyway, and only writes are hit. */
   | { readonly type: 'reset'; readonly afterWrite?: boolean }
   /** No answer ever comes; the connection stays open. */
   | { readonly type: 'hang' }

@@ -5,7 +5,7 @@ import type { Answer } from './api-request.js';
 
 export function sendAnswer(response: ServerResponse, answer: Answer): void {
   writeHead(response, answer);
-  // As bytes: with a text Node would join the head to it and encode both anew.
+  // As bytes: with a string Node would join the head to it and encode both again.
   response.end(Buffer.from(answer.body));
 }
 

@@ -3,7 +3,7 @@ import { createServer, type RequestListener, type Server } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
 
-/** PEM texts. */
+/** PEM strings. */
 export interface ServingCertificate {
   readonly certificate: string;
   readonly key: string;

@@ -11,7 +11,7 @@ export interface KindRules {
   readonly decode?: (object: JsonObject, cannot: string) => void;
   /** Defaults and admission of a create. */
   readonly complete?: (object: KubeObject, now: Date, requester: Requester) => KubeObject;
-  /** Puts back what an update may not touch, without a word. */
+  /** Puts back what an update may not touch, silently. */
   readonly keep?: (before: KubeObject, after: KubeObject, subresource: string | undefined) => KubeObject;
   /** What the server's own types make of any object before it is stored: empty fields that appear, or go. */
   readonly settle?: (object: KubeObject, now: Date) => KubeObject;

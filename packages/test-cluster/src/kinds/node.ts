@@ -8,7 +8,7 @@ import { nodeProblems, updatedNodeProblems } from './node-problems.js';
 
 const notReady = { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' };
 
-/** Texts that the server's type always has. */
+/** Strings that the server's type always has. */
 const noInfo = {
   architecture: '',
   bootID: '',

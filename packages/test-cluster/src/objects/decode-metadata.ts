@@ -32,6 +32,6 @@ function read(field: string, value: unknown): unknown {
   return textMaps.includes(field) && isJsonObject(value) ? withEmptyTexts(value) : value;
 }
 
-/** No text is the empty text. */
+/** No text is the an empty string. */
 export const withEmptyTexts = (texts: JsonObject): JsonObject =>
   Object.values(texts).includes(null) ? Object.fromEntries(Object.entries(texts).map(([key, text]) => [key, text ?? ''])) : texts;

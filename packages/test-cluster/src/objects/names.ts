@@ -4,7 +4,7 @@ const qualifiedPart = /^[A-Za-z0-9](?:[-A-Za-z0-9_.]*[A-Za-z0-9])?$/;
 const longerThan = (text: string, most: number): readonly string[] =>
   Buffer.byteLength(text) > most ? [`must be no more than ${most} bytes`] : [];
 
-/** What keeps a text from being the name of an object; each reason is an error of its own. */
+/** What keeps a string from being the name of an object; each reason is an error of its own. */
 export const subdomainProblems = (text: string): readonly string[] => [
   ...longerThan(text, 253),
   ...(subdomain.test(text)
@@ -31,7 +31,7 @@ const partProblems = (text: string): readonly string[] => [
     : ["must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character"]),
 ];
 
-/** What keeps a text from being the key of a label or an annotation, or the name of a finalizer. */
+/** What keeps a string from being the key of a label or an annotation, or the name of a finalizer. */
 export function qualifiedNameProblems(text: string): readonly string[] {
   const parts = text.split('/');
   const [first = '', second] = parts;

@@ -87,7 +87,7 @@ function checkVersion(resource: ResourceDefinition, sent: JsonObject, { name, re
   }
 }
 
-/** The version that an object names, `0` for none. Throws a 500 for one that is no number. */
+/** The version that an object names, `0` for none. Throws a 500 for one that is not a number. */
 export function versionOf(sent: JsonObject): string {
   const version = textOf(sent['resourceVersion'] || '0');
   if (/^\d+$/.test(version)) return version;

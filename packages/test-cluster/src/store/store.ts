@@ -41,7 +41,7 @@ export interface StoreEngine extends Store {
   erase(resource: ResourceDefinition, reference: Reference): Stored | undefined;
   changesSince(resource: ResourceDefinition, revision: number): readonly Change[] | undefined;
   subscribe(listener: (change: Change) => void): () => void;
-  /** Replaces everything; the history starts anew. */
+  /** Replaces everything; the history starts again. */
   restore(objects: Iterable<readonly [ResourceDefinition, KubeObject]>, revision: number): void;
 }
 

@@ -13,7 +13,7 @@ export function get(context: ServerContext, request: ApiRequest, at?: number): A
   return answerStored(200, entry);
 }
 
-/** What is no version breaks this read, where of a list it is a bad request. */
+/** What is not a version breaks this read, where of a list it is a bad request. */
 function checkVersion({ store }: ServerContext, version: string | null): void {
   if (!version) return;
   if (!/^\d+$/.test(version)) throw unreadableVersion(version);

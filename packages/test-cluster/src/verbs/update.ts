@@ -22,7 +22,7 @@ export async function update(context: ServerContext, request: ApiRequest): Promi
   checkIdentity(metadata, { namespace, name });
   const isThere = context.store.entry(resource, { namespace, name }) !== undefined;
   if (!isThere && subresource === undefined && createdByUpdate.has(storageKeyOf(resource))) {
-    // Which version it once had plays no part, as long as it is one.
+    // Which version it once had is ignored, as long as it is one.
     versionOf(metadata);
     return createFrom(context, request, { ...decoded, metadata: without(metadata, 'resourceVersion') });
   }

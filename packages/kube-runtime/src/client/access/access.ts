@@ -22,7 +22,7 @@ export interface Access {
   readonly server: URL;
   /**
    * Asked before every request, so that rotated tokens and certificates take effect. `rejected` says that the server just answered
-   * 401 to the previous credentials: whatever is cached is to be fetched anew.
+   * 401 to the previous credentials: whatever is cached is to be fetched again.
    */
   credentials(request: { readonly rejected: boolean }): Promise<Credentials>;
   /** A person may be logging in: the limit of a request doesn't run while its credentials are prepared. */

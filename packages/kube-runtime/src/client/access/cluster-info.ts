@@ -19,7 +19,7 @@ export interface ClusterInfo {
 /** A cluster as a kubeconfig describes it. */
 export type DescribedCluster = { readonly [Field in keyof KubeconfigCluster]: KubeconfigCluster[Field] | undefined };
 
-/** Read anew for every run of a plugin, since the authority's file may have been renewed. */
+/** Read again for every run of a plugin, since the authority's file may have been renewed. */
 export const clusterInfoOf = async (cluster: DescribedCluster): Promise<ClusterInfo> => ({
   server: cluster.server,
   'tls-server-name': cluster['tls-server-name'],

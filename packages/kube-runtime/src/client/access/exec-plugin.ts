@@ -30,7 +30,7 @@ export interface ExecCredentialSource {
 
 /** Used until shortly before it expires, so that no request leaves with a credential that dies on the way. */
 const expiryMarginMilliseconds = 30_000;
-/** Where no person could answer a question, a plugin that asks one would wait for ever. */
+/** Where no person could answer a question, a plugin that asks one would wait forever. */
 const runLimitMilliseconds = 60_000;
 const longestOutput = 1024 * 1024;
 

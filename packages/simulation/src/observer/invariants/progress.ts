@@ -48,7 +48,7 @@ function leftOn(node: Observed): readonly Complaint[] {
   return left.length === 0 ? [] : [{ object: `nodes/${node.metadata?.name ?? ''}`, detail: `left behind: ${left.join(', ')}` }];
 }
 
-/** Machines of the deployment that are not in the set of the wanted template, or not as many as wanted. */
+/** Machines of the deployment that are not in the set of the desired template, or not as many as wanted. */
 function unmoved(world: World, deployment: Observed): readonly Complaint[] {
   const object = `machinedeployments/${deployment.metadata?.name ?? ''}`;
   const wanted = classOf(deployment);
