@@ -56,7 +56,7 @@ export const commands: readonly Command[] = [
     positionals: '[POOL]',
     summary: 'show the progress of pools and what each node is waiting for',
     flags: [...pools, 'watch'],
-    example: 'kubectl inplace status -n shoot--dev--demo --watch',
+    example: 'kubectl inplace status gpu -n shoot--dev--demo',
     load: () => import('./commands/status.js'),
   },
   {
@@ -64,7 +64,7 @@ export const commands: readonly Command[] = [
     positionals: 'NODE|POOL',
     summary: 'explain the state of a node or pool, and what to do about it',
     flags: pools,
-    example: 'kubectl inplace explain worker-1 -n shoot--dev--demo',
+    example: 'kubectl inplace explain gpu-1',
     load: () => import('./commands/explain.js'),
   },
   {
@@ -134,7 +134,7 @@ export const commands: readonly Command[] = [
     about:
       'Labels candidates as selected. All selected nodes are drained and updated at the same time. Nodes that are already selected stay unchanged.',
     flags: [...cluster, 'all', 'pool', 'yes', 'dry-run', 'exit-code'],
-    example: 'kubectl inplace select worker-1 worker-2 -n shoot--dev--demo',
+    example: 'kubectl inplace select gpu-1 gpu-2 --yes',
     exitCodes: { 3: 'nothing was changed (with --exit-code)' },
     load: () => import('./commands/select.js'),
   },
@@ -144,7 +144,7 @@ export const commands: readonly Command[] = [
     summary: 'retry the update of failed nodes',
     about: 'Drains the node again, then updates it to the current configuration of its pool.',
     flags: [...cluster, 'yes', 'dry-run'],
-    example: 'kubectl inplace retry worker-1 -n shoot--dev--demo',
+    example: 'kubectl inplace retry --all --pool gpu --yes',
     load: () => import('./commands/retry.js'),
   },
   {

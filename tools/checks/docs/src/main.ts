@@ -20,6 +20,12 @@ function readPages(): Page[] {
     .map((path) => parsePage(path, readFileSync(join(root, path), 'utf8')));
 }
 
+/** A page that a program prints has no room for hidden setup, so that is kept in a page of its own. */
+function withSetup(page: Page, all: readonly Page[]): Page {
+  const setup = all.find(({ path }) => path === `tools/checks/docs/setup/${page.path}`);
+  return setup === undefined ? page : { ...setup, ...page, blocks: [...setup.blocks, ...page.blocks] };
+}
+
 function report(title: string, failures: readonly string[]): void {
   count[failures.length === 0 ? 'passed' : 'failed'] += 1;
   console.log([`${failures.length === 0 ? 'ok  ' : 'FAIL'} ${title}`, ...failures].join('\n'));
@@ -62,7 +68,9 @@ const prefixes = positionals.map(normalize);
 const isChosen = (text: string): boolean => prefixes.length === 0 || prefixes.some((prefix) => text.startsWith(prefix));
 const unknown = prefixes.filter((prefix) => !pages.some(({ path }) => path.startsWith(prefix)));
 report('widths, links and lengths', [...unknown.map((path) => `${path}: no such page`), ...formProblems(pages, exists).filter(isChosen)]);
-const runnable = pages.filter(({ path, blocks }) => isChosen(path) && isManual(path) && blocks.some(isRunnable));
+const runnable = pages
+  .filter(({ path, blocks }) => isChosen(path) && isManual(path) && blocks.some(isRunnable))
+  .map((page) => withSetup(page, pages));
 if (!values.form && runnable.length > 0) await runPages(runnable, values.keep);
 console.log(`${count.passed} passed, ${count.failed} failed, ${count.skipped} skipped`);
 process.exitCode = count.failed === 0 ? 0 : 1;
