@@ -45,3 +45,8 @@ export const eventAccess: readonly AccessRule[] = [{ apiGroups: ['events.k8s.io'
 
 /** Tells the owners of a pod that is deleted by force why it goes (condition `DisruptionTarget`). It works without. */
 export const disruptionAccess: readonly AccessRule[] = [{ apiGroups: [''], resources: ['pods/status'], verbs: ['patch'] }];
+
+/** For the policy `window: shoot`, in the namespace `kube-system` of the cluster with the nodes. */
+export const shootInfoAccess: readonly AccessRule[] = [
+  { apiGroups: [''], resources: ['configmaps'], resourceNames: ['shoot-info'], verbs: ['get'] },
+];

@@ -24,6 +24,7 @@ import { createPoolWrites, type PoolWrites } from './own-writes.js';
 import { createRefusalBackoff, type RefusalBackoff } from './refusal-backoff.js';
 import { type PoolReconciler, reconcilePool } from './reconcile-pool.js';
 import { createRivalGuard, type RivalGuard } from './rival-guard.js';
+import { createShootInfoReader } from './shoot-info.js';
 import { createStatusPace, type StatusPace } from './status-pace.js';
 
 export interface ControllerOptions {
@@ -106,6 +107,7 @@ export async function runPoolController(options: ControllerOptions, signal: Abor
   const countNodes = metrics && createNodeGauge(metrics);
   const perPool = new Map<string, PoolMemory>();
   const guard = createRivalGuard(control, namespace, clock);
+  const readShootInfo = createShootInfoReader(target, log, clock);
   const agentSecrets = createAgentSecrets(target, log, clock);
   const reconcilerFor = (key: string): PoolReconciler => ({
     caches,
@@ -113,6 +115,7 @@ export async function runPoolController(options: ControllerOptions, signal: Abor
     target,
     evictions,
     agentSecrets,
+    readShootInfo,
     countNodes,
     isMachineControllerRunning: guard.isMachineControllerRunning,
     clock: now,

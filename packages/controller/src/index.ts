@@ -1,4 +1,4 @@
-export { agentSecretAccess, controlAccess, disruptionAccess, eventAccess, targetAccess } from './access.js';
+export { agentSecretAccess, controlAccess, disruptionAccess, eventAccess, shootInfoAccess, targetAccess } from './access.js';
 export { applyDecision, type ApplyDecisionOptions, type ApplyDecisionResult } from './apply-decision.js';
 export { createEvictionMemory, type EvictionMemory } from './eviction-memory.js';
 export { poolKey } from './caches.js';

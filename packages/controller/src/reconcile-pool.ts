@@ -11,12 +11,13 @@ import {
   type PoolSnapshot,
 } from '@gardener-inplace/state-machine';
 import type { AgentSecrets } from './agent-secrets.js';
-import type { Caches } from './caches.js';
+import { type Caches, index } from './caches.js';
 import type { EvictionMemory } from './eviction-memory.js';
 import type { NodeGauge } from './node-gauge.js';
 import type { PoolWrites } from './own-writes.js';
 import { performWrites, type Performer, type Refusal } from './perform.js';
 import type { RefusalBackoff } from './refusal-backoff.js';
+import type { ShootInfoReader } from './shoot-info.js';
 import { type PoolObjects, snapshotOf } from './snapshot.js';
 import type { StatusPace } from './status-pace.js';
 
@@ -30,6 +31,7 @@ export interface PoolReconciler extends Performer {
   readonly log: Logger;
   readonly countNodes?: NodeGauge | undefined;
   readonly agentSecrets: AgentSecrets;
+  readonly readShootInfo: ShootInfoReader;
   readonly isMachineControllerRunning: () => boolean;
   /** Of this pool. */
   readonly backoff: RefusalBackoff;
@@ -53,15 +55,19 @@ async function readPool(objects: PoolObjects, { agentSecrets }: PoolReconciler, 
 export async function reconcilePool(key: string, reconciler: PoolReconciler, signal: AbortSignal): Promise<ReconcileResult> {
   const { caches, evictions, ownWrites, clock, policyOf, log, onDecision, backoff, statusPace } = reconciler;
   if (ownWrites.isBehind()) return { againAfterMilliseconds: behindMilliseconds };
+  // An embedder's function is only asked about pools that exist.
+  const policy = caches.deployments.byIndex(index.pool, key).some(({ isInPlace }) => isInPlace) ? policyOf(key) : {};
+  const shootInfo = policy.window === 'shoot' ? await reconciler.readShootInfo(signal) : undefined;
   const now = clock();
   const found = snapshotOf(caches, key, {
     evictions: evictions.answers(now),
+    needsOtherPods: policy.waitForPods === true,
     kubernetesVersion: reconciler.holdStrandedPods?.kubernetesVersion,
     isMachineControllerRunning: reconciler.isMachineControllerRunning(),
   });
   if (found === undefined) return void reconciler.countNodes?.(key);
-  const pool = await readPool(found, reconciler, signal);
-  const decisions = planPool(pool, policyOf(key), now.toISOString());
+  const pool = await readPool({ ...found, shootInfo }, reconciler, signal);
+  const decisions = planPool(pool, policy, now.toISOString());
   const refusals: Refusal[] = [];
   const waits: number[] = [];
   for (const decision of decisions) {

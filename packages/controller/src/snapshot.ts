@@ -7,6 +7,7 @@ import {
   type EvictionAnswer,
   isAwayForUpdate,
   podsToDrain,
+  poolRecordOf,
   recordedNodes,
 } from '@gardener-inplace/state-machine';
 import { type Caches, index } from './caches.js';
@@ -16,6 +17,8 @@ export interface SnapshotFacts {
   /** With it nodes whose drain would strand a pod are passed over. */
   readonly kubernetesVersion?: string | undefined;
   readonly isMachineControllerRunning: boolean;
+  /** Whether to add the pods that the pool's workloads have elsewhere. */
+  readonly needsOtherPods?: boolean;
 }
 
 export type PoolObjects = Exclude<SnapshotInput, CheckedSnapshot>;
@@ -24,7 +27,7 @@ export type PoolObjects = Exclude<SnapshotInput, CheckedSnapshot>;
 export function snapshotOf(
   caches: Caches,
   key: string,
-  { evictions, kubernetesVersion, isMachineControllerRunning }: SnapshotFacts,
+  { evictions, kubernetesVersion, isMachineControllerRunning, needsOtherPods }: SnapshotFacts,
 ): PoolObjects | undefined {
   const deployments = caches.deployments.byIndex(index.pool, key).filter(({ isInPlace }) => isInPlace);
   if (deployments.length === 0) return undefined;
@@ -34,12 +37,15 @@ export function snapshotOf(
   const names = new Set([...machines.map(nodeOf), ...recordedNodes(deployments), ...orphanedNodesOf(caches, key)]);
   const nodes = [...names].flatMap((name) => caches.nodes.get(name) ?? []);
   const podsOf = (node: string): readonly CheckedObject<Pod>[] => caches.pods.byIndex(index.node, node);
+  const pods = nodes.flatMap(({ metadata }) => podsOf(metadata.name ?? ''));
+  const isRolling = nodes.some(({ metadata }) => metadata.labels?.[marks.candidate] !== undefined);
   return {
     deployments,
     machineSets,
     machines,
     nodes,
-    pods: nodes.flatMap(({ metadata }) => podsOf(metadata.name ?? '')),
+    pods,
+    otherPods: needsOtherPods && isRolling ? siblingsOf(caches, pods, deployments) : undefined,
     budgets: caches.budgets.list(),
     awayElsewhere: nodesAway(caches).filter((name) => !names.has(name)),
     evictions,
@@ -55,6 +61,18 @@ export function snapshotOf(
           }),
         }),
   };
+}
+
+/** Other pods of the same or of evicted workloads. A scan, because an index would cost memory under every policy. */
+function siblingsOf(
+  caches: Caches,
+  pods: readonly CheckedObject<Pod>[],
+  deployments: PoolObjects['deployments'],
+): readonly CheckedObject<Pod>[] {
+  const own = new Set(pods);
+  const evicted = poolRecordOf(deployments)?.progress?.workloads.map(([uid]) => uid) ?? [];
+  const workloads = new Set([...evicted, ...pods.flatMap(({ metadata }) => metadata.ownerReferences?.map(({ uid }) => uid) ?? [])]);
+  return caches.pods.list().filter((pod) => !own.has(pod) && pod.metadata.ownerReferences?.some(({ uid }) => workloads.has(uid)));
 }
 
 const valuesOf = <T>(objects: readonly CheckedObject<T>[]): readonly T[] => objects.flatMap(({ value }) => value ?? []);

@@ -7,7 +7,7 @@ import {
   type Manifest,
   programManifests,
 } from '@gardener-inplace/kube-runtime';
-import { agentSecretAccess, controlAccess, disruptionAccess, eventAccess, targetAccess } from '../access.js';
+import { agentSecretAccess, controlAccess, disruptionAccess, eventAccess, shootInfoAccess, targetAccess } from '../access.js';
 import { type ControllerConfig, controllerFields, furtherProblems } from '../config.js';
 
 /** Options of `controllerManifests`. */
@@ -80,6 +80,13 @@ export function controllerManifests(options: ControllerManifestOptions): Control
       subject,
       namespace: 'kube-system',
       rules: agentSecretAccess(pools),
+    }),
+    ...accessManifests({
+      program,
+      name: `${bindingName}:shoot-info`,
+      subject,
+      namespace: 'kube-system',
+      rules: config.policy?.window === 'shoot' ? shootInfoAccess : [],
     }),
   ];
   const file = target === undefined ? config : { ...config, targetKubeconfig: `${targetFolder}/kubeconfig` };

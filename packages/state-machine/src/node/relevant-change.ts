@@ -1,4 +1,5 @@
 import { marks, type Node } from '@gardener-inplace/api';
+import { holdAnnotation } from '../policy/hold.js';
 import { type ObjectInput, readableNode } from '../readable/objects.js';
 import { readMarks } from './marks.js';
 
@@ -17,6 +18,7 @@ function relevantPart(node: Node): string {
     metadata?.uid,
     metadata?.deletionTimestamp,
     readMarks(node),
+    metadata?.annotations?.[holdAnnotation],
     marksOf(metadata?.labels),
     marksOf(metadata?.annotations),
     spec?.taints?.map(({ key, value, effect }) => [key, value, effect]),

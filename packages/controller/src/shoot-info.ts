@@ -1,0 +1,33 @@
+import { resources } from '@gardener-inplace/api';
+import { type Clock, isKubeError, type KubeClient, type KubeObject, type Logger } from '@gardener-inplace/kube-runtime';
+import type { PoolSnapshot } from '@gardener-inplace/state-machine';
+
+type ShootInfo = PoolSnapshot['shootInfo'];
+
+/** The data of the ConfigMap `kube-system/shoot-info`. Undefined while it cannot be read, which keeps the window closed. */
+export type ShootInfoReader = (signal: AbortSignal) => Promise<ShootInfo>;
+
+const freshMilliseconds = 30_000;
+
+export function createShootInfoReader(target: Pick<KubeClient, 'get'>, log: Pick<Logger, 'warn'>, clock: Clock): ShootInfoReader {
+  let last: { readonly data: ShootInfo; readonly until: number } | undefined;
+  let hasWarned = false;
+  const read: ShootInfoReader = async (signal) => {
+    try {
+      const name = { namespace: 'kube-system', name: 'shoot-info' };
+      const { data } = await target.get<KubeObject & { readonly data?: ShootInfo }>(resources.configMaps, name, { signal });
+      hasWarned = false;
+      return data;
+    } catch (error) {
+      if (signal.aborted || !isKubeError(error)) throw error;
+      if (!hasWarned) log.warn({ err: error }, 'Cannot get ConfigMap kube-system/shoot-info; pools with "window: shoot" start no node');
+      hasWarned = true;
+      return undefined;
+    }
+  };
+  return async (signal) => {
+    if (last === undefined || clock.monotonic() >= last.until)
+      last = { data: await read(signal), until: clock.monotonic() + freshMilliseconds };
+    return last.data;
+  };
+}
