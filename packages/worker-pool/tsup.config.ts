@@ -13,7 +13,6 @@ const esm = { ...pure, entry, format: 'esm', clean: ['dist/*.js', 'dist/*.js.map
 const cjs = {
   ...pure,
   entry,
-  splitting: true,
   format: 'cjs',
   clean: ['dist/*.cjs', 'dist/*.cjs.map'],
   noExternal: ['@noble/hashes'],
