@@ -34,8 +34,8 @@ describe('typical use', () => {
       await reconcile(world.snapshot(), async (write) => world.perform(write as Write, '2026-11-30T12:00:00Z'));
     expect(said[0]).toBe('the template changed');
     expect(said.at(-1)).toEqual([
-      'node-01 Draining: is empty and is told so next',
-      'node-02 Candidate: the budget of 1 is used up by node-01 (being updated)',
+      'node-01 Draining: drained, and the update starts next; no action needed',
+      'node-02 Candidate: the budget of 1 is used up by node-01 (being updated); wait for a free slot, or raise the limit',
     ]);
   });
 
@@ -69,7 +69,7 @@ describe('typical use', () => {
     const snapshot = world.snapshot();
     const gated = { ...snapshot, blockers: { 'node-01': 'its backup is not finished' } };
     console.log(explain(gated, policy, '2026-11-30T12:00:00Z').nodes[0]?.detail);
-    expect(said.at(-1)).toBe('its backup is not finished');
+    expect(said.at(-1)).toBe('its backup is not finished; resolve that to let the update start');
   });
 
   it('prints the table', () => {

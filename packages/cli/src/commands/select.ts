@@ -57,7 +57,7 @@ function tellObstacles(call: Call, loaded: LoadedPools, names: ReadonlySet<strin
   const usual = new Set(['MANUAL', 'SLOT', 'NO_FREE_SLOT', 'NOTHING_TO_SELECT']);
   for (const { orchestration, report } of reportPools(loaded, {}, nowOf(call))) {
     for (const { node, waitsFor, detail, notes } of report.nodes.filter((each) => names.has(each.node))) {
-      if (orchestration !== 'Unknown' && !usual.has(waitsFor)) tell(call.stderr, `note: node/${node} waits: ${detail}`);
+      if (orchestration !== 'Unknown' && !usual.has(waitsFor)) tell(call.stderr, `note: node/${node}: ${detail}`);
       if (orchestration === 'Unknown' && waitsFor !== 'SELECTION')
         tell(call.stderr, `warning: roll would not select node/${node} now: ${detail}`);
       for (const note of notes) tell(call.stderr, `warning: node/${node}: ${note}`);

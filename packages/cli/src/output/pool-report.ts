@@ -2,7 +2,9 @@ import {
   explain,
   explainNodePool,
   type NamedPool,
+  type NodePool,
   type NodePoolReport,
+  nodePools,
   type NodeReport,
   type PoolPolicy,
   type PoolReport,
@@ -17,23 +19,42 @@ export type ReportedPool = { readonly namespace: string; readonly pool: string }
   | { readonly orchestration: 'Unknown'; readonly report: NodePoolReport }
 );
 
-const reportPool = ({ namespace, name, snapshot }: NamedPool, policy: PoolPolicy, now: string): ReportedPool => ({
-  namespace,
-  pool: name,
-  orchestration: viewPool(snapshot).isAuto ? 'Auto' : 'Manual',
-  report: explain(snapshot, policy, now),
-});
-
 /** An empty policy means that the user gave none. */
-export const reportPools = ({ pools, nodePools, objects }: LoadedPools, policy: PoolPolicy, now: string): readonly ReportedPool[] => [
-  ...pools.map((pool) => reportPool(pool, policy, now)),
-  ...nodePools.map((pool): ReportedPool => ({
-    namespace: '',
-    pool: pool.name,
-    orchestration: 'Unknown',
-    report: explainNodePool(pool, { ...conductorFacts(objects, pool.name), ...(Object.keys(policy).length > 0 && { policy }), now }),
-  })),
-];
+export function reportPools(loaded: LoadedPools, policy: PoolPolicy, now: string): readonly ReportedPool[] {
+  const { objects } = loaded;
+  const given = Object.keys(policy).length > 0 ? policy : undefined;
+  const fromNodes = (pool: NodePool): NodePoolReport =>
+    explainNodePool(pool, { ...conductorFacts(objects, pool.name), policy: given, now });
+  const fromMachines = ({ namespace, name, snapshot }: NamedPool): ReportedPool => {
+    const { isAuto } = viewPool(snapshot);
+    const report = explain(snapshot, policy, now);
+    const isConducted = !isAuto && (given ?? conductorFacts(objects, name).lease) !== undefined;
+    const conducted = isConducted ? nodePools(objects).find((pool) => pool.name === name) : undefined;
+    return {
+      namespace,
+      pool: name,
+      orchestration: isAuto ? 'Auto' : 'Manual',
+      report: conducted ? withConductor(report, fromNodes(conducted)) : report,
+    };
+  };
+  return [
+    ...loaded.pools.map(fromMachines),
+    ...loaded.nodePools.map((pool): ReportedPool => ({
+      namespace: '',
+      pool: pool.name,
+      orchestration: 'Unknown',
+      report: fromNodes(pool),
+    })),
+  ];
+}
+
+/** The controller only knows that a node of a manual pool has not been selected. The conductor knows why. */
+function withConductor(report: PoolReport, { nodes }: NodePoolReport): PoolReport {
+  const gated = new Map(
+    nodes.filter(({ waitsFor }) => waitsFor !== 'SELECTION').map(({ node, waitsFor, detail }) => [node, { waitsFor, detail }]),
+  );
+  return { ...report, nodes: report.nodes.map((node) => (node.waitsFor === 'MANUAL' ? { ...node, ...gated.get(node.node) } : node)) };
+}
 
 /** One line per pool, then one line per node. Namespaces are shown if there are several. */
 export function statusBlocks(pools: readonly ReportedPool[], isWide: boolean): readonly Block[] {

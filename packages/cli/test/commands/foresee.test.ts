@@ -18,7 +18,7 @@ describe('explain', () => {
     const all = stdout.split('\n');
     expect(all.slice(0, 4)).toEqual([
       'node/hand-1 of pool hand: Candidate',
-      '  MANUAL: label the node as selected to update it',
+      '  MANUAL: waiting to be selected; use kubectl inplace roll or select',
       '  machine: machine-hand-1, outdated',
       '  possible transitions:',
     ]);
@@ -31,7 +31,7 @@ describe('explain', () => {
       'pool auto (Auto): 0 of 3 nodes updated, 0 failed',
       '  limit: 1 (1 unavailable, 0 surge); away: 0 (0 selected, 0 down)',
       '  selection: NOTHING_TO_SELECT',
-      '  NOTHING_TO_SELECT: auto-1, auto-2, auto-3: no node can be selected now',
+      '  NOTHING_TO_SELECT: auto-1, auto-2, auto-3: no node can be selected now; if this lasts, check that the controller is running',
       '  next steps:',
       '    start MachineDeployment/auto-z1: the template changed',
     ]);
@@ -41,7 +41,7 @@ describe('explain', () => {
     const policy = JSON.stringify({ policy: { maxUnavailable: '10%' } });
     const { stdout } = await landscape.inplaceWith({ stdin: policy }, 'explain', 'auto', '--policy', '-');
     expect(stdout).toContain(
-      '  warning: maxUnavailable and maxSurge both come to nothing; one node is updated at a time (BUDGET_RAISED); ',
+      '  warning: maxUnavailable and maxSurge both resolve to 0, so one node is updated at a time (BUDGET_RAISED); ',
     );
   });
 

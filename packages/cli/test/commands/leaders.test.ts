@@ -42,7 +42,7 @@ describe('where machine-controller-manager leads', () => {
     const { stdout } = await landscape.inplace('explain', 'workers');
     expect(stdout).toContain('  led by machine-controller-manager\n');
     expect(stdout).toContain('machine-controller-manager selects no more nodes while these are away: workers-1 (failed)');
-    expect(stdout).not.toContain('decided now');
+    expect(stdout).not.toContain('next steps');
   });
 
   it('plan shows no decisions that nobody carries out', async () => {
@@ -68,7 +68,7 @@ describe('where machine-controller-manager leads', () => {
 
 it.each([
   ['our controller', 'gardener-inplace-controller', '2026-11-30T11:59:58Z', 'pool workers is led by gardener-inplace-controller'],
-  ['nobody', 'gardener-inplace-controller', '2026-11-30T11:00:00Z', 'see their Leases in the namespace of the machines'],
+  ['nobody', 'gardener-inplace-controller', '2026-11-30T11:00:00Z', 'start one of them'],
 ])('status tells that %s leads', async (_, name, renewTime, line) => {
   lease(name, renewTime);
   expect((await landscape.inplace('status')).stdout).toContain(`${line}\n`);

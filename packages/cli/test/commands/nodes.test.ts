@@ -118,8 +118,8 @@ describe('lint', () => {
     expect(await runCommand(['lint', '-f', '-'], { stdin: nodes + odd })).toEqual({
       code: 1,
       stdout: lines(
-        'NAME   CODE                         DETAIL                                     HELP',
-        'odd    SELECTED_WITHOUT_CANDIDATE   the node is selected but is no candidate   nothing happens until an update makes it a candidate; remove the label if that is not wanted',
+        'NAME   CODE                         DETAIL                                        HELP',
+        'odd    SELECTED_WITHOUT_CANDIDATE   the node is selected but is not a candidate   remove the label, or the node is drained as soon as the next rollout begins',
       ),
       stderr: '',
     });

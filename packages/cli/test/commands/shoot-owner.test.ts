@@ -1,6 +1,7 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { type Landscape, startLandscape } from '../landscape/landscape.js';
+import { poolFixture } from '../landscape/pools.js';
 import { lines, runCommand } from '../run-command.js';
 
 const candidate = { [marks.candidate]: 'true' };
@@ -153,4 +154,30 @@ describe('with nodes alone', () => {
       ),
     );
   });
+});
+
+it.each([false, true])("explain follows a conductor's policy and the Shoot's window (machines visible: %s)", async (hasMachines) => {
+  const { store } = shoot.cluster;
+  const { deployment, oldSet, machines } = poolFixture('gpu', 'Manual', 4);
+  if (hasMachines) {
+    store.put(resources.machineDeployments, deployment);
+    store.put(resources.machineSets, oldSet);
+    for (const machine of machines) store.put(resources.machines, machine);
+  }
+  const record = {
+    version: 1,
+    startedAt: '2026-11-30T11:00:00Z',
+    maxUnavailable: 2,
+    slots: [],
+    finished: [],
+    finishedCount: 0,
+    policy: { window: 'shoot' },
+  };
+  const annotations = { 'inplace.gardener.cloud/conductor-record': JSON.stringify(record) };
+  store.put(resources.leases, { metadata: { namespace: 'kube-system', name: 'inplace-conductor-gpu', annotations } });
+  const data = { maintenanceBegin: '220000+0000', maintenanceEnd: '230000+0000' };
+  store.put(resources.configMaps, { metadata: { namespace: 'kube-system', name: 'shoot-info' }, data });
+  const { stdout } = await shoot.inplace('explain', 'gpu-3');
+  expect(stdout).toMatch(/WINDOW_CLOSED: .*22:00.*; /);
+  expect((await runCommand(['explain', 'gpu-3', '-f', '-'], { stdin: shoot.cluster.save() })).stdout).toBe(stdout);
 });

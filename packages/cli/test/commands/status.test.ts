@@ -22,9 +22,9 @@ describe('status', () => {
         'hand   Manual    1       0         0        0      <none>   Updating',
         '',
         'NAME     POOL   PHASE       UPDATED   REASON              DETAIL',
-        'auto-1   auto   Candidate   false     NOTHING_TO_SELECT   no node can be selected now',
-        'auto-2   auto   Candidate   false     NOTHING_TO_SELECT   no node can be selected now',
-        'hand-1   hand   Candidate   false     MANUAL              label the node as selected to update it',
+        'auto-1   auto   Candidate   false     NOTHING_TO_SELECT   no node can be selected now; if this lasts, check that the controller is running',
+        'auto-2   auto   Candidate   false     NOTHING_TO_SELECT   no node can be selected now; if this lasts, check that the controller is running',
+        'hand-1   hand   Candidate   false     MANUAL              waiting to be selected; use kubectl inplace roll or select',
       ),
       stderr: '',
     });
@@ -37,7 +37,7 @@ describe('status', () => {
         'hand   Manual    1       0         0        0      <none>   Updating',
         '',
         'NAME     POOL   ZONE     MACHINE          PHASE       UPDATED   REASON   DETAIL',
-        'hand-1   hand   zone-1   machine-hand-1   Candidate   false     MANUAL   label the node as selected to update it',
+        'hand-1   hand   zone-1   machine-hand-1   Candidate   false     MANUAL   waiting to be selected; use kubectl inplace roll or select',
       ),
     );
   });
@@ -125,8 +125,8 @@ describe('status --watch', () => {
     const { code, stderr } = await landscape.inplaceWith({ stdout, signal: interrupt.signal }, 'status', '--watch');
     expect({ code, stderr }).toEqual({ code: 130, stderr: '' });
     expect(pictures.map((picture) => picture.split('\n').at(-2))).toEqual([
-      'hand-1   hand   Candidate   false     MANUAL   label the node as selected to update it',
-      'hand-1   hand   Candidate   false     PAUSED   the deployment is paused',
+      'hand-1   hand   Candidate   false     MANUAL   waiting to be selected; use kubectl inplace roll or select',
+      'hand-1   hand   Candidate   false     PAUSED   the pool is paused; run kubectl inplace resume',
     ]);
   });
 

@@ -34,7 +34,7 @@ export function blockerOf(pod: Pod, budgets: readonly PodDisruptionBudget[]): Dr
       ...about,
       code: 'SEVERAL_BUDGETS',
       detail: 'more than one disruption budget covers the pod, so every eviction is an error',
-      help: 'let one budget cover the pod',
+      help: 'change the selectors so that only one budget covers the pod',
     };
   }
   const [budget] = budgets as [PodDisruptionBudget];
@@ -43,7 +43,7 @@ export function blockerOf(pod: Pod, budgets: readonly PodDisruptionBudget[]): Dr
     return {
       ...about,
       code: 'IMPOSSIBLE_BUDGET',
-      detail: 'all pods of its disruption budget are healthy, and still it allows no eviction',
+      detail: 'its disruption budget allows no eviction even with all pods healthy',
       help: 'lower minAvailable, raise maxUnavailable or add replicas',
     };
   }
@@ -52,7 +52,7 @@ export function blockerOf(pod: Pod, budgets: readonly PodDisruptionBudget[]): Dr
         ...about,
         code: 'BUDGET_USED_UP',
         detail: 'its disruption budget allows no further eviction now',
-        help: 'bring back the pods of the budget that are missing',
+        help: 'get the other pods of the budget ready again',
       }
     : undefined;
 }

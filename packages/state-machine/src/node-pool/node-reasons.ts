@@ -6,7 +6,7 @@ import { podName, podsToDrain } from '../drain/pods.js';
 import { startingTaint } from '../machine/taints.js';
 import { isUpdatedByGardenlet } from '../node/gardenlet.js';
 import { holdBlocker } from '../policy/hold.js';
-import { agentReason, failureReason, type Reason, reasons } from '../pool/reasons.js';
+import { agentReason, failureReason, type Reason, reasons, withRemedy } from '../pool/reasons.js';
 import type { PoolNode } from './node-pool.js';
 
 export interface ReasonContext {
@@ -22,7 +22,7 @@ export interface ReasonContext {
 /** What a node is waiting for, and what to do about it. */
 export function reasonOf(member: PoolNode, context: ReasonContext): Reason {
   if (isUpdatedByGardenlet(member.node)) return reasons.gardenlet;
-  const [code, detail] = reasonByPhase(member, context);
+  const [code, detail] = withRemedy(reasonByPhase(member, context));
   const isOverdue = !member.isFailed && context.conducted.get(member.name)?.state === 'failed';
   return isOverdue ? ['OVERDUE', `past the conductor's deadline: ${detail}`] : [code, detail];
 }
@@ -72,7 +72,7 @@ function candidateReason({ name, node }: PoolNode, { conducted, blocker, now }: 
   const planned = conducted.get(name);
   const found = holdBlocker(node, now) ?? planned?.blocker ?? blocker;
   if (found === undefined) return ['SELECTION', 'waiting to be selected; in a manual pool, use kubectl inplace roll or select'];
-  return [found.code, found.code === 'NO_FREE_SLOT' ? `${found.detail}; wait, or raise --max-unavailable` : found.detail];
+  return [found.code, found.detail];
 }
 
 function drainingReason({ pods, marks: found }: PoolNode, { facts }: ReasonContext): Reason {

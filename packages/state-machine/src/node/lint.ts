@@ -4,7 +4,7 @@ import type { Leader } from '../pool/leader.js';
 import { isReadyMarkCurrent } from './decode.js';
 import { annotationsOf, labelsOf, type NodeMarks, readMarks } from './marks.js';
 
-/** A combination of marks that nobody writes on purpose. */
+/** A stale or contradictory combination of labels and annotations on a node. */
 export interface Finding {
   readonly code:
     | 'CONTRADICTING_RESULTS'
@@ -35,23 +35,23 @@ const checks: readonly Check[] = [
     finding: {
       code: 'CONTRADICTING_RESULTS',
       detail: 'the node is marked both successful and failed',
-      help: 'remove the mark that is not true; until then the node counts as failed',
+      help: 'remove the wrong label; until then the node counts as failed',
     },
     found: ({ results }) => results.length > 1,
   },
   {
     finding: {
       code: 'RESULT_WITHOUT_ROLLOUT',
-      detail: 'a result stands on a node that no rollout holds',
-      help: 'remove the result; the next rollout removes it anyway',
+      detail: 'the node has an update result but is not being updated',
+      help: 'remove the label, or machine-controller-manager will take it for the result of the next update',
     },
     found: ({ results, claim, candidate, selected }) => results.length > 0 && claim === undefined && !(candidate && selected),
   },
   {
     finding: {
       code: 'SELECTED_WITHOUT_CANDIDATE',
-      detail: 'the node is selected but is no candidate',
-      help: 'nothing happens until an update makes it a candidate; remove the label if that is not wanted',
+      detail: 'the node is selected but is not a candidate',
+      help: 'remove the label, or the node is drained as soon as the next rollout begins',
     },
     found: ({ selected, candidate, claim }) => selected && !candidate && claim === undefined,
   },
@@ -59,7 +59,7 @@ const checks: readonly Check[] = [
     finding: {
       code: 'STALE_READY',
       detail: 'the ready mark belongs to an earlier update',
-      help: 'the controller closes it; an agent that reads the claim does not act on it',
+      help: 'no action needed: the controller removes it',
     },
     where: 'unmanaged',
     found: (state) => state.ready && state.claim !== undefined && !isReadyMarkCurrent(state),
@@ -68,7 +68,7 @@ const checks: readonly Check[] = [
     finding: {
       code: 'CLAIM_WITHOUT_CANDIDATE',
       detail: 'the node holds a slot, but its candidate label was removed',
-      help: 'the update goes on; the label is not needed any more',
+      help: 'no action needed: the update continues without the label',
     },
     where: 'unmanaged',
     found: ({ claim, candidate }) => claim !== undefined && !candidate,
@@ -81,8 +81,8 @@ const checks: readonly Check[] = [
   {
     finding: {
       code: 'HALF_A_CLAIM',
-      detail: 'only one of target and selected-since stands',
-      help: 'the controller writes the claim again from the pool record',
+      detail: 'only one of the annotations target and selected-since is valid',
+      help: 'the controller restores them from the pool record',
     },
     where: 'unmanaged',
     found: ({ claim }, node) => {
@@ -93,24 +93,24 @@ const checks: readonly Check[] = [
   {
     finding: {
       code: 'UNREADABLE_ATTEMPT',
-      detail: 'the attempt annotation is not an attempt',
-      help: 'the agent writes it anew with its next run',
+      detail: 'the attempt annotation is malformed',
+      help: 'the agent overwrites it on its next run',
     },
     found: ({ attempt }, node) => attempt === undefined && annotationsOf(node)[marks.attempt] !== undefined,
   },
   {
     finding: {
       code: 'SELECTED_BY_FALSE',
-      detail: 'the selected label has the value false, yet its presence alone selects the node',
-      help: 'remove the label to take the choice back',
+      detail: 'the selected label has the value false, but any value selects the node',
+      help: 'remove the label to deselect the node',
     },
     found: (_, node) => labelsOf(node)[marks.selected]?.toLowerCase() === 'false',
   },
   {
     finding: {
       code: 'CLAIM_LEFT_BEHIND',
-      detail: 'a claim of gardener-inplace-controller stands, which leads no more',
-      help: 'nothing is to be done: machine-controller-manager and the agent pass over it, and that controller removes it when it leads again',
+      detail: 'the node has a claim from gardener-inplace-controller, which is no longer in charge',
+      help: 'no action needed: machine-controller-manager and the agent ignore it',
     },
     where: 'managed',
     found: ({ claim }) => claim !== undefined,
@@ -118,14 +118,18 @@ const checks: readonly Check[] = [
   {
     finding: {
       code: 'TAKEN_UP_ELSEWHERE',
-      detail: 'machine-controller-manager or a machine controller took the node up, and no claim stands',
-      help: 'the controller claims it within moments; until one leads nobody finishes the update',
+      detail: 'machine-controller-manager or a machine controller started this update, and it has not been taken over yet',
+      help: 'if this lasts, check that gardener-inplace-controller is running',
     },
     where: 'unmanaged',
     found: ({ claim, candidate, reason = '' }) => claim === undefined && candidate && takenUp.includes(reason),
   },
   {
-    finding: { code: 'UNKNOWN_RESULT', detail: 'update-result is neither successful nor failed', help: 'it is ignored' },
+    finding: {
+      code: 'UNKNOWN_RESULT',
+      detail: 'update-result is neither successful nor failed',
+      help: 'remove the label; it has no effect',
+    },
     found: ({ results }, node) => labelsOf(node)[marks.updateResult] !== undefined && results.length === 0,
   },
 ];
@@ -133,8 +137,8 @@ const checks: readonly Check[] = [
 const takenUp: readonly string[] = ['SelectedForUpdate', 'DrainSuccessful', 'ReadyForUpdate'];
 
 /**
- * What is odd about a node's marks; empty where nothing is. What is left behind by one orchestrator and usual with another depends on who
- * leads; where nobody told, a controller of this project is taken to.
+ * Finds stale or contradictory update labels and annotations on a node. Some findings depend on which controller is in charge; the
+ * default is gardener-inplace-controller.
  */
 export function lint(node: Node, leader?: Leader): readonly Finding[] {
   const state = readMarks(node);

@@ -59,11 +59,11 @@ function blockedFor({ node }: Member, { disruptions, policy }: StepContext): Blo
 function whyNotAsked({ node, machine }: Member, { blocker }: BlockedPod, { now }: StepContext): string {
   const refusal = refusalOf(node);
   const what = `pod ${blocker.pod}: ${blocker.detail} (${blocker.budgets.join(', ')})`;
-  if (refusal === undefined)
-    return `${what}; the node is cordoned and asked once no other can be updated, in case the budget is lifted then`;
+  const help = `${blocker.help}, or label machine ${nameOf(machine)} ${marks.forceDrain}=True`;
+  if (refusal === undefined) return `${what}; the drain is tried last, in case an operator lifts the budget then; ${help}`;
   const next = restsUntil(refusal);
-  const again = next > Date.parse(now) ? `asked again from ${isoTime(next)}` : 'asked again when no other node can be updated';
-  return `${what}; given back at ${refusal.at}, ${again}; ${blocker.help}, or label machine ${nameOf(machine)} ${marks.forceDrain}=True`;
+  const again = next > Date.parse(now) ? `retried after ${isoTime(next)}` : 'retried when no other node can be updated';
+  return `${what}; given back at ${refusal.at}, ${again}; ${help}`;
 }
 
 /**

@@ -1,8 +1,11 @@
 import { marks } from '@gardener-inplace/api';
+import { holdBlocker } from '../policy/hold.js';
 import { whyNoNode } from './away.js';
 import { atLeastOne, limitsOf } from './fenceposts.js';
 import { nameOf } from './decision.js';
-import type { Reason } from './drain-reason.js';
+import { budgetReason, doneReason } from './node-notes.js';
+import { agentReason, failureReason, type Reason, reasons } from './reasons.js';
+import type { StepContext } from './steps/context.js';
 import { numberOf } from './number-of.js';
 import type { SelectionStop } from './steps/selectable.js';
 import type { DeploymentView, Member, PoolView } from './view.js';
@@ -41,31 +44,35 @@ export function managerStop(view: PoolView): SelectionStop | undefined {
 }
 
 /** What a node waits for where machine-controller-manager leads. */
-export function managerReason(member: Member): Reason {
+export function managerReason(member: Member, context: StepContext): Reason {
   const { phase, deployment, isUpdated, state, node } = member;
   if (node === undefined || state === undefined) return whyNoNode(member);
-  if (member.isGoing) return ['DELETION', 'its machine is being deleted'];
+  if (member.isGoing) return reasons.deleted;
+  const isWaiting = phase === 'Candidate' || (phase === 'Idle' && !isUpdated);
+  const hold = isWaiting ? holdBlocker(node, context.now) : undefined;
+  if (hold !== undefined && !deployment.isAuto) return [hold.code, hold.detail];
+  if (hold !== undefined)
+    return ['HOLD_IGNORED', 'held, but machine-controller-manager ignores holds in automatic pools; pause the pool instead'];
+  const blocked = isWaiting || phase === 'Draining' ? budgetReason(node, context) : undefined;
+  if (blocked !== undefined) return blocked;
   switch (phase) {
     case 'Idle':
-      if (isUpdated) return ['DONE', 'runs the wanted template'];
-      return deployment.object.spec.paused === true
-        ? ['PAUSED', 'the deployment is paused']
-        : ['START', 'machine-controller-manager makes it a candidate next'];
+      if (isUpdated) return doneReason(node, context);
+      return deployment.object.spec.paused === true ? reasons.paused : ['START', 'machine-controller-manager makes it a candidate next'];
     case 'Candidate':
-      if (!deployment.isAuto) return ['MANUAL', 'label the node as selected to update it'];
+      if (!deployment.isAuto) return reasons.manual;
       return numberManagerSelects(deployment) > 0
         ? ['SLOT', 'machine-controller-manager may select it next']
         : ['NO_FREE_SLOT', whoIsInTheWay(deployment)];
     case 'Selected':
-      return ['SLOT', 'the machine controller takes it up next'];
+      return ['SLOT', 'the machine controller drains it next'];
     case 'Draining':
-      return ['MACHINE_CONTROLLER', 'the machine controller empties it'];
+      return reasons.machineController;
     case 'Ready':
-      return ['AGENT', 'the agent has not begun yet'];
     case 'Updating':
-      return ['AGENT', `the agent has been updating since ${state.marks.attempt?.started ?? 'an unknown time'}`];
+      return agentReason(phase, state.marks);
     case 'Failed':
-      return ['FAILED', state.marks.failureMessage ?? 'the update did not finish in time'];
+      return failureReason(state.marks.failureMessage);
     case 'Succeeded':
       return ['MOVE', 'machine-controller-manager moves its machine next'];
   }

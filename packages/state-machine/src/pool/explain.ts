@@ -12,11 +12,12 @@ import { type Budget, budgetOf, isLeaving } from './budget.js';
 import { nameOf } from './decision.js';
 import { whoseAreNotStarting } from './nothing-starts.js';
 import { planPool } from './plan.js';
-import { drainReason, type Reason } from './drain-reason.js';
+import { drainReason } from './drain-reason.js';
+import { agentReason, failureReason, type Reason, reasons, withRemedy } from './reasons.js';
 import type { PoolPolicy } from './policy.js';
 import type { PoolSnapshot } from './snapshot.js';
 import { judgeSuccess } from './success.js';
-import { notesOn } from './node-notes.js';
+import { doneReason, notesOn } from './node-notes.js';
 import { passedOver, selectionStop, type SelectionStop } from './steps/selectable.js';
 import { healthOf } from './steps/health.js';
 import { minReadyWait } from './policy-facts.js';
@@ -28,7 +29,7 @@ import type { Leader } from './leader.js';
 import { numberOf } from './number-of.js';
 import { type PoolWarning, warningsOf } from './warnings.js';
 
-/** Where one node stands and what it waits for. */
+/** The state of one node and what it is waiting for. */
 export interface NodeReport {
   readonly node: string;
   /** The node that the machine names, if its Node object was not found; `node` is then empty. */
@@ -39,35 +40,35 @@ export interface NodeReport {
   readonly isUpdated: boolean;
   /** Stable code of what it waits for. */
   readonly waitsFor: string;
-  /** The same in words. */
+  /** One sentence with the cause and what to do. */
   readonly detail: string;
-  /** Pods, as `namespace/name`, that their own controllers still move away although no update of ours holds the node (D18). */
+  /** Pods, as `namespace/name`, that their own controllers are still moving although the node is not being drained. */
   readonly evacuations: readonly string[];
   readonly findings: readonly Finding[];
-  /** What happens to pods of the node when it is emptied and hardly is expected, for people. */
+  /** Warnings about pods that a drain would disrupt or wait for. `checkDrain` returns them as data. */
   readonly notes: readonly string[];
 }
 
-/** Where a pool stands: nothing ever waits without a reason shown. */
+/** The state of a pool, with a reason for everything that waits. */
 export interface PoolReport {
   readonly budget: Budget;
   readonly updated: number;
   readonly failed: number;
   readonly isComplete: boolean;
-  /** Why no more nodes are selected; undefined where selection goes on. */
+  /** Why no more nodes are selected; undefined while selection continues. */
   readonly selection: SelectionStop | undefined;
   readonly warnings: readonly PoolWarning[];
   readonly nodes: readonly NodeReport[];
-  /** What is decided right now, in words. */
+  /** What the controller does next, in words. */
   readonly next: readonly string[];
   /** Parts of the pool's objects that can't be read and count as not there. One in a deployment stops the pool: see `selection`. */
   readonly unreadable: readonly Unreadable[];
-  /** Who decides about the pool; undefined where nobody told. */
+  /** Which controller manages the pool; undefined if unknown. */
   readonly leader: Leader | undefined;
 }
 
 /**
- * Why a pool is where it is: the same facts and the same decider as `planPool`, in words.
+ * Explains the state of a pool and each of its nodes, using the same logic as `planPool`.
  *
  * @example explain(snapshot, {}, now).nodes.filter(({ phase }) => phase === 'Draining')
  */
@@ -96,13 +97,13 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
 
 const nobodyLeads: PoolWarning = {
   code: 'NOBODY_LEADS',
-  detail: 'neither gardener-inplace-controller nor machine-controller-manager runs, so nothing is carried out',
-  help: 'start one of the two; see their Leases in the namespace of the machines',
+  detail: 'neither gardener-inplace-controller nor machine-controller-manager is running, so the rollout cannot progress',
+  help: 'start one of them',
 };
 
 function report(member: Member, context: StepContext, stopped: Reason | undefined): NodeReport {
   const isManaged = context.view.snapshot.leader === 'machine-controller-manager';
-  const [waitsFor, detail] = isManaged ? managerReason(member) : reason(member, context, stopped);
+  const [waitsFor, detail] = withRemedy(isManaged ? managerReason(member, context) : reason(member, context, stopped));
   const missingNode = missingNodeOf(member);
   return {
     node: member.node === undefined ? '' : nameOf(member.node),
@@ -133,11 +134,11 @@ function whyStopped(stop: SelectionStop, { view, policy, now }: StepContext): st
 }
 
 const stops: Readonly<Record<Exclude<SelectionStop, 'NO_FREE_SLOT' | 'WAITING_FOR_SURGE' | 'PODS_NOT_STARTING'>, string>> = {
-  UNREADABLE: 'a deployment of the pool can not be read, so nothing is decided',
-  PAUSED: 'the deployment is paused',
-  FAILURE_BUDGET_SPENT: 'too many nodes failed; repair or retry them',
-  POLICY: 'the rollout policy lets no node start now',
-  MANUAL: 'label the node as selected to update it',
+  UNREADABLE: 'a MachineDeployment of the pool is malformed, so the rollout is stopped; fix the field listed under "unreadable" in -o yaml',
+  PAUSED: reasons.paused[1],
+  FAILURE_BUDGET_SPENT: 'too many nodes failed; fix the cause, then run kubectl inplace retry',
+  POLICY: 'the rollout policy does not allow a node to start now; wait, or change the policy',
+  MANUAL: reasons.manual[1],
   NOTHING_TO_SELECT: 'no node can be selected now',
 };
 
@@ -147,47 +148,53 @@ function reason(member: Member, context: StepContext, stopped: Reason | undefine
   const blocked = healthOf(context, member)?.blocked;
   if (blocked !== undefined) return ['REPLACEMENT_BLOCKED', blocked];
   if (node === undefined || state === undefined) return whyNoNode(member);
-  if (member.isGoing) return ['DELETION', 'its machine is being deleted'];
-  if (isUpdatedByGardenlet(node)) return ['GARDENLET', 'gardenlet updates the node by itself'];
+  if (member.isGoing) return reasons.deleted;
+  if (isUpdatedByGardenlet(node)) return reasons.gardenlet;
   const wait = minReadyWait(member, context);
   if (wait !== undefined) return [wait.code, wait.detail];
-  if (phase === 'Idle' && isUpdated) return ['DONE', 'runs the wanted template'];
+  if (phase === 'Idle' && isUpdated) return doneReason(node, context);
   const isWaiting = phase === 'Idle' || phase === 'Candidate' || phase === 'Selected';
   if (isWaiting && isLeaving(deployment)) return ['DELETION', 'its deployment is being deleted'];
-  if (phase === 'Idle' && deployment.object.spec.paused === true) return ['PAUSED', stops.PAUSED];
+  if (phase === 'Idle' && deployment.object.spec.paused === true) return reasons.paused;
   const over = isWaiting ? passedOver(member, context) : undefined;
-  if (phase === 'Idle') return ['START', `becomes a candidate next${over === undefined ? '' : `, and waits then: ${over.detail}`}`];
+  if (phase === 'Idle')
+    return [
+      'START',
+      `becomes a candidate next${over === undefined ? '' : `, but will then wait: ${withRemedy([over.code, over.detail])[1]}`}`,
+    ];
   if (isWaiting) {
     if (over !== undefined) return [over.code, over.detail];
     return (deployment.isAuto ? stopped : whyNotTaken(member, context, stopped)) ?? ['SLOT', 'gets a slot next'];
   }
   if (phase === 'Draining') return drainReason(member, context);
-  if (phase === 'Ready') return ['AGENT', 'the agent has not begun yet'];
-  if (phase === 'Updating') return ['AGENT', `the agent has been updating since ${state.marks.attempt?.started ?? 'an unknown time'}`];
-  if (phase === 'Failed') return ['FAILED', state.marks.failureMessage ?? 'the update did not finish in time'];
+  if (phase === 'Ready' || phase === 'Updating') return agentReason(phase, state.marks);
+  if (phase === 'Failed') return failureReason(state.marks.failureMessage);
   if (judgeSuccess(member, view.snapshot, context.now).is !== 'confirmed') return ['UNCONFIRMED', whyUnconfirmed(view.snapshot)];
-  if (!member.isReady) return ['NODE_NOT_READY', 'it reported success but is not ready; it keeps its slot until it is'];
+  if (!member.isReady) return reasons.notReady;
   if (!isHealthy(member.machine, node))
-    return [
-      'NODE_NOT_READY',
-      'it reported success and is ready, but shows a condition that its machine lists as trouble; it keeps its slot',
-    ];
+    return ['NODE_NOT_READY', 'updated and Ready, but another condition is unhealthy, so it keeps its slot; see kubectl describe node'];
   const taint = taintOfUpdate(node, state.marks, deployment.object, context.now);
   if (taint !== undefined)
-    return ['NODE_TAINTED', `it is updated, and its new taint ${taint} keeps pods off; it keeps its slot until that is gone`];
-  return ['MOVE', 'its machine is moved to the new set'];
+    return [
+      'NODE_TAINTED',
+      `updated, but its new taint ${taint} keeps pods off, so it keeps its slot; check the component that set the taint`,
+    ];
+  return reasons.move;
 }
 
 const whyUnconfirmed = ({ expected }: PoolSnapshot): string =>
   expected === undefined
-    ? `the agent records no attempt, and the Secret with the pool's configuration can't be read, which tells whether the node applied it`
-    : 'the agent records no attempt and the node does not look updated yet';
+    ? `its success cannot be confirmed without the Secret that holds the pool's configuration; check that the Secret exists and is readable`
+    : 'it reported success but does not look updated yet; if this lasts, check the log of the node agent';
 
 /** In a deployment that leaves the choice to people; others of the same pool may leave it to the budget. */
 function whyNotTaken({ phase }: Member, { view, policy }: StepContext, stopped: Reason | undefined): Reason | undefined {
   if (stopped?.[0] === 'UNREADABLE' || stopped?.[0] === 'PAUSED') return stopped;
-  if (phase === 'Candidate') return ['MANUAL', stops.MANUAL];
+  if (phase === 'Candidate') return reasons.manual;
   const { manualMaximumParallel: most } = policy;
   if (most === undefined || view.slots.size < most) return undefined;
-  return ['NO_FREE_SLOT', `manualMaximumParallel is ${most}, and being updated: ${[...view.slots.keys()].sort().join(', ')}`];
+  return [
+    'NO_FREE_SLOT',
+    `manualMaximumParallel is ${most}, and these nodes are being updated: ${[...view.slots.keys()].sort().join(', ')}`,
+  ];
 }

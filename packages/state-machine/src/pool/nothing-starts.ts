@@ -45,7 +45,7 @@ export const barrenNodes = (view: PoolView, now: string): readonly BarrenNode[] 
 /** For which node the next one waits, and until when. */
 export function whoseAreNotStarting(view: PoolView, now: string): string {
   const { node, pods, waitsUntil } = barrenNodes(view, now).find((each) => each.waitsUntil !== undefined) ?? {};
-  return `none of the ${pods} pods on node ${node} runs since its update; the next node waits until one does, and at most until ${waitsUntil}`;
+  return `none of the ${pods} pods on node ${node} has become ready since its update; the next node waits until one does, and at most until ${waitsUntil}`;
 }
 
 /** The pods that tell that a node is at fault: all of it, or all that could run elsewhere too. One broken application is no sign of that. */

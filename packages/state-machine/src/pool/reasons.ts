@@ -5,7 +5,6 @@ export type Reason = readonly [code: string, detail: string];
 
 /** Reasons that are the same under every orchestrator. */
 export const reasons = {
-  done: ['DONE', 'up to date; nothing to do'],
   deleted: ['DELETION', 'its machine is being deleted; nothing to do'],
   gardenlet: ['GARDENLET', 'gardenlet updates this node itself; no action needed'],
   paused: ['PAUSED', 'the pool is paused; run kubectl inplace resume'],
@@ -26,4 +25,44 @@ export function agentReason(phase: 'Ready' | 'Updating', { attempt }: NodeMarks)
 export const failureReason = (message = 'the update did not finish in time'): Reason => [
   'FAILED',
   `${message}; fix the cause, then run kubectl inplace retry`,
+];
+
+const wait = 'no action needed';
+
+/** What to do, for causes that are also shown without advice, in events and progress lines. */
+const remedies: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    BLOCKED: 'resolve that to let the update start',
+    BUDGET_IN_USE: 'wait for its other pods to be ready',
+    CANARY_UPDATING: wait,
+    DELETION: wait,
+    DRAIN: wait,
+    MANAGED_ELSEWHERE: wait,
+    MIN_READY: wait,
+    MOVE: wait,
+    NO_FREE_SLOT: 'wait for a free slot, or raise the limit',
+    NODE_MISSING: 'if this lasts, check the status of the Machine',
+    NODES_FAILED: 'fix the cause, then run kubectl inplace retry',
+    NOTHING_TO_SELECT: 'if this lasts, check that the controller is running',
+    OTHER_ZONE_FIRST: wait,
+    PAUSE_BETWEEN_WAVES: wait,
+    PODS_LEAVING: 'if this lasts, check the pod',
+    POOL_SEEMS_AUTOMATIC: "check the pool's updateStrategy in the Shoot",
+    RECORD_UNREADABLE: "upgrade kubectl inplace, or stop all conductors and delete the pool's Lease",
+    REPLACEMENT_BLOCKED: 'wait, or repair the node',
+    SCALED_DOWN: wait,
+    SLOT: wait,
+    SOAKING: wait,
+    START: wait,
+    VOLUMES: 'if this lasts, check the CSI driver',
+    WAITING_FOR_SURGE: wait,
+    WAVE_UPDATING: wait,
+    WINDOW_CLOSED: 'wait, or change the window in the policy',
+  }),
+);
+
+/** Adds what to do, unless the sentence already has that second half. */
+export const withRemedy = ([code, detail]: Reason): Reason => [
+  code,
+  remedies.has(code) && !detail.includes('; ') ? `${detail}; ${remedies.get(code)}` : detail,
 ];

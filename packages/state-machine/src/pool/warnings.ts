@@ -30,20 +30,20 @@ export const warningsOf = (view: PoolView, policy: ResolvedPolicy, now: string):
 
 export const nothingStarts = ({ node, pods }: Pick<BarrenNode, 'node' | 'pods'>): PoolWarning => ({
   code: 'NOTHING_STARTS',
-  detail: `none of the ${pods} pods on node ${node} runs since its update`,
-  help: 'look at their events; pause the pool if the update is the cause',
+  detail: `none of the ${pods} pods on node ${node} has become ready since its update`,
+  help: 'check their events, and stop the rollout if the update is the cause',
 });
 
 const budgetRaised: PoolWarning = {
   code: 'BUDGET_RAISED',
-  detail: 'maxUnavailable and maxSurge both come to nothing; one node is updated at a time',
-  help: 'state maxUnavailable as a number, or as a larger share',
+  detail: 'maxUnavailable and maxSurge both resolve to 0, so one node is updated at a time',
+  help: 'set maxUnavailable to a number or a larger percentage',
 };
 
 const limitUnreadable = (limit: string, what: string): PoolWarning => ({
   code: 'LIMIT_UNREADABLE',
   detail: `${limit} can't be read; ${what} as 0`,
-  help: 'state an integer without quotes, for example 2, or a percentage, for example "20%"',
+  help: 'use an integer without quotes, for example 2, or a percentage, for example "20%"',
 });
 
 const unreadable = (limits: Readonly<Record<string, IntOrString | undefined>>): readonly string[] =>

@@ -41,7 +41,7 @@ describe('a deployment that is being deleted', () => {
     pool.settle();
     expect(pool.phases()).toEqual({ 'node-01': 'Idle', 'node-02': 'Candidate' });
     expect(pool.classes()).toEqual(['metal-v2', 'metal-v1']);
-    expect(reasonOf(pool, 'node-02')).toMatchObject({ waitsFor: 'DELETION', detail: 'its deployment is being deleted' });
+    expect(reasonOf(pool, 'node-02')).toMatchObject({ waitsFor: 'DELETION', detail: 'its deployment is being deleted; no action needed' });
   });
 
   it('makes no candidates, and takes up nobody’s choice', () => {

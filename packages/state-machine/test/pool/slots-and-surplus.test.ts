@@ -150,7 +150,10 @@ describe('a machine that is being deleted', () => {
     expect(pool.phases()['node-01']).toBe('Draining');
     expect(pool.writes.filter(({ verb }) => verb === 'evict')).toEqual([]);
     const { nodes } = explain(pool.world.snapshot(), {}, pool.now());
-    expect(nodes.find(({ node }) => node === 'node-01')).toMatchObject({ waitsFor: 'DELETION', detail: 'its machine is being deleted' });
+    expect(nodes.find(({ node }) => node === 'node-01')).toMatchObject({
+      waitsFor: 'DELETION',
+      detail: 'its machine is being deleted; nothing to do',
+    });
   });
 
   it('gets no slot that the record granted before', () => {

@@ -116,7 +116,7 @@ const noteUnnoted = ({ newSet }: DeploymentView, note: Note): readonly Decision[
         {
           kind: 'start',
           subject: `MachineSet/${nameOf(newSet)}`,
-          why: 'nothing tells since when its template is wanted',
+          why: 'the time of the template change is not recorded yet',
           writes: [setPatch(newSet, { metadata: { annotations: note(revisionOf(newSet)) } })],
         },
       ];

@@ -39,7 +39,7 @@ describe("beside a provider's machine controller", () => {
     stage.patch('nodes', 'node-01', { metadata: { labels: { [`${prefix}/selected-for-update`]: 'true' } } });
     stage.tell('node-01', 'SelectedForUpdate');
     const report = explain({ ...stage.world.snapshot(), isMachineControllerRunning: true }, {}, stage.now());
-    expect(report.nodes[0]).toMatchObject({ waitsFor: 'MACHINE_CONTROLLER', detail: "the provider's machine controller empties it" });
+    expect(report.nodes[0]).toMatchObject({ waitsFor: 'MACHINE_CONTROLLER', detail: expect.stringContaining('is draining it') });
   });
 });
 

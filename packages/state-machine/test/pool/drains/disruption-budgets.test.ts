@@ -39,7 +39,7 @@ describe('a disruption budget that our own updates use up', () => {
     expect(pool.cordoned()).toEqual(['node-01']);
     expect(waitsFor(pool).slice(1)).toEqual(['BUDGET_IN_USE', 'BUDGET_IN_USE']);
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[1]?.detail).toBe(
-      'pod default/osd-node-02: its disruption budget default/osd has no room while these nodes are updated: node-01',
+      'pod default/osd-node-02: its disruption budget default/osd has no room while these nodes are updated: node-01; wait for its other pods to be ready',
     );
   });
 
@@ -136,7 +136,7 @@ describe('a disruption budget that allows nothing although no node was taken', (
     refusing.settle();
     expect(refusing.cordoned()).toEqual(['node-01']);
     expect(explain(refusing.world.snapshot(), {}, refusing.now()).nodes[0]?.detail).toMatch(
-      /asked again until 2026-11-30T12:15:00.000Z, when the node is given back$/,
+      /retried until 2026-11-30T12:15:00.000Z, when the node is given back; /,
     );
     refusing.pass(1);
     refusing.settle();
@@ -150,7 +150,7 @@ describe('a disruption budget that allows nothing although no node was taken', (
   it('is told before the rollout begins', () => {
     const start = { ...poolBeforeUpdate({ nodes: 1 }), pods: [daemon('node-01')], budgets: [budget(impossible)] };
     const [node] = explain(start, {}, '2026-11-30T12:00:00Z').nodes;
-    expect([node?.waitsFor, node?.detail]).toEqual(['START', expect.stringContaining('and waits then: pod default/osd-node-01: ')]);
+    expect([node?.waitsFor, node?.detail]).toEqual(['START', expect.stringContaining('but will then wait: pod default/osd-node-01: ')]);
   });
 
   it('has the pause before a node is asked again grow', () => {
@@ -159,7 +159,7 @@ describe('a disruption budget that allows nothing although no node was taken', (
     for (let minute = 0; minute < 400; minute += 1) {
       if (minute === 20)
         expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]?.detail).toContain(
-          'given back at 2026-11-30T12:16:00.000Z, asked again from 2026-11-30T12:46:00.000Z',
+          'given back at 2026-11-30T12:16:00.000Z, retried after 2026-11-30T12:46:00.000Z',
         );
       const before = pool.cordoned().length;
       pool.settle();

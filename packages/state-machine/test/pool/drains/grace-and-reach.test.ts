@@ -58,7 +58,7 @@ describe('the grace period of a pod', () => {
     const owned = { ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'runner', uid: 'u', controller: true }] };
     const [node] = explain({ ...poolBeforeUpdate({ nodes: 1 }), pods: [named('runner', 180, owned)] }, {}, at(0)).nodes;
     expect(node?.notes).toEqual([
-      'pod default/runner has a grace period of 3 h, but is killed after 2 h, when the drain ends; a longer drainTimeout helps',
+      'pod default/runner has a grace period of 3 h, but is killed when the drain times out after 2 h; raise the drain timeout or lower terminationGracePeriodSeconds',
     ]);
   });
 
@@ -106,12 +106,14 @@ describe('what an update does to pods is noted before', () => {
     [
       'nothing makes it anew',
       named('notebook', 0),
-      ['pod default/notebook has no controller, so nothing makes it anew once it is evicted'],
+      [
+        'pod default/notebook has no controller, so it is not recreated after eviction; save its work, or run it from a Deployment, StatefulSet or Job',
+      ],
     ],
     [
       'it asks to be left alone',
       named('train', 0, { ...owned, annotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' } }),
-      ['pod default/train asks autoscalers not to evict it, and is evicted all the same; a disruption budget would be heeded'],
+      [expect.stringMatching(/^pod default.train asks not to be evicted .*podHoldTimeout$/)],
     ],
     [
       'it loses data',
@@ -119,7 +121,7 @@ describe('what an update does to pods is noted before', () => {
         metadata: { name: 'redis', namespace: 'default', ...owned },
         spec: { volumes: [{ name: 'data', emptyDir: {} }] },
       }),
-      ['pod default/redis loses what is in its emptyDir volumes'],
+      ['pod default/redis loses the data in its emptyDir volumes (data); copy what you need, or use a persistent volume'],
     ],
     ['it just moves', named('web', 0, owned), []],
   ])('%s', (_, found, notes) => {

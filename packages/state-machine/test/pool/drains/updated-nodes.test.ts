@@ -33,7 +33,8 @@ describe('a node that is updated and takes no pods yet', () => {
     const pool = afterFirst([], [taint('example.com/driver-missing')]);
     expect(reportOf(pool).nodes[0]).toMatchObject({
       waitsFor: 'NODE_TAINTED',
-      detail: 'it is updated, and its new taint example.com/driver-missing keeps pods off; it keeps its slot until that is gone',
+      detail:
+        'updated, but its new taint example.com/driver-missing keeps pods off, so it keeps its slot; check the component that set the taint',
     });
     pool.pass(60);
     pool.settle();
@@ -104,7 +105,7 @@ describe('a node that is updated and on which nothing starts', () => {
     pool.settle();
     expect(pool.selected()).toEqual([]);
     expect(reportOf(pool).nodes[1]?.detail).toBe(
-      'none of the 1 pods on node node-01 runs since its update; the next node waits until one does, and at most until 2026-11-30T12:40:00.000Z',
+      'none of the 1 pods on node node-01 has become ready since its update; the next node waits until one does, and at most until 2026-11-30T12:40:00.000Z',
     );
     pool.pass(24);
     pool.settle();

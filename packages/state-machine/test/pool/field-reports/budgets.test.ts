@@ -48,13 +48,13 @@ describe('field reports: budgets', () => {
     expect(explain(poolBeforeUpdate({ nodes: 2, maxUnavailable: '10%' }), {}, '2026-11-30T12:00:00Z').warnings).toEqual([
       {
         code: 'BUDGET_RAISED',
-        detail: 'maxUnavailable and maxSurge both come to nothing; one node is updated at a time',
-        help: 'state maxUnavailable as a number, or as a larger share',
+        detail: 'maxUnavailable and maxSurge both resolve to 0, so one node is updated at a time',
+        help: 'set maxUnavailable to a number or a larger percentage',
       },
     ]);
   });
 
-  const help = 'state an integer without quotes, for example 2, or a percentage, for example "20%"';
+  const help = 'use an integer without quotes, for example 2, or a percentage, for example "20%"';
 
   it.each([
     [
@@ -91,7 +91,7 @@ describe('field reports: budgets', () => {
       ...Array.from({ length: 3 }, () => 'NO_FREE_SLOT'),
     ]);
     expect(report.nodes[0]?.detail).toBe(
-      'the budget of 1 is used up by node-07 (not ready); bring back what is down, delete its machine, or raise maxUnavailable',
+      'the budget of 1 is used up by node-07 (not ready); repair the nodes that are down, delete their machines, or raise maxUnavailable',
     );
     const { deployments } = poolBeforeUpdate({ nodes: 10, maxUnavailable: 2 });
     expect(explain({ ...pool.world.snapshot(), deployments }, {}, pool.now()).selection).toBeUndefined();
@@ -107,14 +107,16 @@ describe('field reports: budgets', () => {
     pool.settle();
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes.find(({ node }) => node === 'node-02')?.detail).toBe(
       'the budget of 4 is used up by node-01 (failed), node-06 (cordoned), node-07 (cordoned), node-08 (not ready), machine-09 (no node yet)' +
-        '; bring back what is down, delete its machine, or raise maxUnavailable',
+        '; repair the nodes that are down, delete their machines, or raise maxUnavailable',
     );
   });
 
   it('where nothing is down there is nothing to bring back', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2 }));
     pool.settle();
-    expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[1]?.detail).toBe('the budget of 1 is used up by node-01 (being updated)');
+    expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[1]?.detail).toBe(
+      'the budget of 1 is used up by node-01 (being updated); wait for a free slot, or raise the limit',
+    );
   });
 
   it('what surge waits for is named: a machine that is still to be made, and an updated node that someone cordoned', () => {
@@ -122,7 +124,7 @@ describe('field reports: budgets', () => {
     const told = () =>
       new Set(explain(pool.world.snapshot(), {}, pool.now()).nodes.map(({ waitsFor, detail }) => `${waitsFor}: ${detail}`));
     while (Object.values(pool.phases()).some((phase) => phase !== 'Candidate')) pool.writeOnly(1);
-    expect(told()).toContain('WAITING_FOR_SURGE: surge machines come first and are still to be made');
+    expect(told()).toContain('WAITING_FOR_SURGE: surge machines come first and have not been created yet; no action needed');
     pool.settle();
     pool.provideNodes();
     const [surge] = pool.world.snapshot().nodes.filter(({ metadata }) => metadata?.name?.startsWith('node-of-'));
@@ -167,7 +169,10 @@ describe('field reports: budgets', () => {
     expect(pool.classes()).toEqual(Array.from({ length: 6 }, () => 'metal-v1'));
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[1]?.waitsFor).toBe('NOT_READY');
     const report = explain(pool.world.snapshot(), { replaceUnhealthy: true }, pool.now());
-    expect(report.nodes[1]).toMatchObject({ waitsFor: 'REPLACEMENT_BLOCKED', detail: 'too many nodes are down at once' });
+    expect(report.nodes[1]).toMatchObject({
+      waitsFor: 'REPLACEMENT_BLOCKED',
+      detail: 'too many nodes are down at once; wait, or repair the node',
+    });
   });
 
   it('a node that was draining when its zone went down is not emptied by force', () => {

@@ -121,11 +121,11 @@ describe('field reports: drains', () => {
   });
 
   it.each([
-    ['forbidden', 'EVICTION_FORBIDDEN', 'let the controller create pods/eviction'],
-    ['throttled', 'EVICTION_THROTTLED', 'the server is asked again when it said'],
-    ['blocked', 'EVICTION_BLOCKED', 'it is asked again until the drain deadline'],
-    ['several-budgets', 'SEVERAL_BUDGETS', 'let one budget cover the pod'],
-    ['error', 'EVICTION_ERROR', 'it is asked again'],
+    ['forbidden', 'EVICTION_FORBIDDEN', 'allow the controller to create pods/eviction'],
+    ['throttled', 'EVICTION_THROTTLED', 'the eviction is retried after the delay that the server requested'],
+    ['blocked', 'EVICTION_BLOCKED', 'the eviction is retried until the drain deadline'],
+    ['several-budgets', 'SEVERAL_BUDGETS', 'change the selectors so that only one budget covers the pod'],
+    ['error', 'EVICTION_ERROR', 'the eviction is retried'],
   ] as const)('an eviction answered with `%s` makes no node ready, and is told by a reason of its own', (outcome, waitsFor, help) => {
     const pool = drive(refusing(outcome, 'no'));
     pool.settle();
@@ -194,7 +194,7 @@ describe('field reports: drains', () => {
     expect(pool.phases()).toEqual({ 'node-01': 'Draining' });
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]).toMatchObject({
       waitsFor: 'VOLUMES',
-      detail: 'volume csi^42 is still attached',
+      detail: 'volume csi^42 is still attached; if this lasts, check the CSI driver',
     });
     pool.patchNode('node-01', { status: { volumesAttached: [] } });
     pool.settle();

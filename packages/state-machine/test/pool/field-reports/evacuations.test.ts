@@ -23,7 +23,10 @@ describe('field reports: workloads that are moved in their own time', () => {
       remove: [],
       waiting: [{ pod: 'vms/vm', why: 'its own controller moves it away', answer: undefined }],
     });
-    expect(nodeReport(pool)).toMatchObject({ waitsFor: 'PODS_LEAVING', detail: 'pod vms/vm: its own controller moves it away' });
+    expect(nodeReport(pool)).toMatchObject({
+      waitsFor: 'PODS_LEAVING',
+      detail: 'pod vms/vm: its own controller moves it away; if this lasts, check the pod',
+    });
     expect(pool.writes.filter(({ resource }) => resource.plural === 'pods')).toEqual([]);
   });
 
@@ -102,7 +105,10 @@ describe('field reports: volumes of a node that is emptied by force', () => {
       isDrained: false,
       volumes,
     });
-    expect(nodeReport(pool)).toMatchObject({ waitsFor: 'VOLUMES', detail: 'volume csi^1 is still attached' });
+    expect(nodeReport(pool)).toMatchObject({
+      waitsFor: 'VOLUMES',
+      detail: 'volume csi^1 is still attached; if this lasts, check the CSI driver',
+    });
     pool.patchNode('node-01', attached(['csi^3']));
     pool.settle();
     expect(pool.phases()).toEqual({ 'node-01': 'Draining' });

@@ -48,7 +48,7 @@ describe('draining', () => {
     pool.settle();
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]).toMatchObject({
       waitsFor: 'EVICTION_BLOCKED',
-      detail: 'pod default/web: disruption budget default/web; it is asked again until the drain deadline',
+      detail: 'pod default/web: disruption budget default/web; the eviction is retried until the drain deadline',
     });
     pool.pass(10);
     pool.settle();

@@ -27,7 +27,7 @@ describe('failures', () => {
     expect(explain(pool.world.snapshot(), { failureBudget: 0 }, pool.now()).selection).toBe('FAILURE_BUDGET_SPENT');
   });
 
-  it('a late success is a success', () => {
+  it('a late success still counts', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
     pool.report('node-01', 'failed');
