@@ -11,7 +11,7 @@ export interface AdmissionRequest {
   readonly dryRun?: boolean;
 }
 
-/** What one handler says of a request. */
+/** A handler's decision on a request. */
 export type Verdict =
   | { readonly allowed: true; readonly warnings?: readonly string[] }
   | { readonly allowed: false; readonly status: VerdictStatus; readonly warnings?: readonly string[] };
@@ -24,7 +24,7 @@ export interface VerdictStatus {
   readonly details?: object;
 }
 
-/** An AdmissionReview as it comes and goes. */
+/** An AdmissionReview request or response. */
 export interface AdmissionReview {
   readonly apiVersion: 'admission.k8s.io/v1';
   readonly kind: 'AdmissionReview';
@@ -45,7 +45,7 @@ export type Handler = (request: AdmissionRequest) => Promise<Verdict> | Verdict;
 /** Longest warning that clients show whole. */
 const warningLength = 120;
 
-/** Why a body is no AdmissionReview; undefined if it is one. */
+/** Returns why a body is not a valid AdmissionReview, or undefined if it is valid. */
 export function reviewProblem(body: unknown): string | undefined {
   if (typeof body !== 'object' || body === null) return 'the body is not a JSON object';
   const { apiVersion, kind, request } = body as Readonly<Record<string, unknown>>;

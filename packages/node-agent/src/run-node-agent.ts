@@ -18,8 +18,8 @@ export interface NodeAgentOptions extends Partial<Omit<Settings, 'nodeName' | 't
 export type NodeAgentEnd = 'stopped' | 'restart';
 
 /**
- * Keeps one node as its OperatingSystemConfig wants it, and updates it in place when the orchestrator says that it may. Ends with
- * the signal; a process that is killed instead goes on where its journal says. However it ends, no watch, call or timer of it goes on.
+ * Applies the OperatingSystemConfig to one node, and updates the node in place once the orchestrator allows it. Runs until the signal
+ * aborts, and leaves no watches or timers behind. After a crash it resumes from its journal.
  *
  * @source GEP-0031 "Gardener Node Agent"
  * @example await runNodeAgent({ ports, nodeName: 'node-1', signal: controller.signal });

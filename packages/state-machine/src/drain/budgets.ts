@@ -15,7 +15,7 @@ export interface DrainBlocker {
  * Pods that the API will not evict however long one waits, unless somebody changes their budget. Pods that stay on the node, and those
  * that the API evicts without asking a budget, are none.
  *
- * @source machine-controller e.2 "misconfigured"; field reports D04, D19
+ * @source machine-controller-manager, drain.go
  */
 export const drainBlockers = (pods: readonly Pod[], budgets: readonly PodDisruptionBudget[]): readonly DrainBlocker[] => {
   const budgetsOf = indexBudgets(budgets);
@@ -82,7 +82,7 @@ export const exhaustedSince = ({ status }: PodDisruptionBudget): string | undefi
  * All pods are healthy, none is being disrupted, and still nothing is allowed: waiting changes nothing. A budget that could not be
  * computed says nothing about that.
  *
- * @source machine-controller e.2 "misconfigured"
+ * @source machine-controller-manager, drain.go
  */
 export function isImpossible({ metadata, status }: PodDisruptionBudget): boolean {
   const {

@@ -257,7 +257,7 @@ export type Transition = Row<NodeEvent, Actor>;
  * The life of a node in an in-place update: the program, the documentation and the diagram. Rows of other actors are the
  * counterparts that this orchestrator and this agent work with.
  *
- * @source GEP-0031; machine-controller b.1; architecture "Steps of more than one write"
+ * @source machine-controller-manager, deployment_inplace.go
  */
 export const transitions: readonly Transition[] = table;
 

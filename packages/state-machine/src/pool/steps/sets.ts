@@ -8,9 +8,9 @@ import { isEmpty, numberOwned } from '../budget.js';
 
 /**
  * Sets follow templates: growth off on old sets, then the set of a new template; growth on again for a set whose template came
- * back (H11); empty old sets go once nothing is left in them.
+ * back; empty old sets go once nothing is left in them.
  *
- * @source machine-controller T-01, T-02; architecture "start"
+ * @source machine-controller-manager, deployment_inplace.go
  */
 export function planSets({ view, now }: StepContext): readonly Decision[] {
   const checksum = view.snapshot.expected?.checksum;
@@ -93,7 +93,7 @@ function newSetOf({ object: deployment, oldSets }: DeploymentView, note: Note): 
 const highestRevision = (sets: readonly MachineSet[]): number =>
   Math.max(0, ...sets.map((set) => Number.parseInt(set.metadata?.annotations?.[marks.revision] ?? '0', 10) || 0));
 
-/** A template that is wanted again is the newest revision, so that "the previous one" is the one before (c.7). */
+/** A template that is wanted again is the newest revision, so that "the previous one" is the one before. */
 function regrow({ newSet, oldSets }: DeploymentView, note: Note): readonly Decision[] {
   if (newSet === undefined || !isGrowthOff(newSet)) return [];
   const revision = String(1 + highestRevision(oldSets));

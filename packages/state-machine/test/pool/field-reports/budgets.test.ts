@@ -6,7 +6,7 @@ import { drive } from '../pool-driver.js';
 
 const down = { status: { conditions: [{ type: 'Ready', status: 'False', lastTransitionTime: '2026-11-30T11:00:00Z' }] } };
 
-describe('field reports: budgets', () => {
+describe('budgets', () => {
   it('orchestrators that decide on the same snapshot take one slot between them', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 5 }));
     for (const kind of ['start', 'candidate'] as const) {

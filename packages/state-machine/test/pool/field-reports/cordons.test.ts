@@ -42,7 +42,7 @@ function runToTheEnd(pool: PoolDriver, vocabulary: 'gep' | 'shipped', last: numb
   return Number.isFinite(left);
 }
 
-describe('field reports: cordons', () => {
+describe('cordons', () => {
   it.each(['successful', 'failed'] as const)('a cordon that stood before survives an update that was %s', (result) => {
     const pool = drive(poolBeforeUpdate({ nodes: 2, maxUnavailable: 2 }), { skipForeignCordons: false });
     pool.patchNode('node-01', cordon);

@@ -26,7 +26,7 @@ const refusing = (outcome: EvictionAnswer['outcome'], detail: string) => ({
   evictions: { 'uid-web': { outcome, detail, retryAt: later } },
 });
 
-describe('field reports: drains', () => {
+describe('drains', () => {
   it('a pod that left the node is nobody to be evicted', () => {
     const start = refusing('blocked', 'disruption budget default/web');
     const pool = drive(start);

@@ -13,7 +13,7 @@ const evacuating = () => drive({ ...poolBeforeUpdate({ nodes: 2 }), pods: [virtu
 
 const nodeReport = (pool: ReturnType<typeof drive>) => explain(pool.world.snapshot(), {}, pool.now()).nodes[0];
 
-describe('field reports: workloads that are moved in their own time', () => {
+describe('workloads that are moved in their own time', () => {
   it('a move that has begun counts as progress: it is waited for, and no second one is begun', () => {
     const pool = evacuating();
     pool.settle();
@@ -75,7 +75,7 @@ describe('field reports: workloads that are moved in their own time', () => {
   });
 });
 
-describe('field reports: volumes of a node that is emptied by force', () => {
+describe('volumes of a node that is emptied by force', () => {
   const volumes = ['csi^1', 'csi^2', 'csi^3'];
   const attachedNames = Object.fromEntries(volumes.map((name, index) => [`default/data-${index}`, name]));
   const withVolumes = pod('database', 'node-01', {

@@ -32,7 +32,7 @@ function begun(pool: PoolDriver): void {
   pool.patchNode('node-01', attemptPatch(node, { target: readiness(node).target!, bootID: 'b1', started: pool.now() }));
 }
 
-describe('field reports: states', () => {
+describe('states', () => {
   it('a patch lost to a conflict is decided again, because the state is read and never remembered', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     const plan = planPool(pool.world.snapshot(), {}, pool.now());

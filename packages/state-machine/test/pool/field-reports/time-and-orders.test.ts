@@ -11,7 +11,7 @@ const phaseOf = (pool: PoolDriver, index = 0): string | undefined => pool.world.
 const blocked = { 'uid-web': { outcome: 'blocked' as const, retryAt: '2099-01-01T00:00:00Z', detail: 'budget' } };
 const withoutStatus = ({ status: _, ...node }: Node): Node => node;
 
-describe('field reports: timeouts', () => {
+describe('timeouts', () => {
   it('the drain deadline of a node without a status runs', () => {
     const start = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods: [pod('web', 'node-01')], evictions: blocked });
     start.settle();
@@ -71,7 +71,7 @@ describe('field reports: timeouts', () => {
   });
 });
 
-describe('field reports: orders', () => {
+describe('orders', () => {
   const readyNode = (): PoolDriver => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
@@ -118,7 +118,7 @@ describe('field reports: orders', () => {
   });
 });
 
-describe('field reports: replacements', () => {
+describe('replacements', () => {
   const unknown = { status: { currentStatus: { phase: 'Unknown', lastUpdateTime: '2026-11-30T11:00:00Z' } } };
   const names = (pool: PoolDriver): readonly (string | undefined)[] =>
     pool.world
@@ -162,7 +162,7 @@ describe('field reports: replacements', () => {
   });
 });
 
-describe('field reports: deletions', () => {
+describe('deletions', () => {
   const failing = (write: Write): boolean => write.verb === 'delete' && write.resource.plural === 'machines';
   const sizeAndCount = (pool: PoolDriver): readonly (number | undefined)[] => {
     const [old] = pool.world.snapshot().machineSets;
