@@ -69,7 +69,10 @@ function startActors(client: KubeClient, { shoot, nodes }: Manifests, signal: Ab
     return { node, boot: async (booted) => kubelets.join(booted, host), release: async () => kubelets.leave(name) };
   });
   const features = { version: shoot.spec.kubernetes.version, featureGates: { NodeDeclaredFeatures: true } };
-  const update = () => ({ osImage: `Garden Linux ${wanted.image}`, kubeletVersion: wanted.kubernetes });
+  const update = ({ metadata }: Node) =>
+    metadata?.labels?.['playground/broken'] === 'true'
+      ? { failure: 'the node has the label playground/broken' }
+      : { osImage: `Garden Linux ${wanted.image}`, kubeletVersion: wanted.kubernetes };
   return Promise.all([
     kubelets.stopped,
     simulation.startAgents({ ...common, hosts: (name) => hosts.get(name), update, rebootMilliseconds: 300 }, signal).stopped,

@@ -103,7 +103,7 @@ export const commands: readonly Command[] = [
     about:
       'Needs access to the nodes only. No node starts while --max-unavailable nodes are away for any reason. After Ctrl-C, running updates finish, and the next call continues with the same policy.',
     flags: [...cluster, 'policy', ...policyFlags, 'wait', 'follow', 'yes', 'dry-run'],
-    example: 'kubectl inplace roll gpu --canary 1 --soak 1h --dry-run=client',
+    example: 'kubectl inplace roll gpu --max-unavailable 2 --canary 1 --soak 1h --dry-run=client',
     exitCodes: { 1: 'the rollout stopped and needs attention', 3: 'only held nodes are left' },
     load: () => import('./commands/roll.js'),
   },
@@ -134,7 +134,7 @@ export const commands: readonly Command[] = [
     about:
       'Labels candidates as selected. All selected nodes are drained and updated at the same time. Nodes that are already selected stay unchanged.',
     flags: [...cluster, 'all', 'pool', 'yes', 'dry-run', 'exit-code'],
-    example: 'kubectl inplace select gpu-1 gpu-2 --yes',
+    example: 'kubectl inplace select gpu-1 --yes',
     exitCodes: { 3: 'nothing was changed (with --exit-code)' },
     load: () => import('./commands/select.js'),
   },
@@ -144,7 +144,7 @@ export const commands: readonly Command[] = [
     summary: 'retry the update of failed nodes',
     about: 'Drains the node again, then updates it to the current configuration of its pool.',
     flags: [...cluster, 'yes', 'dry-run'],
-    example: 'kubectl inplace retry --all --pool gpu --yes',
+    example: 'kubectl inplace retry gpu-2 --yes',
     load: () => import('./commands/retry.js'),
   },
   {

@@ -21,7 +21,9 @@ function entriesOf(folder: string): { readonly specifier: string; readonly file:
 
 /** A list item, wrapped at 120 characters. No line is broken before a word that Markdown would read as a list or a heading. */
 function item(indent: string, code: string, text: string): string[] {
+  // Examples in doc comments are fragments for the editor; the manual has those that run.
   const sentence = text
+    .replaceAll(/```.*?```/gs, '')
     .replaceAll(/\{@link (\S+?)\s*\}/g, '`$1`')
     .replaceAll(/\s+/g, ' ')
     .trim();
