@@ -26,7 +26,7 @@ const followed = /core\/validation\/(shoot|\w*cloudprofile)\.go$|^shoot\/(valida
 export const changedFiles = (before: ReadonlyMap<string, string>, after: ReadonlyMap<string, string>): readonly string[] =>
   [...new Set([...before.keys(), ...after.keys()])].filter((file) => {
     const [old, current] = [before.get(file) ?? '', after.get(file) ?? ''];
-    const matters = followed.test(file) || /InPlace(?!OrRecreate|Pod)/.test(old + current);
+    const matters = followed.test(file) || /InPlace(?:Node)?Update|(?:Strategy|Manual|Auto)InPlace/.test(old + current);
     return matters && withoutComments(old) !== withoutComments(current);
   });
 

@@ -72,8 +72,8 @@ describe('pnpm gardener', () => {
   it('refuses a branch name', () => expect(() => addGardener('master')).toThrow('not a Gardener version'));
 
   it('lists changed, removed and added code about in-place updates', () => {
-    const before = { changed: 'InPlace(1)', comment: 'InPlace() // a', other: 'dns(1)', removed: 'InPlace()' };
-    const after = { changed: 'InPlace(2)', comment: 'InPlace() // b', other: 'dns(2)', added: 'InPlace()' };
+    const before = { changed: 'InPlaceUpdate(1)', comment: 'InPlaceUpdate() // a', other: 'dns(1)', removed: 'InPlaceUpdate()' };
+    const after = { changed: 'InPlaceUpdate(2)', comment: 'InPlaceUpdate() // b', other: 'dns(2)', added: 'InPlaceUpdate()' };
     expect(changedFiles(new Map(Object.entries(before)), new Map(Object.entries(after)))).toEqual(['changed', 'removed', 'added']);
   });
 
