@@ -13,7 +13,7 @@ export interface NodeObjects {
 /** Checks a caller's objects. Malformed fields count as absent, and nodes without a name are left out. */
 export function readNodeObjects(caller: string, objects: Input<NodeObjects>): Required<NodeObjects> {
   requireOptions(caller, objects, ['nodes']);
-  const { nodes = [], pods = [], budgets = [] } = objects;
+  const { nodes, pods = [], budgets = [] } = objects;
   for (const [name, list] of Object.entries({ nodes, pods, budgets })) {
     if (!Array.isArray(list)) throw new TypeError(`${caller}: "${name}" must be an array. For a Kubernetes list, pass its items.`);
   }
