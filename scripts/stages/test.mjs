@@ -15,6 +15,7 @@ const checks = [
   ['public API', () => node([inRoot('tools/checks/public-api/dist/main.js')])],
   ['time budget', () => script('ci-budget.mjs', '--check')],
   ['leaks', () => script('check-leaks.mjs')],
+  ['references', () => script('check-references.mjs')],
 ];
 
 const packages = [['packages', () => script('check-packages.mjs')]];
