@@ -46,6 +46,10 @@ export function rehearse(found: Input<PoolSnapshot>): Rehearsal {
   ]);
   let version = 1;
   const all = <T extends Stored>(plural: string): readonly T[] => [...(tables.get(plural)?.values() ?? [])] as T[];
+  /** The namespace may be left out. */
+  const find = (plural: string, object: Write['object']): Stored | undefined =>
+    tables.get(plural)?.get(keyOf(plural, object)) ??
+    (object.namespace === undefined ? all(plural).find(({ metadata }) => metadata?.name === object.name) : undefined);
   const store = (plural: string, object: Stored): void => {
     version += 1;
     tables
@@ -64,7 +68,7 @@ export function rehearse(found: Input<PoolSnapshot>): Rehearsal {
   const perform = (write: Write, now: string): boolean => {
     const { plural } = write.resource;
     const rows = tables.get(plural) ?? new Map<string, Stored>();
-    const found = rows.get(keyOf(plural, write.object));
+    const found = find(plural, write.object);
     if (write.verb === 'check-drained')
       return (
         podsToDrain(
@@ -89,7 +93,7 @@ export function rehearse(found: Input<PoolSnapshot>): Rehearsal {
     if (write.verb === 'delete' || write.verb === 'evict') {
       if (found.metadata?.uid !== write.uid) return false;
       if (write.verb === 'evict' && drainBlockers([found as Pod], start.budgets ?? []).length > 0) return false;
-      return rows.delete(keyOf(plural, write.object));
+      return rows.delete(keyOf(plural, found.metadata ?? {}));
     }
     const expected = (write.body as Stored).metadata?.resourceVersion;
     if (expected !== undefined && expected !== found.metadata?.resourceVersion) return false;
@@ -97,7 +101,7 @@ export function rehearse(found: Input<PoolSnapshot>): Rehearsal {
     return true;
   };
   const change = (plural: string, name: string, patch: object): void => {
-    const found = tables.get(plural)?.get(name) ?? all(plural).find(({ metadata }) => metadata?.name === name);
+    const found = find(plural, { name });
     if (found !== undefined) store(plural, mergePatch(found, toPlain<object>(patch)) as Stored);
   };
   return { snapshot: current, perform, change };
