@@ -65,7 +65,10 @@ export async function reconcilePool(key: string, reconciler: PoolReconciler, sig
     kubernetesVersion: reconciler.holdStrandedPods?.kubernetesVersion,
     isMachineControllerRunning: reconciler.isMachineControllerRunning(),
   });
-  if (found === undefined) return void reconciler.countNodes?.(key);
+  if (found === undefined) {
+    reconciler.countNodes?.(key);
+    return;
+  }
   const pool = await readPool({ ...found, shootInfo }, reconciler, signal);
   const decisions = planPool(pool, policy, now.toISOString());
   const refusals: Refusal[] = [];
