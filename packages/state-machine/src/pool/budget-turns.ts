@@ -13,12 +13,10 @@ import { isoTime } from './iso-time.js';
  * lift theirs only then.
  */
 export function heldByBudget(member: Member, context: StepContext): PassedOver | undefined {
-  const { view, disruptions } = context;
+  const { disruptions } = context;
   if (member.node === undefined || isForced(member)) return undefined;
   const short = disruptions.short(nameOf(member.node));
-  // A failed node keeps its slot until a person acts: nobody may wait for that.
-  const failed = new Set(view.members.flatMap(({ node, phase }) => (phase === 'Failed' ? [node?.metadata?.name] : [])));
-  const updated = [...[...view.slots.keys()].filter((name) => !failed.has(name)), ...(view.snapshot.awayElsewhere ?? [])];
+  const updated = short === undefined ? [] : nodesInUpdate(context);
   if (short !== undefined && updated.length > 0) {
     const away = updated.sort().slice(0, 5).join(', ');
     return {
@@ -31,6 +29,12 @@ export function heldByBudget(member: Member, context: StepContext): PassedOver |
   const blocked = blockedFor(member, context);
   if (blocked === undefined || context.asked() === member) return undefined;
   return { code: 'DRAIN_IMPOSSIBLE', detail: whyNotAsked(member, blocked, context) };
+}
+
+function nodesInUpdate({ view }: StepContext): string[] {
+  // A failed node keeps its slot until a person acts: nobody may wait for that.
+  const failed = new Set(view.members.filter(({ phase }) => phase === 'Failed').map(({ node }) => node?.metadata?.name));
+  return [...[...view.slots.keys()].filter((name) => !failed.has(name)), ...(view.snapshot.awayElsewhere ?? [])];
 }
 
 /** How long after an update its evicted pods may take to become ready again. */
