@@ -61,6 +61,8 @@ function withMachines({ namespace, name, snapshot }: NamedPool, request: Request
   const rollout = isConducted ? conducted(name, labelledNodes(name, view), request) : planRollout(snapshot, policy, assumptions);
   if (view.isAuto && snapshot.leader === 'machine-controller-manager')
     tell(call.stderr, `note: machine-controller-manager runs pool ${name}; unlike this forecast, it ignores policies, holds and pod marks`);
+  else if (view.record?.progress !== undefined && call.flags.policy === undefined)
+    tell(call.stderr, `note: the forecast for pool ${name} ignores the controller's policy; pass its configuration with --policy`);
   const stated = durationMilliseconds(view.members[0]?.machine.spec.drainTimeout ?? '');
   const risks = risksOf(rollout, request, stated.ok ? stated.value : resolvePolicy(policy).drainTimeoutMilliseconds);
   return { namespace, pool: name, isConducted, rollout, risks };

@@ -1,4 +1,5 @@
 import { type IntOrString, resolveIntOrPercent } from '@gardener-inplace/api';
+import { needsHistory, rulesOf } from '../policy/rules.js';
 import { isBudgetRaised } from './budget.js';
 import { nameOf } from './decision.js';
 import { type BarrenNode, barrenNodes } from './nothing-starts.js';
@@ -8,7 +9,7 @@ import type { PoolView } from './view.js';
 
 /** What is allowed, or can't be refused any more, and yet hardly meant. */
 export interface PoolWarning {
-  readonly code: 'BUDGET_RAISED' | 'LIMIT_UNREADABLE' | 'NOBODY_LEADS' | 'NOTHING_STARTS';
+  readonly code: 'BUDGET_RAISED' | 'LIMIT_UNREADABLE' | 'NOBODY_LEADS' | 'NOTHING_STARTS' | 'POLICY_UNKNOWN';
   readonly detail: string;
   readonly help: string;
 }
@@ -17,6 +18,7 @@ export const warningsOf = (view: PoolView, policy: ResolvedPolicy, now: string):
   ...barrenNodes(view, now)
     .filter(({ isLasting }) => isLasting)
     .map(nothingStarts),
+  ...(isPolicyMissing(view, policy) ? [policyUnknown] : []),
   ...(view.isAuto && isBudgetRaised(view, policy) ? [budgetRaised] : []),
   ...view.deployments.flatMap(({ object: deployment }) => {
     const { maxUnavailable, maxSurge } = statedLimitsOf(deployment) ?? {};
@@ -33,6 +35,16 @@ export const nothingStarts = ({ node, pods }: Pick<BarrenNode, 'node' | 'pods'>)
   detail: `none of the ${pods} pods on node ${node} has become ready since its update`,
   help: 'check their events, and stop the rollout if the update is the cause',
 });
+
+/** The controller stores progress that the given policy would not. */
+const isPolicyMissing = ({ record }: PoolView, policy: ResolvedPolicy): boolean =>
+  record?.progress !== undefined && record.progress.podHoldSince === undefined && !needsHistory(rulesOf(policy));
+
+const policyUnknown: PoolWarning = {
+  code: 'POLICY_UNKNOWN',
+  detail: 'the controller follows a rollout policy, so nodes may wait for reasons that are not shown here',
+  help: "pass the controller's configuration with --policy",
+};
 
 const budgetRaised: PoolWarning = {
   code: 'BUDGET_RAISED',

@@ -146,3 +146,10 @@ it('a marked pod holds its node back until it has finished', () => {
   pool.world.change('pods', 'training', { status: { phase: 'Succeeded' } });
   expect(pool.after(0)).toEqual(['node-01']);
 });
+
+it('explain warns if it is not given the policy that the controller follows', () => {
+  const pool = rolling({ canary: 1 });
+  pool.after(0);
+  const warnings = (policy: PoolPolicy) => explain(pool.world.snapshot(), policy, pool.now()).warnings.map(({ code }) => code);
+  expect([warnings({}), warnings({ canary: 1 })]).toEqual([['POLICY_UNKNOWN'], []]);
+});
