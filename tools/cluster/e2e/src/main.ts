@@ -1,11 +1,19 @@
 import { ControlPlaneProblem, findControlPlane } from '@gardener-inplace-tools/control-plane';
 import { type Suite, Unavailable } from './check.js';
 import { declaredFeatures } from './declared-features/suite.js';
+import { image } from './image/suite.js';
+import { manifests } from './manifests/suite.js';
 import { realNode } from './real-node/suite.js';
 import { simulation } from './simulation/suite.js';
 
 /** `simulation` is last: it goes on to listen to signals, and would end the process before another suite has cleaned up. */
-const suites: Readonly<Record<string, Suite>> = { 'declared-features': declaredFeatures, 'real-node': realNode, simulation };
+const suites: Readonly<Record<string, Suite>> = {
+  'declared-features': declaredFeatures,
+  manifests,
+  image,
+  'real-node': realNode,
+  simulation,
+};
 
 const totals = { passed: 0, failed: 0, skipped: 0 };
 

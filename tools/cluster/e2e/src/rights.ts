@@ -1,5 +1,6 @@
 import { controllerManifests } from '@gardener-inplace/controller';
 import type { AccessRule, KubeClient, KubeObject, Resource } from '@gardener-inplace/kube-runtime';
+import { agentManifests } from '@gardener-inplace/node-agent';
 
 const group = 'rbac.authorization.k8s.io';
 const resourceOf = (kind: string): Resource => ({
@@ -33,6 +34,11 @@ export async function bind(
   const metadata = { name: subject.name, ...(namespace !== undefined && { namespace }) };
   const binding = { metadata, subjects: [{ ...subject, apiGroup: group }], roleRef: { ...role, apiGroup: group } };
   await client.create(resourceOf(`${role.kind}Binding`), binding as KubeObject);
+}
+
+/** The roles of the agent's manifests as they are, for these pools. */
+export async function grantAgents(client: KubeClient, pools: readonly string[]): Promise<void> {
+  for (const role of agentManifests({ pools })) await client.create(resourceOf(role.kind ?? ''), role, { fieldValidation: 'Strict' });
 }
 
 /** The Roles of the controller's manifests as they are, for these pools. Answers with the user that they are bound to. */

@@ -16,6 +16,8 @@ export interface Orders {
   readonly groups: readonly string[];
   readonly root: string;
   readonly kubelets: { readonly old: Kubelet; readonly new: Kubelet };
+  /** With it, the nodes run this image instead of being updated. */
+  readonly imageArchive?: string;
 }
 
 /** What it tells. */
@@ -31,7 +33,7 @@ const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
  * Runs the suite as the first process of namespaces of its own. Processes, mounts and network interfaces go with that process, however
  * it ends. Folders and control groups are removed here, and those of a run that was killed by the next one.
  */
-export async function* runApart(parts: Pick<Orders, 'root' | 'kubelets'>): AsyncIterable<Check> {
+export async function* runApart(parts: Pick<Orders, 'root' | 'kubelets' | 'imageArchive'>): AsyncIterable<Check> {
   await removeAbandoned();
   const name = `${prefix}${process.pid}`;
   const folder = await mkdtemp(join(tmpdir(), `${name}.`));

@@ -1,4 +1,5 @@
 import type { Check } from '../check.js';
+import { podChecks } from '../image/pods.js';
 import type { Message, Orders } from './apart.js';
 import { crashLoopChecks, endedCommandCheck, rotationChecks } from './failures.js';
 import { type Landscape, startLandscape } from './landscape.js';
@@ -34,8 +35,9 @@ async function* checks(orders: Orders): AsyncIterable<Check> {
   }
 }
 
-async function* story(landscape: Landscape, first: PoolState, { kubelets }: Orders): AsyncIterable<Check> {
+async function* story(landscape: Landscape, first: PoolState, { kubelets, folder, imageArchive }: Orders): AsyncIterable<Check> {
   yield* birthChecks(landscape, first);
+  if (imageArchive !== undefined) return yield* podChecks(landscape, folder);
   const updated = { os: '1.1.0', kubelet: kubelets.new.version };
   yield* updateChecks(landscape, updated);
   const rotated = { ...updated, rotatedAt: new Date().toISOString() };

@@ -7,19 +7,19 @@ import { type MachineDeployment, marks, type Node, resources } from '@gardener-i
 import { type ControlPlane, startControlPlane } from '@gardener-inplace-tools/control-plane';
 import { programOf } from '@gardener-inplace-examples/quickstart';
 import { createKubeClient, createLogger, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
-import { agentAccess, agentSecretAccessTo } from '@gardener-inplace/node-agent';
 import { type Server, startCertificateApprover, startMachineProvider } from '@gardener-inplace/simulation';
 import { stringify } from 'yaml';
-import { bind, grant, grantController } from '../rights.js';
+import { bind, grantAgents, grantController } from '../rights.js';
 import { installDefinitions } from '../simulation/rollout/definitions.js';
 import type { Orders } from './apart.js';
 import { type Machine, startMachine } from './machines/machine.js';
 import { imageRegistry, startRegistry } from './machines/registry.js';
-import { agentGroup, agentUnit, diskOf } from './pool/disk.js';
+import { agentUnit, diskOf } from './pool/disk.js';
 import { deploymentOf, namespace, type PoolState, poolName, replicas, secretName, secretOf } from './pool/pool.js';
 
 /** A pool of real nodes under the real controller. */
 export interface Landscape {
+  readonly controlPlane: ControlPlane;
   readonly client: KubeClient;
   /** Machines by the names of their nodes, once they were booted. */
   readonly machines: ReadonlyMap<string, Machine>;
@@ -29,23 +29,27 @@ export interface Landscape {
   lastWords(): Promise<readonly string[]>;
 }
 
+/** Where machines see the image archive. */
+export const imageArchivePath = '/opt/image.tar';
+
 const repository = fileURLToPath(new URL('../../../../../', import.meta.url));
 
 /** An image whose processes end when they are asked to. As the first one of a container, a shell ignores signals without a trap. */
 const waiting = "trap 'exit 0' TERM INT; sleep 2147483647 & wait";
 
 /** Starts everything but the nodes' own programs. Nothing is ever stopped: it all ends with this process. */
-export async function startLandscape({ folder, groups, root, kubelets }: Orders, first: PoolState): Promise<Landscape> {
+export async function startLandscape({ folder, groups, root, kubelets, imageArchive }: Orders, first: PoolState): Promise<Landscape> {
   const busybox = { files: { 'bin/busybox': join(root, 'bin/busybox') }, links: { 'bin/sh': 'busybox', 'bin/sleep': 'busybox' } };
   const images = Object.values(kubelets).map(({ version, file }) => [`kubelet:${version}`, { files: { kubelet: file } }] as const);
   await startRegistry({ 'busybox:1': { ...busybox, command: ['sh', '-c', waiting] }, ...Object.fromEntries(images) }, folder);
-  const controlPlane = await startControlPlane({ controllers: ['*'], scheduler: {} });
+  // There is no kube-proxy, so the API server calls a webhook's pods directly.
+  const apiServerFlags = ['--enable-aggregator-routing'];
+  const controlPlane = await startControlPlane({ controllers: ['*'], scheduler: {}, serviceAccounts: true, apiServerFlags });
   const client = await createKubeClient({ kubeconfig: controlPlane.kubeconfig(), userAgent: 'end-to-end/1' });
 
   await installDefinitions(client);
   await client.create(resources.namespaces, { metadata: { name: namespace } });
-  await grant(client, { kind: 'Group', name: agentGroup }, agentAccess);
-  await grant(client, { kind: 'Group', name: agentGroup }, agentSecretAccessTo([secretName(first)]), 'kube-system');
+  await grantAgents(client, [poolName]);
   await bind(client, { kind: 'Group', name: 'system:bootstrappers' }, { kind: 'ClusterRole', name: 'system:node-bootstrapper' });
   await startController(controlPlane, await grantController(client, namespace, [poolName]), folder);
 
@@ -56,7 +60,11 @@ export async function startLandscape({ folder, groups, root, kubelets }: Orders,
       node: { metadata: { name, labels: { [marks.pool]: poolName } } },
       boot: async (node: Node) => {
         const files = await diskOf({ controlPlane, node, index, os: first.os, secretName: secretName(first) });
-        const shared = { '/usr/bin/node': process.execPath, '/opt/agent': repository };
+        const shared = {
+          '/usr/bin/node': process.execPath,
+          '/opt/agent': repository,
+          ...(imageArchive && { [imageArchivePath]: imageArchive }),
+        };
         machines.set(name, await startMachine({ name, root, folder, files, units: [agentUnit], shared, groups }));
       },
       release: async () => machines.get(name)?.stop(),
@@ -83,6 +91,7 @@ export async function startLandscape({ folder, groups, root, kubelets }: Orders,
   await client.create(resources.secrets, secretOf(first));
   await client.create<MachineDeployment>(resources.machineDeployments, deploymentOf(await nextClass()));
   return {
+    controlPlane,
     client,
     machines,
     update: async (state) => {

@@ -36,7 +36,7 @@ export async function meetRequirements(report: (line: string) => void): Promise<
   if (!existsSync('/sys/fs/cgroup/systemd')) throw new Unavailable('it needs cgroup version 1');
   const go = findGo();
   if (!go.ok) throw new Unavailable(`the kubelets are built from source, and ${go.reason}`);
-  await install(report);
+  await installPrograms(programs, report);
   await run('unshare', ['--mount', '--net', '--pid', '--fork', '--kill-child', '--mount-proc', '/bin/sh', '-c', trial]).catch(
     (error: unknown) => {
       const [reason = ''] = (error as Error).message.split('\n').slice(-1);
@@ -45,8 +45,9 @@ export async function meetRequirements(report: (line: string) => void): Promise<
   );
 }
 
-async function install(report: (line: string) => void): Promise<void> {
-  const missing = Object.entries(programs).filter(([program]) => !isInstalled(program));
+/** @param wanted Debian's package of each program */
+export async function installPrograms(wanted: Readonly<Record<string, string>>, report: (line: string) => void): Promise<void> {
+  const missing = Object.entries(wanted).filter(([program]) => !isInstalled(program));
   if (missing.length === 0) return;
   const names = missing.map(([program]) => program).join(', ');
   if (!isInstalled('apt-get')) throw new Unavailable(`${names} missing, and there is no apt-get to install them`);

@@ -22,7 +22,7 @@ const containerd = `version = 2
       SystemdCgroup = true
 `;
 
-/** Nodes are ready only with a network for pods; the pods of this suite use the node's own. */
+/** Nodes are ready only with a network for pods; only the suite `image` uses it. */
 const network = {
   cniVersion: '1.0.0',
   name: 'pods',

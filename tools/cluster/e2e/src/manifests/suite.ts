@@ -1,0 +1,62 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { startControlPlane } from '@gardener-inplace-tools/control-plane';
+import type { Check } from '../check.js';
+import { eventually, unless } from '../simulation/eventually.js';
+import { type Installer, namespace, prepareInstallation } from './install.js';
+
+/** What `kubectl inplace manifests` prints, applied to a real API server. The suite `image` also runs the pods. */
+export async function* manifests(): AsyncIterable<Check> {
+  const controlPlane = await startControlPlane({ serviceAccounts: true });
+  const folder = await mkdtemp(join(tmpdir(), 'gardener-inplace-manifests-'));
+  try {
+    const installer = await prepareInstallation(controlPlane, folder, 'registry.example/gardener-inplace:1');
+    for (const [name, command] of Object.entries(installer.components)) yield await appliedCheck(name, installer.apply(...command));
+    yield await podsCheck(installer);
+    yield await rightsCheck(installer);
+    const target = ['--target-user=inplace', '--target-secret=target'];
+    for (const name of ['controller', 'webhook'] as const) {
+      for (const cluster of ['--for=control', '--for=target'])
+        yield await appliedCheck(`${name} ${cluster}`, installer.apply(...installer.components[name], ...target, cluster));
+    }
+  } finally {
+    await controlPlane.stop();
+    await rm(folder, { recursive: true });
+  }
+}
+
+function appliedCheck(name: string, applying: Promise<string>): Promise<Check> {
+  const title = `${name}: applied without an error or a warning`;
+  return applying.then(
+    (output) => ({ title, figures: `${output.trim().split('\n').length} objects`, problems: [] }),
+    (error: unknown) => ({ title, problems: String(error).split('\n') }),
+  );
+}
+
+const podsCheck = ({ kubectl }: Installer): Promise<Check> =>
+  eventually('the pods are admitted under the restricted Pod Security Standard', async () => {
+    const pods = await kubectl(`get pods -n ${namespace} -o name`);
+    return { problems: ['controller', 'admission', 'conductor'].flatMap((name) => unless(pods.includes(name), `there is no ${name} pod`)) };
+  });
+
+const account = (name: string): string => `--as=system:serviceaccount:${namespace}:gardener-inplace-${name}`;
+const agent = '--as=machine --as-group=gardener.cloud:node-agents';
+const rights: Readonly<Record<string, boolean>> = {
+  [`patch nodes ${account('controller')}`]: true,
+  [`list secrets -n kube-system ${account('controller')}`]: false,
+  [`watch nodes ${account('admission')}`]: true,
+  [`patch nodes ${account('admission')}`]: false,
+  [`get secret/gardener-node-agent-workers -n kube-system ${agent}`]: true,
+  [`get secret/other -n kube-system ${agent}`]: false,
+};
+
+async function rightsCheck({ kubectl }: Installer): Promise<Check> {
+  const problems: string[] = [];
+  for (const [request, isAllowed] of Object.entries(rights)) {
+    // "no" comes with exit code 1.
+    const answer = await kubectl(`auth can-i ${request}`).catch(String);
+    problems.push(...unless((isAllowed ? /^yes/ : /: no\b/).test(answer), `${request}: ${answer}`));
+  }
+  return { title: 'each identity has the rights that it needs, and lacks others', problems };
+}
