@@ -29,7 +29,8 @@ export function summaryBlocks(pools: readonly ReportedPool[], width: number): re
   ].filter((lines) => lines.length > 0);
 }
 
-const urgency = ({ phase, waitsFor }: NodeReport): number => (phase === 'Failed' || waitsFor === 'OVERDUE' ? 2 : Number(holdsSlot(phase)));
+const urgency = ({ phase, waitsFor }: NodeReport): number =>
+  phase === 'Failed' || waitsFor === 'OVERDUE' ? 2 : Number(phase === 'Selected' || holdsSlot(phase));
 
 export const displayName = ({ node, machine }: NodeReport): string => node || machine;
 

@@ -178,6 +178,6 @@ it.each([false, true])("explain follows a conductor's policy and the Shoot's win
   const data = { maintenanceBegin: '220000+0000', maintenanceEnd: '230000+0000' };
   store.put(resources.configMaps, { metadata: { namespace: 'kube-system', name: 'shoot-info' }, data });
   const { stdout } = await shoot.inplace('explain', 'gpu-3');
-  expect(stdout).toMatch(/WINDOW_CLOSED: .*22:00.*; /);
+  expect(stdout).toMatch(/WINDOW_CLOSED: .*can start at 2026-11-30T22:00/);
   expect((await runCommand(['explain', 'gpu-3', '-f', '-'], { stdin: shoot.cluster.save() })).stdout).toBe(stdout);
 });

@@ -82,10 +82,6 @@ export function poolNodeOf(node: Node, pods: readonly Pod[] = []): PoolNode {
   };
 }
 
-/** Whether the update that was selected at `selectedAt` is finished. The condition is never removed, and has whole seconds only. */
-export const isFinishedSince = ({ isFinished, updatedAt = '' }: PoolNode, selectedAt: string): boolean =>
-  isFinished && Date.parse(updatedAt) >= Math.floor(Date.parse(selectedAt) / 1000) * 1000;
-
 /** Removing the labels does not stop an update: the machine controller and the agent go by the condition (`inPlaceUpdate`, machine_util.go). */
 function phaseByCondition({ reason, results, candidate }: NodeMarks): Phase | undefined {
   if (reason === 'SelectedForUpdate' || reason === 'DrainSuccessful') return 'Draining';

@@ -57,7 +57,6 @@ const remedies: ReadonlyMap<string, string> = new Map(
     VOLUMES: 'if this lasts, check the CSI driver',
     WAITING_FOR_SURGE: wait,
     WAVE_UPDATING: wait,
-    WINDOW_CLOSED: 'wait, or change the window in the policy',
   }),
 );
 
