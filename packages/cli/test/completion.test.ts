@@ -23,7 +23,9 @@ describe('completion', () => {
   it('answers kubectl, which asks by the words typed so far', async () => {
     expect((await runCommand(['completion', 'kubectl'])).stdout).toContain('exec kubectl-inplace __complete "$@"\n');
     const complete = async (...words: readonly string[]) => (await runCommand(['__complete', ...words])).stdout;
-    expect(await complete('re')).toBe(lines('retry\tretry the update of failed nodes', 'resume\tresume a paused pool', ':4'));
+    expect(await complete('re')).toBe(
+      lines('release\tend the hold on nodes', 'retry\tretry the update of failed nodes', 'resume\tresume a paused pool', ':4'),
+    );
     expect(await complete('retry', '--dry')).toBe(lines('--dry-run\tprint changes (client), or submit them without saving (server)', ':4'));
     expect(await complete('validate', '')).toBe(lines(':0'));
     expect((await complete()).split('\n')).toHaveLength(commands.length + 2);
