@@ -1,12 +1,12 @@
 // Builds `gardener-inplace` and `kubectl-inplace` when npm installs this repository from a git URL. npm runs this script
 // twice in its clone, and package managers also run it in a developer's checkout, where it does nothing.
-import { closeSync, existsSync, openSync, writeSync } from 'node:fs';
+import { closeSync, openSync, writeSync } from 'node:fs';
 import { assemblePrograms, isAssembled } from './packages/root-package.mjs';
 import { bundle } from './stages/bundle.mjs';
 import { since } from './stages/duration.mjs';
 import { requireNode } from './stages/require-node.mjs';
-import { inRoot, packageNames, root } from './stages/root.mjs';
-import { run, toStderr } from './stages/stage.mjs';
+import { packageNames, root } from './stages/root.mjs';
+import { toStderr } from './stages/stage.mjs';
 
 /** npm hides the output of this script, so progress goes straight to the terminal. */
 const progress = (step) => {
@@ -20,21 +20,21 @@ const progress = (step) => {
   }
 };
 
-const orExit = (code) => code === 0 || process.exit(code);
-
-// npm has no documented sign of a git installation: it sets this variable for the first run, and clones into this folder.
+// npm has no documented sign of a git installation: it sets this variable for the first and clones into this folder.
 const isGitInstall = process.env._PACOTE_NO_PREPARE_ !== undefined || /[\\/]_cacache[\\/]tmp[\\/]git-clone/.test(root);
 
 if (isGitInstall && !isAssembled()) {
+  // npm passes --global on to the installation in its clone, which then overwrites the folder that it is installing into.
+  if (process.env.npm_config_global === 'true' || process.env.npm_config_location === 'global') {
+    console.error('npm cannot build a git URL with --global. Run `npm pack URL`, then `npm install --global` with the file it prints.');
+    process.exit(1);
+  }
   // npx, unlike npm install, says nothing when this script fails.
   process.once('exit', (code) => code === 0 || progress('the build failed; `npm install` with the same URL shows why'));
   requireNode();
-  if (!existsSync(inRoot('node_modules/tsup'))) {
-    progress('installing the build tools');
-    orExit(await run('npm', ['install', '--global=false', '--include=dev', '--ignore-scripts', '--prefix', root], { stdio: toStderr }));
-  }
   const names = packageNames();
-  orExit(await bundle(toStderr, names, (name) => progress(`building ${name}, ${names.indexOf(name) + 1} of ${names.length}`)));
+  const bundled = await bundle(toStderr, names, (name) => progress(`building ${name}, ${names.indexOf(name) + 1} of ${names.length}`));
+  if (bundled !== 0) process.exit(bundled);
   await assemblePrograms();
   progress('built; npm is now installing it');
 }

@@ -71,7 +71,7 @@ export const installFromGit = async ({ repository, project }) => {
   await runIn(user, ['npm', 'install', gitUrl(repository)]);
   assert.match(await runIn(user, [programIn(user, 'gardener-inplace'), '--help']), /--manifests/);
   const files = ['shoot.yaml', 'cloudprofile.yaml'].flatMap((file) => ['-f', join(repository, 'examples/quickstart', file)]);
-  assert.match(await runIn(user, [programIn(user, 'kubectl-inplace'), 'validate', ...files]), /Shoot/);
+  assert.match(await runIn(user, [programIn(user, 'kubectl-inplace'), 'validate', ...files]), /shoot\/demo valid/);
 };
 
 /**
