@@ -42,9 +42,10 @@ export function expectedEnd({ forecast, now }: Progress): readonly string[] {
   return [`expected end ${new Date(end).toISOString().slice(0, 16)}Z (in ${durationOf(end - Date.parse(now))})${except}`];
 }
 
-/** Waiting for a slot or for the current wave is what a healthy rollout does. */
+/** Waiting for a slot, a canary or the current wave is what a healthy rollout does. */
 export const waitOf = ({ state, blocker }: ConductorPlan): string | undefined =>
-  blocker === undefined || (state === 'rolling' && ['NO_FREE_SLOT', 'WAVE_UPDATING', 'NODES_SKIPPED'].includes(blocker.code))
+  blocker === undefined ||
+  (state === 'rolling' && ['NO_FREE_SLOT', 'CANARY_UPDATING', 'WAVE_UPDATING', 'NODES_SKIPPED'].includes(blocker.code))
     ? undefined
     : `${state === 'stopped' ? 'stopped' : 'waiting'}: ${blocker.detail}`;
 
