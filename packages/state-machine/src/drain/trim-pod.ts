@@ -58,8 +58,10 @@ function trimAnnotations(annotations: Readonly<Record<string, string>> = {}): Re
 }
 
 /** The time matters only for how long a pod has been unready. */
-const trimCondition = ({ type, status, lastTransitionTime }: Condition) =>
-  status === 'True' ? { type, status } : { type, status, lastTransitionTime };
+function trimCondition({ type, status, reason, lastTransitionTime }: Condition) {
+  if (type !== 'Ready') return { type, status, reason };
+  return status === 'True' ? { type, status } : { type, status, lastTransitionTime };
+}
 
 const waitingReasons = (statuses: ContainerStatuses) =>
   only(statuses, ({ state }) => state?.waiting !== undefined)?.map(({ state }) => ({

@@ -4,6 +4,8 @@ import type { DrainPlan } from '../drain/plan.js';
 import { nameOf } from './decision.js';
 import type { Write } from './write.js';
 
+const disruptionReason = 'DeletionByNodeDrain';
+
 const whyForced: Readonly<Record<ForceReason, string>> = {
   asked: 'the machine asks for it',
   deadline: 'the drain deadline has passed',
@@ -24,7 +26,7 @@ export function drainWrites(
         : 'the node must be empty before it is updated';
   // After a crash between the condition and the deletion, only the deletion is left to do.
   const conditionFor = ({ status }: Pod) =>
-    status?.conditions?.some((each) => each.type === 'DisruptionTarget' && each.status === 'True')
+    status?.conditions?.some((each) => each.reason === disruptionReason && each.status === 'True')
       ? {}
       : { condition: disruption(why, now) };
   return {
@@ -57,7 +59,7 @@ const about = (pod: Pod) => ({
 const disruption = (why: string, now: string): Condition => ({
   type: 'DisruptionTarget',
   status: 'True',
-  reason: 'DeletionByNodeDrain',
+  reason: disruptionReason,
   message: `In-place update of the node: ${why}`,
   lastTransitionTime: now,
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { planPool, readMarks } from '../../src/index.js';
+import { planPool, readMarks, trimPod } from '../../src/index.js';
 import { pod, poolBeforeUpdate } from './pool-builder.js';
 import { drive } from './pool-driver.js';
 
@@ -39,8 +39,11 @@ it('deletes a pod without setting its DisruptionTarget condition a second time',
   const pool = drive(poolBeforeUpdate({ nodes: 1 }));
   while (pool.selected().length === 0) pool.writeOnly(1);
   pool.pass(120);
-  const pods = [pod('a', 'node-01'), pod('b', 'node-01', { status: { conditions: [{ type: 'DisruptionTarget', status: 'True' }] } })];
-  const writes = planPool({ ...pool.world.snapshot(), pods }, {}, pool.now()).flatMap((decision) => decision.writes);
+  const pods = [
+    pod('a', 'node-01'),
+    pod('b', 'node-01', { status: { conditions: [{ type: 'DisruptionTarget', status: 'True', reason: 'DeletionByNodeDrain' }] } }),
+  ];
+  const writes = planPool({ ...pool.world.snapshot(), pods: pods.map(trimPod) }, {}, pool.now()).flatMap((decision) => decision.writes);
   expect(writes.flatMap((write) => (write.verb === 'delete' ? [[write.object.name, write.condition?.type]] : []))).toEqual([
     ['a', 'DisruptionTarget'],
     ['b', undefined],
