@@ -2,6 +2,7 @@ import { parseArgs } from 'node:util';
 import { comparisons } from './comparisons.js';
 import { planRow } from './comparisons/pool-plan.js';
 import { featureMemory, memoryRow } from './comparisons/feature-memory.js';
+import { controllerMemory, controllerMemoryRow } from './controller-memory/controller-memory.js';
 import { fleet } from './fleet/fleet.js';
 import { informerCache } from './informer/informer-cache.js';
 import { jsonFile } from './json-file.js';
@@ -49,6 +50,7 @@ async function* rows(): AsyncGenerator<Row> {
   if (isAsked('informer')) yield* informerCache(values.smoke);
   if (!values.smoke && isAsked('reading a JSON file')) yield await jsonFile();
   if (!values.smoke && isAsked('fleet')) yield* fleet();
+  if (!values.smoke && process.platform === 'linux' && isAsked(controllerMemoryRow)) yield* controllerMemory();
 }
 
 /** How many rows there were, and how many of them missed their goal. */

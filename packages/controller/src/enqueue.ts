@@ -1,11 +1,12 @@
+import type { Pod } from '@gardener-inplace/api';
 import type { Informer, KubeObject, WorkQueue } from '@gardener-inplace/kube-runtime';
-import { hasRelevantChange } from '@gardener-inplace/state-machine';
+import { type CheckedObject, hasRelevantChange } from '@gardener-inplace/state-machine';
 import { hasPodChanged } from './cached-objects.js';
 import { type Caches, index, poolNamesOf } from './caches.js';
 import { isOrphaned } from './snapshot.js';
 
-/** Budgets change with every pod that starts or stops, so their changes are gathered for this long. */
-const budgetDelayMilliseconds = 500;
+/** Pods and budgets change all the time. Planning after each change would keep the watches of a large cluster from being read. */
+const gatherMilliseconds = 500;
 
 const ownersOf = ({ metadata }: KubeObject): readonly string[] => (metadata?.ownerReferences ?? []).map(({ uid }) => uid);
 
@@ -42,8 +43,17 @@ export function enqueueOnChange(caches: Caches, queue: WorkQueue, activePools: R
   follow(caches.machineSets, poolsOfSet);
   follow(caches.machines, poolsOfMachine);
   follow(caches.nodes, ({ metadata }) => poolsOfNode(metadata.name), hasRelevantChange);
-  follow(caches.pods, ({ value }) => poolsOfNode(value?.spec?.nodeName), hasPodChanged);
+  const onPod = ({ value }: CheckedObject<Pod>): void => {
+    const name = value?.spec?.nodeName ?? '';
+    // A drain goes on as soon as a pod has left.
+    const isCordoned = caches.nodes.get(name)?.value?.spec?.unschedulable === true;
+    for (const key of poolsOfNode(name)) {
+      if (isCordoned) queue.add(key);
+      else queue.addAfter(key, gatherMilliseconds);
+    }
+  };
+  caches.pods.onChange({ added: onPod, deleted: onPod, updated: (pod, before) => hasPodChanged(before, pod) && onPod(pod) });
   // Finding the pools of a budget's pods would mean matching every pod of its namespace on every change.
-  const onBudget = (): void => activePools.forEach((key) => queue.addAfter(key, budgetDelayMilliseconds));
+  const onBudget = (): void => activePools.forEach((key) => queue.addAfter(key, gatherMilliseconds));
   caches.budgets.onChange({ added: onBudget, updated: onBudget, deleted: onBudget });
 }

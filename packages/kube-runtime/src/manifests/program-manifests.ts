@@ -82,7 +82,7 @@ function containerOf(options: ProgramManifestOptions): object {
     image,
     command,
     // Otherwise Node may size its heap for the whole machine, and get killed instead of collecting garbage.
-    env: [{ name: 'NODE_OPTIONS', value: `--max-old-space-size=${Math.floor(memoryMebibytes * 0.75)}` }],
+    env: [{ name: 'NODE_OPTIONS', value: heapOptions(memoryMebibytes) }],
     ports: [
       { name: 'probes', containerPort: probePort },
       { name: 'https', containerPort: httpsPort },
@@ -101,3 +101,9 @@ function containerOf(options: ProgramManifestOptions): object {
     ],
   };
 }
+
+/** Node itself takes about 60 MiB and its young generation 48 MiB, which is more than a quarter of a small container. */
+const heapOptions = (mebibytes: number): string =>
+  mebibytes < 512
+    ? `--max-old-space-size=${Math.floor(mebibytes * 0.6)} --max-semi-space-size=4`
+    : `--max-old-space-size=${Math.floor(mebibytes * 0.75)}`;

@@ -1,0 +1,88 @@
+import { once } from 'node:events';
+import { createServer, request as forward, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { type Pod, resources } from '@gardener-inplace/api';
+import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
+import { poolOf } from '../comparisons/pool-plan.js';
+import { nodeAt, podAt } from '../informer/objects.js';
+
+/** A test cluster with one pool to roll. Its pods are generated for each request, because storing them would take gigabytes. */
+export interface LargeCluster {
+  readonly store: TestCluster['store'];
+  readonly kubeconfig: string;
+  /** How many pod watches have been opened: one after each complete list. */
+  watches(): number;
+  /** Makes a pod unready. */
+  changePod(index: number): Promise<void>;
+  /** Ends the pod watch with 410, which forces a new list. */
+  expire(): void;
+  stop(): Promise<void>;
+}
+
+const podBytes = 4500;
+
+function paddedPod(index: number, nodes: number): Pod {
+  const pod = podAt(index, nodes) as Pod;
+  const annotations = { ...pod.metadata?.annotations, padding: String(index).padEnd(podBytes - JSON.stringify(pod).length, '.') };
+  return { ...pod, metadata: { ...pod.metadata, name: `app-5d59d67564-${index}`, namespace: 'applications', annotations } };
+}
+
+export async function startLargeCluster(nodes: number, pods: number): Promise<LargeCluster> {
+  const cluster = await startTestCluster();
+  const { store } = cluster;
+  const { deployments, machineSets, machines } = poolOf(nodes);
+  for (const deployment of deployments) store.put(resources.machineDeployments, deployment);
+  for (const set of machineSets) store.put(resources.machineSets, set);
+  for (const machine of machines) store.put(resources.machines, machine);
+  for (let index = 0; index < nodes; index += 1) store.put(resources.nodes, nodeAt(index));
+
+  const evicted = new Set<number>();
+  const watches: ServerResponse[] = [];
+  const send = (type: string, object: object) => watches.at(-1)?.write(`${JSON.stringify({ type, object })}\n`);
+  const page = (from: number, limit: number): object => {
+    const indexes = Array.from({ length: Math.min(limit, pods - from) }, (_, offset) => from + offset);
+    const items = indexes.filter((index) => !evicted.has(index)).map((index) => paddedPod(index, nodes));
+    return { metadata: { resourceVersion: '1000000', ...(from + limit < pods && { continue: String(from + limit) }) }, items };
+  };
+  const server = createServer((request, response) => {
+    const { pathname, search, searchParams } = new URL(request.url ?? '/', cluster.url);
+    const eviction = /-(\d+)\/eviction$/.exec(pathname);
+    response.setHeader('content-type', 'application/json');
+    if (eviction !== null) {
+      evicted.add(Number(eviction[1]));
+      send('DELETED', paddedPod(Number(eviction[1]), nodes));
+      response.end('{}');
+    } else if (pathname !== '/api/v1/pods' || searchParams.has('fieldSelector')) {
+      const onward = forward(cluster.url + pathname + search, { method: request.method, headers: request.headers }, (answer) => {
+        response.writeHead(answer.statusCode ?? 500, answer.headers).flushHeaders();
+        answer.pipe(response);
+      });
+      request.pipe(onward.on('error', () => response.destroy()));
+    } else if (searchParams.has('watch')) {
+      watches.push(response);
+      response.flushHeaders();
+    } else response.end(JSON.stringify(page(Number(searchParams.get('continue')), Number(searchParams.get('limit') ?? pods))));
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+
+  return {
+    store,
+    kubeconfig: cluster.kubeconfig().replaceAll(cluster.url, `http://127.0.0.1:${(server.address() as AddressInfo).port}`),
+    watches: () => watches.length,
+    changePod: async (index) => {
+      if (evicted.has(index)) return;
+      const pod = paddedPod(index, nodes);
+      const status = { ...pod.status, conditions: [{ type: 'Ready', status: 'False', lastTransitionTime: new Date().toISOString() }] };
+      const changed = { ...pod, metadata: { ...pod.metadata, resourceVersion: String(2_000_000 + index) }, status };
+      if (send('MODIFIED', changed) === false) await once(watches.at(-1)!, 'drain');
+    },
+    expire: () => {
+      send('ERROR', { kind: 'Status', status: 'Failure', code: 410, reason: 'Expired', message: 'too old resource version' });
+      watches.at(-1)?.end();
+    },
+    stop: async () => {
+      server.close().closeAllConnections();
+      await cluster.stop();
+    },
+  };
+}
