@@ -20,7 +20,8 @@ export function chooseCounterpart(checker: Checker, type: Type, candidates: read
   const name = nameOf(type);
   return (
     alike.find((candidate) => name !== undefined && nameOf(candidate) === name) ??
-    alike.find((candidate) => checker.isTypeAssignableTo(type, candidate) || checker.isTypeAssignableTo(candidate, type)) ??
+    alike.find((candidate) => checker.isTypeAssignableTo(type, candidate)) ??
+    alike.find((candidate) => checker.isTypeAssignableTo(candidate, type)) ??
     alike.toSorted((a, b) => shared(checker, type, b) - shared(checker, type, a))[0]
   );
 }
