@@ -37,7 +37,8 @@ export {
 export { podSignature } from './scheduler/signature.js';
 export { extenderFilter, type ExtenderArgs, type ExtenderFilterResult, type NodeLookup } from './scheduler/extender.js';
 
-export { admit, type AdmissionRequest, type AdmissionState, type ClusterNodes } from './admission/admit.js';
+export { admit } from './admission/admit.js';
+export type { AdmissionRequest, AdmissionState, ClusterNodes } from './admission/request.js';
 export type { AdmissionVerdict } from './admission/verdict.js';
 export type { ResourceSlice } from './admission/resource-slice.js';
 export type { NodeSelector, NodeSelectorTerm } from './admission/node-selector.js';

@@ -12,7 +12,8 @@ export { startMachineProvider, type MachineProviderOptions, type Server } from '
 export { startScheduler, type SchedulerOptions } from './scheduling/scheduler.js';
 export { createVirtualTime, type VirtualTime, type VirtualTimeOptions } from './time/virtual-time.js';
 export { startWorkloads, type Workload, type WorkloadsOptions } from './workloads/workloads.js';
-export { startGardenlet, type GardenletOptions, type OperatingSystemExtension } from './gardenlet/gardenlet.js';
+export { startGardenlet } from './gardenlet/gardenlet.js';
+export type { GardenletOptions, OperatingSystemExtension } from './gardenlet/options.js';
 export { type Conclusion, createObserver, type Observer, type Verdict } from './observer/observer.js';
 export type { JudgedPrograms } from './observer/programs.js';
 export type { PoolFigures } from './observer/figures.js';

@@ -6,4 +6,5 @@ export type { Store, SeedObject } from './store/store.js';
 export type { KubeObject, Metadata, Reference } from './kube-object.js';
 export type { CustomResource } from './served/resource-definition.js';
 export type { WriteRecord } from './audit/write-record.js';
-export type { Fault, FaultEffect, FaultMatch, Faults, RequestFacts, Verb } from './faults/faults.js';
+export type { Faults } from './faults/faults.js';
+export type { Fault, FaultEffect, FaultMatch, RequestFacts, Verb } from './faults/fault.js';

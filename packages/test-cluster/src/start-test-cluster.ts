@@ -1,7 +1,8 @@
 import { webhookAdmission } from './admission/webhook-admission.js';
 import type { WriteRecord } from './audit/write-record.js';
 import { runDisruptionController } from './eviction/disruption-controller.js';
-import { createFaults, type RequestFacts } from './faults/faults.js';
+import { createFaults } from './faults/faults.js';
+import type { RequestFacts } from './faults/fault.js';
 import { handle } from './http/handle.js';
 import { serve } from './http/serve.js';
 import { kubeconfigFor } from './kubeconfig.js';

@@ -1,6 +1,7 @@
 import type { WebhookServices } from './admission/call-webhook.js';
 import type { WriteRecord } from './audit/write-record.js';
-import type { Faults, RequestFacts } from './faults/faults.js';
+import type { Faults } from './faults/faults.js';
+import type { RequestFacts } from './faults/fault.js';
 import type { ServingCertificate } from './http/serve.js';
 import type { NamespacePolicy } from './namespaces/namespace-controller.js';
 import type { CustomResource } from './served/resource-definition.js';

@@ -5,29 +5,7 @@ import { textOf } from '../text.js';
 import { admitPodUpdate } from './pod-update.js';
 import { admitResourceSlice } from './resource-slice.js';
 import { allowed, forbidden, type AdmissionVerdict } from './verdict.js';
-
-/** The part of an AdmissionReview's request that the plugin reads. */
-export interface AdmissionRequest {
-  readonly operation: string;
-  /** Plural name: `pods`, `resourceslices`. */
-  readonly resource: string;
-  /** Empty or absent for the object itself. */
-  readonly subresource?: string | null;
-  readonly object?: unknown;
-  readonly oldObject?: unknown;
-}
-
-/** The nodes as far as the plugin's cache knows them: a `Map` by name, or a `NodeFeatureIndex`. */
-export interface ClusterNodes<N = Node> {
-  get(name: string): N | undefined;
-  values(): Iterable<N>;
-}
-
-export interface AdmissionState<N = Node> {
-  readonly nodes: ClusterNodes<N>;
-  /** Whether the node cache has synced. Upstream waits up to ten seconds for that; here the caller does the waiting. Default: synced. */
-  readonly isReady?: boolean;
-}
+import type { AdmissionRequest, AdmissionState } from './request.js';
 
 /**
  * Decides a request as the `NodeDeclaredFeatureValidator` admission plugin does. Rejects updates of bound pods that need a feature

@@ -4,7 +4,7 @@ import { requiredForUpdate } from '../inference.js';
 import { match } from '../match.js';
 import { declaredFeaturesOf } from '../reading.js';
 import { textOf } from '../text.js';
-import type { AdmissionRequest, AdmissionState } from './admit.js';
+import type { AdmissionRequest, AdmissionState } from './request.js';
 import { allowed, badRequest, forbidden, kindOf, notReady, type AdmissionVerdict } from './verdict.js';
 
 const isPod = (object: unknown): object is Pod => kindOf(object, 'Pod') === 'Pod';

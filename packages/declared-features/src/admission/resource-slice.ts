@@ -2,7 +2,7 @@ import type { Input, Node } from '@gardener-inplace/api';
 import { draNodeAllocatableResources } from '../features/dra-node-allocatable-resources.js';
 import { declaredFeaturesOf, nameOf } from '../reading.js';
 import { textOf } from '../text.js';
-import type { AdmissionRequest, AdmissionState, ClusterNodes } from './admit.js';
+import type { AdmissionRequest, AdmissionState, ClusterNodes } from './request.js';
 import { problemWith, selects, type NodeSelector } from './node-selector.js';
 import { allowed, badRequest, forbidden, kindOf, notReady, type AdmissionVerdict } from './verdict.js';
 

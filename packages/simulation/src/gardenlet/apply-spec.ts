@@ -9,7 +9,7 @@ import {
 } from '@gardener-inplace/worker-pool';
 import { unlessGone } from '../actor/actor.js';
 import { apply, find } from './apply.js';
-import type { GardenletOptions } from './gardenlet.js';
+import type { GardenletOptions } from './options.js';
 import { writeShootStatus } from './shoot-status.js';
 
 /** What stands after a Shoot's specification was carried out. */

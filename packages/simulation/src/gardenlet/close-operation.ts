@@ -17,7 +17,7 @@ import {
   rolloutAnswer,
 } from '@gardener-inplace/worker-pool';
 import type { Applied } from './apply-spec.js';
-import type { GardenletOptions } from './gardenlet.js';
+import type { GardenletOptions } from './options.js';
 import { withConstraint, writeShootStatus } from './shoot-status.js';
 
 /**

@@ -1,35 +1,10 @@
-import {
-  type CloudProfile,
-  type MachineDeployment,
-  type OperatingSystemConfig,
-  type OperatingSystemConfigStatus,
-  resources,
-  type Shoot,
-  type ShootWorker,
-  type Worker,
-} from '@gardener-inplace/api';
-import { createInformer, type KubeClient, keyOf, type ReconcileResult } from '@gardener-inplace/kube-runtime';
-import { asInformers, startActor, type SimulationOptions } from '../actor/actor.js';
+import { type MachineDeployment, resources, type Shoot, type Worker } from '@gardener-inplace/api';
+import { createInformer, keyOf, type ReconcileResult } from '@gardener-inplace/kube-runtime';
+import { asInformers, startActor } from '../actor/actor.js';
 import { applySpec } from './apply-spec.js';
 import { closeOperation } from './close-operation.js';
 import { demandGiven, isClient, isFunction, isLog, isText } from '../actor/demand-given.js';
-
-/** What an operating system's extension adds to a configuration. */
-export type OperatingSystemExtension = (osc: OperatingSystemConfig, pool: ShootWorker, shoot: Shoot) => OperatingSystemConfigStatus;
-
-export interface GardenletOptions extends Omit<SimulationOptions, 'client'> {
-  /** API server that holds Shoots, Workers and machines. */
-  readonly control: KubeClient;
-  /** API server of the Shoot itself: agent Secrets go there. */
-  readonly target: KubeClient;
-  /** Namespace of the Shoot's control plane, for example `shoot--dev--demo`. */
-  readonly technicalID: string;
-  readonly operatingSystem: OperatingSystemExtension;
-  /** Source of the machine types' capacities, which Gardener's machine controller needs. Default: capacities are omitted. */
-  readonly cloudProfile?: CloudProfile;
-  /** Seconds that a node must have been ready before its machine counts. Default: what the worker extension asks for, 500. */
-  readonly minReadySeconds?: number;
-}
+import type { GardenletOptions } from './options.js';
 
 const requeueMilliseconds = 500;
 

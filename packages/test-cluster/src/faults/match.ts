@@ -1,4 +1,4 @@
-import type { Fault, FaultEffect, FaultMatch, RequestFacts, Verb } from './faults.js';
+import type { Fault, FaultEffect, FaultMatch, RequestFacts, Verb } from './fault.js';
 
 const reads: readonly Verb[] = ['get', 'list'];
 const writes: readonly Verb[] = ['create', 'update', 'patch', 'delete', 'deletecollection'];

@@ -1,5 +1,5 @@
 import type { Requester } from '../admission/requester.js';
-import type { Verb } from '../faults/faults.js';
+import type { Verb } from '../faults/fault.js';
 import type { ResourceDefinition } from '../served/resource-definition.js';
 
 /** A request to one resource, read off its URL. */

@@ -1,5 +1,5 @@
 import { badRequest, methodNotAllowed } from '../errors/api-error.js';
-import type { Verb } from '../faults/faults.js';
+import type { Verb } from '../faults/fault.js';
 import { flagAt } from '../verbs/query-values.js';
 import { storageKeyOf, type ResourceDefinition } from '../served/resource-definition.js';
 import type { ServedResources } from '../served/served-resources.js';

@@ -1,5 +1,5 @@
 import { expired, unreadableVersion } from '../errors/api-error.js';
-import type { FaultEffect } from '../faults/faults.js';
+import type { FaultEffect } from '../faults/fault.js';
 import type { ApiRequest } from '../http/api-request.js';
 import type { ServerContext } from '../server-context.js';
 import { readListOptions } from '../verbs/list-options.js';

@@ -1,4 +1,4 @@
-import type { FaultEffect } from '../faults/faults.js';
+import type { FaultEffect } from '../faults/fault.js';
 
 /** Where a watch writes to. */
 export interface WatchSink {

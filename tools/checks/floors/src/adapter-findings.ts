@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import type { Finding } from './findings.js';
+import type { Finding } from './finding.js';
 import { plan, scope, type Name } from './plan.js';
 import type { Package, Workspace } from './read-package.js';
 import type { Source } from './read-source.js';

@@ -1,13 +1,8 @@
+import type { Finding } from './finding.js';
 import { importFindings, onlyOwner } from './import-findings.js';
 import { clientTests, longestFile, plan, testRooms, type Room } from './plan.js';
 import { ours, packageOf, type Package, type Workspace } from './read-package.js';
 import type { Source } from './read-source.js';
-
-export interface Finding {
-  readonly severity: 'error' | 'warning';
-  readonly where: string;
-  readonly what: string;
-}
 
 /** Everything in which the packages as they are differ from the plan of the house. Tests may also import what the root has. */
 export const findingsOf = (packages: readonly Package[], rootDependencies: readonly string[] = []): readonly Finding[] =>
@@ -17,7 +12,10 @@ export const findingsOf = (packages: readonly Package[], rootDependencies: reado
 export const findingsBeside = (workspaces: readonly Workspace[]): readonly Finding[] => {
   const atRoot = workspaces.find(({ folder }) => folder === '.')?.dependencies ?? [];
   return workspaces.flatMap(({ folder, dependencies, sources }) => [
-    ...onlyOwner(folder === clientTests ? [] : dependencies, undefined).map((what) => error(`${folder}/package.json`, what)),
+    // The root lists the dependencies of all packages, for installs from a git URL.
+    ...onlyOwner(folder === clientTests || folder === '.' ? [] : dependencies, undefined).map((what) =>
+      error(`${folder}/package.json`, what),
+    ),
     ...sources.flatMap((source) =>
       importFindings(source, { folder, listed: folder.startsWith('.') || isTest(source) ? [...dependencies, ...atRoot] : dependencies }),
     ),

@@ -1,6 +1,6 @@
 import { builtinModules } from 'node:module';
 import { posix } from 'node:path';
-import type { Finding } from './findings.js';
+import type { Finding } from './finding.js';
 import { clientTests, onlyIn, type Name } from './plan.js';
 import { ours, packageOf } from './read-package.js';
 import type { Source } from './read-source.js';

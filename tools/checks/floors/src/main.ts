@@ -2,7 +2,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { adapterFindings } from './adapter-findings.js';
-import { findingsBeside, findingsOf, type Finding } from './findings.js';
+import { cycleFindings } from './cycles.js';
+import type { Finding } from './finding.js';
+import { findingsBeside, findingsOf } from './findings.js';
 import { mermaid, withGraph } from './graph.js';
 import { readPackages, readWorkspaces } from './read-package.js';
 import { undocumented } from './undocumented.js';
@@ -17,7 +19,9 @@ const { values } = parseArgs({
 const packages = readPackages(root);
 const workspaces = readWorkspaces(root);
 const atRoot = workspaces.find(({ folder }) => folder === '.')?.dependencies ?? [];
+const files = [...packages.flatMap(({ sources, tests }) => [...sources, ...tests]), ...workspaces.flatMap(({ sources }) => sources)];
 const findings = [
+  ...cycleFindings(files),
   ...findingsOf(packages, atRoot),
   ...findingsBeside(workspaces),
   ...adapterFindings(packages, workspaces),
@@ -38,8 +42,7 @@ else if (values.check && drift !== undefined) console.log(`error: ${drift}`);
 
 const count = (kind: Finding['severity']): number => findings.filter(({ severity }) => severity === kind).length;
 const errors = count('error') + (values.check && drift !== undefined ? 1 : 0);
-const files = [...packages.flatMap(({ sources, tests }) => [...sources, ...tests]), ...workspaces.flatMap(({ sources }) => sources)].length;
 console.log(
-  `${packages.length} packages and ${workspaces.length} private folders, ${files} files: ${errors} errors, ${count('warning')} warnings`,
+  `${packages.length} packages and ${workspaces.length} private folders, ${files.length} files: ${errors} errors, ${count('warning')} warnings`,
 );
 process.exitCode = errors === 0 ? 0 : 1;

@@ -1,4 +1,4 @@
-import type { Finding } from './findings.js';
+import type { Finding } from './finding.js';
 import { ours, type Package } from './read-package.js';
 
 /** Third-party dependencies of published code for which docs/maintainers/dependencies.md gives no reason. */

@@ -1,5 +1,5 @@
 import { marks, type Node } from '@gardener-inplace/api';
-import { isNews } from '@gardener-inplace/state-machine';
+import { hasRelevantChange } from '@gardener-inplace/state-machine';
 import { decided } from './decided.js';
 import { conditionsOf } from './evidence.js';
 import type { ConditionForm, MachineForm } from './forms.js';
@@ -41,9 +41,9 @@ const conditioned = (conditions: readonly ConditionForm[] = []): Node => ({
 });
 
 export function wakeUp(input: LabelChange | ConditionChanges | MachineChange): object {
-  if (input.op === 'machineOnNodeUpdate') return { enqueue: isNews(labelled(input.oldLabels), labelled(input.newLabels)) };
+  if (input.op === 'machineOnNodeUpdate') return { enqueue: hasRelevantChange(labelled(input.oldLabels), labelled(input.newLabels)) };
   if (input.op === 'deploymentOnMachineUpdate') return { enqueue: !isMovable(input, 'old') && isMovable(input, 'new') };
-  return { changed: input.cases.map((each) => isNews(conditioned(each.old), conditioned(each.new))) };
+  return { changed: input.cases.map((each) => hasRelevantChange(conditioned(each.old), conditioned(each.new))) };
 }
 
 const isConditions = (side: NonNullable<OneSide>): side is readonly ConditionForm[] => Array.isArray(side);
