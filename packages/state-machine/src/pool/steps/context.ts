@@ -5,7 +5,6 @@ import type { Effect } from '../../node/transitions.js';
 import type { GateResult } from '../../policy/gate-types.js';
 import { nodePatch } from '../decision.js';
 import type { Disruptions } from '../disruptions.js';
-import { isMeltdown } from '../meltdown.js';
 import type { ResolvedPolicy } from '../policy.js';
 import type { Member, PoolView } from '../view.js';
 import type { Write } from '../write.js';
