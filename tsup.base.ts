@@ -47,5 +47,13 @@ const compactChunks: Plugin = {
 /** For packages that also run in a browser: no Node built-in can slip in. */
 export const pure: Options = { ...base, platform: 'neutral', target: 'es2022', plugins: [compactChunks] };
 
+/** For packages that load others late. In CommonJS that becomes a late `require`: jest has no `import()` there without a flag. */
+export const lazy: Options = {
+  ...base,
+  esbuildOptions: (options, { format }) => {
+    if (format === 'cjs') options.supported = { ...options.supported, 'dynamic-import': false };
+  },
+};
+
 /** A command is started, never imported: it is built as ESM alone and may await at its top level. */
 export const command: Options = { ...base, entry: ['src/bin.ts'], format: ['esm'], splitting: false, clean: ['dist/bin.*'] };
