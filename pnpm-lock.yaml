@@ -435,6 +435,9 @@ importers:
       '@gardener-inplace/api':
         specifier: workspace:^
         version: link:../../../packages/api
+      '@gardener-inplace/cli':
+        specifier: workspace:^
+        version: link:../../../packages/cli
       '@gardener-inplace/declared-features':
         specifier: workspace:^
         version: link:../../../packages/declared-features

@@ -42,6 +42,7 @@ export const commands = {
   conformance: program('conformance', { file: 'tools/checks/conformance/dist/main.js', parts: ['tools/checks/conformance'], quiet: true }),
   bench: program('bench', { file: 'bench/dist/main.js', parts: ['bench'], quiet: true }),
   browser: program('browser', { file: 'tools/checks/browser/dist/main.js', parts: ['tools/checks/browser'] }),
+  picture: program('picture', { file: 'tools/checks/browser/dist/picture.js', parts: ['tools/checks/browser'] }),
   explore: program('explore', { file: 'tools/explore/dist/main.js', parts: ['tools/explore'] }),
   oracle: program('oracle', { file: 'tools/upstream/oracle/dist/main.js', parts: ['tools/upstream/oracle'] }),
   'agent-crashes': program('agent-crashes', { file: 'tools/cluster/agent-crashes/dist/main.js', parts: ['tools/cluster/agent-crashes'] }),

@@ -23,8 +23,8 @@ export interface Stage {
   readonly screen: Screen;
 }
 
-const automatic = 'workers';
-const manual = 'gpu';
+export const automatic = 'workers';
+export const manual = 'gpu';
 const feature = 'RestartAllContainersOnContainerExits';
 
 /** Whether every workload has all its pods running. */

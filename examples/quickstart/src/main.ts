@@ -1,22 +1,26 @@
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { type Node, resources } from '@gardener-inplace/api';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { createObserver } from '@gardener-inplace/simulation';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
-import { admit, comeToRest, comeUp, refuse, rollAutomatic, selectByHand, showPath, type Stage } from './acts.js';
+import { admit, automatic, comeToRest, comeUp, manual, refuse, rollAutomatic, selectByHand, showPath, type Stage } from './acts.js';
 import { close } from './closing.js';
 import { interruption } from './interruption.js';
 import { startLandscape } from './landscape.js';
 import { expectationsOf, readManifests } from './manifests/manifests.js';
 import { describeProblem, QuickstartProblem } from './problem.js';
 import { createScreen } from './screen.js';
+import { createPhaseLog, writeTimeline } from './timeline.js';
 import { createUndo, type Undo } from './undo.js';
 import { createViews } from './views.js';
 
-const usage = `usage: npm start -- [--manifests DIRECTORY] [--keep]
+const usage = `usage: npm start -- [--manifests DIRECTORY] [--timeline FILE] [--keep]
+       gardener-inplace [the same options]
 
 Runs one in-place update from a Shoot's change to updated nodes, on an API server in memory.
   --manifests  directory with cloudprofile.yaml, shoot.yaml, nodes.yaml and workloads.yaml
+  --timeline   where to write the rollout's timeline, an HTML page (default: a new temporary folder)
   --keep       leave the machines' files and the logs where they are`;
 
 const home = join(import.meta.dirname, '..');
@@ -24,10 +28,11 @@ const home = join(import.meta.dirname, '..');
 interface Options {
   readonly directory: string;
   readonly keep: boolean;
+  readonly timeline: string | undefined;
 }
 
 /** The whole job. What it starts is undone by whoever called it. */
-async function run({ directory, keep }: Options, undo: Undo): Promise<void> {
+async function run({ directory, keep, timeline }: Options, undo: Undo): Promise<void> {
   const started = Date.now();
   const screen = createScreen(process.stdout, process.stdout.isTTY, started);
   const manifests = await readManifests(directory);
@@ -35,6 +40,10 @@ async function run({ directory, keep }: Options, undo: Undo): Promise<void> {
   await undo.add(() => cluster.stop());
   const observer = createObserver(expectationsOf(manifests));
   cluster.onWrite((write) => observer.see(write));
+  const phases = createPhaseLog();
+  cluster.onWrite(({ resource, after, at }) => {
+    if (resource.kind === resources.nodes.kind && after !== undefined) phases.see(after as Node, at);
+  });
   const ground = { server: cluster.url, kubeconfig: () => cluster.kubeconfig() };
   const landscape = await startLandscape({ ground, manifests, machinePrograms: join(home, 'machine'), keep, undo });
   const views = createViews((resource) => cluster.store.list(resource));
@@ -48,20 +57,27 @@ async function run({ directory, keep }: Options, undo: Undo): Promise<void> {
   await selectByHand(stage);
   await comeToRest(stage);
   close(stage);
+  const timelines = [phases.timeline(automatic, views.report(automatic).budget.maxUnavailable), phases.timeline(manual, undefined)];
+  screen.line(`open the timeline in a browser: ${await writeTimeline(timelines, timeline)}`);
   screen.line(`done after ${((Date.now() - started) / 1000).toFixed(1)} s`);
 }
 
 /** Runs until the job ends, fails or is interrupted; whatever it was, nothing is left behind. Resolves with the exit code. */
 async function main(): Promise<number> {
   const { values } = parseArgs({
-    options: { manifests: { type: 'string' }, keep: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } },
+    options: {
+      manifests: { type: 'string' },
+      timeline: { type: 'string' },
+      keep: { type: 'boolean' },
+      help: { type: 'boolean', short: 'h' },
+    },
   });
   if (values.help) {
     console.log(usage);
     return 0;
   }
   const undo = createUndo();
-  const job = run({ directory: values.manifests ?? home, keep: values.keep ?? false }, undo).then(
+  const job = run({ directory: values.manifests ?? home, keep: values.keep ?? false, timeline: values.timeline }, undo).then(
     () => ({ code: 0 }),
     (error: unknown) => ({ code: 1, error }),
   );

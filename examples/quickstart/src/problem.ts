@@ -9,7 +9,8 @@ export class QuickstartProblem extends Error {
       | 'MANIFEST_INVALID'
       | 'MANIFEST_MISSING'
       | 'NOT_OBSERVED'
-      | 'PROCESS_FAILED',
+      | 'PROCESS_FAILED'
+      | 'TIMELINE_NOT_WRITTEN',
     readonly facts: { readonly where: string; readonly detail: string; readonly help: string },
   ) {
     super(`${facts.where}: ${facts.detail}`);

@@ -92,3 +92,5 @@ export { planRollout } from './simulate/plan-rollout.js';
 export { planConductor } from './conductor/conductor.js';
 export { forecastConductor } from './conductor/forecast.js';
 export type * from './conductor/types.js';
+export { rolloutHistory } from './timeline/history.js';
+export type { Timeline, TimelineNode, TimelinePhase } from './timeline/timeline.js';

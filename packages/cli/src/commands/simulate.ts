@@ -9,6 +9,7 @@ import { forecastPools, type PoolForecast } from '../pools/forecasts.js';
 import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
+import { forecastPage } from '../timeline/pools.js';
 
 const shownReasons = 10;
 
@@ -22,17 +23,20 @@ export async function execute(call: Call): Promise<void> {
   const pools = forecastPools(call, loaded, policy, assumptions);
   print(call, {
     data: { pools },
-    blocks: ({ isWide }) => [
-      waveTable(pools),
-      ...pools.map((pool) => summaryOf(pool, isWide)).filter((lines) => lines.length > 0),
-      ...riskBlocks(
-        pools.flatMap(({ risks }) => risks),
-        isWide,
-      ),
-    ],
+    blocks: ({ isWide }) => blocksOf(pools, isWide),
+    html: () => forecastPage(pools, loaded, policy, blocksOf(pools, true)),
     names: pools.flatMap(({ rollout }) => rollout.waves.flatMap(({ nodes }) => nodes.map((node) => `node/${node}`))),
   });
 }
+
+const blocksOf = (pools: readonly PoolForecast[], isWide: boolean): readonly Block[] => [
+  waveTable(pools),
+  ...pools.map((pool) => summaryOf(pool, isWide)).filter((lines) => lines.length > 0),
+  ...riskBlocks(
+    pools.flatMap(({ risks }) => risks),
+    isWide,
+  ),
+];
 
 function statedPace({ flags: { 'minutes-per-node': text } }: Call): { readonly minutesPerNode?: number } {
   if (text === undefined) return {};

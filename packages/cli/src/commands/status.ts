@@ -12,6 +12,7 @@ import { type LoadedPools, narrowPools } from '../pools/find-pool.js';
 import { loadPools, noPools, tellUnknowns } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
+import { historyPage } from '../timeline/pools.js';
 
 /** Shows the progress of pools and nodes, once or on every change. */
 export async function execute(call: Call): Promise<void> {
@@ -30,6 +31,7 @@ function answerOf(call: Call, all: LoadedPools, policy: PoolPolicy): Answer {
   return {
     data: { pools },
     blocks: ({ isWide }) => (isWide ? statusBlocks(pools, true) : fittingBlocks(call, pools)),
+    html: () => historyPage(loaded, policy, nowOf(call), statusBlocks(pools, true)),
     names: pools.flatMap(({ report }) => report.nodes.map(({ node }) => `node/${node}`)),
   };
 }

@@ -5,12 +5,18 @@ import { harmless } from './harmless.js';
 export const htmlOf = (title: string, blocks: readonly Block[]): string => `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
-<title>${escaped(harmless(title))}</title>
+<title>${htmlText(title)}</title>
 <style>
 ${style}</style>
-<h1>${escaped(harmless(title))}</h1>
-${blocks.map((block) => (isTable(block) ? tableHtml(block) : `<pre>${escaped(shownLines(block))}</pre>\n`)).join('')}</html>
+<h1>${htmlText(title)}</h1>
+${blocksHtml(blocks)}</html>
 `;
+
+export const blocksHtml = (blocks: readonly Block[]): string =>
+  blocks.map((block) => (isTable(block) ? tableHtml(block) : `<pre>${escaped(shownLines(block))}</pre>\n`)).join('');
+
+/** One line of untrusted text, safe in an element or a quoted attribute. */
+export const htmlText = (text: string): string => escaped(harmless(text));
 
 const style = `:root { color-scheme: light dark; font-family: system-ui, sans-serif; }
 h1 { font-size: 1.2rem; }

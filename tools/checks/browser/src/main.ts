@@ -5,7 +5,8 @@ import { bundle } from './bundle.js';
 import { findChromium } from './chromium.js';
 import { entries } from './entries.js';
 import { pageScript, serve } from './page.js';
-import { visit } from './visit.js';
+import { timelineProblems, timelines } from './timeline.js';
+import { visit, withPage } from './visit.js';
 
 const count = { passed: 0, failed: 0, skipped: 0 };
 
@@ -48,10 +49,14 @@ const askBrowser = async (executable: string): Promise<readonly string[]> => {
 const found = findChromium({ install: process.argv.includes('--install') });
 if ('missing' in found) {
   count.skipped += 1;
-  console.log(`skip the pure packages in a browser: ${found.missing}`);
+  console.log(`skip the pure packages and the timeline in a browser: ${found.missing}`);
 } else {
   const problems = await askBrowser(found.executable).catch((error: unknown) => [String(error)]);
   report('the pure packages answer in chromium, under a policy that lets no text become code', problems);
+  for (const timeline of timelines) {
+    const checked = withPage(found.executable, (page) => timelineProblems(page, timeline));
+    report(`the timeline is readable in chromium: ${timeline.name}`, await checked.catch((error: unknown) => [String(error)]));
+  }
 }
 
 console.log(`${count.passed} passed, ${count.failed} failed, ${count.skipped} skipped`);

@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { chromium } from 'playwright-core';
+import { chromium, type Page } from 'playwright-core';
 
 const flags = [
   '--no-sandbox',
@@ -22,12 +22,21 @@ export interface Visit {
 
 const longestMs = 30_000;
 
-/** Opens a page in a browser without a past, and reads its title once the page has written it. */
-export const visit = async (executablePath: string, url: string): Promise<Visit> => {
+/** Works with a page in a browser that has a new profile. */
+export const withPage = async <T>(executablePath: string, work: (page: Page) => Promise<T>): Promise<T> => {
   const folder = await mkdtemp(join(tmpdir(), 'chromium-'));
   const context = await chromium.launchPersistentContext(folder, { executablePath, headless: true, args: flags, timeout: longestMs });
   try {
-    const page = await context.newPage();
+    return await work(await context.newPage());
+  } finally {
+    await context.close();
+    await rm(folder, { recursive: true, force: true });
+  }
+};
+
+/** Opens a page and reads its title once the page has written it. */
+export const visit = (executablePath: string, url: string): Promise<Visit> =>
+  withPage(executablePath, async (page) => {
     const complaints: string[] = [];
     page.on('pageerror', ({ message }) => complaints.push(message));
     page.on('console', (message) => (message.type() === 'error' ? complaints.push(message.text()) : undefined));
@@ -39,8 +48,4 @@ export const visit = async (executablePath: string, url: string): Promise<Visit>
       title = await page.title();
     }
     return { title, complaints };
-  } finally {
-    await context.close();
-    await rm(folder, { recursive: true, force: true });
-  }
-};
+  });

@@ -1,0 +1,50 @@
+import { mkdtemp, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { marks, type Node } from '@gardener-inplace/api';
+import { renderTimeline } from '@gardener-inplace/cli';
+import { decodeNode, type Phase, type Timeline, type TimelinePhase } from '@gardener-inplace/state-machine';
+import { QuickstartProblem } from './problem.js';
+
+/** Remembers when each node changed its phase. */
+export interface PhaseLog {
+  see(node: Node, time: string): void;
+  timeline(pool: string, limit: number | undefined): Timeline;
+}
+
+interface Change {
+  readonly phase: Phase;
+  readonly from: string;
+}
+
+export function createPhaseLog(): PhaseLog {
+  const seen = new Map<string, { readonly labels: Readonly<Record<string, string>>; readonly changes: readonly Change[] }>();
+  return {
+    see(node, from) {
+      const { name = '', labels = {} } = node.metadata ?? {};
+      const { phase } = decodeNode(node);
+      const changes = seen.get(name)?.changes ?? [];
+      seen.set(name, { labels, changes: changes.at(-1)?.phase === phase ? changes : [...changes, { phase, from }] });
+    },
+    timeline(pool, limit) {
+      const nodes = [...seen]
+        .filter(([, { labels }]) => labels[marks.pool] === pool)
+        .map(([name, { labels, changes }]) => ({ name, zone: labels[marks.zone] ?? '', phases: phasesOf(changes) }));
+      return { pool, limit, nodes, bands: [] };
+    },
+  };
+}
+
+const phasesOf = (changes: readonly Change[]): readonly TimelinePhase[] =>
+  changes.flatMap(({ phase, from }, index) =>
+    phase === 'Idle' || phase === 'Candidate' || phase === 'Selected' ? [] : [{ phase, from, to: changes[index + 1]?.from ?? from }],
+  );
+
+/** Writes the page and returns its path. Without `file` it goes into a new temporary folder, so that nothing is overwritten. */
+export async function writeTimeline(timelines: readonly Timeline[], file: string | undefined): Promise<string> {
+  const path = resolve(file ?? join(await mkdtemp(join(tmpdir(), 'inplace-timeline-')), 'timeline.html'));
+  await writeFile(path, renderTimeline('The rollout of the demo Shoot', timelines)).catch((error: Error) => {
+    throw new QuickstartProblem('TIMELINE_NOT_WRITTEN', { where: path, detail: error.message, help: 'pass a writable file to --timeline' });
+  });
+  return path;
+}

@@ -1,0 +1,48 @@
+import { decodeNode, type PoolPolicy, rolloutHistory, type Timeline } from '@gardener-inplace/state-machine';
+import type { Block } from '../output/block.js';
+import { blocksHtml } from '../output/html.js';
+import { conductorFacts, type LoadedPools } from '../pools/find-pool.js';
+import type { PoolForecast } from '../pools/forecasts.js';
+import { timelinePage } from './page.js';
+
+/** The page of `status`. An empty policy means that the user gave none. */
+export function historyPage(
+  { pools, nodePools, objects }: LoadedPools,
+  policy: PoolPolicy,
+  now: string,
+  details: readonly Block[],
+): string {
+  const timelines = [...pools, ...nodePools].map((pool) => ({
+    ...rolloutHistory(pool, { ...conductorFacts(objects, pool.name), ...(Object.keys(policy).length > 0 && { policy }), now }),
+    pool: titleOf(pool.name, 'namespace' in pool ? pool.namespace : '', pools),
+  }));
+  return timelinePage('Rollout so far', timelines, blocksHtml(details));
+}
+
+/** The page of `simulate`. */
+export function forecastPage(
+  pools: readonly PoolForecast[],
+  { objects }: LoadedPools,
+  { timeZone }: PoolPolicy,
+  details: readonly Block[],
+): string {
+  const messages = new Map(objects.nodes.map((node) => [node.metadata?.name, decodeNode(node).marks.failureMessage]));
+  const timelines = pools.map(({ pool, namespace, rollout }): Timeline => ({
+    ...rollout,
+    pool: titleOf(pool, namespace, pools),
+    timeZone,
+    note: `Assumes ${Number(rollout.minutesPerNode.toFixed(2))} min per node. The share of the drain is an estimate.`,
+    nodes: rollout.nodes.map(({ outcome, reason, ...node }) => {
+      if (outcome !== 'failed') return { ...node, note: outcome === 'done' ? 'up to date' : reason };
+      return {
+        ...node,
+        failure: messages.get(node.name) ?? reason,
+        phases: [{ phase: 'Failed', from: rollout.now, to: rollout.endsAt ?? rollout.now }],
+      };
+    }),
+  }));
+  return timelinePage('Expected rollout', timelines, blocksHtml(details));
+}
+
+const titleOf = (name: string, namespace: string, all: readonly { readonly namespace: string }[]): string =>
+  all.some((other) => other.namespace !== namespace) ? `${namespace}/${name}` : name;

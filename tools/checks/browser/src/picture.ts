@@ -1,0 +1,23 @@
+// Takes the README's picture: the page that `kubectl inplace simulate -o html` prints for a sample pool.
+import { join } from 'node:path';
+import { findChromium } from './chromium.js';
+import { samplePage, samplePolicy } from './sample-rollout.js';
+import { withPage } from './visit.js';
+
+const file = 'docs/images/timeline.png';
+const found = findChromium({ install: process.argv.includes('--install') });
+if ('missing' in found) {
+  console.error(`Cannot take the picture: ${found.missing}`);
+  process.exit(1);
+}
+const sample = { count: 12, prefix: 'gpu' };
+const html = await samplePage(
+  [...'simulate gpu --max-unavailable 3 --canary 1 --soak 1h --order zone-by-zone'.split(' '), ...samplePolicy],
+  sample,
+);
+await withPage(found.executable, async (page) => {
+  await page.setViewportSize({ width: 1100, height: 600 });
+  await page.setContent(html);
+  await page.screenshot({ path: join(import.meta.dirname, '../../../..', file), fullPage: true });
+});
+console.log(`Wrote ${file}`);

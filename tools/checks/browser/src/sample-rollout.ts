@@ -1,0 +1,50 @@
+import { Readable } from 'node:stream';
+import { marks, type Node } from '@gardener-inplace/api';
+import { run } from '@gardener-inplace/cli';
+
+/** A manual pool in three zones whose nodes wait for an update. The fifth is held, and the ninth has failed if there is a `failure`. */
+const sampleNodes = (count: number, prefix: string, failure: string | undefined): readonly Node[] =>
+  Array.from({ length: count }, (_, index) => {
+    const isFailed = index === 8 && failure !== undefined;
+    const update = { type: marks.inPlaceCondition, status: 'True', reason: 'UpdateFailed', lastTransitionTime: '2027-03-01T21:30:00Z' };
+    return {
+      apiVersion: 'v1',
+      kind: 'Node',
+      metadata: {
+        name: `${prefix}-${String(index + 1).padStart(2, '0')}`,
+        labels: {
+          [marks.pool]: 'gpu',
+          [marks.zone]: `rack-${'abc'.charAt(Math.floor((index * 3) / count))}`,
+          [marks.candidate]: 'true',
+          ...(isFailed && { [marks.selected]: 'true', [marks.updateResult]: 'failed' }),
+        },
+        annotations: {
+          ...(index === 4 && { 'inplace.gardener.cloud/hold': '{"reason":"training run"}' }),
+          ...(isFailed && { [marks.updateFailedReason]: failure }),
+        },
+      },
+      status: { conditions: [{ type: 'Ready', status: 'True' }, ...(isFailed ? [update] : [])] },
+    } as Node;
+  });
+
+export const samplePolicy = '--window 22:00-04:00 --minutes-per-node 45'.split(' ');
+
+export interface Sample {
+  readonly count: number;
+  readonly prefix: string;
+  readonly failure?: string;
+}
+
+/** What `kubectl inplace ARGS -o html` prints for the sample pool. */
+export async function samplePage(args: readonly string[], { count, prefix, failure }: Sample): Promise<string> {
+  let [page, errors] = ['', ''];
+  const code = await run([...args, '-f', '-', '-o', 'html'], {
+    stdin: Readable.from([JSON.stringify({ apiVersion: 'v1', kind: 'List', items: sampleNodes(count, prefix, failure) })]),
+    stdout: { write: (text) => (page += text) },
+    stderr: { write: (text) => (errors += text) },
+    env: {},
+    now: () => new Date('2027-03-01T21:45:00Z'),
+  });
+  if (code !== 0) throw new Error(`kubectl inplace ${args.join(' ')} exited with ${code}: ${errors}`);
+  return page;
+}
