@@ -146,7 +146,9 @@ describe('files that hold only a part', () => {
   });
 
   it('still show the names of the nodes', async () => {
-    expect((await withFiles('status', '-f', seed)).stdout).toMatch(/^rack-7 .* the Node object rack-7 was not found$/m);
+    expect((await withFiles('status', '-f', seed)).stdout).toMatch(
+      /^rack-7 .* the Node object rack-7 was not found; if this lasts, check the status of the Machine$/m,
+    );
   });
 });
 
