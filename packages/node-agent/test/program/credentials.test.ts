@@ -91,7 +91,7 @@ describe('the agent of a new machine', () => {
     const { machine } = await start((apiServer) => ({ access: { kubeconfig: agentKubeconfig, apiServer } }));
     expect(await exitOf(machine.startAgent())).toBe(1);
     expect(machine.read('agent.log')).toContain(
-      `help: put a kubeconfig there, or set apiServer, and put a bootstrap token into ${folder}/credentials/bootstrap-token`,
+      `help: put a kubeconfig there, or set apiServer and put a bootstrap token into ${folder}/credentials/bootstrap-token`,
     );
   });
 });
