@@ -45,6 +45,7 @@ export const commands = {
   picture: program('picture', { file: 'tools/checks/browser/dist/picture.js', parts: ['tools/checks/browser'] }),
   explore: program('explore', { file: 'tools/explore/dist/main.js', parts: ['tools/explore'] }),
   oracle: program('oracle', { file: 'tools/upstream/oracle/dist/main.js', parts: ['tools/upstream/oracle'] }),
+  'agent-binary': program('agent-binary', { file: 'tools/generate/agent-binary/dist/main.js', parts: ['tools/generate/agent-binary'] }),
   'agent-crashes': program('agent-crashes', { file: 'tools/cluster/agent-crashes/dist/main.js', parts: ['tools/cluster/agent-crashes'] }),
   'server-conformance': program('server-conformance', {
     file: 'tools/cluster/server-conformance/dist/main.js',
