@@ -548,6 +548,24 @@ importers:
         specifier: ^2.9.1
         version: 2.9.1
 
+  tools/cluster/agent-crashes:
+    dependencies:
+      '@gardener-inplace/api':
+        specifier: workspace:^
+        version: link:../../../packages/api
+      '@gardener-inplace/node-agent':
+        specifier: workspace:^
+        version: link:../../../packages/node-agent
+      '@gardener-inplace/test-cluster':
+        specifier: workspace:^
+        version: link:../../../packages/test-cluster
+      '@gardener-inplace/worker-pool':
+        specifier: workspace:^
+        version: link:../../../packages/worker-pool
+      esbuild:
+        specifier: 0.27.7
+        version: 0.27.7
+
   tools/cluster/control-plane:
     dependencies:
       '@peculiar/x509':
