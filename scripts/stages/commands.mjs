@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import { rehearse } from '../release/rehearse.mjs';
 import { check, test } from './test.mjs';
 import { build } from './build.mjs';
@@ -6,27 +5,16 @@ import { packCommand } from './pack.mjs';
 import { inRoot } from './root.mjs';
 import { node, reporterTo, stage } from './stage.mjs';
 
-/** Exit code of a command that has a name but no implementation yet. */
-const notBuiltYet = 2;
-
 /** Prepares, then hands over to the program; its output and its exit code are the command's. */
 const program =
   (name, { file, parts, quiet = false }) =>
   async (args) => {
-    if (!existsSync(inRoot(parts.at(-1), 'package.json'))) {
-      console.log(`${name} is not built yet.`);
-      return notBuiltYet;
-    }
     const prepared = await build({ projects: parts, quiet });
     if (prepared !== 0) return prepared;
     return stage(name, () => node([inRoot(file), ...args], { stdio: 'inherit' }), reporterTo(quiet ? 'stderr' : 'stdout'));
   };
 
 const script = (name, file) => async (args) => {
-  if (!existsSync(inRoot(file))) {
-    console.log(`${name} is not built yet.`);
-    return notBuiltYet;
-  }
   const prepared = await build({ types: true });
   return prepared === 0 ? stage(name, () => node([inRoot(file), ...args], { stdio: 'inherit' })) : prepared;
 };

@@ -16,7 +16,7 @@ export const stage = async (title, work, report = reporterTo('stdout')) => {
   const from = performance.now();
   report(`== ${title}`);
   const ended = (await work()) ?? 0;
-  // To CI a 2 means "not built yet"; the compiler means a type error by it.
+  // Root commands fail with 1. The compiler reports a type error with 2.
   const code = ended === 2 ? 1 : ended;
   report(`== ${title}: ${code === 0 ? 'done' : `FAILED with exit code ${code}`} in ${since(from)} (${since()} total)`);
   return code;
