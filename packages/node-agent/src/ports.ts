@@ -156,6 +156,14 @@ export interface ImageFile {
   readonly mode: number;
 }
 
+/** Collects what is wrong on the node. A source, such as `reconcile` or `tokens`, names one activity of the agent. Never throws. */
+export interface ProblemReporter {
+  /** Replaces what this source reported before. An AggregateError counts as several problems. */
+  report(source: string, error: unknown): void;
+  /** The source works again. */
+  clear(source: string): void;
+}
+
 /** The agent's interfaces to the host and the cluster. Optional ones are needed only for the corresponding feature. */
 export interface Ports {
   readonly files: FileSystem;
@@ -170,5 +178,7 @@ export interface Ports {
   readonly access?: KubeconfigAccess;
   readonly tokens?: TokenSync;
   readonly images?: ImageExtractor;
+  /** Without it problems are only logged. */
+  readonly problems?: ProblemReporter;
   readonly logger: Pick<Logger, 'info' | 'error'>;
 }
