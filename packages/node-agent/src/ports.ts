@@ -13,6 +13,10 @@ export interface FileSystem {
   removeTree(path: string): Promise<void>;
   /** Removes a directory only when nothing is in it. */
   removeEmptyDirectory(path: string): Promise<void>;
+  /** Creates a directory and its parents with mode 0755. Succeeds if it exists. */
+  makeDirectory?(path: string): Promise<void>;
+  /** Without this method the file is read to find out. */
+  exists?(path: string): Promise<boolean>;
 }
 
 /** The init system. Every call resolves when the job is finished and rejects when it failed. */
@@ -107,6 +111,8 @@ export interface HostInfo {
   hostname(): Promise<string>;
   /** An id that changes with every boot. */
   bootID(): Promise<string>;
+  /** The agent's `PATH`. */
+  searchPath?(): string | undefined;
 }
 
 export interface KubeletProbe {
@@ -156,6 +162,20 @@ export interface ImageFile {
   readonly mode: number;
 }
 
+/** The containerd binary of the node. */
+export interface ContainerdProgram {
+  /** Output of `containerd config default`. */
+  defaultConfig(signal: AbortSignal): Promise<string>;
+  /** Output of `containerd --version`. */
+  version(signal: AbortSignal): Promise<string>;
+}
+
+/** Tests a registry mirror before containerd is pointed at it. */
+export interface RegistryProbe {
+  /** Why the URL does not answer; `undefined` for any HTTP status. TLS is verified, against `authorities` (PEM) if there are any. */
+  probe(url: string, authorities: readonly Uint8Array[], signal: AbortSignal): Promise<string | undefined>;
+}
+
 /** Collects what is wrong on the node. A source, such as `reconcile` or `tokens`, names one activity of the agent. Never throws. */
 export interface ProblemReporter {
   /** Replaces what this source reported before. An AggregateError counts as several problems. */
@@ -178,6 +198,8 @@ export interface Ports {
   readonly access?: KubeconfigAccess;
   readonly tokens?: TokenSync;
   readonly images?: ImageExtractor;
+  readonly containerd?: ContainerdProgram;
+  readonly registries?: RegistryProbe;
   /** Without it problems are only logged. */
   readonly problems?: ProblemReporter;
   readonly logger: Pick<Logger, 'info' | 'error'>;

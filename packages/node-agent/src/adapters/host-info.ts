@@ -22,6 +22,7 @@ export function createHostInfo(files: FileSystem, { root = '/', bootIdPath, node
   return {
     osRelease: () => text('/etc/os-release'),
     hostname: async () => (root === '/' ? hostname() : ((await text('/etc/hostname'))?.trim() ?? nodeName)),
+    searchPath: () => process.env['PATH'],
     bootID: async () => (await readFile(bootId, 'utf8')).trim(),
   };
 }

@@ -18,6 +18,13 @@ export interface AgentConfig {
   /** File with the boot ID, not relative to `root`. */
   readonly bootIdPath: string | undefined;
   readonly ownUnit: string | undefined;
+  /** Units of a config that are never written or removed. Default: `gardener-node-agent.service`. */
+  readonly unmanagedUnits?: readonly string[];
+  /** Files of a config that are never written or removed. Default: `/opt/bin/gardener-node-agent`. */
+  readonly unmanagedFiles?: readonly string[];
+  readonly containerd?: readonly string[];
+  /** Whether registry mirrors that ask for it are probed. Default: only if `root` is `/`. */
+  readonly probeRegistries?: boolean;
   /** URL of the API server, and a file on the node with its certificate authorities, for kubeconfigs that the agent writes. */
   readonly apiServer: string | undefined;
   readonly clusterCA: string | undefined;

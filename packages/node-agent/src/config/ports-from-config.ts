@@ -5,10 +5,12 @@ import { belowRoot } from '../adapters/below-root.js';
 import { createCertificateRequester } from '../adapters/certificate-requests.js';
 import { createCommandRunner } from '../adapters/command-runner.js';
 import { createContainerdImages } from '../adapters/containerd-images.js';
+import { createContainerdProgram } from '../adapters/containerd-program.js';
 import { createHostInfo } from '../adapters/host-info.js';
 import { createNodeApi } from '../adapters/kube-node-api.js';
 import { createKubeletProbe } from '../adapters/kubelet-probe.js';
 import { createKubeconfigAccess, openKubeconfig } from '../adapters/kubeconfig-access.js';
+import { registryProbe } from '../adapters/registry-probe.js';
 import { createRootedFiles } from '../adapters/rooted-files.js';
 import { kubeconfigBelowRoot } from '../adapters/rooted-kubeconfig.js';
 import { createTokenSync } from '../adapters/secret-tokens.js';
@@ -32,6 +34,8 @@ export function portsFromConfig(config: AgentConfig, client: ClosableKubeClient,
     host: createHostInfo(files, { root, nodeName, ...(bootIdPath !== undefined && { bootIdPath }) }),
     kubelet: createKubeletProbe(config.kubeletHealthURL),
     images: createContainerdImages({ root, ...(config.ctr && { program: config.ctr }) }),
+    ...((root === '/' || config.containerd !== undefined) && { containerd: createContainerdProgram(root, config.containerd) }),
+    ...((config.probeRegistries ?? root === '/') && { registries: registryProbe }),
     tokens: createTokenSync(config.tokens, api, files, logger),
     // Without a kubeconfig there is no certificate of the agent to renew.
     ...(config.kubeconfig !== undefined && { certificates: createCertificateRequester(client, systemClock) }),

@@ -11,7 +11,7 @@ export type ConfigReading =
 type AgentConfigFile = Omit<AgentConfig, 'root' | 'tokens' | 'timeouts'> &
   Partial<Pick<AgentConfig, 'root' | 'tokens'>> & { readonly timeouts?: Readonly<Record<string, number | string | undefined>> };
 
-const { string, port, logLevel, object } = configTypes;
+const { string, boolean, port, logLevel, object } = configTypes;
 
 const command = (description: string): ConfigSchema => ({
   type: 'array',
@@ -46,6 +46,16 @@ const fields: Readonly<Record<keyof AgentConfig, ConfigSchema>> = {
   apiServer: string('URL of the API server in kubeconfigs that the agent writes. Default: that of the replaced kubeconfig.'),
   clusterCA: string(`Path of the cluster's CA bundle on the node. Default: ${defaultSettings.clusterCA}.`),
   ownUnit: string(`The agent's own systemd unit. When it changes, the agent exits to be restarted. Default: ${defaultSettings.ownUnit}.`),
+  unmanagedUnits: {
+    type: 'array',
+    items: string('Name of a unit.'),
+    description: 'Units of a config that are never written or removed. Default: gardener-node-agent.service.',
+  },
+  unmanagedFiles: {
+    type: 'array',
+    items: { type: 'string', pattern: '^/', title: 'an absolute path' },
+    description: 'Files of a config that are never written or removed. Default: /opt/bin/gardener-node-agent.',
+  },
   commandPrefix: command("Put before the OS update command. `[systemd-run, --scope, --quiet]` lets it outlive the agent's unit."),
   tokens: {
     type: 'array',
@@ -67,6 +77,8 @@ const fields: Readonly<Record<keyof AgentConfig, ConfigSchema>> = {
   root: string("Directory that holds the node's files. Default: /."),
   systemctl: command('Replaces systemctl. Required if `root` is not /.'),
   ctr: command('Replaces ctr, which extracts files from images.'),
+  containerd: command('Replaces containerd, which prints its version and default config. No default if `root` is not /.'),
+  probeRegistries: boolean('Whether registry mirrors with a `readinessProbe` are probed. Default: only if `root` is /.'),
   kubeletHealthURL: string("The kubelet's health endpoint. Default: http://127.0.0.1:10248/healthz."),
   bootIdPath: string('File with the boot id. Default: that of the kernel, or run/boot-id if `root` is not /.'),
 };

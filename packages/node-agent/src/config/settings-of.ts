@@ -10,10 +10,14 @@ export const settingsOf = ({
   clusterCA,
   kubeconfig,
   root,
+  unmanagedUnits,
+  unmanagedFiles,
 }: AgentConfig): Pick<Settings, 'nodeName'> & Partial<Omit<Settings, 'timeouts'>> => ({
   nodeName,
   ...(secretName && { secretName }),
   ...(ownUnit && { ownUnit }),
+  ...(unmanagedUnits && { unmanagedUnits }),
+  ...(unmanagedFiles && { unmanagedFiles }),
   ...(apiServer && { apiServer }),
   // Is a path on the node; one on this machine, into the root, means the same file.
   ...(clusterCA && { clusterCA: root !== '/' && clusterCA.startsWith(`${root}/`) ? clusterCA.slice(root.length) : clusterCA }),
