@@ -1,36 +1,71 @@
 import { constants } from 'node:fs';
-import { type FileHandle, mkdir, open, readFile, rename, rm, rmdir } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
+import { type FileHandle, mkdir, open, readFile, rename, rm, rmdir, stat } from 'node:fs/promises';
+import { basename, dirname, join, resolve } from 'node:path';
 import type { FileSystem } from '../ports.js';
 import { belowRoot } from './below-root.js';
 
-/** The node's files, all below one directory, wherever symbolic links point. */
+/** The node's files, all below one directory, wherever symbolic links point. Every change is on disk when its call resolves. */
 export const createRootedFiles = (root: string): FileSystem => {
+  const settled = new Set<string>();
+  /** A killed agent may have left changes that are visible but not on disk. They are synced before this process relies on them. */
+  const settle = async (place: string): Promise<string> => {
+    for (const directory of directoriesAbove(place, root).filter((name) => !settled.has(name))) {
+      // The directory may be absent or read-only. The operation that follows reports real trouble.
+      await syncDirectory(directory).catch(() => undefined);
+      settled.add(directory);
+    }
+    return place;
+  };
   const placeOf = async (path: string): Promise<string> => {
     const place = await belowRoot(root, path, 'itself');
     if (place === join(root)) throw new Error(`${JSON.stringify(path)} names no file`);
-    return place;
+    return settle(place);
+  };
+  const removeWith = (remove: (place: string) => Promise<void>) => async (path: string) => {
+    const place = await placeOf(path);
+    await remove(place);
+    // EINVAL: a read-only file system that cannot sync, where nothing was removed either.
+    await syncDirectory(dirname(place)).catch(unlessCode('ENOENT', 'EINVAL'));
   };
   return {
-    read: async (path) => readFile(await belowRoot(root, path, 'followed')).catch(unlessCode('ENOENT', 'ENOTDIR')),
+    read: async (path) => readFile(await settle(await belowRoot(root, path, 'followed'))).catch(unlessCode('ENOENT', 'ENOTDIR')),
+    exists: async (path) =>
+      (await stat(await settle(await belowRoot(root, path, 'followed'))).catch(unlessCode('ENOENT', 'ENOTDIR'))) !== undefined,
+    makeDirectory: async (path) => makeDirectory(await settle(await belowRoot(root, path, 'followed'))),
     write: async (path, content, mode) => replaceFile(await placeOf(path), mode, (file) => file.writeFile(content)),
-    remove: async (path) => rm(await placeOf(path), { force: true }),
-    removeTree: async (path) => rm(await placeOf(path), { force: true, recursive: true }),
-    removeEmptyDirectory: async (path) => {
-      await rmdir(await placeOf(path)).catch(unlessCode('ENOENT', 'ENOTEMPTY', 'EEXIST'));
-    },
+    remove: removeWith(async (place) => {
+      await rm(temporaryOf(place), { force: true }).catch(unlessCode('ENAMETOOLONG'));
+      await rm(place, { force: true });
+    }),
+    removeTree: removeWith((place) => rm(place, { force: true, recursive: true })),
+    removeEmptyDirectory: removeWith((place) => rmdir(place).catch(unlessCode('ENOENT', 'ENOTEMPTY', 'EEXIST'))),
   };
 };
 
-/**
- * Replaces a file as a whole: what `fill` wrote to a temporary file beside it takes its name, and the directory is synced, so that
- * after a power failure there is the old one or the new one.
- */
+export const temporarySuffix = '.inplace-new';
+
+/** The name is fixed, so the next write or removal of the file finds what a killed process left. */
+const temporaryOf = (path: string): string => join(dirname(path), `.${basename(path)}${temporarySuffix}`);
+
+/** The directories that lead to `path`, from its parent up to `top`. */
+export function directoriesAbove(path: string, top: string): readonly string[] {
+  const parent = dirname(resolve(path));
+  return resolve(path) === resolve(top) || parent === path ? [] : [parent, ...directoriesAbove(parent, top)];
+}
+
+/** Creates a directory and its missing parents so that they survive a power failure. */
+export async function makeDirectory(path: string): Promise<void> {
+  const first = await mkdir(path, { recursive: true, mode: 0o755 });
+  if (first === undefined) return;
+  for (const parent of directoriesAbove(path, dirname(first))) await syncDirectory(parent);
+}
+
+/** Replaces a file atomically with what `fill` writes. After a power failure, the file is either the old one or the new one. */
 export async function replaceFile(path: string, mode: number, fill: (file: FileHandle) => Promise<void>): Promise<void> {
   const directory = dirname(path);
-  const created = await mkdir(directory, { recursive: true, mode: 0o755 });
-  // Always the same name, so what a killed process left is not kept. It is made again: nobody's link is written through.
-  const temporary = join(directory, `.${basename(path)}.inplace-new`);
+  await makeDirectory(directory);
+  const temporary = temporaryOf(path);
+  // Removed rather than truncated, in case it is a symbolic link.
   await rm(temporary, { force: true });
   try {
     await writeWhole(temporary, mode, fill);
@@ -40,7 +75,6 @@ export async function replaceFile(path: string, mode: number, fill: (file: FileH
     throw error;
   }
   await syncDirectory(directory);
-  if (created !== undefined) await syncDirectory(dirname(created));
 }
 
 async function writeWhole(path: string, mode: number, fill: (file: FileHandle) => Promise<void>): Promise<void> {
@@ -56,8 +90,8 @@ async function writeWhole(path: string, mode: number, fill: (file: FileHandle) =
   }
 }
 
-async function syncDirectory(path: string): Promise<void> {
-  const directory = await open(path, constants.O_RDONLY);
+export async function syncDirectory(path: string): Promise<void> {
+  const directory = await open(path, constants.O_RDONLY | constants.O_DIRECTORY);
   try {
     await directory.sync();
   } finally {
@@ -65,7 +99,8 @@ async function syncDirectory(path: string): Promise<void> {
   }
 }
 
-const unlessCode =
+/** For `catch`: ignores errors with one of these codes. */
+export const unlessCode =
   (...codes: readonly string[]) =>
   (error: unknown): undefined => {
     if (typeof error === 'object' && error !== null && 'code' in error && codes.includes(String(error.code))) return undefined;
