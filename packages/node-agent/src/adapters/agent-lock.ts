@@ -1,7 +1,8 @@
-import { link, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { link, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
 import { paths } from '../paths.js';
 import { belowRoot } from './below-root.js';
+import { makeDirectory, temporarySuffix, unlessCode } from './rooted-files.js';
 
 export type AgentLock =
   | { readonly isHeld: true; readonly release: () => Promise<void> }
@@ -11,23 +12,31 @@ export type AgentLock =
 const attempts = 5;
 
 /**
- * One agent per node: two would run the same update side by side. The lock names a process by id, boot and start time, so one that
- * was killed, or a number that was given again, holds nothing.
+ * Ensures one agent per node, and removes the temporary files that killed agents left in the state directory. The lock names a process
+ * by id, boot and start time, so neither a dead process nor a reused id holds it.
+ *
+ * Rejects with the file system's error if the disk is full or read-only.
  */
 export async function acquireAgentLock(root: string): Promise<AgentLock> {
   const path = await belowRoot(root, paths.lock, 'itself');
-  await mkdir(dirname(path), { recursive: true });
   const own = `${process.pid} ${await identityOf(process.pid)}`;
+  const lock = await take(path, own);
+  if (lock.isHeld) await removeLeftovers(path);
+  return lock;
+}
+
+async function take(path: string, own: string): Promise<AgentLock> {
+  await makeDirectory(dirname(path));
   const draft = `${path}.${process.pid}`;
   await rm(draft, { force: true });
-  await writeFile(draft, own, { flag: 'wx', mode: 0o600 });
   try {
+    await writeFile(draft, own, { flag: 'wx', mode: 0o600 });
     for (let attempt = 1; attempt <= attempts; attempt += 1) {
       // A link appears with its content, or not at all.
-      if (await succeeds(link(draft, path))) return { isHeld: true, release: () => release(path, own) };
+      if (await link(draft, path).then(() => true, unlessCode('EEXIST'))) return { isHeld: true, release: () => release(path, own) };
       const other = await textOf(path);
-      const pid = Number(other.split(' ')[0]);
-      if (other === `${pid} ${await identityOf(pid)}`) return { isHeld: false, pid };
+      const pid = await holderOf(other);
+      if (pid !== undefined) return { isHeld: false, pid };
       await removeStale(path, other);
     }
     throw new Error(`${path} cannot be taken`);
@@ -36,7 +45,20 @@ export async function acquireAgentLock(root: string): Promise<AgentLock> {
   }
 }
 
-/** Taken aside first: if it was replaced since it was read, it is somebody's and goes back. */
+async function holderOf(content: string): Promise<number | undefined> {
+  const pid = Number(content.split(' ')[0]);
+  return content === `${pid} ${await identityOf(pid)}` ? pid : undefined;
+}
+
+/** Drafts of a live process stay: it is trying to take the lock right now. */
+async function removeLeftovers(lock: string): Promise<void> {
+  for (const name of await readdir(dirname(lock))) {
+    const isDeadDraft = name.startsWith(`${basename(lock)}.`) && (await identityOf(Number(name.split('.').at(-1)))) === 'gone';
+    if (isDeadDraft || name.endsWith(temporarySuffix)) await succeeds(rm(join(dirname(lock), name)));
+  }
+}
+
+/** Moves the lock aside first. If another agent replaced it since it was read, it is put back. */
 async function removeStale(path: string, stale: string): Promise<void> {
   const aside = `${path}.stale.${process.pid}`;
   if (!(await succeeds(rename(path, aside)))) return;
@@ -45,10 +67,10 @@ async function removeStale(path: string, stale: string): Promise<void> {
 }
 
 async function release(path: string, own: string): Promise<void> {
-  if ((await textOf(path)) === own) await rm(path, { force: true });
+  if ((await textOf(path)) === own) await rm(path, { force: true }).catch(unlessCode('EROFS'));
 }
 
-/** Boot and start time; of no use for a process that is gone, or only waits to be collected. */
+/** Boot id and start time of a process, or `gone` if it is dead or a zombie. */
 async function identityOf(pid: number): Promise<string> {
   const [state, ...fields] = (await textOf(`/proc/${pid}/stat`)).replace(/^.*\) /s, '').split(' ');
   const started = fields[18];

@@ -1,52 +1,90 @@
+import { createHash } from 'node:crypto';
 import { constants } from 'node:fs';
-import { type FileHandle, mkdtemp, open, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import type { ImageExtractor } from '../ports.js';
+import { type FileHandle, open, readdir, rm, writeFile } from 'node:fs/promises';
+import { dirname, join, resolve } from 'node:path';
+import { paths } from '../paths.js';
+import type { ImageExtractor, ImageFile } from '../ports.js';
 import { belowRoot } from './below-root.js';
 import { execute } from './execute.js';
-import { replaceFile } from './rooted-files.js';
+import { directoriesAbove, makeDirectory, replaceFile, syncDirectory, unlessCode } from './rooted-files.js';
 
 export interface ContainerdImagesOptions {
   readonly root?: string;
   /** Program and first arguments. Default `['ctr']`. */
-  readonly program?: readonly string[];
+  readonly program?: readonly string[] | undefined;
   /** Time limit of one pull. Default: 5 minutes. */
   readonly deadlineMilliseconds?: number;
 }
 
-/** Extracts files from container images with `ctr`. */
-export function createContainerdImages({
-  root = '/',
-  program = ['ctr'],
-  deadlineMilliseconds = 300_000,
-}: ContainerdImagesOptions = {}): ImageExtractor {
+const mountPrefix = 'image-mount-';
+const unmountMilliseconds = 30_000;
+
+/** Extracts files from container images with `ctr`, one at a time. */
+export function createContainerdImages(options: ContainerdImagesOptions = {}): ImageExtractor {
+  let last: Promise<void> = Promise.resolve();
   return {
-    extract: async ({ image, filePathInImage, destination, mode }, signal) => {
-      const call = (...args: readonly string[]): Promise<string> =>
-        execute(program, ['--namespace', 'k8s.io', 'images', ...args], {
-          deadlineMilliseconds,
-          signal,
-          environment: { INPLACE_ROOT: root },
-        });
-      const view = await mkdtemp(join(tmpdir(), 'inplace-image-'));
-      try {
-        await call('pull', '--hosts-dir', '/etc/containerd/certs.d', image);
-        await call('mount', image, view);
-        try {
-          const from = await belowRoot(view, filePathInImage, 'followed');
-          await replaceFile(await belowRoot(root, destination, 'itself'), mode, (file) => copyInto(file, from));
-        } finally {
-          await call('unmount', '--rm', view);
-        }
-      } finally {
-        await rm(view, { recursive: true, force: true });
-      }
+    extract: (file, signal) => {
+      const next = last.then(() => extract(file, options, signal));
+      last = next.catch(() => undefined);
+      return next;
     },
   };
 }
 
-/** Out of an image comes only what is in it. */
+/**
+ * Unmounts the images that a killed agent left mounted. Mount points are in the agent's state directory, because containerd keeps the
+ * snapshot of a mount across a reboot, under the name of the mount point.
+ */
+export async function removeImageMounts(options: ContainerdImagesOptions): Promise<void> {
+  const directory = await stateDirectory(options);
+  const names = (await readdir(directory).catch(unlessCode('ENOENT'))) ?? [];
+  for (const name of names) if (name.startsWith(mountPrefix)) await unmount(join(directory, name), options);
+}
+
+async function extract(file: ImageFile, options: ContainerdImagesOptions, signal: AbortSignal): Promise<void> {
+  const { root = '/' } = options;
+  // A mount that is still busy must not block the update. The next extraction or start tries again.
+  await removeImageMounts(options).catch(() => undefined);
+  await ctr(['pull', '--hosts-dir', '/etc/containerd/certs.d', file.image], options, signal);
+  // One mount point per image: ctr reuses a snapshot of the same name, whichever image it was made from.
+  const view = join(await stateDirectory(options), mountPrefix + createHash('sha256').update(file.image).digest('hex').slice(0, 16));
+  await makeDirectory(view);
+  try {
+    await ctr(['mount', file.image, view], options, signal);
+    const from = await belowRoot(view, file.filePathInImage, 'followed');
+    const destination = await belowRoot(root, file.destination, 'itself');
+    await replaceFile(destination, file.mode, (target) => copyInto(target, from));
+    // A killed agent may have created these directories without syncing them. Read-only ones cannot be synced.
+    for (const parent of directoriesAbove(dirname(destination), root)) await syncDirectory(parent).catch(() => undefined);
+  } catch (error) {
+    await unmount(view, options).catch(() => undefined);
+    throw error;
+  }
+  await unmount(view, options);
+}
+
+/** Takes no signal, so that an agent that is stopping still unmounts. ctr succeeds if nothing is mounted. */
+async function unmount(view: string, options: ContainerdImagesOptions): Promise<void> {
+  await ctr(['unmount', '--rm', view], { ...options, deadlineMilliseconds: unmountMilliseconds });
+  await rm(view, { recursive: true, force: true });
+  await syncDirectory(dirname(view));
+}
+
+const stateDirectory = ({ root = '/' }: ContainerdImagesOptions): Promise<string> =>
+  belowRoot(resolve(root), dirname(paths.journal), 'followed');
+
+const ctr = (
+  args: readonly string[],
+  { root = '/', program = ['ctr'], deadlineMilliseconds = 300_000 }: ContainerdImagesOptions,
+  signal?: AbortSignal,
+): Promise<string> =>
+  execute(program, ['--namespace', 'k8s.io', 'images', ...args], {
+    deadlineMilliseconds,
+    environment: { INPLACE_ROOT: root },
+    ...(signal && { signal }),
+  });
+
+/** Never follows a link, which could lead out of the image. */
 async function copyInto(file: FileHandle, from: string): Promise<void> {
   const source = await open(from, constants.O_RDONLY | constants.O_NOFOLLOW);
   await writeFile(file, source.createReadStream());

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
@@ -20,6 +20,15 @@ describe("the agent's lock", () => {
     expect(readdirSync(folder())).toEqual([]);
     expect((await acquireAgentLock(root)).isHeld).toBe(true);
     expect(readdirSync(folder())).toEqual(['agent.lock']);
+  });
+
+  it('removes the drafts and temporary files of killed agents, and nothing else', async () => {
+    const kept = [`agent.lock.${process.ppid}`, 'end-of-os-update.log.new', 'journal.json'];
+    const left = ['agent.lock.4194399', 'agent.lock.stale.4194399', '.journal.json.inplace-new'];
+    mkdirSync(folder(), { recursive: true });
+    for (const name of [...kept, ...left]) writeFileSync(join(folder(), name), '');
+    await acquireAgentLock(root);
+    expect(readdirSync(folder()).sort()).toEqual(['agent.lock', ...kept]);
   });
 
   it.each([

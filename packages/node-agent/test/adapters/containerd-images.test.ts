@@ -57,6 +57,16 @@ describe('a file out of a container image', () => {
     expect(readFileSync(join(root, 'opt/bin/kubelet'), 'utf8')).toBe('binary\n');
   });
 
+  it('unmounts what an earlier extraction left mounted', async () => {
+    const state = join(root, 'var/lib/gardener-inplace-node-agent');
+    const program = ctr('[ "$4" = unmount ] && echo busy && exit 1');
+    await expect(createContainerdImages({ root, program }).extract(file, signal)).rejects.toThrow('busy');
+    expect(readdirSync(state)).toHaveLength(1);
+    await createContainerdImages({ root, program: ctr() }).extract({ ...file, image: 'registry/kubelet:v2' }, signal);
+    expect(verbs().slice(3)).toEqual(['unmount', 'pull', 'mount', 'unmount']);
+    expect(readdirSync(state)).toEqual([]);
+  });
+
   it('says why a pull failed', async () => {
     const program = ctr('echo "no such image" >&2; exit 1');
     await expect(createContainerdImages({ root, program }).extract(file, signal)).rejects.toThrow('exit 1: no such image');
