@@ -1,11 +1,12 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdir, open, readdir, readFile, rm, stat } from 'node:fs/promises';
+import { open, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { paths } from '../paths.js';
 import type { CommandResult, CommandRunner } from '../ports.js';
 import { longestTimer } from '../settings.js';
 import { belowRoot } from './below-root.js';
-import { readTrace, supervised, unsupervised } from './command-trace.js';
+import { canSupervise, readTrace, removeTraceDraft, supervised, unsupervised } from './command-trace.js';
+import { makeDirectory } from './rooted-files.js';
 
 export interface CommandRunnerOptions {
   /** Default `/`. The command itself is looked up below it first. */
@@ -14,30 +15,23 @@ export interface CommandRunnerOptions {
   readonly prefix?: readonly string[];
   /**
    * Runs the command under a small Node.js supervisor that records its result for a restarted agent. Without it, a command that exits
-   * while the agent is down counts as failed unless the machine reboots. Default: true, or false in a single executable.
+   * while the agent is down has an unknown result and runs again. Default: true, except in a single executable of your own.
    */
   readonly supervise?: boolean;
 }
 
 const outputLimit = 64 * 1024;
 
-/** Whether this program is a single executable, with no Node.js that could run anything else. Node.js has the module since 20.12. */
-const isSingleExecutable = (): boolean => process.getBuiltinModule?.('node:sea').isSea() ?? false;
-
 /**
  * Runs the OS update command in its own process group, with its output in a file, so that both survive if the agent is killed. A
  * restarted agent finds the process by the attempt id in its environment.
  */
-export function createCommandRunner({
-  root = '/',
-  prefix = [],
-  supervise = !isSingleExecutable(),
-}: CommandRunnerOptions = {}): CommandRunner {
+export function createCommandRunner({ root = '/', prefix = [], supervise = canSupervise() }: CommandRunnerOptions = {}): CommandRunner {
   return {
     run: async ({ command, args, deadlineMilliseconds, attempt }, signal) => {
       signal.throwIfAborted();
       const outputFile = await belowRoot(root, paths.commandOutput, 'itself');
-      await mkdir(dirname(outputFile), { recursive: true });
+      await makeDirectory(dirname(outputFile));
       await rm(outputFile, { force: true });
       const output = await open(outputFile, 'ax', 0o600);
       try {
@@ -54,12 +48,12 @@ export function createCommandRunner({
           return endOf(child, deadlineMilliseconds, signal);
         };
         let end = await runBehind(supervise ? await supervised(scriptFile, traceFile) : await unsupervised(traceFile, attempt));
-        // A prefix may lead to where this Node.js isn't. The trace is written before the command starts: without one it never did.
+        // The prefix may enter a namespace without this Node.js. If there is no trace, the command never started.
         if (supervise && isNotFound(end) && (await readTrace(traceFile, attempt)) === undefined) {
           await output.truncate();
           end = await runBehind(await unsupervised(traceFile, attempt));
         }
-        // What left the process group has left neither the attempt nor its deadline.
+        // The deadline also applies to children that left the process group.
         if (end.problem?.startsWith('stopped')) await stop(attempt);
         const seen = end.problem?.startsWith('stopped') ? undefined : (await readTrace(traceFile, attempt))?.result;
         return { ...(seen ?? end), output: await endOfFile(outputFile) };
@@ -70,17 +64,18 @@ export function createCommandRunner({
     isRunning: async (attempt) => (await processesOf(attempt)).length > 0,
     stop,
     traceOf: async (attempt) => {
-      const trace = await readTrace(await belowRoot(root, paths.commandTrace, 'itself'), attempt);
+      const traceFile = await belowRoot(root, paths.commandTrace, 'itself');
+      if ((await processesOf(attempt)).length === 0) await removeTraceDraft(traceFile);
+      const trace = await readTrace(traceFile, attempt);
       if (trace === undefined) return undefined;
-      const isUnseen = !trace.isSupervised && (await processesOf(attempt)).length === 0;
-      const end = isUnseen ? { exitCode: undefined, problem: 'ended while no agent watched' } : trace.result;
+      const end = trace.result;
       if (end === undefined) return {};
       return { result: { ...end, output: await endOfFile(await belowRoot(root, paths.commandOutput, 'itself')).catch(() => '') } };
     },
   };
 }
 
-/** What shells and programs that start others answer where they can't start one. */
+/** The exit codes with which a launcher reports that it could not start its program. */
 const isNotFound = ({ exitCode }: Omit<CommandResult, 'output'>): boolean => exitCode === 126 || exitCode === 127;
 
 const locate = async (root: string, command: string): Promise<string> => {

@@ -107,7 +107,7 @@ describe('a prefix that leads to where this Node.js is not', () => {
     const command = script('update', 'echo run >> "$INPLACE_ROOT/runs"; echo done; exit 3');
     expect(await runner.run(request(command), signal)).toEqual({ exitCode: 3, output: 'done\n' });
     expect(readFileSync(join(root, 'runs'), 'utf8')).toBe('run\n');
-    expect(await runner.traceOf?.(`test-${root}`)).toMatchObject({ result: { problem: 'ended while no agent watched' } });
+    expect(await runner.traceOf?.(`test-${root}`)).toEqual({});
   });
 
   it.each([126, 127])('is not suspected where the command itself ends with %d', async (status) => {
@@ -149,7 +149,7 @@ describe('the trace of a command', () => {
     expect(await commands.traceOf?.(attempt())).toEqual({});
   });
 
-  it('tells no more than that it ended, where nobody was put beside it', async () => {
+  it('has no result without a supervisor', async () => {
     const runner = createCommandRunner({ root, supervise: false });
     expect(await runner.run(request(script('quick', 'echo done; exit 3')), signal)).toEqual({ exitCode: 3, output: 'done\n' });
     expect(existsSync(join(root, paths.commandSupervisor))).toBe(false);
@@ -158,9 +158,7 @@ describe('the trace of a command', () => {
     expect(await runner.traceOf?.(attempt())).toEqual({});
     go();
     await untilGone();
-    expect(await runner.traceOf?.(attempt())).toEqual({
-      result: { exitCode: undefined, output: '', problem: 'ended while no agent watched' },
-    });
+    expect(await runner.traceOf?.(attempt())).toEqual({});
   });
 
   it('is none where it never began, or another attempt did', async () => {
