@@ -8,6 +8,7 @@ export {
   type ClientIdentity,
   createAuthority,
   type KeyPair,
+  serviceAccountKeys,
   signingRequest,
 } from './certificates/authority.js';
 export { ControlPlaneProblem } from './problem.js';

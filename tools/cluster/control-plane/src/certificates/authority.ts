@@ -58,10 +58,10 @@ const keyText = async (keys: webcrypto.CryptoKeyPair): Promise<string> =>
   pemOf('PRIVATE KEY', await subtle.exportKey('pkcs8', keys.privateKey));
 const validity = (seconds: number) => ({ notBefore: new Date(Date.now() - 60_000), notAfter: new Date(Date.now() + seconds * 1_000) });
 
-export async function createAuthority(): Promise<Authority> {
+export async function createAuthority(commonName = 'control-plane'): Promise<Authority> {
   const keys = await newKeys();
   const authority = await x509.X509CertificateGenerator.createSelfSigned({
-    name: 'CN=control-plane',
+    name: [{ CN: [commonName] }],
     keys,
     signingAlgorithm: algorithm,
     ...validity(daySeconds),

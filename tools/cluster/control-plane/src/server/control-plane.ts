@@ -1,4 +1,4 @@
-import type { ClientIdentity } from '../certificates/authority.js';
+import type { Authority, ClientIdentity } from '../certificates/authority.js';
 
 export interface ControlPlaneOptions {
   /** For kube-controller-manager's `--controllers`. Default: what node updates meet, see `defaultControllers`. Empty: none runs. */
@@ -9,6 +9,10 @@ export interface ControlPlaneOptions {
   readonly featureGates?: Readonly<Record<string, boolean>>;
   /** More flags of kube-apiserver, for example `--runtime-config=api/all=true`. */
   readonly apiServerFlags?: readonly string[];
+  /** More flags of kube-controller-manager. */
+  readonly controllerManagerFlags?: readonly string[];
+  /** Signs the certificates of the components and of `kubeconfigFor`. Default: a new one. */
+  readonly authority?: Authority;
   /** Rules of an audit policy, first match first; what they ask for is a line of `audit.log` in `folder`. Default: no audit. */
   readonly audit?: readonly object[];
   /** Whether pods need their service account and get its token, as in a real cluster. Default: false. */

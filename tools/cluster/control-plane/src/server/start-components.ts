@@ -32,7 +32,13 @@ const isTaken = (error: unknown): boolean => error instanceof Error && error.mes
 
 async function startAll(programs: Supervised, binaries: string, options: ControlPlaneOptions, prepared: Prepared): Promise<ControlPlane> {
   const { plan, url, authority, kubeconfig } = prepared;
-  const { controllers = defaultControllers, scheduler, apiServerFlags = [], readyWithinSeconds = 60 } = options;
+  const {
+    controllers = defaultControllers,
+    scheduler,
+    apiServerFlags = [],
+    controllerManagerFlags = [],
+    readyWithinSeconds = 60,
+  } = options;
   const etcdUrl = `http://127.0.0.1:${plan.ports.etcd}`;
   const { certificate: cert, key } = await authority.client({ user: 'readiness', groups: ['system:masters'] });
   const secure = { ca: authority.certificate, cert, key };
@@ -56,7 +62,11 @@ async function startAll(programs: Supervised, binaries: string, options: Control
   await startApiServer();
   await apiReady();
   await Promise.all([
-    controllers.length > 0 && startHelper('kube-controller-manager', plan.ports.manager, controllerManagerArguments(plan, controllers)),
+    controllers.length > 0 &&
+      startHelper('kube-controller-manager', plan.ports.manager, [
+        ...controllerManagerArguments(plan, controllers),
+        ...controllerManagerFlags,
+      ]),
     scheduler && startHelper('kube-scheduler', plan.ports.scheduler, schedulerArguments(plan)),
   ]);
 

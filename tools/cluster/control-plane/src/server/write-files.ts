@@ -18,7 +18,7 @@ export interface Prepared {
 /** Chooses ports and writes certificates, keys and configurations into the folder. */
 export async function prepare(
   folder: string,
-  { featureGates = {}, scheduler, audit, serviceAccounts = false }: ControlPlaneOptions,
+  { featureGates = {}, scheduler, audit, serviceAccounts = false, authority: given }: ControlPlaneOptions,
 ): Promise<Prepared> {
   const [etcd, etcdPeer, api, manager, schedulerPort] = await freePorts(5);
   const inFolder = (name: string): string => join(folder, name);
@@ -41,7 +41,7 @@ export async function prepare(
     isAudited: audit !== undefined,
   };
   const url = `https://127.0.0.1:${plan.ports.api}`;
-  const authority = await createAuthority();
+  const authority = given ?? (await createAuthority());
   const [server, accounts, administrator] = await Promise.all([
     authority.server('kube-apiserver'),
     serviceAccountKeys(),
