@@ -35,6 +35,14 @@ export const configTypes = {
   /** The name of most other objects. */
   name: field({ type: 'string', pattern: '^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$', title: 'a lowercase DNS name' }),
   image: field({ type: 'string', pattern: '^\\S+$', title: 'an image reference' }),
+  /** The address of an API server. It is kept out of messages, because a URL may contain a password. */
+  serverUrl: field({
+    type: 'string',
+    format: 'uri',
+    pattern: '^[Hh][Tt][Tt][Pp][Ss]?:',
+    writeOnly: true,
+    title: 'an http or https URL such as https://api.example.com',
+  }),
   mebibytes: field({ type: 'integer', minimum: 128, maximum: Number.MAX_SAFE_INTEGER, title: 'a whole number of MiB, at least 128' }),
   logLevel: field({ enum: ['debug', 'info', 'warn', 'error'] }),
   /** Unknown fields are refused. */

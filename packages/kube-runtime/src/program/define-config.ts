@@ -46,9 +46,15 @@ export function defineConfig<Config>(
 
 /** Compiling the meta-schema would slow every start. ajv's strict mode still refuses a misspelt keyword. */
 const compile = (schema: ConfigSchema): ValidateFunction =>
-  new Ajv({ allErrors: true, verbose: true, strictTypes: false, meta: false, validateSchema: false, code: { optimize: false } }).compile(
-    schema as object,
-  );
+  new Ajv({
+    allErrors: true,
+    verbose: true,
+    strictTypes: false,
+    meta: false,
+    validateSchema: false,
+    code: { optimize: false },
+    formats: { uri: (text) => URL.canParse(text) },
+  }).compile(schema as object);
 
 function problemOf({ keyword, instancePath, params, parentSchema, data, message }: ErrorObject): readonly ConfigProblem[] {
   const schema = (parentSchema ?? {}) as ConfigSchema;

@@ -61,3 +61,19 @@ describe('a configuration with a schema', () => {
     }
   });
 });
+
+describe('configTypes.serverUrl', () => {
+  const withServer = defineConfig(configTypes.object('Settings.', { server: configTypes.serverUrl('The API server.') }));
+
+  it.each(['https://api.example.com', 'http://127.0.0.1:8080/prefix', 'HTTPS://[::1]:6443'])('accepts %s', (server) => {
+    expect(withServer.problems({ server })).toEqual([]);
+  });
+
+  it.each(['', 'api.example.com', 'localhost:8080', 'https://', 'https://a b', 'https://a:99999', 'ftp://user:secret@a'])(
+    'refuses "%s" without quoting it',
+    (server) => {
+      const detail = 'must be an http or https URL such as https://api.example.com';
+      expect(withServer.problems({ server })).toEqual([{ path: 'server', detail, help: 'The API server.' }]);
+    },
+  );
+});
