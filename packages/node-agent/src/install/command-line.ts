@@ -1,0 +1,104 @@
+import { stat } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { readConfigFile, StartError } from '@gardener-inplace/kube-runtime';
+import { acquireAgentLock } from '../adapters/agent-lock.js';
+import { createContainerdImages, removeImageMounts } from '../adapters/containerd-images.js';
+import { execute } from '../adapters/execute.js';
+import { createSystemctl } from '../adapters/systemctl.js';
+import type { AgentConfig } from '../config/agent-config.js';
+import { readAgentConfigFile } from '../config/read-agent-config.js';
+import { createDisk, type Disk } from './disk.js';
+import { install, uninstall, update } from './installer.js';
+import { layout, unitName } from './layout.js';
+import { messageOf, type Target } from './switch-over.js';
+
+const commands = ['install', 'update', 'uninstall'] as const;
+type Command = (typeof commands)[number];
+
+export const isInstallerCommand = (word: string): word is Command => commands.some((command) => command === word);
+
+export const commandsHelp = `Commands:
+  install [--config FILE]   install this executable as ${unitName}, replacing gardener-node-agent
+  update [--config FILE]    replace the installed agent with this executable
+  uninstall [--force]       remove the agent and hand the node back to gardener-node-agent
+  licenses                  print the licenses of the bundled software
+
+The first three accept --root DIR, to work on a machine image instead of this machine.
+With --force, uninstall proceeds during an update, or if gardener-node-agent cannot be pulled.`;
+
+const options = {
+  config: { type: 'string' },
+  root: { type: 'string' },
+  force: { type: 'boolean', default: false },
+  help: { type: 'boolean', short: 'h' },
+} as const;
+
+const badArguments = (detail: string, help = 'see --help'): StartError =>
+  new StartError('ARGUMENTS_INVALID', { where: 'command line', detail, help });
+
+/** Resolves to what is printed. Rejects with an error for `describeStartFailure`. */
+export async function runInstaller(command: Command, args: readonly string[], executable: string): Promise<string> {
+  const { values } = parseArgs({ args: [...args], options });
+  if (values.help) return commandsHelp;
+  const foreign = command === 'uninstall' ? 'config' : 'force';
+  if (values[foreign]) throw badArguments(`${command} has no option --${foreign}`);
+  // Checked before it is resolved: an empty value, as from an unset variable, must not mean the current directory.
+  if (!(await stat(values.root ?? '/').catch(() => undefined))?.isDirectory()) throw badArguments('--root must be an existing directory');
+  const root = resolve(values.root ?? '/');
+  const disk = createDisk(root);
+  try {
+    const target = targetOf(root, disk, await configOf(command, values.config, disk));
+    const release = { executable, config: values.config === undefined ? undefined : await readConfigFile(values.config) };
+    return await locked(disk, () =>
+      command === 'uninstall' ? uninstall(target, values.force) : { install, update }[command](target, release),
+    );
+  } catch (error) {
+    const { syscall, path = root } = error as NodeJS.ErrnoException;
+    if (syscall === undefined) throw error;
+    const help = 'run the command as root, and check that the file system is writable and has space';
+    throw new StartError('FILE_UNWRITABLE', { where: path, detail: messageOf(error), help });
+  }
+}
+
+async function configOf(command: Command, file: string | undefined, disk: Disk): Promise<AgentConfig | undefined> {
+  if (file !== undefined) return readAgentConfigFile(file);
+  if (!(await disk.has(layout.config))) return undefined;
+  const installed = readAgentConfigFile(await disk.locate(layout.config));
+  // A broken config must not block the way back.
+  return command === 'uninstall' ? installed.catch(() => undefined) : installed;
+}
+
+/** Below another root, this machine's systemd and containerd are never used: only the replacements that a config for that root names. */
+function targetOf(root: string, disk: Disk, config: AgentConfig | undefined): Target {
+  const configured = resolve(config?.root ?? '/');
+  if (configured !== '/' && configured !== root)
+    throw badArguments(`the config is for the root ${configured}`, 'name that directory with --root');
+  const isRunning = configured === root;
+  const { systemctl, ctr } = config ?? {};
+  const images = { ...createContainerdImages({ root, program: ctr }), removeMounts: () => removeImageMounts({ root, program: ctr }) };
+  return {
+    disk,
+    sleep,
+    services: isRunning ? createSystemctl({ root, ...(systemctl && { program: systemctl }) }) : undefined,
+    images: isRunning && (root === '/' || ctr) ? images : undefined,
+    check: async (executable, file) =>
+      execute([await disk.locate(executable)], ['--config', await disk.locate(file), '--check'], { deadlineMilliseconds: 60_000 }).then(
+        () => undefined,
+        messageOf,
+      ),
+  };
+}
+
+/** The same kind of lock as the agent's, in a directory of its own. */
+async function locked(disk: Disk, work: () => Promise<string>): Promise<string> {
+  const lock = await acquireAgentLock(await disk.locate(layout.runtime));
+  if (!lock.isHeld)
+    throw new StartError('INSTALLER_RUNNING', {
+      where: `process ${lock.pid}`,
+      detail: 'another installer is running',
+      help: 'wait for it to end',
+    });
+  return work().finally(lock.release);
+}

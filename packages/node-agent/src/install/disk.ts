@@ -1,0 +1,66 @@
+import { createReadStream } from 'node:fs';
+import { link, lstat, mkdir, open, readdir, readlink, rename, rm, symlink, writeFile } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import { belowRoot } from '../adapters/below-root.js';
+import { createRootedFiles, replaceFile } from '../adapters/rooted-files.js';
+
+/** The installer's file operations, by paths on the node. Each change but `remove` is atomic, and on disk when it resolves. */
+export interface Disk {
+  /** Where the file is for this process. */
+  readonly locate: (path: string) => Promise<string>;
+  readonly has: (path: string) => Promise<boolean>;
+  readonly text: (path: string) => Promise<string | undefined>;
+  readonly list: (directory: string) => Promise<readonly string[]>;
+  readonly linkTarget: (path: string) => Promise<string | undefined>;
+  readonly write: (path: string, content: string, mode: number) => Promise<void>;
+  /** @param source a path of this process, not of the node */
+  readonly copyExecutable: (source: string, path: string) => Promise<void>;
+  /** Gives a file a second name in the same directory. That needs no space, so a rollback works on a full disk. */
+  readonly hardLink: (existing: string, path: string) => Promise<void>;
+  readonly symlink: (target: string, path: string) => Promise<void>;
+  /** Removes a file or a directory, and what an interrupted write to it has left. */
+  readonly remove: (path: string) => Promise<void>;
+}
+
+/** A hidden name in the same directory. It is always the same, so that the next run cleans up after an interrupted one. */
+export const beside = (path: string, purpose: 'staged' | 'previous' | 'inplace-new'): string =>
+  join(dirname(path), `.${basename(path)}.${purpose}`);
+
+export function createDisk(root: string): Disk {
+  const files = createRootedFiles(root);
+  const locate = (path: string): Promise<string> => belowRoot(root, path, 'itself');
+  return {
+    locate,
+    has: async (path) => (await lstat(await locate(path)).catch(unlessAbsent)) !== undefined,
+    text: async (path) => {
+      const bytes = await files.read(path);
+      return bytes && new TextDecoder().decode(bytes);
+    },
+    list: async (directory) => (await readdir(await belowRoot(root, directory, 'followed')).catch(unlessAbsent)) ?? [],
+    linkTarget: async (path) => readlink(await locate(path)).catch(() => undefined),
+    write: (path, content, mode) => files.write(path, content, mode),
+    copyExecutable: async (source, path) => replaceFile(await locate(path), 0o755, (file) => writeFile(file, createReadStream(source))),
+    hardLink: async (existing, path) => replaceLink(await locate(path), async (draft) => link(await locate(existing), draft)),
+    symlink: async (target, path) => replaceLink(await locate(path), (draft) => symlink(target, draft)),
+    remove: async (path) => {
+      await files.remove(beside(path, 'inplace-new'));
+      await files.removeTree(path);
+    },
+  };
+}
+
+async function replaceLink(path: string, create: (draft: string) => Promise<void>): Promise<void> {
+  const draft = beside(path, 'inplace-new');
+  await mkdir(dirname(path), { recursive: true, mode: 0o755 });
+  await rm(draft, { force: true });
+  await create(draft);
+  await rename(draft, path);
+  // rename(2) does nothing if both names belong to the same file.
+  await rm(draft, { force: true });
+  const directory = await open(dirname(path), 'r');
+  await directory.sync().finally(() => directory.close());
+}
+
+function unlessAbsent(error: NodeJS.ErrnoException): undefined {
+  if (error.code !== 'ENOENT') throw error;
+}

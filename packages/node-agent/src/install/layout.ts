@@ -1,0 +1,48 @@
+import { dirname } from 'node:path';
+import { paths } from '../paths.js';
+
+/** The name of gardener-node-agent's unit, because that is the one that an operating system restores after resetting /etc. */
+export const unitName = 'gardener-node-agent.service';
+
+const state = dirname(paths.journal);
+
+/** The files of an installation. Only the unit is in /etc. */
+export const layout = {
+  executable: '/opt/bin/gardener-inplace-node-agent',
+  state,
+  config: `${state}/agent.yaml`,
+  unit: `${paths.units}/${unitName}`,
+  enabled: `${paths.units}/multi-user.target.wants/${unitName}`,
+  /**
+   * What gardenlet's unit starts; a link to our executable while it is installed. Garden Linux restores the unit with gardenlet's content,
+   * not with ours (gardener-extension-os-gardenlinux, etc-setup-hook.tpl.sh).
+   */
+  entry: '/opt/bin/gardener-node-agent',
+  originalState: '/var/lib/gardener-node-agent',
+  savedOriginal: '/opt/bin/gardener-node-agent.original',
+  /** Describes the saved original. Written first by `install` and removed once `uninstall` has switched. */
+  record: `${state}/installation.json`,
+  /** Holds the lock of the installer. */
+  runtime: '/run/gardener-inplace-installer',
+} as const;
+
+export const unitContent = `[Unit]
+Description=gardener-inplace node agent
+After=network-online.target
+StartLimitIntervalSec=0
+
+[Service]
+ExecStart=${layout.executable} --config ${layout.config}
+Restart=always
+RestartSec=5
+# A running OS update must survive a restart of the agent.
+KillMode=process
+
+[Install]
+WantedBy=multi-user.target
+`;
+
+export const isOurUnit = (content: string | undefined): boolean => content?.includes(`\nExecStart=${layout.executable} `) === true;
+
+/** Runs the OS update command outside the agent's unit. gardenlet's unit would kill it when the agent restarts. */
+export const ownScope = ['systemd-run', '--scope', '--quiet'] as const;

@@ -1,0 +1,91 @@
+import { StartError } from '@gardener-inplace/kube-runtime';
+import type { ImageExtractor, ServiceManager } from '../ports.js';
+import { beside, type Disk } from './disk.js';
+import { layout, unitName } from './layout.js';
+
+/** The machine that the installer works on. */
+export interface Target {
+  readonly disk: Disk;
+  /** Absent if the machine is not running, such as an image that is being built. */
+  readonly services: ServiceManager | undefined;
+  readonly images: (ImageExtractor & { readonly removeMounts: () => Promise<void> }) | undefined;
+  /** Runs an executable on the node with `--check`. Resolves to its complaint, if any. */
+  readonly check: (executable: string, config: string) => Promise<string | undefined>;
+  readonly sleep: (milliseconds: number) => Promise<void>;
+}
+
+/** In the order of a rollback: first what starts the executable, then the executable. */
+const switched = [layout.entry, layout.unit, layout.config, layout.executable];
+
+const probationMilliseconds = 5000;
+
+export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/**
+ * Changes the agent's files, restarts the unit, and puts the files back if it does not stay up. The unit is never stopped beforehand, so
+ * an interrupted installer leaves an agent running.
+ */
+export async function switchOver(target: Target, change: () => Promise<void>): Promise<void> {
+  const { disk } = target;
+  for (const path of switched) await mirror(disk, path, beside(path, 'previous'));
+  try {
+    await change();
+    await start(target);
+    await requireStable(target);
+  } catch (error) {
+    const outcome = await rollBack(target).then(
+      () => 'the previous state was restored',
+      (failure: unknown) => `restoring the previous state failed too (${messageOf(failure)})`,
+    );
+    const help = `see journalctl -u ${unitName}, then run the command again`;
+    throw new StartError('SWITCH_FAILED', { where: unitName, detail: `${messageOf(error)}; ${outcome}`, help });
+  } finally {
+    await removeTemporaries(disk);
+  }
+}
+
+export async function removeTemporaries(disk: Disk): Promise<void> {
+  for (const path of switched)
+    for (const purpose of ['staged', 'previous', 'inplace-new'] as const) await disk.remove(beside(path, purpose));
+}
+
+export async function removeUnit({ disk, services }: Target): Promise<void> {
+  if (await disk.has(layout.unit)) await services?.stop(unitName);
+  await disk.remove(layout.enabled);
+  await disk.remove(layout.unit);
+  await services?.daemonReload();
+}
+
+const mirror = async (disk: Disk, from: string, to: string): Promise<void> =>
+  (await disk.has(from)) ? disk.hardLink(from, to) : disk.remove(to);
+
+async function rollBack(target: Target): Promise<void> {
+  const { disk } = target;
+  const hadUnit = await disk.has(beside(layout.unit, 'previous'));
+  try {
+    if (!hadUnit) await removeUnit(target);
+  } finally {
+    for (const path of switched) await mirror(disk, beside(path, 'previous'), path);
+  }
+  if (hadUnit) await start(target);
+}
+
+async function start({ disk, services }: Target): Promise<void> {
+  if (services === undefined) return disk.symlink(layout.unit, layout.enabled);
+  await services.daemonReload();
+  await services.enable(unitName);
+  await services.restart(unitName);
+}
+
+/** Both agents exit on purpose after applying a change to their own files, so one process that ends is not yet a failure. */
+async function requireStable({ services, sleep }: Target): Promise<void> {
+  let before = await services?.process?.(unitName);
+  if (before === undefined) return;
+  for (let look = 1; look <= 5; look += 1) {
+    await sleep(probationMilliseconds);
+    const now = await services?.process?.(unitName);
+    if (now !== undefined && now.mainPID !== 0 && now.mainPID === before?.mainPID) return;
+    before = now;
+  }
+  throw new Error('the agent does not keep running');
+}
