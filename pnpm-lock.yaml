@@ -586,6 +586,9 @@ importers:
       '@gardener-inplace-examples/quickstart':
         specifier: workspace:^
         version: link:../../../examples/quickstart
+      '@gardener-inplace-tools/agent-binary':
+        specifier: workspace:^
+        version: link:../../generate/agent-binary
       '@gardener-inplace-tools/control-plane':
         specifier: workspace:^
         version: link:../control-plane
