@@ -1,7 +1,7 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 
-/** PEM files, as a mounted Secret of type kubernetes.io/tls has them. */
+/** Paths of PEM files, such as those of a mounted kubernetes.io/tls Secret. */
 export interface CertificateFiles {
   readonly certificateFile: string;
   readonly keyFile: string;
@@ -15,7 +15,7 @@ export interface CertificatePair {
 /**
  * Reads certificate and key together.
  *
- * @throws Error where a file can't be read, is no PEM, or key and certificate don't belong together.
+ * @throws Error if a file is unreadable or not PEM, or if the key does not match the certificate.
  */
 export async function readCertificate({ certificateFile, keyFile }: CertificateFiles): Promise<CertificatePair> {
   const [cert, key] = await Promise.all([readFile(certificateFile, 'utf8'), readFile(keyFile, 'utf8')]);
@@ -26,11 +26,11 @@ export async function readCertificate({ certificateFile, keyFile }: CertificateF
 export interface CertificateListener {
   changed(pair: CertificatePair): void;
   broken(error: unknown): void;
-  /** With every look. */
+  /** Called on every read. */
   read?(isUsable: boolean): void;
 }
 
-/** Looks at the files now and then: a mounted Secret is swapped by a symlink, which file watching misses. Returns the way to stop. */
+/** Polls the files, because file watchers miss the symlink swap of a mounted Secret. Returns a function that stops polling. */
 export function watchCertificate(
   files: CertificateFiles,
   loaded: CertificatePair,
@@ -50,7 +50,7 @@ export function watchCertificate(
       isBroken = false;
       listener.read?.(true);
     } catch (error) {
-      // Said once, not with every look.
+      // Reported once, not on every poll.
       if (!isBroken) listener.broken(error);
       isBroken = true;
       listener.read?.(false);

@@ -150,7 +150,7 @@ export const declaredFeaturesHandler =
 const structure = (kind: StructureKind, { object }: AdmissionRequest): readonly FieldError[] =>
   checkStructure(kind, object, { unknownFields: 'ignore' });
 
-/** Later checks may rely on what earlier ones found in order. */
+/** Later checks may assume that the earlier ones passed. */
 function firstRefusal(
   request: AdmissionRequest,
   kind: { readonly kind: string; readonly group: string },

@@ -8,14 +8,14 @@ export type WebhookQuestion = 'shoots' | 'cloudprofiles' | 'namespacedcloudprofi
 export interface QuestionState {
   readonly question: WebhookQuestion;
   readonly isAnswered: boolean;
-  /** Why it is not. */
+  /** Why it cannot be answered. */
   readonly reason?: string;
 }
 
 interface Need {
-  /** Kinds without which there is no answer. */
+  /** Kinds that the check has to read. */
   readonly reads: readonly SourceName[];
-  /** Not asked where the server has no such kind. */
+  /** The check does not apply if the server lacks this kind. */
   readonly about?: SourceName;
 }
 
@@ -29,14 +29,14 @@ const needs: Readonly<Record<WebhookQuestion, Need>> = {
 
 export const allQuestions = Object.keys(needs) as readonly WebhookQuestion[];
 
-/** Whether a value names questions, at least one. */
+/** Whether a value is a non-empty list of questions. */
 const areQuestions = (value: unknown): value is readonly WebhookQuestion[] =>
   Array.isArray(value) && value.length > 0 && value.every((each) => allQuestions.includes(each as WebhookQuestion));
 
 /**
- * Kinds to follow. Who names the questions knows that somebody asks them.
+ * The kinds to watch. Questions that are listed explicitly are assumed to apply.
  *
- * @throws TypeError for what are no questions.
+ * @throws TypeError if the list of questions is invalid.
  */
 export function sourcesOf(asked: readonly WebhookQuestion[] | undefined): ReadonlySet<SourceName> {
   if (asked !== undefined && !areQuestions(asked))
@@ -49,7 +49,7 @@ export function sourcesOf(asked: readonly WebhookQuestion[] | undefined): Readon
 }
 
 /**
- * What the account of `gardener-inplace-admission` may do, for a ClusterRole. MachineDeployments come with each request and are never read.
+ * The webhook's permissions, for a ClusterRole. MachineDeployments arrive with each request and are never read.
  *
  * @param questions default: all of them
  * @example admissionAccess(['declared-features']) // list and watch nodes
@@ -64,14 +64,14 @@ export function admissionAccess(questions: readonly WebhookQuestion[] = allQuest
   ];
 }
 
-/** A question without an answer yet has the reason that something is unknown. */
+/** While discovery is still running, that is given as the reason. */
 export function stateOf(question: WebhookQuestion, reading: (name: SourceName) => Reading): QuestionState {
   const { reads, about } = needs[question];
   const no = (reason: string): QuestionState => ({ question, isAnswered: false, reason });
   if (about !== undefined && reading(about) === 'absent') return no(`the cluster has no ${fullName(about)}`);
   for (const name of reads) {
     const found = reading(name);
-    // Older Gardener knows CloudProfiles alone.
+    // Older Gardener releases have no NamespacedCloudProfiles.
     if (found === 'read' || (found === 'absent' && name === 'namespacedcloudprofiles')) continue;
     if (found === 'absent') return no(`the cluster has no ${fullName(name)}`);
     return no(found === 'forbidden' ? `the account may not list ${fullName(name)}` : `${fullName(name)} are not known yet`);

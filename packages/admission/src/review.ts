@@ -16,7 +16,7 @@ export type Verdict =
   | { readonly allowed: true; readonly warnings?: readonly string[] }
   | { readonly allowed: false; readonly status: VerdictStatus; readonly warnings?: readonly string[] };
 
-/** The refusal as the API server hands it on to the client. */
+/** The Status that the API server returns to its client. */
 export interface VerdictStatus {
   readonly code: number;
   readonly reason: string;
@@ -37,12 +37,12 @@ export interface AdmissionReview {
   };
 }
 
-/** Hears of a handler that threw. */
+/** Called when a handler throws. */
 export type FailureListener = (error: unknown, uid: string) => void;
 
 export type Handler = (request: AdmissionRequest) => Promise<Verdict> | Verdict;
 
-/** Longest warning that clients show whole. */
+/** Longer warnings may be truncated. */
 const warningLength = 120;
 
 /** Returns why a body is not a valid AdmissionReview, or undefined if it is valid. */
@@ -58,7 +58,7 @@ export function reviewProblem(body: unknown): string | undefined {
 }
 
 /**
- * AdmissionReview in, AdmissionReview out, with the uid of the request. A handler that throws refuses: nothing passes unchecked.
+ * Answers an AdmissionReview with a handler's verdict. If the handler throws, the request is denied.
  *
  * @example const answer = await answerReview(JSON.parse(body), shootHandler({ cloudProfileOf }));
  */
@@ -88,7 +88,7 @@ async function judge(request: AdmissionRequest, handler: Handler, onFailure?: Fa
   }
 }
 
-/** The cause is for the log; a client is told no more than that nothing was stored. */
+/** The cause is only logged. The client learns just that nothing was stored. */
 const failed: Verdict = { allowed: false, status: { code: 500, reason: 'InternalError', message: 'the request could not be checked' } };
 
 export const allowed: Verdict = { allowed: true };

@@ -10,7 +10,7 @@ export interface Answer {
 /** Takes a parsed JSON body. */
 export type Route = (body: unknown) => Promise<Answer> | Answer;
 
-/** A handler as a route. */
+/** Wraps a handler as a route that takes and returns an AdmissionReview. */
 export const reviewRoute =
   (handler: Handler, onFailure?: FailureListener): Route =>
   async (body) => {
@@ -20,8 +20,8 @@ export const reviewRoute =
   };
 
 /**
- * The scheduler extender's filter verb. Until every node is known it answers 503, and the scheduler tries the pod again: nodes that are
- * taken for unknown would leave it waiting for minutes.
+ * The scheduler extender's filter verb. Responds with 503 until the node cache has synced, so that the scheduler retries soon. Rejecting
+ * unknown nodes instead would leave the pod pending for minutes.
  */
 export const extenderRoute =
   (scheduler: Scheduler, nodes?: NodeLookup, isReady: () => boolean = () => true): Route =>

@@ -36,14 +36,14 @@ export interface AdmissionServer {
 
 const mebibyte = 1024 * 1024;
 const defaultDeadlineMilliseconds = 4000;
-/** For an answer to leave after the last moment at which it is given. */
+/** Extra time to send a response that was produced just before the deadline. */
 const writingMilliseconds = 1000;
 
 /**
- * Serves admission reviews and the scheduler extender. A certificate that is renewed on disk is taken up without a restart; a broken
- * one leaves the old in force.
+ * Serves admission reviews and the scheduler extender. A renewed certificate is loaded without a restart. If it is invalid, the old one
+ * stays in use.
  *
- * @throws Error where certificate or port can't be used.
+ * @throws Error if the certificate or the port cannot be used.
  * @example
  * const server = await startAdmissionServer({ routes: { '/validate/shoots': reviewRoute(shootHandler({ cloudProfileOf })) }, tls, log });
  */
@@ -97,16 +97,16 @@ async function serve(
   isStopping: () => boolean,
 ): Promise<void> {
   const { log, deadlineMilliseconds = defaultDeadlineMilliseconds, observer } = options;
-  // Under a name only where there is such a route: whoever asks must not make labels up.
+  // Only known routes become label values, so that clients cannot create new time series.
   const webhook = routeOf(request, options) === undefined ? undefined : pathOf(request);
   const begun = performance.now();
   if (webhook !== undefined) observer?.begun(webhook);
   let timer: NodeJS.Timeout | undefined;
-  // Reading counts too: whoever sends slowly waits no longer than whoever is checked slowly.
+  // The deadline includes reading the body, so it covers slow clients too.
   const late = new Promise<Written>((resolve) => {
     timer = setTimeout(resolve, deadlineMilliseconds, written(failure(504, 'the request took too long')));
   });
-  // What was nested too deeply can be read and not be written again, so writing may fail too.
+  // Serializing can fail as well: JSON.parse accepts deeper nesting than JSON.stringify.
   const answered = answer(request, options)
     .then(written)
     .catch((err: unknown) => {
@@ -123,7 +123,7 @@ async function serve(
     'content-type': 'application/json',
     'cache-control': 'no-store',
     'x-content-type-options': 'nosniff',
-    // A connection that is kept would keep a server that stops.
+    // A keep-alive connection would delay the shutdown.
     ...(isUnread || isStopping() ? { connection: 'close' } : {}),
   });
   response.end(text, () => isUnread && request.destroy());
@@ -166,7 +166,7 @@ async function answer(request: IncomingMessage, options: AdmissionServerOptions)
   return route(body);
 }
 
-/** The body as text; undefined where it is too large. */
+/** The body as a string, or undefined if it is too large. */
 async function read(request: IncomingMessage, limit: number): Promise<string | undefined> {
   const chunks: Buffer[] = [];
   let size = 0;

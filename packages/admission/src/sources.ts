@@ -14,8 +14,7 @@ import {
 export type SourceName = 'cloudprofiles' | 'namespacedcloudprofiles' | 'machinedeployments' | 'nodes';
 
 /**
- * What became of reading a kind. `absent`: the server has no such kind. `forbidden`: the account may not read it; where nothing else is granted
- * that is also the answer about a kind that doesn't exist.
+ * The result of reading a kind. `absent`: the server has no such kind. `forbidden`: the account may not read it, whether or not it exists.
  */
 export type Reading = 'unknown' | 'read' | 'absent' | 'forbidden';
 
@@ -32,24 +31,24 @@ export const fullName = (name: SourceName): string => [served[name].plural, serv
 export interface Sources {
   readonly reading: (name: SourceName) => Reading;
   readonly informer: <T extends KubeObject>(name: SourceName) => Informer<T>;
-  /** Resolves once nothing runs any more. */
+  /** Resolves when all watches have stopped. */
   readonly start: (signal: AbortSignal) => Promise<void>;
 }
 
 /**
- * Follows kinds, those too that are refused at first: rights and definitions may come later.
+ * Watches kinds, and retries those that fail, because permissions and CRDs may be added later.
  *
- * @param changed called whenever a reading may have become another one
+ * @param changed called whenever the state of a kind may have changed
  */
 export function createSources(client: KubeClient, log: Logger, names: ReadonlySet<SourceName>, changed: () => void): Sources {
   const refusals = new Map<SourceName, Reading>();
   const found = new Set<SourceName>();
   const refuse = (name: SourceName, error: unknown): void => {
     const refusal = refusalIn(error);
-    // A watch that ends is daily business; a server that is away from the start is not. What is refused is told with the questions.
+    // Broken watches are routine, but a server that was never reached is not. Refusals are logged with the questions.
     const isUsual = refusal !== undefined || (isKubeError(error) && error.code === 0 && informers[name].hasSynced());
     log[isUsual ? 'debug' : 'warn']({ err: error }, 'Watch interrupted');
-    // An API server that is away for a moment takes no refusal back.
+    // A temporary outage does not clear an earlier refusal.
     if (refusal !== undefined) refusals.set(name, refusal);
     changed();
   };
@@ -62,7 +61,7 @@ export function createSources(client: KubeClient, log: Logger, names: ReadonlySe
     nodes: follow('nodes'),
   };
 
-  /** Whether there is such a kind is all that is asked, once: the objects come with each request. */
+  /** Checks once whether the kind exists. Its objects arrive with each request. */
   const look = async (name: SourceName, signal: AbortSignal): Promise<void> => {
     while (!signal.aborted && !found.has(name) && !refusals.has(name)) {
       try {

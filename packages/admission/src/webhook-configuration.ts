@@ -9,16 +9,16 @@ interface Rule {
 }
 
 interface Policy {
-  /** `Fail`: nothing is stored unchecked while the webhook is away. `Ignore`: it is advice. */
+  /** What the API server does while the webhook is down: `Fail` refuses writes, `Ignore` allows them. */
   readonly failurePolicy: 'Fail' | 'Ignore';
   readonly rules: readonly Rule[];
-  /** It may be asked about the program's own pods. */
+  /** Whether the rule can match the webhook's own pods. */
   readonly asksAboutPods?: true;
 }
 
 const written = ['CREATE', 'UPDATE'] as const;
 const core = (resource: string): Policy => ({
-  // A Shoot that is stored is carried out: a step that must not be taken can't be taken back on the nodes.
+  // Gardener acts on a stored Shoot, and an in-place update cannot be undone.
   failurePolicy: 'Fail',
   rules: [{ apiGroups: ['core.gardener.cloud'], apiVersions: ['v1beta1'], resources: [resource], operations: written }],
 });
@@ -28,12 +28,12 @@ const policies: Readonly<Record<WebhookQuestion, Policy>> = {
   cloudprofiles: core('cloudprofiles'),
   namespacedcloudprofiles: core('namespacedcloudprofiles'),
   machinedeployments: {
-    // A budget that means nothing takes a whole pool away.
+    // An invalid budget could take down a whole pool.
     failurePolicy: 'Fail',
     rules: [{ apiGroups: ['machine.sapcloud.io'], apiVersions: ['v1alpha1'], resources: ['machinedeployments'], operations: written }],
   },
   'declared-features': {
-    // As upstream's plugin, which is a part of the API server.
+    // Like upstream's plugin, which runs inside the API server.
     failurePolicy: 'Fail',
     asksAboutPods: true,
     rules: [

@@ -31,7 +31,7 @@ export interface Webhook {
   readonly routes: Readonly<Record<string, Route>>;
   /** Whether discovery has finished and at least one check is available or, with `questions`, all of those are. */
   readonly hasSynced: () => boolean;
-  /** Resolves with true when `hasSynced` does, with false where the webhook was stopped before. */
+  /** Resolves with true once `hasSynced` is true, or with false if the webhook stops first. */
   readonly synced: Promise<boolean>;
   readonly questions: () => readonly QuestionState[];
   readonly stopped: Promise<void>;
@@ -63,7 +63,7 @@ export function startWebhook(
 
   const onThrow = (err: unknown, uid: string): void => log.error({ err, uid }, 'Admission request could not be checked');
   const review = (handler: Handler): Route => reviewRoute(handler, onThrow);
-  /** Without what it takes to answer, a good object would be refused for a reason that is none. */
+  /** Without the caches, a valid object would be refused for a misleading reason. */
   const ifAnswered = (question: WebhookQuestion, route: Route): Route => {
     return (body) => {
       const { isAnswered, reason } = stateOf(question, sources.reading);

@@ -4,23 +4,23 @@ import { machineControllerLease, rivalLeases } from './rival-guard.js';
 const machines = 'machine.sapcloud.io';
 const leases = { apiGroups: ['coordination.k8s.io'], resources: ['leases'] };
 
-/** Of the replica that works; the others wait for it. */
+/** Name of the Lease for leader election. */
 export const leaseName = 'gardener-inplace-controller';
 
-/** What the controller does in the namespace of the machines. */
+/** Permissions that the controller needs in the namespace of the machines. */
 export const controlAccess: readonly AccessRule[] = [
   { apiGroups: [machines], resources: ['machinedeployments'], verbs: ['get', 'list', 'watch', 'patch'] },
   { apiGroups: [machines], resources: ['machinesets'], verbs: ['get', 'list', 'watch', 'create', 'patch', 'delete'] },
   { apiGroups: [machines], resources: ['machines'], verbs: ['list', 'watch', 'create', 'patch', 'delete'] },
   { apiGroups: [machines], resources: ['machinedeployments/status', 'machinesets/status', 'machines/status'], verbs: ['patch'] },
-  // Of machine-controller-manager and the provider's machine controller, to see whether they run, and its own.
+  // Its own Lease, and those that show whether machine-controller-manager and the provider's machine controller are running.
   { ...leases, resourceNames: [...rivalLeases, machineControllerLease, leaseName], verbs: ['get'] },
   { ...leases, resourceNames: [leaseName], verbs: ['update'] },
-  // RBAC can't say under which name.
+  // RBAC cannot restrict `create` by name.
   { ...leases, verbs: ['create'] },
 ];
 
-/** What it does in the cluster with the nodes, in all namespaces. */
+/** Cluster-wide permissions that the controller needs in the cluster with the nodes. */
 export const targetAccess: readonly AccessRule[] = [
   { apiGroups: [''], resources: ['nodes'], verbs: ['get', 'list', 'watch', 'patch'] },
   { apiGroups: [''], resources: ['nodes/status'], verbs: ['patch'] },
@@ -30,8 +30,8 @@ export const targetAccess: readonly AccessRule[] = [
 ];
 
 /**
- * Where pools have Gardener's own node agents: what it does in the namespace `kube-system` of the cluster with the nodes. Such an agent doesn't
- * tell for which configuration it succeeded, the Secret that it follows does.
+ * Permissions in `kube-system` of the cluster with the nodes, for pools that run Gardener's own node agent. That agent does not report
+ * which configuration it applied, so the controller reads the agent's Secret.
  *
  * @example agentSecretAccess(['workers']); // may get Secret gardener-node-agent-workers
  */
@@ -40,13 +40,13 @@ export const agentSecretAccess = (pools: readonly string[]): readonly AccessRule
     ? []
     : [{ apiGroups: [''], resources: ['secrets'], resourceNames: pools.map((pool) => `gardener-node-agent-${pool}`), verbs: ['get'] }];
 
-/** Events for people, in the namespace of the machines and, of nodes, in `default` of their cluster. It works without. */
+/** Optional permissions to record Events, in the namespace of the machines and in `default` of the cluster with the nodes. */
 export const eventAccess: readonly AccessRule[] = [{ apiGroups: ['events.k8s.io'], resources: ['events'], verbs: ['create', 'patch'] }];
 
-/** Tells the owners of a pod that is deleted by force why it goes (condition `DisruptionTarget`). It works without. */
+/** Optional permission to set the condition `DisruptionTarget` on a pod before deleting it. */
 export const disruptionAccess: readonly AccessRule[] = [{ apiGroups: [''], resources: ['pods/status'], verbs: ['patch'] }];
 
-/** For the policy `window: shoot`, in the namespace `kube-system` of the cluster with the nodes. */
+/** Permissions for the policy `window: shoot`, in `kube-system` of the cluster with the nodes. */
 export const shootInfoAccess: readonly AccessRule[] = [
   { apiGroups: [''], resources: ['configmaps'], resourceNames: ['shoot-info'], verbs: ['get'] },
 ];

@@ -1,15 +1,15 @@
 import { marks, resources, type Secret } from '@gardener-inplace/api';
 import { type Clock, isKubeError, type KubeClient, type Logger, type ObjectReference, systemClock } from '@gardener-inplace/kube-runtime';
 
-/** Tells which configuration the agents of a pool follow. Nothing but the checksum is kept. */
+/** Reads the checksum of a pool's configuration from its agents' Secret. The Secret's data is not kept. */
 export interface AgentSecrets {
-  /** Undefined where the Secret can't be read, or says none. */
+  /** Undefined if the Secret cannot be read or has no checksum. */
   checksumOf(secret: ObjectReference, signal: AbortSignal): Promise<string | undefined>;
 }
 
-/** A rollout looks at its pool many times a second. */
+/** Cached, because a pool is reconciled many times a second during a rollout. */
 const freshMilliseconds = 2000;
-/** Rights and missing Secrets take a person. */
+/** A missing permission or Secret needs a manual fix, so retries are slow. */
 const refusedMilliseconds = 60_000;
 
 interface Reading {

@@ -47,7 +47,7 @@ export const poolNamesOf = (node: KubeObject | undefined): readonly string[] => 
   return name === undefined ? [] : [name];
 };
 
-/** Nodes that some pool updates are found under one key. */
+/** Indexes all claimed nodes under one key. */
 const claimedOf = ({ metadata }: KubeObject): readonly string[] =>
   metadata?.annotations?.[marks.target] === undefined ? [] : [index.claimed];
 

@@ -6,12 +6,12 @@ export interface AccessCheck {
   readonly target: Pick<KubeClient, 'create'>;
   readonly namespace: string;
   readonly log: Pick<Logger, 'warn'>;
-  /** The program ends: what could not be asked any more is no warning. */
+  /** Aborts at shutdown. Checks that it interrupts log no warning. */
   readonly signal?: AbortSignal | undefined;
 }
 
 /**
- * Makes sure that the controller may do all that it has to, in both clusters. A server that is away is waited for later.
+ * Checks the controller's permissions in both clusters. An unreachable server is not an error here.
  *
  * @throws AggregateError of a MissingAccessError for each place where rights are missing.
  */

@@ -34,38 +34,38 @@ export interface ControllerOptions {
   readonly target?: KubeClient | undefined;
   /** Namespace of the machines. */
   readonly namespace: string;
-  /** The same for every pool, or one per pool (`namespace/pool`). */
+  /** One policy for all pools, or a function that returns the policy for `namespace/pool`. */
   readonly policy?: PoolPolicy | ((pool: string) => PoolPolicy) | undefined;
   readonly log: Logger;
   /**
-   * Passes over nodes whose drain would leave a pod without any other node that declares what it needs. Off by default: such a pod then
-   * waits until its node is back. The version is the scheduler's.
+   * Skips a node if one of its pods needs features that no other node declares. The version is the scheduler's. Default: off, so such a pod
+   * stays pending until its node is back.
    */
   readonly holdStrandedPods?: { readonly kubernetesVersion: string } | undefined;
-  /** Pools that are worked on at the same time. Default 4. */
+  /** Maximum number of pools reconciled at the same time. Default: 4. */
   readonly concurrency?: number | undefined;
-  /** Default: the machine's own. Another one lets hours of a rollout pass in seconds; connections to servers keep real time. */
+  /** Tests can pass a manual clock; connections to servers still use real time. Default: the system clock. */
   readonly clock?: Clock | undefined;
-  /** Milliseconds between two looks at the leases of machine-controller-manager. Default 4,000; a live one renews every 2 s. */
+  /** Milliseconds between reads of machine-controller-manager's Leases, which it renews every 2 s. Default: 4,000. */
   readonly rivalCheckMilliseconds?: number | undefined;
-  /** Hears every decision that was carried out. */
+  /** Called for every decision that was applied. */
   readonly onDecision?: ((pool: string, decision: Decision) => void) | undefined;
   readonly onReconciled?: ((report: ReconcileReport) => void) | undefined;
-  /** Events for people; none without. */
+  /** Records Kubernetes Events. Default: none are recorded. */
   readonly recorder?: EventRecorder | undefined;
   readonly metrics?: Metrics | undefined;
-  /** Told once, when the caches begin to fill: a check of their health, for a readiness probe. */
+  /** Called once when the caches start, with a check for a readiness probe. */
   readonly onWatching?: ((check: () => string | undefined) => void) | undefined;
 }
 
-/** What is remembered of one pool; safe to lose. */
+/** In-memory state of one pool. It is safe to lose. */
 interface PoolMemory {
   readonly ownWrites: PoolWrites;
   readonly backoff: RefusalBackoff;
   readonly statusPace: StatusPace;
 }
 
-/** machine-controller-manager works on the same deployments: this controller refuses to. */
+/** The controller stopped because machine-controller-manager is running in the same namespace. */
 export class RivalControllerError extends Error {
   override readonly name = 'RivalControllerError';
   readonly code = 'RIVAL_CONTROLLER';
@@ -76,12 +76,12 @@ export class RivalControllerError extends Error {
 }
 
 /**
- * Rolls pools of strategy `InPlaceUpdate` until the signal aborts: reads a pool, decides with `planPool`, applies. Resolves when nothing
- * runs any more; a process that starts anew continues where this one stopped.
+ * Rolls out pools with the strategy `InPlaceUpdate` until the signal aborts. Resolves when all work has stopped. A new process continues
+ * where this one left off.
  *
- * @param cancelled aborts when the lease is lost: whatever runs stops at once.
- * @throws RivalControllerError when machine-controller-manager turns out to be alive in the namespace; KubeError when its leases can't be
- * read at the start.
+ * @param cancelled abort it when leadership is lost, to cancel running reconciles at once.
+ * @throws RivalControllerError if machine-controller-manager is running in the namespace; KubeError if its Leases cannot be read at
+ * startup.
  * @example await runPoolController({ control: client, namespace: 'shoot--dev--demo', log }, signal);
  */
 export async function runPoolController(options: ControllerOptions, signal: AbortSignal, cancelled?: AbortSignal): Promise<void> {
@@ -177,20 +177,20 @@ const setAndGet = <K, V>(map: Map<K, V>, key: K, value: V): V => {
 };
 
 const reportFailure = (log: Logger, error: unknown, caches: Caches): void => {
-  // A watch that ends is daily business; the reflector resumes it. Before the first list nothing is done, and somebody wants to know why.
+  // Broken watches are routine and are resumed. A failure before the first list blocks all work, so it deserves a warning.
   const isFilled = informersOf(caches).every((informer) => informer.hasSynced());
   if (isFilled) log[isKubeError(error) && error.code === 0 ? 'debug' : 'warn']({ err: error }, 'Watch interrupted');
   else log.warn({ err: error }, 'Caches could not be filled yet');
 };
 
-/** A namespace without pools is nothing wrong, and mostly the wrong one. */
+/** A namespace without pools is valid, but usually a mistake. */
 async function logWhenSynced(log: Logger, caches: Caches, namespace: string): Promise<void> {
   const filled = await Promise.all(informersOf(caches).map(({ synced }) => synced));
   const pools = new Set(caches.deployments.list().flatMap(({ isInPlace, poolKey }) => (isInPlace ? [poolKey] : []))).size;
   if (filled.every(Boolean)) log.info({ namespace, pools, nodes: caches.nodes.list().length }, 'Pools are followed');
 }
 
-/** Before anything is written: a lease that changes between two looks has a living holder. Leases that can't be read are no permission. */
+/** Runs before any write. A Lease that changes between two reads has a live holder. An unreadable Lease prevents the start. */
 async function refuseRivals(
   guard: RivalGuard,
   { namespace, rivalCheckMilliseconds = 4000, clock = systemClock }: ControllerOptions,
@@ -203,12 +203,12 @@ async function refuseRivals(
     const lease = signal.aborted ? undefined : await guard.look(signal);
     if (lease !== undefined) throw new RivalControllerError(lease, namespace);
   } catch (error) {
-    // Whoever is told to stop before it began has not failed.
+    // A shutdown during startup is not a failure.
     if (!signal.aborted) throw error;
   }
 }
 
-/** Resolves with the lease of a rival that came to life later, after stopping the controller, or with undefined at the end. */
+/** If a rival starts later, stops the controller and resolves with the rival's Lease. Resolves with undefined at shutdown. */
 async function watchForRivals(
   guard: RivalGuard,
   { rivalCheckMilliseconds = 4000, log, clock = systemClock }: ControllerOptions,

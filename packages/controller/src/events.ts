@@ -8,7 +8,7 @@ interface Wording {
   readonly type?: 'Warning';
 }
 
-/** What people who look at an object want to hear of; sizes, records and status are no news. */
+/** The decisions that get an Event. Changes of sizes, records and status would only be noise. */
 const wordings: Partial<Readonly<Record<DecisionKind, Wording>>> = {
   start: { reason: 'RolloutStarted', action: 'Updating' },
   select: { reason: 'NodesSelected', action: 'Selecting' },
@@ -22,7 +22,7 @@ const wordings: Partial<Readonly<Record<DecisionKind, Wording>>> = {
   'delete-surplus': { reason: 'MachineDeleted', action: 'Scaling' },
 };
 
-/** Tells people what was decided, on the object it is about. Events are never the only record: `explain` reads it from the cluster. */
+/** Records a decision as an Event on its object. Events may be lost; `explain` does not depend on them. */
 export function recordEvents(recorder: EventRecorder, { kind, subject, why }: Decision, snapshot: PoolSnapshot): void {
   const regarding = subjectOf(subject, snapshot);
   if (regarding === undefined) return;
@@ -36,7 +36,7 @@ export function recordEvents(recorder: EventRecorder, { kind, subject, why }: De
 
 const updateFailed: Wording = { reason: 'UpdateFailed', action: 'Updating', type: 'Warning' };
 
-/** What the agent reported; undefined where the update did not fail. */
+/** The agent's report, or undefined if the update did not fail. */
 function failureOf(node: Node): string | undefined {
   const { phase, marks } = decodeNode(node);
   return phase === 'Failed' ? (marks.failureMessage ?? 'the agent does not say why') : undefined;

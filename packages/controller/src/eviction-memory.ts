@@ -8,7 +8,7 @@ export interface EvictionMemory {
   answers(now?: Date): Readonly<Record<string, EvictionAnswer>>;
 }
 
-/** After these an eviction is asked for again, although nothing seems to have changed. */
+/** Delays after which an eviction is retried even if nothing has changed. */
 const slowRetrySeconds = 30;
 const acceptedRetrySeconds = 5;
 const forgottenAfterMilliseconds = 60 * 60 * 1000;
@@ -35,11 +35,11 @@ export function createEvictionMemory(clock: () => Date = () => new Date()): Evic
 
 interface Remembered extends EvictionAnswer {
   readonly attempts: number;
-  /** When it was last counted as an attempt; milliseconds. */
+  /** Time of the last counted attempt, in milliseconds. */
   readonly countedAt: number;
 }
 
-/** A server in trouble has not asked the pod, and asking often does not make an attempt of each. */
+/** Server errors do not count as attempts, and quick retries count as one. */
 function remembered({ outcome, detail, seconds }: Answer, now: number, before: Remembered | undefined): Remembered {
   const { attempts = 0, countedAt = Number.NEGATIVE_INFINITY } = before ?? {};
   const isAttempt = (outcome === 'blocked' || outcome === 'accepted') && now - countedAt >= evictionIntervalMilliseconds;
@@ -67,7 +67,7 @@ export function answerOf(result: EvictionOutcome): Answer | undefined {
         seconds: result.retryAfterSeconds,
       };
     case 'throttled':
-      // Also what a webhook answers that moves the pod in its own time; asking it often may begin a second move.
+      // A webhook that migrates the pod itself answers this way too. Frequent retries could start a second migration.
       return {
         outcome: 'throttled',
         detail: 'the API server or an admission webhook asked to retry later',

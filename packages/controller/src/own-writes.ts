@@ -7,11 +7,11 @@ export interface PoolWrites {
   remember<T extends KubeObject>(plural: string, key: string, write: () => Promise<T>): Promise<void>;
   /** Performs a deletion, and remembers it until the cache shows that the object goes or is gone. */
   forget(plural: string, key: string, uid: string, write: () => Promise<void>): Promise<void>;
-  /** Whether some cache is older than a write of ours: nothing is decided then, and its event brings the next round. */
+  /** Whether a cache has yet to see one of our writes. If so, the reconcile waits for that event. */
   isBehind(): boolean;
 }
 
-/** A cache that shows nothing for so long is believed again. */
+/** After this long, a cache is trusted again even if it has not shown the write. */
 const timeoutMilliseconds = 10_000;
 
 /** One `PoolWrites` per pool over the same caches. */

@@ -4,7 +4,7 @@ import { type Decision, podsToDrain, type Write } from '@gardener-inplace/state-
 import type { EvictionMemory } from './eviction-memory.js';
 import type { PoolWrites } from './own-writes.js';
 
-/** What became of one write. A refusal ends its decision only: the pool is read and decided anew. */
+/** The outcome of one write. A refusal ends only its own decision; the pool is then planned again. */
 export type Performed = { readonly done: true } | Refusal;
 
 export interface Refusal {
@@ -12,7 +12,7 @@ export interface Refusal {
   readonly why: string;
   /** The object has changed or is gone, which is routine. Otherwise the server failed or denied the request. */
   readonly isOvertaken: boolean;
-  /** From the server, where it named a time. */
+  /** The server's Retry-After, if any. */
   readonly retryAfterSeconds?: number | undefined;
 }
 
@@ -36,7 +36,7 @@ export async function performWrites({ writes }: Decision, performer: Performer, 
   return undefined;
 }
 
-/** Performs one write with its precondition. Rejects only when it is told to stop. */
+/** Performs one write with its precondition. API errors are returned as refusals, unless the signal has aborted. */
 async function perform(write: Write, performer: Performer, signal: AbortSignal): Promise<Performed> {
   try {
     return await request(write, performer, signal);

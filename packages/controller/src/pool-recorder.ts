@@ -10,7 +10,7 @@ export interface PoolRecorderOptions extends Omit<EventRecorderOptions, 'client'
 }
 
 /**
- * Creates a recorder that writes each event to the cluster of the object it is about: there `kubectl describe` looks for it.
+ * Creates a recorder that writes each Event to the cluster that holds its object, where `kubectl describe` finds it.
  *
  * @throws ConfigError without a client.
  * @example runPoolController({ control, target, namespace, log, recorder: createPoolRecorder({ control, target }) }, signal);

@@ -33,15 +33,15 @@ export interface PoolReconciler extends Performer {
   readonly agentSecrets: AgentSecrets;
   readonly readShootInfo: ShootInfoReader;
   readonly isMachineControllerRunning: () => boolean;
-  /** Of this pool. */
+  /** Not shared with other pools. */
   readonly backoff: RefusalBackoff;
-  /** Of this pool. */
+  /** Not shared with other pools. */
   readonly statusPace: StatusPace;
-  /** Hears every decision that was carried out, with the snapshot it was made on. */
+  /** Called for every applied decision, with the snapshot that it was based on. */
   readonly onDecision: (pool: string, decision: Decision, snapshot: PoolSnapshot) => void;
 }
 
-/** The event that a cache waits for wakes the pool; this is for the case that it got lost. */
+/** A fallback in case the awaited watch event is lost. */
 const behindMilliseconds = 1000;
 
 /** Adds the checksum of the agents' configuration if a decision may depend on it. */
@@ -51,7 +51,7 @@ async function readPool(objects: PoolObjects, { agentSecrets }: PoolReconciler, 
   return readSnapshot(checksum === undefined ? objects : { ...objects, expected: { checksum } });
 }
 
-/** Reads one pool, decides, applies. The next event, or the time returned, brings the next round. */
+/** Reads, plans and applies one pool. It runs again on the next event or after the returned delay. */
 export async function reconcilePool(key: string, reconciler: PoolReconciler, signal: AbortSignal): Promise<ReconcileResult> {
   const { caches, evictions, ownWrites, clock, policyOf, log, onDecision, backoff, statusPace } = reconciler;
   if (ownWrites.isBehind()) return { againAfterMilliseconds: behindMilliseconds };

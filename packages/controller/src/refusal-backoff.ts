@@ -1,18 +1,18 @@
 import type { Refusal } from './perform.js';
 
-/** How long a pool whose decisions were refused waits before it is decided anew. */
+/** Delays the next reconcile of a pool whose writes were refused. */
 export interface RefusalBackoff {
-  /** Milliseconds; longer with every round of refusals in a row. */
+  /** The delay in milliseconds. It grows with consecutive refusals. */
   afterRefusals(refusals: readonly Refusal[]): number;
-  /** A round without a refusal. */
+  /** Call after a reconcile without refusals. */
   forget(): void;
 }
 
-/** After a conflict the news that caused it is on its way. */
+/** Short, because the watch will soon deliver the change that caused the conflict. */
 const shortestMilliseconds = 20;
 const longestMilliseconds = 30_000;
 
-/** Counts rounds of refusals: a conflict is soon over, what the server keeps refusing is asked for ever more rarely. */
+/** Retries conflicts quickly, and backs off when the server keeps refusing. */
 export function createRefusalBackoff(): RefusalBackoff {
   let rounds = 0;
   return {

@@ -5,17 +5,17 @@ interface Lease extends KubeObject {
   readonly spec?: { readonly renewTime?: string; readonly holderIdentity?: string; readonly leaseDurationSeconds?: number };
 }
 
-/** Leases of machine-controller-manager: two deciders on the same deployments would undo each other. */
+/** Leases of machine-controller-manager. Two controllers of the same deployments would undo each other's work. */
 export const rivalLeases = ['machine-controller-manager'] as const;
 
-/** Of the provider's process that makes and deletes machines, and drains nodes that others selected: no rival, but good to know of. */
+/** The provider's machine controller may run beside us. If it does, it drains the nodes that users select. */
 export const machineControllerLease = 'machine-controller';
 
-/** Judges by change alone: two looks at the same lease that differ mean that its holder is alive. No clocks are compared. */
+/** Treats a Lease as live if it changes between two reads, so clock skew does not matter. */
 export interface RivalGuard {
-  /** The rival's lease that changed since the last look; undefined where none did. */
+  /** The rival's Lease that changed since the last read, if any. */
   look(signal: AbortSignal): Promise<string | undefined>;
-  /** Whether the last look saw a rival's lease with a holder: only then a second look can tell anything. */
+  /** Whether the last read found a rival's Lease with a holder. Otherwise no second read is needed. */
   hasSeenAny(): boolean;
   /** Whether the provider's machine controller runs. A lease with a holder counts until it has not been renewed for its duration. */
   isMachineControllerRunning(): boolean;
@@ -23,7 +23,7 @@ export interface RivalGuard {
 
 interface Seen {
   readonly renewal: string;
-  /** Monotonic, when it changed last. */
+  /** Monotonic time of the last change. */
   readonly changed: number;
   readonly durationMilliseconds: number;
 }
@@ -40,7 +40,7 @@ export function createRivalGuard(control: KubeClient, namespace: string, clock: 
       throw error;
     }
   };
-  /** Whether the lease was renewed since the last look. */
+  /** Whether the Lease was renewed since the last read. */
   const lookAt = async (name: string, signal: AbortSignal): Promise<boolean> => {
     const { holderIdentity, renewTime, leaseDurationSeconds = defaultDurationSeconds } = (await specOf(name, signal)) ?? {};
     const before = seen.get(name);

@@ -14,7 +14,7 @@ import { type Caches, index } from './caches.js';
 
 export interface SnapshotFacts {
   readonly evictions: Readonly<Record<string, EvictionAnswer>>;
-  /** With it nodes whose drain would strand a pod are passed over. */
+  /** If set, nodes whose drain would leave a pod unschedulable are skipped. */
   readonly kubernetesVersion?: string | undefined;
   readonly isMachineControllerRunning: boolean;
   /** Whether to add the pods that the pool's workloads have elsewhere. */
@@ -83,7 +83,7 @@ const nodesAway = (caches: Caches): readonly string[] =>
     .filter((node) => isAwayForUpdate(node, caches.machines.byIndex(index.node, node.metadata.name ?? '')[0]))
     .map(({ metadata }) => metadata.name ?? '');
 
-/** Nodes that bear the label of the pool and that no machine names. */
+/** Nodes that have the pool's label but no Machine. */
 const orphanedNodesOf = (caches: Caches, key: string): readonly string[] =>
   caches.nodes
     .byIndex(index.poolName, key.slice(key.indexOf('/') + 1))

@@ -1,17 +1,17 @@
 import { type Clock, systemClock } from '@gardener-inplace/kube-runtime';
 import type { Decision } from '@gardener-inplace/state-machine';
 
-/** Lets the status of a set or a deployment gather what changes, so that one write tells it all. */
+/** Batches status changes of a set or deployment into one write. */
 export interface StatusPace {
-  /** Milliseconds until a decision is to be carried out; 0 for now, and for all that is no status. */
+  /** Milliseconds to wait before applying a decision. Always 0 for anything but a status update. */
   waitFor(decision: Decision): number;
   written(decision: Decision): void;
 }
 
-/** Nodes that are updated together report within moments of each other; nobody who reads a status notices the two seconds. */
+/** Nodes that are updated together report at almost the same time. */
 const gatheringMilliseconds = 2000;
 
-/** Safe to lose: whoever goes on finds a status that differs, and writes it. */
+/** Its state is safe to lose: the next process sees the outdated status and writes it. */
 export function createStatusPace(clock: Clock = systemClock): StatusPace {
   const differsSince = new Map<string, number>();
   return {

@@ -15,7 +15,7 @@ export interface Component {
   readonly featureGates?: Readonly<Record<string, boolean>>;
 }
 
-/** A component with nothing left open. @internal */
+/** A component with all defaults filled in. @internal */
 export interface Settled {
   readonly version: string | null | undefined;
   readonly release: Release;

@@ -1,6 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
 
-/** What a kubelet knows about itself when it starts: everything discovery may look at. */
+/** The kubelet's configuration at startup, which is the only input of discovery. */
 export interface NodeConfiguration {
   /** Feature gates of the kubelet. A gate that is not listed is off, except `NodeDeclaredFeatures`, which discovery takes as on. */
   readonly featureGates: Readonly<Record<string, boolean>>;
@@ -12,7 +12,7 @@ export interface NodeConfiguration {
   readonly kubeletVersion?: string;
 }
 
-/** What must be true of a node for it to declare a feature, as far as gates and runtime flags can say it. */
+/** The gates and runtime flags that a node needs to declare a feature. */
 export interface FeatureRequirements {
   readonly featureGates: readonly string[];
   readonly runtimeFeatures?: Readonly<Record<string, boolean>>;
@@ -21,8 +21,8 @@ export interface FeatureRequirements {
 /**
  * One declarable feature: data and small predicates. The built-in ones and your own have the same shape.
  *
- * Predicates are given objects as a client sent them, so any field may be missing or of the wrong type; one that throws makes
- * inference answer with an error and discovery leave the feature out.
+ * Predicates receive unvalidated objects, so any field may be missing or have the wrong type. If a predicate throws, inference returns an
+ * error and discovery omits the feature.
  *
  * ```ts
  * const gpuSharing: Feature = {

@@ -40,9 +40,9 @@ const infer = (registry: Registry, targetVersion: Version, isNeeded: (feature: F
  * const required = requiredForScheduling(pod, '1.36.2');
  * if (required.ok) nodes.filter((node) => match(required.value, node.status?.declaredFeatures).isMatch);
  * ```
- * @param targetVersion the version of whoever asks (your scheduler, your kubelet), not of the node. Features past their `maxVersion`
- * at that version are taken as present everywhere. Missing: error `TARGET_VERSION_MISSING`; unreadable: `VERSION_UNPARSABLE`.
- * @param registry by default what a component of that version knows
+ * @param targetVersion the version of the calling scheduler or kubelet. Features past their `maxVersion` are assumed to be on every node.
+ * Returns the error `TARGET_VERSION_MISSING` or `VERSION_UNPARSABLE` for a missing or invalid version.
+ * @param registry default: the features of that version
  * @source KEP-5328 "Inference"
  */
 export function requiredForScheduling(

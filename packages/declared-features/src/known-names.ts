@@ -4,8 +4,8 @@ import type { Registry } from './registry/registry.js';
 import { textOf } from './text.js';
 
 /**
- * The names of a list that a registry knows, sorted and distinct: how a scheduler sees a node. Unknown names are ignored, so newer
- * kubelets do no harm. In whatever order the list comes, no known name is lost (upstream loses those that follow a larger one).
+ * Returns the registered names in a list, sorted and without duplicates, as a scheduler reads them. Unknown names from newer kubelets are
+ * ignored. Unlike upstream, it loses no names from an unsorted list.
  *
  * ```ts
  * knownNames(forVersion('1.36'), node.status?.declaredFeatures);
@@ -17,7 +17,7 @@ export function knownNames(registry: Registry, names: readonly string[] | null |
 }
 
 /**
- * The strict reading, for a list that a component made itself: every name must be registered, distinct and in order. Error
+ * Like {@link knownNames}, but every name must be registered, unique and in order. Otherwise it returns the error
  * `FEATURE_UNKNOWN`, or `LIST_NOT_SORTED` for a name that is registered but repeated or out of order.
  *
  * ```ts

@@ -7,7 +7,7 @@ export type Match = { readonly isMatch: true } | { readonly isMatch: false; read
 
 const matched: Match = { isMatch: true };
 
-/** Up to so many, which is what pods require, reading through the list beats making a set of it. */
+/** For this many required features or fewer, scanning the list is faster than building a set. */
 const fewNames = 16;
 
 /**

@@ -1,6 +1,6 @@
 import { toPlain, type Input, type Node, type Pod } from '@gardener-inplace/api';
 
-/** What reading gives, or undefined where something stands in the way: an object that nobody validated may have null anywhere, or a getter that throws. */
+/** Returns undefined if reading throws. An unvalidated object may have null anywhere, or a getter that throws. */
 export const readable = <T>(read: () => T): T | undefined => {
   try {
     return read();
@@ -9,7 +9,7 @@ export const readable = <T>(read: () => T): T | undefined => {
   }
 };
 
-/** What a thrown value says of itself. */
+/** The message of a thrown value. */
 export const reasonOf = (error: unknown): string =>
   readable(() => (error instanceof Error ? String(error.message) : undefined)) ?? 'no reason given';
 
@@ -19,7 +19,7 @@ export const nameOf = (object: Input<Node> | Input<Pod>): string | undefined => 
   return typeof name === 'string' && name !== '' ? name : undefined;
 };
 
-/** The list as it stands in a node, and an empty one where it has none. */
+/** A node's declared features, or an empty list. */
 export const declaredFeaturesOf = (node: Input<Node> | null | undefined): readonly string[] => {
   const list: unknown = readable(() => node?.status?.declaredFeatures);
   return Array.isArray(list) ? list : [];

@@ -1,2 +1,2 @@
-/** A value that should be a string, as one: an object in its place must not be asked for `toString`, which a request may have set. */
+/** Converts a value to a string without calling `toString`, which a request may have overridden. */
 export const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');

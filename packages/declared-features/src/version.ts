@@ -31,7 +31,7 @@ export const readVersion = (text: string): ComponentVersion | undefined => {
   return known.get(text);
 };
 
-/** No version is longer; a node may say anything. */
+/** Bounds the parsing of whatever a node reports. */
 const maximumLength = 256;
 
 /** A cluster has few versions, and each is asked for once per pod. */

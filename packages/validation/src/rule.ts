@@ -128,7 +128,7 @@ const show = (value: unknown): string => (Array.isArray(value) ? shorten(value.s
 const fill = (template: string, params: Params): string =>
   template.replace(/\{([A-Za-z]+)\}/g, (_, name: string) => (Object.hasOwn(params, name) ? show(params[name]) : 'none'));
 
-/** Words a violation. A rule without words of its own says its sentence. */
+/** Formats the message of a violation. A rule without messages uses its sentence. */
 export function describe(rule: string, params: Params, sentence: string, words: Words = {}): string {
   const key = typeof params['problem'] === 'string' ? `${rule}/${params['problem']}` : rule;
   const template = Object.hasOwn(words, key) ? words[key] : undefined;
@@ -167,7 +167,7 @@ export function runRules<Context>(rules: Block<Context>, context: Context, stric
   return errors;
 }
 
-/** Asks several blocks; a decisive violation ends its own block only. */
+/** Runs several blocks. A decisive violation ends only its own block. */
 export function runBlocks<Context>(blocks: readonly Block<Context>[], context: Context, strict: boolean): readonly FieldError[] {
   const errors: FieldError[] = [];
   for (const rules of blocks) for (const error of runRules(rules, context, strict)) errors.push(error);

@@ -30,7 +30,7 @@ const labelKey = new RegExp(`^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\\.[a-z0-9](?
 const labelValue = new RegExp(`^(?:${part})?$`);
 const integer = /^[+-]?[0-9]+$/;
 
-/** Go reads these as 64 bits, and takes a larger one for no number. */
+/** Go parses these as 64-bit integers and rejects larger ones. */
 const integerOf = (text: string | undefined): bigint | undefined => {
   if (text === undefined || text.length > 20 || !integer.test(text)) return undefined;
   const value = BigInt(text.replace(/^\+/, ''));

@@ -11,7 +11,7 @@ export interface AdmissionRequest {
   readonly oldObject?: unknown;
 }
 
-/** The nodes as far as the plugin's cache knows them: a `Map` by name, or a `NodeFeatureIndex`. */
+/** Looks up cached nodes by name: a `Map` or a `NodeFeatureIndex`. */
 export interface ClusterNodes<N = Node> {
   get(name: string): N | undefined;
   values(): Iterable<N>;

@@ -1,5 +1,5 @@
 const none: readonly never[] = [];
 
-/** The entries of a list that may be missing or, in an object nobody validated, no list at all. A null entry stays in its place. */
+/** The entries of a list, or none if the value is not a list. Null entries keep their position. */
 export const entriesOf = <T>(list: readonly T[] | null | undefined): readonly (T | null | undefined)[] =>
   Array.isArray(list) ? list : none;

@@ -3,7 +3,7 @@ import { settle, type Component } from '../component.js';
 import { requiredForScheduling, requiredForUpdate } from '../inference.js';
 import { match } from '../match.js';
 
-/** A running kubelet. What it declares is worked out once, at its start. */
+/** A running kubelet. Its features are discovered once, at startup. */
 export interface Kubelet extends Component {
   readonly declaredFeatures: readonly string[] | null | undefined;
 }
@@ -48,7 +48,7 @@ const rejected = (message: string): PodAdmission => ({
   status: { phase: 'Failed', reason: 'PodFeatureUnsupported', message: `Pod was rejected: ${message}` },
 });
 
-/** What a kubelet does with a changed pod. The update goes on whatever the check says: it can only warn. */
+/** The kubelet's response to a pod update. It may warn, but always applies the update. */
 export interface PodUpdate {
   readonly event: { readonly type: 'Warning'; readonly reason: 'FailedNodeDeclaredFeaturesCheck'; readonly message: string } | undefined;
   readonly isDispatched: true;

@@ -10,11 +10,11 @@ export interface Shortfall<N> extends Iterable<N> {
 export interface Explanation<N> {
   readonly total: number;
   readonly feasible: number;
-  /** Nodes that lack something: fewest missing names first, then most nodes, then by name. */
+  /** Groups of nodes that lack features, sorted by fewest missing features, then most nodes, then name. */
   readonly shortfalls: readonly Shortfall<N>[];
-  /** For each required name that some node lacks, how many do. */
+  /** The number of nodes that lack each required feature, if any do. */
   readonly lacking: Readonly<Record<string, number>>;
-  /** One sentence in the words of the scheduler, which by itself names no feature. */
+  /** A one-sentence summary in the style of the scheduler, whose own message names no feature. */
   readonly message: string;
 }
 

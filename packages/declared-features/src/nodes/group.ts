@@ -1,6 +1,6 @@
 /**
- * The nodes that declare exactly the same features. A slot whose node left is empty until enough of them make moving up worthwhile,
- * so that adding and removing take constant time and the order of arrival stays.
+ * Nodes that declare exactly the same features. Removal leaves an empty slot until the array is compacted, so adding and removing take
+ * constant time and preserve the order.
  *
  * @internal
  */
@@ -9,13 +9,13 @@ export interface Group<N> {
   /** Declared names. */
   readonly names: ReadonlySet<string>;
   slots: (N | undefined)[];
-  /** Who stands in each slot. */
+  /** The occupant of each slot. */
   places: (Place<N> | undefined)[];
   /** How many slots hold a node. */
   size: number;
 }
 
-/** Where a node stands. @internal */
+/** A node's group and slot. @internal */
 export interface Place<N> {
   group: Group<N>;
   slot: number;
@@ -41,7 +41,7 @@ export const put = <N>(group: Group<N>, node: N): Place<N> => {
 const minimumForMovingUp = 32;
 
 /**
- * Empties a slot. Moving up makes a new array: whoever walks through the old one goes on undisturbed.
+ * Empties a slot. Compaction creates a new array, so running iterations are not affected.
  *
  * @internal
  */

@@ -50,7 +50,7 @@ export const departuresOf = (pods: Iterable<Input<Pod>>, plans: ReadonlyMap<stri
     const isRefused = missingForKubelet(podClass, host).length > 0;
     if (isRefused) refused.push(affected);
     if (!after.isChecking) ignored.push(affected);
-    // Nobody schedules a tied pod again: only the kubelet can turn it away.
+    // A pod that is tied to its node is never rescheduled, so only the kubelet can reject it.
     if (isRefused || !isTied(pod)) departures.push({ affected, plan, podClass, isTied: isTied(pod) });
   }
   return { refused, ignored, departures, unreadable };

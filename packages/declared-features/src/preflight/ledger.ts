@@ -1,7 +1,7 @@
 /** Nodes with the same effect: which of them goes first makes no difference. @internal */
 export interface Kind {
   readonly nodes: readonly string[];
-  /** Classes that such a node takes in now and afterwards no more: another node must be left for them. */
+  /** Pod classes that such a node stops accepting. Another node must remain for them. */
   readonly loses: readonly number[];
   readonly gains: readonly number[];
   /** Other classes whose pods leave the node: some node must be there for them. */
@@ -19,7 +19,7 @@ export interface Ledger {
   readonly moves: readonly Move[];
   /** How many nodes have been updated. */
   readonly total: number;
-  /** How many looks at a class it has taken so far: the measure of work. */
+  /** Number of class lookups so far, as a measure of work. */
   readonly looks: number;
   /** How many nodes of a kind are left. */
   left(kind: number): number;
@@ -30,7 +30,7 @@ export interface Ledger {
   take(kind: number, count: number): void;
   /** Updates everything of these kinds that may be updated, again and again until nothing more can. */
   takeAll(kinds: readonly number[]): void;
-  /** Takes back all but the first moves. */
+  /** Undoes all moves after the given number. */
   undo(length: number): void;
   /** Equal for equal states. */
   state(): string;
@@ -38,7 +38,7 @@ export interface Ledger {
 
 const nobody: Kind = { nodes: [], loses: [], gains: [], displaces: [] };
 
-/** @param coverage for each class, how many nodes take it in at the beginning. @internal */
+/** @param coverage for each class, how many nodes accept it initially. @internal */
 export const createLedger = (kinds: readonly Kind[], coverage: readonly number[]): Ledger => {
   const now = [...coverage];
   const left = kinds.map(({ nodes }) => nodes.length);

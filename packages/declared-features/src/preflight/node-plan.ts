@@ -3,7 +3,7 @@ import { nameOf, readable } from '../reading.js';
 import type { Registry } from '../registry/registry.js';
 import { outlookAfter, outlookBefore, sightingOf, type NodeChange, type Outlook, type Sighting } from './outlook.js';
 
-/** What a change does to nodes that say the same of themselves: one object for all of them. @internal */
+/** The effect of a change, shared by all nodes with the same version and features. @internal */
 export interface Prospect {
   readonly before: Outlook;
   readonly after: Outlook;
@@ -16,11 +16,11 @@ export interface NodePlan {
   readonly name: string;
   readonly prospect: Prospect;
   readonly isChanging: boolean;
-  /** Cordoned nodes take in nothing. */
+  /** Cordoned nodes accept no pods. */
   readonly isOpen: boolean;
 }
 
-/** Which change concerns a node: of several the last. */
+/** The last change that applies to a node. */
 const changeFor = (changes: readonly NodeChange[]): ((name: string) => NodeChange | undefined) => {
   const byName = new Map<string, { readonly change: NodeChange; readonly position: number }>();
   let general: { readonly change: NodeChange; readonly position: number } | undefined;

@@ -3,9 +3,9 @@ import { createLedger, type Kind, type Ledger, type Move } from './ledger.js';
 /** A node that changes, in terms of pod classes (numbered from 0, in rising order). */
 export interface Step {
   readonly node: string;
-  /** Classes the node takes in now and afterwards no more. */
+  /** Classes that the node stops accepting. */
   readonly loses: readonly number[];
-  /** Classes the node takes in only afterwards. */
+  /** Classes that the node starts accepting. */
   readonly gains: readonly number[];
   /** Classes whose pods leave the node permanently and so need another. */
   readonly displaces: readonly number[];
@@ -25,7 +25,7 @@ const maximumLooks = 20_000_000;
  * search runs over kinds: those that take nothing away go as soon as they can, those that give nothing go last, and only kinds that do
  * both are tried in turn.
  *
- * @param coverage for each class, how many nodes take it in at the beginning
+ * @param coverage for each class, how many nodes accept it initially
  * @internal
  */
 export const orderOfUpdates = (steps: readonly Step[], coverage: readonly number[]): Order => {
@@ -115,7 +115,7 @@ const search = (kinds: readonly Kind[], ledger: Ledger): readonly Move[] => {
   return isComplete() ? [...ledger.moves] : best.moves;
 };
 
-/** The larger stride first: it usually leads to the end at once. To be asked for the next one while the ledger stands where it stood. */
+/** Tries the larger step first, which usually finishes at once. Restore the ledger before asking for the next one. */
 function* choicesOf(exchanges: readonly number[], ledger: Ledger): Generator<Move, void, undefined> {
   for (const kind of exchanges) {
     const most = ledger.allowance(kind);

@@ -8,9 +8,9 @@ import { isPastMaxVersion, type Registry } from '../registry/registry.js';
 import { registryFor, releaseOf, type Release } from '../registry/releases.js';
 import { readVersion } from '../version.js';
 
-/** A planned change of some nodes. What is not mentioned stays. */
+/** A planned change to some nodes. Omitted settings stay as they are. */
 export interface NodeChange {
-  /** Names of the nodes that change; all of them when absent. */
+  /** Names of the nodes that change. Default: all. */
   readonly nodes?: readonly string[];
   /** Kubelet version afterwards. */
   readonly kubeletVersion?: string;
@@ -18,13 +18,13 @@ export interface NodeChange {
   readonly featureGates?: Readonly<Record<string, boolean>>;
   /** Runtime flags afterwards. A flag that is neither given nor proven by a feature the node declares counts as false. */
   readonly runtimeFeatures?: Readonly<Record<string, boolean>>;
-  /** The list afterwards, where you know it: nothing is derived then. */
+  /** The declared features after the change, if you know them. Default: derived from the other fields. */
   readonly declaredFeatures?: readonly string[];
 }
 
-/** What a node says of itself: all that its outlook depends on. */
+/** The parts of a node's status that its outlook depends on. */
 export interface Sighting {
-  /** Undefined where the kubelet says none, or none that can be read. */
+  /** Undefined if the version is missing or invalid. */
   readonly version: string | undefined;
   /** Distinct, in byte order. */
   readonly list: readonly string[];
@@ -48,7 +48,7 @@ export const sightingOf = (node: Input<Node>): Sighting => {
   };
 };
 
-/** A kubelet that knows no such field leaves an old list in the Node; nothing keeps that promise any more. @internal */
+/** A kubelet that predates the field leaves a stale list on the Node. @internal */
 export const outlookBefore = ({ version, list }: Sighting): Outlook => {
   const release = releaseOf(version);
   const declared = new Set(release === 'none' ? [] : list);
@@ -56,9 +56,8 @@ export const outlookBefore = ({ version, list }: Sighting): Outlook => {
 };
 
 /**
- * What a node will declare. Without an explicit list its kubelet is taken to keep its configuration: within a minor nothing changes
- * but what the change touches, and what ends with the version; from one minor to another a gate that the node's list shows to be set
- * by hand stays set.
+ * Predicts what a node will declare. Without an explicit list, assumes that the kubelet keeps its configuration. Within a minor, only
+ * changed settings and retired features differ. Across minors, gates that were evidently set by hand stay set.
  *
  * @internal
  */

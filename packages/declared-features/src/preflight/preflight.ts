@@ -15,7 +15,7 @@ export interface PreflightInput<N = Node, P = Pod> {
   readonly nodes: Iterable<N>;
   /** All pods; those without a node, and those that have ended, are ignored. */
   readonly pods: Iterable<P>;
-  /** One change, or several for different nodes; of two for one node the later counts. */
+  /** One or more changes. If several apply to a node, the last one wins. */
   readonly change: NodeChange | readonly NodeChange[];
   /** Determines what the scheduler requires. Default: the newest kubelet version among the nodes and changes. */
   readonly controlPlaneVersion?: string;
@@ -33,9 +33,9 @@ export interface Preflight {
   readonly changes: readonly { readonly node: string; readonly gained: readonly string[]; readonly lost: readonly string[] }[];
   /** Pods that the kubelet would refuse if it restarted with them on the node: they end as Failed (`PodFeatureUnsupported`) permanently. */
   readonly refused: readonly AffectedPod[];
-  /** Pods that a kubelet without the mechanism would go on running with the feature silently missing. */
+  /** Pods that would keep running without a feature they need, because their kubelet does not check. */
   readonly ignored: readonly AffectedPod[];
-  /** Pods that can't stay, or can't come back, and run nowhere once everything has changed. */
+  /** Pods that no node can run once all changes are made. */
   readonly stranded: readonly StrandedPod[];
   /** Nodes in an order in which no update strands a pod. */
   readonly order: readonly string[];
@@ -108,7 +108,7 @@ export function preflight(input: PreflightInput<Input<Node>, Input<Pod>>): Prefl
   };
 }
 
-/** Used where no kubelet says its version. */
+/** The fallback if no kubelet reports its version. */
 const latestKnown = `${newestMinor}.0`;
 
 const newest = (versions: Iterable<string>): string => {

@@ -1,13 +1,13 @@
 import type { Outlook } from './outlook.js';
 import type { PodClass, PodClassifier } from './pod-classes.js';
 
-/** For each class, by its number, 1 if nodes of an outlook take it in. @internal */
+/** By class number: 1 if nodes with this outlook accept the class. @internal */
 export type Reception = Uint8Array;
 
 /** Lists of numbers, one after the other. */
 interface Lists {
   readonly numbers: Uint32Array;
-  /** Where each begins, and at last where the last one ends. */
+  /** The start offset of each list, followed by the end of the last. */
   readonly starts: Uint32Array;
 }
 
@@ -18,7 +18,7 @@ const pack = (lists: readonly (readonly number[])[]): Lists => {
 };
 
 /**
- * Many different nodes times many different requirements is where time goes: names become numbers, and numbers lie side by side.
+ * Matching every node against every requirement is the hot path, so names are mapped to numbers in flat arrays.
  *
  * @internal
  */

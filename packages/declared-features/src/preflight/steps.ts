@@ -11,9 +11,9 @@ interface Receptions {
   readonly gains: readonly number[];
 }
 
-/** What nodes mean for classes of pods, told once per prospect, however many nodes share it. @internal */
+/** How nodes affect pod classes, computed once per prospect. @internal */
 export interface Refuges {
-  /** For each class, how many nodes take it in. */
+  /** For each class, how many nodes accept it. */
   coverage(plans: readonly NodePlan[], when: 'before' | 'after'): readonly number[];
   /** What updating each node takes away from pods and gives to them. */
   steps(plans: readonly NodePlan[], departures: ReadonlyMap<NodePlan, readonly Departure[]>): readonly Step[];

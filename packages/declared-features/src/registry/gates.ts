@@ -6,7 +6,7 @@ type Gates = Readonly<Record<string, boolean>>;
 const defaults = byRelease<Gates>({}, (minor) => Object.fromEntries(minors[minor].gatesOn.map((gate) => [gate, true])));
 
 /**
- * The gates of a kubelet as a release sets them, for those that declare a feature; the rest are off. Spread your own settings over them.
+ * A release's defaults for the kubelet gates of declared features. Gates that are not listed are off. Spread your own settings over them.
  *
  * ```ts
  * discover({ featureGates: { ...defaultGates('1.36'), UserNamespacesHostNetworkSupport: true } });

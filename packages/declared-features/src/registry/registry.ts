@@ -2,7 +2,7 @@ import { byBytes } from '../byte-order.js';
 import type { Feature } from '../feature.js';
 import { isLater, readVersion, type ComponentVersion } from '../version.js';
 
-/** The features a component knows, in byte order of their names: the order of every list of names that comes out. */
+/** The features that a component knows, sorted by the bytes of their names. All returned lists use this order. */
 export interface Registry {
   readonly features: readonly Feature[];
   readonly names: readonly string[];
@@ -11,8 +11,7 @@ export interface Registry {
 }
 
 /**
- * A registry of your own features, of built-in ones, or both. Of two features with one name the later one counts, so a built-in can be
- * replaced.
+ * Creates a registry of built-in or custom features. If two have the same name, the later one wins, so you can replace a built-in one.
  *
  * ```ts
  * const registry = createRegistry([...forVersion('1.36').features, gpuSharing]);

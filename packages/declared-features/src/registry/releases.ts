@@ -59,7 +59,7 @@ export function byRelease<T>(none: T, valueOf: (minor: Minor) => T): Readonly<Re
 const registries = byRelease(createRegistry([]), registryOf);
 
 /**
- * The features that a Kubernetes minor was released with. Any other text is read as a version, as `releaseOf` does.
+ * The features of a Kubernetes minor. Any other string is parsed as a version, as in `releaseOf`.
  *
  * ```ts
  * forVersion('1.35').names; // ['GuaranteedQoSPodCPUResize', 'InPlacePodLevelResourcesVerticalScaling', …]
@@ -68,8 +68,8 @@ const registries = byRelease(createRegistry([]), registryOf);
 export const forVersion = (minor: Release): Registry => registries[Object.hasOwn(registries, minor) ? minor : releaseOf(minor)];
 
 /**
- * The release a version belongs to. A version after the last one known here, a development build (`0.0.0-…`), a string that is no
- * version, and none at all count as `latest`.
+ * The release that a version belongs to. Returns `latest` for a newer version, a development build (`0.0.0-…`), and an invalid or missing
+ * version.
  */
 export function releaseOf(version: string | null | undefined): Release {
   const [major, minor] = typeof version === 'string' ? (readVersion(version)?.numbers ?? []) : [];

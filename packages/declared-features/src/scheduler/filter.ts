@@ -14,7 +14,7 @@ export type FilterResult =
 
 const success: FilterResult = { status: 'Success' };
 
-/** What the scheduler keeps of a node: the names it knows, and nothing while the gate is off. */
+/** The node's features that the scheduler knows. Empty while the gate is off. */
 export const nodeView = (node: Input<Node>, scheduler: Scheduler): readonly string[] => {
   const { isOn, registry } = settleScheduler(scheduler);
   return isOn ? knownNames(registry, declaredFeaturesOf(node)) : [];

@@ -52,7 +52,7 @@ export const isHelpful = (required: readonly string[], oldNode: Input<Node> | nu
 const uidOf = (pod: Input<Pod>): unknown => readable(() => pod.metadata?.uid);
 
 /**
- * The pod itself changed: queued if it now requires something else. Up to 1.36 updates of other pods arrive too and are skipped.
+ * The queueing hint for a changed pod: queues it if its requirements changed. Up to 1.36, updates of other pods arrive too and are skipped.
  *
  * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */

@@ -52,7 +52,7 @@ const problemWithOrder = (field: string, previous: unknown, name: unknown): read
   return order > 0 ? [invalid(field, name, 'list must be sorted alphabetically')] : [];
 };
 
-/** A value as JSON; what can't be written so is at least named by its type. */
+/** A value as JSON, or its type if it cannot be serialized. */
 const written = (value: unknown): string => readable(() => JSON.stringify(value)) ?? typeof value;
 
 const invalid = (field: string, value: unknown, detail: string): DeclaredFeaturesError =>

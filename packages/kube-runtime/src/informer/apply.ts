@@ -6,12 +6,12 @@ export const isSameObject = (a: KubeObject, b: KubeObject): boolean => a.metadat
 export const isSameVersion = (a: KubeObject, b: KubeObject): boolean =>
   a.metadata?.resourceVersion !== undefined && a.metadata.resourceVersion === b.metadata?.resourceVersion;
 
-/** Puts what the server says into the store and tells the handlers what changed by it. */
+/** Applies lists and watch events to the store, and notifies the handlers. */
 export interface Applier<T> {
   /** Returns whether the store changed. */
   upsert(object: T, isInitial: boolean): boolean;
   remove(object: T): void;
-  /** A whole list: what is missing from it was deleted unseen. Returns how many objects changed. */
+  /** Replaces the store's content; objects missing from the list count as deleted. Returns how many objects changed. */
   replace(objects: readonly T[], isInitial: boolean): number;
 }
 
@@ -23,7 +23,7 @@ export const createApplier = <T extends KubeObject>(store: Store<T>, handlers: H
       store.set(key, object);
       handlers.added(object, { isInitial });
     } else if (!isSameObject(known, object)) {
-      // A namesake: whoever follows the old object must see it end.
+      // Same name, new UID: handlers must see the old object's deletion.
       store.delete(key);
       handlers.deleted(known, { isLastKnown: true });
       store.set(key, object);

@@ -5,11 +5,11 @@ export interface AddedFacts {
 }
 
 export interface DeletedFacts {
-  /** The deletion happened unseen; the object is the last state that was known, and may be older than its end. */
+  /** The watch missed the deletion. The object is the last known state, which may be out of date. */
   readonly isLastKnown: boolean;
 }
 
-/** Called in order, after the store changed. Whatever a handler throws or rejects with is reported and goes no further. */
+/** Called in order after the store has changed. Errors and rejections go to `onHandlerError`. */
 export interface ChangeHandlers<T> {
   added?(object: T, facts: AddedFacts): unknown;
   updated?(object: T, previous: T): unknown;
@@ -17,11 +17,11 @@ export interface ChangeHandlers<T> {
 }
 
 export interface HandlerSet<T> extends Required<ChangeHandlers<T>> {
-  /** Adds handlers, replays what is there as `added`, and returns the way to take them off again. */
+  /** Adds handlers and replays the existing objects as `added`. Returns a function that removes the handlers. */
   add(handlers: ChangeHandlers<T>, existing: readonly T[]): () => void;
 }
 
-/** Several handlers as one that cannot fail. */
+/** Combines handlers into one that never throws. */
 export const createHandlerSet = <T>(onError: (error: unknown) => void): HandlerSet<T> => {
   const all = new Set<ChangeHandlers<T>>();
   const guarded = (call: () => unknown) => {

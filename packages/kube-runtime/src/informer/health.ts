@@ -1,14 +1,14 @@
 import type { Clock } from '../clock/clock.js';
 import { isRefusal } from './trouble.js';
 
-/** Health from facts, for probes and metrics. */
+/** The state of an informer, for probes and metrics. */
 export interface InformerHealth {
   readonly hasSynced: boolean;
   readonly isRunning: boolean;
   readonly objects: number;
-  /** Milliseconds since the server was last heard: a list, an event or a bookmark. Infinity before the first. */
+  /** Milliseconds since the last list, event or bookmark. Infinity before the first. */
   readonly quietMilliseconds: number;
-  /** Attempts that failed since the server was last heard. */
+  /** Failed attempts since the last list, event or bookmark. */
   readonly consecutiveFailures: number;
   readonly lastFailure: unknown;
   /** For how long the server has been refusing our credentials (401) or rights (403); 0 when it is not. */
@@ -33,7 +33,7 @@ export interface HealthTracker {
   facts(): ServerHealth;
 }
 
-/** Longer than the longest wait between attempts: refusals further apart are not one refusal that lasts. */
+/** Exceeds the longest backoff, so refusals further apart are separate incidents. */
 const refusalGapMilliseconds = 60_000;
 
 /** Counts what happens between an informer and its server. */

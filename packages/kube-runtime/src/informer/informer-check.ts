@@ -1,11 +1,11 @@
 import { isKubeError } from '../client/error.js';
 import type { InformerHealth } from './health.js';
 
-/** A refusal of credentials that lasts longer makes the program not ready. */
+/** The program becomes unready if its credentials are refused for longer than this. */
 const patienceMilliseconds = 60_000;
 
 /**
- * Readiness of caches: undefined when all are filled and allowed to follow their server, else the first reason why not.
+ * Creates a readiness check for informers. It returns the first problem, or undefined if all have synced and are authorized.
  *
  * @example
  * startProbeServer({ readyz: { caches: informerCheck({ nodes, pods }) } });

@@ -10,15 +10,15 @@ import { createStore, type Indexers, keyOf } from './store.js';
 import { deepFreeze, withoutManagedFields } from './trim.js';
 
 export interface InformerOptions<T extends KubeObject> {
-  /** All namespaces when absent. */
+  /** Namespace to watch. Default: all. */
   readonly namespace?: string | undefined;
   readonly labelSelector?: string | undefined;
   readonly fieldSelector?: string | undefined;
-  /** Name to the values an object is found under, as in `{ node: (pod) => [pod.spec.nodeName] }`. */
+  /** Index functions by name, as in `{ node: (pod) => [pod.spec.nodeName] }`. */
   readonly indexers?: Indexers<T> | undefined;
   /** Cuts an object down to what is needed before it is stored; `managedFields` are always left out. Must not change its argument. */
   readonly transform?: ((object: T) => T) | undefined;
-  /** Freezes what is stored, so that a test fails where a cached object is changed. */
+  /** Freezes cached objects, so that tests catch mutations. Default: false. */
   readonly freeze?: boolean | undefined;
   /** Objects per page. Default: 500. */
   readonly pageSize?: number | undefined;
@@ -31,17 +31,17 @@ export interface InformerOptions<T extends KubeObject> {
   readonly idleMilliseconds?: number | undefined;
   /** Called when a handler, indexer or transform throws. */
   readonly onHandlerError?: ((error: unknown) => void) | undefined;
-  /** A list or watch failed and will be repeated, or an event of another kind was left out. */
+  /** Called when a list or watch fails and will be retried, or when an event of the wrong kind is dropped. */
   readonly onFailure?: ((error: unknown) => void) | undefined;
   readonly clock?: Clock | undefined;
   readonly random?: (() => number) | undefined;
 }
 
-/** The objects of one resource, kept current in memory. Reads answer at once and may be a little behind. */
+/** An in-memory cache of one resource. Reads are synchronous and may be slightly stale. */
 export interface Informer<T extends KubeObject> {
-  /** Runs until the signal aborts, and resolves then. One call per informer. */
+  /** Runs until the signal aborts. It can be called only once. */
   start(signal: AbortSignal): Promise<void>;
-  /** True once the first list is stored and every handler was told; false if the informer stopped before that. Never rejects. */
+  /** Resolves with true once the first list is stored and handled, or with false if the informer stops first. Never rejects. */
   readonly synced: Promise<boolean>;
   hasSynced(): boolean;
   /** By `namespace/name`, or `name` for kinds without namespaces. The objects belong to the cache: never change them. */

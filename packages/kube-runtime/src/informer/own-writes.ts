@@ -12,18 +12,18 @@ export interface OwnWritesOptions {
 /** Remembers what we wrote until the cache shows it, so that nothing is decided twice on one stale read. */
 export interface OwnWrites<T extends KubeObject> {
   /**
-   * Notes a write. `before` is the cached object it was decided on; undefined for a creation. The write must have carried the version of
-   * `before` as its precondition: only then does any other version in the cache mean that ours has arrived.
+   * Records a write. `before` is the cached object that it was based on, or undefined for a creation. The write must use the
+   * resourceVersion of `before` as its precondition, so that any other version in the cache includes the write.
    */
   note(before: T | undefined, written: T): void;
-  /** Is the cache older than our last write to this key? Then come back later instead of deciding. */
+  /** Whether the cache has yet to see our last write to this key. If so, requeue the key. */
   isBehind(key: string): boolean;
 }
 
 /**
  * Creates the write tracker for one cache.
  *
- * @throws ConfigError without one.
+ * @throws ConfigError if the cache is missing.
  * @example
  * if (writes.isBehind(key)) return { againAfterMilliseconds: 1000 };
  * writes.note(node, await patchIfChanged(client, nodes, node, wanted));

@@ -10,7 +10,7 @@ import { remedyFor, retryAfterMilliseconds } from './trouble.js';
 export interface ReflectorSink<T> {
   /** Cuts an object down before anything else sees it. */
   readonly enter: (object: T) => T;
-  /** A whole list. `safetyNet`: nothing was known to be wrong, so it should bring nothing new. */
+  /** A complete list. `safetyNet` marks a periodic relist, which should find no changes. */
   replace(objects: readonly T[], why: 'needed' | 'safetyNet'): void;
   upsert(object: T): void;
   remove(object: T): void;
@@ -44,7 +44,7 @@ const foreign = ({ kind }: KubeObject, { plural }: Resource): KubeError =>
 
 /**
  * Lists, then watches from the list's version, forever, until the signal aborts. One loop owns one list or one watch at a time, so
- * there is never a second stream. A broken stream is resumed from the last version; only a forgotten version costs a new list.
+ * there is never a second stream. A broken stream is resumed from the last version; only an expired version needs a new list.
  */
 export const reflect = async <T extends KubeObject>(
   client: Pick<KubeClient, 'list' | 'watch'>,
@@ -56,7 +56,7 @@ export const reflect = async <T extends KubeObject>(
   const { namespace, labelSelector, fieldSelector, clock, random } = options;
   const selection = { namespace, labelSelector, fieldSelector, signal };
   const backoff = createBackoff({ clock, random });
-  /** Where the watch goes on; undefined asks for a list. */
+  /** The version to resume the watch from. Undefined if a list is needed. */
   let version: string | undefined;
   /** The list must not be older than this. */
   let listFrom: string | undefined;
@@ -67,7 +67,7 @@ export const reflect = async <T extends KubeObject>(
     const { items, resourceVersion } = await listAll<T>(client, resource, {
       ...selection,
       limit: options.pageSize,
-      // Without the match a version means exactly that one, since there is a limit: the state of which the watch was just refused.
+      // With a limit, the match defaults to Exact, which would ask for the version that has just expired.
       ...(listFrom !== undefined && { resourceVersion: listFrom, resourceVersionMatch: 'NotOlderThan' as const }),
       transform: sink.enter,
     });
@@ -103,7 +103,7 @@ export const reflect = async <T extends KubeObject>(
     const remedy = remedyFor(error);
     const wasListing = version === undefined;
     if (remedy !== 'resume') {
-      // A forgotten version asks for a list no older than it; when the list itself fails so, any state will do.
+      // After an expired watch, list a state that is at least as new. If the list expires too, drop the version.
       listFrom = remedy === 'relist' && !wasListing ? version : undefined;
       version = undefined;
     }

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../client/port.js';
 
-/** Name to keys under which an object is found. */
+/** Index functions by name. Each returns the values under which an object is indexed. */
 export type Indexers<T> = Readonly<Record<string, (object: T) => readonly string[]>>;
 
 export interface Store<T extends KubeObject> {
@@ -17,7 +17,7 @@ export interface Store<T extends KubeObject> {
 export const keyOf = ({ metadata }: KubeObject): string =>
   metadata?.namespace === undefined || metadata.namespace === '' ? (metadata?.name ?? '') : `${metadata.namespace}/${metadata.name ?? ''}`;
 
-/** The reference that a key stands for. */
+/** Splits a key into namespace and name. */
 export const referenceOf = (key: string): { readonly namespace?: string; readonly name: string } => {
   const slash = key.indexOf('/');
   return slash < 0 ? { name: key } : { namespace: key.slice(0, slash), name: key.slice(slash + 1) };

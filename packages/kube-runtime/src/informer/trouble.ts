@@ -2,8 +2,8 @@ import { isKubeError } from '../client/error.js';
 import { isExpired } from '../client/list-all.js';
 
 /**
- * What to do when a list or a watch fails. `relist`: the version is forgotten. `relistUnset`: this server is behind the version, any
- * state it has will do. `resume`: the stream broke, the version is still good.
+ * What to do when a list or watch fails. `relist`: the version has expired. `relistUnset`: this server is behind the version, so list
+ * without one. `resume`: the stream broke, but the version is still valid.
  */
 export type Remedy = 'relist' | 'relistUnset' | 'resume';
 
@@ -17,5 +17,5 @@ export const remedyFor = (error: unknown): Remedy => (isExpired(error) ? 'relist
 /** Wait asked for by the server, in milliseconds. */
 export const retryAfterMilliseconds = (error: unknown): number => (isKubeError(error) ? (error.retryAfterSeconds ?? 0) * 1000 : 0);
 
-/** Does this failure speak about our credentials or rights? */
+/** Whether authentication or authorization failed. */
 export const isRefusal = (error: unknown): boolean => isKubeError(error) && (error.code === 401 || error.code === 403);

@@ -108,7 +108,7 @@ function assumedImage(pool: Pool, before: Pool | undefined): Completion {
   if (!before?.image || (name !== '' && name !== before.image.name)) return { value, unresolved };
   const stored = { ...membersOf(value), name: before.image.name, version: before.image.version };
   if (beginsWith(stored.version, prefix)) return { value: stored, unresolved };
-  // Another beginning is a step forward or back however it ends, so the rules can judge it.
+  // A different prefix is an upgrade or a downgrade however it is completed, so the rules can judge it.
   return name === '' ? { value, unresolved } : { value };
 }
 

@@ -64,7 +64,7 @@ export interface ProfileAdmission extends ShootAdmission {
 
 export const regionOf = (shoot: ShootView | undefined): string => textOf(memberAt(shoot?.spec, 'region')) ?? '';
 
-/** A pool that keeps its image and architecture is not asked again, even if the profile withdrew support. */
+/** A pool that keeps its image and architecture is not checked again, even if the profile withdrew support. */
 const keepsImage = (pool: Pool, before: Pool | undefined): boolean =>
   before !== undefined && before.architecture === pool.architecture && isSameImage(before.image, pool.image);
 
@@ -82,7 +82,7 @@ export const isTouched = (old: unknown, shoot: unknown): boolean =>
 export function shootAdmission(request: Partial<AdmissionRequest>, options: ValidationOptions): ProfileAdmission {
   const settings = settingsOf(options);
   const { operation } = request;
-  // An operation nobody knows is asked like a creation: the other guess would let everything through.
+  // An unknown operation is checked as a creation, which is the stricter choice.
   const isQuiet = operation === 'delete' || (operation === 'update' && !isTouched(request.old, request.shoot));
   const shoot = readShoot(isQuiet ? { spec: {} } : request.shoot, settings.vocabulary);
   if (isQuiet) return admissionOf({ old: undefined, shoot, settings }, undefined);

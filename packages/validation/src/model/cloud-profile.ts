@@ -180,7 +180,7 @@ export function readImageCatalog(profile: unknown, { vocabulary }: Pick<Settings
   };
 }
 
-/** Whether that member says the text; a member that is not a string, or absent, says nothing. */
+/** Whether the field equals the string. A field that is absent or not a string counts as empty. */
 const says = (entry: unknown, name: string, text: string): boolean => {
   const value = isMembers(entry) && Object.hasOwn(entry, name) ? entry[name] : '';
   return value === text || (text === '' && typeof value !== 'string');

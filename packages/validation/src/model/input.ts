@@ -44,7 +44,7 @@ const isDate = (value: unknown): boolean => typeof value === 'object' && typeof 
 export const isMembers = (value: unknown): value is Members =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !isDate(value);
 
-/** The members of an object; of anything else none. */
+/** The fields of an object; empty for any other value. */
 export const membersOf = (value: unknown): Members => (isMembers(value) ? value : nothing);
 
 /** Follows own members step by step. Inherited ones, such as those of a polluted prototype, don't count; `null` is absent. */
@@ -57,7 +57,7 @@ export function memberAt(value: unknown, ...names: readonly string[]): unknown {
   return current ?? undefined;
 }
 
-/** The entries of a list; of anything else none. */
+/** The entries of a list; empty for any other value. */
 export const entriesOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
 /** The string, or a Date in RFC 3339; undefined for anything else. */
@@ -134,7 +134,7 @@ export function createReader(): Reader {
         : note(value, path, 'an object');
     },
     members: (parent, path, ...names) => follow(parent, path, names, 'an object', isMembers),
-    // A hole in a list is an entry that is not there; left a hole, it would be passed over.
+    // Holes in sparse arrays become undefined, because array methods would skip them.
     list: (parent, path, ...names) => Array.from(follow(parent, path, names, 'a list', isList) ?? []),
     text: (parent, path, ...names) => follow(parent, path, names, 'a string', isText),
     flag: (parent, path, ...names) => follow(parent, path, names, 'true or false', isFlag),
@@ -142,7 +142,7 @@ export function createReader(): Reader {
   };
 }
 
-/** What reading an object brought to light besides its values. */
+/** Problems found while reading an object. */
 export interface InputProblems {
   readonly defects: readonly Defect[];
   readonly contradictions: readonly Contradiction[];
@@ -158,7 +158,7 @@ export const contradictionAt = (
   return { path: parent ? parent.child(field) : fieldPath(field), detail, help };
 };
 
-/** Both spellings of one thing, saying different things. */
+/** A field that is set in both vocabularies, with different values. */
 export interface Contradiction {
   readonly path: FieldPath;
   readonly detail: string;

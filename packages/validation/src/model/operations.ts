@@ -44,7 +44,7 @@ export const effectiveOperations = (shoot: ShootView): readonly RequestedOperati
 export const rotationPhase = (shoot: ShootView, credential: string): string =>
   textOf(memberAt(shoot.object, 'status', 'credentials', 'rotation', credential, 'phase')) ?? '';
 
-/** Whether the Shoot sleeps, or is on its way into or out of sleep. */
+/** Whether the Shoot is hibernated, going into hibernation or waking up. */
 export const isHibernated = (shoot: ShootView): boolean =>
   memberAt(shoot.spec, 'hibernation', 'enabled') === true || memberAt(shoot.object, 'status', 'hibernated') === true;
 
@@ -140,7 +140,7 @@ export const needsRunningCluster = (operation: string): boolean =>
 /** Operations that would re-encrypt while an earlier change of what is encrypted is under way. */
 export const reencrypts: readonly string[] = ['rotate-credentials-start', 'rotate-etcd-encryption-key', 'rotate-etcd-encryption-key-start'];
 
-/** What an operation cannot stand beside in one annotation: another form of itself or of one of its parts. */
+/** Operations that conflict within one annotation: variants of the same operation or of one of its parts. */
 export const incompatible: ReadonlyMap<string, readonly string[]> = /* @__PURE__ */ new Map([
   [
     'rotate-credentials-start',

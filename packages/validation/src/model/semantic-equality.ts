@@ -20,9 +20,9 @@ const durations = new Set([
   'streamingConnectionIdleTimeout',
 ]);
 const durationMaps = new Set(['evictionSoftGracePeriod']);
-/** Maps, as opposed to sections: an empty one is no map. */
+/** Maps, as opposed to sections: an empty map equals an absent one. */
 const maps = new Set(['labels', 'annotations', 'sysctls', 'featureGates', 'capacity', 'virtualCapacity']);
-/** Members without a "not set", some only within one section: leaving them out means this. */
+/** Fields that have a zero value instead of being unset, some only within one section. */
 const defaults: Readonly<Record<string, unknown>> = {
   minimum: 0,
   maximum: 0,
@@ -35,19 +35,19 @@ const defaults: Readonly<Record<string, unknown>> = {
   'systemComponents.allow': false,
   'nodeLocalDNS.enabled': false,
 };
-/** Below these, members belong to an extension and mean what it likes. */
+/** The content of these fields belongs to extensions and is compared literally. */
 const opaque = new Set(['providerConfig', 'infrastructureConfig', 'controlPlaneConfig', 'infrastructureProviderStatus']);
 
 interface Pair {
   readonly left: unknown;
   readonly right: unknown;
-  /** Member both are under, and the member above that; empty inside a list (except taints) and where meaning is not ours. */
+  /** Names of the enclosing field and its parent. Empty inside lists (except taints) and in an extension's content. */
   readonly name: string;
   readonly parent: string;
   readonly isOpaque: boolean;
 }
 
-/** To an extension an empty list, or `null`, is something else than nothing; that nothing is said to it at all is ours to see. */
+/** An extension may distinguish an empty list or `null` from an absent field. Only the section as a whole is normalized. */
 const isEmpty = (value: unknown, { name, isOpaque }: Pair): boolean =>
   value === undefined ||
   (value === null && (!isOpaque || opaque.has(name))) ||
@@ -114,10 +114,10 @@ const below = (pair: Pair): readonly Pair[] | undefined => {
   return sameScalar(pair) ? [] : undefined;
 };
 
-/** How many values are looked at before it counts as too much: references can make a small object endless. */
+/** Maximum number of values to visit, because objects may be cyclic. */
 const most = 500;
 
-/** Whether two values are the same to the letter. No: they differ, or that would take long to tell. */
+/** Whether two values are literally equal. Also false if they are too large to compare quickly. */
 const isSame = (left: unknown, right: unknown, looked: { count: number }): boolean => {
   if (Object.is(left, right)) return true;
   if (!((isMembers(left) && isMembers(right)) || (Array.isArray(left) && Array.isArray(right)))) return false;
@@ -141,10 +141,10 @@ const isSame = (left: unknown, right: unknown, looked: { count: number }): boole
  * @source equality.Semantic.DeepEqual of apimachinery, on Gardener's types
  */
 export function semanticallyEqual(left: unknown, right: unknown): boolean {
-  // Most of what is compared did not change at all, and that is told without keeping a list.
+  // Fast path: most values have not changed at all.
   if (isSame(left, right, { count: 0 })) return true;
   const pending: Pair[] = [{ left, right, name: '', parent: '', isOpaque: false }];
-  // What two values mean depends on where they stand, and an anchor in YAML puts one object in several places.
+  // Equality depends on the field, and a YAML anchor can put one object in several fields.
   const compared = new Map<string, Map<unknown, Set<unknown>>>();
   for (let pair = pending.pop(); pair; pair = pending.pop()) {
     if (isMembers(pair.left) || Array.isArray(pair.left)) {

@@ -70,7 +70,7 @@ export interface VersionChange {
   readonly isStepwise: boolean;
 }
 
-/** What becomes of the control plane's version. */
+/** The change of the control plane's version. */
 export const controlPlaneChange = ({ old, shoot }: ShootUpdate, path: FieldPath): VersionChange => ({
   path,
   from: old.version,
@@ -79,7 +79,7 @@ export const controlPlaneChange = ({ old, shoot }: ShootUpdate, path: FieldPath)
   isStepwise: true,
 });
 
-/** What becomes of each pool's version. A new pool is compared with itself or, if it follows the control plane, with the old control plane. */
+/** The change of each pool's version. A new pool is compared with itself or, if it inherits its version, with the old control plane. */
 export const poolChanges = (update: ShootUpdate): readonly VersionChange[] => update.pairs.map((pair) => poolChange(update, pair));
 
 /** The changes other than a step forward by at most one minor. Most pools take the same step, which is compared only once. */
@@ -114,5 +114,5 @@ export const isDowngrade = ({ from, to }: VersionChange): boolean => to !== '' &
 
 export const isMinorSkip = ({ from, to }: VersionChange): boolean => to !== '' && holds(skipsMinor(from, to));
 
-/** Says a change in a finding. */
+/** The parameters that describe a change in a finding. */
 export const paramsOf = ({ from, to, pool }: VersionChange) => ({ from, to, ...(pool === undefined ? {} : { pool }) });

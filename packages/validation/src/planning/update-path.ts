@@ -28,13 +28,13 @@ const order = (a: string, b: string): number => {
 const between = (offers: readonly string[], ...ends: readonly string[]): readonly string[] =>
   [...new Set(offers)].filter((version) => !ends.includes(version)).sort(order);
 
-/** Kubernetes versions where a way may stop: first where it begins, last where it ends. A version that stays has one stop. */
+/** The Kubernetes versions that a path may use, from the current one to the target. Just one if they are equal. */
 const kubernetesStops = (from: string, to: string, { kubernetes }: ImageCatalog): readonly string[] => {
   const offers = kubernetes.map(({ version }) => version);
   return from === to ? [from] : [from, ...between(offers, from, to), to];
 };
 
-/** Images where a way may stop, likewise. A third image is none of them: changing the image twice breaks more rules than it can save. */
+/** The same for images. A third image is never used: changing the image twice breaks more rules than it can avoid. */
 function imageStops(from: Image, to: Image, { versions }: ImageCatalog): readonly Image[] {
   if (from.name === to.name && from.version === to.version) return [from];
   const offersOf = ({ name }: Image): readonly Image[] => {
@@ -146,7 +146,7 @@ export function planUpdatePath(request: Input<UpdatePathRequest>): UpdatePath {
   const kubernetes = kubernetesStops(current.kubernetes, target.kubernetes, catalog);
   const images = imageStops(current.image, target.image, catalog);
   const costs = costsOf(kubernetes, images, context);
-  // Nearly always there is a way that breaks no rule, and it is found much sooner when no other is followed.
+  // Usually a path exists that breaks no rule, and searching only for those is much faster.
   const way = (cheapestWay(costs, weights.rule) ?? cheapestWay(costs) ?? []).map((stop) => ({
     kubernetes: kubernetes[stop.kubernetes] ?? target.kubernetes,
     image: images[stop.image] ?? target.image,

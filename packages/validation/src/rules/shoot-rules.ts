@@ -76,10 +76,10 @@ import {
 import { noChangeInDeletion, nodeLocalDNS, workerlessFields, workersOrWorkerless } from './shoot/whole-shoot.js';
 import { oneVocabulary, readable } from './structure.js';
 
-/** What the object itself must be before anything else is judged. */
+/** Structural rules, which run first. */
 const inputRules: Block<ShootState> = [readable, oneVocabulary];
 
-/** Operations asked for by annotations: an unknown one ends it. */
+/** Rules for operation annotations. An unknown operation ends the block. */
 export const operationRules: Block<ShootState> = [
   knownOperation,
   compatibleOperations,
@@ -90,7 +90,7 @@ export const operationRules: Block<ShootState> = [
   rolloutWorkersOperation,
 ];
 
-/** Pools by themselves. Asked of every pool on every write, changed or not. */
+/** Rules for every pool on every write, whether or not the pool changed. */
 const poolRules: Block<ShootState> = [
   uniquePoolNames,
   machineFields,
@@ -130,7 +130,7 @@ const settingRules: Block<ShootState> = [
   workerlessFields,
 ];
 
-/** The new spec against the old one. A Shoot in deletion, or one that gains or loses its workers, ends it. */
+/** Rules that compare the new spec with the old. The block ends early for a Shoot that is being deleted, or gains or loses all workers. */
 const specUpdateRules: Block<ShootUpdate> = [
   noChangeInDeletion,
   bindingStays,

@@ -63,7 +63,7 @@ const typeNames: Readonly<Record<string, string>> = {
   quantity: 'a quantity such as 500m or 2Gi',
 };
 
-/** The way out of the usual YAML slips. */
+/** Advice for common YAML mistakes. */
 function typeHint(value: unknown, type: string): string | undefined {
   if (type === 'string' && (typeof value === 'number' || typeof value === 'boolean')) return 'put it in quotes';
   if (type === 'array' && value !== null) return 'start each item with "- "';
