@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
 import { createKubeClient, type ProgramContext, runProgram, sleep, StartError, systemClock } from '@gardener-inplace/kube-runtime';
-import { type AdmissionConfig, readAdmissionConfig } from './config.js';
+import { type AdmissionConfig, defaultPorts, readAdmissionConfig } from './config.js';
 import { startAdmissionServer } from './server.js';
 import { startWebhook, type Webhook } from './webhook.js';
 
@@ -63,6 +63,6 @@ await runProgram({
   version,
   summary: 'Validating webhook and scheduler extender for in-place updates and node declared features.',
   readConfig: readAdmissionConfig,
-  defaultProbePort: 8081,
+  defaultProbePort: defaultPorts.probePort,
   run,
 });

@@ -63,8 +63,18 @@ export const admissionConfigSchema: ConfigSchema = object('Configuration of the 
 export const versionProblems = (path: string, version: unknown): readonly ConfigProblem[] =>
   typeof version !== 'string' || parseVersion(version).ok ? [] : [{ path, detail: 'is not a version', help: 'write it like 1.36.2' }];
 
-const format = defineConfig<AdmissionConfig>(admissionConfigSchema, ({ kubernetesVersion, certificateFile, keyFile }) => [
+export const defaultPorts = { port: 9443, probePort: 8081 };
+
+/** Both ports may be 0, because the system then picks two different ones. */
+export function portProblems(path: string, config: Readonly<Record<string, unknown>>): readonly ConfigProblem[] {
+  const { port: webhookPort = defaultPorts.port, probePort = defaultPorts.probePort } = config;
+  const help = `change one of them; the defaults are port ${defaultPorts.port} and probePort ${defaultPorts.probePort}`;
+  return webhookPort === probePort && probePort !== 0 ? [{ path, detail: 'must differ from probePort', help }] : [];
+}
+
+const format = defineConfig<AdmissionConfig>(admissionConfigSchema, ({ kubernetesVersion, certificateFile, keyFile, ...rest }) => [
   ...versionProblems('kubernetesVersion', kubernetesVersion),
+  ...portProblems('port', rest),
   ...((certificateFile === undefined) === (keyFile === undefined)
     ? []
     : [{ path: 'certificateFile', detail: 'must be set together with keyFile', help: 'set both, or neither for plain HTTP on loopback' }]),

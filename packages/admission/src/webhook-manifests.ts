@@ -6,7 +6,7 @@ import {
   type Manifest,
   programManifests,
 } from '@gardener-inplace/kube-runtime';
-import { type AdmissionConfig, admissionFields, versionProblems } from './config.js';
+import { type AdmissionConfig, admissionFields, defaultPorts, portProblems, versionProblems } from './config.js';
 import { admissionAccess } from './questions.js';
 import { webhookConfiguration } from './webhook-configuration.js';
 import { authorityProblems, authoritySchema, questionsSchema } from './webhook-options.js';
@@ -35,7 +35,6 @@ export interface WebhookManifestOptions {
 const program = 'gardener-inplace-admission';
 const tlsFolder = '/etc/gardener-inplace-tls';
 const targetFolder = '/etc/gardener-inplace-target';
-const defaultPorts = { port: 9443, probePort: 8081 };
 
 const { string, label, name, fixedPort, object } = configTypes;
 const { kubeconfig: _kubeconfig, server: _server, certificateFile: _certificate, keyFile: _key, ...podFields } = admissionFields;
@@ -61,10 +60,10 @@ const fields: Readonly<Record<keyof WebhookManifestOptions, ConfigSchema>> = {
 const format = defineConfig<WebhookManifestOptions>(
   object('Options of webhookManifests.', fields, ['image', 'namespace', 'config', 'authority']),
   ({ config, authority }) => {
-    const { kubernetesVersion, port = defaultPorts.port, probePort = defaultPorts.probePort } = (config ?? {}) as Record<string, unknown>;
+    const { kubernetesVersion, ...rest } = (config ?? {}) as Record<string, unknown>;
     return [
       ...versionProblems('config.kubernetesVersion', kubernetesVersion),
-      ...(port === probePort ? [{ path: 'config.port', detail: 'must differ from probePort', help: 'choose another port' }] : []),
+      ...portProblems('config.port', rest),
       ...authorityProblems(authority),
     ];
   },

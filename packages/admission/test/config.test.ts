@@ -18,9 +18,16 @@ describe('the configuration', () => {
     ['{ kubernetesVersion: 1.36.2, questions: [shoot] }', ['questions[0]']],
     ['{ kubernetesVersion: 1.36.2, questions: [] }', ['questions']],
     ['{ kubernetesVersion: 1.36.2, certificateFile: a }', ['certificateFile']],
+    ['{ kubernetesVersion: 1.36.2, port: 9000, probePort: 9000 }', ['port']],
+    ['{ kubernetesVersion: 1.36.2, port: 8081 }', ['port']],
+    ['{ kubernetesVersion: 1.36.2, probePort: 9443 }', ['port']],
     ['{ kubernetesVersion: new, vocabulary: GEP, keyFile: a }', ['vocabulary', 'kubernetesVersion', 'certificateFile']],
   ])('refuses %s', async (text, paths) => {
     await expect(parseAdmissionConfig(text, 'admission.yaml')).rejects.toMatchObject({ problems: paths.map((path) => ({ path })) });
+  });
+
+  it('lets the system pick both ports', async () => {
+    expect(await parseAdmissionConfig('{ kubernetesVersion: 1.36.2, port: 0, probePort: 0 }', 'admission.yaml')).toMatchObject({ port: 0 });
   });
 
   it('comes from a file', async () => {
