@@ -1,5 +1,7 @@
-import { ConfigError } from '../program/config-error.js';
+import { ConfigError, type ConfigProblem } from '../program/config-error.js';
 import { isRecord, parseYaml } from '../program/config-file.js';
+import type { ConfigSchema } from '../program/config-schema.js';
+import { defineConfig } from '../program/define-config.js';
 
 /**
  * Whether a value is valid for a field.
@@ -21,7 +23,7 @@ const isCount: ConfigCheck = (value) => Number.isInteger(value) && (value as num
 const isBoolean: ConfigCheck = (value) => typeof value === 'boolean';
 
 /**
- * Checks for fields as most programs have them.
+ * Checks for common fields.
  *
  * @deprecated Use `configTypes` with `defineConfig`.
  * @example const fields = { kubeconfig: configChecks.text, logLevel: configChecks.oneOf('info', 'debug') };
@@ -43,10 +45,10 @@ export const configChecks = {
 } as const;
 
 /**
- * A program's configuration from YAML. Every field must be known and pass its check; `required` ones must be there,
- * a nested one (`policy.order`) where its object is.
+ * Parses a configuration from YAML. Every field must be known and pass its check. A nested `required` field, such as `policy.order`, is
+ * required only if its parent is present.
  *
- * @param object what to call the text in errors, mostly its file
+ * @param object what errors call the configuration, usually its file
  * @deprecated Use `defineConfig`, which reports all problems at once.
  * @throws ConfigError with the field and what to do.
  */
@@ -62,7 +64,7 @@ export async function parseConfig(
 }
 
 /**
- * The same for a value that is at hand, such as the options of a function. A field that is undefined is not there.
+ * Like {@link parseConfig} for a parsed value, such as the options of a function. An undefined field counts as absent.
  *
  * @deprecated Use `defineConfig`, which reports all problems at once.
  * @throws ConfigError with the field and what to do.
@@ -74,41 +76,40 @@ export function checkConfig(
   fields: ConfigFields,
   required: readonly string[] = [],
 ): asserts value is Readonly<Record<string, unknown>> {
-  const invalid = (path: string | undefined, detail: string): ConfigError =>
-    new ConfigError('CONFIG_INVALID', { object, ...(path === undefined ? {} : { path }), detail, help: helpFor(fields) });
-  if (!isRecord(value)) throw invalid(undefined, 'is not an object');
-  checkFields(value, fields, '', invalid);
-  const missing = required.find((path) => isMissing(value, path.split('.')));
-  if (missing !== undefined) throw invalid(missing, 'is required');
+  const help = helpFor(fields);
+  if (!isRecord(value)) throw new ConfigError('CONFIG_INVALID', { object, detail: 'is not an object', help });
+  const schema = { allOf: [schemaOf(fields), ...required.map((path) => requiring(path.split('.')))] };
+  const problems = defineConfig(schema, () => failedChecks(value, fields, '')).problems(value);
+  const first = problems.find(({ detail }) => detail !== 'is required') ?? problems[0];
+  if (first !== undefined) throw new ConfigError('CONFIG_INVALID', { object, ...first, help });
 }
 
-function checkFields(
-  value: Readonly<Record<string, unknown>>,
-  fields: ConfigFields,
-  prefix: string,
-  invalid: (path: string, detail: string) => ConfigError,
-): void {
-  for (const [field, entry] of Object.entries(value).filter(([, each]) => each !== undefined)) {
+/** Lists the known fields. Their values are left to the caller's functions, which a schema cannot express. */
+const schemaOf = (fields: ConfigFields): ConfigSchema => ({
+  properties: Object.fromEntries(
+    Object.entries(fields).map(([field, known]) => [field, typeof known === 'function' ? {} : schemaOf(known)]),
+  ),
+  additionalProperties: false,
+});
+
+const requiring = ([field = '', ...rest]: readonly string[]): ConfigSchema =>
+  rest.length === 0 ? { required: [field] } : { properties: { [field]: requiring(rest) } };
+
+const failedChecks = (value: Readonly<Record<string, unknown>>, fields: ConfigFields, prefix: string): readonly ConfigProblem[] =>
+  Object.entries(value).flatMap(([field, entry]) => {
     const known = Object.hasOwn(fields, field) ? fields[field] : undefined;
-    const path = prefix + field;
-    if (known === undefined) throw invalid(path, 'is not a known field');
-    if (typeof known !== 'function' && isRecord(entry)) checkFields(entry, known, `${path}.`, invalid);
-    else if (typeof known !== 'function' || !known(entry)) throw invalid(path, `can't be ${shown(entry)}`);
-  }
-}
+    if (known === undefined || entry === undefined) return [];
+    if (typeof known !== 'function' && isRecord(entry)) return failedChecks(entry, known, `${prefix}${field}.`);
+    return typeof known === 'function' && known(entry) ? [] : [{ path: prefix + field, detail: `can't be ${shown(entry)}`, help: '' }];
+  });
 
-/** What came from no text may be what JSON can't say. */
+/** Values that were not parsed from YAML may not be serializable. */
 const shown = (entry: unknown): string => {
   try {
     return (typeof entry === 'number' ? String(entry) : (JSON.stringify(entry) ?? typeof entry)).slice(0, 80);
   } catch {
     return typeof entry;
   }
-};
-
-const isMissing = (value: Readonly<Record<string, unknown>>, [field = '', ...rest]: readonly string[]): boolean => {
-  const entry = value[field];
-  return rest.length === 0 ? entry === undefined : isRecord(entry) && isMissing(entry, rest);
 };
 
 const helpFor = (fields: ConfigFields): string =>
