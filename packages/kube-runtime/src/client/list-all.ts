@@ -1,7 +1,7 @@
 import { isKubeError, KubeError } from './error.js';
 import type { KubeClient, KubeObject, ListOptions, ListResult, Resource } from './port.js';
 
-/** Is the version or the continue token older than what the server remembers? */
+/** Whether the resourceVersion or the continue token has expired. */
 export const isExpired = (error: unknown): boolean =>
   isKubeError(error) && (error.code === 410 || error.reason === 'Expired' || error.reason === 'Gone');
 
@@ -13,17 +13,25 @@ export interface ListAllOptions<T> extends Omit<ListOptions, 'continue'> {
 const anyVersion = { resourceVersion: undefined, resourceVersionMatch: undefined };
 
 /**
- * Lists to the end, in pages (default 500 objects). When the server has forgotten where a later page begins, one full list replaces what
- * was gathered, so the result is always one consistent state. A given `resourceVersion` (and its match) applies to the first page only.
+ * Lists all objects in pages of `limit` (default: 500). The result is always one consistent state: if a continue token expires, a single
+ * unpaged list replaces the pages read so far. `resourceVersion` and its match apply to the first page only.
  *
- * @throws KubeError also of reason `ClientResponse`, where a page points to one that was read already.
+ * @throws KubeError if a request fails, or with the reason `ClientResponse` if the server repeats a continue token.
  * @example
  * const { items } = await listAll(client, pods, { fieldSelector: 'spec.nodeName=worker-1' });
  */
 export const listAll = async <T extends KubeObject>(
   client: Pick<KubeClient, 'list'>,
   resource: Resource,
-  { limit = 500, transform = (object) => object, ...options }: ListAllOptions<T> = {},
+  options: ListAllOptions<T> = {},
+): Promise<Omit<ListResult<T>, 'continue'>> => listPages(client, resource, options, 'listUnpaged');
+
+/** {@link listAll} with a choice of what to do when a continue token expires. */
+export const listPages = async <T extends KubeObject>(
+  client: Pick<KubeClient, 'list'>,
+  resource: Resource,
+  { limit = 500, transform = (object) => object, ...options }: ListAllOptions<T>,
+  onExpiry: 'listUnpaged' | 'throw',
 ): Promise<Omit<ListResult<T>, 'continue'>> => {
   const items: T[] = [];
   const read = new Set<string>();
@@ -37,7 +45,7 @@ export const listAll = async <T extends KubeObject>(
     try {
       page = await client.list<T>(resource, { ...options, ...anyVersion, limit, continue: page.continue });
     } catch (error) {
-      if (!isExpired(error)) throw error;
+      if (onExpiry === 'throw' || !isExpired(error)) throw error;
       const { items: all, resourceVersion } = await client.list<T>(resource, { ...options, ...anyVersion });
       return { items: all.map(transform), resourceVersion };
     }

@@ -1,5 +1,5 @@
 import { KubeError } from '../client/error.js';
-import { listAll } from '../client/list-all.js';
+import { listPages } from '../client/list-all.js';
 import type { KubeClient, KubeObject, Resource } from '../client/port.js';
 import { createBackoff } from '../clock/backoff.js';
 import type { Clock } from '../clock/clock.js';
@@ -64,13 +64,15 @@ export const reflect = async <T extends KubeObject>(
 
   const list = async (why: 'needed' | 'safetyNet'): Promise<void> => {
     sink.started('list');
-    const { items, resourceVersion } = await listAll<T>(client, resource, {
+    const request = {
       ...selection,
       limit: options.pageSize,
       // With a limit, the match defaults to Exact, which would ask for the version that has just expired.
       ...(listFrom !== undefined && { resourceVersion: listFrom, resourceVersionMatch: 'NotOlderThan' as const }),
       transform: sink.enter,
-    });
+    };
+    // An unpaged list holds every object untrimmed, which may not fit in memory. After an expired token, `recover` starts over instead.
+    const { items, resourceVersion } = await listPages<T>(client, resource, request, 'throw');
     version = resourceVersion;
     listFrom = undefined;
     relistDue = clock.monotonic() + options.relistMilliseconds * (1 + random() * 0.1);

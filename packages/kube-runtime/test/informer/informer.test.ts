@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { createInformer, createManualClock } from '../../src/index.js';
+import { createInformer, createManualClock, listAll } from '../../src/index.js';
 import { createFakeSource } from '../support/fake-source.js';
 import { failure, page, play } from '../support/play-informer.js';
 import { node, type Node, nodes } from '../support/resources.js';
@@ -33,14 +33,23 @@ describe('§2.a first list', () => {
     expect(source.lists).toEqual([{ limit: 1 }, { limit: 1, continue: 'more' }]);
   });
 
-  it('§2.b a continue token that expired on a later page falls back to one full list', async () => {
-    const { informer, source } = await play(
-      [{ ...page('10', node('a')), continue: 'more' }, failure(410, 'Expired'), page('12', node('a'), node('b'))],
-      { pageSize: 1 },
-    );
-    expect(informer.list()).toHaveLength(2);
-    expect(source.lists).toEqual([{ limit: 1 }, { limit: 1, continue: 'more' }, {}]);
+  it('§2.b starts over in pages, with backoff, whenever a continue token expires', async () => {
+    const expiring = [{ ...page('10', node('gone')), continue: 'more' }, failure(410, 'Expired')];
+    const complete = [{ ...page('12', node('a')), continue: 'more' }, page('12', node('b'))];
+    const { source, clock, told, failures } = await play([...expiring, ...expiring, ...complete], { pageSize: 1 });
+    const attempt = [{ limit: 1 }, { limit: 1, continue: 'more' }];
+    expect(source.lists).toEqual(attempt);
+    await clock.advance(1200);
+    expect(source.lists).toEqual([...attempt, ...attempt, ...attempt]);
+    expect(told).toEqual(['added a@1 initial', 'added b@1 initial']);
+    expect(failures).toHaveLength(2);
     expect(source.watches[0]?.options.resourceVersion).toBe('12');
+  });
+
+  it('§2.b listAll, which has no retry loop, falls back to one full list', async () => {
+    const source = createFakeSource([{ ...page('10', node('gone')), continue: 'more' }, failure(410, 'Expired'), page('12', node('a'))]);
+    expect(await listAll(source, nodes, { limit: 1 })).toEqual(page('12', node('a')));
+    expect(source.lists).toEqual([{ limit: 1 }, { limit: 1, continue: 'more' }, {}]);
   });
 
   it('§2.3 §13.12 narrows list and watch by the same selection', async () => {
