@@ -10,6 +10,7 @@ import { controllerManifests } from '@gardener-inplace/controller';
 import { readiness } from '@gardener-inplace/state-machine';
 import type { Row } from '../row.js';
 import { startLargeCluster } from './large-cluster.js';
+import { createMemoryLimit } from './memory-limit.js';
 
 export const controllerMemoryRow = 'peak memory of the controller';
 
@@ -21,7 +22,7 @@ function nodeOptions(): string {
   return /"NODE_OPTIONS","value":"([^"]*)"/.exec(JSON.stringify(manifests))![1]!;
 }
 
-/** Runs the real program through a first list, a wave of drains, 20,000 pod changes and a second list. Reads /proc, so it needs Linux. */
+/** Runs the real program through a first list, a wave of drains, 20,000 pod changes and two more lists. Reads /proc, so it needs Linux. */
 export async function* controllerMemory(): AsyncGenerator<Row> {
   const cluster = await startLargeCluster(nodes, pods);
   const folder = mkdtempSync(join(tmpdir(), 'controller-memory-'));
@@ -32,7 +33,10 @@ export async function* controllerMemory(): AsyncGenerator<Row> {
     JSON.stringify({ namespace: 'shoot', kubeconfig, probePort: 0, leaderElection: false, logLevel: 'error', policy: { maxUnavailable } }),
   );
   const program = fileURLToPath(new URL('bin.js', import.meta.resolve('@gardener-inplace/controller')));
-  const child = spawn(process.execPath, [program, '--config', config], {
+  const limit = memoryMebibytes * 2 ** 20;
+  const cgroup = createMemoryLimit(limit);
+  const [command, ...args] = [...(cgroup?.prefix ?? []), process.execPath, program, '--config', config];
+  const child = spawn(command, args, {
     env: { NODE_OPTIONS: nodeOptions() },
     stdio: ['ignore', 'ignore', 'inherit'],
   });
@@ -44,10 +48,9 @@ export async function* controllerMemory(): AsyncGenerator<Row> {
       await sleep(1000);
     }
     const bytes = Number(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${child.pid}/status`, 'utf8'))?.[1]) * 1024;
-    const limit = memoryMebibytes * 2 ** 20;
     return {
       name: controllerMemoryRow,
-      input: `${pods} pods of 4.5 KB on ${nodes} nodes, after ${step}, against ${memoryMebibytes} MiB`,
+      input: `${pods} pods of 4.5 KB on ${nodes} nodes, after ${step}, ${cgroup ? 'in a cgroup of' : 'without a cgroup, against'} ${memoryMebibytes} MiB`,
       unit: 'MB',
       ours: Math.round(bytes / 1e6),
       floor: Math.round(limit / 1e6),
@@ -68,9 +71,11 @@ export async function* controllerMemory(): AsyncGenerator<Row> {
     await Promise.race([changePods(), exited]);
     const watches = cluster.watches();
     cluster.expire();
-    yield await peakAfter('pod changes and a second list', () => cluster.watches() > watches);
+    yield await peakAfter('pod changes, a list that expires and a complete one', () => cluster.watches() > watches);
   } finally {
     child.kill('SIGKILL');
+    await exited;
+    cgroup?.remove();
     await cluster.stop();
     rmSync(folder, { recursive: true });
   }

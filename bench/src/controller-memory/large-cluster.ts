@@ -14,12 +14,13 @@ export interface LargeCluster {
   watches(): number;
   /** Makes a pod unready. */
   changePod(index: number): Promise<void>;
-  /** Ends the pod watch with 410, which forces a new list. */
+  /** Ends the pod watch with 410, which forces a new list. That list's continue token expires once, on the last page. */
   expire(): void;
   stop(): Promise<void>;
 }
 
 const podBytes = 4500;
+const expired = { kind: 'Status', status: 'Failure', code: 410, reason: 'Expired', message: 'too old resource version' };
 
 function paddedPod(index: number, nodes: number): Pod {
   const pod = podAt(index, nodes) as Pod;
@@ -38,6 +39,7 @@ export async function startLargeCluster(nodes: number, pods: number): Promise<La
 
   const evicted = new Set<number>();
   const watches: ServerResponse[] = [];
+  let isTokenExpiring = false;
   const send = (type: string, object: object) => watches.at(-1)?.write(`${JSON.stringify({ type, object })}\n`);
   const page = (from: number, limit: number): object => {
     const indexes = Array.from({ length: Math.min(limit, pods - from) }, (_, offset) => from + offset);
@@ -46,6 +48,7 @@ export async function startLargeCluster(nodes: number, pods: number): Promise<La
   };
   const server = createServer((request, response) => {
     const { pathname, search, searchParams } = new URL(request.url ?? '/', cluster.url);
+    const [from, limit] = [Number(searchParams.get('continue')), Number(searchParams.get('limit') ?? pods)];
     const eviction = /-(\d+)\/eviction$/.exec(pathname);
     response.setHeader('content-type', 'application/json');
     if (eviction !== null) {
@@ -61,7 +64,10 @@ export async function startLargeCluster(nodes: number, pods: number): Promise<La
     } else if (searchParams.has('watch')) {
       watches.push(response);
       response.flushHeaders();
-    } else response.end(JSON.stringify(page(Number(searchParams.get('continue')), Number(searchParams.get('limit') ?? pods))));
+    } else if (isTokenExpiring && from + limit >= pods) {
+      isTokenExpiring = false;
+      response.writeHead(410).end(JSON.stringify(expired));
+    } else response.end(JSON.stringify(page(from, limit)));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
 
@@ -77,7 +83,8 @@ export async function startLargeCluster(nodes: number, pods: number): Promise<La
       if (send('MODIFIED', changed) === false) await once(watches.at(-1)!, 'drain');
     },
     expire: () => {
-      send('ERROR', { kind: 'Status', status: 'Failure', code: 410, reason: 'Expired', message: 'too old resource version' });
+      isTokenExpiring = true;
+      send('ERROR', expired);
       watches.at(-1)?.end();
     },
     stop: async () => {
