@@ -108,6 +108,8 @@ export const marks = {
   taintsBefore: 'inplace.gardener.cloud/taints-before',
   /** Human-readable note on what the agent defers until the node is drained, or why it cannot apply a config. */
   heldBack: 'inplace.gardener.cloud/held-back',
+  /** What keeps the node's agent from doing its work. Removed when the problems are over. */
+  agentProblems: 'inplace.gardener.cloud/agent-problems',
   /** On the MachineSet: when machines were moved to it last, RFC 3339. */
   lastMove: 'inplace.gardener.cloud/last-move',
   /** On the MachineSet: when its template became the desired one, and what agents followed then: `<revision> <RFC 3339> <checksum>`. */
