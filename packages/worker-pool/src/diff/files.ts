@@ -13,7 +13,9 @@ import { listOf, sameContent } from '../values.js';
  */
 export function collectFiles(oscInput: Input<OperatingSystemConfig>, hostName?: string): readonly File[] {
   const osc = toPlain<OperatingSystemConfig>(oscInput);
-  return [...listOf(osc?.spec?.files), ...listOf(osc?.status?.extensionFiles)].filter((file) => (file.hostName ?? hostName) === hostName);
+  // Kubernetes knows a host by its name in lower case.
+  const names = [hostName, typeof hostName === 'string' ? hostName.toLowerCase() : hostName];
+  return [...listOf(osc?.spec?.files), ...listOf(osc?.status?.extensionFiles)].filter((file) => names.includes(file.hostName ?? hostName));
 }
 
 export interface FileChanges {

@@ -80,7 +80,10 @@ export function classify(
   if (isAbsent(applied) || isAbsent(before) || isAbsent(after)) return ok({ flags: noFlags, osDrifted: false });
 
   const isWanted = (version: string) => isSameOsVersion(version, after.operatingSystemVersion, { exact: facts.exactOsVersion });
-  const running = isSameOsVersion(facts.runningOsVersion, after.operatingSystemVersion, { exact: facts.exactOsVersion });
+  // A pool whose machines Gardener does not manage names no version. Any running system will do.
+  const running = !after.operatingSystemVersion
+    ? ok(true)
+    : isSameOsVersion(facts.runningOsVersion, after.operatingSystemVersion, { exact: facts.exactOsVersion });
   const previous = isWanted(before.operatingSystemVersion);
   const isNewWish = !(previous.ok && previous.value);
   const minorVersion = isMinorUpdate(before.kubelet, after.kubelet);

@@ -27,6 +27,7 @@ export function renderKubeletConfig(kubelet?: KubeletConfig | null): Result<stri
         apiVersion: 'kubelet.config.k8s.io/v1beta1',
         kind: 'KubeletConfiguration',
         ...rest,
+        containerLogMaxSize: asString(rest.containerLogMaxSize),
         kubeReserved: kube,
         systemReserved: system,
         evictionHard: thresholds(evictionHard),
@@ -52,6 +53,9 @@ function reservedMap(reserved: object | undefined): Result<Readonly<Record<strin
   return map(all(written), Object.fromEntries<string>);
 }
 
+/** A Shoot may give a quantity as a number. The kubelet's configuration only takes strings there. */
+const asString = (quantity: unknown): unknown => (typeof quantity === 'number' ? String(quantity) : quantity);
+
 const signalNames: Readonly<Record<string, string>> = {
   memoryAvailable: 'memory.available',
   imageFSAvailable: 'imagefs.available',
@@ -62,7 +66,7 @@ const signalNames: Readonly<Record<string, string>> = {
 
 const thresholds = (eviction: unknown): Readonly<Record<string, unknown>> | undefined =>
   typeof eviction === 'object' && eviction !== null
-    ? Object.fromEntries(Object.entries(eviction).map(([name, threshold]) => [signalNames[name] ?? name, threshold]))
+    ? Object.fromEntries(Object.entries(eviction).map(([name, threshold]) => [signalNames[name] ?? name, asString(threshold)]))
     : undefined;
 
 /** @internal */
