@@ -22,6 +22,7 @@ export async function carryOut(context: StepContext): Promise<RunEnd> {
     const isSkipped = run.failure !== undefined && step.isDueAfterFailure !== true;
     if (isSkipped || run.done.includes(step.name) || !step.isNeeded(run)) continue;
     const outcome = await carryOutStep(step, context);
+    context.ports.problems?.clear('step');
     if (outcome.is === 'pending' || outcome.is === 'withdrawn') return outcome.is;
     if (outcome.is === 'failed') await recordFailure(outcome.failure, context);
     else await context.record({ done: [...context.run().done, step.name] });
@@ -61,6 +62,7 @@ async function carryOutStep(step: Step, context: StepContext): Promise<StepOutco
       if (!canFail(step, context)) throw error;
       if (monotonic(ports.clock) >= deadline) return failed('STEP_FAILED', `${step.name}: ${detail}`);
       ports.logger.error({ step: step.name, detail }, 'an update step failed and will be retried');
+      ports.problems?.report('step', error);
       await ports.clock.sleep(pause, signal);
     }
   }

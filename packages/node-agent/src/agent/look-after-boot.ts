@@ -1,16 +1,14 @@
 import type { OperatingSystemConfig } from '@gardener-inplace/api';
-import { mergeUnits } from '@gardener-inplace/worker-pool';
 import { writeJournal } from '../journal/journal-file.js';
 import type { Journal, Run } from '../journal/journal.js';
 import { paths } from '../paths.js';
 import { mergeLeftovers } from '../plan/leftovers.js';
-import { withLost } from '../plan/lost-plan.js';
+import { hasLostUnits, withLost } from '../plan/lost-plan.js';
 import { emptyPlan, type Plan } from '../plan/plan.js';
-import { readConfig } from '../plan/read-config.js';
+import { isBadConfig, readConfig } from '../plan/read-config.js';
 import type { Ports } from '../ports.js';
 import type { Settings } from '../settings.js';
 import { rewriting } from '../steps/rewrite-config.js';
-import { isBadConfig } from './observe.js';
 
 /**
  * Another boot may have come with a fresh /etc, also when nobody ordered an update here. Where units of the applied config are gone,
@@ -41,8 +39,7 @@ async function withLostConfig(
   const { run } = journal;
   const failed = run?.failure === undefined ? undefined : await configIn(await ports.files.read(paths.inProgress));
   // A failed update may have removed units of the old config, and may not have come to those of the new one.
-  const expected = failed === undefined ? unitPaths(config) : unitPaths(config).filter((path) => unitPaths(failed).includes(path));
-  if (!(await isOneMissing(expected, ports))) return undefined;
+  if (!(await hasLostUnits(config, failed, ports.files, settings))) return undefined;
   const plan = await withLost(emptyPlan, config, ports, settings);
   if (run === undefined || failed === undefined) return withRestoration(journal, applied, text, plan, ports);
   const leftovers = mergeLeftovers(journal.leftovers, plan);
@@ -52,17 +49,6 @@ async function withLostConfig(
 async function configIn(text: Uint8Array | undefined): Promise<OperatingSystemConfig | undefined> {
   const config = text === undefined ? undefined : await readConfig(text);
   return config === undefined || isBadConfig(config) ? undefined : config;
-}
-
-const unitPaths = (config: OperatingSystemConfig): readonly string[] =>
-  mergeUnits(config).flatMap(({ name, content, dropIns = [] }) => {
-    const unit = `${paths.units}/${name}`;
-    return [...(content === undefined ? [] : [unit]), ...dropIns.map((dropIn) => `${unit}.d/${dropIn.name}`)];
-  });
-
-async function isOneMissing(expected: readonly string[], { files }: Ports): Promise<boolean> {
-  for (const path of expected) if ((await files.read(path)) === undefined) return true;
-  return false;
 }
 
 /** The failure is told already: of the steps that are due after one, only those that write the config are left. */

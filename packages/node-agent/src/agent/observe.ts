@@ -1,11 +1,12 @@
 import { inPlaceSpecOf, type Node, marks, type OperatingSystemConfig } from '@gardener-inplace/api';
 import { detectOsVersion, isSameOsVersion, secretChecksum } from '@gardener-inplace/worker-pool';
+import { withContainerdDropIn } from '../containerd/settings.js';
 import { type Facts, needsPlan } from '../decide/next.js';
 import type { Journal } from '../journal/journal.js';
-import { paths } from '../paths.js';
+import { readApplied, usable } from '../journal/last-applied.js';
 import { planChange } from '../plan/plan-change.js';
 import type { Plan, PlanProblem } from '../plan/plan.js';
-import { type BadConfig, readConfig } from '../plan/read-config.js';
+import { type BadConfig, isBadConfig, readConfig } from '../plan/read-config.js';
 import type { Ports } from '../ports.js';
 import type { Settings } from '../settings.js';
 
@@ -26,13 +27,14 @@ export async function observe(journal: Journal, ports: Ports, settings: Settings
   const checksum =
     text === undefined ? undefined : (secret?.metadata?.annotations?.[marks.secretChecksum] ?? secretChecksum(text.toString('utf8')));
   const config = text === undefined ? undefined : await readConfig(text);
-  const plan = config !== undefined && needsPlan(journal, checksum) ? await planFor(config, journal, ports, settings) : undefined;
+  const change = config !== undefined && needsPlan(journal, checksum) ? await changeTo(config, journal, ports, settings) : undefined;
   const section = config === undefined || isBadConfig(config) ? undefined : inPlaceSpecOf(config).value;
   const isOtherOs = section !== undefined && !isRunning(section.operatingSystemVersion, await ports.host.osRelease());
-  return { journal, checksum, node, isInPlace: section !== undefined, isOtherOs, plan, secretName, text, config };
+  return { journal, checksum, node, isInPlace: section !== undefined, isOtherOs, plan: undefined, secretName, text, config, ...change };
 }
 
 function isRunning(wanted: string, osRelease: string | undefined): boolean {
+  if (!wanted) return true;
   const running = detectOsVersion(osRelease);
   if (!running.ok) return false;
   const same = isSameOsVersion(running.value, wanted);
@@ -41,29 +43,38 @@ function isRunning(wanted: string, osRelease: string | undefined): boolean {
 
 const secretNameOf = (node: Node | undefined): string | undefined => node?.metadata?.labels?.[marks.nodeAgentSecretName];
 
-export const isBadConfig = (config: OperatingSystemConfig | BadConfig): config is BadConfig => 'code' in config;
+export { isBadConfig };
 
-async function planFor(
-  desired: OperatingSystemConfig | BadConfig,
-  journal: Journal,
+/** The plan, and the text for the run if the agent adds something to the config. */
+async function changeTo(
+  config: OperatingSystemConfig | BadConfig,
+  { leftovers }: Journal,
   ports: Ports,
-  { ownUnit }: Settings,
+  settings: Settings,
+): Promise<{ readonly plan: Plan | PlanProblem; readonly text?: Uint8Array }> {
+  if (isBadConfig(config)) return { plan: config };
+  const applied = await readApplied(ports.files);
+  const desired = withContainerdDropIn(config, usable(applied), ports.host.searchPath?.());
+  const plan = await planFor(applied, desired, leftovers, ports, settings);
+  return desired === config ? { plan } : { plan, text: Buffer.from(JSON.stringify(desired)) };
+}
+
+export async function planFor(
+  applied: OperatingSystemConfig | BadConfig | undefined,
+  desired: OperatingSystemConfig,
+  leftovers: Plan | undefined,
+  { host }: Ports,
+  { ownUnit, unmanagedUnits, unmanagedFiles }: Settings,
 ): Promise<Plan | PlanProblem> {
-  if (isBadConfig(desired)) return desired;
-  const applied = await readApplied(ports);
   if (applied !== undefined && isBadConfig(applied)) return { ...applied, detail: `last applied config: ${applied.detail}` };
   const { parse } = await import('yaml');
   return planChange(applied, desired, {
-    osRelease: await ports.host.osRelease(),
-    hostName: await ports.host.hostname(),
+    osRelease: await host.osRelease(),
+    hostName: await host.hostname(),
     ownUnit,
+    unmanagedUnits,
+    unmanagedFiles,
     parse: (text) => parse(text),
-    leftovers: journal.leftovers,
+    leftovers,
   });
-}
-
-/** A node taken over from gardener-node-agent is compared with what that agent applied last. */
-async function readApplied({ files }: Ports): Promise<OperatingSystemConfig | BadConfig | undefined> {
-  const bytes = (await files.read(paths.lastApplied)) ?? (await files.read(paths.foreignLastApplied));
-  return bytes === undefined ? undefined : readConfig(bytes);
 }

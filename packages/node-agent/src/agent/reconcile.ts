@@ -1,50 +1,58 @@
 import { inPlaceSpecOf, type OperatingSystemConfig } from '@gardener-inplace/api';
 import { readiness, type Readiness } from '@gardener-inplace/state-machine';
+import { scheduleChange } from '../decide/delay.js';
 import { decideNext, mustFinish, type Next } from '../decide/next.js';
-import { readJournal, writeJournal } from '../journal/journal-file.js';
+import { damagedState, writeJournal } from '../journal/journal-file.js';
 import type { Journal, Order, Run } from '../journal/journal.js';
+import { readConfigFile, usable } from '../journal/last-applied.js';
+import { monotonic } from '../monotonic.js';
 import { paths } from '../paths.js';
 import { mergeLeftovers } from '../plan/leftovers.js';
-import { disruptionsOf, type Plan } from '../plan/plan.js';
-import { readConfig } from '../plan/read-config.js';
+import { disruptionsOf, emptyPlan, type Plan } from '../plan/plan.js';
+import { isBadConfig } from '../plan/read-config.js';
 import type { Ports } from '../ports.js';
-import type { Settings } from '../settings.js';
 import { otherKubelet } from '../steps/await-node-status.js';
 import { appliedPatch, heldBackPatch } from '../steps/node-patch.js';
 import type { RunChange, StepContext } from '../steps/step.js';
+import { abandon } from './abandon.js';
+import type { Agent } from './agent.js';
 import { carryOut, type RunEnd } from './carry-out.js';
 import { lookAfterBoot } from './look-after-boot.js';
-import { isBadConfig, observe, type Observation } from './observe.js';
+import { observe, type Observation } from './observe.js';
+import { openJournal } from './open-journal.js';
+import { keepShared, takeOver } from './take-over.js';
 
 export interface Reconciliation {
   readonly then: 'again' | 'again-soon' | 'wait' | 'restart';
   /** What is awaited, in words; for the log. */
   readonly waitsFor?: string;
   readonly secretName?: string | undefined;
+  /** With `wait`: reconcile again after this many milliseconds at the latest. */
+  readonly requeueAfter?: number;
 }
 
-export interface Agent {
-  readonly ports: Ports;
-  readonly settings: Settings;
-  readonly signal: AbortSignal;
-}
+export type { Agent };
 
-/** One look at the world and one move. Everything is read again: nothing is remembered but the journal. */
+/** Reads the journal, the Node and the Secret, and makes one move. */
 export async function reconcile(agent: Agent): Promise<Reconciliation> {
   const { ports, settings } = agent;
-  const last = await readJournal(ports.files);
+  const last = await takeOver(await openJournal(agent), ports);
   if (mustFinish(last) && last.run !== undefined) return continueRun(last, agent);
   const journal = await lookAfterBoot(last, ports, settings);
   const seen = await observe(journal, ports, settings);
   const next = decideNext(seen);
   const { secretName } = seen;
+  const delay = remainingDelay(seen, agent);
   switch (next.do) {
     case 'continue':
       return { ...(await continueRun(journal, agent)), secretName };
     case 'abandon':
-      await writeJournal(ports.files, abandon(journal, next.run));
+      await abandon(journal, next.run, ports);
       return { then: 'again', secretName };
     case 'start':
+      // A node that is drained, or has a config half applied, does not wait.
+      if (delay > 0 && journal.leftovers === undefined && !(seen.node && readiness(seen.node).ready))
+        return { then: 'wait', waitsFor: 'reconciliation delay', requeueAfter: delay, secretName };
       await start(journal, seen, next.plan, next.order, agent);
       return { then: 'again', secretName };
     case 'report-applied': {
@@ -54,7 +62,7 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
       return { then: (await reportApplied(seen, ports)) ? 'again' : 'again-soon', secretName };
     }
     case 'wait':
-      await noteClosedGate(seen, ports);
+      await noteClosedGate({ ...seen, journal: await keepShared(journal, ports.files) }, ports);
       await tellHeldBack(next, seen, ports);
       return { then: 'wait', waitsFor: [next.for, reasonOf(next) ?? []].flat().join(': '), secretName };
   }
@@ -74,10 +82,12 @@ async function tellHeldBack(next: Waiting, { node }: Observation, { api }: Ports
   if (patch !== undefined) await api.patchNode(patch);
 }
 
-const abandon = ({ run: _, ...journal }: Journal, run: Run): Journal => ({
-  ...journal,
-  leftovers: mergeLeftovers(journal.leftovers, run.plan),
-});
+function remainingDelay({ checksum, node }: Observation, { ports, memory = {} }: Agent): number {
+  if (checksum === undefined) return 0;
+  const now = monotonic(ports.clock);
+  memory.schedule = scheduleChange(memory.schedule, checksum, node, now);
+  return memory.schedule.dueAt - now;
+}
 
 async function start(
   journal: Journal,
@@ -148,15 +158,18 @@ function withOutcome(journal: Journal, before: Run): Journal {
   const isNewlyLeft = run.failure !== undefined && (run.failure !== before.failure || run.plan !== before.plan);
   if (isNewlyLeft) return { ...rest, run, leftovers: mergeLeftovers(leftovers, run.plan) };
   const step = run.done.find((name) => !before.done.includes(name));
-  if (step === 'record-applied') return run.restores === true ? journal : { ...rest, run, applied: run.checksum };
+  if (step === 'record-applied') {
+    const kept = run.restores === true ? leftovers : undefined;
+    const left = run.defersMirrors === true ? (kept ?? emptyPlan) : kept;
+    return { ...rest, run, applied: run.checksum, sharesConfig: true, ...(left && { leftovers: left }) };
+  }
+  if (step === 'configure-mirrors' && run.defersMirrors === true) return { ...journal, leftovers: leftovers ?? emptyPlan };
   return step === 'report' && run.order !== undefined ? { ...journal, answered: run.order.claim } : journal;
 }
 
 async function inProgressConfig({ files }: Ports): Promise<OperatingSystemConfig> {
-  const bytes = await files.read(paths.inProgress);
-  if (bytes === undefined) throw new Error(`${paths.inProgress} is gone, and the journal's run cannot go on without it`);
-  const config = await readConfig(bytes);
-  if (isBadConfig(config)) throw new Error(`${paths.inProgress}: ${config.detail}`);
+  const config = usable(await readConfigFile(files, paths.inProgress));
+  if (config === undefined) throw damagedState(paths.inProgress);
   return config;
 }
 

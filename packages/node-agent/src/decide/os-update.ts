@@ -51,7 +51,9 @@ export function decideOsUpdate(
   // What runs after another boot outweighs how the command ended.
   if (facts.isWanted && (hasRebooted || record.failure === undefined)) return { do: 'finish' };
   if (record.state === 'running' && facts.hasBegun === false) return { do: 'run' };
+  const mayRunAgain = record.runs - (record.knownRuns ?? 0) < interruptedRuns;
   if (hasRebooted) {
+    if (mayRunAgain && isUnfinished(record, facts)) return { do: 'run' };
     const reboot = `the node rebooted into ${facts.version} instead of ${facts.wanted}`;
     // Its own reboot and a loss of power look the same then.
     if (record.state === 'running') return fail('OS_ROLLED_BACK', `${reboot} before the OS update command ended`);
@@ -71,13 +73,21 @@ export function decideOsUpdate(
   if (record.state === 'running') return { do: 'note-interruption' };
   // A run that ended unseen may have been the good one, with its reboot on the way: the pause lets it come first.
   if (elapsed < timeouts.osRetryPause) return { do: 'wait', for: 'retry' };
+  if (record.state === 'interrupted') {
+    return mayRunAgain
+      ? { do: 'run' }
+      : fail('OS_UPDATE_RETRIES_EXHAUSTED', `the OS update command was interrupted ${interruptedRuns} times`);
+  }
   if (ageOf(record, 'firstRun', facts) < timeouts.osRetryWindow) return { do: 'run' };
-  if (record.state === 'interrupted' && record.runs < interruptedRuns) return { do: 'run' };
   return fail(
     'OS_UPDATE_RETRIES_EXHAUSTED',
     `the OS update did not succeed in ${record.runs} runs within ${timeouts.osRetryWindow / 1000} s`,
   );
 }
+
+/** The command was cut off, or asked to be retried. A runner that keeps no trace cannot tell a cut-off from the command's own reboot. */
+const isUnfinished = ({ state, failure }: OsUpdateRecord, { hasBegun }: OsUpdateFacts): boolean =>
+  state === 'running' ? hasBegun === true : state !== 'installed' && failure === undefined;
 
 /** Never negative: a clock that was set back makes a moment lie ahead, and that is now. */
 const ageOf = (record: OsUpdateRecord, moment: 'since' | 'firstRun', { now, monotonic }: OsUpdateFacts): number =>

@@ -8,6 +8,8 @@ export interface Journal {
   readonly format: 1;
   /** Checksum of the config that was applied completely; its text is the last-applied file. */
   readonly applied?: string;
+  /** The agent keeps gardener-node-agent's last-applied file current. Earlier releases did not. */
+  readonly sharesConfig?: boolean;
   readonly run?: Run;
   /** Claim of the last completed order. Cleared when the ready mark is removed, so that the next mark counts as a new order. */
   readonly answered?: string;
@@ -32,6 +34,8 @@ export interface Run {
   readonly writtenOn?: string;
   /** Units that were restarted or stopped, while others failed. */
   readonly commanded?: readonly string[];
+  /** A registry mirror was not ready. Another run adds it after this one. */
+  readonly defersMirrors?: boolean;
   readonly osUpdate?: OsUpdateRecord;
   /** The pods to restart, listed before the first deletion so that their replacements are not deleted too. */
   readonly pods?: readonly PodReference[];
@@ -52,6 +56,8 @@ export interface OsUpdateRecord {
   /** Id of the boot in which the command ran. */
   readonly bootID: string;
   readonly runs: number;
+  /** How many of the runs are known to have ended with a network problem, or never began. Default: 0. */
+  readonly knownRuns?: number;
   /** Milliseconds since the epoch: start of the first run, and moment of the state. */
   readonly firstRun: number;
   readonly since: number;

@@ -1,40 +1,9 @@
+import { isRecord } from '@gardener-inplace/api';
 import { paths } from '../paths.js';
-
-type Values = Readonly<Record<string, unknown>>;
-/** What is wrong with a value, or undefined. */
-type Check = (value: unknown, path: string) => string | undefined;
+import { type Check, fits, list, needed, optional, record, text, truth } from './shape.js';
 
 const stateDirectory = paths.journal.slice(0, paths.journal.lastIndexOf('/'));
 
-const record =
-  (fields: Readonly<Record<string, Check>>): Check =>
-  (value, path) => {
-    if (!isRecord(value)) return `${path || 'the text'} must be an object`;
-    return first(Object.entries(fields), ([name, check]) => check(value[name], path === '' ? name : `${path}.${name}`));
-  };
-
-const list =
-  (item: Check): Check =>
-  (value, path) =>
-    Array.isArray(value) ? first([...value.entries()], ([at, entry]) => item(entry, `${path}[${at}]`)) : `${path} must be a list`;
-
-const optional =
-  (check: Check): Check =>
-  (value, path) =>
-    value === undefined || value === null ? undefined : check(value, path);
-
-const needed =
-  (check: Check): Check =>
-  (value, path) =>
-    value === undefined || value === null ? `${path} is missing` : check(value, path);
-
-const fits =
-  (is: (value: unknown) => boolean, what: string): Check =>
-  (value, path) =>
-    is(value) ? undefined : `${path} must be ${what}`;
-
-const text = fits((value) => typeof value === 'string', 'a text');
-const truth = fits((value) => typeof value === 'boolean', 'true or false');
 const mode = fits(
   (value) => Number.isInteger(value) && Number(value) >= 0 && Number(value) <= 0o7777,
   'a file mode as a number, such as 420',
@@ -98,7 +67,49 @@ const osUpdate = record({ command: needed(text), args: optional(list(text)) });
 const time = optional(record({ lastInitiationTime: optional(text) }));
 const rotation = optional(record({ certificateAuthorities: time, serviceAccountKey: time }));
 
+const oneOf = (...values: readonly string[]): Check => fits((value) => values.some((one) => one === value), values.join(' or '));
+
+/** It becomes the name of a directory. */
+const upstream = fits(
+  (value) => typeof value === 'string' && /^[\w[][\w.:[\]-]{0,254}$/.test(value),
+  'a registry host with an optional port, such as registry.example.com:5000',
+);
+
+const registry = record({
+  upstream: needed(upstream),
+  server: optional(text),
+  readinessProbe: optional(truth),
+  hosts: optional(
+    list(record({ url: needed(text), capabilities: optional(list(text)), caCerts: optional(list(text)), overridePath: optional(truth) })),
+  ),
+});
+
+const deepestTable = 32;
+
+const pluginPath = fits(
+  (value) => Array.isArray(value) && value.length > 0 && value.length <= deepestTable && value.every((key) => typeof key === 'string'),
+  `a list of 1 to ${deepestTable} strings`,
+);
+
+function fitsToml(value: unknown, depth: number): boolean {
+  if (typeof value !== 'object' || value === null) return true;
+  return depth > 0 && !(Array.isArray(value) && value.includes(null)) && Object.values(value).every((entry) => fitsToml(entry, depth - 1));
+}
+
+const pluginValues = fits(
+  (value) => isRecord(value) && fitsToml(value, deepestTable),
+  `an object that is at most ${deepestTable} levels deep and has no null in a list`,
+);
+
+const plugin = record({ op: optional(oneOf('add', 'remove')), path: needed(pluginPath), values: optional(pluginValues) });
+
+const criConfig = record({
+  cgroupDriver: optional(oneOf('systemd', 'cgroupfs')),
+  containerd: optional(record({ sandboxImage: optional(text), plugins: optional(list(plugin)), registries: optional(list(registry)) })),
+});
+
 const spec = record({
+  criConfig: optional(criConfig),
   files: optional(files),
   units: optional(units),
   inPlaceUpdates: optional(record({ operatingSystemVersion: optional(text), kubelet: optional(text), credentialsRotation: rotation })),
@@ -122,13 +133,3 @@ const status = record({
  * @example checkConfig({ spec: { files: {} } }) // 'spec.files must be a list'
  */
 export const checkConfig = (value: unknown): string | undefined => record({ spec: needed(spec), status: optional(status) })(value, '');
-
-const isRecord = (value: unknown): value is Values => typeof value === 'object' && value !== null && !Array.isArray(value);
-
-function first<T>(entries: readonly T[], problem: (entry: T) => string | undefined): string | undefined {
-  for (const entry of entries) {
-    const found = problem(entry);
-    if (found !== undefined) return found;
-  }
-  return undefined;
-}

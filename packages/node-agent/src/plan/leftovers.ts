@@ -20,7 +20,9 @@ export function withLeftovers(plan: Plan, leftovers: Plan, wanted: Wanted): Plan
     ({ name }) => name,
     wanted.units.map(({ name }) => name),
   );
-  const rewritten = wanted.units.filter(({ name }) => units.wanted.some((unit) => unit.name === name));
+  // A restart may be due without a change of the unit, as for containerd's config.toml.
+  const due = new Set([...units.wanted.map(({ name }) => name), ...leftovers.units.commands.map(({ unit }) => unit)]);
+  const rewritten = wanted.units.filter(({ name }) => due.has(name));
   const commanded = new Set(plan.units.commands.map(({ unit }) => unit));
   return {
     flags: eitherOf(plan.flags, leftovers.flags),
@@ -34,6 +36,7 @@ export function withLeftovers(plan: Plan, leftovers: Plan, wanted: Wanted): Plan
         ...diffUnits([], rewritten, []).commands.flatMap(({ name, command }) => (commanded.has(name) ? [] : [{ unit: name, command }])),
       ],
     },
+    ...containerdOf(plan, leftovers),
     restartsAgent: plan.restartsAgent || leftovers.restartsAgent,
   };
 }
@@ -51,8 +54,42 @@ export const mergeLeftovers = (older: Plan | undefined, newer: Plan): Plan =>
           removedDropIns: distinct([...older.units.removedDropIns, ...newer.units.removedDropIns]),
           commands: distinct([...older.units.commands, ...newer.units.commands]),
         },
+        ...containerdOf(older, newer),
         restartsAgent: older.restartsAgent || newer.restartsAgent,
       };
+
+const containerdOf = ({ containerd: one }: Plan, { containerd: other }: Plan): Pick<Plan, 'containerd'> =>
+  (one ?? other) ? { containerd: { registries: union(one?.registries ?? [], other?.registries ?? []) } } : {};
+
+/** What is gone from the disk and need not be remembered. */
+export interface Obsolete {
+  readonly files: readonly string[];
+  readonly units: readonly string[];
+  /** As `UNIT.d/NAME`. */
+  readonly dropIns: readonly string[];
+  readonly registries: readonly string[];
+}
+
+export function withoutObsolete({ files, units, containerd, ...plan }: Plan, obsolete: Obsolete): Plan {
+  const hasDropIn = (unit: string, dropIn: string): boolean => !obsolete.dropIns.includes(`${unit}.d/${dropIn}`);
+  const remaining = (touched: readonly TouchedUnit[]): readonly TouchedUnit[] =>
+    touched
+      .filter(({ name }) => !obsolete.units.includes(name))
+      .map((unit) => ({ ...unit, dropIns: unit.dropIns.filter((dropIn) => hasDropIn(unit.name, dropIn)) }));
+  return {
+    ...plan,
+    files: { changed: without(files.changed, obsolete.files), removed: without(files.removed, obsolete.files) },
+    units: {
+      changed: remaining(units.changed),
+      removed: remaining(units.removed),
+      removedDropIns: units.removedDropIns.filter(({ unit, dropIn }) => hasDropIn(unit, dropIn)),
+      commands: units.commands.filter(({ unit }) => !obsolete.units.includes(unit)),
+    },
+    ...(containerd && { containerd: { registries: without(containerd.registries, obsolete.registries) } }),
+  };
+}
+
+const without = (names: readonly string[], others: readonly string[]): readonly string[] => names.filter((name) => !others.includes(name));
 
 function split<T>(entries: readonly T[], nameOf: (entry: T) => string, wanted: readonly string[]) {
   const names = new Set(wanted);

@@ -1,7 +1,10 @@
 import type { OperatingSystemConfig } from '@gardener-inplace/api';
-import { collectFiles } from '@gardener-inplace/worker-pool';
+import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool';
+import { exists } from '../journal/files.js';
+import { paths } from '../paths.js';
 import type { FileSystem, Ports } from '../ports.js';
 import type { Settings } from '../settings.js';
+import { unmanagedUnitsOf } from './gardener-agent.js';
 import type { Plan } from './plan.js';
 import { withEverything } from './plan-change.js';
 
@@ -13,10 +16,10 @@ export async function withLost(
   plan: Plan,
   config: OperatingSystemConfig,
   { host, files }: Pick<Ports, 'host' | 'files'>,
-  { ownUnit }: Pick<Settings, 'ownUnit'>,
+  settings: Settings,
 ): Promise<Plan> {
   const hostName = await host.hostname();
-  const whole = withEverything(plan, config, { hostName, ownUnit });
+  const whole = withEverything(plan, config, hostName, settings);
   const kept = await fetchedAndPresent(config, hostName, files);
   const changed = whole.files.changed.filter((path) => !kept.has(path) || plan.files.changed.includes(path));
   return { ...whole, files: { ...whole.files, changed } };
@@ -26,7 +29,26 @@ export async function withLost(
 export async function fetchedAndPresent(config: OperatingSystemConfig, hostName: string, files: FileSystem): Promise<ReadonlySet<string>> {
   const present = new Set<string>();
   for (const { path, content } of collectFiles(config, hostName)) {
-    if (content.inline === undefined && (await files.read(path)) !== undefined) present.add(path);
+    if (content.inline === undefined && (await exists(files, path))) present.add(path);
   }
   return present;
 }
+
+/** Whether /etc was reset. Between two configs, only the unit files and drop-ins that both have must be there. */
+export async function hasLostUnits(
+  config: OperatingSystemConfig,
+  other: OperatingSystemConfig | undefined,
+  files: FileSystem,
+  settings: Settings,
+): Promise<boolean> {
+  const shared = new Set(unitPaths(other ?? config, settings));
+  for (const path of unitPaths(config, settings)) if (shared.has(path) && !(await exists(files, path))) return true;
+  return false;
+}
+
+const unitPaths = (config: OperatingSystemConfig, settings: Settings): readonly string[] =>
+  mergeUnits(config).flatMap(({ name, content, dropIns = [] }) => {
+    if (unmanagedUnitsOf(config, settings).includes(name)) return [];
+    const unit = `${paths.units}/${name}`;
+    return [...(content === undefined ? [] : [unit]), ...dropIns.map((dropIn) => `${unit}.d/${dropIn.name}`)];
+  });

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { inPlaceSpecOf, osUpdateOf, type OperatingSystemConfig, type Unit } from '@gardener-inplace/api';
 import {
   collectFiles,
@@ -7,6 +8,8 @@ import {
   type OperatingSystemConfigChanges,
   runningOsVersionFor,
 } from '@gardener-inplace/worker-pool';
+import { containerdSettingsOf, containerdUnit, registriesOf } from '../containerd/settings.js';
+import { type Unmanaged, withoutUnmanaged } from './gardener-agent.js';
 import { withLeftovers } from './leftovers.js';
 import type { Plan, PlanProblem, TouchedUnit } from './plan.js';
 
@@ -14,6 +17,10 @@ export interface PlanFacts {
   readonly osRelease: string | undefined;
   readonly hostName: string;
   readonly ownUnit: string;
+  /** Units that are never written, restarted or removed. Default: `gardener-node-agent.service`. */
+  readonly unmanagedUnits?: readonly string[] | undefined;
+  /** Files that are never written or removed. Default: `/opt/bin/gardener-node-agent`. */
+  readonly unmanagedFiles?: readonly string[] | undefined;
   /** Reads the text of the kubelet's configuration. */
   readonly parse: (text: string) => unknown;
   readonly leftovers: Plan | undefined;
@@ -26,23 +33,44 @@ export function planChange(
   facts: PlanFacts,
 ): Plan | PlanProblem {
   const version = runningOsVersionFor(desired, facts.osRelease);
-  if (!version.ok) return version.error;
+  if (!version.ok && inPlaceSpecOf(desired).value?.operatingSystemVersion) return version.error;
   const changes = diffOperatingSystemConfig(applied, desired, {
-    runningOsVersion: version.value,
+    runningOsVersion: version.ok ? version.value : undefined,
     hostName: facts.hostName,
     parse: facts.parse,
   });
-  if (!changes.ok) return inPlaceSpecOf(desired).value?.operatingSystemVersion === '' ? versionMissing : changes.error;
-  const plan = planOf(changes.value, facts.ownUnit);
+  if (!changes.ok) return changes.error;
+  const plan = withContainerd(planOf(changes.value, facts.ownUnit), applied, desired);
   if (plan.flags.operatingSystem && !osUpdateOf(desired).value?.command) {
     return { code: 'OS_COMMAND_MISSING', detail: 'the config asks for another operating system but names no update command' };
   }
-  if (facts.leftovers === undefined) return plan;
-  const files = collectFiles(desired, facts.hostName).map(({ path }) => path);
-  return withLeftovers(plan, facts.leftovers, { files, units: mergeUnits(desired).filter(({ name }) => name !== facts.ownUnit) });
+  const wanted = { files: collectFiles(desired, facts.hostName).map(({ path }) => path), units: mergeUnits(desired) };
+  return withoutUnmanaged(facts.leftovers === undefined ? plan : withLeftovers(plan, facts.leftovers, wanted), desired, facts);
 }
 
-const versionMissing: PlanProblem = { code: 'OS_VERSION_MISSING', detail: 'the config names no version of the operating system' };
+function withContainerd(plan: Plan, applied: OperatingSystemConfig | undefined, desired: OperatingSystemConfig): Plan {
+  const upstreams = [applied, desired].flatMap(registriesOf).map(({ upstream }) => upstream);
+  const containerd = { registries: [...new Set([...(plan.containerd?.registries ?? []), ...upstreams])] };
+  if (containerdSettingsOf(desired) === undefined) return upstreams.length === 0 ? plan : { ...plan, containerd };
+  // config.toml cannot tell: gardener-node-agent writes it before a drain, and restarts containerd afterwards.
+  const isSame = isDeepStrictEqual(readAtStart(applied), readAtStart(desired));
+  return { ...(isSame ? plan : withContainerdRestart(plan, desired)), containerd };
+}
+
+/** containerd reads mirrors at every pull, and these settings only at its start. */
+function readAtStart(config: OperatingSystemConfig | undefined): unknown {
+  const settings = containerdSettingsOf(config);
+  return settings && [settings.sandboxImage, settings.cgroupDriver ?? '', settings.plugins ?? []];
+}
+
+/** Adds a restart of containerd, unless the config stops it. */
+export function withContainerdRestart(plan: Plan, config: OperatingSystemConfig): Plan {
+  const { commands } = plan.units;
+  if (commands.some(({ unit }) => unit === containerdUnit)) return plan;
+  const unit = mergeUnits(config).find(({ name }) => name === containerdUnit) ?? { name: containerdUnit };
+  const added = diffUnits([], [unit], []).commands.map(({ name, command }) => ({ unit: name, command }));
+  return { ...plan, units: { ...plan.units, commands: [...commands, ...added] } };
+}
 
 function planOf({ flags, files, units }: OperatingSystemConfigChanges, ownUnit: string): Plan {
   return {
@@ -50,32 +78,29 @@ function planOf({ flags, files, units }: OperatingSystemConfigChanges, ownUnit: 
     files: { changed: files.changed.map(({ path }) => path), removed: files.deleted.map(({ path }) => path) },
     units: {
       changed: units.changed.map(touched),
-      removed: units.deleted.filter(({ name }) => name !== ownUnit).map(touched),
+      removed: units.deleted.map(touched),
       removedDropIns: units.changed.flatMap(({ name, dropInsChanges }) =>
         dropInsChanges.deleted.map((dropIn) => ({ unit: name, dropIn: dropIn.name })),
       ),
-      commands: units.commands.filter(({ name }) => name !== ownUnit).map(({ name, command }) => ({ unit: name, command })),
+      commands: units.commands.map(({ name, command }) => ({ unit: name, command })),
     },
     restartsAgent: units.commands.some(({ name }) => name === ownUnit),
   };
 }
 
 /** All that a config names, to be written again where it may have been lost. What the plan removes stays removed. */
-export function withEverything(
-  plan: Plan,
-  config: OperatingSystemConfig,
-  { hostName, ownUnit }: Pick<PlanFacts, 'hostName' | 'ownUnit'>,
-): Plan {
+export function withEverything(plan: Plan, config: OperatingSystemConfig, hostName: string, settings: Unmanaged): Plan {
   const units = diffUnits([], mergeUnits(config), []);
-  return {
+  const whole = {
     ...plan,
     files: { ...plan.files, changed: collectFiles(config, hostName).map(({ path }) => path) },
     units: {
       ...plan.units,
       changed: units.changed.map(touched),
-      commands: units.commands.filter(({ name }) => name !== ownUnit).map(({ name, command }) => ({ unit: name, command })),
+      commands: units.commands.map(({ name, command }) => ({ unit: name, command })),
     },
   };
+  return withoutUnmanaged(withContainerd(whole, undefined, config), config, settings);
 }
 
 const touched = ({ name, content, dropIns = [] }: Unit): TouchedUnit => ({

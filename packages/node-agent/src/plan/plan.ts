@@ -12,6 +12,8 @@ export interface Plan {
     readonly removedDropIns: readonly { readonly unit: string; readonly dropIn: string }[];
     readonly commands: readonly UnitCommand[];
   };
+  /** Present if containerd is configured. `registries` names every registry whose hosts.toml is to be written or removed. */
+  readonly containerd?: { readonly registries: readonly string[] };
   /** The agent's own unit, binary or config changes: its supervisor must start it again. */
   readonly restartsAgent: boolean;
 }

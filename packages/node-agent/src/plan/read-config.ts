@@ -6,6 +6,8 @@ export interface BadConfig {
   readonly detail: string;
 }
 
+export const isBadConfig = (config: OperatingSystemConfig | BadConfig): config is BadConfig => !('spec' in config);
+
 /** Reads YAML; JSON is tried first, because the YAML parser is large and often not needed. */
 export async function parseText(text: string): Promise<unknown> {
   try {

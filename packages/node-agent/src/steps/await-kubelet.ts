@@ -12,7 +12,7 @@ export const awaitKubelet: Step = {
 
 export const awaitKubeletAfterBoot: Step = {
   name: 'await-kubelet-after-boot',
-  isNeeded: ({ plan }) => plan.flags.operatingSystem,
+  isNeeded: ({ plan, order, writtenOn }) => plan.flags.operatingSystem || (order !== undefined && writtenOn !== undefined),
   carryOut: (context) => untilHealthy(context),
 };
 

@@ -1,5 +1,10 @@
+import { isRecord } from '@gardener-inplace/api';
+import { kubeletConfigPath } from '@gardener-inplace/worker-pool';
+import { bootstrapKubelet } from '../credentials/kubelet.js';
 import { kubeletUnit, paths } from '../paths.js';
+import { inlineText } from '../plan/gardener-agent.js';
 import { touchesKubelet, type Plan, type UnitCommand } from '../plan/plan.js';
+import { parseText } from '../plan/read-config.js';
 import { done, type Step, type StepContext } from './step.js';
 
 /** Restarts and stops, side by side. Where one fails, only that one is repeated: the others are left in peace. */
@@ -9,7 +14,9 @@ export const commandUnits: Step = {
   carryOut: async (context) => {
     const { plan, commanded = [] } = context.run();
     const commands = commandsOf(plan).filter(({ unit }) => !commanded.includes(unit));
-    const results = await Promise.allSettled(commands.map((command) => carryOut(command, context)));
+    const startsKubelet = commands.some(({ unit, command }) => unit === kubeletUnit && command === 'restart');
+    if (startsKubelet) await prepareKubelet(context);
+    const results = await Promise.allSettled(commands.map(({ unit, command }) => context.ports.services[command](unit)));
     const failure = results.find((result) => result.status === 'rejected');
     if (failure === undefined) return done;
     const finished = commands.filter((_, at) => results[at]?.status === 'fulfilled').map(({ unit }) => unit);
@@ -24,12 +31,19 @@ const commandsOf = (plan: Plan): readonly UnitCommand[] =>
     ? [...plan.units.commands, { unit: kubeletUnit, command: 'restart' }]
     : plan.units.commands;
 
-async function carryOut({ unit, command }: UnitCommand, { ports, run }: StepContext): Promise<void> {
-  if (command === 'stop') return ports.services.stop(unit);
-  if (unit === kubeletUnit && run().plan.flags.kubelet.cpuManagerPolicy) {
-    // A running kubelet would write its state again, and refuses to start with that of another policy.
-    await ports.services.stop(unit);
-    await ports.files.remove(paths.cpuManagerState);
-  }
-  await ports.services.restart(unit);
+async function prepareKubelet(context: StepContext): Promise<void> {
+  // On a new machine, the API server's address and CA may only have arrived with this config.
+  await bootstrapKubelet(context);
+  if (!(await isCpuStateStale(context))) return;
+  // A running kubelet would write its state again.
+  await context.ports.services.stop(kubeletUnit);
+  await context.ports.files.remove(paths.cpuManagerState);
+}
+
+/** The kubelet refuses to start with the state of another policy, or with one that gave a now reserved CPU to a pod. */
+async function isCpuStateStale({ run, config }: StepContext): Promise<boolean> {
+  const { kubelet } = run().plan.flags;
+  if (kubelet.cpuManagerPolicy || !kubelet.config) return kubelet.cpuManagerPolicy;
+  const settings = await parseText(inlineText(config, (path) => path === kubeletConfigPath));
+  return isRecord(settings) && settings['cpuManagerPolicy'] === 'static';
 }

@@ -1,4 +1,5 @@
-import { inPlaceSpecOf, marks, type Node, type OperatingSystemConfig } from '@gardener-inplace/api';
+import { marks, type Node, type OperatingSystemConfig } from '@gardener-inplace/api';
+import { kubernetesVersionOf, roleLabelsOf } from '../plan/gardener-agent.js';
 
 type Texts = Readonly<Record<string, string | null>>;
 
@@ -21,10 +22,18 @@ const precondition = ({ metadata }: Node): object => ({ metadata: { resourceVers
 
 /** What the orchestrator and gardenlet wait for: the checksum, and the version of the kubelet. */
 export function withApplied(body: object, checksum: string, config: OperatingSystemConfig): object {
-  const kubernetesVersion = inPlaceSpecOf(config).value?.kubelet;
+  const kubernetesVersion = kubernetesVersionOf(config);
   const labels = kubernetesVersion ? { [marks.kubernetesVersion]: kubernetesVersion } : {};
-  return withMetadata(body, labels, { [marks.appliedChecksum]: checksum, [marks.heldBack]: null });
+  return withMetadata(
+    body,
+    { ...labels, ...roleLabelsOf(config) },
+    { [marks.appliedChecksum]: checksum, [marks.updatingOsVersion]: null, [marks.heldBack]: null },
+  );
 }
+
+/** gardener-node-agent takes a failed node as permission to update. This annotation keeps it from running the command again. */
+export const withFailedOsVersion = (body: object, version: string): object =>
+  withMetadata(body, {}, { [marks.updatingOsVersion]: version });
 
 /** For a config that needed no order. */
 export const appliedPatch = (node: Node, checksum: string, config: OperatingSystemConfig): object =>

@@ -1,14 +1,14 @@
+import { shareApplied } from '../journal/last-applied.js';
 import { paths } from '../paths.js';
 import { done, type Step } from './step.js';
 
-/** On disk before anyone is told. The journal's own note of it is written by the caller, with the step. */
+/** Stores the config before success is reported. The caller updates the journal. */
 export const recordApplied: Step = {
   name: 'record-applied',
   isNeeded: () => true,
-  carryOut: async ({ ports }) => {
-    const config = await ports.files.read(paths.inProgress);
-    if (config === undefined) throw new Error(`${paths.inProgress} is gone`);
-    await ports.files.write(paths.lastApplied, config, 0o600);
+  carryOut: async ({ ports: { files }, config }) => {
+    await files.write(paths.lastApplied, (await files.read(paths.inProgress)) ?? JSON.stringify(config), 0o600);
+    await shareApplied(files, config);
     return done;
   },
 };

@@ -1,8 +1,9 @@
+import { inPlaceSpecOf } from '@gardener-inplace/api';
 import { type Outcome, resultPatch } from '@gardener-inplace/state-machine';
 import type { Order, Run } from '../journal/journal.js';
 import { untilHealthy } from './await-kubelet.js';
 import { untilNodeShows } from './await-node-status.js';
-import { withApplied } from './node-patch.js';
+import { withApplied, withFailedOsVersion } from './node-patch.js';
 import { done, recordFailure, type Step, type StepContext, type StepOutcome } from './step.js';
 import type { StepName } from './step-name.js';
 
@@ -22,10 +23,15 @@ export const report: Step = {
     if (node === undefined || order === undefined) return { is: 'pending' };
     const outcome = outcomeOf(run(), order, new Date(ports.clock.now()).toISOString());
     const body = resultPatch(node, order.vocabulary, outcome);
-    const patch = outcome.result === 'successful' ? withApplied(body, run().checksum, config) : body;
+    const patch = outcome.result === 'successful' ? withApplied(body, run().checksum, config) : failurePatch(body, context);
     return (await ports.api.patchNode(patch)) === undefined ? { is: 'pending' } : done;
   },
 };
+
+function failurePatch(body: object, { run, config }: StepContext): object {
+  const version = inPlaceSpecOf(config).value?.operatingSystemVersion;
+  return version && run().osUpdate !== undefined && run().order?.vocabulary === 'shipped' ? withFailedOsVersion(body, version) : body;
+}
 
 /** A kubelet that came up before may have fallen since, while pods were restarted. */
 async function lastLook(context: StepContext): Promise<StepOutcome> {

@@ -1,6 +1,8 @@
 import type { Run } from '../journal/journal.js';
-import { fetchedAndPresent, withLost } from '../plan/lost-plan.js';
+import { readApplied, usable } from '../journal/last-applied.js';
+import { fetchedAndPresent, hasLostUnits, withLost } from '../plan/lost-plan.js';
 import { commandUnits } from './command-units.js';
+import { configureContainerd } from './configure-containerd.js';
 import { done, type Step, type StepContext } from './step.js';
 import type { StepName } from './step-name.js';
 import { writeChanged, writeFiles } from './write-files.js';
@@ -13,7 +15,7 @@ const wasBooted = ({ writtenOn }: Run): boolean => writtenOn !== undefined;
 const afterBoot = { isNeeded: wasBooted, isDueAfterFailure: true } as const;
 
 /** The plan still names files that were fetched before the boot, for an attempt that takes them back. */
-export const rewriteFiles: Step = {
+const rewriteFiles: Step = {
   ...writeFiles,
   ...afterBoot,
   name: 'rewrite-files',
@@ -25,18 +27,33 @@ export const rewriteFiles: Step = {
     return done;
   },
 };
-export const rewriteUnits: Step = { ...writeUnits, ...afterBoot, name: 'rewrite-units' };
-export const restartUnits: Step = { ...commandUnits, ...afterBoot, name: 'restart-units' };
+const reconfigureContainerd: Step = {
+  ...configureContainerd,
+  ...afterBoot,
+  name: 'reconfigure-containerd',
+  isNeeded: (run) => wasBooted(run) && configureContainerd.isNeeded(run),
+};
+const rewriteUnits: Step = { ...writeUnits, ...afterBoot, name: 'rewrite-units' };
+const restartUnits: Step = { ...commandUnits, ...afterBoot, name: 'restart-units' };
+
+export const rewriteSteps: readonly Step[] = [reconfigureContainerd, rewriteFiles, rewriteUnits, restartUnits];
+
+/** The same steps for a boot that comes before the OS update command. The steps in between need the kubelet's unit. */
+export const earlyRewriteSteps: readonly Step[] = rewriteSteps.map((step) => ({
+  ...step,
+  isNeeded: (run) => run.order !== undefined && run.osUpdate === undefined && step.isNeeded(run),
+}));
 
 /** What a boot into a fresh /etc makes due again. */
-export const rewriting: readonly StepName[] = ['rewrite-files', 'rewrite-units', 'restart-units'];
+export const rewriting: readonly StepName[] = [...rewriteSteps.map(({ name }) => name), 'configure-mirrors'];
 
-/** Another boot in the middle of an update of the operating system: the config is written again, whatever was written before. */
+/** After a boot during an update, the whole config is written again: always in an OS update, otherwise if /etc was reset. */
 export async function noteBoot({ ports, settings, run, config, record }: StepContext): Promise<void> {
   const { plan, order, writtenOn = order?.attempt.bootID, done: before } = run();
-  if (!plan.flags.operatingSystem || writtenOn === undefined) return;
+  if (order === undefined || writtenOn === undefined) return;
   const bootID = await ports.host.bootID();
   if (bootID === writtenOn) return;
+  if (!plan.flags.operatingSystem && !(await hasLostUnits(config, usable(await readApplied(ports.files)), ports.files, settings))) return;
   await record({
     plan: await withLost(plan, config, ports, settings),
     writtenOn: bootID,

@@ -1,5 +1,6 @@
 export type StepName =
   | 'record-attempt'
+  | 'configure-containerd'
   | 'write-files'
   | 'write-units'
   | 'restart-agent'
@@ -7,6 +8,7 @@ export type StepName =
   | 'await-kubelet'
   | 'remove-files'
   | 'update-os'
+  | 'reconfigure-containerd'
   | 'rewrite-files'
   | 'rewrite-units'
   | 'restart-units'
@@ -15,6 +17,7 @@ export type StepName =
   | 'renew-agent-credentials'
   | 'rebootstrap-kubelet'
   | 'await-node-status'
+  | 'configure-mirrors'
   | 'record-applied'
   | 'reload-agent-credentials'
   | 'list-pods'

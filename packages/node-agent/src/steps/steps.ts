@@ -1,13 +1,14 @@
 import { awaitKubelet, awaitKubeletAfterBoot } from './await-kubelet.js';
 import { awaitNodeStatus } from './await-node-status.js';
 import { commandUnits } from './command-units.js';
+import { configureContainerd, configureMirrors } from './configure-containerd.js';
 import { rebootstrapKubelet } from './rebootstrap-kubelet.js';
 import { recordApplied } from './record-applied.js';
 import { recordAttempt } from './record-attempt.js';
 import { renewAgentCredentials } from './renew-agent-credentials.js';
 import { report } from './report.js';
 import { reloadAgentCredentials, restartAgent } from './restart-agent.js';
-import { restartUnits, rewriteFiles, rewriteUnits } from './rewrite-config.js';
+import { earlyRewriteSteps, rewriteSteps } from './rewrite-config.js';
 import { listPods, restartPods } from './restart-pods.js';
 import type { Step } from './step.js';
 import { syncTokens } from './sync-tokens.js';
@@ -31,9 +32,11 @@ const reloadRenewedCredentials: Step = {
  */
 export const steps: readonly Step[] = [
   recordAttempt,
+  configureContainerd,
   writeFiles,
   writeUnits,
   restartAgent,
+  ...earlyRewriteSteps,
   commandUnits,
   awaitKubelet,
   removeFiles,
@@ -41,11 +44,10 @@ export const steps: readonly Step[] = [
   renewAgentCredentials,
   rebootstrapKubelet,
   updateOs,
-  rewriteFiles,
-  rewriteUnits,
-  restartUnits,
+  ...rewriteSteps,
   awaitKubeletAfterBoot,
   awaitNodeStatus,
+  configureMirrors,
   recordApplied,
   reloadRenewedCredentials,
   listPods,

@@ -83,11 +83,13 @@ async function lookAtCommand(context: StepContext): Promise<Pick<OsUpdateFacts, 
 const attemptOf = ({ run }: StepContext): string => run().osUpdate?.attempt ?? run().id;
 
 /** The journal says that the command runs before it does: killed at any point, the next process knows. */
-async function runCommand(context: StepContext, { bootID, version, wanted }: OsUpdateFacts): Promise<StepOutcome | undefined> {
+async function runCommand(context: StepContext, { bootID, version, wanted, hasBegun }: OsUpdateFacts): Promise<StepOutcome | undefined> {
   const { ports, settings, signal, config } = context;
   const update = osUpdateOf(config).value;
   if (update === undefined || update.command === '') return failed('OS_UPDATE_FAILED', 'the config names no OS update command');
-  await note(context, bootID, { state: 'running' });
+  const before = context.run().osUpdate;
+  const knownRuns = (before?.knownRuns ?? 0) + Number(before?.state === 'retriable' || hasBegun === false);
+  await note(context, bootID, { state: 'running', knownRuns });
   ports.logger.info({ command: update.command, from: version, to: wanted }, 'running the OS update command');
   const result = await ports.commands.run(
     { command: update.command, args: update.args ?? [], deadlineMilliseconds: settings.timeouts.osCommand, attempt: attemptOf(context) },
@@ -99,7 +101,7 @@ async function runCommand(context: StepContext, { bootID, version, wanted }: OsU
   return undefined;
 }
 
-type Moment = Pick<OsUpdateRecord, 'state' | 'failure'>;
+type Moment = Pick<OsUpdateRecord, 'state' | 'failure' | 'knownRuns'>;
 
 function endOf(result: CommandResult): Moment {
   const verdict = classifyCommand(result);
@@ -114,6 +116,7 @@ async function note({ ports, run, record }: StepContext, bootID: string, moment:
   const runs = (osUpdate?.runs ?? 0) + (moment.state === 'running' ? 1 : 0);
   await record({
     osUpdate: {
+      knownRuns: osUpdate?.knownRuns ?? 0,
       ...moment,
       bootID,
       runs,

@@ -1,6 +1,8 @@
 import type { File } from '@gardener-inplace/api';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { collectFiles } from '@gardener-inplace/worker-pool';
+import { gardenerSettingsText } from '../plan/gardener-agent.js';
+import { ProblemError } from '../problems/problem.js';
 import { done, type Step, type StepContext } from './step.js';
 
 const defaultMode = 0o600;
@@ -49,13 +51,17 @@ export async function writeChanged(context: StepContext, kept: ReadonlySet<strin
 export const removeFiles: Step = {
   name: 'remove-files',
   isNeeded: ({ plan }) => plan.files.removed.length > 0,
-  carryOut: async ({ ports, run }) => {
-    for (const path of run().plan.files.removed) await ports.files.remove(path);
+  carryOut: async ({ ports, run, config, signal }) => {
+    const { removed } = run().plan.files;
+    for (const path of removed) await ports.files.remove(path);
+    // A token may have been a file of the old config, and be synced from a Secret from now on.
+    const settings = gardenerSettingsText(config);
+    if (removed.some((path) => settings.includes(path))) await ports.tokens?.sync(signal);
     return done;
   },
 };
 
-class GoneError extends Error {}
+class GoneError extends ProblemError {}
 
 /** No wait brings back a Secret that is gone, or that the agent may not read. */
 const isLasting = (error: unknown): boolean => error instanceof GoneError || (isKubeError(error) && error.code === 403);
@@ -69,7 +75,13 @@ async function contentOf({ path, content }: File, { ports }: StepContext): Promi
   if (content.secretRef === undefined) throw new Error(`${path} has no content`);
   const { name, dataKey } = content.secretRef;
   const value = (await ports.api.getSecret(name))?.data?.[dataKey];
-  if (value === undefined) throw new GoneError(`${path} comes from key ${dataKey} of Secret ${name}, which is not there`);
+  if (value === undefined)
+    throw new GoneError({
+      code: 'SECRET_MISSING',
+      place: `Secret ${name}`,
+      detail: `${path} comes from key ${dataKey} of Secret ${name}, which is not there`,
+      help: 'create the Secret with that key, or remove the file from the config',
+    });
   return fromBase64(value);
 }
 

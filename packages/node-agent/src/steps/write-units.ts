@@ -46,8 +46,9 @@ async function removeUnit({ name, isOurs, dropIns }: TouchedUnit, ports: Ports):
   if (isOurs && exists) {
     await ports.services.disable(name);
     await ports.services.stop(name);
-    await ports.files.remove(unitPath(name));
   }
+  // Even if it is missing: a write that was interrupted leaves a temporary file.
+  if (isOurs) await ports.files.remove(unitPath(name));
   for (const dropIn of dropIns) await removeDropIn(name, dropIn, ports);
   return !isOurs && exists;
 }

@@ -1,0 +1,60 @@
+import type { OperatingSystemConfig } from '@gardener-inplace/api';
+import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool';
+import { hostsPath, registriesOf, registryFolder } from '../containerd/settings.js';
+import { exists } from '../journal/files.js';
+import { writeJournal } from '../journal/journal-file.js';
+import type { Journal, Run } from '../journal/journal.js';
+import { readApplied, readConfigFile, usable } from '../journal/last-applied.js';
+import { paths } from '../paths.js';
+import { mergeLeftovers, type Obsolete, withoutObsolete } from '../plan/leftovers.js';
+import type { Plan } from '../plan/plan.js';
+import type { FileSystem, Ports } from '../ports.js';
+
+/**
+ * Gives up a run for a newer config, and remembers what it touched. What only earlier abandoned runs wrote is cleaned up now, so that
+ * neither the disk nor the journal grows with every config that does not get through.
+ */
+export async function abandon({ run: _, ...journal }: Journal, run: Run, ports: Ports): Promise<void> {
+  const { files } = ports;
+  const inUse = [await readApplied(files), await readConfigFile(files, paths.inProgress)].flatMap((config) => usable(config) ?? []);
+  const obsolete = await cleanUp(run.plan, inUse, ports);
+  await writeJournal(files, { ...journal, leftovers: withoutObsolete(mergeLeftovers(journal.leftovers, run.plan), obsolete) });
+}
+
+async function cleanUp(plan: Plan, inUse: readonly OperatingSystemConfig[], { files, host }: Ports): Promise<Obsolete> {
+  const hostName = await host.hostname();
+  const kept = new Set([
+    ...inUse.flatMap((config) => collectFiles(config, hostName)).map(({ path }) => path),
+    ...inUse.flatMap(registriesOf).map(({ upstream }) => hostsPath(upstream)),
+  ]);
+  const removed: string[] = [];
+  const candidates = [...plan.files.removed, ...(plan.containerd?.registries ?? []).map(hostsPath)];
+  for (const path of candidates.filter((candidate) => !kept.has(candidate))) {
+    // A file that cannot be removed stays in the journal. It must not block the newer config.
+    await files.remove(path).then(
+      () => removed.push(path),
+      () => undefined,
+    );
+  }
+  const registries = (plan.containerd?.registries ?? []).filter((upstream) => removed.includes(hostsPath(upstream)));
+  for (const upstream of registries) await files.removeEmptyDirectory(registryFolder(upstream));
+  return { files: removed, registries, ...(await goneUnits(plan, inUse, files)) };
+}
+
+/** Units and drop-ins are removed early in a run, so it is enough to forget those that are gone. */
+async function goneUnits(
+  { units: { changed, removed } }: Plan,
+  inUse: readonly OperatingSystemConfig[],
+  files: FileSystem,
+): Promise<Pick<Obsolete, 'units' | 'dropIns'>> {
+  const named = new Set(inUse.flatMap((config) => mergeUnits(config)).map(({ name }) => name));
+  const units: string[] = [];
+  const dropIns: string[] = [];
+  for (const unit of [...changed, ...removed]) {
+    const own = unit.dropIns.map((dropIn) => `${unit.name}.d/${dropIn}`);
+    for (const path of own) if (!(await exists(files, `${paths.units}/${path}`))) dropIns.push(path);
+    const isGone = own.every((path) => dropIns.includes(path)) && !(await exists(files, `${paths.units}/${unit.name}`));
+    if (isGone && !named.has(unit.name)) units.push(unit.name);
+  }
+  return { units, dropIns };
+}

@@ -1,0 +1,17 @@
+import type { Schedule } from '../decide/delay.js';
+import type { Ports } from '../ports.js';
+import type { Settings } from '../settings.js';
+
+export interface Agent {
+  readonly ports: Ports;
+  readonly settings: Settings;
+  readonly signal: AbortSignal;
+  readonly memory?: AgentMemory;
+}
+
+/** Timers of one process. Everything that must survive a restart is in the journal. */
+export interface AgentMemory {
+  schedule?: Schedule;
+  /** When the journal was first found damaged, in monotonic milliseconds. */
+  damagedSince?: number | undefined;
+}

@@ -1,0 +1,74 @@
+import { marks, type Node } from '@gardener-inplace/api';
+import { readiness, readMarks } from '@gardener-inplace/state-machine';
+import { noFlags } from '@gardener-inplace/worker-pool';
+import type { Failure, Journal } from '../journal/journal.js';
+import { mergeLeftovers } from '../plan/leftovers.js';
+import type { Plan } from '../plan/plan.js';
+
+/** Stands for a config that is applied but whose checksum is not known. It equals no checksum, so the configs are compared. */
+const unknownChecksum = 'unknown';
+
+/** What gardener-node-agent left behind. */
+export interface TakeoverFacts {
+  readonly node: Node | undefined;
+  /** It was the last to write the shared last-applied file. */
+  readonly hasApplied: boolean;
+  /** Checksum of the config that it worked on last, if known. */
+  readonly workedOn: string | undefined;
+}
+
+/** Releases that did not write the shared file left an outdated one there. For their journals, the Node's checksum decides. */
+export function isSharedConfigNewer({ applied, sharesConfig }: Journal, { node, hasApplied, workedOn }: TakeoverFacts): boolean {
+  if (!hasApplied || sharesConfig === true || applied === undefined) return hasApplied;
+  const reported = node?.metadata?.annotations?.[marks.appliedChecksum];
+  return reported !== undefined && reported !== applied && reported === (workedOn ?? reported);
+}
+
+/** The journal to continue with after gardener-node-agent ran on the node. */
+export function journalAfterTakeover(journal: Journal, facts: TakeoverFacts): Journal {
+  const { run, ...rest } = journal;
+  const answer = answerOn(facts.node);
+  const unfinished = run?.finished === false ? mergeLeftovers(journal.leftovers, run.plan) : journal.leftovers;
+  if (isSharedConfigNewer(journal, facts)) {
+    const wasCompleted = run !== undefined && run.checksum === facts.workedOn;
+    // No drain will come for an update that the other agent has ended.
+    const leftovers = wasCompleted ? undefined : unfinished && { ...unfinished, flags: noFlags };
+    return { format: 1, applied: unknownChecksum, sharesConfig: true, ...answer, ...(leftovers && { leftovers }) };
+  }
+  const wasAnswered = run?.finished === false && run.order !== undefined && run.order.claim === answer.answered;
+  return wasAnswered ? { ...rest, ...answer, ...(unfinished && { leftovers: unfinished }) } : { ...journal, ...answer };
+}
+
+/** A result on the Node answers its order, whichever agent wrote it. */
+function answerOn(node: Node | undefined): Pick<Journal, 'answered'> {
+  const claim = node && readMarks(node).results.length > 0 ? readiness(node).claim : undefined;
+  return claim === undefined ? {} : { answered: claim };
+}
+
+/** What is left to go by when the journal is damaged. */
+export interface RebuildFacts {
+  readonly node: Node | undefined;
+  readonly hasApplied: boolean;
+  /** What the last run may have changed without finishing. */
+  readonly unfinished: Plan | undefined;
+}
+
+const progressLost: Failure = {
+  code: 'STEP_FAILED',
+  detail: 'the journal was damaged during the update, so it is unknown whether the OS update command ran; check the node and retry',
+};
+
+/** Everything unfinished is done again, except for an OS update in progress. That fails, because its command may still be running. */
+export function rebuiltJournal({ node, hasApplied, unfinished }: RebuildFacts): Journal {
+  const journal: Journal = {
+    format: 1,
+    ...(hasApplied && { applied: unknownChecksum }),
+    ...answerOn(node),
+    ...(unfinished && { leftovers: unfinished }),
+  };
+  if (node === undefined || unfinished?.flags.operatingSystem !== true) return journal;
+  const { ready, claim = '', vocabulary, attempt } = readiness(node);
+  if (!ready || attempt === undefined || attempt.ended !== undefined) return journal;
+  const run = { id: 'recovery', checksum: attempt.checksum ?? unknownChecksum, plan: unfinished, done: [], finished: false };
+  return { ...journal, run: { ...run, order: { claim, vocabulary, attempt }, failure: progressLost } };
+}

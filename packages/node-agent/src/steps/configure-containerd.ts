@@ -1,0 +1,118 @@
+import type { RegistryConfig } from '@gardener-inplace/api';
+import { collectFiles } from '@gardener-inplace/worker-pool';
+import { minimalConfig, patchConfigToml } from '../containerd/config-toml.js';
+import {
+  containerdPaths,
+  type ContainerdSettings,
+  containerdSettingsOf,
+  hostsPath,
+  hostsToml,
+  registriesOf,
+  registryFolder,
+} from '../containerd/settings.js';
+import { readText } from '../journal/files.js';
+import { withoutUnmanaged } from '../plan/gardener-agent.js';
+import { withContainerdRestart } from '../plan/plan-change.js';
+import { ProblemError } from '../problems/problem.js';
+import { done, type Step, type StepContext } from './step.js';
+
+const mode = 0o644;
+
+/** Writes config.toml and the mirrors that need no probe. It runs before images are pulled, since they may come from those mirrors. */
+export const configureContainerd: Step = {
+  name: 'configure-containerd',
+  isNeeded: ({ plan }) => plan.containerd !== undefined,
+  carryOut: async (context) => {
+    const settings = containerdSettingsOf(context.config);
+    if (settings === undefined) return done;
+    const { runtimes, imports, registries } = containerdPaths;
+    for (const folder of [runtimes, imports, registries]) await context.ports.files.makeDirectory?.(folder);
+    if (!context.settings.unmanagedFiles?.includes(containerdPaths.config)) await writeConfigToml(settings, context);
+    for (const registry of settings.registries ?? []) if (registry.readinessProbe !== true) await writeHosts(registry, context);
+    return done;
+  },
+};
+
+async function writeConfigToml(settings: ContainerdSettings, context: StepContext): Promise<void> {
+  const { ports, signal, config, run, record } = context;
+  const present = await readText(ports.files, containerdPaths.config);
+  const base = present ?? (await ports.containerd?.defaultConfig(signal)) ?? minimalConfig;
+  const wanted = patched(base, settings, await ports.containerd?.version(signal));
+  if (wanted === present) return;
+  // Recorded first: once the file is written, nothing else shows that containerd still has to read it.
+  await record({ plan: withoutUnmanaged(withContainerdRestart(run().plan, config), config, context.settings) });
+  await ports.files.write(containerdPaths.config, wanted, mode);
+}
+
+function patched(text: string, settings: ContainerdSettings, release: string | undefined): string {
+  try {
+    return patchConfigToml(text, settings, release);
+  } catch (error) {
+    throw new ProblemError({
+      code: 'AGENT_ERROR',
+      place: containerdPaths.config,
+      detail: error instanceof Error ? error.message : String(error),
+      help: "correct the file or spec.criConfig, or delete the file to start from containerd's defaults",
+    });
+  }
+}
+
+/** Removes old mirrors and adds those that need a probe. It runs after the kubelet's start, since a mirror may be a pod on this node. */
+export const configureMirrors: Step = {
+  name: 'configure-mirrors',
+  isNeeded: ({ plan }) => (plan.containerd?.registries.length ?? 0) > 0,
+  carryOut: async (context) => {
+    const { config, run, record, signal } = context;
+    await removeUnusedRegistries(context);
+    const problems: unknown[] = [];
+    for (const registry of registriesOf(config)) await writeHosts(registry, context).catch((error: unknown) => problems.push(error));
+    signal.throwIfAborted();
+    if (problems.length === 0) return done;
+    if (run().order === undefined && run().restores !== true) throw problems[0];
+    // The drain may have evicted the mirror, and it may only come back after the node is uncordoned.
+    await record({ defersMirrors: true });
+    return done;
+  },
+};
+
+async function removeUnusedRegistries({ ports: { files, host }, config, run }: StepContext): Promise<void> {
+  const wanted = new Set([
+    ...registriesOf(config).map(({ upstream }) => hostsPath(upstream)),
+    ...collectFiles(config, await host.hostname()).map(({ path }) => path),
+  ]);
+  for (const upstream of run().plan.containerd?.registries ?? []) {
+    if (wanted.has(hostsPath(upstream))) continue;
+    await files.remove(hostsPath(upstream));
+    await files.removeEmptyDirectory(registryFolder(upstream));
+  }
+}
+
+async function writeHosts(registry: RegistryConfig, context: StepContext): Promise<void> {
+  const { files } = context.ports;
+  const [path, wanted] = [hostsPath(registry.upstream), hostsToml(registry)];
+  if ((await readText(files, path)) === wanted) return;
+  if (registry.readinessProbe === true) await probeHosts(registry, context);
+  await files.write(path, wanted, mode);
+}
+
+async function probeHosts({ upstream, hosts }: RegistryConfig, { ports, signal }: StepContext): Promise<void> {
+  for (const { url, caCerts } of hosts ?? []) {
+    const authorities: Uint8Array[] = [];
+    for (const name of caCerts ?? []) {
+      const path = name.startsWith('/') ? name : `${registryFolder(upstream)}/${name}`;
+      const authority = await ports.files.read(path);
+      if (authority === undefined) throw unreachable(upstream, url, `its CA file ${path} does not exist`);
+      authorities.push(authority);
+    }
+    const reason = await ports.registries?.probe(url, authorities, signal);
+    if (reason !== undefined) throw unreachable(upstream, url, reason);
+  }
+}
+
+const unreachable = (upstream: string, url: string, reason: string): ProblemError =>
+  new ProblemError({
+    code: 'AGENT_ERROR',
+    place: upstream,
+    detail: `the mirror ${url.replace(/\/\/[^/]*@/, '//')} is not ready: ${reason}`,
+    help: 'start the mirror, or remove it from spec.criConfig.containerd.registries',
+  });
