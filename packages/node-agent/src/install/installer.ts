@@ -39,6 +39,7 @@ export async function install(target: Target, release: Release): Promise<string>
     });
   } finally {
     await removeTemporaries(disk);
+    if (!(await disk.has(layout.executable)) && !(await isInCharge(disk))) await forgetOriginal(disk);
   }
   return `Installed ${layout.executable}. ${stateOfUnit(target)}`;
 }
