@@ -112,7 +112,8 @@ describe('the program before an API server that is away', () => {
 describe('the program before an API server that never answers', () => {
   let silent: Server;
   beforeEach(async () => {
-    silent = createServer();
+    // An unread socket never sees its peer close, and would keep the worker alive.
+    silent = createServer((socket) => socket.resume().on('error', () => undefined));
     await new Promise<void>((resolve) => silent.listen(0, '127.0.0.1', resolve));
   });
   afterEach(() => void silent.close());
