@@ -40,7 +40,7 @@ export const admissionFields: Readonly<Record<keyof AdmissionConfig, ConfigSchem
     description: 'Feature gates of Kubernetes and Gardener, by name. New in-place pools need `InPlaceNodeUpdates: true`.',
   },
   kubeconfig: string("Path of a kubeconfig. Default: as kubectl, then the pod's service account."),
-  server: string('URL of an API server that needs no credentials, instead of a kubeconfig.'),
+  server: configTypes.serverUrl('URL of an API server that needs no credentials, instead of a kubeconfig.'),
   port: port('Port of the webhook. Default: 9443.'),
   probePort: port('Port of /healthz, /readyz and /metrics, in plain HTTP. Default: 8081.'),
   certificateFile: string('Path of the serving certificate in PEM. Default: plain HTTP on loopback.'),

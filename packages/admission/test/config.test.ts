@@ -21,6 +21,7 @@ describe('the configuration', () => {
     ['{ kubernetesVersion: 1.36.2, port: 9000, probePort: 9000 }', ['port']],
     ['{ kubernetesVersion: 1.36.2, port: 8081 }', ['port']],
     ['{ kubernetesVersion: 1.36.2, probePort: 9443 }', ['port']],
+    ['{ kubernetesVersion: 1.36.2, server: api.example.com }', ['server']],
     ['{ kubernetesVersion: new, vocabulary: GEP, keyFile: a }', ['vocabulary', 'kubernetesVersion', 'certificateFile']],
   ])('refuses %s', async (text, paths) => {
     await expect(parseAdmissionConfig(text, 'admission.yaml')).rejects.toMatchObject({ problems: paths.map((path) => ({ path })) });
