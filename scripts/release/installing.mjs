@@ -45,6 +45,13 @@ export const quickstartFromRegistry = async ({ folder }) =>
 
 const gitUrl = (repository) => `git+${pathToFileURL(repository).href}`;
 
+/** Runs commands exactly as the manual prints them, but against the copy of the repository. */
+const runDocumented = (cwd, repository, script) =>
+  runIn(cwd, ['sh', '-ec', script.replace('https://github.com/gardener-inplace/gardener-inplace.git', '"$REPOSITORY"')], {
+    REPOSITORY: pathToFileURL(repository).href,
+    npm_config_yes: 'true',
+  });
+
 /** npx keeps each URL's installation forever, and ours is different in every rehearsal. */
 const forgetNpxInstallation = async (project, url) => {
   const cache = join((await runIn(project, ['npm', 'config', 'get', 'cache'])).trim(), '_npx');
@@ -59,7 +66,7 @@ export const npxFromGit = async ({ repository, project }) => {
   const user = project('npx');
   rmSync(join(user, 'package.json'));
   try {
-    assertRolledOut(await runIn(user, ['npx', '--yes', gitUrl(repository)]));
+    assertRolledOut(await runDocumented(user, repository, 'npx git+https://github.com/gardener-inplace/gardener-inplace.git'));
   } finally {
     await forgetNpxInstallation(user, gitUrl(repository));
   }
@@ -68,7 +75,7 @@ export const npxFromGit = async ({ repository, project }) => {
 /** @param {Sandbox} sandbox */
 export const installFromGit = async ({ repository, project }) => {
   const user = project('git');
-  await runIn(user, ['npm', 'install', gitUrl(repository)]);
+  await runDocumented(user, repository, 'npm install git+https://github.com/gardener-inplace/gardener-inplace.git');
   assert.match(await runIn(user, [programIn(user, 'gardener-inplace'), '--help']), /--manifests/);
   const files = ['shoot.yaml', 'cloudprofile.yaml'].flatMap((file) => ['-f', join(repository, 'examples/quickstart', file)]);
   assert.match(await runIn(user, [programIn(user, 'kubectl-inplace'), 'validate', ...files]), /shoot\/demo valid/);
@@ -92,4 +99,19 @@ export const installTarballs = async ({ repository, project }) => {
     ),
     [],
   );
+};
+
+/**
+ * The first steps of docs/getting-started.md.
+ * @param {Sandbox} sandbox
+ */
+export const installPluginFromClone = async ({ repository, project, registry }) => {
+  const user = project('clone');
+  const script = `git clone https://github.com/gardener-inplace/gardener-inplace.git
+cd gardener-inplace
+npm run pack -- cli`;
+  const line = (await runDocumented(user, repository, script)).trim().split('\n').at(-1);
+  // A global installation ignores the project's .npmrc.
+  await runIn(user, ['sh', '-c', `${line} --global --prefix global --${scope}:registry=${registry}`]);
+  assert.match(await runIn(user, [join(user, 'global/bin/kubectl-inplace'), '--help']), /validate/);
 };

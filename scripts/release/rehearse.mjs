@@ -1,6 +1,13 @@
 import { install } from '../stages/install.mjs';
 import { stage } from '../stages/stage.mjs';
-import { installByName, installFromGit, installTarballs, npxFromGit, quickstartFromRegistry } from './installing.mjs';
+import {
+  installByName,
+  installFromGit,
+  installPluginFromClone,
+  installTarballs,
+  npxFromGit,
+  quickstartFromRegistry,
+} from './installing.mjs';
 import { publish, publishFix, version } from './publishing.mjs';
 import { previousRelease, rollBackTo } from './rollback.mjs';
 import { createSandbox } from './sandbox.mjs';
@@ -29,6 +36,7 @@ const stepsFor = (all, previous) => [
   { title: 'npx from a git URL runs the quickstart', run: npxFromGit },
   { title: 'npm install from a git URL', run: installFromGit },
   { title: 'npm run pack, and its install line', run: installTarballs },
+  { title: 'the plugin from a clone, installed globally', run: installPluginFromClone },
   { title: 'versions and changelogs', run: version, isEssential: true },
   { title: 'publish', run: publish, isEssential: true },
   { title: 'install by name with npm: ESM, CommonJS, types, programs', run: installByName('npm') },

@@ -87,7 +87,7 @@ const copyRepository = async (target) => {
 export const createSandbox = async ({ keep }) => {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'gardener-inplace-release-')));
   if (!keep) process.once('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
-  const repository = join(folder, 'repository');
+  const repository = join(folder, 'gardener-inplace');
   await Promise.all([installTools(), copyRepository(repository)]);
 
   const server = fork(join(import.meta.dirname, 'registry.mjs'), [toolsFolder, join(folder, 'registry')]);
