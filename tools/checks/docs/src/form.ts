@@ -5,20 +5,21 @@ const width = 120;
 const readmeLines = { least: 20, most: 60 };
 /** READMEs of packages are also shown by registries, so they link to the repository by URL. */
 const repository = /^https:\/\/github\.com\/gardener-inplace\/gardener-inplace\/(?:blob|tree)\/main\//;
-const languages = ['sh', 'console', 'js', 'ts', 'yaml', 'json', 'text', 'mermaid'];
+const languages = ['sh', 'console', 'js', 'ts', 'text', 'mermaid'];
 const attributeNames = ['file', 'exit', 'until', 'covered-by'];
 
 type Exists = (path: string) => boolean;
+type Read = (path: string) => string;
 
 /** What is wrong with the pages without running anything, each as `path:line: problem`. */
-export function formProblems(pages: readonly Page[], exists: Exists): string[] {
+export function formProblems(pages: readonly Page[], exists: Exists, read: Read): string[] {
   return pages.flatMap((page) => {
     const found: (readonly [line: number, problem: string | undefined])[] = [
       [1, lengthProblem(page)],
       ...page.lines.map((text, index) => [index + 1, widthProblem('line', text.length)] as const),
       ...page.tables.map(({ line, columns }) => [line, widthProblem('aligned table', tableWidth(columns))] as const),
       ...page.links.map(({ line, target }) => [line, linkProblem(target, page, pages, exists)] as const),
-      ...(isManual(page.path) ? page.blocks : []).map((block) => [block.line, blockProblem(block, exists)] as const),
+      ...(isManual(page.path) ? page.blocks : []).map((block) => [block.line, blockProblem(block, exists, read)] as const),
     ];
     return found.flatMap(([line, problem]) => (problem === undefined ? [] : [`${page.path}:${line}: ${problem}`]));
   });
@@ -45,11 +46,19 @@ function linkProblem(target: string, page: Page, pages: readonly Page[], exists:
   return anchor !== undefined && anchors?.has(anchor) === false ? `${path} has no heading #${anchor}` : undefined;
 }
 
-function blockProblem({ language, attributes, code }: Block, exists: Exists): string | undefined {
+/** The covering file has to contain every line of the block, so that the page cannot change without it. */
+function coverageProblem(code: string, path: string, covering: string): string | undefined {
+  const lines = code.split('\n').map((line) => line.replaceAll(/^\$ |(^|\s)#.*|\\$/g, '').trim());
+  const missing = lines.find((line) => !covering.includes(line));
+  return missing === undefined ? undefined : `${path} does not contain "${missing}"`;
+}
+
+function blockProblem({ language, attributes, code }: Block, exists: Exists, read: Read): string | undefined {
   const unknown = Object.keys(attributes).find((name) => !attributeNames.includes(name));
   if (unknown !== undefined) return `unknown attribute ${unknown}; use ${attributeNames.join(', ')}`;
   const coveredBy = attributes['covered-by'];
-  if (coveredBy !== undefined) return coveredBy !== '' && exists(coveredBy) ? undefined : `${coveredBy} does not exist`;
+  if (coveredBy !== undefined)
+    return coveredBy !== '' && exists(coveredBy) ? coverageProblem(code, coveredBy, read(coveredBy)) : `${coveredBy} does not exist`;
   if (attributes['file'] !== undefined) return undefined;
   if (language === 'console' && !code.startsWith('$ ')) return 'a console block starts with "$ "';
   if (language === 'text' && /^(\$|kubectl|npm|npx) /m.test(code)) return 'commands in a text block are not run; use sh or console';

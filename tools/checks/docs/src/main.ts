@@ -6,10 +6,12 @@ import { parseArgs } from 'node:util';
 import { isRunnable } from './blocks.js';
 import { formProblems } from './form.js';
 import { isManual, type Page, parsePage } from './page.js';
+import { needsPromtool, providePromtool } from './promtool.js';
 import { fillStore } from './store.js';
 
 const root = join(import.meta.dirname, '../../../..');
 const exists = (path: string): boolean => existsSync(join(root, path));
+const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 const count = { passed: 0, failed: 0, skipped: 0 };
 
 function readPages(): Page[] {
@@ -17,7 +19,7 @@ function readPages(): Page[] {
   return listed
     .split('\n')
     .filter((path) => path !== '' && exists(path) && !path.startsWith('.changeset/') && !path.endsWith('CHANGELOG.md'))
-    .map((path) => parsePage(path, readFileSync(join(root, path), 'utf8')));
+    .map((path) => parsePage(path, read(path)));
 }
 
 /** A page that a program prints has no room for hidden setup, so that is kept in a page of its own. */
@@ -43,12 +45,18 @@ async function runPages(queue: Page[], kept: string | undefined): Promise<void> 
   for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => stopping.abort());
   const scratch = kept === undefined ? mkdtempSync(join(tmpdir(), 'docs-')) : resolve(kept);
   const workspace = { root, binaries, scratch, signal: stopping.signal };
+  const lacksPromtool = binaries !== undefined && queue.some(({ blocks }) => blocks.some(needsPromtool)) && !providePromtool(scratch);
   const work = async (): Promise<void> => {
     for (let page = queue.shift(); page !== undefined && !stopping.signal.aborted; page = queue.shift()) {
       if (binaries === undefined && needsBinaries(page)) {
         count.skipped += 1;
         console.log(`skip ${page.path}: needs the programs of \`npm run control-plane\``);
         continue;
+      }
+      if (lacksPromtool && page.blocks.some(needsPromtool)) {
+        count.skipped += 1;
+        console.log(`skip part of ${page.path}: promtool is not installed, and apt-get could not download it`);
+        page = { ...page, blocks: page.blocks.filter((block) => !needsPromtool(block)) };
       }
       const failures = await runPage(page, workspace).catch((error: Error) => [error.message]);
       report(`${page.path} (${page.blocks.filter(isRunnable).length} blocks)`, failures);
@@ -67,7 +75,10 @@ const pages = readPages();
 const prefixes = positionals.map(normalize);
 const isChosen = (text: string): boolean => prefixes.length === 0 || prefixes.some((prefix) => text.startsWith(prefix));
 const unknown = prefixes.filter((prefix) => !pages.some(({ path }) => path.startsWith(prefix)));
-report('widths, links and lengths', [...unknown.map((path) => `${path}: no such page`), ...formProblems(pages, exists).filter(isChosen)]);
+report('widths, links and lengths', [
+  ...unknown.map((path) => `${path}: no such page`),
+  ...formProblems(pages, exists, read).filter(isChosen),
+]);
 const runnable = pages
   .filter(({ path, blocks }) => isChosen(path) && isManual(path) && blocks.some(isRunnable))
   .map((page) => withSetup(page, pages));

@@ -5,6 +5,7 @@ import { type Playground, startPlayground } from '@gardener-inplace-examples/pla
 import { startControlPlane } from '@gardener-inplace-tools/control-plane';
 import { isRunnable, runBlock } from './blocks.js';
 import { isReadme, type Page } from './page.js';
+import { promtoolFolder } from './promtool.js';
 import { createShell } from './shell.js';
 
 export interface Workspace {
@@ -56,13 +57,13 @@ function createFolder({ path, blocks }: Page, { root, scratch, binaries }: Works
   const program = (name: string, script: string) => writeFileSync(join(folder, '.bin', name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   program('npm', `exec node "${join(import.meta.dirname, 'npm.js')}" "$@"`);
   if (binaries === undefined) program('kubectl', 'plugin=$1; shift; exec "kubectl-$plugin" "$@"');
-  else symlinkSync(join(binaries, 'kubectl'), join(folder, '.bin/kubectl'));
+  else for (const name of ['kubectl', 'kube-scheduler']) symlinkSync(join(binaries, name), join(folder, '.bin', name));
   return folder;
 }
 
 /** Only PATH is inherited, so that no page can find the developer's own cluster. */
 const environment = (folder: string, { root, scratch }: Workspace): NodeJS.ProcessEnv => ({
-  PATH: [join(folder, '.bin'), join(scratch, 'store/node_modules/.bin'), process.env['PATH']].join(delimiter),
+  PATH: [join(folder, '.bin'), join(scratch, 'store/node_modules/.bin'), promtoolFolder(scratch), process.env['PATH']].join(delimiter),
   HOME: folder,
   TMPDIR: folder,
   KUBECONFIG: join(folder, '.kubeconfig'),

@@ -4,12 +4,17 @@ import { parsePage } from '../src/page.js';
 
 const url = 'https://github.com/gardener-inplace/gardener-inplace/blob/main';
 const problemsOf = (text: string, path = 'docs/a.md') =>
-  formProblems([parsePage(path, text), parsePage('docs/b.md', '# The `roll` command')], (file) => [path, 'docs/b.md'].includes(file));
+  formProblems(
+    [parsePage(path, text), parsePage('docs/b.md', '# The `roll` command')],
+    (file) => [path, 'docs/b.md'].includes(file),
+    () => 'stage npm test',
+  );
 
 it.each([
   ['a full line', 'x'.repeat(120)],
   ['links that resolve', `# Top\n[a](#top) [b](b.md#the-roll-command)\n[c](${url}/docs/b.md) [d](https://example.org)`],
   ['a link in code', '`[a](gone.md)`'],
+  ['a command that the covering file has', '```sh covered-by=docs/b.md\nnpm test  # everything\n```'],
   ['a file in any language', '```ini file=a.service\n```'],
 ])('accepts %s', (_, text) => {
   expect(problemsOf(text)).toEqual([]);
@@ -26,6 +31,8 @@ it.each([
   ['are not run', '```text\n$ ls\n```'],
   ['starts with "$ "', '```console\nls\n```'],
   ['unknown attribute skip', '```sh skip\nls\n```'],
+  ['would not be run', '```yaml\na: 1\n```'],
+  ['does not contain "npm start"', '```sh covered-by=docs/b.md\nnpm test\nnpm start\n```'],
   ['gone.mjs does not exist', '```sh covered-by=gone.mjs\nls\n```'],
 ])('reports %s', (problem, text) => {
   expect(problemsOf(text)).toEqual([expect.stringContaining(problem)]);

@@ -19,7 +19,10 @@ const repository = fileURLToPath(new URL('../../../../../', import.meta.url));
 const base = 'localhost/node:stand-in';
 const trustedCertificates = '/etc/ssl/certs/ca-certificates.crt';
 
-/** Builds the repository's Dockerfile without a container engine. Everything is written to `folder`. */
+/**
+ * Builds the repository's Dockerfile without a container engine. Everything is written to `folder`. This is buildah's equivalent of
+ * `docker build --tag registry.example/gardener-inplace:0.1.0 --push .` in docs/install.md.
+ */
 export async function buildImage(folder: string): Promise<BuiltImage> {
   // In a mount namespace of its own, so that an interrupted build leaves no mounts.
   const command = ['--mount', 'buildah', `--root=${folder}/storage`, `--runroot=${folder}/run`];
