@@ -1,0 +1,98 @@
+import { join } from 'node:path';
+import { marks } from '@gardener-inplace/api';
+import { bundleAgent } from './bundle.js';
+import { type Crash, type Ending, endings } from './crash-points.js';
+import { resultOf } from './machine/cluster.js';
+import { play, type Setup } from './play.js';
+import { mostCommandRuns } from './rollout.js';
+import { churn, type Scenario, scenarios } from './scenarios.js';
+import { type SeededBug, seededBugs } from './seeded-bugs.js';
+import { differences, jobDifferences, type Outcome } from './verdict.js';
+
+export interface Case {
+  readonly name: string;
+  /** Returns the problems; none if the case passed. */
+  readonly run: (setup: Setup, reference: Reference) => Promise<readonly string[]>;
+}
+
+/** The uninterrupted run of a scenario. */
+export type Reference = (scenario: Scenario) => Promise<Outcome>;
+
+const reasonOf = ({ image }: Outcome): string => image.node.metadata?.annotations?.[marks.updateFailedReason] ?? 'no failure';
+
+export const uninterruptedCase = (scenario: Scenario): Case => ({
+  name: `${scenario.name}/uninterrupted`,
+  run: async (setup, reference) => {
+    const outcome = await (setup.trace === undefined ? reference(scenario) : play(setup, scenario));
+    return [...outcome.problems, ...(resultOf(outcome.image.node) === 'failed' ? [reasonOf(outcome)] : [])];
+  },
+});
+
+export const crashCase = (scenario: Scenario, crash: Crash): Case => ({
+  name: `${scenario.name}/${crash.ending}/${crash.point}`,
+  run: async (setup, reference) => {
+    const expected = await reference(scenario);
+    const actual = await play(setup, scenario, crash);
+    // A boot or another config calls for other jobs. What the jobs achieve is compared in any case.
+    const hasSameJobs = crash.ending.startsWith('kill') && scenario.changes.length === 1;
+    return [
+      ...(actual.journalSizes.length === 0 ? ['the agent never reached this point'] : []),
+      ...actual.problems,
+      ...differences(expected, actual),
+      ...(hasSameJobs ? jobDifferences(expected.jobs, actual.jobs) : []),
+    ];
+  },
+});
+
+/** The command is interrupted every time it runs. */
+const commandLoopCase = (ending: Ending): Case => ({
+  name: `repeated/${ending}/command`,
+  run: async (setup) => {
+    const scenario = { name: 'system', isOrdered: true, changes: [{ system: '1.1.0' }] };
+    const outcome = await play(setup, scenario, { ending, point: 'after:command:begin:1.1.0:1', times: mostCommandRuns + 2 });
+    const hasGivenUp = outcome.commandRuns === mostCommandRuns && reasonOf(outcome).includes('OS_UPDATE_RETRIES_EXHAUSTED');
+    return [...outcome.problems, ...(hasGivenUp ? [] : [`${outcome.commandRuns} runs of the command ended with ${reasonOf(outcome)}`])];
+  },
+});
+
+/** Every config but the last is interrupted and replaced. */
+const journalGrowthCase = (ending: Ending): Case => ({
+  name: `repeated/${ending}/journal`,
+  run: async (setup, reference) => {
+    const times = churn.changes.length - 1;
+    const outcome = await play(setup, churn, { ending, point: 'after:run:systemctl:daemon-reload:1', times });
+    const sizes = outcome.journalSizes;
+    const isSteady = sizes.length === times && Math.max(...sizes.slice(times / 2)) <= Math.max(...sizes.slice(0, times / 2));
+    const growth = isSteady ? [] : [`the journal's sizes at ${times} crashes were ${sizes.join(', ')} bytes`];
+    return [...outcome.problems, ...growth, ...differences(await reference(churn), outcome)];
+  },
+});
+
+const seededCase = (bug: SeededBug): Case => ({
+  name: `seeded/${bug.name}`,
+  run: async (setup, reference) => {
+    const bundle = await bundleAgent(join(setup.folder, `${bug.name}.js`), bug);
+    const problems = (await caseNamed(bug.caughtBy)?.run({ ...setup, bundle }, reference)) ?? [];
+    const caught = problems.find((problem) => bug.problem.test(problem));
+    if (caught === undefined) return [`${bug.caughtBy} did not notice the bug`, ...problems];
+    console.log(`seeded/${bug.name} was caught: ${caught}`);
+    return [];
+  },
+});
+
+/** The cases that do not come from a recording. */
+export const fixedCases: readonly Case[] = [
+  ...scenarios.map(uninterruptedCase),
+  commandLoopCase('kill-unit'),
+  commandLoopCase('boot-old'),
+  journalGrowthCase('kill'),
+  journalGrowthCase('boot-old'),
+  ...seededBugs.map(seededCase),
+];
+
+export function caseNamed(name: string): Case | undefined {
+  const [, first, second, point] = /^([^/]+)\/([^/]+)\/((?:before|after):.+:\d+)$/.exec(name) ?? [];
+  const scenario = scenarios.find((candidate) => candidate.name === first);
+  const ending = endings.find((candidate) => candidate === second);
+  return scenario && ending && point ? crashCase(scenario, { ending, point }) : fixedCases.find((candidate) => candidate.name === name);
+}
