@@ -28,6 +28,21 @@ export interface ServiceManager {
   restart(unit: string): Promise<void>;
   /** What runs for the unit now; `undefined` when the init system doesn't say. Without it, a kubelet has to answer for longer. */
   process?(unit: string): Promise<UnitProcess | undefined>;
+  /** The state of each unit, in the same order; `undefined` if the init system does not say. */
+  states?(units: readonly string[]): Promise<readonly UnitState[] | undefined>;
+}
+
+/** A unit's properties, as systemd names them. */
+export interface UnitState {
+  readonly unit: string;
+  readonly loadState: string;
+  readonly activeState: string;
+  readonly subState: string;
+  readonly result: string;
+  /** It is normally inactive: a oneshot service, one that another unit triggers, or one whose conditions were not met. */
+  readonly runsOnDemand: boolean;
+  /** When the state last changed, in milliseconds on the monotonic clock. */
+  readonly changed: number | undefined;
 }
 
 export interface UnitProcess {
@@ -88,6 +103,9 @@ export interface NodeApi {
   /** Calls back whenever the Node may have changed. Keeps trying until the signal ends it. */
   watchNode(changed: () => void, signal: AbortSignal): void;
   watchSecret(name: string, changed: () => void, signal: AbortSignal): void;
+  /** What a working watch last delivered. With these two methods an idle agent makes no reads. */
+  watchedNode?(): Node | undefined;
+  watchedSecret?(name: string): Secret | undefined;
 }
 
 export interface PodReference {

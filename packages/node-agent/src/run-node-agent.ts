@@ -2,8 +2,10 @@ import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { createDoorbell } from './agent/doorbell.js';
 import { type Agent, reconcile, type Reconciliation } from './agent/reconcile.js';
 import { createCredentialManager } from './credentials/manager.js';
+import { withIdleReads } from './idle-reads.js';
 import { linkedSignal } from './linked-signal.js';
 import type { Ports } from './ports.js';
+import { messageOf, missingSecret } from './problems/problem.js';
 import { defaultSettings, defaultTimeouts, type Settings, type Timeouts } from './settings.js';
 
 export interface NodeAgentOptions extends Partial<Omit<Settings, 'nodeName' | 'timeouts'>> {
@@ -26,8 +28,10 @@ export type NodeAgentEnd = 'stopped' | 'restart';
  */
 export async function runNodeAgent({ ports, timeouts, signal, ...settings }: NodeAgentOptions): Promise<NodeAgentEnd> {
   const own = linkedSignal(signal);
+  const reads = withIdleReads(ports.api);
   const agent: Agent = {
-    ports,
+    ports: reads.api === ports.api ? ports : { ...ports, api: reads.api },
+    memory: {},
     signal: own.signal,
     settings: { ...defaultSettings, ...settings, timeouts: { ...defaultTimeouts, ...timeouts } },
   };
@@ -40,8 +44,11 @@ export async function runNodeAgent({ ports, timeouts, signal, ...settings }: Nod
     await credentials.prepare();
     let failures = 0;
     let told: string | undefined;
+    let isIdle = false;
     for (;;) {
+      reads.begin(isIdle);
       const outcome = await attempt(agent);
+      isIdle = outcome.then === 'wait';
       if (outcome.then === 'retry') {
         failures += 1;
         if (await credentials.check(outcome.isRefused)) return 'restart';
@@ -54,7 +61,8 @@ export async function runNodeAgent({ ports, timeouts, signal, ...settings }: Nod
       if (outcome.waitsFor !== told && outcome.waitsFor !== undefined) ports.logger.info({ for: outcome.waitsFor }, 'waiting');
       told = outcome.waitsFor ?? told;
       if (outcome.then === 'wait' && (await credentials.check(false))) return 'restart';
-      if (outcome.then !== 'again') await doorbell.wait(ports.clock, outcome.then === 'wait' ? resync : poll, agent.signal);
+      if (outcome.then !== 'again')
+        await doorbell.wait(ports.clock, outcome.then === 'wait' ? Math.min(outcome.requeueAfter ?? resync, resync) : poll, agent.signal);
     }
   } catch (error) {
     if (signal.aborted) return 'stopped';
@@ -71,14 +79,22 @@ interface Trouble {
   readonly isRefused: boolean;
 }
 
-/** Trouble is logged and answered with a pause; it never ends the agent. */
+/** Trouble is logged, reported and followed by a pause; it never ends the agent. */
 async function attempt(agent: Agent): Promise<Reconciliation | Trouble> {
+  const { logger, problems } = agent.ports;
   try {
-    return await reconcile(agent);
+    const outcome = await reconcile(agent);
+    const { waitsFor, secretName } = outcome;
+    if (waitsFor !== 'config' || secretName === undefined) problems?.clear('reconcile');
+    else problems?.report('reconcile', missingSecret(secretName, `Secret ${secretName} does not exist or has no osc.yaml`));
+    return outcome;
   } catch (error) {
     agent.signal.throwIfAborted();
-    agent.ports.logger.error({ detail: error instanceof Error ? error.message : String(error) }, 'reconcile failed; will retry');
+    problems?.report('reconcile', error);
+    logger.error({ detail: messageOf(error) }, 'reconcile failed; will retry');
     return { then: 'retry', isRefused: isKubeError(error) && error.code === 401 };
+  } finally {
+    problems?.clear('step');
   }
 }
 

@@ -1,32 +1,65 @@
-import { type Node, type Pod, resources, type ResourceType, type Secret } from '@gardener-inplace/api';
-import { createBackoff, isKubeError, type KubeClient } from '@gardener-inplace/kube-runtime';
-import type { Clock, NodeApi } from '../ports.js';
+import { type Node, type Pod, resources, type Secret } from '@gardener-inplace/api';
+import { isKubeError, type KubeClient, type KubeObject, type Logger } from '@gardener-inplace/kube-runtime';
+import type { Clock, NodeApi, ProblemReporter } from '../ports.js';
+import { messageOf, ProblemError } from '../problems/problem.js';
+import { keepWatching, type ObjectWatch } from './object-watch.js';
 
 export interface NodeApiOptions {
   readonly nodeName: string;
+  /** Treat `nodeName` as the host name, and find the Node by its label `kubernetes.io/hostname`. Default: false. */
+  readonly findByHostName?: boolean;
   /** Namespace of the Secrets with the config and the tokens. Default: `kube-system`. */
   readonly namespace?: string;
   readonly clock: Clock;
   /** Aborts requests in progress. */
   readonly signal?: AbortSignal;
+  /** Receives refused watches. */
+  readonly problems?: ProblemReporter;
+  readonly logger?: Pick<Logger, 'error'>;
 }
 
 /** One node's view of an API server. */
-export function createNodeApi(client: KubeClient, { nodeName, namespace = 'kube-system', clock, signal: stop }: NodeApiOptions): NodeApi {
-  const watch = (resource: ResourceType, name: string, changed: () => void, signal: AbortSignal): void => {
-    const selection = { fieldSelector: `metadata.name=${name}`, signal, ...(resource.namespaced ? { namespace } : {}) };
-    void keepWatching(() => client.watch(resource, selection), changed, clock, signal);
+export function createNodeApi(client: KubeClient, options: NodeApiOptions): NodeApi {
+  const { namespace = 'kube-system', signal: stop } = options;
+  let { nodeName, findByHostName = false } = options;
+  let watchedNode: Node | undefined;
+  const watchedSecrets = new Map<string, Secret | undefined>();
+
+  const selectNode = () => (findByHostName ? { labelSelector: `kubernetes.io/hostname=${nodeName}` } : byName(nodeName));
+  const listNode = async (): Promise<Node | undefined> => {
+    const { items } = await client.list<Node>(resources.nodes, { ...selectNode(), signal: stop });
+    if (items.length > 1) throw new Error(`${items.length} Nodes have the host name ${nodeName}; set nodeName in the agent's config`);
+    const name = items[0]?.metadata?.name;
+    if (name !== undefined) [nodeName, findByHostName] = [name, false];
+    return items[0];
   };
+  const getNode = async (): Promise<Node | undefined> => {
+    if (findByHostName) return listNode();
+    try {
+      return await client.get<Node>(resources.nodes, { name: nodeName }, { signal: stop }).catch(whenReason('NotFound'));
+    } catch (error) {
+      // Gardener's authorizer refuses, or fails, a get of a Node that does not exist yet. It always allows a list.
+      if (!isKubeError(error) || ![403, 500].includes(error.code)) throw error;
+      return listNode().catch(() => Promise.reject(error));
+    }
+  };
+  const knownName = async (): Promise<string> => {
+    if (findByHostName && (await listNode()) === undefined) throw new Error(`no Node has the host name ${nodeName}`);
+    return nodeName;
+  };
+
   return {
-    getNode: () => client.get<Node>(resources.nodes, { name: nodeName }, { signal: stop }).catch(whenReason('NotFound')),
-    patchNode: (body) =>
-      client.patch<Node>(resources.nodes, { name: nodeName }, { type: 'merge', body }, { signal: stop }).catch(whenReason('Conflict')),
+    getNode,
+    patchNode: async (body) =>
+      client
+        .patch<Node>(resources.nodes, { name: await knownName() }, { type: 'merge', body }, { signal: stop })
+        .catch(whenReason('Conflict')),
     getSecret: (name) => client.get<Secret>(resources.secrets, { namespace, name }, { signal: stop }).catch(whenReason('NotFound')),
     listPods: async () => {
       const pods: Pod[] = [];
       let token: string | undefined;
       do {
-        const selection = { fieldSelector: `spec.nodeName=${nodeName}`, limit: 500, continue: token };
+        const selection = { fieldSelector: `spec.nodeName=${await knownName()}`, limit: 500, continue: token };
         const page = await client.list<Pod>(resources.pods, { ...selection, signal: stop });
         pods.push(...page.items);
         token = page.continue;
@@ -40,27 +73,48 @@ export function createNodeApi(client: KubeClient, { nodeName, namespace = 'kube-
         .delete(resources.pods, { namespace: podNamespace, name }, { preconditions, signal: stop })
         .catch(whenReason('NotFound', 'Conflict'));
     },
-    watchNode: (changed, signal) => watch(resources.nodes, nodeName, changed, signal),
-    watchSecret: (name, changed, signal) => watch(resources.secrets, name, changed, signal),
+    watchNode: (changed, signal) =>
+      startWatch<Node>(`Node ${nodeName}`, options, signal, {
+        open: (from) => client.watch(resources.nodes, { ...from, ...selectNode() }),
+        seen: (node) => void (watchedNode = node),
+        changed,
+      }),
+    watchSecret: (name, changed, signal) =>
+      startWatch<Secret>(`Secret ${name}`, options, signal, {
+        open: (from) => client.watch(resources.secrets, { ...from, namespace, ...byName(name) }),
+        seen: (secret) => void watchedSecrets.set(name, secret),
+        changed,
+      }),
+    watchedNode: () => (!findByHostName && watchedNode?.metadata?.name === nodeName ? watchedNode : undefined),
+    watchedSecret: (name) => watchedSecrets.get(name),
   };
 }
 
-/** Every watch begins with the object as it is, so one that broke loses nothing: events only say "look again". */
-async function keepWatching(
-  open: () => AsyncIterable<{ readonly type: string }>,
-  changed: () => void,
-  clock: Clock,
+const byName = (name: string) => ({ fieldSelector: `metadata.name=${name}` });
+
+function startWatch<T extends KubeObject>(
+  place: string,
+  { clock, problems, logger }: NodeApiOptions,
   signal: AbortSignal,
-): Promise<void> {
-  const backoff = createBackoff();
-  while (!signal.aborted) {
-    try {
-      for await (const { type } of open()) if (type !== 'BOOKMARK') changed();
-    } catch {
-      // The API server is away or restarts; the pause below is the answer.
-    }
-    await clock.sleep(backoff.next(), signal).catch(() => undefined);
-  }
+  watch: Pick<ObjectWatch<T>, 'open' | 'seen' | 'changed'>,
+): void {
+  const source = `watch of ${place}`;
+  let isLogged = false;
+  const refused = (error: unknown): void => {
+    const help = 'allow the agent to watch it; until then it polls';
+    const problem = { code: 'WATCH_REFUSED', place, detail: messageOf(error), help } as const;
+    if (!isLogged) logger?.error(problem, 'a watch was refused');
+    isLogged = true;
+    problems?.report(source, new ProblemError(problem));
+  };
+  const accepted = (): void => {
+    isLogged = false;
+    problems?.clear(source);
+  };
+  void keepWatching({ ...watch, refused, accepted }, clock, signal).then(() => {
+    watch.seen(undefined);
+    problems?.clear(source);
+  });
 }
 
 const whenReason =

@@ -1,7 +1,7 @@
-import { resources } from '@gardener-inplace/api';
 import { type ClosableKubeClient, createKubeClient, isKubeError, type KubeClientOptions } from '@gardener-inplace/kube-runtime';
 import type { Clock, KubeconfigAccess } from '../ports.js';
 import { createCertificateRequester } from './certificate-requests.js';
+import { createNodeApi } from './kube-node-api.js';
 import { kubeconfigBelowRoot } from './rooted-kubeconfig.js';
 
 export interface KubeconfigAccessOptions {
@@ -24,12 +24,12 @@ export const createKubeconfigAccess = ({ nodeName, root = '/', clock }: Kubeconf
   return {
     refusalOf: async (kubeconfig, signal) => {
       try {
-        await withClient(kubeconfig, (client) => client.get(resources.nodes, { name: nodeName }, { signal }));
+        await withClient(kubeconfig, (client) => createNodeApi(client, { nodeName, clock, signal }).getNode());
         return undefined;
       } catch (error) {
         signal.throwIfAborted();
-        // Who is told that there is no such Node, or that it may not be read, has been recognised.
-        if (isKubeError(error) && (error.code === 403 || error.code === 404)) return undefined;
+        // A client that is forbidden something has been authenticated.
+        if (isKubeError(error) && error.code === 403) return undefined;
         return error instanceof Error ? error.message : String(error);
       }
     },

@@ -7,7 +7,7 @@ import { type Authorities, type Fields, targetOf } from './kubeconfig.js';
 
 /** What it takes to look after credentials; an agent has it all. */
 export interface CredentialContext {
-  readonly ports: Pick<Ports, 'files' | 'clock' | 'certificates' | 'access' | 'logger'>;
+  readonly ports: Pick<Ports, 'files' | 'clock' | 'certificates' | 'access' | 'problems' | 'logger'>;
   readonly settings: Settings;
   readonly signal: AbortSignal;
 }

@@ -1,6 +1,7 @@
 import type { CredentialContext } from './api-access.js';
 import { monotonic } from '../monotonic.js';
 import { paths } from '../paths.js';
+import { ProblemError } from '../problems/problem.js';
 import { targetOf, withOtherAuthorities } from './kubeconfig.js';
 import { bootstrapKubelet, forgetBootstrapCredentials } from './kubelet.js';
 import { isDue, newAgentKubeconfig, requestByAnyMeans, validityIn } from './renewal.js';
@@ -47,10 +48,9 @@ export function createCredentialManager(agent: CredentialContext, changed: () =>
       nextTry = monotonic(clock) + Math.min(firstPause * 2 ** failures, longestPause);
       failures += 1;
       const detail = error instanceof Error ? error.message : String(error);
-      logger.error(
-        { code: isOver ? 'CERTIFICATE_EXPIRED' : 'CERTIFICATE_NOT_RENEWED', detail, help },
-        'the agent needs another certificate',
-      );
+      const code = isOver ? 'CERTIFICATE_EXPIRED' : 'CERTIFICATE_NOT_RENEWED';
+      logger.error({ code, detail, help }, 'the agent needs another certificate');
+      ports.problems?.report('certificate', new ProblemError({ code, place: settings.agentKubeconfig, detail, help }));
     } finally {
       isAsking = false;
     }
@@ -98,9 +98,12 @@ export function createCredentialManager(agent: CredentialContext, changed: () =>
 
   const attempt = async (work: () => Promise<boolean>): Promise<boolean> => {
     try {
-      return await work();
+      const mustRestart = await work();
+      ports.problems?.clear('credentials');
+      return mustRestart;
     } catch (error) {
       signal.throwIfAborted();
+      ports.problems?.report('credentials', error);
       logger.error({ detail: error instanceof Error ? error.message : String(error) }, 'cannot check the credentials; will retry');
       return false;
     }
@@ -121,6 +124,7 @@ export function createCredentialManager(agent: CredentialContext, changed: () =>
         const validity = kubeconfig && (await validityIn(agent, kubeconfig));
         const isOver = isRefused || (validity !== undefined && validity.to <= clock.now());
         const mustRenew = kubeconfig !== undefined && (isOver || isDue(validity, clock.now()));
+        if (!mustRenew) ports.problems?.clear('certificate');
         const isTimeToTry = mustRenew && ((await hasNewToken()) || monotonic(clock) >= nextTry);
         if (isTimeToTry && !isAsking) void renew(isOver);
         await bootstrapKubelet(agent);

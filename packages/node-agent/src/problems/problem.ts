@@ -10,6 +10,11 @@ export type ProblemCode =
   | 'SECRET_MISSING'
   | 'ACCESS_MISSING'
   | 'WATCH_REFUSED'
+  | 'CONFIG_INVALID'
+  | 'CERTIFICATE_NOT_RENEWED'
+  | 'CERTIFICATE_EXPIRED'
+  | 'CONTAINERD_CONFIG_INVALID'
+  | 'MIRROR_UNREACHABLE'
   | 'AGENT_ERROR';
 
 /** Something that is wrong on the node. Everyone who can read the Node sees it, so it never holds the content of a file or Secret. */

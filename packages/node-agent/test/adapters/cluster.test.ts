@@ -38,6 +38,17 @@ describe("a node's view of its cluster", () => {
     expect(await api.listPods()).toEqual([]);
   });
 
+  it('does not take a missing right for a missing Node', async () => {
+    cluster.faults.add({ match: { resource: 'nodes' }, effect: { type: 'error', code: 403, message: 'forbidden' } });
+    await expect(api.getNode()).rejects.toThrow('forbidden');
+  });
+
+  it('does not choose between two Nodes with one host name', async () => {
+    for (const name of ['a', 'b']) cluster.store.put(resources.nodes, { metadata: { name, labels: { 'kubernetes.io/hostname': 'host' } } });
+    const byHost = createNodeApi(client, { nodeName: 'host', findByHostName: true, clock: systemClock });
+    await expect(byHost.patchNode({})).rejects.toThrow('2 Nodes have the host name host');
+  });
+
   it('takes a patch of the node it saw, and refuses one of an older node', async () => {
     cluster.store.put(resources.nodes, { metadata: { name: 'node-1' } });
     const resourceVersion = (await api.getNode())?.metadata?.resourceVersion;

@@ -23,7 +23,7 @@ describe('a kubeconfig that is tried', () => {
     [401, 'no'],
     [500, 'no'],
   ])('is answered %i: refused with %s', async (code, refusal) => {
-    cluster.faults.add({ match: { verb: 'get' }, effect: { type: 'error', code, message: 'no' } as never });
+    cluster.faults.add({ match: { resource: 'nodes' }, effect: { type: 'error', code, message: 'no' } as never });
     expect(await access.refusalOf(kubeconfigOf({ token: 'a' }, { server: cluster.url }), signal)).toBe(refusal);
   });
 
