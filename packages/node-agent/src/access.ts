@@ -2,9 +2,18 @@ import type { AccessRule } from '@gardener-inplace/kube-runtime';
 
 /** The agent's cluster-wide RBAC rules. RBAC cannot limit an agent to its own Node; use an admission policy for that. */
 export const agentAccess: readonly AccessRule[] = [
-  { apiGroups: [''], resources: ['nodes'], verbs: ['get', 'watch', 'patch'] },
+  { apiGroups: [''], resources: ['nodes'], verbs: ['get', 'list', 'watch', 'patch'] },
+  { apiGroups: [''], resources: ['nodes/status'], verbs: ['patch'] },
   { apiGroups: [''], resources: ['pods'], verbs: ['list', 'delete'] },
   { apiGroups: ['certificates.k8s.io'], resources: ['certificatesigningrequests'], verbs: ['get', 'create'] },
+];
+
+/**
+ * RBAC rules in `kube-system` for the heartbeat. They cover every Lease there, since RBAC has no patterns for names. Gardener's
+ * node-agent authorizer allows each agent its own Lease and makes them unnecessary.
+ */
+export const agentLeaseAccess: readonly AccessRule[] = [
+  { apiGroups: ['coordination.k8s.io'], resources: ['leases'], verbs: ['create', 'patch'] },
 ];
 
 /**

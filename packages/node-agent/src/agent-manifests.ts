@@ -1,5 +1,5 @@
 import { accessManifests, configTypes, defineConfig, type Manifest } from '@gardener-inplace/kube-runtime';
-import { agentAccess, agentSecretAccessTo } from './access.js';
+import { agentAccess, agentLeaseAccess, agentSecretAccessTo } from './access.js';
 
 /** Options of `agentManifests`. Name at least one pool or Secret. */
 export interface AgentManifestOptions {
@@ -7,6 +7,8 @@ export interface AgentManifestOptions {
   readonly pools?: readonly string[];
   /** Further Secrets in `kube-system` that agents may read, such as those in their `tokens`. */
   readonly secrets?: readonly string[];
+  /** Whether agents may write Leases in `kube-system`. Set it to false together with `health.heartbeat`. Default: true. */
+  readonly heartbeat?: boolean;
 }
 
 const program = 'gardener-inplace-node-agent';
@@ -15,6 +17,7 @@ const format = defineConfig<AgentManifestOptions>(
   configTypes.object('Options of agentManifests.', {
     pools: { type: 'array', items: configTypes.label('Name of a worker pool.') },
     secrets: { type: 'array', items: configTypes.name('Name of a Secret in kube-system.') },
+    heartbeat: configTypes.boolean('Whether agents may write Leases in kube-system.'),
   }),
   ({ pools = [], secrets = [] }) =>
     [pools, secrets].flat().length > 0
@@ -30,11 +33,16 @@ const format = defineConfig<AgentManifestOptions>(
  * @example agentManifests({ pools: ['workers', 'gpu'] });
  */
 export function agentManifests(options: AgentManifestOptions): readonly Manifest[] {
-  const { pools = [], secrets = [] } = format.check(options, 'agentManifests');
+  const { pools = [], secrets = [], heartbeat = true } = format.check(options, 'agentManifests');
   const subject = { kind: 'Group', name: 'gardener.cloud:node-agents' } as const;
   const names = [...pools.map((pool) => `gardener-node-agent-${pool}`), ...secrets];
   return [
     ...accessManifests({ program, subject, rules: agentAccess }),
-    ...accessManifests({ program, subject, namespace: 'kube-system', rules: agentSecretAccessTo(names) }),
+    ...accessManifests({
+      program,
+      subject,
+      namespace: 'kube-system',
+      rules: [...agentSecretAccessTo(names), ...(heartbeat ? agentLeaseAccess : [])],
+    }),
   ];
 }

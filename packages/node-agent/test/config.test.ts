@@ -22,7 +22,7 @@ describe('the config file', () => {
   it.each([
     ['no settings at all', 'text', '', 'must be an object, got "text"'],
     ['an unknown setting', { ...good, colour: 'red' }, 'colour', 'is not a known field'],
-    ['a number for a text', { ...good, nodeName: 7 }, 'nodeName', 'must be a non-empty string, got 7'],
+    ['a number for a text', { ...good, nodeName: 7 }, 'nodeName', 'must be a lowercase DNS name, got 7'],
     [
       'a text for a program',
       { ...good, systemctl: 'systemctl' },
@@ -34,7 +34,12 @@ describe('the config file', () => {
     ['a timeout of nothing', { ...good, timeouts: { poll: 0 } }, 'timeouts.poll', 'must be a duration from 1ms to 596h'],
     ['a timeout that no timer keeps', { ...good, timeouts: { resync: 3e9 } }, 'timeouts.resync', 'must be a duration from 1ms to 596h'],
     ['a timeout that only looks known', { ...good, timeouts: { toString: 1 } }, 'timeouts.toString', 'is not a known field'],
-    ['no node', { server: 'http://127.0.0.1:1' }, 'nodeName', 'is required'],
+    ['an invalid node name', { ...good, nodeName: 'Node 1' }, 'nodeName', 'must be a lowercase DNS name, got "Node 1"'],
+    ['an invalid Secret name', { ...good, secretName: 'a/b' }, 'secretName', 'must be a lowercase DNS name, got "a/b"'],
+    ['a server that is not a URL', { ...good, server: 'api' }, 'server', expect.stringContaining('URL')],
+    ['an API server that is not a URL', { ...good, apiServer: 'api:443' }, 'apiServer', expect.stringContaining('URL')],
+    ['a health URL with TLS', { ...good, kubeletHealthURL: 'https://127.0.0.1:1' }, 'kubeletHealthURL', 'must begin with http://'],
+    ['no pause between checks', { ...good, health: { interval: 0 } }, 'health.interval', 'must be a duration from 1ms to 596h'],
     ['no way to the cluster', { nodeName: 'node-1' }, 'kubeconfig', 'neither kubeconfig nor server is set'],
     ['two ways', { ...good, kubeconfig: '/k' }, 'kubeconfig', 'both kubeconfig and server are set'],
     ["this machine's services below another root", { ...good, root: '/tmp/node' }, 'systemctl', 'is required if root is not /'],
@@ -44,7 +49,7 @@ describe('the config file', () => {
 
   it('is refused with all of its problems', () => {
     expect(readAgentConfig({ nodename: 'a', timeouts: { step: '-1m' } })).toMatchObject({
-      problems: [{ path: 'nodename' }, { path: 'nodeName' }, { path: 'timeouts.step' }, { path: 'kubeconfig' }],
+      problems: [{ path: 'nodename' }, { path: 'timeouts.step' }, { path: 'kubeconfig' }],
     });
   });
 });

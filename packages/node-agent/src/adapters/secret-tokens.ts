@@ -1,5 +1,6 @@
-import { isKubeError, type Logger } from '@gardener-inplace/kube-runtime';
+import type { Logger } from '@gardener-inplace/kube-runtime';
 import type { FileSystem, NodeApi, TokenSync } from '../ports.js';
+import { isForbidden, messageOf, missingSecret } from '../problems/problem.js';
 
 export interface TokenFile {
   readonly secretName: string;
@@ -20,32 +21,37 @@ export const createTokenSync = (
   files: FileSystem,
   logger?: Pick<Logger, 'error'>,
 ): TokenSync => {
+  const inTurn = oneAtATime();
+  return {
+    sync: async () => {
+      const failures = await inTurn(() => writeTokens(tokens, api, files));
+      for (const { token, error } of failures.filter((failure) => isForbidden(failure.error)))
+        logger?.error({ secret: token.secretName, path: token.path, detail: messageOf(error) }, 'the agent may not read a token');
+      for (const { error } of failures) if (!isForbidden(error)) throw error;
+    },
+  };
+};
+
+/** Writes every token that changed, and resolves to the failures. */
+export async function writeTokens(tokens: readonly TokenFile[], api: NodeApi, files: FileSystem) {
   const write = async ({ secretName, dataKey = 'token', path }: TokenFile): Promise<void> => {
     const token = (await api.getSecret(secretName))?.data?.[dataKey];
-    if (token === undefined) throw new Error(`Secret ${secretName} has no ${dataKey} for ${path}`);
+    if (!token) throw missingSecret(secretName, `Secret ${secretName} has no ${dataKey} for ${path}`);
     const next = Buffer.from(token, 'base64');
     const present = await files.read(path);
     if (present === undefined || !next.equals(present)) await files.write(path, next, tokenMode);
   };
-  const syncAll = async (): Promise<void> => {
-    const problems: unknown[] = [];
-    for (const token of tokens) {
-      try {
-        await write(token);
-      } catch (error) {
-        if (!isKubeError(error) || error.code !== 403) problems.push(error);
-        else logger?.error({ secret: token.secretName, path: token.path, detail: error.message }, 'the agent may not read a token');
-      }
-    }
-    if (problems.length > 0) throw problems[0];
+  const failures: { readonly token: TokenFile; readonly error: unknown }[] = [];
+  for (const token of tokens) await write(token).catch((error: unknown) => failures.push({ token, error }));
+  return failures;
+}
+
+/** The periodic sync and that of a key rotation may overlap. Two writers of one file could leave the older token. */
+export function oneAtATime(): <T>(work: () => Promise<T>) => Promise<T> {
+  let last: Promise<unknown> = Promise.resolve();
+  return (work) => {
+    const next = last.then(work, work);
+    last = next;
+    return next;
   };
-  // The hourly sync and that of a run may meet: two writers of one file would leave the older token, or fail.
-  let last: Promise<void> = Promise.resolve();
-  return {
-    sync: () => {
-      const next = last.then(syncAll);
-      last = next.catch(() => undefined);
-      return next;
-    },
-  };
-};
+}

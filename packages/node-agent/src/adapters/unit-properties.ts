@@ -1,4 +1,4 @@
-import type { UnitProcess } from '../ports.js';
+import type { UnitProcess, UnitState } from '../ports.js';
 
 /** Milliseconds in the units that systemd prints; a month and a year are its averages. */
 const unitMilliseconds: Readonly<Record<string, number>> = {
@@ -29,9 +29,7 @@ export function timeSpanMilliseconds(text: string): number | undefined {
 
 /** The process of a unit, from the output of `systemctl show`; undefined when it names none, as that of a stand-in may not. */
 export function unitProcessFrom(output: string): UnitProcess | undefined {
-  const properties = new Map(
-    output.split('\n').map((line) => [line.slice(0, line.indexOf('=')), line.slice(line.indexOf('=') + 1).trim()]),
-  );
+  const properties = propertiesOf(output);
   const mainPID = properties.get('MainPID') ?? '';
   const pause = timeSpanMilliseconds(properties.get('RestartUSec') ?? '');
   if (!/^\d{1,10}$/u.test(mainPID) || pause === undefined) return undefined;
@@ -39,3 +37,37 @@ export function unitProcessFrom(output: string): UnitProcess | undefined {
   const next = timeSpanMilliseconds(properties.get('RestartUSecNext') ?? '') ?? 0;
   return { mainPID: Number(mainPID), restartMilliseconds: Math.max(pause, next) };
 }
+
+export const stateProperties = [
+  'LoadState',
+  'ActiveState',
+  'SubState',
+  'Result',
+  'Type',
+  'TriggeredBy',
+  'ConditionResult',
+  'ConditionTimestampMonotonic',
+  'StateChangeTimestampMonotonic',
+] as const;
+
+/** Reads the output of `systemctl show` for several units. They are matched by order, because an alias is shown under another name. */
+export function unitStatesFrom(units: readonly string[], output: string): readonly UnitState[] | undefined {
+  const blocks = output.trim().split('\n\n').map(propertiesOf);
+  if (blocks.length !== units.length || !blocks.every((block) => block.has('ActiveState'))) return undefined;
+  return units.map((unit, at) => {
+    const get = (name: (typeof stateProperties)[number]): string => blocks[at]?.get(name) ?? '';
+    const wasSkipped = get('ConditionResult') === 'no' && Number(get('ConditionTimestampMonotonic')) > 0;
+    return {
+      unit,
+      loadState: get('LoadState') || 'loaded',
+      activeState: get('ActiveState'),
+      subState: get('SubState'),
+      result: get('Result') || 'success',
+      runsOnDemand: get('Type') === 'oneshot' || get('TriggeredBy') !== '' || wasSkipped,
+      changed: Number(get('StateChangeTimestampMonotonic')) / 1000 || undefined,
+    };
+  });
+}
+
+const propertiesOf = (output: string): ReadonlyMap<string, string> =>
+  new Map(output.split('\n').map((line) => [line.slice(0, line.indexOf('=')), line.slice(line.indexOf('=') + 1).trim()]));

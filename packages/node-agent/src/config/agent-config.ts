@@ -3,7 +3,10 @@ import type { Timeouts } from '../settings.js';
 
 /** The config file of `gardener-inplace-node-agent`. */
 export interface AgentConfig {
+  /** The host name in lower case, if the file names no Node. */
   readonly nodeName: string;
+  /** Set if the file names no Node: it is then found by its label `kubernetes.io/hostname`. */
+  readonly findByHostName?: boolean;
   /** Directory with the node's files. Default `/`. */
   readonly root: string;
   /** The agent's kubeconfig, a path on the node, or the URL of a server that asks for no credentials. */
@@ -35,4 +38,18 @@ export interface AgentConfig {
   readonly probePort?: number;
   /** In milliseconds. The file has durations such as `10m`, or seconds. */
   readonly timeouts: Partial<Timeouts>;
+  readonly health?: {
+    /** Renew the heartbeat Lease. Default: true. */
+    readonly heartbeat?: boolean;
+    /** Keep the condition SystemdUnitsReady. Default: true. */
+    readonly units?: boolean;
+    /** Restart an unhealthy kubelet or containerd, and services on request. Default: true. */
+    readonly supervision?: boolean;
+    /** Milliseconds between checks. Default: 30 seconds. */
+    readonly interval?: number;
+    /** Milliseconds of failed probes before a restart. Default: 1 minute. */
+    readonly restartAfter?: number;
+  };
 }
+
+export const defaultHealth = { heartbeat: true, units: true, supervision: true, interval: 30_000, restartAfter: 60_000 };

@@ -13,35 +13,62 @@ import { createKubeconfigAccess, openKubeconfig } from '../adapters/kubeconfig-a
 import { registryProbe } from '../adapters/registry-probe.js';
 import { createRootedFiles } from '../adapters/rooted-files.js';
 import { kubeconfigBelowRoot } from '../adapters/rooted-kubeconfig.js';
-import { createTokenSync } from '../adapters/secret-tokens.js';
 import { systemClock } from '../adapters/system-clock.js';
 import { createSystemctl } from '../adapters/systemctl.js';
-import type { Ports } from '../ports.js';
+import { type SharedServices, shareServices } from '../duties/supervision.js';
+import { createTokenKeeper, type TokenKeeper } from '../duties/tokens.js';
+import type { ImageExtractor, Ports } from '../ports.js';
+import type { ProblemList } from '../problems/problem-list.js';
+import { messageOf, ProblemError } from '../problems/problem.js';
 import type { AgentConfig } from './agent-config.js';
+import { readGardenerConfig } from './gardener-config.js';
+
+export interface ProgramPorts extends Ports {
+  readonly services: SharedServices;
+  readonly tokens: TokenKeeper;
+  readonly problems: ProblemList;
+}
 
 /** Creates the agent's adapters for the real machine, or for the directory in `root`. */
-export function portsFromConfig(config: AgentConfig, client: ClosableKubeClient, logger: Logger, signal: AbortSignal): Ports {
-  const { nodeName, root, bootIdPath } = config;
+export function portsFromConfig(
+  config: AgentConfig,
+  client: ClosableKubeClient,
+  logger: Logger,
+  signal: AbortSignal,
+  problems: ProblemList,
+): ProgramPorts {
+  const { nodeName, root, bootIdPath, findByHostName = false } = config;
   const files = createRootedFiles(root);
-  const api = createNodeApi(client, { nodeName, clock: systemClock, signal });
+  const api = createNodeApi(client, { nodeName, findByHostName, clock: systemClock, signal, problems, logger });
   return {
     files,
     api,
     logger,
+    problems,
     clock: systemClock,
-    services: createSystemctl({ root, ...(config.systemctl && { program: config.systemctl }) }),
+    services: shareServices(createSystemctl({ root, signal, ...(config.systemctl && { program: config.systemctl }) }), systemClock),
     commands: createCommandRunner({ root, ...(config.commandPrefix && { prefix: config.commandPrefix }) }),
     host: createHostInfo(files, { root, nodeName, ...(bootIdPath !== undefined && { bootIdPath }) }),
     kubelet: createKubeletProbe(config.kubeletHealthURL),
-    images: createContainerdImages({ root, ...(config.ctr && { program: config.ctr }) }),
+    images: namingTheImage(createContainerdImages({ root, ...(config.ctr && { program: config.ctr }) })),
     ...((root === '/' || config.containerd !== undefined) && { containerd: createContainerdProgram(root, config.containerd) }),
     ...((config.probeRegistries ?? root === '/') && { registries: registryProbe }),
-    tokens: createTokenSync(config.tokens, api, files, logger),
+    tokens: createTokenKeeper(config.tokens, () => readGardenerConfig(root), { api, files, clock: systemClock }),
     // Without a kubeconfig there is no certificate of the agent to renew.
     ...(config.kubeconfig !== undefined && { certificates: createCertificateRequester(client, systemClock) }),
     access: createKubeconfigAccess({ root, nodeName, clock: systemClock }),
   };
 }
+
+const namingTheImage = (images: ImageExtractor): ImageExtractor => ({
+  ...images,
+  extract: (file, signal) =>
+    images.extract(file, signal).catch((cause: unknown) => {
+      signal.throwIfAborted();
+      const help = `check that the node can pull the image, and that it contains ${file.filePathInImage}`;
+      throw new ProblemError({ code: 'IMAGE_PULL_FAILED', place: file.image, detail: messageOf(cause), help }, { cause });
+    }),
+});
 
 export async function openClient({ root, kubeconfig = '', server }: AgentConfig, options: KubeClientOptions): Promise<ClosableKubeClient> {
   if (server !== undefined) return createKubeClient({ server: { url: server }, ...options });

@@ -1,5 +1,8 @@
+import { hostname } from 'node:os';
 import { durationMilliseconds, isRecord } from '@gardener-inplace/api';
 import { type ConfigProblem, type ConfigSchema, configTypes, defineConfig, readConfigFile } from '@gardener-inplace/kube-runtime';
+import { createHostInfo } from '../adapters/host-info.js';
+import { createRootedFiles } from '../adapters/rooted-files.js';
 import { defaultSettings, defaultTimeouts, longestTimer, type Timeouts } from '../settings.js';
 import type { AgentConfig } from './agent-config.js';
 
@@ -8,10 +11,12 @@ export type ConfigReading =
   | { readonly ok: true; readonly config: AgentConfig }
   | { readonly ok: false; readonly problem: Required<ConfigProblem>; readonly problems: readonly Required<ConfigProblem>[] };
 
-type AgentConfigFile = Omit<AgentConfig, 'root' | 'tokens' | 'timeouts'> &
-  Partial<Pick<AgentConfig, 'root' | 'tokens'>> & { readonly timeouts?: Readonly<Record<string, number | string | undefined>> };
+type Section = Readonly<Record<string, unknown>>;
 
-const { string, boolean, port, logLevel, object } = configTypes;
+type AgentConfigFile = Omit<AgentConfig, 'nodeName' | 'findByHostName' | 'root' | 'tokens' | 'timeouts' | 'health'> &
+  Partial<Pick<AgentConfig, 'nodeName' | 'root' | 'tokens'>> & { readonly timeouts?: Section; readonly health?: Section };
+
+const { string, boolean, serverUrl, port, logLevel, object } = configTypes;
 
 const command = (description: string): ConfigSchema => ({
   type: 'array',
@@ -21,10 +26,12 @@ const command = (description: string): ConfigSchema => ({
   description,
 });
 
+const duration = (description: string): ConfigSchema => ({ type: ['string', 'number'], title: 'a duration such as 10m', description });
+
 function timeout(name: keyof Timeouts, meaning: string): ConfigSchema {
   const seconds = defaultTimeouts[name] / 1000;
   const description = `${meaning} Default: ${seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`}.`;
-  return { type: ['string', 'number'], title: 'a duration such as 10m', description };
+  return duration(description);
 }
 
 const timeouts: Readonly<Record<keyof Timeouts, ConfigSchema>> = {
@@ -38,12 +45,12 @@ const timeouts: Readonly<Record<keyof Timeouts, ConfigSchema>> = {
   resync: timeout('resync', 'Interval between reconciliations when nothing changes.'),
 };
 
-const fields: Readonly<Record<keyof AgentConfig, ConfigSchema>> = {
-  nodeName: string("Name of this machine's Node."),
+const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
+  nodeName: configTypes.name("Name of this machine's Node. Default: the Node whose label kubernetes.io/hostname is the host name."),
   kubeconfig: string("Path of the agent's kubeconfig on the node. Set either this or `server`."),
-  server: string('URL of an API server that needs no credentials.'),
-  secretName: string("Secret in kube-system with the pool's OperatingSystemConfig. Used until the Node's label names one."),
-  apiServer: string('URL of the API server in kubeconfigs that the agent writes. Default: that of the replaced kubeconfig.'),
+  server: serverUrl('URL of an API server that needs no credentials.'),
+  secretName: configTypes.name("Secret in kube-system with the pool's OperatingSystemConfig. Used until the Node's label names one."),
+  apiServer: serverUrl('URL of the API server in kubeconfigs that the agent writes. Default: that of the replaced kubeconfig.'),
   clusterCA: string(`Path of the cluster's CA bundle on the node. Default: ${defaultSettings.clusterCA}.`),
   ownUnit: string(`The agent's own systemd unit. When it changes, the agent exits to be restarted. Default: ${defaultSettings.ownUnit}.`),
   unmanagedUnits: {
@@ -59,7 +66,7 @@ const fields: Readonly<Record<keyof AgentConfig, ConfigSchema>> = {
   commandPrefix: command("Put before the OS update command. `[systemd-run, --scope, --quiet]` lets it outlive the agent's unit."),
   tokens: {
     type: 'array',
-    description: 'Tokens to copy from Secrets to files, for other programs on the node. Default: none.',
+    description: "Tokens to copy from Secrets to files, in addition to those that Gardener's config file names. Default: none.",
     // Further keys have always been ignored here, and refusing them would stop an agent after its upgrade.
     items: {
       type: 'object',
@@ -72,6 +79,13 @@ const fields: Readonly<Record<keyof AgentConfig, ConfigSchema>> = {
     },
   },
   timeouts: object('Time limits, each from 1ms to 596h. A plain number means seconds.', timeouts),
+  health: object('What the agent does beside applying configs.', {
+    heartbeat: boolean('Renew the Lease gardener-node-agent-NODE in kube-system. Default: true.'),
+    units: boolean("Keep the Node's condition SystemdUnitsReady. Default: true."),
+    supervision: boolean('Restart an unhealthy kubelet or containerd, and services on request. Default: true.'),
+    interval: duration('Interval between checks. Default: 30s.'),
+    restartAfter: duration('How long the kubelet or containerd may be unhealthy before it is restarted. Default: 1m.'),
+  }),
   logLevel: logLevel('Lowest level that is logged. Default: info.'),
   probePort: port('Port of /healthz, /readyz and /metrics, in plain HTTP on all addresses. Default: no port is opened.'),
   root: string("Directory that holds the node's files. Default: /."),
@@ -79,14 +93,23 @@ const fields: Readonly<Record<keyof AgentConfig, ConfigSchema>> = {
   ctr: command('Replaces ctr, which extracts files from images.'),
   containerd: command('Replaces containerd, which prints its version and default config. No default if `root` is not /.'),
   probeRegistries: boolean('Whether registry mirrors with a `readinessProbe` are probed. Default: only if `root` is /.'),
-  kubeletHealthURL: string("The kubelet's health endpoint. Default: http://127.0.0.1:10248/healthz."),
+  kubeletHealthURL: serverUrl("The kubelet's health endpoint. Default: http://127.0.0.1:10248/healthz."),
   bootIdPath: string('File with the boot id. Default: that of the kernel, or run/boot-id if `root` is not /.'),
 };
 
 /** JSON Schema of the node agent's configuration file. */
-export const agentConfigSchema: ConfigSchema = object('Configuration of the node agent.', fields, ['nodeName']);
+export const agentConfigSchema: ConfigSchema = object('Configuration of the node agent.', fields);
 
 const format = defineConfig<AgentConfigFile>(agentConfigSchema, (file) => [...furtherProblems(file)]);
+
+function* durationProblems(path: string, section: unknown, names: readonly string[]): Generator<ConfigProblem> {
+  for (const name of names) {
+    const value = isRecord(section) ? section[name] : undefined;
+    const milliseconds = millisecondsOf(value);
+    if (value !== undefined && !(milliseconds >= 1 && milliseconds <= longestTimer))
+      yield { path: `${path}.${name}`, detail: 'must be a duration from 1ms to 596h', help: 'write it like 90s, 10m or 1h30m' };
+  }
+}
 
 function* furtherProblems({
   kubeconfig,
@@ -94,13 +117,13 @@ function* furtherProblems({
   root = '/',
   systemctl,
   timeouts,
-}: Readonly<Record<string, unknown>>): Generator<ConfigProblem> {
-  for (const name of Object.keys(defaultTimeouts)) {
-    const value = isRecord(timeouts) ? timeouts[name] : undefined;
-    const milliseconds = millisecondsOf(value);
-    if (value !== undefined && !(milliseconds >= 1 && milliseconds <= longestTimer))
-      yield { path: `timeouts.${name}`, detail: 'must be a duration from 1ms to 596h', help: 'write it like 90s, 10m or 1h30m' };
-  }
+  health,
+  kubeletHealthURL,
+}: Section): Generator<ConfigProblem> {
+  yield* durationProblems('timeouts', timeouts, Object.keys(defaultTimeouts));
+  yield* durationProblems('health', health, ['interval', 'restartAfter']);
+  if (typeof kubeletHealthURL === 'string' && !/^http:/iu.test(kubeletHealthURL))
+    yield { path: 'kubeletHealthURL', detail: 'must begin with http://', help: "use the kubelet's healthzPort, which has no TLS" };
   if ((kubeconfig === undefined) === (server === undefined)) {
     const detail = kubeconfig === undefined ? 'neither kubeconfig nor server is set' : 'both kubeconfig and server are set';
     yield { path: 'kubeconfig', detail, help: 'set exactly one of them' };
@@ -119,13 +142,20 @@ function millisecondsOf(value: unknown): number {
   return duration?.ok ? duration.value : Number.NaN;
 }
 
-const withDefaults = ({ root = '/', tokens = [], timeouts = {}, ...file }: AgentConfigFile): AgentConfig => ({
+const inMilliseconds = (section: Section): object =>
+  Object.fromEntries(
+    Object.entries(section)
+      .filter(([, value]) => value !== undefined)
+      .map(([name, value]) => [name, typeof value === 'boolean' ? value : millisecondsOf(value)]),
+  );
+
+const withDefaults = ({ nodeName, root = '/', tokens = [], timeouts = {}, health, ...file }: AgentConfigFile): AgentConfig => ({
   ...file,
+  ...(nodeName === undefined ? { nodeName: hostname().toLowerCase(), findByHostName: true } : { nodeName }),
   root,
   tokens,
-  timeouts: Object.fromEntries(
-    Object.entries(timeouts).flatMap(([name, value]) => (value === undefined ? [] : [[name, millisecondsOf(value)]])),
-  ),
+  timeouts: inMilliseconds(timeouts),
+  ...(health && { health: inMilliseconds(health) }),
 });
 
 /**
@@ -140,5 +170,9 @@ export function readAgentConfig(value: unknown): ConfigReading {
 }
 
 /** @throws ConfigError with all problems. */
-export const readAgentConfigFile = async (path: string): Promise<AgentConfig> =>
-  withDefaults(format.parse(await readConfigFile(path), path));
+export async function readAgentConfigFile(path: string): Promise<AgentConfig> {
+  const config = withDefaults(format.parse(await readConfigFile(path), path));
+  if (config.findByHostName !== true) return config;
+  const { root, nodeName } = config;
+  return { ...config, nodeName: (await createHostInfo(createRootedFiles(root), { root, nodeName }).hostname()).toLowerCase() };
+}

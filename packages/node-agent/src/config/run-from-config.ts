@@ -1,18 +1,65 @@
-import { ConfigError, isKubeError, type ProgramContext, StartError } from '@gardener-inplace/kube-runtime';
+import { type ClosableKubeClient, ConfigError, isKubeError, type ProgramContext, StartError } from '@gardener-inplace/kube-runtime';
 import { acquireAgentLock } from '../adapters/agent-lock.js';
+import { removeImageMounts } from '../adapters/containerd-images.js';
+import { systemClock } from '../adapters/system-clock.js';
+import { createDoorbell } from '../agent/doorbell.js';
+import { linkedSignal } from '../linked-signal.js';
 import { paths } from '../paths.js';
+import { createProblemList } from '../problems/problem-list.js';
+import { diskProblem, messageOf } from '../problems/problem.js';
 import { runNodeAgent } from '../run-node-agent.js';
+import { defaultTimeouts } from '../settings.js';
 import type { AgentConfig } from './agent-config.js';
 import { writeFirstKubeconfig } from './first-kubeconfig.js';
-import { keepTokens } from './keep-tokens.js';
+import { readGardenerConfig } from './gardener-config.js';
 import { openClient, portsFromConfig } from './ports-from-config.js';
 import { settingsOf } from './settings-of.js';
+import { type RunningProgram, startDuties, startReporting } from './start-duties.js';
 
 /** Runs the agent until the signal aborts, or until it asks to be restarted. */
 export async function runFromConfig(context: ProgramContext<AgentConfig>): Promise<void> {
-  const { config, configFile, log, signal, clientOptions, serveProbes, defer } = context;
-  await writeFirstKubeconfig(config, log, signal);
-  if (signal.aborted) return;
+  const { log } = context;
+  const config = await bootstrap(context);
+  if (context.signal.aborted) return;
+  const client = await connect(context);
+  const { signal, end } = linkedSignal(context.signal);
+  const changes = createDoorbell();
+  const ports = portsFromConfig(config, client, log, signal, createProblemList(systemClock, changes.ring));
+  const program = { config, client, ports, signal };
+  let reporting: Promise<unknown> | undefined;
+  const report = (): void => void (reporting ??= startReporting(program, changes));
+  let duties: Promise<unknown> | undefined;
+  let release: (() => Promise<void>) | undefined;
+  try {
+    release = await takeLock(program, report);
+    if (release === undefined) return;
+    log.info({ root: config.root, probes: await context.serveProbes() }, 'node agent started');
+    report();
+    duties = startDuties(program, end);
+    await removeImageMounts({ root: config.root, ...(config.ctr && { program: config.ctr }) }).catch((error: unknown) =>
+      log.error({ detail: messageOf(error) }, 'cannot remove the image mounts of an earlier process'),
+    );
+    await runNodeAgent({ ports, ...settingsOf(config), timeouts: config.timeouts, signal });
+    log.info({ end: context.signal.aborted ? 'stopped' : 'restart' }, 'node agent ended');
+  } finally {
+    end();
+    await Promise.all([reporting, duties]);
+    // A lock that stays on a read-only disk names a dead process, and blocks no one.
+    await release?.().catch((error: unknown) => log.error({ detail: messageOf(error) }, 'cannot remove the lock'));
+  }
+}
+
+/** Fills in what Gardener's config file says, and gets a new machine its kubeconfig. From then on that kubeconfig names the API server. */
+async function bootstrap({ config: own, log, signal }: ProgramContext<AgentConfig>): Promise<AgentConfig> {
+  const gardeners = await readGardenerConfig(own.root).catch(
+    (error: unknown) => void log.error({ detail: messageOf(error) }, "cannot read Gardener's config file"),
+  );
+  const config = { ...own, secretName: own.secretName ?? gardeners?.secretName, clusterCA: own.clusterCA ?? gardeners?.clusterCA };
+  await writeFirstKubeconfig({ ...config, apiServer: own.apiServer ?? gardeners?.apiServer }, log, signal);
+  return config;
+}
+
+async function connect({ config, configFile, clientOptions, defer }: ProgramContext<AgentConfig>): Promise<ClosableKubeClient> {
   const client = await openClient(config, clientOptions).catch((error: unknown) => {
     if (!isKubeError(error)) throw error;
     const problem =
@@ -22,20 +69,29 @@ export async function runFromConfig(context: ProgramContext<AgentConfig>): Promi
     throw new ConfigError('CONFIG_INVALID', { object: configFile, detail: error.message, ...problem });
   });
   defer('client', () => client.close());
-  const lock = await acquireAgentLock(config.root);
-  if (!lock.isHeld)
-    throw new StartError('AGENT_RUNNING', {
-      where: `process ${lock.pid}`,
-      detail: 'another agent runs on this node',
-      help: 'stop it first',
-    });
-  try {
-    const ports = portsFromConfig(config, client, log, signal);
-    log.info({ root: config.root, probes: await serveProbes() }, 'node agent started');
-    if (config.tokens.length > 0) void keepTokens(ports, signal);
-    const end = await runNodeAgent({ ports, ...settingsOf(config), timeouts: config.timeouts, signal });
-    log.info({ end }, 'node agent ended');
-  } finally {
-    await lock.release();
+  return client;
+}
+
+/** Resolves to the lock's release, or to `undefined` after the signal. On a full or read-only disk it reports that, and waits. */
+async function takeLock({ config, ports, signal }: RunningProgram, report: () => void): Promise<(() => Promise<void>) | undefined> {
+  for (let tries = 0; !signal.aborted; tries += 1) {
+    try {
+      const lock = await acquireAgentLock(config.root);
+      ports.problems.clear('lock');
+      if (lock.isHeld) return lock.release;
+      throw new StartError('AGENT_RUNNING', {
+        where: `process ${lock.pid}`,
+        detail: 'another agent runs on this node',
+        help: 'stop it first',
+      });
+    } catch (error) {
+      const problem = diskProblem(error);
+      if (problem === undefined) throw error;
+      if (tries === 0) ports.logger.error({ ...problem }, 'waiting for a writable disk');
+      ports.problems.report('lock', error);
+      report();
+      await ports.clock.sleep(config.timeouts.poll ?? defaultTimeouts.poll, signal).catch(() => undefined);
+    }
   }
+  return undefined;
 }

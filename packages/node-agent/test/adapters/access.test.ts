@@ -4,19 +4,23 @@ import { type AccessRule, createKubeClient } from '@gardener-inplace/kube-runtim
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import {
   agentAccess,
+  agentLeaseAccess,
   agentSecretAccess,
   agentSecretAccessTo,
   createCertificateRequester,
+  createMemoryNode,
   createNodeApi,
   systemClock,
 } from '../../src/index.js';
+import { heartbeat } from '../../src/duties/heartbeat.js';
+import { unitCheck } from '../../src/duties/unit-check.js';
 
 it('§12.5 the rules say exactly what an agent can ask the server for', async () => {
   const cluster = await startTestCluster();
   const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'agent/1' });
   const asked = new Set<string>();
-  cluster.onRequest(({ verb, resource, namespace }) => {
-    asked.add(resource === 'secrets' ? `${verb} secrets in ${namespace}` : `${verb} ${resource}`);
+  cluster.onRequest(({ verb, resource, subresource, namespace }) => {
+    asked.add(`${verb} ${resource}${subresource ? `/${subresource}` : ''}${namespace === 'kube-system' ? ' in kube-system' : ''}`);
   });
   const signed = { certificate: Buffer.from('signed').toString('base64') };
   cluster.onWrite(({ verb, resource, after }) => {
@@ -37,11 +41,18 @@ it('§12.5 the rules say exactly what an agent can ask the server for', async ()
   await api.deletePod({ namespace: 'default', name: 'gone', uid: '' });
   const subject = { commonName: 'agent', organization: 'agents' };
   await createCertificateRequester(client, systemClock).request(subject, stop.signal);
+  await createNodeApi(client, { nodeName: 'host', findByHostName: true, clock: systemClock }).getNode();
+  const { ports } = createMemoryNode();
+  const context = { ports: { ...ports, api, services: { ...ports.services, states: async () => [] } }, signal: stop.signal };
+  await heartbeat(client, context)();
+  await unitCheck(client, { isUpdating: async () => false, expectedUnits: async () => new Map() }, [], context)();
   stop.abort();
 
   const rightsOf = (rules: readonly AccessRule[], where = ''): readonly string[] =>
     rules.flatMap(({ verbs, resources: plurals }) => plurals.flatMap((plural) => verbs.map((verb) => `${verb} ${plural}${where}`)));
-  expect([...asked].toSorted()).toEqual([...rightsOf(agentAccess), ...rightsOf(agentSecretAccess, ' in kube-system')].toSorted());
+  expect([...asked].toSorted()).toEqual(
+    [...rightsOf(agentAccess), ...rightsOf([...agentSecretAccess, ...agentLeaseAccess], ' in kube-system')].toSorted(),
+  );
   await client.close();
   await cluster.stop();
 });

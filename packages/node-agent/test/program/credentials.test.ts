@@ -87,6 +87,20 @@ describe('the agent of a new machine', () => {
     expect(machine.read('/var/lib/kubelet/kubeconfig-real')).toContain('"token": "abcdef.0123456789abcdef"');
   });
 
+  it("finds the API server and its CAs in Gardener's config file", async () => {
+    const { machine, superviseUntil, isApplied } = await start((server) => ({
+      access: { kubeconfig: agentKubeconfig },
+      files: {
+        [`${folder}/config-v1.155.2.yaml`]: `apiServer:\n  server: ${server}\n  caFile: /ca.crt\n`,
+        [`${folder}/credentials/bootstrap-token`]: 'abcdef.0123456789abcdef\n',
+        '/ca.crt': 'authority',
+      },
+    }));
+    await superviseUntil(isApplied);
+    expect(machine.read(agentKubeconfig)).toContain(`"certificate-authority-data": "${btoa('authority')}"`);
+    expect(machine.read('/var/lib/kubelet/kubeconfig-real')).toContain('"certificate-authority": "/ca.crt"');
+  });
+
   it('says what it needs where there is no token', async () => {
     const { machine } = await start((apiServer) => ({ access: { kubeconfig: agentKubeconfig, apiServer } }));
     expect(await exitOf(machine.startAgent())).toBe(1);

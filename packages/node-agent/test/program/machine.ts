@@ -6,7 +6,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 
 export const packageRoot = join(import.meta.dirname, '../..');
-export const program = join(packageRoot, '.tsbuild/program.mjs');
+/** One per worker, so that no test starts a file that another is writing. */
+export const program = join(packageRoot, `.tsbuild/program-${process.env['JEST_WORKER_ID']}.mjs`);
 
 export const bundleProgram = (): void => bundle('src/bin.ts', program);
 
@@ -22,6 +23,7 @@ export function bundle(entry: string, outfile: string): void {
 
 const scripts = {
   systemctl: [
+    '[ -f "$INPLACE_ROOT/run/systemctl.sh" ] && . "$INPLACE_ROOT/run/systemctl.sh"',
     'if [ "$1" = show ]; then printf "MainPID=1\\nRestartUSec=100ms\\n"; exit; fi',
     'echo "$@" >> "$INPLACE_ROOT/jobs.log"',
     '# A kubelet without a certificate gets one by means of its bootstrap kubeconfig.',
@@ -30,6 +32,8 @@ const scripts = {
     'cp kubeconfig-bootstrap kubeconfig-real; mkdir -p pki; echo "new certificate" > pki/kubelet-client-current.pem',
   ].join('\n'),
   ctr: [
+    '[ -f "$INPLACE_ROOT/run/ctr.sh" ] && . "$INPLACE_ROOT/run/ctr.sh"',
+    '[ "$1" = version ] && exit',
     'shift 3; for last; do :; done',
     'case "$0 $*" in *mount*) [ -d "$last" ] && printf "kubelet of an image" > "$last/kubelet" || true;; esac',
   ].join('\n'),
@@ -44,13 +48,18 @@ const scripts = {
 export interface MachineOptions {
   /** How the agent reaches its API server. Default: by its URL, without credentials. */
   readonly access?: object;
+  /** Further keys of the agent's config. */
+  readonly settings?: object;
   readonly files?: Readonly<Record<string, string>>;
 }
 
 /** A directory that stands for a machine, and the agent's process on it. */
-export async function startMachine(server: string, { access = { server }, files = {} }: MachineOptions = {}) {
+export async function startMachine(server: string, { access = { server }, settings, files = {} }: MachineOptions = {}) {
   const root = mkdtempSync(join(tmpdir(), 'inplace-machine-'));
-  const health = createServer((_, response) => response.end('ok')).listen(0, '127.0.0.1');
+  const health = createServer((_, response) => response.writeHead(existsSync(join(root, 'run/kubelet-hangs')) ? 500 : 200).end()).listen(
+    0,
+    '127.0.0.1',
+  );
   await new Promise((resolve) => health.once('listening', resolve));
   const write = (path: string, text: string): void => {
     mkdirSync(dirname(join(root, path)), { recursive: true });
@@ -74,14 +83,19 @@ export async function startMachine(server: string, { access = { server }, files 
       ctr: [join(root, 'opt/ctr')],
       kubeletHealthURL: `http://127.0.0.1:${(health.address() as AddressInfo).port}/healthz`,
       timeouts: { poll: '50ms', osRetryPause: 0.1 },
+      ...settings,
     }),
   );
 
   const processes: ChildProcess[] = [];
   return {
     root,
-    startAgent: (): ChildProcess => {
-      const child = spawn(process.execPath, [program, '--config', join(root, 'agent.yaml')], { stdio: ['ignore', 'ignore', 'pipe'] });
+    write,
+    remove: (path: string): void => rmSync(join(root, path)),
+    startAgent: (...nodeFlags: readonly string[]): ChildProcess => {
+      const child = spawn(process.execPath, [...nodeFlags, program, '--config', join(root, 'agent.yaml')], {
+        stdio: ['ignore', 'ignore', 'pipe'],
+      });
       child.stderr?.on('data', (chunk: Buffer) => appendFileSync(join(root, 'agent.log'), chunk));
       processes.push(child);
       return child;

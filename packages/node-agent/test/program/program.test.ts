@@ -90,7 +90,7 @@ describe('gardener-inplace-node-agent', () => {
     const { status, stderr } = spawnSync(process.execPath, [program, '--config', file], { encoding: 'utf8' });
     expect(status).toBe(1);
     expect(stderr.split('\n')).toEqual([
-      `CONFIG_INVALID: ${file} nodeName: must be a non-empty string, got 7`,
+      `CONFIG_INVALID: ${file} nodeName: must be a lowercase DNS name, got 7`,
       '  help: put the value in quotes',
       `CONFIG_INVALID: ${file} timeouts.reboot: must be a duration from 1ms to 596h`,
       '  help: write it like 90s, 10m or 1h30m',

@@ -1,0 +1,39 @@
+import type { Node } from '@gardener-inplace/api';
+import type { Ports } from '../ports.js';
+import { messageOf } from '../problems/problem.js';
+
+/** What the agent needs for its recurring work beside applying configs. */
+export interface DutyContext {
+  readonly ports: Ports;
+  readonly signal: AbortSignal;
+}
+
+/** One round of a duty. It rejects with what is wrong, or resolves to `skipped` if it cannot tell now. */
+export type Duty = () => Promise<void | 'skipped'>;
+
+/** Runs a duty now and after each pause, until the signal aborts. A failure is logged once, and reported until a round succeeds. */
+export async function repeat(name: string, duty: Duty, pause: number, { ports, signal }: DutyContext): Promise<void> {
+  let logged: string | undefined;
+  while (!signal.aborted) {
+    try {
+      if ((await duty()) !== 'skipped') {
+        if (logged !== undefined) ports.logger.info({ check: name }, 'a problem is over');
+        logged = undefined;
+        ports.problems?.clear(name);
+      }
+    } catch (error) {
+      if (signal.aborted) return;
+      if (messageOf(error) !== logged) ports.logger.error({ check: name, detail: messageOf(error) }, 'found a problem');
+      logged = messageOf(error);
+      ports.problems?.report(name, error);
+    }
+    await ports.clock.sleep(pause, signal).catch(() => undefined);
+  }
+}
+
+export function throwAll(errors: readonly unknown[]): void {
+  if (errors.length > 0) throw new AggregateError(errors, errors.map(messageOf).join('; '));
+}
+
+/** Costs no request while the watch works. */
+export const currentNode = async ({ api }: Pick<Ports, 'api'>): Promise<Node | undefined> => api.watchedNode?.() ?? api.getNode();

@@ -1,0 +1,32 @@
+import { marks } from '@gardener-inplace/api';
+import type { Doorbell } from '../agent/doorbell.js';
+import type { ProblemList } from '../problems/problem-list.js';
+import { messageOf } from '../problems/problem.js';
+import { currentNode, type DutyContext } from './duty.js';
+
+const checkEvery = 5000;
+/** Gathers changes, and limits the writes of a problem that comes and goes. */
+const gatherFor = 500;
+
+/**
+ * Keeps the Node's annotation equal to the list. Unlike a condition, it needs no right that an agent could work without. The loop begins
+ * with a pause, so that a restarted agent finds a lasting problem again before it would withdraw it.
+ */
+export async function publishProblems(problems: ProblemList, changes: Doorbell, { ports, signal }: DutyContext): Promise<void> {
+  let logged: string | undefined;
+  while (!signal.aborted) {
+    try {
+      await changes.wait(ports.clock, checkEvery, signal);
+      await ports.clock.sleep(gatherFor, signal);
+      const node = await currentNode(ports);
+      const wanted = problems.current().length === 0 ? undefined : JSON.stringify(problems.current());
+      if (node !== undefined && node.metadata?.annotations?.[marks.agentProblems] !== wanted)
+        await ports.api.patchNode({ metadata: { annotations: { [marks.agentProblems]: wanted ?? null } } });
+      logged = undefined;
+    } catch (error) {
+      if (signal.aborted) return;
+      if (messageOf(error) !== logged) ports.logger.error({ detail: messageOf(error) }, "cannot update the Node's list of problems");
+      logged = messageOf(error);
+    }
+  }
+}

@@ -1,0 +1,35 @@
+import { messageOf } from '../problems/problem.js';
+import { currentNode, type Duty, type DutyContext } from './duty.js';
+import type { NodeState } from './node-state.js';
+
+const annotation = 'worker.gardener.cloud/restart-systemd-services';
+/** Excludes the patterns that systemctl would expand. */
+const serviceName = /^[\w:.@-]{1,247}\.service$/u;
+
+/**
+ * Restarts the services that an operator lists in an annotation of the Node, once no update is running. The annotation is removed first,
+ * so that a service that takes the node down does so only once.
+ *
+ * @source gardener-node-agent, node controller
+ */
+export const requestedRestarts =
+  (state: NodeState, own: { readonly unit: string; readonly restart: () => void }, { ports, signal }: DutyContext): Duty =>
+  async () => {
+    const { annotations, resourceVersion } = (await currentNode(ports))?.metadata ?? {};
+    const request = annotations?.[annotation];
+    if (request === undefined || (await state.isUpdating())) return;
+    if ((await ports.api.patchNode({ metadata: { resourceVersion, annotations: { [annotation]: null } } })) === undefined) return;
+    const units = new Set(request.split(',').map((name) => `${name.trim().replace(/\.service$/u, '')}.service`));
+    const isOwnListed = units.delete(own.unit);
+    for (const unit of units) {
+      try {
+        if (!serviceName.test(unit)) throw new Error('not a valid name of a service');
+        await ports.services.restart(unit);
+        ports.logger.info({ unit }, 'restarted a unit on request');
+      } catch (error) {
+        signal.throwIfAborted();
+        ports.logger.error({ unit, detail: messageOf(error) }, 'cannot restart a unit on request');
+      }
+    }
+    if (isOwnListed) own.restart();
+  };

@@ -1,0 +1,75 @@
+import { monotonic } from '../monotonic.js';
+import type { Clock, KubeletProbe, ServiceManager } from '../ports.js';
+import { unitProblem } from '../problems/problem.js';
+import type { Duty, DutyContext } from './duty.js';
+import type { NodeState } from './node-state.js';
+
+/** The service manager that configs and supervision share. */
+export interface SharedServices extends ServiceManager {
+  /** Milliseconds since the unit's last restart ended. 0 while a job runs, and after the agent stopped the unit. */
+  readonly undisturbedFor: (unit: string) => number;
+}
+
+/** Runs the jobs of one unit in turn, because systemd cancels a job in favour of a later one. */
+export function shareServices(services: ServiceManager, clock: Clock): SharedServices {
+  const lastJobs = new Map<string, { readonly done: Promise<void>; ended?: number }>();
+  const inTurn = (verb: 'stop' | 'restart') => async (unit: string) => {
+    const run = (): Promise<void> => services[verb](unit);
+    const job: { readonly done: Promise<void>; ended?: number } = { done: lastJobs.get(unit)?.done.then(run, run) ?? run() };
+    lastJobs.set(unit, job);
+    try {
+      await job.done;
+    } catch (error) {
+      job.ended = monotonic(clock);
+      throw error;
+    }
+    if (verb === 'restart') job.ended = monotonic(clock);
+  };
+  const undisturbedFor = (unit: string): number => {
+    const job = lastJobs.get(unit);
+    if (job === undefined) return Infinity;
+    return job.ended === undefined ? 0 : monotonic(clock) - job.ended;
+  };
+  return { ...services, stop: inTurn('stop'), restart: inTurn('restart'), undisturbedFor };
+}
+
+export interface Supervised {
+  readonly unit: string;
+  readonly probe: KubeletProbe;
+  /** Milliseconds. */
+  readonly restartAfter: number;
+}
+
+/**
+ * Restarts a unit whose probe has failed for a while. An in-place update judges the kubelet itself, so supervision pauses for it. It does
+ * not pause for a plain change, which may be stuck on a pull from the very containerd that hangs.
+ *
+ * @source gardener-node-agent, health check controller
+ */
+export function supervise(
+  { unit, probe, restartAfter }: Supervised,
+  services: SharedServices,
+  state: NodeState,
+  { ports: { clock, logger }, signal }: DutyContext,
+): Duty {
+  let failingSince: number | undefined;
+  const isSupervised = async (): Promise<boolean> => (await state.expectedUnits())?.get(unit) === true && !(await state.isUpdating());
+  return async () => {
+    const health = (await isSupervised()) ? await probe.check(signal) : undefined;
+    // Asked again: an update may have begun while the probe waited.
+    if (health === undefined || health.healthy || !(await isSupervised())) {
+      failingSince = undefined;
+      return;
+    }
+    // One failure is normal just after a boot or a restart.
+    if (failingSince === undefined) {
+      failingSince = monotonic(clock);
+      return;
+    }
+    if (Math.min(monotonic(clock) - failingSince, services.undisturbedFor(unit)) >= restartAfter) {
+      logger.error({ unit, detail: health.detail }, 'restarting an unhealthy unit');
+      await services.restart(unit);
+    }
+    throw unitProblem('UNIT_UNHEALTHY', unit, health.detail);
+  };
+}

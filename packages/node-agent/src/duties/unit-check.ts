@@ -1,0 +1,88 @@
+import { resources } from '@gardener-inplace/api';
+import type { KubeClient } from '@gardener-inplace/kube-runtime';
+import { monotonic } from '../monotonic.js';
+import type { UnitState } from '../ports.js';
+import { unitProblem } from '../problems/problem.js';
+import { currentNode, type Duty, type DutyContext, throwAll } from './duty.js';
+import type { NodeState } from './node-state.js';
+
+const type = 'SystemdUnitsReady';
+const stuckAfter = 5 * 60_000;
+
+export interface Finding {
+  readonly unit: string;
+  /** A crashing unit is reported as a problem, but Gardener's condition ignores units that systemd restarts. */
+  readonly is: 'unhealthy' | 'progressing' | 'crashing';
+  /** Has no duration in it, so that the condition is written only when something changes. */
+  readonly detail: string;
+}
+
+/**
+ * What is remarkable about a unit, if anything.
+ *
+ * @param now on the monotonic clock
+ * @source gardener-node-agent, systemd unit check controller
+ */
+export function judgeUnit(state: UnitState, shouldRun: boolean, now: number): Finding | undefined {
+  const { unit, activeState } = state;
+  const finding = (is: Finding['is'], detail: string): Finding => ({ unit, is, detail });
+  if (state.subState.startsWith('auto-restart'))
+    return state.result === 'success' ? undefined : finding('crashing', `failed (${state.result}) and waits for its restart`);
+  if (activeState === 'activating' || activeState === 'deactivating')
+    return now - (state.changed ?? now) < stuckAfter
+      ? finding('progressing', activeState)
+      : finding('unhealthy', `${activeState} for more than ${stuckAfter / 60_000} minutes`);
+  if (!shouldRun) return activeState === 'active' ? finding('unhealthy', 'running although it is disabled') : undefined;
+  if (activeState === 'failed') return finding('unhealthy', 'failed');
+  if (activeState !== 'inactive') return undefined;
+  if (state.loadState !== 'loaded') return finding('unhealthy', state.loadState);
+  return state.runsOnDemand ? undefined : finding('unhealthy', 'not running');
+}
+
+export function conditionOf(findings: readonly Finding[]) {
+  const list = (kind: Finding['is']): string =>
+    findings
+      .flatMap(({ unit, is, detail }) => (is === kind ? [`${unit}: ${detail}`] : []))
+      .join('; ')
+      .slice(0, 4096);
+  if (list('unhealthy') !== '') return { status: 'False', reason: 'UnhealthyUnits', message: list('unhealthy') };
+  if (list('progressing') !== '') return { status: 'True', reason: 'ProgressingUnits', message: list('progressing') };
+  return { status: 'True', reason: 'AllUnitsHealthy', message: 'Every unit of the applied config is in its expected state.' };
+}
+
+/** Keeps the Node's condition SystemdUnitsReady, and reports the units that fail. */
+export const unitCheck =
+  (client: KubeClient, state: NodeState, ignored: readonly string[], context: DutyContext): Duty =>
+  async () => {
+    const { services, clock } = context.ports;
+    const expected = await state.expectedUnits();
+    // In the middle of an update the units belong to neither config.
+    if (expected === undefined || (await state.isUpdating())) return 'skipped';
+    const states = await services.states?.([...expected.keys()].filter((unit) => !ignored.includes(unit)).toSorted());
+    const findings = (states ?? []).flatMap((each) => judgeUnit(each, expected.get(each.unit) === true, monotonic(clock)) ?? []);
+    const errors: unknown[] = findings
+      .filter(({ is }) => is !== 'progressing')
+      .map(({ unit, detail }) => unitProblem('UNIT_FAILED', unit, `${unit}: ${detail}`));
+    if (states !== undefined) await writeCondition(client, findings, context).catch((error: unknown) => errors.push(error));
+    return throwAll(errors);
+  };
+
+async function writeCondition(client: KubeClient, findings: readonly Finding[], { ports, signal }: DutyContext): Promise<void> {
+  const node = await currentNode(ports);
+  const name = node?.metadata?.name;
+  const before = node?.status?.conditions?.find((condition) => condition.type === type);
+  const { status, reason, message } = conditionOf(findings);
+  if (name === undefined || (before?.status === status && before.reason === reason && before.message === message)) return;
+  const now = new Date(ports.clock.now()).toISOString().replace(/\.\d+/u, '');
+  const condition = {
+    type,
+    status,
+    reason,
+    message,
+    lastHeartbeatTime: now,
+    ...(before?.status !== status && { lastTransitionTime: now }),
+  };
+  // A strategic patch merges by type, and leaves the conditions of others alone.
+  const body = { status: { conditions: [condition] } };
+  await client.patch(resources.nodes, { name }, { type: 'strategic', body }, { subresource: 'status', signal });
+}

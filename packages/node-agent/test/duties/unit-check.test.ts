@@ -1,0 +1,45 @@
+import { expect, it } from '@jest/globals';
+import { unitStatesFrom } from '../../src/adapters/unit-properties.js';
+import { expectedUnitsOf } from '../../src/duties/node-state.js';
+import { conditionOf, judgeUnit } from '../../src/duties/unit-check.js';
+
+it.each([
+  ['active', true, undefined, 'AllUnitsHealthy'],
+  ['active', false, 'running although it is disabled', 'UnhealthyUnits'],
+  ['failed', true, 'failed', 'UnhealthyUnits'],
+  ['failed', false, undefined, 'AllUnitsHealthy'],
+  ['inactive ConditionResult=no ConditionTimestampMonotonic=0', true, 'not running', 'UnhealthyUnits'],
+  ['inactive ConditionResult=no ConditionTimestampMonotonic=5', true, undefined, 'AllUnitsHealthy'],
+  ['inactive LoadState=not-found', true, 'not-found', 'UnhealthyUnits'],
+  ['inactive Type=oneshot', true, undefined, 'AllUnitsHealthy'],
+  ['inactive TriggeredBy=a.timer', true, undefined, 'AllUnitsHealthy'],
+  ['activating StateChangeTimestampMonotonic=301000000', true, 'activating', 'ProgressingUnits'],
+  ['activating StateChangeTimestampMonotonic=300000000', true, 'activating for more than 5 minutes', 'UnhealthyUnits'],
+  ['activating SubState=auto-restart Result=success', true, undefined, 'AllUnitsHealthy'],
+  ['activating SubState=auto-restart Result=exit-code', true, 'failed (exit-code) and waits for its restart', 'AllUnitsHealthy'],
+])('a unit that is %s, should run: %s', (properties, shouldRun, detail, reason) => {
+  const states = unitStatesFrom(['a.service'], `ActiveState=${properties.replaceAll(' ', '\n')}\n`)!;
+  const findings = states.flatMap((state) => judgeUnit(state, shouldRun, 600_000) ?? []);
+  expect([findings[0]?.detail, conditionOf(findings).reason]).toEqual([detail, reason]);
+});
+
+it.each(['', 'ActiveState=active\n', 'MainPID=1\n\nMainPID=2\n'])('%j says nothing about two units', (output) => {
+  expect(unitStatesFrom(['a.service', 'b.service'], output)).toBeUndefined();
+});
+
+it('a config expects the units to run that it enables or configures, and its container runtime', () => {
+  const units = [
+    { name: 'enabled.service', enable: true },
+    { name: 'disabled.service', enable: false, content: '[Unit]' },
+    { name: 'configured.service', dropIns: [{ name: 'a.conf', content: '' }] },
+    { name: 'mentioned.service' },
+    { name: 'stopped.service', command: 'stop', content: '[Unit]' },
+    { name: 'template@.service', content: '[Unit]' },
+  ] as const;
+  expect(Object.fromEntries(expectedUnitsOf({ spec: { criConfig: { name: 'containerd' }, units } }))).toEqual({
+    'containerd.service': true,
+    'enabled.service': true,
+    'disabled.service': false,
+    'configured.service': true,
+  });
+});
