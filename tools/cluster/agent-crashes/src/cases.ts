@@ -45,12 +45,12 @@ export const crashCase = (scenario: Scenario, crash: Crash): Case => ({
 });
 
 /** The command is interrupted every time it runs. */
-const commandLoopCase = (ending: Ending): Case => ({
+const commandLoopCase = (ending: Ending, code: string): Case => ({
   name: `repeated/${ending}/command`,
   run: async (setup) => {
     const scenario = { name: 'system', isOrdered: true, changes: [{ system: '1.1.0' }] };
     const outcome = await play(setup, scenario, { ending, point: 'after:command:begin:1.1.0:1', times: mostCommandRuns + 2 });
-    const hasGivenUp = outcome.commandRuns === mostCommandRuns && reasonOf(outcome).includes('OS_UPDATE_RETRIES_EXHAUSTED');
+    const hasGivenUp = outcome.commandRuns === mostCommandRuns && reasonOf(outcome).includes(code);
     return [...outcome.problems, ...(hasGivenUp ? [] : [`${outcome.commandRuns} runs of the command ended with ${reasonOf(outcome)}`])];
   },
 });
@@ -83,8 +83,8 @@ const seededCase = (bug: SeededBug): Case => ({
 /** The cases that do not come from a recording. */
 export const fixedCases: readonly Case[] = [
   ...scenarios.map(uninterruptedCase),
-  commandLoopCase('kill-unit'),
-  commandLoopCase('boot-old'),
+  commandLoopCase('kill-unit', 'OS_UPDATE_RETRIES_EXHAUSTED'),
+  commandLoopCase('boot-old', 'OS_ROLLED_BACK'),
   journalGrowthCase('kill'),
   journalGrowthCase('boot-old'),
   ...seededBugs.map(seededCase),
