@@ -27,10 +27,10 @@ export async function observe(journal: Journal, ports: Ports, settings: Settings
   const checksum =
     text === undefined ? undefined : (secret?.metadata?.annotations?.[marks.secretChecksum] ?? secretChecksum(text.toString('utf8')));
   const config = text === undefined ? undefined : await readConfig(text);
-  const change = config !== undefined && needsPlan(journal, checksum) ? await changeTo(config, journal, ports, settings) : undefined;
+  const plan = config !== undefined && needsPlan(journal, checksum) ? await planTo(config, journal, ports, settings) : undefined;
   const section = config === undefined || isBadConfig(config) ? undefined : inPlaceSpecOf(config).value;
   const isOtherOs = section !== undefined && !isRunning(section.operatingSystemVersion, await ports.host.osRelease());
-  return { journal, checksum, node, isInPlace: section !== undefined, isOtherOs, plan: undefined, secretName, text, config, ...change };
+  return { journal, checksum, node, isInPlace: section !== undefined, isOtherOs, plan, secretName, text, config };
 }
 
 function isRunning(wanted: string, osRelease: string | undefined): boolean {
@@ -45,18 +45,22 @@ const secretNameOf = (node: Node | undefined): string | undefined => node?.metad
 
 export { isBadConfig };
 
-/** The plan, and the text for the run if the agent adds something to the config. */
-async function changeTo(
+/** The config as a run carries it out and stores it, with what the agent adds. */
+export async function textToApply({ text, config }: Observation, { files, host }: Ports): Promise<Uint8Array | string | undefined> {
+  if (config === undefined || isBadConfig(config)) return text;
+  const desired = withContainerdDropIn(config, usable(await readApplied(files)), host.searchPath?.());
+  return desired === config ? text : JSON.stringify(desired);
+}
+
+async function planTo(
   config: OperatingSystemConfig | BadConfig,
   { leftovers }: Journal,
   ports: Ports,
   settings: Settings,
-): Promise<{ readonly plan: Plan | PlanProblem; readonly text?: Uint8Array }> {
-  if (isBadConfig(config)) return { plan: config };
+): Promise<Plan | PlanProblem> {
+  if (isBadConfig(config)) return config;
   const applied = await readApplied(ports.files);
-  const desired = withContainerdDropIn(config, usable(applied), ports.host.searchPath?.());
-  const plan = await planFor(applied, desired, leftovers, ports, settings);
-  return desired === config ? { plan } : { plan, text: Buffer.from(JSON.stringify(desired)) };
+  return planFor(applied, withContainerdDropIn(config, usable(applied), ports.host.searchPath?.()), leftovers, ports, settings);
 }
 
 export async function planFor(

@@ -18,7 +18,7 @@ import { abandon } from './abandon.js';
 import type { Agent } from './agent.js';
 import { carryOut, type RunEnd } from './carry-out.js';
 import { lookAfterBoot } from './look-after-boot.js';
-import { observe, type Observation } from './observe.js';
+import { observe, type Observation, textToApply } from './observe.js';
 import { openJournal } from './open-journal.js';
 import { keepShared, takeOver } from './take-over.js';
 
@@ -53,7 +53,8 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
       // A node that is drained, or has a config half applied, does not wait.
       if (delay > 0 && journal.leftovers === undefined && !(seen.node && readiness(seen.node).ready))
         return { then: 'wait', waitsFor: 'reconciliation delay', requeueAfter: delay, secretName };
-      await start(journal, seen, next.plan, next.order, agent);
+      if (journal.run?.failure !== undefined && journal.run.checksum !== seen.checksum) await abandon(journal, journal.run, ports);
+      else await start(journal, seen, next.plan, next.order, agent);
       return { then: 'again', secretName };
     case 'report-applied': {
       // Its kubelet writes to the Node as soon as it runs, and that wakes the agent.
@@ -96,7 +97,8 @@ async function start(
   order: Readiness | undefined,
   { ports, settings }: Agent,
 ): Promise<void> {
-  const { text, checksum } = seen;
+  const { checksum } = seen;
+  const text = await textToApply(seen, ports);
   if (text === undefined || checksum === undefined) return;
   const started = ports.clock.now();
   const ordered = order === undefined ? {} : { order: orderOf(order, checksum, await ports.host.bootID(), started) };

@@ -1,7 +1,7 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { readiness, readMarks } from '@gardener-inplace/state-machine';
 import { noFlags } from '@gardener-inplace/worker-pool';
-import type { Failure, Journal } from '../journal/journal.js';
+import type { Failure, Journal, Order } from '../journal/journal.js';
 import { mergeLeftovers } from '../plan/leftovers.js';
 import type { Plan } from '../plan/plan.js';
 
@@ -35,8 +35,14 @@ export function journalAfterTakeover(journal: Journal, facts: TakeoverFacts): Jo
     const leftovers = wasCompleted ? undefined : unfinished && { ...unfinished, flags: noFlags };
     return { format: 1, applied: unknownChecksum, sharesConfig: true, ...answer, ...(leftovers && { leftovers }) };
   }
-  const wasAnswered = run?.finished === false && run.order !== undefined && run.order.claim === answer.answered;
-  return wasAnswered ? { ...rest, ...answer, ...(unfinished && { leftovers: unfinished }) } : { ...journal, ...answer };
+  const isOver = run?.finished === false && run.order !== undefined && facts.node !== undefined && !isOpen(run.order, facts.node);
+  return isOver ? { ...rest, ...answer, ...(unfinished && { leftovers: unfinished }) } : { ...journal, ...answer };
+}
+
+/** Once an order is answered or withdrawn, the node may have pods again. */
+function isOpen(order: Order, node: Node): boolean {
+  const { ready, claim } = readiness(node);
+  return ready && claim === order.claim && readMarks(node).results.length === 0;
 }
 
 /** A result on the Node answers its order, whichever agent wrote it. */

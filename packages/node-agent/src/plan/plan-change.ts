@@ -32,6 +32,10 @@ export function planChange(
   desired: OperatingSystemConfig,
   facts: PlanFacts,
 ): Plan | PlanProblem {
+  const namesNoVersion = inPlaceSpecOf(desired).value?.operatingSystemVersion === '';
+  if (namesNoVersion && facts.leftovers?.flags.operatingSystem === true) {
+    return { code: 'OS_VERSION_MISSING', detail: 'an OS update is unfinished, but the config names no version of the operating system' };
+  }
   const version = runningOsVersionFor(desired, facts.osRelease);
   if (!version.ok && inPlaceSpecOf(desired).value?.operatingSystemVersion) return version.error;
   const changes = diffOperatingSystemConfig(applied, desired, {

@@ -49,7 +49,7 @@ function patched(text: string, settings: ContainerdSettings, release: string | u
     return patchConfigToml(text, settings, release);
   } catch (error) {
     throw new ProblemError({
-      code: 'AGENT_ERROR',
+      code: 'CONTAINERD_CONFIG_INVALID',
       place: containerdPaths.config,
       detail: error instanceof Error ? error.message : String(error),
       help: "correct the file or spec.criConfig, or delete the file to start from containerd's defaults",
@@ -111,7 +111,7 @@ async function probeHosts({ upstream, hosts }: RegistryConfig, { ports, signal }
 
 const unreachable = (upstream: string, url: string, reason: string): ProblemError =>
   new ProblemError({
-    code: 'AGENT_ERROR',
+    code: 'MIRROR_UNREACHABLE',
     place: upstream,
     detail: `the mirror ${url.replace(/\/\/[^/]*@/, '//')} is not ready: ${reason}`,
     help: 'start the mirror, or remove it from spec.criConfig.containerd.registries',

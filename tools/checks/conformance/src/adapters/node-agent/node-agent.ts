@@ -133,7 +133,7 @@ async function runCommand(input: CommandFields) {
   return { error: error === 'AWAITING_REBOOT' ? null : error, executions: memory.commands.length, ...marksOf(memory, version) };
 }
 
-/** From an applied config of another version of the operating system. */
+/** From an applied config of another version of the operating system, with its update pending. */
 const planChangeTo = (config: ReturnType<typeof inPlaceConfig>): Plan | PlanProblem => {
   const kubelet = { path: '/var/lib/kubelet/config/kubelet', content: { inline: { data: '{}' } } };
   const withKubelet = (osc: typeof config): typeof config => ({ ...osc, spec: { ...osc.spec, files: [kubelet] } });
@@ -142,7 +142,7 @@ const planChangeTo = (config: ReturnType<typeof inPlaceConfig>): Plan | PlanProb
     hostName: 'node',
     ownUnit: 'gardener-node-agent.service',
     parse: JSON.parse,
-    leftovers: undefined,
+    leftovers: planOf({ operatingSystem: true }),
   });
 };
 
