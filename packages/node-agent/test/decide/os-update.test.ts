@@ -110,3 +110,17 @@ describe('an OS update whose command runs or ran', () => {
     expect(decideOsUpdate(facts(change), timeouts)).toMatchObject({ do: what, failure: { code } });
   });
 });
+
+describe('an OS update command whose end is unknown', () => {
+  const powerCut = { bootID: 'boot-2', hasBegun: true };
+
+  it.each([
+    ['runs again after a power cut', { ...powerCut, record: record('running', 0, 2) }, 'run'],
+    ['runs again after a power cut in the pause', { ...powerCut, record: record('interrupted') }, 'run'],
+    ['does not run after the third power cut', { ...powerCut, record: record('running', 0, 3) }, 'fail'],
+    ['does not run a fourth time within the retry window', { record: record('interrupted', 0, 3) }, 'fail'],
+    ['does not count runs that ended with a network problem', { record: { ...record('interrupted', 0, 3), knownRuns: 2 } }, 'run'],
+  ] as const)('%s', (_, change, what) => {
+    expect(decideOsUpdate(facts({ now: 30 * second, ...change }), timeouts).do).toBe(what);
+  });
+});
