@@ -26,6 +26,8 @@ export async function carryOut(context: StepContext): Promise<RunEnd> {
     if (outcome.is === 'pending' || outcome.is === 'withdrawn') return outcome.is;
     if (outcome.is === 'failed') await recordFailure(outcome.failure, context);
     else await context.record({ done: [...context.run().done, step.name] });
+    // What stopped the last reconciliation is over, and this one may take many minutes.
+    context.ports.problems?.clear('reconcile');
     if (outcome.is === 'restart') return 'restart';
   }
   await context.record({ finished: true });
