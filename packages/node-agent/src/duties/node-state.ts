@@ -13,6 +13,8 @@ export type ExpectedUnits = ReadonlyMap<string, boolean>;
 export interface NodeState {
   /** An in-place update has begun and not ended. The journal knows this across restarts and reboots. */
   readonly isUpdating: () => Promise<boolean>;
+  /** A config is partly applied, with or without an update. */
+  readonly isApplying: () => Promise<boolean>;
   /** `undefined` until a config was applied. */
   readonly expectedUnits: () => Promise<ExpectedUnits | undefined>;
 }
@@ -23,6 +25,7 @@ export function createNodeState(files: FileSystem): NodeState {
   let known: { readonly checksum: string; readonly units: ExpectedUnits } | undefined;
   return {
     isUpdating: async () => mustFinish(await journal()),
+    isApplying: async () => (await journal()).run?.finished === false,
     expectedUnits: async () => {
       const checksum = (await journal()).applied;
       if (known !== undefined && known.checksum === checksum) return known.units;

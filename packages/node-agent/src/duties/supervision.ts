@@ -6,31 +6,38 @@ import type { NodeState } from './node-state.js';
 
 /** The service manager that configs and supervision share. */
 export interface SharedServices extends ServiceManager {
-  /** Milliseconds since the unit's last restart ended. 0 while a job runs, and after the agent stopped the unit. */
+  /** Milliseconds since the unit's last job ended; 0 while one runs. */
   readonly undisturbedFor: (unit: string) => number;
+  readonly wasStopped: (unit: string) => boolean;
+}
+
+interface Job {
+  readonly verb: 'stop' | 'restart';
+  readonly done: Promise<void>;
+  ended?: number;
 }
 
 /** Runs the jobs of one unit in turn, because systemd cancels a job in favour of a later one. */
 export function shareServices(services: ServiceManager, clock: Clock): SharedServices {
-  const lastJobs = new Map<string, { readonly done: Promise<void>; ended?: number }>();
-  const inTurn = (verb: 'stop' | 'restart') => async (unit: string) => {
+  const lastJobs = new Map<string, Job>();
+  const inTurn = (verb: Job['verb']) => async (unit: string) => {
     const run = (): Promise<void> => services[verb](unit);
-    const job: { readonly done: Promise<void>; ended?: number } = { done: lastJobs.get(unit)?.done.then(run, run) ?? run() };
+    const job: Job = { verb, done: lastJobs.get(unit)?.done.then(run, run) ?? run() };
     lastJobs.set(unit, job);
-    try {
-      await job.done;
-    } catch (error) {
-      job.ended = monotonic(clock);
-      throw error;
-    }
-    if (verb === 'restart') job.ended = monotonic(clock);
+    await job.done.finally(() => (job.ended = monotonic(clock)));
   };
   const undisturbedFor = (unit: string): number => {
     const job = lastJobs.get(unit);
     if (job === undefined) return Infinity;
     return job.ended === undefined ? 0 : monotonic(clock) - job.ended;
   };
-  return { ...services, stop: inTurn('stop'), restart: inTurn('restart'), undisturbedFor };
+  return {
+    ...services,
+    stop: inTurn('stop'),
+    restart: inTurn('restart'),
+    undisturbedFor,
+    wasStopped: (unit) => lastJobs.get(unit)?.verb === 'stop',
+  };
 }
 
 export interface Supervised {
@@ -53,7 +60,10 @@ export function supervise(
   { ports: { clock, logger }, signal }: DutyContext,
 ): Duty {
   let failingSince: number | undefined;
-  const isSupervised = async (): Promise<boolean> => (await state.expectedUnits())?.get(unit) === true && !(await state.isUpdating());
+  const isSupervised = async (): Promise<boolean> =>
+    (await state.expectedUnits())?.get(unit) === true &&
+    !(await state.isUpdating()) &&
+    !(services.wasStopped(unit) && (await state.isApplying()));
   return async () => {
     const health = (await isSupervised()) ? await probe.check(signal) : undefined;
     // Asked again: an update may have begun while the probe waited.

@@ -52,7 +52,7 @@ export function conditionOf(findings: readonly Finding[]) {
 
 /** Keeps the Node's condition SystemdUnitsReady, and reports the units that fail. */
 export const unitCheck =
-  (client: KubeClient, state: NodeState, ignored: readonly string[], context: DutyContext): Duty =>
+  (client: KubeClient, state: Pick<NodeState, 'isUpdating' | 'expectedUnits'>, ignored: readonly string[], context: DutyContext): Duty =>
   async () => {
     const { services, clock } = context.ports;
     const expected = await state.expectedUnits();

@@ -46,7 +46,8 @@ describe('supervision', () => {
     ['gives way to an update that begins during the probe', 'xxb', '---'],
     ['goes on while a plain change is stuck', 'ppp', '--R'],
     ['gives a minute to a unit that a config restarted', 'xxrxx', '----R'],
-    ['does not start a unit that a config stopped', 'xsxxx', '-----'],
+    ['does not start a unit that an unfinished change stopped', 'xsppp', '-----'],
+    ['starts a unit that a failed update left stopped', 'suxxx', '----R'],
   ])('%s', async (_, script, restarts) => {
     expect(await restartsIn(script, await settledNode())).toBe(restarts);
   });
