@@ -51,9 +51,9 @@ export async function runFromConfig(context: ProgramContext<AgentConfig>): Promi
 
 /** Fills in what Gardener's config file says, and gets a new machine its kubeconfig. From then on that kubeconfig names the API server. */
 async function bootstrap({ config: own, log, signal }: ProgramContext<AgentConfig>): Promise<AgentConfig> {
-  const gardeners = await readGardenerConfig(own.root).catch(
-    (error: unknown) => void log.error({ detail: messageOf(error) }, "cannot read Gardener's config file"),
-  );
+  const gardeners = await readGardenerConfig(own.root).catch((error: unknown): undefined => {
+    log.error({ detail: messageOf(error) }, "cannot read Gardener's config file");
+  });
   const config = { ...own, secretName: own.secretName ?? gardeners?.secretName, clusterCA: own.clusterCA ?? gardeners?.clusterCA };
   await writeFirstKubeconfig({ ...config, apiServer: own.apiServer ?? gardeners?.apiServer }, log, signal);
   return config;
