@@ -40,3 +40,5 @@ try {
   console.log('0 passed, 1 failed, 0 skipped');
   process.exitCode = 1;
 }
+// Cases may still be running if time ran out.
+process.stdout.write('', () => process.exit());

@@ -24,7 +24,11 @@ const mostOperations = 50_000;
 /** Plays a scenario on a new machine. Without a crash, it records the crashes that are possible. */
 export async function play(setup: Setup, scenario: Scenario, crash?: Crash): Promise<Outcome> {
   const machine = await createMachine(setup.folder, setup.image);
-  return new Play(setup, machine, new Rollout(scenario, machine), crash).toEnd().finally(machine.remove);
+  try {
+    return await new Play(setup, machine, new Rollout(scenario, machine), crash).toEnd();
+  } finally {
+    await machine.remove();
+  }
 }
 
 /** Serves one process at a time, while the others are blocked. The order of events does not depend on the scheduler. */

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { bundleAgent, bundleProbe } from './bundle.js';
 import { type Case, caseNamed, crashCase, fixedCases, type Reference } from './cases.js';
 import { distinct, endings } from './crash-points.js';
@@ -20,8 +21,8 @@ export interface Options {
 
 /** Without --all, this many cases are played of each scenario and ending. */
 const sampleSize = 8;
-/** Without --all, no case starts after this many seconds. */
-const sampleSeconds = 190;
+/** Without --all, the run ends after this many seconds. */
+const sampleSeconds = 220;
 
 /** Returns whether everything that was played passed. */
 export async function runSuite(folder: string, options: Options): Promise<boolean> {
@@ -41,9 +42,7 @@ export async function runSuite(folder: string, options: Options): Promise<boolea
   const queue = [...cases];
   const count = { passed: 0, failed: 0 };
   const work = async (): Promise<void> => {
-    while (options.all === true || process.uptime() < sampleSeconds) {
-      const next = queue.shift();
-      if (next === undefined) return;
+    for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
       const traced = { ...setup, trace: options.trace === true ? console.log : undefined };
       const problems = await next.run(traced, reference).catch((error: unknown) => [String(error)]);
       count[problems.length === 0 ? 'passed' : 'failed'] += 1;
@@ -52,10 +51,12 @@ export async function runSuite(folder: string, options: Options): Promise<boolea
       if (played % 100 === 0) console.log(`${played} of ${cases.length} after ${Math.round(process.uptime())} s`);
     }
   };
-  await Promise.all(Array.from({ length: options.trace === true ? 1 : Math.min(availableParallelism() + 1, 8) }, work));
-  if (queue.length > 0) console.log(`${queue.length} cases were skipped because ${sampleSeconds} s had passed.`);
+  const finished = Promise.all(Array.from({ length: options.trace === true ? 1 : Math.min(availableParallelism() + 1, 8) }, work));
+  await (options.all === true ? finished : Promise.race([finished, sleep(Math.max(0, sampleSeconds - process.uptime()) * 1000)]));
+  const skipped = cases.length - count.passed - count.failed;
+  if (skipped > 0) console.log(`${skipped} cases were skipped because ${sampleSeconds} s had passed.`);
   if (count.failed > 0) console.log('To replay a case: pnpm agent-crashes --trace NAME');
-  console.log(`${count.passed} passed, ${count.failed} failed, ${queue.length} skipped`);
+  console.log(`${count.passed} passed, ${count.failed} failed, ${skipped} skipped`);
   return count.failed === 0 && count.passed > 0;
 }
 
