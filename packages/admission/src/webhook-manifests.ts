@@ -28,7 +28,7 @@ export interface WebhookManifestOptions {
    * `kubeconfig` logs in as that user.
    */
   readonly target?: { readonly user: string; readonly secret: string };
-  /** Memory of each container in MiB, at least 128. The heap gets three quarters of it. Default: 512. */
+  /** Memory of each container in MiB, at least 128. The heap gets 75% of it, or 60% below 512. Default: 512. */
   readonly memoryMebibytes?: number;
 }
 

@@ -20,7 +20,7 @@ export interface ControllerManifestOptions {
   readonly target?: { readonly user: string; readonly secret: string };
   /** Pools that run Gardener's own node agent. The controller may read their agents' Secrets to confirm an update. Default: none. */
   readonly pools?: readonly string[];
-  /** Memory of each container in MiB, at least 128. The heap gets three quarters of it. Default: 512. */
+  /** Memory of each container in MiB, at least 128. The heap gets 75% of it, or 60% below 512. Default: 512. */
   readonly memoryMebibytes?: number;
 }
 
