@@ -44,7 +44,9 @@ export async function* controllerMemory(): AsyncGenerator<Row> {
   const peakAfter = async (step: string, isDone: () => boolean): Promise<Row> => {
     const deadline = Date.now() + 600_000;
     while (!isDone()) {
-      if ((child.exitCode ?? child.signalCode) !== null || Date.now() > deadline) throw new Error(`the controller did not finish ${step}`);
+      const end = child.exitCode ?? child.signalCode;
+      if (end !== null) throw new Error(`the controller ended with ${end} during ${step}`);
+      if (Date.now() > deadline) throw new Error(`the controller did not finish ${step} in ten minutes`);
       await sleep(1000);
     }
     const bytes = Number(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${child.pid}/status`, 'utf8'))?.[1]) * 1024;
