@@ -42,6 +42,29 @@ export const createRootedFiles = (root: string): FileSystem => {
   };
 };
 
+/**
+ * The files as the agent that holds the lock uses them. The first read of a file also removes the temporary file of a killed write,
+ * because the agent may find the file up to date and never write it again.
+ */
+export function createAgentFiles(root: string): FileSystem {
+  const files = createRootedFiles(root);
+  const cleaned = new Map<string, Promise<void>>();
+  const clean = async (path: string): Promise<void> => {
+    if ((await files.exists?.(temporaryOf(path))) === true) await files.remove(temporaryOf(path));
+  };
+  // Writes wait for it too, so it never removes a temporary file that is in use.
+  const cleanOnce = (path: string): Promise<void> => {
+    const done = cleaned.get(path) ?? clean(path).catch(() => undefined);
+    cleaned.set(path, done);
+    return done;
+  };
+  return {
+    ...files,
+    read: (path) => cleanOnce(path).then(() => files.read(path)),
+    write: (path, content, mode) => cleanOnce(path).then(() => files.write(path, content, mode)),
+  };
+}
+
 export const temporarySuffix = '.inplace-new';
 
 /** The name is fixed, so the next write or removal of the file finds what a killed process left. */

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { createAgentFiles } from '../../src/adapters/rooted-files.js';
 import { createRootedFiles, type FileSystem } from '../../src/index.js';
 
 let root: string;
@@ -17,6 +18,19 @@ const text = async (path: string): Promise<string | undefined> => {
   const bytes = await files.read(path);
   return bytes === undefined ? undefined : new TextDecoder().decode(bytes);
 };
+
+describe('the temporary file of a killed write', () => {
+  it.each([
+    ['goes when the file is removed', () => files.remove('/file'), []],
+    ['goes when the agent reads the file', () => createAgentFiles(join(root, 'node')).read('/file'), ['file']],
+    ['stays when another program reads the file', () => files.read('/file'), ['.file.inplace-new', 'file']],
+  ])('%s', async (_, act: () => Promise<unknown>, names) => {
+    await files.write('/file', 'whole', 0o600);
+    writeFileSync(join(root, 'node/.file.inplace-new'), 'half');
+    await act();
+    expect(readdirSync(join(root, 'node')).sort()).toEqual(names);
+  });
+});
 
 describe('the files of a node below a directory', () => {
   it('are written with their mode, whatever the umask, and leave nothing beside them', async () => {
