@@ -102,7 +102,10 @@ export class Rollout {
     if (result === 'failed') return 'over';
     if (applied !== cluster.checksum && isOrdered && cluster.orders <= this.stage) return this.#order();
     if (applied !== cluster.checksum || annotations[marks.appliedChecksum] !== applied) return 'waiting';
-    return this.#nextChange() ? 'changed' : 'over';
+    if (this.#nextChange()) return 'changed';
+    // The agent takes back a report about a unit at its next health check.
+    const isUnhealthy = marks.agentProblems in annotations || cluster.node.status?.conditions?.some(({ status }) => status !== 'True');
+    return isUnhealthy === true ? 'waiting' : 'over';
   }
 
   #order(): 'changed' {
