@@ -11,7 +11,7 @@ import { createNodeApi } from '../adapters/kube-node-api.js';
 import { createKubeletProbe } from '../adapters/kubelet-probe.js';
 import { createKubeconfigAccess, openKubeconfig } from '../adapters/kubeconfig-access.js';
 import { registryProbe } from '../adapters/registry-probe.js';
-import { createRootedFiles } from '../adapters/rooted-files.js';
+import { createAgentFiles } from '../adapters/rooted-files.js';
 import { kubeconfigBelowRoot } from '../adapters/rooted-kubeconfig.js';
 import { systemClock } from '../adapters/system-clock.js';
 import { createSystemctl } from '../adapters/systemctl.js';
@@ -38,7 +38,7 @@ export function portsFromConfig(
   problems: ProblemList,
 ): ProgramPorts {
   const { nodeName, root, bootIdPath, findByHostName = false } = config;
-  const files = createRootedFiles(root);
+  const files = createAgentFiles(root);
   const api = createNodeApi(client, { nodeName, findByHostName, clock: systemClock, signal, problems, logger });
   return {
     files,
