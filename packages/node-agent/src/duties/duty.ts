@@ -1,6 +1,6 @@
 import type { Node } from '@gardener-inplace/api';
 import type { Ports } from '../ports.js';
-import { messageOf } from '../problems/problem.js';
+import { messageOf, ProblemError } from '../problems/problem.js';
 
 /** What the agent needs for its recurring work beside applying configs. */
 export interface DutyContext {
@@ -32,7 +32,8 @@ export async function repeat(name: string, duty: Duty, pause: number, { ports, s
 }
 
 export function throwAll(errors: readonly unknown[]): void {
-  if (errors.length > 0) throw new AggregateError(errors, errors.map(messageOf).join('; '));
+  const messages = errors.map((error) => (error instanceof ProblemError ? `${error.problem.place}: ${error.message}` : messageOf(error)));
+  if (errors.length > 0) throw new AggregateError(errors, messages.join('; '));
 }
 
 /** Costs no request while the watch works. */

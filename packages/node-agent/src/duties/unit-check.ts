@@ -11,7 +11,7 @@ const stuckAfter = 5 * 60_000;
 
 export interface Finding {
   readonly unit: string;
-  /** A crashing unit is reported as a problem, but Gardener's condition ignores units that systemd restarts. */
+  /** A crashing unit is reported as a problem, but as in Gardener it does not turn the condition False. */
   readonly is: 'unhealthy' | 'progressing' | 'crashing';
   /** Has no duration in it, so that the condition is written only when something changes. */
   readonly detail: string;
@@ -40,13 +40,13 @@ export function judgeUnit(state: UnitState, shouldRun: boolean, now: number): Fi
 }
 
 export function conditionOf(findings: readonly Finding[]) {
-  const list = (kind: Finding['is']): string =>
+  const list = (...kinds: readonly Finding['is'][]): string =>
     findings
-      .flatMap(({ unit, is, detail }) => (is === kind ? [`${unit}: ${detail}`] : []))
+      .flatMap(({ unit, is, detail }) => (kinds.includes(is) ? [`${unit}: ${detail}`] : []))
       .join('; ')
       .slice(0, 4096);
   if (list('unhealthy') !== '') return { status: 'False', reason: 'UnhealthyUnits', message: list('unhealthy') };
-  if (list('progressing') !== '') return { status: 'True', reason: 'ProgressingUnits', message: list('progressing') };
+  if (findings.length > 0) return { status: 'True', reason: 'ProgressingUnits', message: list('progressing', 'crashing') };
   return { status: 'True', reason: 'AllUnitsHealthy', message: 'Every unit of the applied config is in its expected state.' };
 }
 
@@ -62,7 +62,7 @@ export const unitCheck =
     const findings = (states ?? []).flatMap((each) => judgeUnit(each, expected.get(each.unit) === true, monotonic(clock)) ?? []);
     const errors: unknown[] = findings
       .filter(({ is }) => is !== 'progressing')
-      .map(({ unit, detail }) => unitProblem('UNIT_FAILED', unit, `${unit}: ${detail}`));
+      .map(({ unit, detail }) => unitProblem('UNIT_FAILED', unit, detail));
     if (states !== undefined) await writeCondition(client, findings, context).catch((error: unknown) => errors.push(error));
     return throwAll(errors);
   };

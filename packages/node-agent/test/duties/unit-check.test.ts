@@ -16,7 +16,7 @@ it.each([
   ['activating StateChangeTimestampMonotonic=301000000', true, 'activating', 'ProgressingUnits'],
   ['activating StateChangeTimestampMonotonic=300000000', true, 'activating for more than 5 minutes', 'UnhealthyUnits'],
   ['activating SubState=auto-restart Result=success', true, undefined, 'AllUnitsHealthy'],
-  ['activating SubState=auto-restart Result=exit-code', true, 'failed (exit-code) and waits for its restart', 'AllUnitsHealthy'],
+  ['activating SubState=auto-restart Result=exit-code', true, 'failed (exit-code) and waits for its restart', 'ProgressingUnits'],
 ])('a unit that is %s, should run: %s', (properties, shouldRun, detail, reason) => {
   const states = unitStatesFrom(['a.service'], `ActiveState=${properties.replaceAll(' ', '\n')}\n`)!;
   const findings = states.flatMap((state) => judgeUnit(state, shouldRun, 600_000) ?? []);
