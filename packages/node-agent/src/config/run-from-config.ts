@@ -1,3 +1,4 @@
+import { dirname } from 'node:path';
 import { type ClosableKubeClient, ConfigError, isKubeError, type ProgramContext, StartError } from '@gardener-inplace/kube-runtime';
 import { acquireAgentLock } from '../adapters/agent-lock.js';
 import { removeImageMounts } from '../adapters/containerd-images.js';
@@ -6,7 +7,7 @@ import { createDoorbell } from '../agent/doorbell.js';
 import { linkedSignal } from '../linked-signal.js';
 import { paths } from '../paths.js';
 import { createProblemList } from '../problems/problem-list.js';
-import { diskProblem, messageOf } from '../problems/problem.js';
+import { diskProblem, messageOf, ProblemError } from '../problems/problem.js';
 import { runNodeAgent } from '../run-node-agent.js';
 import { defaultTimeouts } from '../settings.js';
 import type { AgentConfig } from './agent-config.js';
@@ -88,7 +89,7 @@ async function takeLock({ config, ports, signal }: RunningProgram, report: () =>
       const problem = diskProblem(error);
       if (problem === undefined) throw error;
       if (tries === 0) ports.logger.error({ ...problem }, 'waiting for a writable disk');
-      ports.problems.report('lock', error);
+      ports.problems.report('lock', new ProblemError({ ...problem, place: dirname(paths.lock) }));
       report();
       await ports.clock.sleep(config.timeouts.poll ?? defaultTimeouts.poll, signal).catch(() => undefined);
     }

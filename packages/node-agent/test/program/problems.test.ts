@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { marks, resources } from '@gardener-inplace/api';
 import { paths } from '../../src/index.js';
@@ -47,8 +47,8 @@ describe('the Node says what is wrong, and takes it back', () => {
   it.each<[string, Fault, string, string, string]>([
     ['a unit that fails', failingUnit, 'UNIT_FAILED', 'kubelet.service', 'no such user'],
     ['an image that cannot be pulled', failingPull, 'IMAGE_PULL_FAILED', 'kubelet:1.31.1', 'not found'],
-    ['a disk that is full at the start', file('run/disk', 'ENOSPC'), 'DISK_FULL', 'agent.lock', 'ENOSPC'],
-    ['a disk that is read-only at the start', file('run/disk', 'EROFS'), 'DISK_READ_ONLY', 'agent.lock', 'EROFS'],
+    ['a disk that is full at the start', file('run/disk', 'ENOSPC'), 'DISK_FULL', dirname(paths.lock), 'ENOSPC'],
+    ['a disk that is read-only at the start', file('run/disk', 'EROFS'), 'DISK_READ_ONLY', dirname(paths.lock), 'EROFS'],
     ['a torn journal', file(paths.journal, '{"form'), 'JOURNAL_UNREADABLE', paths.journal, 'journal'],
     ['a missing Secret', noSecret, 'SECRET_MISSING', secretName, 'does not exist'],
     ['a missing right', forbid('get', 'secrets'), 'ACCESS_MISSING', 'API server', 'cannot get secrets'],
