@@ -3,21 +3,25 @@ import { type Suite, Unavailable } from './check.js';
 import { declaredFeatures } from './declared-features/suite.js';
 import { image } from './image/suite.js';
 import { manifests } from './manifests/suite.js';
+import { scenes } from './real-node/scenes/scenes.js';
 import { realNode } from './real-node/suite.js';
 import { simulation } from './simulation/suite.js';
+
+const names = process.argv.slice(2).filter((argument) => argument !== '--require');
+const askedScenes = names.filter((name) => scenes.has(name));
+const asked = names.map((name) => (scenes.has(name) ? 'real-node' : name));
 
 /** `simulation` is last: it goes on to listen to signals, and would end the process before another suite has cleaned up. */
 const suites: Readonly<Record<string, Suite>> = {
   'declared-features': declaredFeatures,
   manifests,
   image,
-  'real-node': realNode,
+  'real-node': () => realNode(askedScenes),
   simulation,
 };
 
 const totals = { passed: 0, failed: 0, skipped: 0 };
 
-const asked = process.argv.slice(2).filter((argument) => argument !== '--require');
 /** With `--require`, a suite that can't run here has failed. */
 const isRequired = process.argv.includes('--require');
 
@@ -48,6 +52,7 @@ const wanted = Object.entries(suites).filter(([name]) => asked.length === 0 || a
 const found = findControlPlane();
 if (unknown.length > 0) {
   console.error(`unknown suite ${unknown.join(', ')}; known: ${Object.keys(suites).join(', ')}`);
+  console.error(`scenes of real-node: ${[...scenes.keys()].join(', ')}`);
   totals.failed += unknown.length;
 } else if (found.from === 'nowhere') {
   skip(wanted.length, `no control plane: ${found.reason}`);

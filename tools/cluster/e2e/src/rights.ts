@@ -4,11 +4,11 @@ import { agentManifests } from '@gardener-inplace/node-agent';
 
 const group = 'rbac.authorization.k8s.io';
 const resourceOf = (kind: string): Resource => ({
-  group,
+  group: kind.includes('Role') ? group : 'admissionregistration.k8s.io',
   version: 'v1',
-  plural: `${kind.toLowerCase()}s`,
+  plural: `${kind.toLowerCase().replace(/y$/, 'ie')}s`,
   kind,
-  namespaced: !kind.startsWith('Cluster'),
+  namespaced: kind.startsWith('Role'),
 });
 
 /** A Role in the namespace, or a ClusterRole, of exactly these rules, bound to the user or group of that name. */
@@ -36,9 +36,10 @@ export async function bind(
   await client.create(resourceOf(`${role.kind}Binding`), binding as KubeObject);
 }
 
-/** The roles of the agent's manifests as they are, for these pools. */
-export async function grantAgents(client: KubeClient, pools: readonly string[]): Promise<void> {
-  for (const role of agentManifests({ pools })) await client.create(resourceOf(role.kind ?? ''), role, { fieldValidation: 'Strict' });
+/** The agent's unchanged manifests, for these pools. */
+export async function grantAgents(client: KubeClient, pools: readonly string[], secrets: readonly string[] = []): Promise<void> {
+  for (const role of agentManifests({ pools, secrets }))
+    await client.create(resourceOf(role.kind ?? ''), role, { fieldValidation: 'Strict' });
 }
 
 /** The Roles of the controller's manifests as they are, for these pools. Answers with the user that they are bound to. */

@@ -5,23 +5,22 @@ import { type MachineDeployment, marks, resources } from '@gardener-inplace/api'
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import type { Check } from '../check.js';
 import { type Installer, namespace, prepareInstallation } from '../manifests/install.js';
-import { imageArchivePath, type Landscape } from '../real-node/landscape.js';
+import type { Landscape } from '../real-node/landscape.js';
 import { run } from '../real-node/parts/run.js';
+import { onNode } from '../real-node/pool/disk.js';
 import { deploymentOf } from '../real-node/pool/pool.js';
-import { limitSeconds } from '../real-node/rollout.js';
+import { limitSeconds } from '../real-node/stage.js';
 import { eventually, unless } from '../simulation/eventually.js';
 import { imageName } from './build.js';
 
 /** The unchanged manifests on a real node: with their service accounts, probes, Service and a pod network. */
 export async function* podChecks({ controlPlane, client, machines }: Landscape, folder: string): AsyncIterable<Check> {
   const node = machines.get('node-1')!;
-  await node.run('ctr', '--namespace=k8s.io', 'images', 'import', imageArchivePath);
+  await node.run('ctr', '--namespace=k8s.io', 'images', 'import', onNode.imageArchive);
   // Pods need a default route to reach the Service `kubernetes`.
   await node.run('sed', '-i', 's/isGateway/isDefaultGateway/', '/etc/cni/net.d/10-pods.conflist');
   await forwardKubernetesService(new URL(controlPlane.url));
   const { kubectl, apply, components } = await prepareInstallation(controlPlane, folder, imageName);
-  // Both nodes would hand out the same pod addresses.
-  await kubectl('cordon node-2');
   for (const name of ['controller', 'webhook', 'conductor'] as const) await apply(...components[name]);
   const logs = (pod: string): Promise<string> =>
     node.run('sh', '-c', `tail -qn3 /var/log/pods/${namespace}_*${pod}*/*/*.log`).catch(String);

@@ -3,10 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Check } from '../check.js';
 import { runApart } from '../real-node/apart.js';
-import { findKubelets } from '../real-node/parts/kubelets.js';
 import { installPrograms, meetRequirements } from '../real-node/parts/requirements.js';
-import { findRootFolder } from '../real-node/parts/root-folder.js';
 import { run } from '../real-node/parts/run.js';
+import { findParts } from '../real-node/suite.js';
 import { unless } from '../simulation/eventually.js';
 import { buildImage, type BuiltImage } from './build.js';
 
@@ -21,7 +20,7 @@ export async function* image(): AsyncIterable<Check> {
     report('building the Dockerfile with buildah');
     const built = await buildImage(folder);
     yield* containerChecks(built, folder);
-    yield* runApart({ root: await findRootFolder(report), kubelets: await findKubelets(report), imageArchive: built.archive });
+    yield* runApart(await findParts(report), [{ name: 'pods', nodes: 1, scenes: [], imageArchive: built.archive }]);
   } finally {
     await rm(folder, { recursive: true, force: true });
   }

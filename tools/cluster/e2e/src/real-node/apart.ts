@@ -3,25 +3,37 @@ import { once } from 'node:events';
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { PassThrough } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import type { Check } from '../check.js';
-import { childrenOf, makeGroups, ownGroups, removeGroups } from './machines/cgroups.js';
+import { childrenOf, makeGroups, ownGroups, removeGroups, weighGroups } from './machines/cgroups.js';
 import type { Kubelet } from './parts/kubelets.js';
 import { isAbandoned } from './parts/cache.js';
 
-/** What the process in the namespaces is told. */
-export interface Orders {
-  /** For everything that it writes. */
-  readonly folder: string;
-  readonly groups: readonly string[];
-  readonly root: string;
-  readonly kubelets: { readonly old: Kubelet; readonly new: Kubelet };
-  /** With it, the nodes run this image instead of being updated. */
+/** One cluster, and what happens in it. */
+export interface ClusterPlan {
+  readonly name: string;
+  readonly nodes: number;
+  /** Names of the scenes to play after the nodes have joined. */
+  readonly scenes: readonly string[];
+  /** An image to run on the nodes. */
   readonly imageArchive?: string;
 }
 
-/** What it tells. */
-export type Message = { readonly check: Check } | { readonly failure: string };
+/** What nodes are made of. */
+export interface Parts {
+  readonly root: string;
+  readonly kubelets: { readonly old: Kubelet; readonly new: Kubelet };
+  /** The agent's single executable. */
+  readonly agent: string;
+}
+
+/** The input of a cluster's process. */
+export interface Orders extends ClusterPlan, Parts {
+  /** For everything that it writes. */
+  readonly folder: string;
+  readonly groups: readonly string[];
+}
 
 const prefix = 'gardener-inplace-real-node-';
 /** `--kill-child`: when `unshare` is killed, so is the first process, and with it the kernel ends every other. */
@@ -30,64 +42,53 @@ const program = fileURLToPath(new URL('./inside.js', import.meta.url));
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /**
- * Runs the suite as the first process of namespaces of its own. Processes, mounts and network interfaces go with that process, however
- * it ends. Folders and control groups are removed here, and those of a run that was killed by the next one.
+ * Runs the clusters side by side, each under the first process of its own namespaces. Processes, mounts and network interfaces end with
+ * that process. Folders and control groups are removed here; those of a killed run are removed by the next one.
  */
-export async function* runApart(parts: Pick<Orders, 'root' | 'kubelets' | 'imageArchive'>): AsyncIterable<Check> {
+export async function* runApart(parts: Parts, plans: readonly ClusterPlan[]): AsyncIterable<Check> {
   await removeAbandoned();
-  const name = `${prefix}${process.pid}`;
+  const checks = new PassThrough({ objectMode: true });
+  const clusters = await Promise.all(plans.map((plan) => startCluster({ ...parts, ...plan }, (check) => checks.write(check))));
+  const remove = () => Promise.all(clusters.map((cluster) => cluster.remove()));
+  const interrupted = (signal: NodeJS.Signals): void => {
+    void remove().finally(() => process.exit(128 + constants.signals[signal]));
+  };
+  signals.forEach((signal) => process.once(signal, interrupted));
+  void Promise.allSettled(clusters.map(({ over }) => over)).then(() => checks.end());
+  try {
+    yield* checks as AsyncIterable<Check>;
+  } finally {
+    await remove();
+    signals.forEach((signal) => process.off(signal, interrupted));
+  }
+}
+
+async function startCluster(plan: ClusterPlan & Parts, report: (check: Check) => void) {
+  const name = `${prefix}${plan.name}-${process.pid}`;
   const folder = await mkdtemp(join(tmpdir(), `${name}.`));
   const groups = await makeGroups(await ownGroups(), name);
+  await weighGroups(groups, 2 + plan.nodes);
   const child = fork(program, {
     execPath: 'unshare',
     execArgv: [...namespaces, process.execPath],
     env: { ...process.env, TMPDIR: folder },
-    // A group of its own: Ctrl-C is for this process, which ends the other one.
+    // A process group of its own: Ctrl-C reaches only this process, which ends the other one.
     detached: true,
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
   });
-  const gone = once(child, 'exit');
+  child.on('message', (check: Check) => report(check));
+  child.send({ ...plan, folder, groups } satisfies Orders);
   // The last checks may arrive after the exit.
-  const over = Promise.all([gone, once(child, 'disconnect')]).then(([[code, signal]]) => String(code ?? signal));
-  const end = async (): Promise<void> => {
+  const over = Promise.all([once(child, 'exit'), once(child, 'disconnect')]).then(([[code, signal]]) => {
+    if (code !== 0) report({ title: `cluster ${plan.name} runs to its end`, problems: [`it ended with ${String(code ?? signal)}`] });
+  });
+  const remove = async (): Promise<void> => {
     child.kill('SIGKILL');
-    await gone;
+    await over;
     await removeGroups(groups, { self: true });
     await rm(folder, { recursive: true, force: true, maxRetries: 5 });
   };
-  const interrupted = (signal: NodeJS.Signals): void => {
-    void end().finally(() => process.exit(128 + constants.signals[signal]));
-  };
-  signals.forEach((signal) => process.once(signal, interrupted));
-  try {
-    child.send({ ...parts, folder, groups } satisfies Orders);
-    yield* checksOf(child, over);
-  } finally {
-    signals.forEach((signal) => process.off(signal, interrupted));
-    await end();
-  }
-}
-
-async function* checksOf(child: NodeJS.EventEmitter, over: Promise<string>): AsyncIterable<Check> {
-  const messages: Message[] = [];
-  let wake = (): void => undefined;
-  let exit: string | undefined;
-  child.on('message', (message: Message) => {
-    messages.push(message);
-    wake();
-  });
-  void over.then((how) => {
-    exit = how;
-    wake();
-  });
-  for (;;) {
-    const message = messages.shift();
-    if (message !== undefined && 'failure' in message) throw new Error(message.failure);
-    if (message !== undefined) yield message.check;
-    else if (exit === '0') return;
-    else if (exit !== undefined) throw new Error(`the process with the nodes ended with ${exit}`);
-    else await new Promise<void>((resolve) => (wake = resolve));
-  }
+  return { over, remove };
 }
 
 /** What killed runs left behind. */

@@ -28,12 +28,18 @@ export async function makeGroups(parents: readonly string[], name: string): Prom
   return groups;
 }
 
+/** The scheduler weighs a group like a single process by default, which starves a whole cluster on a busy machine. */
+export async function weighGroups(groups: readonly string[], processes: number): Promise<void> {
+  const files = groups.map((group) => join(group, 'cpu.shares')).filter((file) => existsSync(file));
+  for (const file of files) await writeFile(file, String(1024 * processes));
+}
+
 /** Moves this process, and with it all that it starts from now on. */
 export async function enterGroups(groups: readonly string[]): Promise<void> {
   for (const group of groups) await writeFile(join(group, 'cgroup.procs'), '0');
 }
 
-const patienceMilliseconds = 5_000;
+const patienceMilliseconds = 30_000;
 
 /** Removes what is below each group, and with `self` the group too. A process that was killed holds its group for a moment. */
 export async function removeGroups(groups: readonly string[], { self }: { readonly self: boolean }): Promise<void> {

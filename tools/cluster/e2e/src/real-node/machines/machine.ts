@@ -1,29 +1,21 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { openSync } from 'node:fs';
-import { mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { mkdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { run } from '../parts/run.js';
 import { makeGroups, removeGroups } from './cgroups.js';
-
-/** A file that is on the machine's disk before its first boot. */
-export interface DiskFile {
-  readonly content: string;
-  /** Default 0o600. */
-  readonly mode?: number;
-}
+import { createDrive, type Drive } from './drive.js';
 
 export interface MachineOptions {
   readonly name: string;
   /** What every machine starts from; never written. */
   readonly root: string;
-  /** For the machine's disk and its console log. */
+  /** For the machine's drive and logs. */
   readonly folder: string;
-  /** By absolute paths on the machine. */
-  readonly files: Readonly<Record<string, DiskFile>>;
-  /** Units that start with the machine. */
-  readonly units: readonly string[];
-  /** Paths of this machine by paths there, read-only. */
+  /** Prepares the drive before each boot. `boots` is 0 the first time. */
+  readonly beforeBoot: (drive: Drive, boots: number) => Promise<void>;
+  /** Paths of the host by their paths on the machine, read-only. */
   readonly shared: Readonly<Record<string, string>>;
   /** Groups of this process, under which the machine gets its own. */
   readonly groups: readonly string[];
@@ -31,11 +23,14 @@ export interface MachineOptions {
 
 /** A machine with systemd as its first process. It lives as long as this process does. */
 export interface Machine {
+  readonly name: string;
+  readonly drive: Drive;
   /** How often it has booted. */
   boots(): number;
-  /** Runs a program on it, and answers with what it printed. */
+  /** Runs a program on it and returns its output. Rejects while the machine is down. */
   run(file: string, ...args: string[]): Promise<string>;
-  /** Switches it off like a plug that is pulled. */
+  /** Kills every process at once, loses what was not synced, and boots again. */
+  cutPower(): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -47,54 +42,58 @@ const wantsReboot = 133;
  *
  * Its network is this process's, `/proc/sys/net` included. It may use the keyring and BPF, which runc and systemd need.
  */
-export async function startMachine({ name, root, folder, files, units, shared, groups }: MachineOptions): Promise<Machine> {
+export async function startMachine({ name, root, folder, beforeBoot, shared, groups }: MachineOptions): Promise<Machine> {
   const home = join(folder, name);
-  const disk = join(home, 'disk');
-  for (const part of ['changes', 'work', 'disk', 'containerd']) await mkdir(join(home, part), { recursive: true });
-  await run('mount', ['-t', 'overlay', 'overlay', '-o', `lowerdir=${root},upperdir=${home}/changes,workdir=${home}/work`, disk]);
-  for (const [path, { content, mode = 0o600 }] of Object.entries(files)) {
-    await mkdir(dirname(join(disk, path)), { recursive: true });
-    await writeFile(join(disk, path), content, { mode });
-  }
-  for (const unit of units) await symlink(`/etc/systemd/system/${unit}`, join(disk, 'etc/systemd/system/multi-user.target.wants', unit));
-
+  for (const part of ['containerd', 'log/journal']) await mkdir(join(home, part), { recursive: true });
+  const drive = await createDrive(root, home);
   const own = await makeGroups(groups, name);
   const console = openSync(join(home, 'console.log'), 'a');
   const args = [
-    ...['--quiet', `--directory=${disk}`, '--boot', `--machine=${name}`, `--hostname=${name}`],
+    ...['--quiet', `--directory=${drive.path}`, '--boot', `--machine=${name}`, `--hostname=${name}`],
     ...['--register=no', '--keep-unit', '--network-namespace-path=/proc/self/ns/net', '--capability=all'],
-    ...['--system-call-filter=@keyring', '--system-call-filter=bpf', '--bind=/dev/kmsg', `--bind=${home}/containerd:/var/lib/containerd`],
+    ...['--system-call-filter=@keyring', '--system-call-filter=bpf', '--bind=/dev/kmsg'],
+    // Overlays can't be stacked, and logs should survive a power cut.
+    ...[`--bind=${home}/containerd:/var/lib/containerd`, `--bind=${home}/log:/var/log`],
     ...Object.entries(shared).map(([path, source]) => `--bind-ro=${source}:${path}`),
   ];
   // A process can't be started in another group, so a shell enters the machine's and becomes systemd-nspawn.
   const enter = 'for group; do [ "$group" = -- ] && break; echo $$ >"$group/cgroup.procs"; shift; done; shift; exec systemd-nspawn "$@"';
   const environment = { ...process.env, SYSTEMD_NSPAWN_API_VFS_WRITABLE: 'network' };
   let boots = 0;
-  let isStopped = false;
   let running: ChildProcess;
-  const boot = (): void => {
+  const boot = async (): Promise<void> => {
+    // With the groups of the last boot, the kubelet would wait for containers that are gone.
+    await removeGroups(own, { self: false });
+    await beforeBoot(drive, boots);
     boots += 1;
     running = spawn('/bin/sh', ['-c', enter, 'sh', ...own, '--', ...args], { env: environment, stdio: ['ignore', console, console] });
     running.once('exit', (code) => {
-      if (code !== wantsReboot || isStopped) return;
-      // A machine that boots knows no groups. With the old ones the kubelet waits for containers that are gone.
-      void removeGroups(own, { self: false }).then(boot);
+      if (code === wantsReboot) void boot();
     });
   };
-  boot();
+  /** Until it has become systemd, the child of systemd-nspawn may still see the host's files. */
+  const systemd = async (): Promise<number> => {
+    const pid = Number.parseInt(await readFile(`/proc/${running.pid}/task/${running.pid}/children`, 'utf8').catch(() => ''), 10);
+    if ((await readFile(`/proc/${pid}/comm`, 'utf8').catch(() => '')) !== 'systemd\n') throw new Error(`${name} is down`);
+    return pid;
+  };
+  const stop = async (): Promise<void> => {
+    process.kill(await systemd(), 'SIGKILL');
+    await once(running, 'exit');
+  };
+  await boot();
 
   return {
+    name,
+    drive,
     boots: () => boots,
-    run: async (file, ...rest) => {
-      const [first] = (await readFile(`/proc/${running.pid}/task/${running.pid}/children`, 'utf8')).trim().split(' ');
-      return run('nsenter', [`--target=${first}`, '--all', '--', file, ...rest]);
+    run: async (file, ...rest) =>
+      run('nsenter', [`--target=${await systemd()}`, '--all', '--', file, ...rest], { PATH: '/usr/sbin:/usr/bin:/sbin:/bin' }),
+    cutPower: async () => {
+      await stop();
+      await drive.loseUnsynced();
+      await boot();
     },
-    stop: async () => {
-      isStopped = true;
-      if (running.exitCode !== null || running.signalCode !== null) return;
-      running.kill('SIGKILL');
-      await once(running, 'exit');
-      await removeGroups(own, { self: true });
-    },
+    stop,
   };
 }

@@ -17,6 +17,17 @@ export interface Image {
   readonly links?: Readonly<Record<string, string>>;
 }
 
+export interface Registry {
+  /** The URLs that were requested so far. */
+  readonly requests: readonly string[];
+  /** Makes an image available under another name. */
+  tag(image: string, name: string): void;
+  /** Sends only the first half of the next layer that is requested, and then nothing more. */
+  stallNextLayer(): { readonly isStalled: boolean };
+  /** Breaks off all downloads. */
+  dropConnections(): void;
+}
+
 interface Blob {
   readonly mediaType: string;
   readonly bytes: Buffer;
@@ -30,7 +41,7 @@ const digestOf = (bytes: Buffer): string => `sha256:${createHash('sha256').updat
  * @param images by name and tag, for example `busybox:1`
  * @param folder for drafts
  */
-export async function startRegistry(images: Readonly<Record<string, Image>>, folder: string): Promise<void> {
+export async function startRegistry(images: Readonly<Record<string, Image>>, folder: string): Promise<Registry> {
   const blobs = new Map<string, Blob>();
   const manifests = new Map<string, string>();
   const put = (mediaType: string, bytes: Buffer) => {
@@ -52,17 +63,30 @@ export async function startRegistry(images: Readonly<Record<string, Image>>, fol
     manifests.set(name, putJson(manifest.mediaType, manifest).digest);
   }
 
+  const requests: string[] = [];
+  let stall: { isStalled: boolean } | undefined;
   const server = createServer(({ url = '', method }, response) => {
+    requests.push(url);
     const [, name, reference = ''] = /^\/v2\/(.+)\/(?:manifests|blobs)\/([^?]+)/.exec(url) ?? [];
     const blob = blobs.get(manifests.get(`${name}:${reference}`) ?? reference);
     if (url === '/v2/') return void response.end('{}');
     if (blob === undefined) return void response.writeHead(404).end('{}');
     const { mediaType, bytes } = blob;
     response.writeHead(200, { 'content-type': mediaType, 'content-length': bytes.length, 'docker-content-digest': digestOf(bytes) });
+    if (stall?.isStalled === false && method === 'GET' && mediaType.endsWith('.tar')) {
+      stall.isStalled = true;
+      return void response.write(bytes.subarray(0, bytes.length / 2));
+    }
     response.end(method === 'HEAD' ? undefined : bytes);
   });
   const [host, port] = imageRegistry.split(':');
   await once(server.listen(Number(port), host), 'listening');
+  return {
+    requests,
+    dropConnections: () => server.closeAllConnections(),
+    tag: (image, name) => void manifests.set(name, manifests.get(image) ?? ''),
+    stallNextLayer: () => (stall = { isStalled: false }),
+  };
 }
 
 async function layerOf({ files, links = {} }: Image, folder: string): Promise<Buffer> {

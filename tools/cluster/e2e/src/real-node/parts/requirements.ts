@@ -9,6 +9,7 @@ const programs = {
   debootstrap: 'debootstrap',
   'systemd-nspawn': 'systemd-container',
   ip: 'iproute2',
+  'mkfs.ext4': 'e2fsprogs',
   nsenter: 'util-linux',
   unshare: 'util-linux',
 } as const;
@@ -23,6 +24,7 @@ trap 'umount "$folder/disk" "$folder" 2>/dev/null; rmdir "$folder"' EXIT
 mount -t tmpfs tmpfs "$folder"
 mkdir "$folder/root" "$folder/changes" "$folder/work" "$folder/disk"
 mount -t overlay overlay -o "lowerdir=$folder/root,upperdir=$folder/changes,workdir=$folder/work" "$folder/disk"
+losetup --find
 ip link add trial0 type veth peer name trial1`;
 
 /**
@@ -40,7 +42,7 @@ export async function meetRequirements(report: (line: string) => void): Promise<
   await run('unshare', ['--mount', '--net', '--pid', '--fork', '--kill-child', '--mount-proc', '/bin/sh', '-c', trial]).catch(
     (error: unknown) => {
       const [reason = ''] = (error as Error).message.split('\n').slice(-1);
-      throw new Unavailable(`this machine doesn't allow namespaces, overlays or virtual networks: ${reason}`);
+      throw new Unavailable(`this machine doesn't allow namespaces, overlays, loop devices or virtual networks: ${reason}`);
     },
   );
 }

@@ -6,13 +6,15 @@ import {
   type OperatingSystemConfigStatus,
   type Secret,
   type Shoot,
+  type Unit,
 } from '@gardener-inplace/api';
 import { agentSecretNameOf, buildOperatingSystemConfig, nodeAgentSecretOf } from '@gardener-inplace/worker-pool';
 import { imageRegistry } from '../machines/registry.js';
+import { onNode } from './disk.js';
+import { updateCommand } from './operating-system.js';
 
 export const namespace = 'shoot--dev--nodes';
 export const poolName = 'metal';
-export const replicas = 2;
 
 /** What the nodes of the pool are to be. */
 export interface PoolState {
@@ -24,11 +26,14 @@ export interface PoolState {
   readonly kubeletSettings?: Readonly<Record<string, unknown>>;
   /** When the credentials were last asked to rotate. */
   readonly rotatedAt?: string;
-  /** How long the command that updates the operating system stays after it asked for the reboot. Default 0. */
-  readonly secondsAfterReboot?: number;
+  /** The certificate authorities that nodes trust, as PEM. */
+  readonly authorities: string;
+  readonly files?: readonly File[];
+  readonly units?: readonly Unit[];
+  readonly criConfig?: OperatingSystemConfig['spec']['criConfig'];
 }
 
-/** Nodes share a network and a small machine: on loopback, without firewall rules, full only when the disk is. */
+/** Nodes share a network and a small machine: on loopback, without firewall rules, and without evictions for a full disk. */
 const kubeletConfig = (settings: PoolState['kubeletSettings']): object => ({
   apiVersion: 'kubelet.config.k8s.io/v1beta1',
   kind: 'KubeletConfiguration',
@@ -37,14 +42,14 @@ const kubeletConfig = (settings: PoolState['kubeletSettings']): object => ({
   failCgroupV1: false,
   cgroupDriver: 'systemd',
   containerRuntimeEndpoint: 'unix:///run/containerd/containerd.sock',
-  authentication: { anonymous: { enabled: false }, webhook: { enabled: false }, x509: { clientCAFile: '/var/lib/kubelet/ca.crt' } },
+  authentication: { anonymous: { enabled: false }, webhook: { enabled: false }, x509: { clientCAFile: onNode.clusterCA } },
   authorization: { mode: 'AlwaysAllow' },
   failSwapOn: false,
   resolvConf: '',
   makeIPTablesUtilChains: false,
   rotateCertificates: true,
   kubeReserved: { memory: '100Mi', cpu: '100m' },
-  evictionHard: { 'imagefs.available': '1%', 'nodefs.available': '1%', 'memory.available': '50Mi' },
+  evictionHard: { 'memory.available': '50Mi' },
   ...settings,
 });
 
@@ -73,8 +78,14 @@ const demand = <T>(
   throw new Error(result.error.detail);
 };
 
+export const inlineFile = (path: string, data: string): File => ({
+  path,
+  permissions: 0o644,
+  content: { inline: { encoding: 'b64', data: Buffer.from(data).toString('base64') } },
+});
+
 /** The Secret that the pool's agents follow: what `worker-pool` builds, and what an extension for this operating system adds. */
-export function secretOf(state: PoolState, files: readonly File[] = []): Secret {
+export function secretOf(state: PoolState): Secret {
   const shoot = shootOf(state);
   const built = demand(
     buildOperatingSystemConfig({
@@ -82,20 +93,23 @@ export function secretOf(state: PoolState, files: readonly File[] = []): Secret 
       pool: pool(state),
       kubeletConfig: JSON.stringify(kubeletConfig(state.kubeletSettings)),
       kubeletImage: `${imageRegistry}/kubelet:${state.kubelet}`,
-      files,
+      files: [inlineFile(onNode.clusterCA, state.authorities), ...(state.files ?? [])],
+      units: state.units,
+      criConfig: state.criConfig,
     }),
   );
   return nodeAgentSecretOf({ ...built, status: extended(built, state) });
 }
 
-function extended({ spec }: OperatingSystemConfig, { os, secondsAfterReboot = 0 }: PoolState): OperatingSystemConfigStatus {
-  const [name, content = ''] = [spec.units?.[0]?.name ?? '', spec.units?.[0]?.content];
+function extended({ spec }: OperatingSystemConfig, { os }: PoolState): OperatingSystemConfigStatus {
+  const name = 'kubelet.service';
+  const content = spec.units?.find((unit) => unit.name === name)?.content ?? '';
   const [start = ''] = /^ExecStart=.*$/m.exec(content) ?? [];
   // Each node has ports of its own.
-  const dropIn = `[Service]\nEnvironmentFile=/etc/kubelet.env\nExecStart=\n${start} $KUBELET_FLAGS\n`;
+  const dropIn = `[Service]\nEnvironmentFile=${onNode.kubeletFlags}\nExecStart=\n${start} $KUBELET_FLAGS\n`;
   return {
     extensionUnits: [{ name, dropIns: [{ name: '10-node.conf', content: dropIn }] }],
-    inPlaceUpdates: { osUpdate: { command: '/opt/bin/update-os', args: [os, String(secondsAfterReboot)] } },
+    inPlaceUpdates: { osUpdate: { command: updateCommand, args: [os] } },
   };
 }
 
@@ -103,7 +117,7 @@ function extended({ spec }: OperatingSystemConfig, { os, secondsAfterReboot = 0 
 export const secretName = (state: PoolState): string => demand(agentSecretNameOf(shootOf(state), pool(state)));
 
 /** Another class is another template, and with it an update of every node. */
-export const deploymentOf = (className: string): MachineDeployment => ({
+export const deploymentOf = (className: string, replicas = 2): MachineDeployment => ({
   apiVersion: 'machine.sapcloud.io/v1alpha1',
   kind: 'MachineDeployment',
   metadata: { name: poolName, namespace, labels: { [marks.pool]: poolName } },

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Shoot } from '@gardener-inplace/api';
 import { controlAccess, targetAccess } from '@gardener-inplace/controller';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
-import { agentAccess, agentSecretAccessTo } from '@gardener-inplace/node-agent';
+import { agentAccess, agentLeaseAccess, agentSecretAccessTo } from '@gardener-inplace/node-agent';
 import { programOf, technicalID } from '@gardener-inplace-examples/quickstart';
 import { stringify } from 'yaml';
 import type { Check } from '../../check.js';
@@ -32,7 +32,7 @@ export async function grantRights(client: KubeClient, { spec }: Shoot): Promise<
   await grantController(client, technicalID, pools);
   await grant(client, user(users['node-agent']), agentAccess);
   const secrets = pools.map((name) => `gardener-node-agent-${name}`);
-  await grant(client, user(users['node-agent']), agentSecretAccessTo(secrets), 'kube-system');
+  await grant(client, user(users['node-agent']), [...agentSecretAccessTo(secrets), ...agentLeaseAccess], 'kube-system');
   await grant(client, user(stranger), targetAccess);
   const withoutDelete = controlAccess.map((rule) =>
     rule.resources.includes('machines') ? { ...rule, verbs: rule.verbs.filter((verb) => verb !== 'delete') } : rule,

@@ -1,0 +1,57 @@
+import type { ClusterPlan } from '../apart.js';
+import type { Scene } from '../stage.js';
+import { containerd, executable, hung, idle } from './duties.js';
+import { brokenKubelet, crashLoop, fallback } from './failures.js';
+import { kill, powerCut } from './interruptions.js';
+import { failingUnit, fullDisk, missingImage, missingRight, readOnlyDisk, refusedWatch, tornJournal } from './problems.js';
+import { cutRotation, rotation } from './rotation.js';
+import { endedCommand, reservedCpus, resetEtc, update } from './updates.js';
+
+/**
+ * The clusters run side by side and should take about equally long. Each can move to the new kubelet once (`update`, `kill`, `power-cut`)
+ * and rotate its credentials once.
+ */
+const clusters: readonly { readonly name: string; readonly nodes: number; readonly scenes: Readonly<Record<string, Scene>> }[] = [
+  { name: 'pair', nodes: 2, scenes: { update, rotation, 'crash-loop': crashLoop } },
+  {
+    name: 'power',
+    nodes: 1,
+    scenes: { 'broken-kubelet': brokenKubelet, 'power-cut': powerCut, 'cut-rotation': cutRotation, 'hung-kubelet': hung('kubelet') },
+  },
+  {
+    name: 'reboots',
+    nodes: 1,
+    scenes: {
+      kill,
+      fallback,
+      'ended-command': endedCommand,
+      'reset-etc': resetEtc,
+      'reserved-cpus': reservedCpus,
+      'hung-containerd': hung('containerd'),
+    },
+  },
+  {
+    name: 'health',
+    nodes: 1,
+    scenes: {
+      idle,
+      containerd,
+      'failing-unit': failingUnit,
+      'missing-image': missingImage,
+      'full-disk': fullDisk,
+      'read-only-disk': readOnlyDisk,
+      'torn-journal': tornJournal,
+      'missing-right': missingRight,
+      'refused-watch': refusedWatch,
+      executable,
+    },
+  },
+];
+
+export const scenes: ReadonlyMap<string, Scene> = new Map(clusters.flatMap((cluster) => Object.entries(cluster.scenes)));
+
+/** The clusters that play the named scenes, or all scenes if none is named. */
+export const plansFor = (names: readonly string[]): readonly ClusterPlan[] =>
+  clusters
+    .map((cluster) => ({ ...cluster, scenes: Object.keys(cluster.scenes).filter((name) => names.length === 0 || names.includes(name)) }))
+    .filter((plan) => plan.scenes.length > 0);
