@@ -9,7 +9,7 @@ export const agentAccess: readonly AccessRule[] = [
 ];
 
 /**
- * RBAC rules in `kube-system` for the heartbeat. They cover every Lease there, since RBAC has no patterns for names. Gardener's
+ * RBAC rules in `kube-system` for the heartbeat. They cover every Lease there, so `agentManifests` adds an admission policy. Gardener's
  * node-agent authorizer allows each agent its own Lease and makes them unnecessary.
  */
 export const agentLeaseAccess: readonly AccessRule[] = [

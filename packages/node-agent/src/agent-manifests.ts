@@ -1,5 +1,6 @@
 import { accessManifests, configTypes, defineConfig, type Manifest } from '@gardener-inplace/kube-runtime';
 import { agentAccess, agentLeaseAccess, agentSecretAccessTo } from './access.js';
+import { leasePrefix } from './duties/heartbeat.js';
 
 /** Options of `agentManifests`. Name at least one pool or Secret. */
 export interface AgentManifestOptions {
@@ -12,6 +13,8 @@ export interface AgentManifestOptions {
 }
 
 const program = 'gardener-inplace-node-agent';
+
+const subject = { kind: 'Group', name: 'gardener.cloud:node-agents' } as const;
 
 const format = defineConfig<AgentManifestOptions>(
   configTypes.object('Options of agentManifests.', {
@@ -27,14 +30,13 @@ const format = defineConfig<AgentManifestOptions>(
 
 /**
  * The roles of node agents, bound to the group in their client certificates. There is no workload: the agent runs as a systemd unit,
- * because it restarts the kubelet and the machine.
+ * because it restarts the kubelet and the machine. An admission policy (Kubernetes 1.30 or later) limits them to heartbeat Leases.
  *
  * @throws ConfigError with every invalid option.
  * @example agentManifests({ pools: ['workers', 'gpu'] });
  */
 export function agentManifests(options: AgentManifestOptions): readonly Manifest[] {
   const { pools = [], secrets = [], heartbeat = true } = format.check(options, 'agentManifests');
-  const subject = { kind: 'Group', name: 'gardener.cloud:node-agents' } as const;
   const names = [...pools.map((pool) => `gardener-node-agent-${pool}`), ...secrets];
   return [
     ...accessManifests({ program, subject, rules: agentAccess }),
@@ -44,5 +46,31 @@ export function agentManifests(options: AgentManifestOptions): readonly Manifest
       namespace: 'kube-system',
       rules: [...agentSecretAccessTo(names), ...(heartbeat ? agentLeaseAccess : [])],
     }),
+    ...(heartbeat ? leasePolicy() : []),
+  ];
+}
+
+/** RBAC has no patterns for names. Without this policy a node could take over every leader election in `kube-system`. */
+function leasePolicy(): readonly Manifest[] {
+  const apiVersion = 'admissionregistration.k8s.io/v1';
+  const metadata = () => ({ name: `${program}-leases`, labels: { 'app.kubernetes.io/name': program } });
+  const rule = { apiGroups: ['coordination.k8s.io'], apiVersions: ['*'], operations: ['CREATE', 'UPDATE'], resources: ['leases'] };
+  const spec = {
+    failurePolicy: 'Fail',
+    matchConstraints: { resourceRules: [rule] },
+    matchConditions: [{ name: 'node-agents', expression: `has(request.userInfo.groups) && '${subject.name}' in request.userInfo.groups` }],
+    validations: [
+      {
+        expression: `object.metadata.name.startsWith('${leasePrefix}')`,
+        message: `node agents may write only Leases named ${leasePrefix}*`,
+        reason: 'Forbidden',
+      },
+    ],
+  };
+  const matchResources = { namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'kube-system' } } };
+  const binding = { policyName: metadata().name, validationActions: ['Deny'], matchResources };
+  return [
+    { apiVersion, kind: 'ValidatingAdmissionPolicy', metadata: metadata(), spec },
+    { apiVersion, kind: 'ValidatingAdmissionPolicyBinding', metadata: metadata(), spec: binding },
   ];
 }

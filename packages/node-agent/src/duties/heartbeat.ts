@@ -2,6 +2,7 @@ import { resources } from '@gardener-inplace/api';
 import { isKubeError, type KubeClient, microTime } from '@gardener-inplace/kube-runtime';
 import { currentNode, type Duty, type DutyContext } from './duty.js';
 
+export const leasePrefix = 'gardener-node-agent-';
 const leaseDurationSeconds = 40;
 export const heartbeatInterval = 10_000;
 
@@ -15,7 +16,7 @@ export const heartbeat =
   async () => {
     const { name, uid } = (await currentNode(ports))?.metadata ?? {};
     if (name === undefined || uid === undefined) return;
-    const reference = { namespace: 'kube-system', name: `gardener-node-agent-${name}` };
+    const reference = { namespace: 'kube-system', name: `${leasePrefix}${name}` };
     const owner = { apiVersion: 'v1', kind: 'Node', name, uid, controller: true };
     const lease = {
       metadata: { ...reference, ownerReferences: [owner] },

@@ -5,6 +5,7 @@ import { startTestCluster } from '@gardener-inplace/test-cluster';
 import {
   agentAccess,
   agentLeaseAccess,
+  agentManifests,
   agentSecretAccess,
   agentSecretAccessTo,
   createCertificateRequester,
@@ -62,4 +63,12 @@ it('§12.5 the rules can be about named Secrets alone, and without a name about 
     { apiGroups: [''], resources: ['secrets'], resourceNames: ['config', 'token'], verbs: ['get', 'watch'] },
   ]);
   expect(agentSecretAccessTo([])).toEqual([]);
+});
+
+it.each([
+  [true, ['Role', 'ValidatingAdmissionPolicy', 'ValidatingAdmissionPolicyBinding']],
+  [false, []],
+])('the right to write Leases comes only with the policy that limits it (heartbeat: %s)', (isOn, kinds) => {
+  const aboutLeases = agentManifests({ pools: ['a'], heartbeat: isOn }).filter((manifest) => JSON.stringify(manifest).includes('leases'));
+  expect(aboutLeases.map(({ kind }) => kind)).toEqual(kinds);
 });
