@@ -36,7 +36,8 @@ export const configureContainerd: Step = {
 async function writeConfigToml(settings: ContainerdSettings, context: StepContext): Promise<void> {
   const { ports, signal, config, run, record } = context;
   const present = await readText(ports.files, containerdPaths.config);
-  const base = present ?? (await ports.containerd?.defaultConfig(signal)) ?? minimalConfig;
+  // An interrupted write can leave an empty file, which would otherwise count as version 1.
+  const base = present?.trim() ? present : ((await ports.containerd?.defaultConfig(signal)) ?? minimalConfig);
   const wanted = patched(base, settings, await ports.containerd?.version(signal));
   if (wanted === present) return;
   // Recorded first: once the file is written, nothing else shows that containerd still has to read it.

@@ -61,6 +61,10 @@ describe('containerd', () => {
     expect(await apply(memory, withContainerd({ registries: [mirror] }))).toEqual([]);
   });
 
+  it('treats an empty config.toml as missing', async () => {
+    expect(textOf(await settledNode(withContainerd(), { files: { [toml]: '' } }), toml)).toContain('version = 2');
+  });
+
   it('keeps a config.toml that cannot be read, and the config is not reported as applied', async () => {
     const memory = newNode(withContainerd(), { files: { [toml]: '[torn' } });
     await settle(memory);
