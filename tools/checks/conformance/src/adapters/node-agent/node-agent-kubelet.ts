@@ -152,7 +152,7 @@ async function rotate({ flags, tokenSyncConfigs = [], files = {}, kubeletHealthy
           ...api,
           getSecret: async (name) => {
             asked.push({ namespace: 'kube-system', name });
-            return { data: { token: '' } };
+            return { data: { token: btoa('token') } };
           },
         },
         disk,
