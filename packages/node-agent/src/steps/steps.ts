@@ -23,6 +23,14 @@ const reloadRenewedCredentials: Step = {
   isDueAfterFailure: true,
 };
 
+/** A boot extends the plan to the whole config. That is work for the rewrite steps, not for a step that had nothing to do before. */
+const beforeOsUpdate = (step: Step): Step => ({ ...step, isNeeded: (run) => run.osUpdate === undefined && step.isNeeded(run) });
+
+const commandUnitsOnce: Step = {
+  ...commandUnits,
+  isNeeded: (run) => (run.order === undefined || run.writtenOn === undefined) && commandUnits.isNeeded(run),
+};
+
 /**
  * A run, in order. Kubelet and credentials come before the operating system, so a rollback of the latter finds the node as the config
  * wants it, and the new one begins with credentials that last. After its boot the whole config is written again. What was applied is on
@@ -32,12 +40,10 @@ const reloadRenewedCredentials: Step = {
  */
 export const steps: readonly Step[] = [
   recordAttempt,
-  configureContainerd,
-  writeFiles,
-  writeUnits,
+  ...[configureContainerd, writeFiles, writeUnits].map(beforeOsUpdate),
   restartAgent,
   ...earlyRewriteSteps,
-  commandUnits,
+  commandUnitsOnce,
   awaitKubelet,
   removeFiles,
   syncTokens,

@@ -65,6 +65,18 @@ describe('containerd', () => {
     expect(textOf(await settledNode(withContainerd(), { files: { [toml]: '' } }), toml)).toContain('version = 2');
   });
 
+  it('and the kubelet are restarted once by the agent that starts after an OS update', async () => {
+    const command: typeof updateCommand = async (request, node) => {
+      await updateCommand(request, node);
+      throw new Error('killed by the reboot');
+    };
+    const memory = await settledNode(withContainerd(), { command });
+    makeReady(memory);
+    await apply(memory, withContainerd({}, { os: '2.0.0' }));
+    expect(await settle(memory)).toEqual(['kubelet.service', 'containerd.service']);
+    expect(resultOf(memory)).toBe('successful');
+  });
+
   it('keeps a config.toml that cannot be read, and the config is not reported as applied', async () => {
     const memory = newNode(withContainerd(), { files: { [toml]: '[torn' } });
     await settle(memory);
