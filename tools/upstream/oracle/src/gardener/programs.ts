@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { firstLine, whyNoGo } from '../harness/go-program.js';
 
 /** Programs around Gardener's own code, one folder each in `go/gardener`. */
-export type GardenerProgram = 'machine-controller' | 'machine-controller-manager' | 'node-agent' | 'validation';
+export type GardenerProgram = 'machine-controller' | 'machine-controller-manager' | 'node-agent' | 'node-agent-authorizer' | 'validation';
 
 /** The file of a program that was built, or one line that says why it was not. */
 export type Built = { readonly ok: true; readonly file: string } | { readonly ok: false; readonly reason: string };

@@ -11,7 +11,7 @@ import (
 	"k8s.io/client-go/tools/events"
 )
 
-// systemd carries out what matters on a simulated node, the life of its units, by a program; the rest is only noted.
+// systemd passes jobs to a program that stands in for systemctl. Queries go to upstream's fake.
 type systemd struct {
 	dbus.DBus
 	systemctl string
@@ -31,9 +31,21 @@ func (s systemd) Stop(ctx context.Context, _ events.EventRecorder, _ runtime.Obj
 	return s.ask(ctx, "stop", unit)
 }
 
-func (s systemd) ask(ctx context.Context, verb, unit string) error {
-	if output, err := exec.CommandContext(ctx, s.systemctl, verb, unit).CombinedOutput(); err != nil {
-		return fmt.Errorf("%s %s: %w: %s", verb, unit, err, output)
+func (s systemd) Enable(ctx context.Context, units ...string) error {
+	return s.ask(ctx, "enable", units...)
+}
+
+func (s systemd) Disable(ctx context.Context, units ...string) error {
+	return s.ask(ctx, "disable", units...)
+}
+
+func (s systemd) DaemonReload(ctx context.Context) error {
+	return s.ask(ctx, "daemon-reload")
+}
+
+func (s systemd) ask(ctx context.Context, verb string, units ...string) error {
+	if output, err := exec.CommandContext(ctx, s.systemctl, append([]string{verb}, units...)...).CombinedOutput(); err != nil {
+		return fmt.Errorf("%s %s: %w: %s", verb, units, err, output)
 	}
 	return nil
 }
