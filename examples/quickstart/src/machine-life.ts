@@ -19,6 +19,7 @@ export interface Life {
   /** Resolves once the agent runs. */
   readonly booted: Promise<void>;
   facts(): HostFacts;
+  restartAgent(): Promise<void>;
   /** Ends agent and watch; resolves when nothing is under way any more. */
   end(): Promise<void>;
   /** Ends it and removes its files. */
@@ -41,6 +42,7 @@ export function startLife(options: LifeOptions): Life {
   let seenRestart = '';
   let watcher: FSWatcher | undefined;
   let agent: Program | undefined;
+  let starting: Promise<void> | undefined;
 
   /** Work that nobody waits for but the end of this life. */
   const alongside = (work: () => Promise<void>): void => {
@@ -97,7 +99,8 @@ export function startLife(options: LifeOptions): Life {
     }
     await sleep(hasRebooted ? bootMilliseconds : respawnMilliseconds);
     if (hasRebooted) await startKubelet();
-    await startAgent();
+    starting = startAgent();
+    await starting;
   };
 
   const boot = async (): Promise<void> => {
@@ -107,7 +110,8 @@ export function startLife(options: LifeOptions): Life {
     if (isOver) return;
     watcher = watch(file('run'), () => alongside(onRunChange));
     watcher.on('error', onFailure);
-    await startAgent();
+    starting = startAgent();
+    await starting;
   };
 
   const end = async (): Promise<void> => {
@@ -122,6 +126,12 @@ export function startLife(options: LifeOptions): Life {
   return {
     booted,
     facts: () => facts,
+    restartAgent: async () => {
+      // An agent that is being prepared would otherwise be missed.
+      await starting;
+      agent?.kill('SIGTERM');
+      await agent?.ended;
+    },
     end,
     wipe: async () => {
       await end();

@@ -6,6 +6,8 @@ import type { MachineOptions } from './machine-options.js';
 export interface Machine extends Server, Host {
   /** Whether the kubelet would answer its health probe. */
   isHealthy(): boolean;
+  /** Stops the agent with SIGTERM and resolves when it has exited. The machine then starts it again. */
+  restartAgent(): Promise<void>;
   /** Ends what runs on it; resolves when nothing does any more. */
   stop(): Promise<void>;
 }
@@ -34,6 +36,7 @@ export function createMachine(options: MachineOptions): Machine {
       life = undefined;
       await ending?.wipe();
     },
+    restartAgent: async () => life?.restartAgent(),
     stop: async () => life?.end(),
   };
   return machine;
