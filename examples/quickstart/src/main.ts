@@ -18,10 +18,10 @@ import { createViews } from './views.js';
 const usage = `usage: npm start -- [--manifests DIRECTORY] [--timeline FILE] [--keep]
        gardener-inplace [the same options]
 
-Runs one in-place update from a Shoot's change to updated nodes, on an API server in memory.
+Changes a Shoot and updates its nodes in place, on an in-memory API server.
   --manifests  directory with cloudprofile.yaml, shoot.yaml, nodes.yaml and workloads.yaml
-  --timeline   where to write the rollout's timeline, an HTML page (default: a new temporary folder)
-  --keep       leave the machines' files and the logs where they are`;
+  --timeline   HTML file for the rollout's timeline (default: ~/.cache/gardener-inplace/timeline.html)
+  --keep       keep the machines' files and the logs`;
 
 const home = join(import.meta.dirname, '..');
 

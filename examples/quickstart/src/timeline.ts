@@ -1,5 +1,5 @@
-import { mkdtemp, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, mkdtemp, writeFile } from 'node:fs/promises';
+import { homedir, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { marks, type Node } from '@gardener-inplace/api';
 import { renderTimeline } from '@gardener-inplace/cli';
@@ -40,9 +40,18 @@ const phasesOf = (changes: readonly Change[]): readonly TimelinePhase[] =>
     phase === 'Idle' || phase === 'Candidate' || phase === 'Selected' ? [] : [{ phase, from, to: changes[index + 1]?.from ?? from }],
   );
 
-/** Writes the page and returns its path. Without `file` it goes into a new temporary folder, so that nothing is overwritten. */
-export async function writeTimeline(timelines: readonly Timeline[], file: string | undefined): Promise<string> {
-  const path = resolve(file ?? join(await mkdtemp(join(tmpdir(), 'inplace-timeline-')), 'timeline.html'));
+/** The user's cache folder, so that each run replaces the last page. A user without a writable home gets a temporary folder. */
+function defaultFolder(env: NodeJS.ProcessEnv): Promise<string> {
+  const folder = join(env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'gardener-inplace');
+  return mkdir(folder, { recursive: true }).then(
+    () => folder,
+    () => mkdtemp(join(tmpdir(), 'inplace-timeline-')),
+  );
+}
+
+/** Writes the page and returns its path. */
+export async function writeTimeline(timelines: readonly Timeline[], file: string | undefined, env = process.env): Promise<string> {
+  const path = resolve(file ?? join(await defaultFolder(env), 'timeline.html'));
   await writeFile(path, renderTimeline('The rollout of the demo Shoot', timelines)).catch((error: Error) => {
     throw new QuickstartProblem('TIMELINE_NOT_WRITTEN', { where: path, detail: error.message, help: 'pass a writable file to --timeline' });
   });

@@ -1,0 +1,28 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { writeTimeline } from '../src/timeline.js';
+
+let folder: string;
+beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'timeline-test-'))));
+afterEach(() => rmSync(folder, { recursive: true }));
+
+const write = (pool: string, cache: string) =>
+  writeTimeline([{ pool, limit: 1, nodes: [], bands: [] }], undefined, { XDG_CACHE_HOME: cache });
+
+describe('the timeline without --timeline', () => {
+  it('replaces that of the last run', async () => {
+    await write('earlier-pool', folder);
+    const page = await write('later-pool', folder);
+    expect(readdirSync(folder, { recursive: true })).toEqual(['gardener-inplace', 'gardener-inplace/timeline.html']);
+    expect(readFileSync(page, 'utf8')).toContain('later-pool');
+  });
+
+  it('is still written if there can be no cache folder', async () => {
+    writeFileSync(join(folder, 'file'), '');
+    const page = await write('some-pool', join(folder, 'file'));
+    expect(readFileSync(page, 'utf8')).toContain('some-pool');
+    rmSync(dirname(page), { recursive: true });
+  });
+});
