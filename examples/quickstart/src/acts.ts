@@ -43,14 +43,14 @@ const expect = (holds: boolean, where: string, detail: string): void => {
     throw new QuickstartProblem('NOT_OBSERVED', {
       where,
       detail,
-      help: 'this must not happen; run again with --keep and look at the logs',
+      help: 'run again with --keep and check the logs',
     });
 };
 
 /** The cluster comes up: pools become machines, machines become nodes, workloads find their place. */
 export async function comeUp(stage: Stage): Promise<void> {
   const { cluster, landscape, manifests, screen, views } = stage;
-  screen.act('A Shoot with two pools becomes machines and nodes');
+  screen.act('Creating a Shoot with two worker pools');
   await landscape.client.create(resources.shoots, manifests.shoot);
   const pools = poolsOf(manifests);
   const standing = (): number => pools.reduce((sum, { name }) => sum + views.nodes(name).length, 0);
@@ -73,7 +73,7 @@ export async function comeUp(stage: Stage): Promise<void> {
 
 /** An update that skips a minor is refused by the webhook, with field and rule. */
 export async function refuse({ landscape, screen, views }: Stage): Promise<void> {
-  screen.act(`Kubernetes ${skipping} is asked for: it skips a minor`);
+  screen.act(`Requesting Kubernetes ${skipping}, which skips a minor version`);
   const shoot = views.shoot()!;
   const refusal = await landscape.client.replace(resources.shoots, withVersions(shoot, { ...wanted, kubernetes: skipping })).then(
     () => undefined,
@@ -94,9 +94,9 @@ export async function refuse({ landscape, screen, views }: Stage): Promise<void>
 /** The rule that the webhook names at the end of a cause. */
 const ruleOf = ({ message = '' }: { readonly message?: string }): string | undefined => / \(rule (V-[A-Z]+-\d+)\)$/.exec(message)?.[1];
 
-/** The allowed way there, and what the first allowed step will cause. */
+/** Shows the valid steps to the version that was refused. */
 export function showPath({ manifests, screen, views }: Stage): void {
-  screen.act('The allowed way');
+  screen.act(`Planning a valid path to Kubernetes ${skipping}`);
   const shoot = views.shoot()!;
   const image = shoot.spec.provider.workers?.[0]?.machine.image;
   const path = planUpdatePath({
@@ -111,10 +111,12 @@ export function showPath({ manifests, screen, views }: Stage): void {
   expect(
     path.steps.some(({ kubernetes }) => kubernetes === wanted.kubernetes),
     'planUpdatePath',
-    `the way to ${skipping} does not lead over ${wanted.kubernetes}`,
+    `the path to ${skipping} does not include ${wanted.kubernetes}`,
   );
   const minimum = minimumOf(manifests.cloudProfile, image?.name, wanted.image);
-  screen.line(`image ${wanted.image} can be reached in place from ${minimum ?? 'nowhere'} on`);
+  screen.line(
+    `an in-place update to image ${wanted.image} ${minimum === undefined ? 'is not supported' : `requires image ${minimum} or newer`}`,
+  );
 }
 
 const minimumOf = (profile: CloudProfile, image: string | undefined, version: string): string | undefined => {
@@ -126,39 +128,39 @@ const minimumOf = (profile: CloudProfile, image: string | undefined, version: st
 
 /** The allowed change is admitted, after its impact was shown. */
 export async function admit({ observer, landscape, manifests, screen, views }: Stage): Promise<void> {
-  screen.act(`Kubernetes ${wanted.kubernetes} and image ${wanted.image} are asked for`);
+  screen.act(`Requesting Kubernetes ${wanted.kubernetes} and image ${wanted.image}`);
   const shoot = views.shoot()!;
   const next = withVersions(shoot, wanted);
   const { pools, allowed } = reviewShoot({ old: shoot, shoot: next, cloudProfile: manifests.cloudProfile }, { now: new Date() }).impact();
-  expect(allowed, 'reviewShoot', 'the allowed change is not allowed');
+  expect(allowed, 'reviewShoot', 'a valid change was refused');
   for (const { pool, fate, triggers, drains } of pools) {
     screen.line(
-      `${pool}: ${words[fate] ?? fate}${drains ? ', its machines will be drained' : ''}; because of ${triggers.map(({ path }) => path).join(', ')}`,
+      `${pool}: ${words[fate] ?? fate}${drains ? ', with a drain' : ''}; triggered by ${triggers.map(({ path }) => path).join(', ')}`,
     );
   }
   observer.resetFigures();
   await landscape.client.replace(resources.shoots, next);
-  screen.line('admitted');
+  screen.line('the webhook accepted the change');
 }
 
 const words: Readonly<Record<string, string>> = {
   inPlaceAuto: 'updated in place by the controller',
-  inPlaceManual: 'updated in place when a person selects its nodes',
-  untouched: 'untouched',
-  rolled: 'rolled',
+  inPlaceManual: 'updated in place when you select its nodes',
+  untouched: 'unchanged',
+  rolled: 'replaced by new machines',
 };
 
 const restartAfter = 4;
 
 /** The automatic pool is rolled within its budget; halfway the controller is killed and another takes over. */
 export async function rollAutomatic({ cluster, landscape, screen, views }: Stage): Promise<void> {
-  screen.act('The automatic pool is updated within its budget, the manual one waits');
+  screen.act('Updating the automatic pool within its maxUnavailable; the manual pool waits');
   const { controller } = landscape;
   const show = (): void => screen.live([automatic, manual].map((pool) => progressLine(pool, views.report(pool))));
   const updated = (): number => views.report(automatic).updated;
   await waitUntil(cluster, 'the new templates', 30, () => [automatic, manual].every((pool) => views.report(pool).updated === 0));
   await waitUntil(cluster, 'first updated nodes', 60, () => updated() >= restartAfter, show);
-  screen.line('the controller is killed (kill -9) and started again');
+  screen.line('killing the controller (kill -9) and starting it again');
   await controller.killAndRestart();
   await waitUntil(cluster, 'the automatic pool updated', 90, () => views.report(automatic).isComplete, show);
   const { nodes } = views.report(manual);
@@ -172,7 +174,7 @@ export async function rollAutomatic({ cluster, landscape, screen, views }: Stage
 
 /** A person selects the nodes of the manual pool, one after the other, with the command line. */
 export async function selectByHand({ cluster, landscape, screen, views }: Stage): Promise<void> {
-  screen.act('A person updates the manual pool, one node after the other');
+  screen.act('Updating the manual pool, one node at a time');
   const { kubeconfig, directory, programs } = landscape;
   for (const node of views.nodes(manual)) {
     const name = node.metadata?.name ?? '';
@@ -195,7 +197,7 @@ export async function selectByHand({ cluster, landscape, screen, views }: Stage)
 /** Everything has come to rest: nodes clean, pods running where they may, the Shoot's operation closed. */
 export async function comeToRest(stage: Stage): Promise<void> {
   const { cluster, screen, views } = stage;
-  screen.act('Everything comes to rest');
+  screen.act('Checking the result');
   const shoot = views.shoot();
   expect(shoot !== undefined, 'Shoot/demo', 'the Shoot is gone');
   await waitUntil(
@@ -214,7 +216,7 @@ export async function comeToRest(stage: Stage): Promise<void> {
   const isCurrent = nodes.every(
     ({ status }) => status?.nodeInfo?.kubeletVersion === `v${wanted.kubernetes}` && status.nodeInfo.osImage?.includes(wanted.image),
   );
-  expect(isCurrent, 'nodes', 'a node does not run what was asked for');
+  expect(isCurrent, 'nodes', 'a node does not run the requested versions');
   const declaring = nodes.filter(({ status }) => status?.declaredFeatures?.includes(feature)).length;
   screen.line(
     `all ${nodes.length} nodes run kubelet v${wanted.kubernetes} on Garden Linux ${wanted.image}; ${declaring} declare ${feature}`,

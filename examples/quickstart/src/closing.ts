@@ -11,25 +11,27 @@ const perNode = (writes: number, nodes: number): string => (nodes === 0 ? '-' : 
 
 /** The figures of the run and the verdicts of the observer. */
 export function close({ observer, landscape: { controller }, manifests, screen }: Stage): void {
-  screen.act('What the observer saw');
+  screen.act('Summary from an independent observer');
   const now = new Date().toISOString();
   const rows = poolsOf(manifests).map(({ name }) => rowOf(name, observer.figures(name, now)));
-  const head = ['POOL', 'NODES', 'UPDATED', 'WAVES', 'AT ONCE', 'LONGEST AWAY', 'CONTROLLER WRITES/NODE', 'AGENT WRITES/NODE'];
+  const head = ['POOL', 'NODES', 'UPDATED', 'WAVES', 'AT ONCE', 'LONGEST DOWNTIME', 'CONTROLLER WRITES/NODE', 'AGENT WRITES/NODE'];
   table([head, ...rows]).forEach((line) => screen.line(line));
   const outside = observer.writesOutsidePools();
-  screen.line(`outside of pools the controller wrote ${outside[controllerProgram] ?? 0} times, agents ${outside[agentProgram] ?? 0} times`);
+  screen.line(
+    `other writes, such as Leases: ${outside[controllerProgram] ?? 0} by the controller, ${outside[agentProgram] ?? 0} by the agents`,
+  );
   screen.line('');
   const { verdicts, violations } = observer.conclude(now);
   verdicts.forEach(({ number, title, broken }) =>
-    screen.line(`${broken === 0 ? 'kept  ' : 'BROKEN'} ${number === 0 ? ' F' : String(number).padStart(2)}  ${title}`),
+    screen.line(`${broken === 0 ? 'ok    ' : 'FAILED'} ${number === 0 ? ' F' : String(number).padStart(2)}  ${title}`),
   );
-  screen.line(`judged on ${observer.writes} writes, across ${controller.starts} controllers of which the first was killed halfway`);
+  screen.line(`checked ${observer.writes} API writes across ${controller.starts} controller processes; the first was killed mid-rollout`);
   const [first] = violations;
   if (first !== undefined) {
     throw new QuickstartProblem('NOT_OBSERVED', {
       where: `${first.object} at ${first.at}`,
-      detail: `invariant ${first.invariant} was broken: ${first.detail} (${violations.length} in all)`,
-      help: 'this is a defect of the controller or the agent',
+      detail: `invariant ${first.invariant} was violated: ${first.detail} (${violations.length} in all)`,
+      help: 'this is a bug in the controller or the agent',
     });
   }
 }

@@ -41,7 +41,7 @@ export function waitUntil(
         new QuickstartProblem('NOT_OBSERVED', {
           where: what,
           detail: `was not seen within ${seconds} s`,
-          help: 'run again with --keep and look at the logs in the directory that is named',
+          help: 'run again with --keep and check the logs',
         }),
       );
     }, seconds * 1000);

@@ -6,7 +6,7 @@ afterEach(() => quickstart.dispose());
 
 describe('an interrupted quickstart leaves neither process nor directory', () => {
   it.each([
-    ['SIGTERM', 'A Shoot with two pools', 143],
+    ['SIGTERM', 'Creating a Shoot', 143],
     ['SIGINT', 'of 15 nodes have joined', 130],
     ['SIGHUP', '15 nodes are ready', 129],
   ] as const)('%s, sent once it says "%s", ends it with %i', async (signal, moment, code) => {
@@ -21,7 +21,7 @@ describe('an interrupted quickstart leaves neither process nor directory', () =>
 
   it('changes nothing when the signal comes twice', async () => {
     quickstart = startQuickstart();
-    await quickstart.said('A Shoot with two pools');
+    await quickstart.said('Creating a Shoot');
     quickstart.child.kill('SIGINT');
     quickstart.child.kill('SIGTERM');
     quickstart.child.kill('SIGINT');
