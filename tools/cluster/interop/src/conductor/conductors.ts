@@ -37,7 +37,9 @@ export async function startConductors(landscape: Landscape, policyFlags: readonl
   const kubeconfig = join(directory, 'conductor.kubeconfig');
   await writeFile(join(directory, 'config.yaml'), data['config.yaml']);
   await writeFile(kubeconfig, await clusters.target.controlPlane.kubeconfigFor({ user, groups: [] }), { mode: 0o600 });
-  const words = [...command.slice(1).map((word) => word.replace('/etc/gardener-inplace', directory)), '--kubeconfig', kubeconfig];
+  // Both run on this host, so they cannot open the same probe port.
+  const args = command.slice(1).filter((word) => !word.startsWith('--probe-port'));
+  const words = [...args.map((word) => word.replace('/etc/gardener-inplace', directory)), '--kubeconfig', kubeconfig];
 
   const stopDelaying = await delaySelections(landscape);
   const logs = [1, 2].map((number) => join(directory, `conductor-${number}.log`));
