@@ -1,7 +1,8 @@
 import { programOf, technicalID } from '@gardener-inplace-examples/quickstart';
 import type { Check } from '@gardener-inplace-tools/e2e/check';
 import { eventually, unless } from '@gardener-inplace-tools/e2e/simulation/eventually';
-import type { PoolReport } from '@gardener-inplace/state-machine';
+import { resources } from '@gardener-inplace/api';
+import { leadersOf, type PoolReport } from '@gardener-inplace/state-machine';
 import type { Landscape } from '../landscape/landscape.js';
 import type { Leader } from '../programs/leaders.js';
 
@@ -43,6 +44,9 @@ const limitSeconds = 90;
 export const truthCheck = (landscape: Landscape, pool: string): Promise<Check> => {
   const leader = leases[landscape.leaders.leader ?? 'ours'];
   const look = async () => {
+    // Polling the Leases costs far less than starting three commands again and again.
+    const { items } = await landscape.clusters.control.client.list(resources.leases, { namespace: technicalID });
+    if (leadersOf(items, new Date()).leader !== leader) return { problems: [`${leader} does not hold its Lease`] };
     const answers = await Promise.all(['status', 'explain', 'plan'].map((command) => inplace(landscape, command, pool)));
     return { problems: answers.flatMap(({ output }) => unless(output.includes(`led by ${leader}`), output)) };
   };
