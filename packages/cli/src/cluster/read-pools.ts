@@ -26,6 +26,10 @@ export const listNodes = (cluster: Cluster, list = fromServer(cluster)): Promise
 
 export const listPods = (cluster: Cluster, list = fromServer(cluster)): Promise<readonly Pod[]> => list(cluster.target, resources.pods);
 
+/** Undefined if the user may not list them. */
+export const listVolumes = (cluster: Cluster): Promise<readonly KubeObject[] | undefined> =>
+  ifVisible(fromServer(cluster)(cluster.target, resources.persistentVolumes));
+
 const listBudgets = ({ target }: Cluster, list: Lister): Promise<readonly PodDisruptionBudget[]> =>
   list(target, resources.podDisruptionBudgets);
 

@@ -7,7 +7,7 @@ import { formatOf, print } from '../output/print.js';
 import { counted, grouped } from '../output/summarize.js';
 import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
 import { knownPools, type LoadedPools } from '../pools/find-pool.js';
-import { loadPools } from '../pools/pool-objects.js';
+import { hasPlacedPods, loadPools } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
 
 interface Target {
@@ -26,7 +26,7 @@ export async function execute(call: Call): Promise<number> {
   formatOf(call);
   const failOn = checkArguments(call);
   const policy = await readPolicy(call);
-  const loaded = await loadPools(call);
+  const loaded = await loadPools(call, { withVolumes: true });
   const targets = targetsOf(loaded, policy, call.positionals[0]);
   requirePods(call, loaded);
   if (targets.some(({ timeout }) => timeout === undefined))
@@ -60,7 +60,8 @@ function checkArguments({ flags, positionals }: Call): string {
 }
 
 /** "No problems found" would be a false all-clear if the pods were never seen. */
-function requirePods({ flags, stderr }: Call, { objects: { pods, budgets } }: LoadedPools): void {
+function requirePods({ flags, stderr }: Call, { objects }: LoadedPools): void {
+  const { pods, budgets } = objects;
   if (pods === undefined || budgets === undefined) {
     throw new Problem('ACCESS_MISSING', {
       where: 'API server',
@@ -69,13 +70,15 @@ function requirePods({ flags, stderr }: Call, { objects: { pods, budgets } }: Lo
     });
   }
   if (flags.filename === undefined) return;
-  if (pods.length === 0) {
+  if (!hasPlacedPods(objects)) {
     throw new Problem('NO_PODS', {
       where: flags.filename.join(', '),
-      detail: 'the files contain no Pod',
-      help: 'save them with kubectl get nodes,pods,pdb -A -o yaml',
+      detail: pods.length === 0 ? 'the files contain no Pod' : 'no Pod in the files has one of these nodes as its spec.nodeName',
+      help: 'save them with kubectl get nodes,pods,pdb,pv -A -o yaml',
     });
   }
+  const unplaced = pods.filter(({ spec }) => !spec?.nodeName).length;
+  if (unplaced > 0) tell(stderr, `note: skipping ${counted(unplaced, 'pod')} without spec.nodeName`);
   if (budgets.length === 0) tell(stderr, 'note: the files contain no PodDisruptionBudget, so none was checked');
 }
 

@@ -1,6 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
 import { requiredForScheduling } from '@gardener-inplace/declared-features';
-import { checkDrain, type DrainRisk, type NodeObjects } from '@gardener-inplace/state-machine';
+import { checkDrain, type DrainCheckOptions, type DrainRisk, type NodeObjects } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { newestKubelet } from '../features/groups.js';
 import type { Block } from '../output/block.js';
@@ -10,7 +10,7 @@ import { counted, grouped } from '../output/summarize.js';
 /** The drain check for some nodes, with declared features judged as the cluster's scheduler judges them. */
 export function drainRisks(
   call: Pick<Call, 'flags' | 'stderr'>,
-  { nodes, pods = [], budgets = [] }: NodeObjects,
+  { nodes, pods = [], budgets = [], persistentVolumes }: NodeObjects & Pick<DrainCheckOptions, 'persistentVolumes'>,
   nodeNames: readonly string[],
   drainTimeoutMilliseconds?: number,
 ): readonly DrainRisk[] {
@@ -23,7 +23,10 @@ export function drainRisks(
     if (!required.ok) errors.push(required.error.detail);
     return required.ok ? required.value : [];
   };
-  const risks = checkDrain({ nodes, pods, budgets }, { nodeNames, drainTimeoutMilliseconds, ...(isDeclaring && { requiredFeatures }) });
+  const risks = checkDrain(
+    { nodes, pods, budgets },
+    { nodeNames, drainTimeoutMilliseconds, persistentVolumes, ...(isDeclaring && { requiredFeatures }) },
+  );
   if (errors.length > 0)
     tell(call.stderr, `warning: declared features were not checked for ${counted(errors.length, 'pod')}: ${errors[0]}`);
   return risks;

@@ -14,6 +14,8 @@ export const shootInfoName = { namespace: 'kube-system', name: 'shoot-info' } as
 
 /** Everything that was read from a cluster or from files. */
 export interface ClusterObjects extends PoolObjects {
+  /** Absent unless they were asked for and could be read. */
+  readonly persistentVolumes?: readonly object[] | undefined;
   readonly leases?: readonly NonNullable<ConductorSnapshot['lease']>[];
   /** The `data` of the ConfigMap `kube-system/shoot-info`. */
   readonly shootInfo?: Readonly<Record<string, string>>;

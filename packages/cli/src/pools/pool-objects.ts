@@ -25,9 +25,12 @@ export async function poolsOf(call: Call): Promise<readonly NamedPool[]> {
 }
 
 /** Like `poolsOf`, but falls back to the nodes alone when no machines are visible. */
-export async function loadPools(call: Call): Promise<LoadedPools> {
+export async function loadPools(call: Call, { withVolumes = false } = {}): Promise<LoadedPools> {
   const { filename } = call.flags;
-  const loaded = filename ? poolsIn(await readPoolObjects(call, filename)) : await (await cluster()).visiblePoolsFromCluster(call);
+  const loaded = filename
+    ? poolsIn(await readPoolObjects(call, filename))
+    : await (await cluster()).visiblePoolsFromCluster(call, withVolumes);
+  if (withVolumes) noteMissingVolumes(call, loaded);
   const unlabelled = loaded.objects.nodes.length - loaded.nodePools.reduce((sum, { members }) => sum + members.length, 0);
   if (filename && loaded.objects.deployments.length === 0 && unlabelled > 0)
     tell(call.stderr, `note: skipping ${counted(unlabelled, 'node')}: listed twice, or without a name or the label ${marks.pool}`);
@@ -38,15 +41,28 @@ export async function loadPools(call: Call): Promise<LoadedPools> {
   return loaded;
 }
 
+function noteMissingVolumes({ stderr }: Call, { objects: { pods = [], persistentVolumes = [] } }: LoadedPools): void {
+  if (persistentVolumes.length === 0 && pods.some(({ spec }) => spec?.volumes?.some((volume) => volume.persistentVolumeClaim)))
+    tell(stderr, 'note: no PersistentVolumes are visible, so local volumes were not checked');
+}
+
+/** False for pods from manifests, which have no `spec.nodeName`, and for those of another cluster. */
+export function hasPlacedPods({ nodes, pods = [] }: PoolObjects): boolean {
+  const names = new Set(nodes.flatMap(({ metadata }) => metadata?.name ?? []));
+  return pods.some(({ spec }) => names.has(spec?.nodeName ?? ''));
+}
+
 export const noPools = 'No in-place pools found.';
 
 /** Says what cannot be known when pools were read from their nodes alone. */
-export function tellUnknowns({ stderr, flags }: Call, { nodePools, objects: { pods, budgets } }: LoadedPools): void {
+export function tellUnknowns({ stderr, flags }: Call, { nodePools, objects }: LoadedPools): void {
+  const { pods, budgets } = objects;
   if (nodePools.length === 0) return;
   tell(stderr, "note: no machines are visible, and nodes do not show a pool's strategy, limit, target version or timeouts");
   if (pods === undefined || budgets === undefined)
     tell(stderr, `note: you may not list ${pods === undefined ? 'pods' : 'disruption budgets'}, so they were not checked`);
-  else if (flags.filename !== undefined && pods.length === 0) tell(stderr, 'note: the files contain no pods, so none were checked');
+  else if (flags.filename !== undefined && !hasPlacedPods(objects))
+    tell(stderr, 'note: the files contain no pods on these nodes, so none were checked');
 }
 
 const whereNodesAre = "Nodes are in the Shoot's cluster: add `kubectl get nodes,pods,pdb -A -o yaml` from there with another -f";

@@ -135,6 +135,25 @@ describe('with nodes alone', () => {
     expect((await runCommand(['drain-check', '-f', '-'], { stdin: JSON.stringify(node('a', {})) })).stderr).toContain('(NO_PODS)');
   });
 
+  it.each([{}, { nodeName: 'elsewhere' }])('drain-check gives no all-clear if the only pod has the spec %j', async (spec) => {
+    const items = [node('a', {}), { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec }];
+    const outcome = await runCommand(['drain-check', '-f', '-'], { stdin: JSON.stringify({ kind: 'List', items }) });
+    expect(outcome).toEqual({ code: 1, stdout: '', stderr: expect.stringContaining('spec.nodeName (NO_PODS)') });
+  });
+
+  it.each(['drain-check', 'simulate'])('%s names local PersistentVolumes, or says that it cannot see them', async (command) => {
+    const { store } = shoot.cluster;
+    const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }];
+    store.put(resources.pods, { metadata: { namespace: 'lab', name: 'db' }, spec: { nodeName: 'gpu-3', volumes } });
+    const spec = { claimRef: { namespace: 'lab', name: 'data' }, hostPath: { path: '/data' } };
+    store.put(resources.persistentVolumes, { metadata: { name: 'disk' }, spec });
+    const { stdout } = await shoot.inplace(command);
+    expect(stdout).toContain('lab/db on gpu-3 has persistent volumes that no other node can mount (data)');
+    expect((await runCommand([command, '-f', '-'], { stdin: shoot.cluster.save() })).stdout).toBe(stdout);
+    refuse('persistentvolumes', 403);
+    expect(await shoot.inplace(command)).toMatchObject({ code: 0, stderr: expect.stringContaining('local volumes were not checked') });
+  });
+
   it('5,000 nodes fit a small terminal, failures first', async () => {
     const items = Array.from({ length: 5000 }, (_, index) => node(`gpu-${index}`, index === 4999 ? failed : index < 2500 ? {} : candidate));
     let text = '';

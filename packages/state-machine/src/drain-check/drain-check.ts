@@ -2,6 +2,8 @@ import { requireOptions, type Input, type Node, type Pod } from '@gardener-inpla
 import { indexBudgets } from '../drain/budgets.js';
 import { podName, podsToDrain } from '../drain/pods.js';
 import { groupBy, isReady, type NodeObjects, readNodeObjects } from '../node-pool/node-objects.js';
+import { isServing } from './budget-status.js';
+import { indexLocalClaims } from './local-volumes.js';
 import { checksFor, controllerOf, type DrainFacts, type DrainRisk } from './risks.js';
 
 export interface DrainCheckOptions {
@@ -11,6 +13,8 @@ export interface DrainCheckOptions {
   readonly drainTimeoutMilliseconds?: number | undefined;
   /** The declared features that a pod needs; see `requiredForScheduling` in `declared-features`. Default: features are not checked. */
   readonly requiredFeatures?: ((pod: Pod) => readonly string[]) | undefined;
+  /** The cluster's PersistentVolumes, to find pods that are tied to their node. Default: they are not checked. */
+  readonly persistentVolumes?: readonly object[] | undefined;
 }
 
 /**
@@ -43,11 +47,12 @@ export const risksOf = (pods: readonly Pod[], facts: DrainFacts): readonly Drain
 
 export const drainFacts = (
   { nodes, pods, budgets }: Required<NodeObjects>,
-  { drainTimeoutMilliseconds, requiredFeatures = () => [] }: Omit<DrainCheckOptions, 'nodeNames'> = {},
+  { drainTimeoutMilliseconds, requiredFeatures = () => [], persistentVolumes = [] }: Omit<DrainCheckOptions, 'nodeNames'> = {},
 ): DrainFacts => ({
   drainTimeoutMilliseconds,
   budgetsOf: indexBudgets(budgets),
   replicasOf: indexReplicas(pods),
+  localClaims: indexLocalClaims(persistentVolumes, nodes),
   missingFeatures: indexFeatures(nodes, requiredFeatures),
 });
 
@@ -58,11 +63,6 @@ function indexReplicas(pods: readonly Pod[]): DrainFacts['replicasOf'] {
   const replicas = new Map(workloads.map(([key, own]) => [key, { count: own.length, nodes: new Set(own.map(nodeOf)) }]));
   return (pod) => (isServing(pod) ? replicas.get(workloadOf(pod) ?? '') : undefined);
 }
-
-const isServing = ({ metadata, status }: Pod): boolean =>
-  metadata?.deletionTimestamp === undefined &&
-  (status?.phase ?? 'Running') === 'Running' &&
-  status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status !== 'True') !== true;
 
 /** The ReplicaSets of one Deployment count as one workload; their names differ only in the template hash. */
 function workloadOf(pod: Pod): string | undefined {

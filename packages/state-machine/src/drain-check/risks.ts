@@ -33,6 +33,8 @@ export interface DrainFacts {
   readonly budgetsOf: (pod: Pod) => readonly PodDisruptionBudget[];
   /** Where the ready pods of the pod's workload run. Undefined if not all pods of the cluster are known. */
   readonly replicasOf: (pod: Pod) => { readonly count: number; readonly nodes: ReadonlySet<string> } | undefined;
+  /** The pod's claims whose volumes no other node can mount. */
+  readonly localClaims: (pod: Pod) => readonly string[];
   /** The features that the pod needs, if no other available node declares all of them. */
   readonly missingFeatures: (pod: Pod) => readonly string[];
 }
@@ -146,6 +148,17 @@ const hostPath: Check = ({ spec }) => {
   };
 };
 
+const localVolume: Check = (pod, { localClaims }) => {
+  const claims = localClaims(pod);
+  if (claims.length === 0) return undefined;
+  return {
+    kind: 'LOCAL_DATA',
+    effect: 'disrupts',
+    detail: `has persistent volumes that no other node can mount (${claims.join(', ')})`,
+    help: 'check that the workload can do without this pod and its data until the node is back',
+  };
+};
+
 const features: Check = (pod, { missingFeatures }) => {
   const missing = missingFeatures(pod);
   if (missing.length === 0) return undefined;
@@ -157,7 +170,7 @@ const features: Check = (pod, { missingFeatures }) => {
   };
 };
 
-const allChecks = [budget, doNotDisturb, finalizer, gracePeriod, barePod, singleReplica, emptyDir, hostPath, features];
+const allChecks = [budget, doNotDisturb, finalizer, gracePeriod, barePod, singleReplica, emptyDir, hostPath, localVolume, features];
 
 /** A drain cannot harm a pod that is already terminating, but still has to wait for it. */
 export const checksFor = ({ metadata }: Pod): readonly Check[] =>

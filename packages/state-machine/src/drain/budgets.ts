@@ -119,7 +119,7 @@ export const covers = (budget: PodDisruptionBudget, pod: Pod): boolean =>
   budget.spec?.selector !== undefined &&
   matches(budget.spec.selector, pod.metadata?.labels ?? {});
 
-const matches = (selector: LabelSelector, labels: Readonly<Record<string, string>>): boolean =>
+export const matches = (selector: LabelSelector, labels: Readonly<Record<string, string>>): boolean =>
   Object.entries(selector.matchLabels ?? {}).every(([key, value]) => own(labels, key) === value) &&
   (selector.matchExpressions ?? []).every(({ key, operator, values = [] }) => {
     const value = own(labels, key);

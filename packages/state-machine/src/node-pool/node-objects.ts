@@ -1,4 +1,5 @@
 import { requireOptions, type Input, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
+import { withStatus } from '../drain-check/budget-status.js';
 import { readableBudget, readableNode, readablePod } from '../readable/objects.js';
 
 /** What the owner of a Shoot can read in its cluster. */
@@ -17,10 +18,11 @@ export function readNodeObjects(caller: string, objects: Input<NodeObjects>): Re
   for (const [name, list] of Object.entries({ nodes, pods, budgets })) {
     if (!Array.isArray(list)) throw new TypeError(`${caller}: "${name}" must be an array. For a Kubernetes list, pass its items.`);
   }
+  const allPods = distinct(pods.map(readablePod));
   return {
     nodes: distinct(nodes.map(readableNode).filter(({ metadata }) => metadata?.name)),
-    pods: distinct(pods.map(readablePod)),
-    budgets: distinct(budgets.map(readableBudget)),
+    pods: allPods,
+    budgets: distinct(budgets.map(readableBudget)).map((budget) => withStatus(budget, allPods)),
   };
 }
 

@@ -18,6 +18,7 @@ export function notesOn({ node, machine, state, isUpdated }: Member, { view, pol
     drainTimeoutMilliseconds: timeoutOf(machine.spec.drainTimeout, policy.drainTimeoutMilliseconds),
     budgetsOf: () => [],
     replicasOf: () => undefined,
+    localClaims: () => [],
     missingFeatures: () => [],
   });
   const returned = pods.filter((pod) => staysBecause(pod, since) === 'returned').map(podName);

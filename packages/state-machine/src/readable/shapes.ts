@@ -128,7 +128,7 @@ export const shapes = {
   }),
   PodDisruptionBudget: object({
     metadata,
-    spec: object({ selector }),
+    spec: object({ selector, minAvailable: limit, maxUnavailable: limit }),
     status: object({
       expectedPods: integer,
       desiredHealthy: integer,

@@ -45,6 +45,39 @@ describe('checkDrain', () => {
     expect(check({ budgets })).toEqual(expected);
   });
 
+  it.each([
+    [{ minAvailable: 1 }, 'Running', []],
+    [{ minAvailable: 1 }, 'Pending', ['BUDGET_USED_UP delays']],
+    [{ minAvailable: 1 }, 'Succeeded', ['IMPOSSIBLE_BUDGET blocks']],
+    [{ minAvailable: '51%' }, 'Running', ['IMPOSSIBLE_BUDGET blocks']],
+    [{ maxUnavailable: 0 }, 'Running', ['IMPOSSIBLE_BUDGET blocks']],
+    [{ maxUnavailable: '1%' }, 'Running', []],
+  ] as const)('judges the budget %j without a current status, if the other pod is %s', (limit, phase, expected) => {
+    const manifest = { metadata: { namespace: 'shop', name: 'web', generation: 2 }, spec: { selector: {}, ...limit } };
+    const pods = [pod('a'), pod('b', { status: { phase } })];
+    for (const each of [manifest, { ...budget(2, 1), ...manifest }])
+      expect(check({ pods, budgets: [each] }).filter((risk) => risk.includes('BUDGET'))).toEqual(expected);
+  });
+
+  const on = (field: string, key: string, value: string) => ({
+    nodeAffinity: { required: { nodeSelectorTerms: [{ [field]: [{ key, operator: 'In', values: [value] }] }] } },
+  });
+
+  it.each([
+    ['on one host', on('matchExpressions', 'host', 'a'), ['LOCAL_DATA disrupts']],
+    ['on a node by name', on('matchFields', 'metadata.name', 'a'), ['LOCAL_DATA disrupts']],
+    ['with a host path', { hostPath: { path: '/data' } }, ['LOCAL_DATA disrupts']],
+    ['in a zone with another node', on('matchExpressions', 'zone', 'z1'), []],
+    ['on the network', { nfs: {} }, []],
+    ['of another namespace', { hostPath: {}, claimRef: { namespace: 'lab', name: 'data' } }, []],
+    ['that is malformed', { nodeAffinity: { required: { nodeSelectorTerms: 7 } } }, []],
+  ])('judges a PersistentVolume %s', (_, spec, expected) => {
+    const nodes = ['a', 'b'].map((host) => node(host, { labels: { host, zone: 'z1' } }));
+    const pods = [pod('a', { spec: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] } }), pod('b')];
+    const persistentVolumes = [{ spec: { claimRef: { namespace: 'shop', name: 'data' }, ...spec } }];
+    expect(check({ nodes, pods }, { persistentVolumes })).toEqual(expected);
+  });
+
   it('counts only ready replicas on other nodes, across the ReplicaSets of a Deployment', () => {
     const revision = (hash: string): Pod => ({
       metadata: { ...ownedBy('ReplicaSet', `web-${hash}`), labels: { 'pod-template-hash': hash } },
