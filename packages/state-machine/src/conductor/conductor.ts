@@ -3,7 +3,7 @@ import { timestamp } from '../policy/calendar.js';
 import type { GateResult } from '../policy/gate-types.js';
 import { gateRollout } from '../policy/gate.js';
 import { formatProgress } from '../policy/progress.js';
-import { rulesOf } from '../policy/rules.js';
+import { rulesOf, withPodHold } from '../policy/rules.js';
 import type { PoolPolicy } from '../pool/policy.js';
 import { readableMetadata } from '../readable/objects.js';
 import { isAway, type ObservedNode } from './observe.js';
@@ -37,7 +37,7 @@ export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, t
   const gate = gateRollout({
     nodes: gateNodes(view, isBlocked),
     pods: view.pods,
-    policy,
+    policy: withPodHold(policy),
     freeSlots: stop === undefined ? maxUnavailable - away.length : 0,
     progress: gateProgress(view),
     shootInfo: snapshot.shootInfo,

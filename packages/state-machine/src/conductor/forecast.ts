@@ -1,4 +1,5 @@
 import { type Input, requireTimestamp } from '@gardener-inplace/api';
+import { withPodHold } from '../policy/rules.js';
 import type { PoolPolicy } from '../pool/policy.js';
 import type { RolloutAssumptions } from '../simulate/assumptions.js';
 import type { RolloutForecast } from '../simulate/forecast.js';
@@ -27,7 +28,7 @@ export function forecastConductor(
   const nodes = gateNodes({ ...view, started }, (name) => maxUnavailable === 0 || byNode.has(name));
   const progress = gateProgress(view);
   return simulateNodes(
-    { nodes, pods, budgets, policy: { ...policy, maxUnavailable }, progress, shootInfo: snapshot.shootInfo },
+    { nodes, pods, budgets, policy: { ...withPodHold(policy), maxUnavailable }, progress, shootInfo: snapshot.shootInfo },
     { ...assumptions, now },
   );
 }

@@ -63,8 +63,8 @@ const doNotDisturb: Check = (pod) => {
   return {
     kind: 'DO_NOT_DISTURB',
     effect: 'disrupts',
-    detail: `asks not to be evicted (${mark}), but is evicted after podHoldTimeout or if its node is selected by hand`,
-    help: 'to let it finish, hold the node or raise podHoldTimeout',
+    detail: `asks not to be evicted (${mark}), but is evicted after podHoldTimeout at the latest`,
+    help: 'to let it finish, hold the node or set podHoldTimeout',
   };
 };
 

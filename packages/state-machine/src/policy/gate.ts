@@ -1,5 +1,5 @@
 import type { Node, Pod } from '@gardener-inplace/api';
-import { doNotDisturbMark } from '../drain-check/do-not-disturb.js';
+import { doNotDisturbMark, hasOwnMark } from '../drain-check/do-not-disturb.js';
 import { groupBy } from '../node-pool/node-objects.js';
 import { podName, staysBecause } from '../drain/pods.js';
 import { nameOf } from '../pool/decision.js';
@@ -11,7 +11,7 @@ import { holdBlocker } from './hold.js';
 import { type GateContext, observe, zoneOf } from './observe.js';
 import { orderCandidates } from './order.js';
 import type { RolloutProgress } from './progress.js';
-import { rulesOf } from './rules.js';
+import { type Rules, rulesOf } from './rules.js';
 
 /**
  * Applies a policy to a pool: which nodes may start now and in which order, why the others may not, and when to ask again. The
@@ -81,12 +81,16 @@ function zoneBlocker(node: Node, zone: string | undefined): PolicyBlocker | unde
   return { code: 'OTHER_ZONE_FIRST', detail: `the nodes ${zone === '' ? 'without a zone' : `in zone ${zone}`} are updated first` };
 }
 
+/** Marks that were set for an autoscaler must not slow down a pool whose owner has not asked for that. */
+const asksToStay = (pod: Pod, { policy }: Rules): boolean =>
+  policy.podHoldTimeout === undefined ? hasOwnMark(pod) : doNotDisturbMark(pod) !== undefined;
+
 /** A pod that the drain would evict although it asks not to be. */
 export const markedPod = ({ podsOn, rules }: GateContext, node: Node): Pod | undefined =>
   rules.podHold === 0
     ? undefined
     : podsOn(nameOf(node)).find(
-        (pod) => doNotDisturbMark(pod) !== undefined && pod.metadata?.deletionTimestamp === undefined && staysBecause(pod) === undefined,
+        (pod) => asksToStay(pod, rules) && pod.metadata?.deletionTimestamp === undefined && staysBecause(pod) === undefined,
       );
 
 /** The timeout starts when the marks begin to cost time. Counted from the start of the rollout, it could pass before a window opens. */

@@ -16,6 +16,11 @@ export interface Rules {
   readonly hasWaves: boolean;
 }
 
+const defaultPodHold = '1h';
+
+/** Unlike the controller, the conductor respects the autoscalers' marks on pods by default. */
+export const withPodHold = (policy: PoolPolicy): PoolPolicy => ({ ...policy, podHoldTimeout: policy.podHoldTimeout ?? defaultPodHold });
+
 const scheduleKeys = Object.keys(scheduleProperties) as readonly (keyof RolloutSchedule)[];
 
 /** @throws TypeError if the schedule is invalid: ignoring a misspelt window would update nodes at the wrong time. */
@@ -29,7 +34,7 @@ export function rulesOf(policy: PoolPolicy): Rules {
     canary: policy.canary ?? (soak > 0 ? 1 : 0),
     soak,
     pause,
-    podHold: milliseconds(policy.podHoldTimeout ?? '1h'),
+    podHold: milliseconds(policy.podHoldTimeout ?? defaultPodHold),
     expected: milliseconds(policy.expectedNodeDuration ?? '10m'),
     hasWaves: pause > 0 || policy.waitForPods === true,
   };

@@ -79,7 +79,11 @@ export const scheduleProperties = {
     description: 'No node starts while this many have failed. Default: no limit.',
   },
   waitForPods: { ...flag, description: 'Start a wave only when the pods of the previous one are ready again. Default: false.' },
-  podHoldTimeout: { ...duration, description: 'How long to wait for pods with a do-not-disturb mark; 0s ignores the marks. Default: 1h.' },
+  podHoldTimeout: {
+    ...duration,
+    description:
+      'How long to wait for pods with a do-not-disturb mark; 0s ignores the marks. Default: 1h. Automatic pools respect the marks of autoscalers only if it is set.',
+  },
 };
 
 const properties = {

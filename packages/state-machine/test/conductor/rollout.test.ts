@@ -130,3 +130,11 @@ describe('the record', () => {
     expect(forecastConductor(pool.snapshot(), {}, { now: at(pool.minute) }).endsAt).toBe('2026-01-02T01:00:00Z');
   });
 });
+
+it("respects the autoscaler's mark on a pod for an hour by default", () => {
+  const pool = new ManualPool({ a: candidate });
+  const annotations = { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' };
+  pool.workloads = { pods: [{ metadata: { name: 'job', annotations }, spec: { nodeName: 'a' } }], budgets: [] };
+  expect(forecastConductor(pool.snapshot(), {}, { now: at(0) }).waves).toEqual([{ afterMinutes: 60, nodes: ['a'] }]);
+  expect([0, 59, 1].map((minutes) => selections(pool.after(minutes).run()))).toEqual([[], [], ['a']]);
+});

@@ -114,7 +114,7 @@ describe('what an update does to pods is noted before', () => {
       'it asks to be left alone',
       named('train', 0, { ...owned, annotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' } }),
       [
-        'pod default/train asks not to be evicted (cluster-autoscaler.kubernetes.io/safe-to-evict=false), but is evicted after podHoldTimeout or if its node is selected by hand; to let it finish, hold the node or raise podHoldTimeout',
+        'pod default/train asks not to be evicted (cluster-autoscaler.kubernetes.io/safe-to-evict=false), but is evicted after podHoldTimeout at the latest; to let it finish, hold the node or set podHoldTimeout',
       ],
     ],
     [
