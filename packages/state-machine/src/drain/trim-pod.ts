@@ -1,10 +1,9 @@
 import type { Condition, Pod } from '@gardener-inplace/api';
 import { doNotDisturbMark } from '../drain-check/do-not-disturb.js';
+import { type ContainerStatus, lastCrashOf } from '../policy/restarts.js';
 import { type ObjectInput, readablePod } from '../readable/objects.js';
 import { evictionInProgress, mirrorAnnotation, toleratesCordon } from './pods.js';
 import { isAttachable } from './volumes.js';
-
-type ContainerStatuses = NonNullable<Pod['status']>['containerStatuses'];
 
 /**
  * Reduces a pod to the fields that `planPool` reads, for a cache. The plan is the same as with the whole pod. `explain` and `checkDrain`
@@ -39,8 +38,8 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
     status: {
       phase: status?.phase,
       conditions: only(status?.conditions, ({ type }) => type === 'Ready' || type === 'DisruptionTarget')?.map(trimCondition),
-      initContainerStatuses: waitingReasons(status?.initContainerStatuses),
-      containerStatuses: waitingReasons(status?.containerStatuses),
+      initContainerStatuses: troubled(status?.initContainerStatuses),
+      containerStatuses: troubled(status?.containerStatuses),
     },
   } as Pod;
 }
@@ -63,7 +62,8 @@ function trimCondition({ type, status, reason, lastTransitionTime }: Condition) 
   return status === 'True' ? { type, status } : { type, status, lastTransitionTime };
 }
 
-const waitingReasons = (statuses: ContainerStatuses) =>
-  only(statuses, ({ state }) => state?.waiting !== undefined)?.map(({ state }) => ({
-    state: { waiting: { reason: state?.waiting?.reason } },
+const troubled = (statuses: readonly ContainerStatus[] | undefined) =>
+  only(statuses, (status) => status.state?.waiting !== undefined || lastCrashOf(status) !== undefined)?.map((status) => ({
+    state: status.state?.waiting && { waiting: { reason: status.state.waiting.reason } },
+    ...(lastCrashOf(status) && { restartCount: status.restartCount, lastState: { terminated: { finishedAt: lastCrashOf(status) } } }),
   }));

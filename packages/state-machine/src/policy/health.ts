@@ -2,6 +2,7 @@ import type { Node, Pod } from '@gardener-inplace/api';
 import { podName, staysBecause } from '../drain/pods.js';
 import { minute } from './calendar.js';
 import type { RolloutProgress } from './progress.js';
+import { lastCrashOf } from './restarts.js';
 
 /** A pod that is merely starting must not restart a soak. */
 const startupAllowance = 5 * minute;
@@ -40,6 +41,14 @@ export function canaryProblem(node: Node, pods: readonly Pod[], time: number): s
   if (node.spec?.unschedulable === true) return 'the node is cordoned';
   const unreadySince = (pod: Pod): number => Date.parse(readyCondition(pod)?.lastTransitionTime ?? pod.metadata?.creationTimestamp ?? '');
   return podProblem(pods, (pod) => time - unreadySince(pod) > startupAllowance);
+}
+
+/** When a canary that is healthy now last had trouble. The objects keep these times even while no controller is watching. */
+export function troubleTimes(node: Node, pods: readonly Pod[]): readonly number[] {
+  const containers = pods
+    .filter(isActive)
+    .flatMap(({ status }) => [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])]);
+  return [readyCondition(node)?.lastTransitionTime, ...containers.map(lastCrashOf)].flatMap((time) => Date.parse(time ?? '') || []);
 }
 
 /** The workloads that lose a pod when nodes with the pods `onNodes` are drained. */

@@ -2,7 +2,7 @@ import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { nameOf } from '../pool/decision.js';
 import { timestamp } from './calendar.js';
 import type { GateInput, GateNode } from './gate-types.js';
-import { canaryProblem } from './health.js';
+import { canaryProblem, troubleTimes } from './health.js';
 import { noProgress, type RolloutProgress } from './progress.js';
 import type { Rules } from './rules.js';
 
@@ -62,8 +62,15 @@ function observeCanaries(context: GateContext, progress: RolloutProgress): Rollo
   const canaries = [...new Set([...kept, ...progress.running.map(({ name }) => name)])].slice(0, rules.canary);
   const areBack = rules.canary > 0 && canaries.length === rules.canary && canaries.every((name) => nodeNamed(name)?.state === 'done');
   if (!areBack || unhealthyCanary(context, canaries) !== undefined) return { ...progress, canaries, soakingSince: undefined };
-  const soakingSince = progress.soakingSince ?? now;
+  const soakingSince = healthySince(context, canaries, progress.soakingSince ?? now);
   return { ...progress, canaries, soakingSince, soakedAt: time >= Date.parse(soakingSince) + rules.soak ? now : undefined };
+}
+
+/** A time from a clock that runs ahead counts once it has passed. Taken as now, it would cause a write in every pass. */
+function healthySince({ nodeNamed, podsOn, time }: GateContext, canaries: readonly string[], since: string): string {
+  const troubles = canaries.flatMap((name) => troubleTimes(nodeNamed(name)!.node, podsOn(name)));
+  const missed = troubles.filter((each) => each > Date.parse(since) && each <= time);
+  return missed.length === 0 ? since : timestamp(Math.max(...missed));
 }
 
 /** Names the first updated canary that is not healthy, and why. */

@@ -36,7 +36,13 @@ const selector = object({
   matchExpressions: list(object({ key: text, operator: text, values: list(text) }, ['key', 'operator'])),
 });
 
-const containerStatuses = list(object({ state: object({ waiting: object({ reason: text }) }) }));
+const containerStatuses = list(
+  object({
+    state: object({ waiting: object({ reason: text }) }),
+    restartCount: integer,
+    lastState: object({ terminated: object({ finishedAt: text }) }),
+  }),
+);
 
 const lastOperation = object({ type: text, state: text, description: text, lastUpdateTime: time });
 

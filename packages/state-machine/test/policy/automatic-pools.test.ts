@@ -1,6 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { explain, holdPatch, type PoolPolicy, poolRecordOf, type PoolSnapshot } from '../../src/index.js';
+import { explain, holdPatch, type PoolPolicy, poolRecordOf, type PoolSnapshot, trimPod } from '../../src/index.js';
 import { pod, poolBeforeUpdate } from '../pool/pool-builder.js';
 import { drive } from '../pool/pool-driver.js';
 
@@ -48,6 +48,23 @@ describe('a canary', () => {
     expect([pool.after(60), pool.why()]).toEqual([[], 'CANARY_UNHEALTHY']);
     pool.world.change(resource, name, { status: ready });
     expect([pool.after(0), pool.after(59), pool.after(1)]).toEqual([[], [], ['node-02', 'node-03']]);
+  });
+
+  const crashed = (restartCount: number) => [{ restartCount, lastState: { terminated: { finishedAt: '2026-11-30T12:40:00Z' } } }];
+
+  it.each([
+    ['an outage', 'nodes', 'node-01', { conditions: [{ ...ready.conditions[0], lastTransitionTime: '2026-11-30T12:40:00Z' }] }, 100],
+    ['a crash loop', 'pods', 'proxy', { containerStatuses: crashed(5) }, 100],
+    ['a crash loop of a sidecar', 'pods', 'proxy', { initContainerStatuses: crashed(2) }, 100],
+    ['a single restart', 'pods', 'proxy', { containerStatuses: crashed(1) }, 70],
+  ])('is judged by the traces of %s that no controller saw', (_, resource, name, status, endsAfter) => {
+    const first = rolling({ soak: '1h' }, { pods: [owned('proxy', 'node-01', 'DaemonSet')] });
+    first.after(0);
+    first.after(10, 'node-01');
+    first.world.change(resource, name, { status });
+    const left = first.world.snapshot();
+    const next = rolling({ soak: '1h' }, { ...left, pods: (left.pods ?? []).map(trimPod) });
+    expect([next.after(endsAfter - 1), next.after(1)]).toEqual([[], ['node-02', 'node-03']]);
   });
 
   it('is needed again for a newer template', () => {
