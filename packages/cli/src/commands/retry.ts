@@ -1,7 +1,9 @@
+import { explainNodePool } from '@gardener-inplace/state-machine';
 import { withCluster } from '../cluster/cluster.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
 import { tell } from '../output/harmless.js';
+import { conductorFacts, type LoadedPools } from '../pools/find-pool.js';
 import { indexMembers, type PoolMember } from '../pools/members.js';
 import { tellUnknowns } from '../pools/pool-objects.js';
 import { nowOf } from '../run-options.js';
@@ -19,10 +21,14 @@ export async function execute(call: Call): Promise<void> {
   await withCluster(call, async (cluster) => {
     const loaded = await readVisiblePools(cluster);
     const members = names.map(indexMembers(loaded));
-    const decide = (member: PoolMember) => retryPatch(member, nowOf(call));
+    const late = timedOutNodes(loaded, nowOf(call));
+    const timedOut = new Set(members.filter(({ name }) => late.includes(name)).map(stepOf));
+    const decide = (member: PoolMember) => retryPatch(timedOut.has(stepOf(member)) ? { ...member, phase: 'Failed' } : member, nowOf(call));
     const patches = members.map(decide);
     if (dryRun !== 'client') await requireNodeRights(cluster, patches);
     tellUnknowns(call, loaded);
+    for (const name of names.filter((each) => late.includes(each)))
+      tell(call.stderr, `warning: node/${name} has only timed out; its agent may still be updating it`);
     if (dryRun === 'none') await confirm(call, `drain and retry ${names.join(', ')}`);
     for (const member of members) {
       if (dryRun !== 'client') await writeNode(cluster, member, decide, dryRun === 'server');
@@ -30,3 +36,12 @@ export async function execute(call: Call): Promise<void> {
     }
   });
 }
+
+const timedOutNodes = ({ nodePools, objects }: LoadedPools, now: string): readonly string[] =>
+  nodePools
+    .flatMap((pool) => explainNodePool(pool, { ...conductorFacts(objects, pool.name), now }).nodes)
+    .filter(({ isTimedOut }) => isTimedOut)
+    .map(({ node }) => node);
+
+/** A node is read again after a conflict. If it has moved on by then, its timeout no longer applies. */
+const stepOf = ({ name, phase, marks }: PoolMember): string => [name, phase, marks.reasonSince, marks.readySince].join();

@@ -14,12 +14,12 @@ export function retryPatch({ name, pool, node, phase, marks, machine }: PoolMemb
   const isManaged = target === undefined || machine?.leader === 'machine-controller-manager';
   const row = transitionFor(phase, isManaged ? 'drain-requested' : 'retry-requested', 'user');
   if (row === undefined) {
-    const mayHaveTimedOut = machine === undefined && (phase === 'Ready' || phase === 'Updating');
+    const isWaitingForAgent = machine === undefined && (phase === 'Ready' || phase === 'Updating');
     throw new Problem('NOT_FAILED', {
       where: `node/${name} of pool ${pool}`,
       detail: `the node did not fail: it is ${phase}`,
-      help: mayHaveTimedOut
-        ? 'nodes do not show timeouts, and a late result still counts; check the log of the node agent'
+      help: isWaitingForAgent
+        ? "wait for the node agent; you can retry after 20 minutes, or after the updateTimeout of the conductor's policy"
         : `see kubectl inplace explain ${name}`,
     });
   }

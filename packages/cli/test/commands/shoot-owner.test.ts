@@ -106,6 +106,16 @@ describe('with nodes alone', () => {
     expect(shoot.cluster.store.list(resources.nodes)).toEqual(before);
   });
 
+  it.each([
+    ['11:19', 'NOT_FAILED', 'ReadyForUpdate'],
+    ['11:21', 'has only timed out', 'CandidateForUpdate'],
+  ])('retry at %s of a node that has waited for its agent since 11:00 says %s', async (time, text, reason) => {
+    shoot.changeNode('gpu-3', () => node('gpu-3', { ...candidate, [marks.selected]: 'true' }, 'ReadyForUpdate'));
+    const { stderr } = await shoot.inplaceWith({ now: () => new Date(`2026-11-30T${time}:00Z`) }, 'retry', 'gpu-3', '--yes');
+    expect(stderr).toContain(text);
+    expect(shoot.node('gpu-3').status?.conditions).toContainEqual(expect.objectContaining({ reason }));
+  });
+
   it('drain-check gives kind, reason and cure, and fails on request', async () => {
     expect(await shoot.inplace('drain-check', 'gpu', '--fail-on', 'disrupts')).toMatchObject({
       code: 1,

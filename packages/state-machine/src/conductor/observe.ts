@@ -12,6 +12,8 @@ export interface ObservedNode {
   readonly hasStraySelection: boolean;
   /** The step of a running update. */
   readonly step: 'selected' | 'draining' | 'updating' | undefined;
+  /** When a running update last entered a step. A retry renews it. */
+  readonly stepSince: string | undefined;
   readonly failure: string | undefined;
   /** Why the node takes no pods, apart from a running update. */
   readonly outOfService: string | undefined;
@@ -47,6 +49,7 @@ export function observeNode(node: Node): ObservedNode {
     isCandidate: marks.candidate,
     hasStraySelection,
     step: steps[phase],
+    stepSince: marks.claim?.since ?? (succeededAt === undefined ? marks.reasonSince : undefined),
     failure: isFailed ? marks.failureMessage || 'the node agent reported a failure' : undefined,
     outOfService: node.metadata?.deletionTimestamp === undefined ? away && outages[away] : 'being deleted',
     success: succeededAt ?? marks.lastUpdate,

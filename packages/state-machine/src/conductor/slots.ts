@@ -74,8 +74,12 @@ function withFailure(slot: ConductorSlot, seen: ObservedNode, { now, deadlineMil
     return { ...slot, failedAt: slot.failedAt ?? now, failure: seen.failure.slice(0, maxFailureLength), retriedAt: undefined };
   }
   if (slot.failure !== undefined && slot.failure !== overdue && slot.retriedAt === undefined) return { ...slot, retriedAt: now };
-  if (Date.parse(now) >= deadlineOf(slot, deadlineMilliseconds)) return { ...slot, failedAt: slot.failedAt ?? now, failure: overdue };
-  return slot;
+  const deadline = deadlineOf(slot, deadlineMilliseconds);
+  if (Date.parse(now) < deadline) return slot;
+  const failedAt = slot.failedAt ?? now;
+  // A timeout leaves no result for a retry to remove. The retry shows as a step that began after the deadline.
+  const isRetried = Date.parse(seen.stepSince ?? '') > deadline;
+  return isRetried ? { ...slot, failedAt, failure: 'timed out', retriedAt: seen.stepSince } : { ...slot, failedAt, failure: overdue };
 }
 
 function finishedUpdate(slot: ConductorSlot, { succeededAt }: ObservedNode, now: string): ConductedUpdate {

@@ -11,7 +11,7 @@ import { failingPods, startMilliseconds } from '../pool/nothing-starts.js';
 import { type PoolPolicy, resolvePolicy } from '../pool/policy.js';
 import { nothingStarts, type PoolWarning } from '../pool/warnings.js';
 import type { NodePool, PoolNode } from './node-pool.js';
-import { isOutdated, type ReasonContext, reasonOf } from './node-reasons.js';
+import { isOutdated, isTimedOut, type ReasonContext, reasonOf } from './node-reasons.js';
 
 /** Options of `explainNodePool`. */
 export interface ExplainNodePoolOptions extends Partial<Pick<ConductorSnapshot, 'lease' | 'shootInfo'>> {
@@ -53,11 +53,12 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
   const { lease, shootInfo } = options;
   const plan = isRolling ? planConductor({ ...cluster, pool: pool.name, lease, shootInfo }, policy, now) : undefined;
   const limit = policy.maxUnavailable === undefined ? undefined : plan?.maxUnavailable;
-  const { isDrainTimeoutStated, drainTimeoutMilliseconds } = resolvePolicy(policy);
+  const { isDrainTimeoutStated, drainTimeoutMilliseconds, updateTimeoutMilliseconds } = resolvePolicy(policy);
   const context: ReasonContext = {
     facts: drainFacts(cluster, isDrainTimeoutStated ? { drainTimeoutMilliseconds } : {}),
     blocker: plan && currentBlocker(plan, limit),
     conducted: new Map(plan?.nodes.map((node) => [node.name, node])),
+    updateTimeoutMilliseconds,
     isRolling,
     now,
   };
@@ -94,6 +95,7 @@ function nodeReport(member: PoolNode, isInPlace: boolean, context: ReasonContext
     isUpdated,
     waitsFor,
     detail,
+    ...(isTimedOut(member, context) && { isTimedOut: true }),
     evacuations: holdsSlot(phase) ? [] : pods.filter(isMoving).map(podName),
     findings: lint(node),
     notes: isUpdated ? [] : notesOf(risksOf(podsToDrain(pods), context.facts)),

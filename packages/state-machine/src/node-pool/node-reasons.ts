@@ -4,7 +4,9 @@ import { risksOf } from '../drain-check/drain-check.js';
 import type { DrainFacts } from '../drain-check/risks.js';
 import { podName, podsToDrain } from '../drain/pods.js';
 import { startingTaint } from '../machine/taints.js';
+import { toldSince } from '../node/decode.js';
 import { isUpdatedByGardenlet } from '../node/gardenlet.js';
+import { durationText } from '../policy/calendar.js';
 import { holdBlocker } from '../policy/hold.js';
 import { agentReason, failureReason, type Reason, reasons, withRemedy } from '../pool/reasons.js';
 import type { PoolNode } from './node-pool.js';
@@ -15,6 +17,7 @@ export interface ReasonContext {
   readonly blocker: ConductorPlan['blocker'];
   /** How a conductor sees each node. */
   readonly conducted: ReadonlyMap<string, ConductorNode>;
+  readonly updateTimeoutMilliseconds: number;
   readonly isRolling: boolean;
   readonly now: string;
 }
@@ -39,13 +42,26 @@ function reasonByPhase(member: PoolNode, context: ReasonContext): Reason {
       return drainingReason(member, context);
     case 'Ready':
     case 'Updating':
-      return agentReason(member.phase, member.marks);
+      return isTimedOut(member, context) ? timeoutReason(context) : agentReason(member.phase, member.marks);
     case 'Failed':
       return failureReason(member.marks.failureMessage ?? 'the node agent reported a failure');
     case 'Succeeded':
       return member.isReady ? reasons.move : reasons.notReady;
   }
 }
+
+/** Gardener records a timeout on the Machine only, so the policy's timeout stands in for that of the pool. */
+export const isTimedOut = (
+  { name, phase, marks: found }: PoolNode,
+  { conducted, updateTimeoutMilliseconds, now }: ReasonContext,
+): boolean =>
+  (phase === 'Ready' || phase === 'Updating') &&
+  (conducted.get(name)?.state === 'failed' || Date.parse(now) - Date.parse(toldSince(found) ?? now) > updateTimeoutMilliseconds);
+
+const timeoutReason = ({ updateTimeoutMilliseconds }: ReasonContext): Reason => [
+  'AGENT',
+  `no result from the node agent in time (assuming ${durationText(updateTimeoutMilliseconds)}); check its log, then wait or run kubectl inplace retry`,
+];
 
 /** machine-controller-manager taints the nodes of old MachineSets before it labels them, in rolling updates too. */
 export const isOutdated = ({ node }: PoolNode): boolean => node.spec?.taints?.some(({ key }) => key === marks.preferNoSchedule) === true;

@@ -42,6 +42,8 @@ export interface NodeReport {
   readonly waitsFor: string;
   /** One sentence with the cause and what to do. */
   readonly detail: string;
+  /** Only from `explainNodePool`: the agent has not reported within the policy's `updateTimeout`, so the update may be retried. */
+  readonly isTimedOut?: boolean;
   /** Pods, as `namespace/name`, that their own controllers are still moving although the node is not being drained. */
   readonly evacuations: readonly string[];
   readonly findings: readonly Finding[];

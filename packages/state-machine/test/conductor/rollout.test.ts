@@ -64,6 +64,13 @@ describe('a failure', () => {
     expect([next({}), next({ stopAfterFailures: 1 })]).toEqual([['c'], []]);
   });
 
+  it('that was only a timeout ends with a retry, until the next deadline', () => {
+    const pool = begun({ drainTimeout: '20m', updateTimeout: '10m' }).set('a', { ...draining, reason: 'ReadyForUpdate' });
+    expect(pool.after(40).run().state).toBe('stopped');
+    pool.set('a', draining);
+    expect([0, 29, 1].map((minutes) => pool.after(minutes).run().state)).toEqual(['rolling', 'rolling', 'stopped']);
+  });
+
   it('is assumed at the deadline, which a retry restarts', () => {
     const pool = begun({ drainTimeout: '20m', updateTimeout: '10m' });
     expect(pool.after(29).run()).toMatchObject({ state: 'rolling', requeueAt: '2026-01-01T00:30:00Z' });
