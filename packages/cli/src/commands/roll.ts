@@ -15,6 +15,7 @@ import type { Call } from '../command-line/command.js';
 import { clusterRules, isPoolName, systemRules } from '../conductor/access.js';
 import { conduct, type Conductor, send } from '../conductor/conductor.js';
 import { readLease, withPoolReader } from '../conductor/pool-reader.js';
+import { type OnPass, withProbes } from '../conductor/probes.js';
 import { Reporter } from '../conductor/reporter.js';
 import { readPolicy } from '../files/read-policy.js';
 import { tell } from '../output/harmless.js';
@@ -29,7 +30,9 @@ import { type DryRun, dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
 const onlyHeldNodesLeft = 3;
 
 /** Selects the nodes of a manual pool one after another, as the policy allows. */
-export async function execute(call: Call): Promise<number> {
+export const execute = (call: Call): Promise<number> => withProbes(call, (onPass) => start(call, onPass));
+
+async function start(call: Call, onPass: OnPass): Promise<number> {
   const [pool, dryRun, isFinal] = [poolOf(call), dryRunOf(call), finalPlans(call)];
   const given = await readPolicy(call);
   return withCluster(call, async (cluster) => {
@@ -44,7 +47,7 @@ export async function execute(call: Call): Promise<number> {
     }
     return withPoolReader(cluster, { pool, needsShootInfo }, (reader) => {
       const reporter = new Reporter(call, policy, () => reader.objects());
-      return roll(call, { cluster, reader, policy, reporter, isFinal }, dryRun);
+      return roll(call, { cluster, reader, policy, reporter, onPass, isFinal }, dryRun);
     });
   });
 }

@@ -2,6 +2,7 @@ import { isKubeError, type KubeError, sleep, systemClock } from '@gardener-inpla
 import { type ConductorPlan, type ConductorWrite, planConductor, type PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Cluster } from '../cluster/cluster.js';
 import type { PoolReader } from './pool-reader.js';
+import type { OnPass } from './probes.js';
 import type { Reporter } from './reporter.js';
 
 export interface Conductor {
@@ -9,6 +10,7 @@ export interface Conductor {
   readonly reader: PoolReader;
   readonly policy: PoolPolicy;
   readonly reporter: Reporter;
+  readonly onPass: OnPass;
   /** Whether to return with this plan. */
   readonly isFinal: (plan: ConductorPlan) => boolean;
 }
@@ -22,7 +24,7 @@ const maxFailures = 70;
 
 /** Reads, decides and applies until a plan is final. Rejects when interrupted, or with an error that retrying does not fix. */
 export async function conduct(conductor: Conductor): Promise<ConductorPlan> {
-  const { cluster, reader, reporter } = conductor;
+  const { cluster, reader, reporter, onPass } = conductor;
   const { signal } = cluster.options;
   for (let failures = 0; ;) {
     signal?.throwIfAborted();
@@ -31,6 +33,7 @@ export async function conduct(conductor: Conductor): Promise<ConductorPlan> {
       const { plan, isFinal } = await reconcile(conductor);
       if (isFinal) return plan;
       failures = 0;
+      onPass();
       // The larger the cluster, the longer a pass takes, and the more rest this process and the API server get.
       await sleep(systemClock, Math.min(resyncMilliseconds, settleMilliseconds + 2 * (performance.now() - begun)), signal);
       const due = plan.requeueAt === undefined ? Infinity : Date.parse(plan.requeueAt) - Date.parse(cluster.now());
@@ -39,6 +42,7 @@ export async function conduct(conductor: Conductor): Promise<ConductorPlan> {
       failures += 1;
       if (signal?.aborted || !isTransient(error) || failures > maxFailures) throw error;
       if (!isLostRace(error)) reporter.warn(`${error.message}; retrying`);
+      onPass(isLostRace(error) ? undefined : `a request failed (${error.reason})`);
       const backoff = Math.min(resyncMilliseconds, 100 * 2 ** failures) * (0.75 + Math.random() / 2);
       await sleep(systemClock, Math.max(backoff, (error.retryAfterSeconds ?? 0) * 1000), signal);
     }

@@ -16,6 +16,8 @@ interface Options {
 /** The objects' name is also a label value, which may have 63 characters. */
 const poolName = { ...configTypes.label('Name of a manual pool.'), maxLength: 45, title: 'a lowercase DNS label of at most 45 characters' };
 
+const probePort = 8081;
+
 const fields = {
   image: configTypes.image('Image that contains kubectl-inplace.'),
   namespace: configTypes.label('Namespace of the Deployments.'),
@@ -37,9 +39,28 @@ function poolManifests(pool: string, policy: PoolPolicy, { image, namespace, mem
   const lease = conductorLease(pool);
   const { name } = lease;
   const subject = { kind: 'ServiceAccount', name, namespace } as const;
-  const command = ['kubectl-inplace', 'roll', pool, '--follow', '--yes', '--policy', '/etc/gardener-inplace/config.yaml'];
+  const command = [
+    'kubectl-inplace',
+    'roll',
+    pool,
+    '--follow',
+    '--yes',
+    `--probe-port=${probePort}`,
+    '--policy',
+    '/etc/gardener-inplace/config.yaml',
+  ];
   const configText = stringify({ maxUnavailable: 1, ...policy });
-  const program = programManifests({ name, namespace, image, container: 'conductor', command, configText, replicas: 1, memoryMebibytes });
+  const program = programManifests({
+    name,
+    namespace,
+    image,
+    container: 'conductor',
+    command,
+    configText,
+    replicas: 1,
+    memoryMebibytes,
+    probePort,
+  });
   return [
     // It has no annotations here, so applying it again keeps the record of a running rollout.
     { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { ...lease, labels: { 'app.kubernetes.io/name': name } } },

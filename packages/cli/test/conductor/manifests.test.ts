@@ -29,3 +29,8 @@ it.each([
 ])('refuses %s, naming %s', async (flags, flag) => {
   expect(await manifests(flags)).toEqual({ code: 1, stdout: '', stderr: expect.stringContaining(flag) });
 });
+
+it('probes the port that the command opens', async () => {
+  const { stdout } = await manifests('--image inplace:1 -n tools --pools gpu');
+  expect(stdout).toMatch(/"--probe-port=8081".*"containerPort": 8081.*livenessProbe.*readinessProbe/s);
+});

@@ -1,3 +1,4 @@
+import { EventEmitter, once } from 'node:events';
 import { marks, resources } from '@gardener-inplace/api';
 import type { Fault } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
@@ -104,10 +105,33 @@ it.each([
   ['roll cpu --yes', 1, 'available pools: gpu'],
   ['roll gpu,a=b --yes', 1, 'not a valid pool name'],
   ['roll gpu --yes --wait soon', 1, 'not a duration'],
+  ['roll gpu --yes --probe-port http', 1, 'not a port'],
   ['roll gpu --yes --soak long', 1, 'POLICY_INVALID'],
 ])('%s writes nothing', async (line, expected, text) => {
   const before = shoot.cluster.save();
   const { code, stdout, stderr } = await shoot.run(line);
   expect([code, stdout + stderr]).toEqual([expected, expect.stringContaining(text)]);
   expect(shoot.cluster.save()).toBe(before);
+});
+
+it('stays alive but is not ready while the API server fails', async () => {
+  const [output, interrupt] = [new EventEmitter(), new AbortController()];
+  const stream = (name: string) => ({ write: (text: string) => output.emit(name, text) });
+  shoot.onSelected = () => undefined;
+  const [serving, selected] = [once(output, 'stderr'), once(output, 'stdout')];
+  const running = shoot.run('roll gpu --yes --probe-port 0', {
+    stdout: stream('stdout'),
+    stderr: stream('stderr'),
+    signal: interrupt.signal,
+  });
+  const port = /\d+/.exec(String(await serving))?.[0];
+  const probe = () => Promise.all(['healthz', 'readyz'].map(async (path) => (await fetch(`http://127.0.0.1:${port}/${path}`)).status));
+  await selected;
+  const before = await probe();
+  shoot.cluster.faults.add({ match: { resource: 'leases' }, effect: { type: 'error', code: 500 } });
+  shoot.finish('a');
+  await once(output, 'stderr');
+  const after = await probe();
+  interrupt.abort();
+  expect({ before, after, code: (await running).code }).toEqual({ before: [200, 200], after: [200, 503], code: 130 });
 });
