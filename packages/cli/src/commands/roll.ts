@@ -1,14 +1,13 @@
 import { durationMilliseconds } from '@gardener-inplace/api';
 import { requireAccess } from '@gardener-inplace/kube-runtime';
 import {
-  checkPolicy,
   conductorLease,
   type ConductorPlan,
   nodePools,
   planConductor,
   type PoolPolicy,
-  readConductorRecord,
   resolvePolicy,
+  runningPolicy,
 } from '@gardener-inplace/state-machine';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
 import type { Call } from '../command-line/command.js';
@@ -99,9 +98,7 @@ function finalPlans({ flags: { follow, wait = '0s' } }: Call): Conductor['isFina
 /** Without this, someone who continues a rollout and leaves out the flags would skip its soak and its windows. */
 async function continuedPolicy(call: Call, cluster: Cluster, pool: string, given: PoolPolicy): Promise<PoolPolicy> {
   if (call.flags.policy !== undefined) return given;
-  const stored = readConductorRecord(await readLease(cluster, pool));
-  const policy = { ...(stored.ok && stored.value?.endedAt === undefined && stored.value?.policy), ...given };
-  if (!checkPolicy(policy).ok) throw usage('the flags contradict the policy of the running rollout', 'give the whole policy with --policy');
+  const policy = runningPolicy(await readLease(cluster, pool), given);
   if (Object.keys(policy).length > Object.keys(given).length)
     tell(call.stderr, `note: continuing with the policy ${JSON.stringify(policy)}; use --policy to replace it`);
   return policy;

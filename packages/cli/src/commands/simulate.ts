@@ -5,7 +5,7 @@ import { formatOf, print } from '../output/print.js';
 import { counted, grouped, someOf } from '../output/summarize.js';
 import { riskBlocks } from '../pools/drain-risks.js';
 import { narrowPools } from '../pools/find-pool.js';
-import { forecastPools, type PoolForecast } from '../pools/forecasts.js';
+import { forecastPools, type SimulatedPool } from '../pools/forecasts.js';
 import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
@@ -24,12 +24,12 @@ export async function execute(call: Call): Promise<void> {
   print(call, {
     data: { pools },
     blocks: ({ isWide }) => blocksOf(pools, isWide),
-    html: () => forecastPage(pools, loaded, policy, blocksOf(pools, true)),
+    html: () => forecastPage(pools, loaded, blocksOf(pools, true)),
     names: pools.flatMap(({ rollout }) => rollout.waves.flatMap(({ nodes }) => nodes.map((node) => `node/${node}`))),
   });
 }
 
-const blocksOf = (pools: readonly PoolForecast[], isWide: boolean): readonly Block[] => [
+const blocksOf = (pools: readonly SimulatedPool[], isWide: boolean): readonly Block[] => [
   waveTable(pools),
   ...pools.map((pool) => summaryOf(pool, isWide)).filter((lines) => lines.length > 0),
   ...riskBlocks(
@@ -49,7 +49,7 @@ function statedPace({ flags: { 'minutes-per-node': text } }: Call): { readonly m
   });
 }
 
-function waveTable(pools: readonly PoolForecast[]): Block {
+function waveTable(pools: readonly SimulatedPool[]): Block {
   const rows = pools.flatMap(({ pool, rollout }) =>
     rollout.waves.map(({ afterMinutes, nodes }, index) => [pool, index + 1, minutesText(afterMinutes), nodes.length, nodes.join(',')]),
   );
@@ -57,7 +57,7 @@ function waveTable(pools: readonly PoolForecast[]): Block {
   return [pools.some(({ rollout }) => rollout.endsAt !== undefined) ? 'No further node would start.' : 'No node would be updated.'];
 }
 
-function summaryOf({ pool, isConducted, rollout }: PoolForecast, isWide: boolean): readonly string[] {
+function summaryOf({ pool, isConducted, rollout }: SimulatedPool, isWide: boolean): readonly string[] {
   const { now, endsAt, nodes, minutesPerNode, limit } = rollout;
   const left = grouped(
     nodes.filter(({ reason }) => reason !== undefined),

@@ -2,7 +2,7 @@ import { decodeNode, type PoolPolicy, rolloutHistory, type Timeline } from '@gar
 import type { Block } from '../output/block.js';
 import { blocksHtml } from '../output/html.js';
 import { conductorFacts, type LoadedPools } from '../pools/find-pool.js';
-import type { PoolForecast } from '../pools/forecasts.js';
+import type { SimulatedPool } from '../pools/forecasts.js';
 import { timelinePage } from './page.js';
 
 /** The page of `status`. An empty policy means that the user gave none. */
@@ -20,17 +20,12 @@ export function historyPage(
 }
 
 /** The page of `simulate`. */
-export function forecastPage(
-  pools: readonly PoolForecast[],
-  { objects }: LoadedPools,
-  { timeZone }: PoolPolicy,
-  details: readonly Block[],
-): string {
+export function forecastPage(pools: readonly SimulatedPool[], { objects }: LoadedPools, details: readonly Block[]): string {
   const messages = new Map(objects.nodes.map((node) => [node.metadata?.name, decodeNode(node).marks.failureMessage]));
-  const timelines = pools.map(({ pool, namespace, rollout }): Timeline => ({
+  const timelines = pools.map(({ pool, namespace, policy, rollout }): Timeline => ({
     ...rollout,
     pool: titleOf(pool, namespace, pools),
-    timeZone,
+    timeZone: policy.timeZone,
     note: `Assumes ${Number(rollout.minutesPerNode.toFixed(2))} min per node. The share of the drain is an estimate.`,
     nodes: rollout.nodes.map(({ outcome, reason, ...node }) => {
       if (outcome !== 'failed') return { ...node, note: outcome === 'done' ? 'up to date' : reason };

@@ -1,0 +1,88 @@
+import { marks, type Node, requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import { forecastConductor } from '../conductor/forecast.js';
+import { readConductorRecord } from '../conductor/record.js';
+import { runningPolicy } from '../conductor/running-policy.js';
+import { withStatus } from '../drain-check/budget-status.js';
+import { timeoutOf } from '../machine/health.js';
+import type { ExplainNodePoolOptions } from '../node-pool/explain-node-pool.js';
+import { type NodeObjects, readNodeObjects } from '../node-pool/node-objects.js';
+import type { NodePool } from '../node-pool/node-pool.js';
+import { isBudgetRaised } from '../pool/budget.js';
+import { type PoolPolicy, resolvePolicy } from '../pool/policy.js';
+import type { NamedPool } from '../pool/pool-snapshots.js';
+import { type PoolView, viewPool } from '../pool/view.js';
+import type { RolloutAssumptions } from './assumptions.js';
+import type { RolloutForecast } from './forecast.js';
+import { planRollout } from './plan-rollout.js';
+
+/** Options of `forecastPool`. */
+export interface ForecastPoolOptions extends ExplainNodePoolOptions, Omit<RolloutAssumptions, 'now'> {
+  /** Keys that override those of the given or recorded policy. Default: none. */
+  readonly changes?: PoolPolicy | undefined;
+  /** Whether to assume a conductor for a manual pool that has no Lease yet. Default: only if its machines are not visible. */
+  readonly assumeConductor?: boolean | undefined;
+  /** The pods of the whole cluster, since disruption budgets span pools. Default: those that the pool came with. */
+  readonly pods?: NodeObjects['pods'] | undefined;
+}
+
+/** A forecast, and what it is based on. */
+export interface PoolForecast {
+  readonly rollout: RolloutForecast;
+  /** Whether it assumes that a conductor selects the nodes. */
+  readonly isConducted: boolean;
+  readonly policy: PoolPolicy;
+  /** Undefined if neither machines nor the policy show it. */
+  readonly drainTimeoutMilliseconds: number | undefined;
+  /** Why the rollout may differ from the forecast, or from what was asked for. */
+  readonly caveats: readonly ('POLICY_IGNORED' | 'POLICY_UNKNOWN' | 'BUDGET_RAISED' | 'RECORD_UNREADABLE')[];
+}
+
+/**
+ * Forecasts the rollout of any pool: with `forecastConductor` if a conductor selects its nodes, otherwise with `planRollout`.
+ *
+ * @example nodePools({ nodes, pods, budgets }).map((pool) => forecastPool(pool, { now: new Date() }).rollout.endsAt)
+ */
+export function forecastPool(pool: NamedPool | NodePool, options: ForecastPoolOptions): PoolForecast {
+  requireOptions('forecastPool', options, ['now']);
+  const now = requireTimestamp(options.now, 'forecastPool: now');
+  if (!('snapshot' in pool)) return conducted(pool.name, pool.cluster, options);
+  const view = viewPool(pool.snapshot);
+  const { pods } = readNodeObjects('forecastPool', { nodes: [], pods: options.pods ?? view.snapshot.pods ?? [] });
+  const budgets = (view.snapshot.budgets ?? []).map((budget) => withStatus(budget, pods));
+  const drainTimeout = (policy: PoolPolicy): number =>
+    timeoutOf(view.members[0]?.machine.spec.drainTimeout, resolvePolicy(policy).drainTimeoutMilliseconds);
+
+  if ((options.assumeConductor || options.lease !== undefined) && !view.isAuto && !view.isPaused && !view.isUnclear) {
+    const forecast = conducted(pool.name, { nodes: labelledNodes(pool.name, view), pods, budgets }, options);
+    return { ...forecast, drainTimeoutMilliseconds: drainTimeout(forecast.policy) };
+  }
+  const policy = { ...options.policy, ...options.changes };
+  const rollout = planRollout({ ...pool.snapshot, budgets }, policy, { ...options, now });
+  return { rollout, isConducted: false, policy, drainTimeoutMilliseconds: drainTimeout(policy), caveats: caveatsOf(view, policy, options) };
+}
+
+function caveatsOf(view: PoolView, policy: PoolPolicy, options: ForecastPoolOptions): PoolForecast['caveats'] {
+  const raised = view.isAuto && isBudgetRaised(view, resolvePolicy(policy)) ? ['BUDGET_RAISED' as const] : [];
+  if (view.isAuto && view.snapshot.leader === 'machine-controller-manager') return ['POLICY_IGNORED', ...raised];
+  return view.record?.progress !== undefined && options.policy === undefined ? ['POLICY_UNKNOWN', ...raised] : raised;
+}
+
+/** The machines tell which nodes are about to become candidates. */
+const labelledNodes = (pool: string, { members }: PoolView): readonly Node[] =>
+  members.flatMap(({ node, isUpdated }) => {
+    const labels = { ...node?.metadata?.labels, [marks.pool]: pool, ...(!isUpdated && { [marks.candidate]: 'true' }) };
+    return node === undefined ? [] : [{ ...node, metadata: { ...node.metadata, labels } }];
+  });
+
+function conducted(pool: string, objects: Required<NodeObjects>, options: ForecastPoolOptions): PoolForecast {
+  const { lease, shootInfo, changes } = options;
+  const policy = options.policy === undefined ? runningPolicy(lease, changes) : { ...options.policy, ...changes };
+  const { isDrainTimeoutStated, drainTimeoutMilliseconds } = resolvePolicy(policy);
+  return {
+    rollout: forecastConductor({ ...objects, pool, lease, shootInfo }, policy, options),
+    isConducted: true,
+    policy,
+    drainTimeoutMilliseconds: isDrainTimeoutStated ? drainTimeoutMilliseconds : undefined,
+    caveats: readConductorRecord(lease).ok ? [] : ['RECORD_UNREADABLE'],
+  };
+}
