@@ -1,6 +1,7 @@
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { type Block, table } from '../output/block.js';
+import { tell } from '../output/harmless.js';
 import { formatOf, print } from '../output/print.js';
 import { counted, grouped, someOf } from '../output/summarize.js';
 import { riskBlocks } from '../pools/drain-risks.js';
@@ -21,17 +22,20 @@ export async function execute(call: Call): Promise<void> {
   const loaded = narrowPools(await loadPools(call, { withVolumes: true }), call.positionals[0]);
   tellUnknowns(call, loaded);
   const pools = forecastPools(call, loaded, policy, assumptions);
+  for (const line of pools.flatMap((pool) => leftOutNotes(pool, formatOf(call) === 'wide'))) tell(call.stderr, line);
+  // Scripts read the column AFTER as minutes.
+  const afterText = call.stdout.isTTY ? minutesText : (minutes: number) => `${Number(minutes.toFixed(2))}m`;
   print(call, {
     data: { pools },
-    blocks: ({ isWide }) => blocksOf(pools, isWide),
+    blocks: ({ isWide }) => blocksOf(pools, isWide, afterText),
     html: () => forecastPage(pools, loaded, blocksOf(pools, true)),
     names: pools.flatMap(({ rollout }) => rollout.waves.flatMap(({ nodes }) => nodes.map((node) => `node/${node}`))),
   });
 }
 
-const blocksOf = (pools: readonly SimulatedPool[], isWide: boolean): readonly Block[] => [
-  waveTable(pools),
-  ...pools.map((pool) => summaryOf(pool, isWide)).filter((lines) => lines.length > 0),
+const blocksOf = (pools: readonly SimulatedPool[], isWide: boolean, afterText = minutesText): readonly Block[] => [
+  waveTable(pools, afterText),
+  ...pools.map(summaryOf).filter((lines) => lines.length > 0),
   ...riskBlocks(
     pools.flatMap(({ risks }) => risks),
     isWide,
@@ -49,29 +53,28 @@ function statedPace({ flags: { 'minutes-per-node': text } }: Call): { readonly m
   });
 }
 
-function waveTable(pools: readonly SimulatedPool[]): Block {
+function waveTable(pools: readonly SimulatedPool[], afterText: typeof minutesText): Block {
   const rows = pools.flatMap(({ pool, rollout }) =>
-    rollout.waves.map(({ afterMinutes, nodes }, index) => [pool, index + 1, minutesText(afterMinutes), nodes.length, nodes.join(',')]),
+    rollout.waves.map(({ afterMinutes, nodes }, index) => [pool, index + 1, afterText(afterMinutes), nodes.length, nodes.join(',')]),
   );
   if (rows.length > 0) return table(['POOL', 'WAVE', 'AFTER', 'COUNT', 'NODES'], rows);
   return [pools.some(({ rollout }) => rollout.endsAt !== undefined) ? 'No further node would start.' : 'No node would be updated.'];
 }
 
-function summaryOf({ pool, isConducted, rollout }: SimulatedPool, isWide: boolean): readonly string[] {
-  const { now, endsAt, nodes, minutesPerNode, limit } = rollout;
-  const left = grouped(
-    nodes.filter(({ reason }) => reason !== undefined),
-    ({ reason = '' }) => reason,
-  );
-  const reasons = (isWide ? left : left.slice(0, shownReasons)).map(
-    (group) =>
-      `  Not updated: ${someOf(
-        group.map(({ name }) => name),
-        isWide ? Infinity : 5,
-      )}: ${group[0].reason ?? ''}`,
-  );
-  if (reasons.length < left.length) reasons.push(`  and ${left.slice(shownReasons).flat().length} more; -o wide lists them all`);
-  if (endsAt === undefined) return left.length === 0 ? [] : [`Pool ${pool}: no node starts.`, ...reasons];
+function leftOutNotes({ pool, rollout }: SimulatedPool, isWide: boolean): readonly string[] {
+  const left = rollout.nodes.filter(({ reason }) => reason !== undefined);
+  const groups = grouped(left, ({ reason = '' }) => reason);
+  const notes = (isWide ? groups : groups.slice(0, shownReasons)).map((group) => {
+    const names = group.map(({ name }) => name);
+    return `${someOf(names, isWide ? Infinity : 20)}; ${group[0].reason ?? ''}`;
+  });
+  if (notes.length < groups.length) notes.push(`${groups.slice(shownReasons).flat().length} more; -o wide lists them all`);
+  return notes.map((note) => `note: pool ${pool}: not updated: ${note}`);
+}
+
+function summaryOf({ pool, isConducted, rollout }: SimulatedPool): readonly string[] {
+  const { now, endsAt, nodes, left, minutesPerNode, limit } = rollout;
+  if (endsAt === undefined) return [];
   const remaining = minutesText((Date.parse(endsAt) - Date.parse(now)) / 60_000);
   const canaries = nodes.filter(({ isCanary }) => isCanary).map(({ name }) => name);
   const roll = isConducted ? `, and that kubectl inplace roll updates up to ${counted(limit, 'node')} at a time` : '';
@@ -79,7 +82,7 @@ function summaryOf({ pool, isConducted, rollout }: SimulatedPool, isWide: boolea
     `Pool ${pool}: the last node is back at ${endsAt.replace(/\.\d+/, '')}, in ${remaining}.`,
     `  Assumes ${minutesText(minutesPerNode)} per node${roll}.`,
     ...(canaries.length > 0 ? [`  Canary: ${someOf(canaries)}`] : []),
-    ...reasons,
+    ...(left.length > 0 ? [`  Leaves out ${counted(left.length, 'node')}.`] : []),
   ];
 }
 

@@ -1,5 +1,6 @@
 import type { Timeline } from '@gardener-inplace/state-machine';
 import { htmlText } from '../output/html.js';
+import { grouped, someOf } from '../output/summarize.js';
 import { chartHtml, nodeCount } from './chart.js';
 import { scaleOf } from './scale.js';
 import { style } from './style.js';
@@ -41,7 +42,14 @@ function poolHtml(timeline: Timeline, index: number): string {
     `<section>\n<h2>Pool ${htmlText(pool)} <small>${nodeCount(nodes.length)}</small></h2>`,
     `<p>${htmlText([end, note].filter(Boolean).join(' '))}</p>`,
     failures.length === 0 ? '' : `<ul class="failures" aria-label="Failures">${failures.join('')}</ul>`,
-    scale === undefined ? '<p>There are no updates to show.</p>' : chartHtml(timeline, scale, (node) => ids.get(node) ?? ''),
+    scale === undefined ? noUpdatesHtml(timeline) : chartHtml(timeline, scale, (node) => ids.get(node) ?? ''),
     '</section>',
   ].join('\n');
+}
+
+/** Without a chart, the reasons would not be shown anywhere. */
+function noUpdatesHtml({ nodes }: Timeline): string {
+  const noted = nodes.filter(({ note }) => note !== undefined);
+  const reasons = grouped(noted, ({ note = '' }) => note).map((same) => `${someOf(same.map(({ name }) => name))}: ${same[0].note}`);
+  return ['There are no updates to show.', ...reasons].map((line) => `<p>${htmlText(line)}</p>`).join('');
 }

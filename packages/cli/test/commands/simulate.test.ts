@@ -21,7 +21,7 @@ const withPolicy = (stdin: string, ...words: readonly string[]) =>
 
 describe('simulate', () => {
   it('shows the waves, the end, and the nodes that wait for a person', async () => {
-    const { stdout } = await landscape.inplace('simulate', '--minutes-per-node', '15');
+    const { stdout, stderr } = await landscape.inplace('simulate', '--minutes-per-node', '15');
     expect(stdout).toContain(
       lines(
         'POOL   WAVE   AFTER   COUNT   NODES',
@@ -32,7 +32,28 @@ describe('simulate', () => {
         'Pool auto: the last node is back at 2026-11-30T12:45:00Z, in 45m.',
       ),
     );
-    expect(stdout).toContain('Not updated: hand-1: ');
+    expect(stdout).not.toContain('hand-1');
+    expect(stderr).toContain('note: pool hand: not updated: hand-1; ');
+  });
+
+  it('gives a script the start of each wave in minutes', async () => {
+    expect((await landscape.inplace('simulate', 'auto', '--minutes-per-node', '100')).stdout).toMatch(/auto +3 +200m /);
+  });
+
+  it.each([
+    ['hand', 'maxUnavailable: 0', 'the limit is 0; raise maxUnavailable'],
+    ['auto', 'maxUnavailable: 0', 'which automatic pools treat as 1'],
+    ['hand', 'excludedDays: [2026-01-01/2036-01-01]', 'exclude fewer days'],
+    ['auto', 'window: shoot\nexcludedDays: [2026-01-01/2036-01-01]', 'exclude fewer days'],
+    ['auto', 'window: {start: "01:00", end: "01:05"}\nexcludedDays: [2026-12-24]', 'widen the window'],
+  ])('for pool %s with %j says: %s', async (pool, stdin, advice) => {
+    expect((await landscape.inplaceWith({ stdin }, 'simulate', pool, '--policy', '-')).stderr).toContain(advice);
+  });
+
+  it('says on the page why no node starts', async () => {
+    expect((await landscape.inplace('simulate', 'hand', '--max-unavailable', '0', '-o', 'html')).stdout).toContain(
+      'hand-1: the limit is 0',
+    );
   });
 
   it('forecasts a named manual pool as roll would update it', async () => {

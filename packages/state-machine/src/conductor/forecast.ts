@@ -25,7 +25,7 @@ export function forecastConductor(
   // The simulation has its own model of disruption budgets, in which they recover.
   const { byNode } = findObstacles(view.nodes, { pods: [], budgets: [] }, policy);
   const started = new Map([...view.started].map(([name, slot]) => [name, { ...slot, isSuperseded: false }]));
-  const nodes = gateNodes({ ...view, started }, (name) => maxUnavailable === 0 || byNode.has(name));
+  const nodes = gateNodes({ ...view, started }, (name) => byNode.has(name));
   const progress = gateProgress(view);
   return simulateNodes(
     { nodes, pods, budgets, policy: { ...withPodHold(policy), maxUnavailable }, progress, shootInfo: snapshot.shootInfo },

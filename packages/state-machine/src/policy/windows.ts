@@ -76,6 +76,12 @@ export function windowBlocker({ policy, shootInfo, now }: GateInput, needed: num
     const until = timestamp(next[0]);
     return { code: 'WINDOW_CLOSED', detail: `${cause}; the next node can start at ${until}`, until };
   }
+  const withoutExclusions = openSpans(
+    { ...policy, excludedDays: [] },
+    shootInfo,
+  )?.([time, time + Math.min(needed + 15 * day, longestRange)]);
+  if (withoutExclusions?.some(([from, to]) => to - from > needed))
+    return { code: 'WINDOW_TOO_SHORT', detail: 'excludedDays leaves no time for an update in the next two years; exclude fewer days' };
   return {
     code: 'WINDOW_TOO_SHORT',
     detail: `${estimate}, and no window in the next two years is long enough; widen the window or change expectedNodeDuration`,

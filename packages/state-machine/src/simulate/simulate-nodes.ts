@@ -65,7 +65,7 @@ class SimulatedPool {
     const { nodes, policy, now } = context;
     const failureBudget = countOf(policy.failureBudget ?? '100%', nodes.length);
     this.context = { ...context, pods: [], policy: { ...policy, failureBudget }, nodeNamed: (name) => this.nodes.get(name) };
-    this.limit = Math.max(1, countOf(policy.maxUnavailable ?? 1, nodes.length));
+    this.limit = countOf(policy.maxUnavailable ?? 1, nodes.length);
     this.down = nodes.filter(isOutOfService).map(({ node }) => nameOf(node));
     for (const each of nodes) {
       const obstacle = each.state === 'waiting' ? this.obstacleOf(each) : undefined;
@@ -105,7 +105,8 @@ class SimulatedPool {
 
   whyLeft(): (name: string) => string | undefined {
     const { blocker, skipped } = decideStarts({ ...this.context, nodes: [...this.nodes.values()] });
-    const noSlot = this.down.length < this.limit ? undefined : `unavailable nodes use up the limit: ${this.down.slice(0, 5).join(', ')}`;
+    const usedUp = this.down.length < this.limit ? undefined : `unavailable nodes use up the limit: ${this.down.slice(0, 5).join(', ')}`;
+    const noSlot = this.limit === 0 ? 'the limit is 0; raise maxUnavailable' : usedUp;
     return (name) => {
       const own = skipped.get(name);
       return own?.code === 'HELD' ? own.detail : (this.obstacles.get(name) ?? blocker?.detail ?? noSlot ?? own?.detail);
