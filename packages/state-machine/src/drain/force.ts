@@ -6,12 +6,12 @@ export type ForceReason = 'asked' | 'deadline' | 'not-ready' | 'read-only';
 export interface ForceInput {
   readonly machine: Machine;
   readonly node: Node;
-  /** Start of this drain, RFC 3339; an older drain's clock never counts. */
+  /** Start of the current drain, RFC 3339. */
   readonly since: string;
   /** RFC 3339. */
   readonly now: string;
   readonly timeoutMilliseconds: number;
-  /** So many nodes are down at once that the cause is not the node: pods are not deleted because of it. */
+  /** Whether so many nodes are down that the cause must be elsewhere. An unhealthy node is then not drained by force. */
   readonly isMeltdown: boolean;
 }
 
@@ -49,23 +49,22 @@ export function forceReason({ machine, node, since, now, timeoutMilliseconds, is
   return isIll('ReadonlyFilesystem', 'False') ? 'read-only' : undefined;
 }
 
-/** How far one attempt to empty the node goes. */
+/** The limits of one drain. */
 export interface DrainLimits {
   readonly attemptMilliseconds: number;
-  /** How often a pod is asked to leave before it is deleted. */
+  /** Number of eviction attempts before a pod is deleted. */
   readonly evictions: number;
 }
 
 /**
- * An eviction counts as another attempt only so long after the last one that counted, however often it is asked for: the number of
- * attempts is a time to be patient. Milliseconds.
+ * Minimum time between two evictions that count as separate attempts, in milliseconds. Faster retries do not use up the attempts.
  *
  * @source machine-controller-manager, drain.go
  */
 export const evictionIntervalMilliseconds = 20_000;
 const forced: DrainLimits = { attemptMilliseconds: 60_000, evictions: 1 };
 
-/** Force has short limits of its own, whatever the drain's are; an ill node keeps the drain's. */
+/** The limits of a drain. A forced drain gets short ones, unless it was forced because the node is unhealthy. */
 export const drainLimits = (reason: ForceReason | undefined, timeoutMilliseconds: number, maxEvictRetries = 360): DrainLimits =>
   reason === 'asked' || reason === 'deadline'
     ? forced

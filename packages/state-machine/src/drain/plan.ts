@@ -8,22 +8,22 @@ import { isMoving, podName, podsToDrain } from './pods.js';
 export interface DrainInput {
   /** The node's pods. */
   readonly pods: readonly Pod[];
-  /** By pod uid. */
+  /** The last eviction responses, by pod UID. */
   readonly evictions: Readonly<Record<string, EvictionAnswer>>;
   /** Why pods are deleted instead of evicted, if so: `forceReason`. */
   readonly force: ForceReason | undefined;
-  /** `drainLimits`. */
+  /** The result of `drainLimits`. */
   readonly limits: DrainLimits;
   /** RFC 3339. */
   readonly now: string;
   readonly maximumParallel: number;
   /** Volumes of pods that left, still attached: `leftAttached`. */
   readonly volumes?: readonly string[];
-  /** Start and length of this drain. With it pods get their grace periods before it is over, and pods that came back stay. */
+  /** Start and timeout of this drain. If given, grace periods end before the timeout, and pods that returned after the cordon stay. */
   readonly time?: DrainTime;
-  /** Whoever carries the plan out keeps no answers to evictions. Default false. */
+  /** Set this if the caller does not keep eviction responses. Default: false. */
   readonly isForgetful?: boolean;
-  /** Pods that a disruption budget keeps for now, by `namespace/name`. */
+  /** Pods that a disruption budget currently protects, by `namespace/name`. */
   readonly held?: ReadonlyMap<string, Hold>;
 }
 
@@ -42,20 +42,20 @@ export interface DrainPlan {
   readonly limits: DrainLimits;
   readonly evict: readonly Pod[];
   /**
-   * Deleted with their own grace period, so that it is over before the drain is. Whoever leaves that out finds them in `evict` or `remove`
-   * once the grace period after the deadline is over.
+   * Pods to delete with their own grace period, so that it ends before the drain times out. If the caller ignores this list, they appear
+   * in `evict` or `remove` one grace period after the timeout.
    */
   readonly end: readonly Pod[];
-  /** Deleted without grace: by force, or because they outlasted the evictions they were asked by. */
+  /** Pods to delete without a grace period, because the drain is forced or their eviction attempts are used up. */
   readonly remove: readonly Pod[];
   readonly waiting: readonly WaitingPod[];
-  /** Volumes that must be detached before the node is told that it is empty. */
+  /** Volumes that must be detached before the node is marked ready. */
   readonly volumes: readonly string[];
-  /** Why the node is to be given back: its pods can't leave. */
+  /** If the drain is abandoned: why the pods cannot leave. */
   readonly givenUp?: string;
-  /** Until when a pod is asked whose disruption budget allows nothing, RFC 3339; then the node is given back. */
+  /** Until when evictions are retried against a disruption budget that allows none, RFC 3339. The node then returns to service. */
   readonly asksUntil?: string;
-  /** The node does not answer: nothing is done to its pods, since they may still run. */
+  /** The node is unreachable. Its pods are left alone, because they may still be running. */
   readonly isUnreachable?: boolean;
 }
 
@@ -63,7 +63,7 @@ export interface WaitingPod {
   /** `namespace/name`. */
   readonly pod: string;
   readonly why: string;
-  /** What it answers to an eviction for now; undefined where it was not asked or is on its way out. */
+  /** The response to its last eviction. Undefined if there was none, or the pod is terminating. */
   readonly answer: EvictionAnswer['outcome'] | undefined;
 }
 
@@ -125,7 +125,7 @@ function stepFor(pod: Pod, input: DrainInput, first: readonly Pod[]): Step {
 const isTerminating = ({ metadata }: Pod): boolean => metadata?.deletionTimestamp !== undefined;
 
 function whyLeaving(pod: Pod): string | undefined {
-  if (!isTerminating(pod)) return isMoving(pod) ? 'its own controller moves it away' : undefined;
+  if (!isTerminating(pod)) return isMoving(pod) ? 'its own controller is moving it' : undefined;
   const { finalizers = [] } = pod.metadata ?? {};
   if (finalizers.length === 0) return 'terminating';
   return `${isDeletedForGood(pod) ? 'deleted, and kept' : 'terminating, and kept afterwards'} by its finalizer ${finalizers.join(', ')}, which has to be removed by its owner`;

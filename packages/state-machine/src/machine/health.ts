@@ -18,21 +18,21 @@ export interface HealthInput {
   readonly node: Node | undefined;
   /** RFC 3339. */
   readonly now: string;
-  /** Used where the machine states none; milliseconds. */
+  /** Timeout for machines that specify none, in milliseconds. */
   readonly healthTimeoutMilliseconds: number;
   /** All machines of the pool. */
   readonly machines: readonly Machine[];
-  /** Machines that are wanted and not there: they are made first. */
+  /** Number of missing machines. They are created before any is replaced. */
   readonly missing: number;
-  /** So many nodes are down at once that the cause is not the machine. */
+  /** Whether so many nodes are down that the cause must be elsewhere. */
   readonly isMeltdown: boolean;
 }
 
-/** What becomes of a machine whose time to be healthy is over. */
+/** What happens to a machine whose health timeout has expired. */
 export interface HealthVerdict {
   readonly phase: MachinePhase;
   readonly operation: Required<Pick<MachineLastOperation, 'type' | 'state' | 'description'>>;
-  /** Why nothing is done although the time is over. */
+  /** Why the machine is left alone although the timeout has expired. */
   readonly blocked?: string;
 }
 
@@ -62,7 +62,7 @@ export function judgeHealth(input: HealthInput): HealthVerdict | undefined {
   };
   if (phase === 'InPlaceUpdateSuccessful') return { phase: 'Unknown', operation };
   if (isMeltdown) return { phase, operation, blocked: 'too many nodes are down at once' };
-  if (missing > 0) return { phase, operation, blocked: 'a machine that is missing is made first' };
+  if (missing > 0) return { phase, operation, blocked: 'missing machines are created first' };
   const replaced = machines.find((other) => other !== machine && isBeingReplaced(other, now));
   if (replaced !== undefined) return { phase, operation, blocked: `machine ${replaced.metadata?.name} is being replaced` };
   return { phase: 'Failed', operation };

@@ -4,15 +4,15 @@ import { decodeNode, isReadyMarkCurrent } from './decode.js';
 import { readableMetadata } from '../readable/objects.js';
 import { labelsOf, type Result } from './marks.js';
 
-/** What an agent needs to know of its node. */
+/** What an agent needs to know about its node. */
 export interface Readiness {
-  /** The node is drained and told so for the current claim: the agent may begin. */
+  /** The node is drained and marked ready for the current claim, so the update may start. */
   readonly ready: boolean;
-  /** How the ready mark was written, and so how the result is to be written. */
+  /** The vocabulary of the ready mark. Write the result in the same one. */
   readonly vocabulary: 'gep' | 'shipped';
   /** Template hash of the claim; undefined under an orchestrator that records none. */
   readonly target: string | undefined;
-  /** Identity of the claim: a new one is a new order. */
+  /** Identifies the claim. A new value asks for a new update. */
   readonly claim: string | undefined;
   readonly result: Result | undefined;
   readonly attempt: Attempt | undefined;
@@ -52,7 +52,7 @@ export type Outcome =
 const messageLimit = 4096;
 
 /**
- * Merge patch that reports the end of a run: result, its text and the end of the attempt in one write.
+ * Merge patch that reports the end of a run: the result, its message and the end time.
  *
  * @source GEP-0031 "Gardener Node Agent"
  */

@@ -1,26 +1,26 @@
 import { requireOptions, toPlain } from '@gardener-inplace/api';
 
 /**
- * One run of the agent: what it was for and on which boot it began. A success counts only for the target recorded here.
+ * One run of the agent, with its target and boot ID. A success counts only for that target.
  *
  * @source architecture, invariant 4
  */
 export interface Attempt {
   /** Template hash that was claimed when the run began; absent if the orchestrator claims none. */
   readonly target?: string;
-  /** Checksum of the OperatingSystemConfig that the run carried out. */
+  /** Checksum of the OperatingSystemConfig that the run applied. */
   readonly checksum?: string;
   /** Boot in which the run began. */
   readonly bootID: string;
   /** RFC 3339. */
   readonly started: string;
-  /** RFC 3339; absent while the run goes on. */
+  /** RFC 3339. Absent until the run ends. */
   readonly ended?: string;
 }
 
 const text = (value: unknown): string | undefined => (typeof value === 'string' && value !== '' ? value : undefined);
 
-/** Reads an attempt annotation; undefined where it is absent or not one. */
+/** Parses an attempt annotation. Undefined if it is absent or malformed. */
 export function parseAttempt(annotation: string | undefined): Attempt | undefined {
   if (annotation === undefined) return undefined;
   let value: unknown;

@@ -31,7 +31,7 @@ const reasons: Readonly<Record<Exclude<Phase, 'Idle'>, InPlaceReason>> = {
   Failed: 'UpdateFailed',
 };
 
-/** The reason by which readers of the shipped vocabulary know a phase. */
+/** The reason of the `InPlaceUpdate` condition that corresponds to a phase. */
 export const conditionReasonOf = (phase: Exclude<Phase, 'Idle'>): InPlaceReason => reasons[phase];
 
 /** A result that stands before the node was told anything belongs to an earlier update; a failure is told all the same. */
@@ -39,8 +39,8 @@ const isUntold = (phase: Phase, reason: string | undefined): boolean =>
   reason === 'CandidateForUpdate' || (reason === 'SelectedForUpdate' && phase === 'Succeeded');
 
 /**
- * The `InPlaceUpdate` condition that a node's marks call for; the one that stands where no update holds the node. We write it only
- * where it is an order (`ReadyForUpdate`) or a verdict, and here is what it means at any other time.
+ * The `InPlaceUpdate` condition that corresponds to a node's marks, or the existing one if the node is not being updated. The controller
+ * itself writes the condition only to start an update or to report its result.
  *
  * @source machine-controller-manager, machine_util.go
  */
@@ -55,8 +55,8 @@ export function conditionOf(input: Input<Node>): Condition | undefined {
 }
 
 /**
- * What a condition becomes when it is written over a standing one: the transition time is kept only where status and reason both
- * stay; without type or status nothing is written.
+ * Merges a condition into the existing one. The transition time is kept if status and reason are unchanged. A condition without type or
+ * status is ignored.
  *
  * @source machine-controller-manager, machine_util.go
  */

@@ -2,7 +2,7 @@ import type { Node } from '@gardener-inplace/api';
 import { claimId, type NodeMarks, readMarks } from './marks.js';
 import type { Phase } from './phase.js';
 
-/** Where a node stands, with what tells it. */
+/** The phase of a node, and the marks that it was derived from. */
 export interface NodeState {
   readonly phase: Phase;
   readonly marks: NodeMarks;
@@ -34,7 +34,7 @@ function phaseOf(found: NodeMarks): Phase {
 }
 
 /**
- * Whether machine-controller-manager finished what our claim was for: it removes its own labels and cordon, tells the success, and knows
+ * Whether machine-controller-manager finished the update: it removes its own labels and cordon, tells the success, and knows
  * nothing of claims.
  */
 export const isClaimOver = ({ claim, candidate, selected, cordoned, results, reason, reasonSince }: NodeMarks): boolean =>

@@ -20,8 +20,7 @@ const top = 40;
 const xOf = (phase: Phase): number => columnWidth * (phases.indexOf(phase) + 0.5);
 
 /**
- * The transition table as an SVG picture, without any program: a line for every phase, and below each other the transitions, as arrows
- * from phase to phase.
+ * The transition table as an SVG picture, with a line for each phase and an arrow for each transition.
  *
  * @example writeFileSync('node.svg', svgDiagram());
  */

@@ -6,7 +6,7 @@ import { type Draft, type NodePatch, patchOf } from './patch.js';
 import { taintsBefore } from '../machine/taints.js';
 import type { Effect } from './transitions.js';
 
-/** What the effects of a transition need to know. */
+/** The values that `encodeEffects` writes. */
 export interface EncodeContext {
   readonly vocabulary: 'gep' | 'shipped';
   /** RFC 3339. */
@@ -18,9 +18,8 @@ export interface EncodeContext {
   /** Text for `add failure` and `remember refusal`. */
   readonly message?: string;
   /**
-   * The label `selected-for-update` stays when a node has to be drained anew, as people choose the nodes of this pool or
-   * machine-controller-manager does: a machine controller drains the node by it. Default false: until it is ready only our claim tells that it
-   * is selected.
+   * Whether to keep the label `selected-for-update` when a node is drained again. Set it in manual pools and under
+   * machine-controller-manager, where the label starts the drain. Default: false.
    */
   readonly keepsSelection?: boolean;
 }

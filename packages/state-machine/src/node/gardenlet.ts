@@ -1,7 +1,7 @@
 import { marks, type Node } from '@gardener-inplace/api';
 
 /**
- * Whether gardenlet updates the node by itself, as it does in Shoots without managed machines: nobody else may touch it meanwhile.
+ * Whether gardenlet updates this node itself, as it does in Shoots without managed machines: nobody else may touch it meanwhile.
  *
  * @source gardener v1.155, pkg/gardenlet/controller/shoot/inplaceupdate
  */

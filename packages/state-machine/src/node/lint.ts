@@ -25,7 +25,7 @@ export interface Finding {
 
 interface Check {
   readonly finding: Finding;
-  /** It is odd only where machine-controller-manager leads, or only where it doesn't; default both. */
+  /** Limits the check to pools that machine-controller-manager manages, or to the others. Default: all pools. */
   readonly where?: 'managed' | 'unmanaged';
   readonly found: (state: NodeMarks, node: Node) => boolean;
 }
@@ -74,7 +74,7 @@ const checks: readonly Check[] = [
     found: ({ claim, candidate }) => claim !== undefined && !candidate,
   },
   {
-    finding: { code: 'CORDON_LOST', detail: 'the node holds a slot but is schedulable', help: 'the controller cordons it again' },
+    finding: { code: 'CORDON_LOST', detail: 'the node was uncordoned during its update', help: 'the controller cordons it again' },
     where: 'unmanaged',
     found: ({ claim, cordoned }) => claim !== undefined && !cordoned,
   },

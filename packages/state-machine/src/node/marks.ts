@@ -12,7 +12,7 @@ export interface NodeMarks {
   readonly claim: Claim | undefined;
   readonly cordoned: boolean;
   readonly cordonOwner: string | undefined;
-  /** The ready mark stands, in either vocabulary. */
+  /** Whether the node has a ready mark, in either vocabulary. */
   readonly ready: boolean;
   /** The claim that the ready mark was written for; undefined if its writer records none. */
   readonly readyFor: string | undefined;
@@ -20,17 +20,17 @@ export interface NodeMarks {
   readonly readySince: string | undefined;
   /** Reason of the `InPlaceUpdate` condition, if any. */
   readonly reason: string | undefined;
-  /** Since when the condition gives this reason, RFC 3339; undefined where that is no time. */
+  /** When the condition got this reason, RFC 3339. Undefined if the time is missing or malformed. */
   readonly reasonSince: string | undefined;
   readonly attempt: Attempt | undefined;
   readonly results: readonly Result[];
   readonly failureMessage: string | undefined;
   readonly lastUpdate: string | undefined;
-  /** How often in a row a success for another target than the claimed one was reported. */
+  /** Number of consecutive successes that were reported for the wrong target. */
   readonly rejectedResults: number;
 }
 
-/** A slot of the budget, tied to one target and one moment. */
+/** A node's slot in the budget, with its target and start time. */
 export interface Claim {
   /** Template hash the node is to reach. */
   readonly target: string;

@@ -1,21 +1,21 @@
 /**
- * Where one node stands in an in-place update; `phaseMeanings` says what each phase means.
+ * The phases of a node in an in-place update. `phaseMeanings` describes them.
  *
  * @source machine-controller-manager, deployment_inplace.go
  */
 export const phases = ['Idle', 'Candidate', 'Selected', 'Draining', 'Ready', 'Updating', 'Succeeded', 'Failed'] as const;
 export type Phase = (typeof phases)[number];
 
-/** For people: printed in the docs. */
+/** A short description of each phase. */
 export const phaseMeanings: Readonly<Record<Phase, string>> = {
-  Idle: 'nothing to do, or nothing begun',
+  Idle: 'no update is pending',
   Candidate: 'its machine belongs to an old template; protected from the autoscaler',
-  Selected: 'chosen by a person; the orchestrator has not taken it up yet',
-  Draining: 'holds a slot of the budget, is cordoned, is being emptied',
-  Ready: 'empty and told so; the agent may begin',
+  Selected: 'selected by a user; the drain has not started yet',
+  Draining: 'holds a slot, is cordoned and is being drained',
+  Ready: 'drained and marked ready; the agent may start',
   Updating: 'the agent has begun',
-  Succeeded: 'the agent reported success; not yet given back',
-  Failed: 'the agent gave up, or its deadline passed; keeps its slot until it is repaired, retried or another template is wanted',
+  Succeeded: 'the agent reported success; not yet back in service',
+  Failed: 'the agent gave up, or its deadline passed; keeps its slot until it succeeds, is retried or the template changes',
 };
 
 /** Phases in which a node occupies a slot of the budget. */

@@ -52,7 +52,7 @@ const table = [
     'orchestrator',
     'Candidate',
     ['add candidate', 'protect from autoscaler', 'remember update', 'drop claim', 'remove result', 'start over'],
-    'the machine belongs to an old template; the autoscaler must not take it meanwhile',
+    'the machine has an outdated template; the autoscaler must not remove it meanwhile',
   ),
   row(
     'Candidate',
@@ -60,18 +60,11 @@ const table = [
     'orchestrator',
     'Idle',
     ['clear marks', 'release autoscaler'],
-    'the machine already has the wanted template',
+    'the machine already has the desired template',
   ),
-  row(
-    'Candidate',
-    'slot-granted',
-    'orchestrator',
-    'Draining',
-    ['claim', 'cordon'],
-    'the budget has a free slot; the label follows with the ready mark',
-  ),
+  row('Candidate', 'slot-granted', 'orchestrator', 'Draining', ['claim', 'cordon'], 'the budget has a free slot'),
   row('Candidate', 'user-selected', 'user', 'Selected', byActor, 'in a manual pool a person chooses the node'),
-  row('Selected', 'user-unselected', 'user', 'Candidate', byActor, 'nothing has begun, so the choice can be taken back'),
+  row('Selected', 'user-unselected', 'user', 'Candidate', byActor, 'the drain has not started, so the selection can be undone'),
   row('Selected', 'slot-granted', 'orchestrator', 'Draining', ['claim', 'cordon', 'start over'], 'a user selected the node'),
   row(
     'Draining',
@@ -96,7 +89,7 @@ const table = [
     'orchestrator',
     'Idle',
     ['clear marks', 'release autoscaler'],
-    'the machine already has the wanted template, so the selection is dropped',
+    'the machine already has the desired template, so the selection is dropped',
   ),
   row(
     'Draining',
@@ -104,18 +97,18 @@ const table = [
     'orchestrator',
     'Draining',
     ['claim', 'cordon', 'start over'],
-    'the agent was not told yet, so the newest template is claimed',
+    'the template changed before the update started',
   ),
-  row('Draining', 'user-unselected', 'user', 'Draining', byActor, 'the slot was granted: the claim, not the label, holds it'),
+  row('Draining', 'user-unselected', 'user', 'Draining', byActor, 'removing the label does not stop a drain'),
   row(
     'Draining',
     'template-reverted',
     'orchestrator',
     'Idle',
     ['clear marks', 'uncordon', 'release autoscaler'],
-    'the machine already has the wanted template and the agent was not told',
+    'the template was reverted before the update started',
   ),
-  row('Draining', 'drained', 'orchestrator', 'Ready', ['add selected', 'add ready'], 'the agent may act only on an empty node'),
+  row('Draining', 'drained', 'orchestrator', 'Ready', ['add selected', 'add ready'], 'the node is drained, so the agent may start'),
   row(
     'Draining',
     'drain-given-up',
@@ -140,10 +133,10 @@ const table = [
     ['add success'],
     'the agent had already applied the target configuration, and reports nothing',
   ),
-  row('Ready', 'attempt-started', 'agent', 'Updating', byActor, 'the agent records the boot on which it began'),
+  row('Ready', 'attempt-started', 'agent', 'Updating', byActor, 'the agent started and recorded the boot ID'),
   row('Ready', 'update-succeeded', 'agent', 'Succeeded', byActor, 'nothing was left to do'),
   row('Ready', 'update-failed', 'agent', 'Failed', byActor, 'the update could not begin'),
-  row('Updating', 'update-succeeded', 'agent', 'Succeeded', byActor, 'the node runs what was claimed and its pods were restarted'),
+  row('Updating', 'update-succeeded', 'agent', 'Succeeded', byActor, 'the node reached its target and its pods were restarted'),
   row('Updating', 'update-failed', 'agent', 'Failed', byActor, 'the agent gave up; its message says why'),
   row('Ready', 'update-succeeded', 'gardener-node-agent', 'Succeeded', byActor, 'gardener-node-agent does not record when it starts'),
   row('Ready', 'update-failed', 'gardener-node-agent', 'Failed', byActor, 'gardener-node-agent does not record when it starts'),
@@ -174,7 +167,7 @@ const table = [
     'orchestrator',
     'Draining',
     ['claim', 'start over'],
-    'a run of this claim has ended: another drain, with a deadline of its own',
+    'the last attempt has ended, so a new drain starts with a new deadline',
   ),
   row(
     'Failed',
@@ -214,7 +207,7 @@ const table = [
     'orchestrator',
     'Draining',
     ['remove result', 'start over', 'count rejection'],
-    'the success was for another target than the one that is claimed',
+    'the agent reported success for the wrong target',
   ),
   row(
     'Succeeded',
@@ -230,7 +223,7 @@ const table = [
     'orchestrator',
     'Idle',
     ['clear marks', 'uncordon', 'release autoscaler', 'remember update'],
-    'the machine belongs to the set whose template the node reached',
+    'the node is updated and its machine has moved to the new set',
   ),
   row(
     'Candidate',
@@ -248,14 +241,14 @@ const table = [
 /** What can happen to a node. */
 export type NodeEvent = (typeof table)[number]['on'];
 
-/** Who may cause a transition. One actor per mark and transition. */
+/** The component or user that causes a transition. */
 export type Actor = (typeof table)[number]['by'];
 
 export type Transition = Row<NodeEvent, Actor>;
 
 /**
- * The life of a node in an in-place update: the program, the documentation and the diagram. Rows of other actors are the
- * counterparts that this orchestrator and this agent work with.
+ * All transitions of a node in an in-place update, including those that users and Gardener's own components cause. The planner, the
+ * documentation and the diagram all use this table.
  *
  * @source machine-controller-manager, deployment_inplace.go
  */
@@ -264,6 +257,6 @@ export const transitions: readonly Transition[] = table;
 /** What can happen next to a node in a phase, and who would do it. */
 export const possibleTransitions = (phase: Phase): readonly Transition[] => transitions.filter(({ from }) => from === phase);
 
-/** The row for an event, or undefined where the table forbids it. */
+/** The transition for an event. Undefined if it is not allowed. */
 export const transitionFor = (from: Phase, on: NodeEvent, by: Actor): Transition | undefined =>
   transitions.find((candidate) => candidate.from === from && candidate.on === on && candidate.by === by);

@@ -8,8 +8,8 @@ import { isGrowthOff } from './wanted.js';
 import type { ObjectName } from './write.js';
 
 /**
- * The Secret with the configuration that the agents of a pool follow; its annotation `checksum/data-script` is `expected.checksum` of the
- * snapshot. Undefined where neither the deployments nor the nodes name one.
+ * The Secret with the configuration of a pool's agents. Pass its annotation `checksum/data-script` as the snapshot's
+ * `expected.checksum`. Undefined if neither the deployments nor the nodes name a Secret.
  *
  * @example const secret = agentSecretOf(snapshot); // { namespace: 'kube-system', name: 'gardener-node-agent-workers' }
  */
@@ -23,8 +23,8 @@ export function agentSecretOf(pool: SnapshotInput): ObjectName | undefined {
 }
 
 /**
- * Whether a decision on the pool may depend on what its agents follow: when a template becomes the wanted one, which is noted, and while
- * nodes are being updated. An agent that recorded its attempt needs no witness.
+ * Whether the next plan may need `expected.checksum`: after a template change, and while nodes are updated by an agent that does not
+ * record its attempts.
  */
 export function needsChecksum(pool: SnapshotInput): boolean {
   const snapshot = readPartOf(pool);

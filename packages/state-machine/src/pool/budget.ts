@@ -6,7 +6,7 @@ import { numberOf } from './number-of.js';
 
 /** How many nodes may be away, and how many are. */
 export interface Budget {
-  /** Wanted machines of the pool. */
+  /** Desired number of machines. */
   readonly replicas: number;
   /** Resolved maxUnavailable of the pool. */
   readonly maxUnavailable: number;
@@ -25,7 +25,7 @@ const resolve = (value: IntOrString | undefined, total: number, round: 'up' | 'd
   return resolved.ok ? Math.max(0, resolved.value) : 0;
 };
 
-/** Machines that are made beyond the wanted number while a deployment is updated; rounded up, none for manual pools. */
+/** Number of extra machines that a deployment gets during an update, rounded up. Always 0 in manual pools. */
 export const surgeOf = ({ object: deployment }: DeploymentView): number => limitsOf(deployment)?.surge ?? 0;
 
 /** Living machines of a set: its true size. */
@@ -55,8 +55,8 @@ export const wantedMachines = (deployment: DeploymentView): number =>
   deployment.replicas + (isRolling(deployment) ? surgeOf(deployment) : 0);
 
 /**
- * The pool-wide maxUnavailable: the policy's where given, else the sum over the deployments, each rounded down. 0 becomes 1 only
- * where surge is 0 too, so that a pool can move at all; never more than the replicas.
+ * The pool's maxUnavailable: that of the policy, or else the sum over the deployments, each rounded down. It is at most the number of
+ * replicas, and at least 1 if there is no surge.
  *
  * @source machine-controller-manager, deployment_inplace.go
  */
@@ -82,7 +82,7 @@ function limitsOfPool(view: PoolView, policy: ResolvedPolicy): Fenceposts | unde
   return { surge: limits.reduce((sum, each) => sum + each.surge, 0), unavailable };
 }
 
-/** Nodes already down count, nodes in flight to any target count, and surge machines that are available add to what may be away. */
+/** The budget of a pool. Nodes that are down or being updated use it up, and available surge machines add to it. */
 export function budgetOf(view: PoolView, policy: ResolvedPolicy): Budget {
   const maxUnavailable = maxUnavailableOf(view, policy);
   const available = numberOf(view.members, (member) => isWorking(view, member));

@@ -7,7 +7,7 @@ import type { Write } from './write.js';
 const disruptionReason = 'DeletionByNodeDrain';
 
 const whyForced: Readonly<Record<ForceReason, string>> = {
-  asked: 'the machine asks for it',
+  asked: 'the machine is labelled for a forced drain',
   deadline: 'the drain deadline has passed',
   'not-ready': 'the node has not been ready for five minutes',
   'read-only': 'the file system of the node has been read-only for five minutes',

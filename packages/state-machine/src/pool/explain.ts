@@ -63,7 +63,7 @@ export interface PoolReport {
   readonly nodes: readonly NodeReport[];
   /** What the controller does next, in words. */
   readonly next: readonly string[];
-  /** Parts of the pool's objects that can't be read and count as not there. One in a deployment stops the pool: see `selection`. */
+  /** Malformed fields, which were ignored. One in a MachineDeployment stops the pool; see `selection`. */
   readonly unreadable: readonly Unreadable[];
   /** Which controller manages the pool; undefined if unknown. */
   readonly leader: Leader | undefined;

@@ -9,7 +9,7 @@ import {
 
 /** The two limits of a rollout, in machines. */
 export interface Fenceposts {
-  /** Machines that are made beyond the wanted number; percentages are rounded up. */
+  /** Number of extra machines. Percentages are rounded up. */
   readonly surge: number;
   /** Machines that may be away; percentages are rounded down. */
   readonly unavailable: number;
@@ -22,8 +22,7 @@ export interface StatedLimits {
 }
 
 /**
- * Resolves both limits. Where both come to nothing one machine may be away, so that a rollout can move at all. A limit that is not
- * stated, or negative, counts as 0.
+ * Resolves both limits to numbers. A missing or negative limit counts as 0. If both are 0, one machine may be unavailable.
  *
  * @returns the error of the limit that is neither an integer nor a percentage
  * @source machine-controller-manager, deployment_util.go

@@ -5,7 +5,7 @@ import type { Leader, PoolSnapshot } from './snapshot.js';
 
 export type { Leader };
 
-/** What a Lease says; its metadata names the program. */
+/** The fields of a Lease that `leadersOf` reads. */
 export interface LeaseFacts {
   readonly metadata?: { readonly name?: string };
   readonly spec?: { readonly holderIdentity?: string; readonly renewTime?: string; readonly leaseDurationSeconds?: number };
@@ -18,7 +18,8 @@ export const leaderLeases = ['gardener-inplace-controller', 'machine-controller-
 const toleranceMilliseconds = 60_000;
 
 /**
- * Who works on the pools of a namespace, for a snapshot: told by one look at the Leases. Where there is none, nothing is known.
+ * Finds out from their Leases which controllers are running in a namespace. Spread the result into a snapshot. It is empty if there are
+ * no Leases.
  *
  * @example explain({ ...snapshot, ...leadersOf(leases, now) }, {}, now).leader // 'machine-controller-manager'
  */

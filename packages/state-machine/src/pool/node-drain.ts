@@ -76,7 +76,7 @@ const askedSince = ({ since }: BlockedPod, drainSince: string): number =>
   Math.max(Date.parse(drainSince), Date.parse(since ?? drainSince) || 0);
 
 /**
- * How one node of a pool is emptied right now, as `planPool` decides it.
+ * The next step in the drain of one node, as `planPool` decides it.
  *
  * @example planNodeDrain(snapshot, {}, now, 'node-1')?.waiting
  */

@@ -42,9 +42,9 @@ const steps: readonly Step[] = [
 ];
 
 /**
- * What to do now in one pool. Pure: the same snapshot, policy and time give the same decisions. Decisions are independent of each
- * other; inside one, writes are performed in order and dropped from the first refusal on. An object is written at most once per plan,
- * so every precondition is that of the snapshot. An empty plan means that nothing is to be done; `explain` tells why.
+ * Decides what to do next in a pool. The same snapshot, policy and time always give the same decisions. Decisions are independent of
+ * each other. Apply the writes of each in order, and stop at the first that fails. A plan writes each object at most once. If it is
+ * empty, `explain` says why.
  *
  * @source GEP-0031 "Machine Controller Manager"; architecture "state-machine"
  * @example for (const { writes } of planPool(snapshot, {}, '2026-11-30T12:00:00Z')) await apply(writes);

@@ -16,7 +16,7 @@ import { plainList, readableMetadata, readablePod } from '../readable/objects.js
 import { requireLists } from '../readable/snapshot.js';
 import type { PoolSnapshot } from './snapshot.js';
 
-/** Everything that was read, of any number of pools. */
+/** The objects of any number of pools. */
 export interface PoolObjects {
   readonly deployments: readonly MachineDeployment[];
   readonly machineSets: readonly MachineSet[];
@@ -28,7 +28,7 @@ export interface PoolObjects {
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
 }
 
-/** A pool that is updated in place, with its part of what was read. */
+/** An in-place pool with its objects. */
 export interface NamedPool {
   readonly namespace: string;
   readonly name: string;
@@ -36,9 +36,8 @@ export interface NamedPool {
 }
 
 /**
- * Sorts objects into pools, by namespace and name; deployments of other strategies and what belongs to them are left out. A set
- * belongs to the deployment that owns it, a machine to the set that owns it, a node to the machine whose label names it. Nodes that no
- * machine names belong to the pool whose record or whose label they bear, so that they can be given back.
+ * Groups objects into in-place pools, by namespace and name. Sets and machines are assigned by owner, and nodes by their machine's
+ * label. A node without a machine is assigned by the pool record or its own label, so that it can be cleaned up.
  *
  * @example poolSnapshots(objects).map(({ name, snapshot }) => [name, explain(snapshot, {}, now)])
  */

@@ -13,7 +13,7 @@ export interface Slot {
 /** How a finished update of this slot is remembered on its node. */
 export const slotId = ({ target, since }: Slot): string => `${target}@${since}`;
 
-/** Who is selected, serialised by one object: see the architecture, "The pool record". */
+/** The selected nodes of a pool. See "The pool record" in docs/architecture.md. */
 export interface PoolRecord {
   readonly templateHash: string;
   /** By node name. */
@@ -76,7 +76,7 @@ const isSlot = (value: unknown): value is Slot => {
   return typeof uid === 'string' && typeof target === 'string' && typeof since === 'string';
 };
 
-/** Text of the record, the same for the same record. */
+/** Serializes a record. Equal records give equal strings. */
 export const formatRecord = ({ templateHash, selected, progress }: PoolRecord): string =>
   JSON.stringify({
     templateHash,

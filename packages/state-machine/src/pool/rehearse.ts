@@ -21,16 +21,16 @@ interface Stored {
   readonly metadata?: ObjectMeta;
 }
 
-/** A snapshot that writes can be performed on, as an API server would: versions, preconditions, conflicts. */
+/** A pool in memory that accepts writes like an API server, with versions, preconditions and conflicts. */
 export interface Rehearsal {
   readonly snapshot: () => PoolSnapshot;
-  /** False where the write was refused; the decision's rest is then dropped. */
+  /** Returns false if the write was refused. Skip the rest of its decision then. */
   readonly perform: (write: Write, now: string) => boolean;
-  /** What an agent, a kubelet or a person does. */
+  /** Patches an object, as an agent, a kubelet or a user would. */
   readonly change: (resource: string, name: string, patch: object) => void;
 }
 
-/** Begins with a snapshot; the snapshot itself is never changed. */
+/** Creates an in-memory pool from a snapshot, which is not modified. */
 export function rehearse(found: Input<PoolSnapshot>): Rehearsal {
   const { snapshot: read, isUnclear } = readSnapshot(found);
   // Whoever leads: what is rehearsed is our decider.

@@ -30,7 +30,7 @@ export function forgetDeleted(
     {
       kind: 'record',
       subject: `MachineDeployment/${nameOf(deployment)}`,
-      why: 'machines that the cluster autoscaler chose are deleted',
+      why: 'the cluster autoscaler selected these machines for deletion',
       writes: [deploymentPatch(deployment, { metadata: { annotations: { [marks.triggerDeletion]: value } } })],
     },
   ];

@@ -32,7 +32,7 @@ export interface Member {
   readonly state: NodeState | undefined;
   /** The node's phase, or `Failed` where the machine's deadline has passed. */
   readonly phase: Phase;
-  /** The machine belongs to the wanted template. */
+  /** The machine has the desired template. */
   readonly isUpdated: boolean;
   /** The node is ready, and not being deleted. */
   readonly isReady: boolean;
@@ -40,7 +40,7 @@ export interface Member {
   readonly isAvailable: boolean;
   /** The machine is being deleted. */
   readonly isGoing: boolean;
-  /** See the function of that name. */
+  /** The machine has just changed sets, and their sizes may not reflect that yet. */
   readonly isJustMoved: boolean;
   /** The cluster autoscaler chose the machine for deletion. */
   readonly isScaledDown: boolean;
@@ -76,14 +76,14 @@ export interface PoolView {
   readonly replicas: number;
   readonly isAuto: boolean;
   readonly isPaused: boolean;
-  /** A deployment can't be read, so nothing is decided: what is wanted would be a guess. */
+  /** A MachineDeployment is malformed, so nothing is planned. */
   readonly isUnclear: boolean;
-  /** What can't be read. */
+  /** Malformed fields, which were ignored. */
   readonly unreadable: readonly Unreadable[];
   readonly holder: MachineDeployment | undefined;
-  /** What all records of the pool grant together. */
+  /** The merged records of the pool's deployments. */
   readonly record: PoolRecord | undefined;
-  /** Record ∪ marks: who holds a slot, whatever the target. */
+  /** The slots in the record or on the nodes, by node name. */
   readonly slots: ReadonlyMap<string, Slot>;
   /** Nodes that belong to no machine of the pool. */
   readonly orphanedNodes: readonly Node[];
@@ -104,7 +104,7 @@ const byAge = (a: MachineSet, b: MachineSet): number => {
 const controllerOf = (object: Machine | MachineSet): string | undefined =>
   object.metadata?.ownerReferences?.find(({ controller }) => controller)?.uid;
 
-/** Joins what was read. Machines whose set is unknown are nobody's business here. What can't be read counts as not there. */
+/** Joins a pool's deployments, sets, machines and nodes. Machines of unknown sets and malformed fields are ignored. */
 export function viewPool(found: SnapshotInput): PoolView {
   const { snapshot, unreadable, isUnclear } = readSnapshot(found);
   const nodes = new Map<string, Node>();

@@ -7,7 +7,7 @@ import { statedLimitsOf } from './fenceposts.js';
 import type { ResolvedPolicy } from './policy.js';
 import type { PoolView } from './view.js';
 
-/** What is allowed, or can't be refused any more, and yet hardly meant. */
+/** A setting or state of a pool that needs attention. */
 export interface PoolWarning {
   readonly code: 'BUDGET_RAISED' | 'LIMIT_UNREADABLE' | 'NOBODY_LEADS' | 'NOTHING_STARTS' | 'POLICY_UNKNOWN';
   readonly detail: string;

@@ -15,10 +15,7 @@ interface Addressed {
   readonly object: ObjectName;
 }
 
-/**
- * One request about one object. Writes of a decision are performed in order; when one is refused the rest is dropped and the
- * pool is decided anew. Nothing is ever resent.
- */
+/** One API request. Send the writes of a decision in order. If one fails, drop the rest and plan again; never resend it. */
 export type Write =
   | (Addressed & { readonly verb: 'create'; readonly body: object })
   | (Addressed & { readonly verb: 'patch'; readonly type: 'merge' | 'strategic'; readonly subresource?: 'status'; readonly body: object })
@@ -27,13 +24,13 @@ export type Write =
       readonly uid: string;
       readonly resourceVersion?: string;
       readonly gracePeriodSeconds?: number;
-      /** Written to the object's status before, where the right to do so is there: it says why the object goes. */
+      /** Says why the object is deleted. Write it to the status first, if permitted. */
       readonly condition?: Condition;
     })
   | (Addressed & { readonly verb: 'evict'; readonly uid: string })
-  /** Reads the object live and goes on only if it is still the version that was decided on. */
+  /** Read the object from the server, and continue only if its version is unchanged. */
   | (Addressed & { readonly verb: 'check-unchanged'; readonly resourceVersion: string })
-  /** Reads the object live and goes on only if it, by this uid, is gone. */
+  /** Read the object from the server, and continue only if none with this UID exists. */
   | (Addressed & { readonly verb: 'check-gone'; readonly uid: string })
-  /** Lists the node's pods live and goes on only if `podsToDrain`, told the time, names none of them. */
+  /** List the node's pods from the server, and continue only if `podsToDrain` returns none for this time. */
   | (Addressed & { readonly verb: 'check-drained'; readonly cordonedSince?: string });

@@ -28,7 +28,7 @@ export function planCandidates(context: StepContext): readonly Decision[] {
         return decide(
           'repair',
           `Node/${nameOf(node)}`,
-          'a machine controller would go on to drain the node',
+          'the machine controller would otherwise keep draining the node',
           markNode(context, member, ['cordon', 'start over']),
         );
       const row = transitionFor(phase, 'template-reverted', 'orchestrator')!;
@@ -39,7 +39,7 @@ export function planCandidates(context: StepContext): readonly Decision[] {
       return decide(
         'release',
         `Node/${nameOf(node)}`,
-        'no update holds the node any more',
+        'the node is no longer being updated',
         markNode(context, member, ['release autoscaler']),
       );
     }

@@ -38,7 +38,7 @@ function configureMachines({ members, sets }: DeploymentView): readonly Decision
     return {
       kind: 'configure',
       subject: `Machine/${nameOf(machine)}`,
-      why: spec === undefined ? 'its move is over' : 'the configuration of its set changed',
+      why: spec === undefined ? 'it has finished moving to the new set' : 'the configuration of its set changed',
       writes: [machinePatch(machine, { ...(metadata === undefined ? {} : { metadata }), ...(spec === undefined ? {} : { spec }) })],
     };
   });

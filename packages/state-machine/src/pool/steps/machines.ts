@@ -35,7 +35,7 @@ export function planMachines(context: StepContext): readonly Decision[] {
     const growing = growingSet(deployment);
     if ((growing ?? deployment.newSet) === undefined || isLeaving(deployment) || hasMoveInFlight(deployment)) return [];
     const failed = deployment.members.filter((member) => !member.isGoing && isLost(member, now));
-    if (failed.length > 0) return given(deployment, 'replace', failed, 'failed for good');
+    if (failed.length > 0) return given(deployment, 'replace', failed, 'failed permanently');
     const scaledDown = distinct(deployment.members.filter((member) => member.isScaledDown && mayBeDeleted(member, now)));
     if (scaledDown.length > 0) return given(deployment, 'delete-surplus', scaledDown, 'chosen by the cluster autoscaler');
     const wanted = isAtRest(deployment) ? deployment.replicas : wantedMachines(deployment);
@@ -51,7 +51,7 @@ export function planMachines(context: StepContext): readonly Decision[] {
     // What was scaled down and can't go yet goes later: no other machine goes in its stead.
     const surplus = removable.length - wanted - numberOf(removable, ({ isScaledDown }) => isScaledDown);
     const chosen = surplus > 0 ? surplusOf(context, deployment, removable, surplus, spare) : [];
-    return given(deployment, 'delete-surplus', chosen, 'more than the deployment wants');
+    return given(deployment, 'delete-surplus', chosen, 'surplus to the desired replicas');
   };
   return view.deployments.flatMap((deployment) => [...decideOn(deployment), ...forgetDeleted(deployment.object, deployment.members)]);
 }
@@ -102,7 +102,7 @@ function create(deployment: DeploymentView, set: MachineSet, count: number): rea
     {
       kind: 'create-machine',
       subject: `MachineSet/${nameOf(set)}`,
-      why: `the deployment wants ${count} machines more than it has`,
+      why: `the deployment is ${count} short of its replicas`,
       writes: [setSize(set, (set.spec.replicas ?? 0) + count, deployment.replicas), ...othersUnchanged(deployment, set), ...machines],
     },
   ];

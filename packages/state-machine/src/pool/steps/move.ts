@@ -81,7 +81,7 @@ function move(deployment: DeploymentView, to: MachineSet, members: readonly Memb
   return {
     kind: 'move',
     subject: `MachineSet/${nameOf(to)}`,
-    why: `${members.map(({ machine }) => nameOf(machine)).join(', ')} reached its template`,
+    why: `${members.map(({ machine }) => nameOf(machine)).join(', ')} finished updating to the template of this set`,
     writes: [...(isEmpty(deployment, to) ? fenceSet(to, members, now) : []), ...sources.flatMap(movesFrom)],
   };
 }
@@ -102,7 +102,7 @@ export function planReleases(context: StepContext): readonly Decision[] {
     const { node, machine, machinePhase, phase } = member;
     if (node === undefined || member.isGoing) return undefined;
     if (phase === 'Idle' && machinePhase === 'InPlaceUpdateSuccessful' && isSettled(member, context)) {
-      return decide('acknowledge', `Node/${nameOf(node)}`, 'no update holds the node any more', [running(context, member)]);
+      return decide('acknowledge', `Node/${nameOf(node)}`, 'the node is no longer being updated', [running(context, member)]);
     }
     const target = reachedTarget(context, member);
     if (target === undefined) return undefined;

@@ -1,6 +1,6 @@
 import type { PolicyBlocker } from '../../policy/gate-types.js';
 
-/** Why one node is passed over. */
+/** Why a node is skipped. */
 export interface PassedOver {
   readonly code:
     | 'FOREIGN_CORDON'

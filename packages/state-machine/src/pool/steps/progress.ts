@@ -184,7 +184,7 @@ function reject(context: StepContext, member: Member): Decision | undefined {
   const { attempt, claim, rejectedResults } = member.state!.marks;
   const isHopeless = rejectedResults >= context.policy.maximumRejectedResults;
   const row = transitionFor('Succeeded', isHopeless ? 'rejected-too-often' : 'result-rejected', 'orchestrator')!;
-  const message = `The agent reports success for ${attempt?.target ?? 'no target'} again and again; ${claim?.target ?? 'no target'} is claimed`;
+  const message = `The agent keeps reporting success for ${attempt?.target ?? 'no target'} instead of ${claim?.target ?? 'no target'}`;
   return decide('repair', subjectOf(member), row.why, markNode(context, member, row.then, { message }));
 }
 

@@ -26,29 +26,29 @@ function repairOf(context: StepContext, member: Member): Repair | undefined {
   if (node === undefined || state === undefined) return undefined;
   const { marks: found } = state;
   if (isClaimOver(found)) {
-    return ['machine-controller-manager finished what our claim was for', ['remember update', 'drop claim', 'uncordon']];
+    return ['machine-controller-manager finished the update', ['remember update', 'drop claim', 'uncordon']];
   }
   if (found.ready && !isReadyMarkCurrent(found)) {
-    return ['a ready mark of an earlier update stands', [found.results.length > 0 ? 'close gate' : 'start over']];
+    return ['the ready mark is left over from an earlier update', [found.results.length > 0 ? 'close gate' : 'start over']];
   }
   if (found.reason === 'ReadyForUpdate' && (phase === 'Idle' || phase === 'Candidate' || phase === 'Selected')) {
-    return ['a ready mark stands although nothing was granted', ['close gate']];
+    return ['the node has a ready mark but no slot', ['close gate']];
   }
   if ((phase === 'Ready' || phase === 'Updating') && Number.isNaN(Date.parse(toldSince(found) ?? ''))) {
-    return ['nothing tells since when the agent is waited for', ['add ready']];
+    return ['the ready mark has no timestamp', ['add ready']];
   }
   if (deployment.isAuto && found.selected && mayUnselect(context, member)) {
-    return ['a machine controller would drain the node by its label', ['start over']];
+    return ['the selected label would make the machine controller drain the node', ['start over']];
   }
   const isGivenUp = (phase === 'Idle' || phase === 'Candidate') && found.claim === undefined && !hasSlot(view, { node });
   if (isGivenUp && found.cordonOwner === policy.owner) {
-    return ['our cordon stands on a node that no update holds', ['uncordon']];
+    return ['the node is still cordoned although it is not being updated', ['uncordon']];
   }
   if (phase === 'Ready' && found.claim !== undefined && !found.cordoned) {
-    return ['someone uncordoned the node: it is emptied again first', ['start over', 'cordon']];
+    return ['the node was uncordoned, so it must be drained again', ['start over', 'cordon']];
   }
   if (found.claim !== undefined && phase !== 'Succeeded' && !found.cordoned) {
-    return ['someone uncordoned the node while it holds a slot', ['cordon']];
+    return ['the node was uncordoned during its update', ['cordon']];
   }
   if (found.claim !== undefined && !found.candidate && !isUpdated) {
     return ['the candidate label was removed while the node holds a slot', ['add candidate']];

@@ -21,7 +21,7 @@ export function planRollbacks({ view }: StepContext): readonly Decision[] {
       {
         kind: 'rollback' as const,
         subject: `MachineDeployment/${nameOf(object)}`,
-        why: isNew ? 'an earlier template is wanted again' : 'there is no other template to go back to',
+        why: isNew ? 'a rollback was requested' : 'there is no earlier template to roll back to',
         writes: [deploymentPatch(object, { spec: { rollbackTo: null, ...(isNew ? { template: replacing(object, template) } : {}) } })],
       },
     ];

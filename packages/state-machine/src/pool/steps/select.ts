@@ -41,7 +41,7 @@ export function planSelection(context: StepContext): readonly Decision[] {
     {
       kind: names.length > 0 ? 'select' : 'record',
       subject: `MachineDeployment/${nameOf(view.holder)}`,
-      why: names.length > 0 ? `slots for ${names.join(', ')}` : 'the record follows the nodes',
+      why: names.length > 0 ? `slots for ${names.join(', ')}` : 'the pool record is out of date',
       writes: [...record, ...claims],
     },
   ];

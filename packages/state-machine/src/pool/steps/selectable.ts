@@ -9,7 +9,7 @@ import { type DeploymentView, hasSlot, type Member } from '../view.js';
 import type { StepContext } from './context.js';
 import type { PassedOver } from './passed-over.js';
 
-/** Why nothing more is selected in the pool at this moment; undefined where selection goes on. */
+/** Why no further node of the pool is selected at the moment. */
 export type SelectionStop =
   | 'UNREADABLE'
   | 'PAUSED'
@@ -89,7 +89,7 @@ function obstacleOf({ node, state, deployment, isScaledDown }: Member, { view, p
   const { cordoned, cordonOwner } = state.marks;
   const blocker = own(view.snapshot.blockers, nameOf(node));
   if (blocker !== undefined) return { code: 'BLOCKED', detail: blocker };
-  if (isUpdatedByGardenlet(node)) return { code: 'GARDENLET', detail: 'gardenlet updates the node by itself' };
+  if (isUpdatedByGardenlet(node)) return { code: 'GARDENLET', detail: 'gardenlet updates this node itself' };
   const removal = node.spec?.taints?.find(({ key }) => removalTaints.includes(key));
   if (removal !== undefined) return { code: 'SCALED_DOWN', detail: `its taint ${removal.key} says that the node is being removed` };
   if (deployment.isAuto && policy.skipForeignCordons && cordoned && cordonOwner !== policy.owner) {

@@ -52,7 +52,7 @@ function start(deployment: DeploymentView, note: Note): readonly Decision[] {
   }
   return growthOff.length === 0
     ? []
-    : [{ kind: 'start', subject: `MachineDeployment/${nameOf(object)}`, why: 'old sets must not refill', writes: growthOff }];
+    : [{ kind: 'start', subject: `MachineDeployment/${nameOf(object)}`, why: 'old sets must not create new machines', writes: growthOff }];
 }
 
 function newSetOf({ object: deployment, oldSets }: DeploymentView, note: Note): object {
@@ -102,7 +102,7 @@ function regrow({ newSet, oldSets }: DeploymentView, note: Note): readonly Decis
     {
       kind: 'start',
       subject: `MachineSet/${nameOf(newSet)}`,
-      why: 'the template of this set is wanted again',
+      why: 'the deployment returned to the template of this set',
       writes: [setPatch(newSet, { metadata })],
     },
   ];
@@ -134,7 +134,7 @@ function removeEmpty(deployment: DeploymentView): readonly Decision[] {
   return empty.slice(0, Math.max(0, empty.length - revisionHistoryLimit)).map((set) => ({
     kind: 'delete-set' as const,
     subject: `MachineSet/${nameOf(set)}`,
-    why: 'it has no machines and the history is long enough',
+    why: 'it is empty and exceeds revisionHistoryLimit',
     writes: [
       {
         store: 'control' as const,

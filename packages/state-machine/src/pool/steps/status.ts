@@ -58,7 +58,7 @@ function deploymentDecision({ view, policy, now }: StepContext, deployment: Depl
     object.spec.paused === true
       ? condition('Progressing', 'Unknown', paused, 'Deployment is paused.')
       : isComplete
-        ? condition('Progressing', 'True', 'NewMachineSetAvailable', 'All machines have the wanted template.')
+        ? condition('Progressing', 'True', 'NewMachineSetAvailable', 'All machines have the desired template.')
         : isLate(deployment, updatedReplicas, now)
           ? condition('Progressing', 'False', 'ProgressDeadlineExceeded', 'No machine was updated within the progress deadline.')
           : condition('Progressing', 'True', 'MachineSetUpdated', 'Machines are being updated.'),

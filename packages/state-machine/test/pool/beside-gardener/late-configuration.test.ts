@@ -30,7 +30,7 @@ it('no node counts as updated before the configuration follows its template', ()
   expect([before, complaints(stage, log, 'metal-v2')]).toEqual([['metal-v1', 'metal-v1'], []]);
 });
 
-it.each(['ours', "Gardener's"] as const)('nor where an earlier template is wanted again, after updates by agents that are %s', (agents) => {
+it.each(['ours', "Gardener's"] as const)('nor where a rollback was requested, after updates by agents that are %s', (agents) => {
   const stage = startedWith('checksum-2');
   rest(stage, 'ours', { ...play, agents }, []);
   expect(classes(stage)).toEqual(['metal-v2', 'metal-v2']);

@@ -21,11 +21,11 @@ describe('workloads that are moved in their own time', () => {
       isDrained: false,
       evict: [],
       remove: [],
-      waiting: [{ pod: 'vms/vm', why: 'its own controller moves it away', answer: undefined }],
+      waiting: [{ pod: 'vms/vm', why: 'its own controller is moving it', answer: undefined }],
     });
     expect(nodeReport(pool)).toMatchObject({
       waitsFor: 'PODS_LEAVING',
-      detail: 'pod vms/vm: its own controller moves it away; if this lasts, check the pod',
+      detail: 'pod vms/vm: its own controller is moving it; if this lasts, check the pod',
     });
     expect(pool.writes.filter(({ resource }) => resource.plural === 'pods')).toEqual([]);
   });
