@@ -2,8 +2,9 @@ import { checkPolicy, type PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { policyFlags } from '../command-line/flags.js';
 import { Problem } from '../problem/problem.js';
-import { objectsIn, onlyObject } from './read-objects.js';
-import { readTexts } from './read-text.js';
+import { documentsOf } from './documents.js';
+import { type FileObject, objectsIn, onlyObject } from './read-objects.js';
+import { readTexts, type TextFile } from './read-text.js';
 
 type Source = Pick<Call, 'flags' | 'stdin'>;
 type PolicyFlag = (typeof policyFlags)[number];
@@ -29,14 +30,33 @@ export async function readPolicy(call: Source): Promise<PoolPolicy> {
 
 async function policyInFile(call: Source, path: string): Promise<PoolPolicy> {
   const files = await readTexts(call, path);
-  // Read only once, because the path may be a pipe.
-  const { where, value } = onlyObject(objectsIn(files, path));
-  if (!('policy' in value || 'namespace' in value)) return checked(value, (field) => where(field));
+  // An empty file is more likely the result of a failed command than a wish to drop all windows and canaries.
+  if (files.flatMap(documentsOf).every(({ value }) => value === null || value === undefined)) {
+    throw new Problem('NO_OBJECT', {
+      where: files[0]?.name ?? path,
+      detail: 'the policy file is empty',
+      help: 'add keys such as "soak: 1h", or write {} for the defaults',
+    });
+  }
+  const { where, value } = policyObject(files, path);
   if (Object.keys(value).join() === 'policy')
     return checked(value['policy'] ?? {}, (field) => where(field === '' ? 'policy' : `policy.${field}`));
-  // The controller's own parser, so that both accept and refuse the same files.
-  const { parseControllerConfig } = await import('@gardener-inplace/controller');
-  return (await parseControllerConfig(files[0]?.text ?? '', files[0]?.name ?? path)).policy ?? {};
+  const bare = checkPolicy(value);
+  if (bare.ok) return bare.value;
+  const { controllerConfigSchema, parseControllerConfig } = await import('@gardener-inplace/controller');
+  if (!Object.keys(controllerConfigSchema.properties ?? {}).some((key) => key in value)) return checked(value, where);
+  // The controller's own parser gives the verdict. Only the namespace is optional, because -n provides it.
+  const text = 'namespace' in value ? (files[0]?.text ?? '') : JSON.stringify({ ...value, namespace: 'default' });
+  return (await parseControllerConfig(text, files[0]?.name ?? path)).policy ?? {};
+}
+
+function policyObject(files: readonly TextFile[], path: string): FileObject {
+  try {
+    return onlyObject(objectsIn(files, path));
+  } catch (error) {
+    if (!(error instanceof Problem) || error.code !== 'NOT_AN_OBJECT') throw error;
+    throw new Problem(error.code, { ...error.facts, help: 'write one key per line, such as "soak: 1h", with a space after the colon' });
+  }
 }
 
 function checked(value: unknown, where: (field: string) => string): PoolPolicy {

@@ -14,7 +14,7 @@ interface Component {
 const deployment = ['image', 'namespace', 'config', 'memory', 'target-user', 'target-secret', 'for'] as const;
 
 export const components: Readonly<Record<string, Component>> = {
-  controller: { flags: [...deployment, 'pools'], manifests: controller },
+  controller: { flags: [...deployment, 'pools', 'policy'], manifests: controller },
   webhook: { flags: [...deployment, 'kubernetes-version', 'ca-file', 'tls-secret'], manifests: webhook },
   agent: { flags: ['image', 'namespace', 'pools', 'secrets'], manifests: agent },
   conductor: { flags: ['image', 'namespace', 'pools', 'memory', 'policy', ...policyFlags], manifests: conductor },

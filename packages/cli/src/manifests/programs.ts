@@ -5,6 +5,7 @@ import { ConfigError, type ConfigErrorFacts, type Manifest } from '@gardener-inp
 import type { Call } from '../command-line/command.js';
 import type { FlagName } from '../command-line/flags.js';
 import { type FileObject, readObject } from '../files/read-objects.js';
+import { readPolicy } from '../files/read-policy.js';
 import { readTexts } from '../files/read-text.js';
 import { Problem } from '../problem/problem.js';
 
@@ -13,7 +14,8 @@ import { Problem } from '../problem/problem.js';
 export async function controller(call: Call): Promise<readonly Manifest[]> {
   const { controllerManifests } = await import('@gardener-inplace/controller');
   const file = await readConfig(call);
-  const config = { ...file?.value, namespace: call.flags.namespace ?? file?.value['namespace'] };
+  const policy = call.flags.policy !== undefined && { policy: await readPolicy(call) };
+  const config = { ...file?.value, ...policy, namespace: call.flags.namespace ?? file?.value['namespace'] };
   const options = { ...deploymentOptions(call), config, pools: listOf(call.flags.pools) };
   const manifests = locatingProblems(call, file, () => controllerManifests(options as ControllerManifestOptions));
   return forCluster(call, manifests);

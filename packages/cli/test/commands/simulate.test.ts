@@ -86,6 +86,8 @@ describe('--policy', () => {
   it.each([
     ['namespace: demo\npolicy: {maxUnavailable: 2}', [], '2026-11-30T12:20'],
     ['policy: {maxUnavailable: 3}', [], '2026-11-30T12:10'],
+    ['logLevel: warn\npolicy: {maxUnavailable: 3}', [], '2026-11-30T12:10'],
+    ['logLevel: warn', [], '2026-11-30T12:30'],
     ['window: shoot', [], '2026-11-30T21:30'],
     ['window:\n  start: 22:00\n  end: 04:00\nexcludedDays: [2026-11-30]', [], '2026-12-01T00:30'],
     ['soak: 1h', ['--soak', '2h'], '2026-11-30T14:30'],
@@ -97,12 +99,25 @@ describe('--policy', () => {
 
   it.each([
     ['soak: 5\norder: random', [], /soak must be a duration.*order must be one of.*\n {2}where: stdin:1, stdin:2/],
+    ['# later', [], /the policy file is empty.*write \{\} for the defaults/s],
+    ['soak:1h', [], /a space after the colon/],
+    ['logLevel: loud', [], /logLevel .*CONFIG_INVALID/],
     ['policy: [1]', [], /the policy must be an object/],
     ['{}', ['--canary', 'two'], /canary must be a whole number.*\n {2}where: --canary/],
     ['{}', ['--window', 'at night'], /is not a window/],
   ])('%j with %j is refused', async (file, flags, error) => {
     expect((await withPolicy(file, ...flags)).stderr).toMatch(error);
   });
+
+  it.each(['soak: 1h', 'policy: {soak: 1h}', 'namespace: other\npolicy: {soak: 1h}'])(
+    '%j also configures the controller',
+    async (stdin) => {
+      const { stdout } = await runCommand('manifests controller --image inplace:1 -n demo --policy - -o json'.split(' '), { stdin });
+      const { items } = JSON.parse(stdout) as { items: { data?: Record<string, string> }[] };
+      const text = items.flatMap(({ data }) => data?.['config.yaml'] ?? []).join();
+      expect(await parseControllerConfig(text, 'config.yaml')).toMatchObject({ namespace: 'demo', policy: { soak: '1h' } });
+    },
+  );
 
   it.each(['policy: {sock: 1h}', 'policy: {waitForPods: yes}', 'logLevel: loud'])('refuses %s, as the controller does', async (line) => {
     const file = `namespace: demo\n${line}`;
