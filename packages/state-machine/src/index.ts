@@ -1,4 +1,5 @@
 export { attemptPatch, resultPatch, type Outcome, type Readiness } from './node/agent.js';
+export type { AgentProblem } from './node/agent-problems.js';
 export { formatAttempt, parseAttempt, type Attempt } from './node/attempt.js';
 export { conditionOf, conditionReasonOf, inPlaceConditionFor, mergeCondition } from './node/condition.js';
 export type { NodeState } from './node/decode.js';

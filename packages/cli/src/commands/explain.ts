@@ -1,6 +1,7 @@
 import { type NodeReport, possibleTransitions, type PoolReport, type Transition } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
+import { agentWarnings, problemText } from '../output/agent-problems.js';
 import { figuresOf, type ReportedPool, reportPools } from '../output/pool-report.js';
 import { displayName } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
@@ -72,6 +73,7 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
     `pool ${title}: ${updated} of ${total} nodes updated, ${failed} failed${isComplete ? ', complete' : ''}`,
     ...(orchestration === 'Unknown' ? [`  limit: ${allowed}; away: ${away}`] : budgetLines(report, orchestration)),
     ...atMost(warnings.map(({ code, detail, help }) => `  warning: ${detail} (${code}); ${help}`)),
+    ...agentWarnings(nodes, limit).map((line) => `  ${line}`),
     ...grouped(nodes, ({ waitsFor }) => waitsFor).flatMap((sameCode) => atMost(reasonLines(sameCode))),
     ...(noted === 0 ? [] : [`  note: a drain would affect pods on ${counted(noted, 'node')}; see kubectl inplace drain-check ${pool}`]),
     ...(orchestration === 'Unknown' ? [] : atMost(nextSteps(report))),
@@ -94,10 +96,11 @@ function nextSteps({ next, leader }: PoolReport): readonly string[] {
 }
 
 function nodeText({ pool, orchestration }: ReportedPool, report: NodeReport, next: readonly Transition[]): readonly string[] {
-  const { node, machine, phase, isUpdated, waitsFor, detail, evacuations, findings, notes } = report;
+  const { node, machine, phase, isUpdated, waitsFor, detail, evacuations, findings, notes, agentProblems = [] } = report;
   return [
     `node/${node} of pool ${pool}: ${phase}`,
     `  ${waitsFor}: ${detail}`,
+    ...agentProblems.map((problem) => `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`),
     ...(orchestration === 'Unknown' ? [] : [`  machine: ${machine}, ${isUpdated ? 'up to date' : 'outdated'}`]),
     ...(evacuations.length === 0 ? [] : [`  still being moved by their own controllers: ${evacuations.join(', ')}`]),
     ...notes.map((note) => `  note: ${note}`),

@@ -11,6 +11,7 @@ import {
   viewPool,
 } from '@gardener-inplace/state-machine';
 import { conductorFacts, type LoadedPools } from '../pools/find-pool.js';
+import { agentWarnings } from './agent-problems.js';
 import { type Block, table } from './block.js';
 
 /** A pool with its report, as JSON shows it. Nodes alone show neither a namespace nor who selects them. */
@@ -70,7 +71,7 @@ export function statusBlocks(pools: readonly ReportedPool[], isWide: boolean): r
     [...titles, 'NAME', 'POOL', ...(isWide ? ['ZONE', 'MACHINE'] : []), 'PHASE', 'UPDATED', 'REASON', 'DETAIL'],
     pools.flatMap((pool) => pool.report.nodes.map((node) => [...space(pool), ...nodeCells(pool, node, isWide)])),
   );
-  const header = pools.flatMap(headerLines);
+  const header = pools.flatMap((pool) => [...headerLines(pool), ...agentWarnings(pool.report.nodes, isWide ? Infinity : 5)]);
   return [...(header.length === 0 ? [] : [header]), poolTable, nodeTable];
 }
 

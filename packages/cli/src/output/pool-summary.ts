@@ -1,5 +1,6 @@
 import { holdsSlot, type NodeReport } from '@gardener-inplace/state-machine';
 import { wrap } from '../help/help.js';
+import { agentWarnings } from './agent-problems.js';
 import type { Block } from './block.js';
 import { progressBar } from './live-view.js';
 import { figuresOf, type ReportedPool, spansNamespaces } from './pool-report.js';
@@ -20,11 +21,13 @@ export function summaryBlocks(pools: readonly ReportedPool[], width: number): re
     pools.flatMap(({ report }) => report.warnings),
     ({ code }) => code,
   );
-  const open = pools.flatMap(({ report }) => report.nodes).filter(({ waitsFor }) => waitsFor !== 'DONE' && waitsFor !== 'IDLE');
+  const nodes = pools.flatMap(({ report }) => report.nodes);
+  const open = nodes.filter(({ waitsFor }) => waitsFor !== 'DONE' && waitsFor !== 'IDLE');
   const groups = [...grouped(open, ({ waitsFor }) => waitsFor)].sort((a, b) => urgency(b[0]) - urgency(a[0]) || a.length - b.length);
   return [
     bars,
     warnings.flatMap(([{ detail, help }]) => wrap(`warning: ${detail}; ${help}`, width)),
+    agentWarnings(nodes, 2).flatMap((line) => wrap(line, width)),
     groups.flatMap((group) => groupLines(group, width)),
   ].filter((lines) => lines.length > 0);
 }

@@ -4,6 +4,7 @@ import { readConductorRecord } from '../conductor/record.js';
 import type { ConductorPlan, ConductorSnapshot } from '../conductor/types.js';
 import { drainFacts, notesOf, risksOf } from '../drain-check/drain-check.js';
 import { isMoving, podName, podsToDrain } from '../drain/pods.js';
+import { agentProblemsOf } from '../node/agent-problems.js';
 import { lint } from '../node/lint.js';
 import { holdsSlot } from '../node/phase.js';
 import type { NodeReport } from '../pool/explain.js';
@@ -86,6 +87,7 @@ function currentBlocker({ blocker, writes }: ConductorPlan, limit: number | unde
 function nodeReport(member: PoolNode, isInPlace: boolean, context: ReasonContext): NodeReport {
   const { name, zone, node, pods, phase } = member;
   const [waitsFor, detail] = reasonOf(member, context);
+  const agentProblems = agentProblemsOf(node);
   const isUpdated = isInPlace && phase === 'Idle' && !isOutdated(member);
   return {
     node: name,
@@ -98,6 +100,7 @@ function nodeReport(member: PoolNode, isInPlace: boolean, context: ReasonContext
     ...(isTimedOut(member, context) && { isTimedOut: true }),
     evacuations: holdsSlot(phase) ? [] : pods.filter(isMoving).map(podName),
     findings: lint(node),
+    ...(agentProblems.length > 0 && { agentProblems }),
     notes: isUpdated ? [] : notesOf(risksOf(podsToDrain(pods), context.facts)),
   };
 }

@@ -1,4 +1,5 @@
 import { requireTimestamp, type Pod } from '@gardener-inplace/api';
+import { type AgentProblem, agentProblemsOf } from '../node/agent-problems.js';
 import { isUpdatedByGardenlet } from '../node/gardenlet.js';
 import { type Finding, lint } from '../node/lint.js';
 import type { Phase } from '../node/phase.js';
@@ -47,6 +48,8 @@ export interface NodeReport {
   /** Pods, as `namespace/name`, that their own controllers are still moving although the node is not being drained. */
   readonly evacuations: readonly string[];
   readonly findings: readonly Finding[];
+  /** What the node's agent reports as wrong. Absent if there is nothing. */
+  readonly agentProblems?: readonly AgentProblem[];
   /** Warnings about pods that a drain would disrupt or wait for. `checkDrain` returns them as data. */
   readonly notes: readonly string[];
 }
@@ -106,6 +109,7 @@ const nobodyLeads: PoolWarning = {
 function report(member: Member, context: StepContext, stopped: Reason | undefined): NodeReport {
   const isManaged = context.view.snapshot.leader === 'machine-controller-manager';
   const [waitsFor, detail] = withRemedy(isManaged ? managerReason(member, context) : reason(member, context, stopped));
+  const agentProblems = agentProblemsOf(member.node ?? {});
   const missingNode = missingNodeOf(member);
   return {
     node: member.node === undefined ? '' : nameOf(member.node),
@@ -118,6 +122,7 @@ function report(member: Member, context: StepContext, stopped: Reason | undefine
     detail,
     evacuations: member.node === undefined || member.holdsSlot ? [] : evacuationsOf(context.view.podsOf(nameOf(member.node))),
     findings: member.node === undefined ? [] : lint(member.node, context.view.snapshot.leader),
+    ...(agentProblems.length > 0 && { agentProblems }),
     notes: notesOn(member, context),
   };
 }

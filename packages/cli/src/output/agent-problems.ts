@@ -1,0 +1,14 @@
+import type { AgentProblem, NodeReport } from '@gardener-inplace/state-machine';
+import { grouped, someOf } from './summarize.js';
+
+export const problemText = ({ code, place, detail, help }: AgentProblem): string =>
+  `${place ? `${place}: ` : ''}${detail} (${code}); ${help}`;
+
+/** One line per problem, with the nodes that have it. A bad configuration causes the same problem on every node of a pool. */
+export function agentWarnings(nodes: readonly NodeReport[], limit = Infinity): readonly string[] {
+  const reported = nodes.flatMap(({ node, agentProblems = [] }) => agentProblems.map((problem) => ({ node, text: problemText(problem) })));
+  const lines = grouped(reported, ({ text }) => text).map(
+    (same) => `warning: agent on ${someOf(same.map(({ node }) => node))}: ${same[0].text}`,
+  );
+  return lines.length <= limit ? lines : [...lines.slice(0, limit), `and ${lines.length - limit} more; use -o wide to list them all`];
+}
