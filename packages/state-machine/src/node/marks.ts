@@ -21,7 +21,7 @@ export interface NodeMarks {
   /** Reason of the `InPlaceUpdate` condition, if any. */
   readonly reason: string | undefined;
   /** When the condition got this reason, RFC 3339. Undefined if the time is missing or malformed. */
-  readonly reasonSince: string | undefined;
+  readonly reasonSince?: string | undefined;
   readonly attempt: Attempt | undefined;
   readonly results: readonly Result[];
   readonly failureMessage: string | undefined;
