@@ -58,7 +58,7 @@ describe('crash and consistency', () => {
 
     it('moves at once', () => {
       const { pool, moves } = beforeMove();
-      expect(moves.map(({ why }) => why)).toEqual(['machine-02, machine-01 reached its template']);
+      expect(moves.map(({ why }) => why)).toEqual(['machine-02, machine-01 finished updating to the template of this set']);
       pool.settle();
       expect(sizes(pool.world.snapshot())).toEqual([0, 0, 2]);
     });
@@ -97,7 +97,7 @@ describe('crash and consistency', () => {
       },
     });
     const decided = planPool(pool.world.snapshot(), {}, pool.now()).map(({ kind, why }) => [kind, why]);
-    expect(decided).toContainEqual(['move', 'machine-01 reached its template']);
+    expect(decided).toContainEqual(['move', 'machine-01 finished updating to the template of this set']);
     pool.settle();
     expect(sizes(pool.world.snapshot())).toEqual([0, 2]);
   });
