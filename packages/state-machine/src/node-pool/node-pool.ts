@@ -59,7 +59,7 @@ export function nodePools(objects: Input<NodeObjects>): readonly NodePool[] {
     .sort(byName);
 }
 
-const byName = (a: { readonly name: string }, b: { readonly name: string }): number => (a.name < b.name ? -1 : 1);
+export const byName = (a: { readonly name: string }, b: { readonly name: string }): number => (a.name < b.name ? -1 : 1);
 
 export function poolNodeOf(node: Node, pods: readonly Pod[] = []): PoolNode {
   const { phase: labelled, marks: found } = decodeNode(node);

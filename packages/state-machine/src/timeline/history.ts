@@ -1,14 +1,14 @@
 import { requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import { type ConductedUpdate, readConductorRecord } from '../conductor/record.js';
 import { explainNodePool, type ExplainNodePoolOptions } from '../node-pool/explain-node-pool.js';
-import { type NodePool, type PoolNode, poolNodeOf } from '../node-pool/node-pool.js';
+import { byName, type NodePool, type PoolNode, poolNodeOf } from '../node-pool/node-pool.js';
 import { holdsSlot } from '../node/phase.js';
 import { parseProgress, type RolloutProgress } from '../policy/progress.js';
 import { windowIntervals } from '../policy/windows.js';
 import { explain, type NodeReport } from '../pool/explain.js';
 import { isoTime } from '../pool/iso-time.js';
 import type { NamedPool } from '../pool/pool-snapshots.js';
-import { viewPool } from '../pool/view.js';
+import { type Member, viewPool } from '../pool/view.js';
 import type { Interval } from '../simulate/forecast.js';
 import type { Timeline, TimelineNode, TimelinePhase } from './timeline.js';
 
@@ -48,8 +48,13 @@ export function rolloutHistory(pool: NamedPool | NodePool, options: ExplainNodeP
   return { pool: pool.name, nodes, bands, limit: facts.limit ?? record?.maxUnavailable, now, timeZone: policy.timeZone, note };
 }
 
+interface PastNode extends PoolNode {
+  /** When the update timed out. Only the Machine records that. */
+  readonly timedOutAt?: string | undefined;
+}
+
 interface PoolFacts {
-  readonly members: readonly PoolNode[];
+  readonly members: readonly PastNode[];
   readonly reports: readonly NodeReport[];
   readonly limit: number | undefined;
   readonly progress?: RolloutProgress | undefined;
@@ -58,8 +63,14 @@ interface PoolFacts {
 function withMachines({ snapshot }: NamedPool, { policy = {}, now }: ExplainNodePoolOptions): PoolFacts {
   const view = viewPool(snapshot);
   const { nodes, budget } = explain(snapshot, policy, now);
-  const members = view.members.flatMap(({ node }) => (node === undefined ? [] : [poolNodeOf(node)]));
+  const members = view.members.flatMap(pastNode).sort(byName);
   return { members, reports: nodes, limit: view.isAuto ? budget.maxUnavailable : undefined, progress: view.record?.progress };
+}
+
+function pastNode({ node, machine, phase }: Member): PastNode | [] {
+  if (node === undefined) return [];
+  const found = poolNodeOf(node);
+  return phase === 'Failed' && !found.isFailed ? { ...found, phase, timedOutAt: machine.status?.currentStatus?.lastUpdateTime } : found;
 }
 
 function fromNodes(pool: NodePool, options: ExplainNodePoolOptions): PoolFacts {
@@ -84,25 +95,24 @@ function extentOf(intervals: readonly Interval[]): readonly Interval[] {
   return [{ from: isoTime(first), to: isoTime(last) }];
 }
 
-function rowOf(member: PoolNode, report: NodeReport | undefined, update: ConductedUpdate | undefined, now: string): TimelineNode {
+function rowOf(member: PastNode, report: NodeReport | undefined, update: ConductedUpdate | undefined, now: string): TimelineNode {
   const { name, zone, phase, marks } = member;
   const isRunning = holdsSlot(phase) || phase === 'Selected';
   // The times on a waiting node belong to its previous update.
   if (!isRunning && !report?.isUpdated) return { name, zone, phases: [], note: report?.detail };
-  const isFailed = phase === 'Failed' || report?.phase === 'Failed';
-  const failure = isFailed ? (marks.failureMessage ?? report?.detail) : update?.failure;
+  const failure = phase === 'Failed' ? (marks.failureMessage ?? report?.detail) : update?.failure;
   const phases = isRunning ? runningPhases(member, update, now) : finishedPhases(member, update);
   return { name, zone, phases, isCanary: update?.isCanary, failure, note: report?.detail };
 }
 
-function runningPhases({ phase, marks }: PoolNode, update: ConductedUpdate | undefined, now: string): readonly TimelinePhase[] {
+function runningPhases({ phase, marks, timedOutAt }: PastNode, update: ConductedUpdate | undefined, now: string): readonly TimelinePhase[] {
   const { claim, attempt, reason, reasonSince } = marks;
   const since = (...reasons: readonly string[]): string | undefined => (reasons.includes(reason ?? '') ? reasonSince : undefined);
   const start = claim?.since ?? update?.startedAt ?? since('SelectedForUpdate', 'DrainSuccessful');
   const ready = marks.readySince ?? since('ReadyForUpdate');
   if (phase === 'Selected' || phase === 'Draining') return phasesOf([['Draining', start ?? now]], now);
   const own = isAfter(attempt?.started, start ?? ready) ? attempt : undefined;
-  const result = own?.ended ?? (phase === 'Failed' ? (since('UpdateFailed') ?? update?.failedAt) : since('UpdateSuccessful'));
+  const result = timedOutAt ?? own?.ended ?? (phase === 'Failed' ? (since('UpdateFailed') ?? update?.failedAt) : since('UpdateSuccessful'));
   return phasesOf(
     [
       [(ready ?? own) ? 'Draining' : 'Away', start],
