@@ -27,12 +27,19 @@ export function chartHtml(timeline: Timeline, scale: Scale, idOf: (node: Timelin
     zones.get(node.zone)?.push(node);
   }
   const open = timeline.nodes.length <= maxExpandedNodes ? ' open' : '';
+  const domain = sharedDomain(timeline.nodes);
   const sections = [...zones].map(
     ([zone, nodes]) =>
-      `<details${open}>${zoneSummary(zone, nodes, scale)}\n${nodes.map((node) => nodeRow(node, idOf(node), scale)).join('\n')}</details>`,
+      `<details${open}>${zoneSummary(zone, nodes, scale)}\n${nodes.map((node) => nodeRow(node, idOf(node), domain, scale)).join('\n')}</details>`,
   );
   const head = [backdrop(timeline, scale), axis(scale), ...bandRows(timeline, scale), unavailableRow(timeline, scale)];
   return [legend(timeline), '<div class="chart">', ...head, ...sections, '</div>'].join('\n');
+}
+
+/** Labels are cut at their start, which would leave only `compute.internal` of every node on AWS. */
+function sharedDomain(nodes: readonly TimelineNode[]): string {
+  const [domain = ''] = /\.[a-z].*/.exec(nodes[0]?.name ?? '') ?? [];
+  return nodes.every(({ name }) => name.endsWith(domain)) ? domain : '';
 }
 
 const collator = new Intl.Collator('en', { numeric: true });
@@ -112,14 +119,14 @@ function zoneSummary(zone: string, nodes: readonly TimelineNode[], scale: Scale)
 
 export const nodeCount = (count: number): string => `${count.toLocaleString('en')} ${count === 1 ? 'node' : 'nodes'}`;
 
-function nodeRow({ name, phases, isCanary, failure, note }: TimelineNode, id: string, scale: Scale): string {
+function nodeRow({ name, phases, isCanary, failure, note }: TimelineNode, id: string, domain: string, scale: Scale): string {
   const bars = phases.map(
     (each) => `<i class="${htmlText(each.phase)}" ${position(each, scale)}><span>${phaseNames[each.phase]}</span></i>`,
   );
   const remark = failure === undefined ? note : `Failure: ${failure}`;
   const lines = [...phases.map((each) => `${phaseNames[each.phase]}: ${period(each, scale)}`), ...(remark === undefined ? [] : [remark])];
   const tip = `<span role="tooltip" id="${id}-tip"><b>${htmlText(name)}</b><br>${lines.map(htmlText).join('<br>')}</span>`;
-  const label = `<bdi>${htmlText(name)}${isCanary ? ' <small>canary</small>' : ''}</bdi>`;
+  const label = `<bdi>${htmlText(name.slice(0, name.length - domain.length))}${isCanary ? ' <small>canary</small>' : ''}</bdi>`;
   const track = bars.length === 0 ? `<small>${htmlText(remark ?? '')}</small>` : bars.join('');
   const classes = failure === undefined ? 'row node' : 'row node failed';
   return `<div class="${classes}" id="${id}" role="group" tabindex="0" aria-labelledby="${id}-tip">${columns(label, track)}${tip}</div>`;

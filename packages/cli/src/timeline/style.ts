@@ -61,6 +61,7 @@ path { vector-effect: non-scaling-stroke; }
 
 summary.row { min-height: 5rem; border-top: 1px solid var(--line); }
 summary .label::before { content: '▸ '; }
+summary small { white-space: nowrap; }
 summary path { stroke: var(--color); stroke-width: 3; stroke-linecap: round; }
 [open] > summary.row { min-height: 1.8rem; }
 [open] > summary .label::before { content: '▾ '; }

@@ -99,7 +99,8 @@ export class ForecastRecorder {
   private bands(end: number, { shootInfo }: Outcome): RolloutForecast['bands'] {
     const canary = [...this.canaries].map((name) => this.updates.get(name)?.span).filter((span) => span !== undefined);
     const spans = { canary, ...this.waits };
-    const open = windowIntervals(this.rules.policy, interval([this.assumed.begun, end]), shootInfo);
+    const start = [...this.updates.values()].reduce((earliest, { span }) => Math.min(earliest, span[0]), this.assumed.begun);
+    const open = windowIntervals(this.rules.policy, interval([start, end]), shootInfo);
     return [
       ...(['canary', 'soak', 'pause'] as const).flatMap((kind) =>
         joinSpans(spans[kind].filter(([from]) => from < end)).map((span) => ({ kind, ...interval(span) })),

@@ -44,7 +44,9 @@ export function rolloutHistory(pool: NamedPool | NodePool, options: ExplainNodeP
     ...labelled('canary', canaries),
     ...labelled('soak', soaks),
   ];
-  const note = `${facts.reports.filter(({ isUpdated }) => isUpdated).length} of ${facts.reports.length} up to date.`;
+  const untimed = nodes.filter(({ phases }) => phases[0]?.phase === 'Succeeded' && phases[0].from === phases[0].to).length;
+  const gap = untimed === 0 ? '' : ` For ${untimed} of them only the end is known, so they are not counted as away.`;
+  const note = `${facts.reports.filter(({ isUpdated }) => isUpdated).length} of ${facts.reports.length} up to date.${gap}`;
   return { pool: pool.name, nodes, bands, limit: facts.limit ?? record?.maxUnavailable, now, timeZone: policy.timeZone, note };
 }
 

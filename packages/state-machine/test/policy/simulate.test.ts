@@ -93,6 +93,14 @@ describe('planRollout', () => {
     expect([schedule(forecast), forecast.endsAt]).toEqual(['12:3 28:4', '2026-11-30T13:04:00Z']);
   });
 
+  it('shows the window from the start of an update that is already running', () => {
+    const running = drive(poolBeforeUpdate({ nodes: 1 }));
+    running.settle();
+    running.pass(4);
+    const { bands } = planRollout(running.world.snapshot(), { window: { start: '11:00', end: '13:00' } }, { now: running.now() });
+    expect(bands).toEqual([{ kind: 'window', from: '2026-11-30T12:00:00Z', to: '2026-11-30T12:10:00Z' }]);
+  });
+
   it('counts minReadySeconds', () => {
     const running = drive(poolBeforeUpdate({ nodes: 3 }));
     running.patchDeployment({ spec: { minReadySeconds: 3600 } });
