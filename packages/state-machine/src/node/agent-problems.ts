@@ -1,4 +1,4 @@
-import type { Node } from '@gardener-inplace/api';
+import { marks, type Node } from '@gardener-inplace/api';
 import { list, object, readAs, text } from '../readable/shape.js';
 
 /** Something that a node's agent reports as wrong, during an update or outside one. */
@@ -14,7 +14,6 @@ export interface AgentProblem {
   readonly since?: string | undefined;
 }
 
-const annotation = 'inplace.gardener.cloud/agent-problems';
 const shape = list(object({ code: text, place: text, detail: text, help: text, since: text }, ['code', 'detail']));
 const maxProblems = 10;
 const maxLength = 1000;
@@ -22,7 +21,7 @@ const checkLog = 'check the log of the node agent';
 
 /** Reads the report of our agent. Without one, it reads the condition `SystemdUnitsReady`, which Gardener's agent also writes. */
 export function agentProblemsOf({ metadata, status }: Node): readonly AgentProblem[] {
-  const report = metadata?.annotations?.[annotation];
+  const report = metadata?.annotations?.[marks.agentProblems];
   if (report !== undefined) return parseReport(report).slice(0, maxProblems).map(bounded);
   const units = status?.conditions?.find((condition) => condition.type === 'SystemdUnitsReady' && condition.status === 'False');
   if (units === undefined) return [];
@@ -31,7 +30,7 @@ export function agentProblemsOf({ metadata, status }: Node): readonly AgentProbl
 }
 
 function parseReport(report: string): readonly AgentProblem[] {
-  const unreadable = [{ code: 'REPORT_UNREADABLE', detail: `the annotation ${annotation} is malformed`, help: checkLog }];
+  const unreadable = [{ code: 'REPORT_UNREADABLE', detail: `the annotation ${marks.agentProblems} is malformed`, help: checkLog }];
   try {
     const { value = [], problems } = readAs<readonly AgentProblem[]>(JSON.parse(report), shape);
     return problems.length > 0 ? [...value, ...unreadable] : value;
