@@ -196,6 +196,7 @@ export const commands: readonly Command[] = [
       'memory',
       'pools',
       'secrets',
+      'no-heartbeat',
       'kubernetes-version',
       'ca-file',
       'tls-secret',

@@ -60,6 +60,7 @@ export const flags = {
   memory: { type: 'string', value: 'SIZE', about: 'memory of each container, such as 256Mi or 1Gi' },
   pools: { type: 'string', value: 'POOL,POOL', about: 'worker pools that the component needs rights for' },
   secrets: { type: 'string', value: 'NAME,NAME', about: 'further Secrets in kube-system that agents may read' },
+  'no-heartbeat': { type: 'boolean', about: "leave out the agents' right to write Leases in kube-system" },
   'ca-file': { type: 'string', value: 'FILE', about: "CA that signed the webhook's certificate" },
   'tls-secret': { type: 'string', value: 'NAME', about: "the webhook's TLS Secret (default: gardener-inplace-admission-tls)" },
   'target-user': { type: 'string', value: 'USER', about: "the component's user in a second cluster that it works on" },

@@ -16,6 +16,6 @@ const deployment = ['image', 'namespace', 'config', 'memory', 'target-user', 'ta
 export const components: Readonly<Record<string, Component>> = {
   controller: { flags: [...deployment, 'pools', 'policy'], manifests: controller },
   webhook: { flags: [...deployment, 'kubernetes-version', 'ca-file', 'tls-secret'], manifests: webhook },
-  agent: { flags: ['image', 'namespace', 'pools', 'secrets'], manifests: agent },
+  agent: { flags: ['image', 'namespace', 'pools', 'secrets', 'no-heartbeat'], manifests: agent },
   conductor: { flags: ['image', 'namespace', 'pools', 'memory', 'policy', ...policyFlags], manifests: conductor },
 };

@@ -40,7 +40,9 @@ export async function agent(call: Call): Promise<readonly Manifest[]> {
   const { image, namespace, pools, secrets } = call.flags;
   if ((image ?? namespace) !== undefined)
     call.stderr.write('The agent runs as a systemd unit, so --image and --namespace have no effect.\n');
-  return locatingProblems(call, undefined, () => agentManifests({ pools: listOf(pools), secrets: listOf(secrets) }));
+  return locatingProblems(call, undefined, () =>
+    agentManifests({ pools: listOf(pools), secrets: listOf(secrets), heartbeat: !call.flags['no-heartbeat'] }),
+  );
 }
 
 const readConfig = async (call: Call): Promise<FileObject | undefined> =>

@@ -29,7 +29,11 @@ describe('kubectl inplace manifests', () => {
 
   it('lets agents read only the named Secrets', async () => {
     expect((await objectsOf('agent --pools a --secrets logs')).slice(2)).toMatchObject([
-      { kind: 'Role', metadata: { namespace: 'kube-system' }, rules: [{ resourceNames: ['gardener-node-agent-a', 'logs'] }] },
+      {
+        kind: 'Role',
+        metadata: { namespace: 'kube-system' },
+        rules: [{ resourceNames: ['gardener-node-agent-a', 'logs'] }, { resources: ['leases'], verbs: ['create', 'patch'] }],
+      },
       { kind: 'RoleBinding', subjects: [{ kind: 'Group', name: 'gardener.cloud:node-agents' }] },
     ]);
   });
@@ -71,4 +75,9 @@ describe('kubectl inplace manifests', () => {
     expect([code, stdout]).toEqual([1, '']);
     for (const message of messages) expect(stderr).toContain(message);
   });
+});
+
+it('gives agents no Leases with --no-heartbeat', async () => {
+  const outcome = await runCommand('manifests agent --pools gpu --no-heartbeat'.split(' '));
+  expect(outcome).toMatchObject({ code: 0, stdout: expect.not.stringContaining('leases') });
 });
