@@ -51,21 +51,31 @@ export function conditionOf(findings: readonly Finding[]) {
 }
 
 /** Keeps the Node's condition SystemdUnitsReady, and reports the units that fail. */
-export const unitCheck =
-  (client: KubeClient, state: Pick<NodeState, 'isUpdating' | 'expectedUnits'>, ignored: readonly string[], context: DutyContext): Duty =>
-  async () => {
+export function unitCheck(
+  client: KubeClient,
+  state: Pick<NodeState, 'isUpdating' | 'expectedUnits'>,
+  ignored: readonly string[],
+  context: DutyContext,
+): Duty {
+  let hadFindings = false;
+  return async () => {
     const { services, clock } = context.ports;
     const expected = await state.expectedUnits();
     // In the middle of an update the units belong to neither config.
     if (expected === undefined || (await state.isUpdating())) return 'skipped';
     const states = await services.states?.([...expected.keys()].filter((unit) => !ignored.includes(unit)).toSorted());
     const findings = (states ?? []).flatMap((each) => judgeUnit(each, expected.get(each.unit) === true, monotonic(clock)) ?? []);
+    // After a boot, and while a config is applied, units are briefly missing or down. So it takes two checks in a row.
+    const isNew = findings.length > 0 && !hadFindings;
+    hadFindings = findings.length > 0;
+    if (isNew) return 'skipped';
     const errors: unknown[] = findings
       .filter(({ is }) => is !== 'progressing')
       .map(({ unit, detail }) => unitProblem('UNIT_FAILED', unit, detail));
     if (states !== undefined) await writeCondition(client, findings, context).catch((error: unknown) => errors.push(error));
     return throwAll(errors);
   };
+}
 
 async function writeCondition(client: KubeClient, findings: readonly Finding[], { ports, signal }: DutyContext): Promise<void> {
   const node = await currentNode(ports);

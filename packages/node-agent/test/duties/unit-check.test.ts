@@ -1,7 +1,8 @@
 import { expect, it } from '@jest/globals';
 import { unitStatesFrom } from '../../src/adapters/unit-properties.js';
 import { expectedUnitsOf } from '../../src/duties/node-state.js';
-import { conditionOf, judgeUnit } from '../../src/duties/unit-check.js';
+import { conditionOf, judgeUnit, unitCheck } from '../../src/duties/unit-check.js';
+import { createMemoryNode } from '../../src/index.js';
 
 it.each([
   ['active', true, undefined, 'AllUnitsHealthy'],
@@ -42,4 +43,17 @@ it('a config expects the units to run that it enables or configures, and its con
     'disabled.service': false,
     'configured.service': true,
   });
+});
+
+it('a unit is reported once two checks in a row find it down', async () => {
+  const { ports } = createMemoryNode();
+  const script = ['failed', 'active', 'failed', 'failed', 'active'];
+  const states = async (units: readonly string[]) => unitStatesFrom(units, `ActiveState=${script.shift()}`);
+  const state = { isUpdating: async () => false, expectedUnits: async () => new Map([['a.service', true]]) };
+  const context = { ports: { ...ports, services: { ...ports.services, states } }, signal: new AbortController().signal };
+  // Without a Node the client is not used.
+  const check = unitCheck({} as never, state, [], context);
+  const results: unknown[] = [];
+  while (script.length > 0) results.push(await check().catch((error: Error) => error.message));
+  expect(results).toEqual(['skipped', undefined, 'skipped', 'a.service: failed', undefined]);
 });
