@@ -1,7 +1,9 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { startControlPlane } from '@gardener-inplace-tools/control-plane';
+import { resources } from '@gardener-inplace/api';
+import { type ControlPlane, startControlPlane } from '@gardener-inplace-tools/control-plane';
+import { createKubeClient } from '@gardener-inplace/kube-runtime';
 import type { Check } from '../check.js';
 import { eventually, unless } from '../simulation/eventually.js';
 import { type Installer, namespace, prepareInstallation } from './install.js';
@@ -15,6 +17,7 @@ export async function* manifests(): AsyncIterable<Check> {
     for (const [name, command] of Object.entries(installer.components)) yield await appliedCheck(name, installer.apply(...command));
     yield await podsCheck(installer);
     yield await rightsCheck(installer);
+    yield await leasesCheck(controlPlane);
     const target = ['--target-user=inplace', '--target-secret=target'];
     for (const name of ['controller', 'webhook'] as const) {
       for (const cluster of ['--for=control', '--for=target'])
@@ -59,4 +62,24 @@ async function rightsCheck({ kubectl }: Installer): Promise<Check> {
     problems.push(...unless((isAllowed ? /^yes/ : /: no\b/).test(answer), `${request}: ${answer}`));
   }
   return { title: 'each identity has the rights that it needs, and lacks others', problems };
+}
+
+async function leasesCheck(controlPlane: ControlPlane): Promise<Check> {
+  const connect = (kubeconfig: string) => createKubeClient({ kubeconfig, userAgent: 'end-to-end/1' });
+  const administrator = await connect(controlPlane.kubeconfig());
+  const node = await connect(await controlPlane.kubeconfigFor({ user: 'machine', groups: ['gardener.cloud:node-agents'] }));
+  const lease = (name: string) => ({ namespace: 'kube-system', name });
+  const patch = { type: 'merge', body: { spec: { holderIdentity: 'machine' } } } as const;
+  const dryRun = { dryRun: true };
+  await administrator.create(resources.leases, { metadata: lease('leader') });
+  // A new policy takes a moment to become active.
+  return eventually('agents may write heartbeat Leases and no others', async () => {
+    await node.create(resources.leases, { metadata: lease('gardener-node-agent-machine') }, dryRun);
+    await administrator.patch(resources.leases, lease('leader'), patch, dryRun);
+    const answers = [
+      await node.create(resources.leases, { metadata: lease('other') }, dryRun).then(() => 'it may create another Lease', String),
+      await node.patch(resources.leases, lease('leader'), patch, dryRun).then(() => 'it may change another Lease', String),
+    ];
+    return { problems: answers.filter((answer) => !answer.includes('may write only Leases')) };
+  });
 }
