@@ -28,7 +28,8 @@ it.each([
 it('shows it if machines are visible', async () => {
   const landscape = await startLandscape([poolFixture('gpu', 'Auto', 1)]);
   landscape.changeNode('gpu-1', (found) => ({ ...found, metadata: { ...found.metadata, annotations: reporting() } }));
-  const { stdout } = await landscape.inplace('status').finally(() => landscape.stop());
+  const { stdout } = await landscape.inplace('status');
+  await landscape.stop();
   expect(stdout).toContain(`agent on gpu-1: ${shown}`);
 });
 

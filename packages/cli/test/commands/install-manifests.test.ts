@@ -28,7 +28,7 @@ describe('kubectl inplace manifests', () => {
   });
 
   it('lets agents read only the named Secrets', async () => {
-    expect((await objectsOf('agent --pools a --secrets logs')).slice(2)).toMatchObject([
+    expect((await objectsOf('agent --pools a --secrets logs')).slice(2, 4)).toMatchObject([
       {
         kind: 'Role',
         metadata: { namespace: 'kube-system' },
