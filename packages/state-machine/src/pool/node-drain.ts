@@ -48,7 +48,9 @@ export function drainOf(context: StepContext, { node, state, machine }: Member):
     isForgetful: view.snapshot.evictions === undefined,
     held: new Map(holds.map(([{ pod }, hold]) => [podName(pod), hold])),
   });
-  if (isUnreachable(node))
+  // An update may have broken the kubelet. The agent can repair that, but only after a ready mark.
+  const isRepairable = plan.isDrained && state?.marks.attempt !== undefined;
+  if (isUnreachable(node) && !isRepairable)
     return { ...plan, isDrained: false, evict: [], end: [], remove: force === 'asked' ? plan.remove : [], isUnreachable: true };
   const waitMilliseconds = isStated ? timeoutMilliseconds : Math.min(askMilliseconds, timeoutMilliseconds);
   const [first] = holds

@@ -94,6 +94,24 @@ describe('a node that does not answer', () => {
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]?.waitsFor).toBe('NODE_UNREACHABLE');
   });
 
+  it.each([
+    ['metal-v1', [], 'Ready'],
+    ['metal-v3', [], 'Ready'],
+    ['metal-v3', [named('db', 1)], 'Draining'],
+  ])('after an update that broke its kubelet is updated to %s only if it is empty (%#)', (className, pods, phase) => {
+    const first = drive(poolBeforeUpdate({ nodes: 1 }));
+    first.settle();
+    first.pass(1);
+    first.report('node-01', 'failed');
+    first.patchNode('node-01', { status: unknown });
+    first.settle();
+    const pool = drive({ ...first.world.snapshot(), pods });
+    pool.pass(10);
+    pool.useClass(className);
+    pool.settle();
+    expect(pool.phases()).toEqual({ 'node-01': phase });
+  });
+
   it('is emptied once somebody says that it is out of service', () => {
     const pool = lost([{ key: 'node.kubernetes.io/out-of-service', value: 'nodeshutdown', effect: 'NoExecute' }]);
     expect(pool.writes.filter(({ resource }) => resource.kind === 'Pod').map(({ verb }) => verb)).toEqual(['delete']);
