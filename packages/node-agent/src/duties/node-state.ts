@@ -22,17 +22,18 @@ export interface NodeState {
 export function createNodeState(files: FileSystem): NodeState {
   // No update goes on without its journal. The reconciliation reports that; the checks continue.
   const journal = () => readJournal(files).catch(() => emptyJournal);
-  let known: { readonly checksum: string; readonly units: ExpectedUnits } | undefined;
+  let known: { readonly key: string; readonly units: ExpectedUnits } | undefined;
   return {
     isUpdating: async () => mustFinish(await journal()),
     isApplying: async () => (await journal()).run?.finished === false,
     expectedUnits: async () => {
-      const checksum = (await journal()).applied;
-      if (known !== undefined && known.checksum === checksum) return known.units;
+      // Parsing a config is costly. Its checksum is not enough as a key, because the file is written before the journal.
+      const key = JSON.stringify(await journal());
+      if (known?.key === key) return known.units;
       const config = await readApplied(files);
       if (config === undefined || 'code' in config) return undefined;
       const units = expectedUnitsOf(config);
-      known = checksum === undefined ? undefined : { checksum, units };
+      known = { key, units };
       return units;
     },
   };

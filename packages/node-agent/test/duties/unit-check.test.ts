@@ -1,8 +1,8 @@
 import { expect, it } from '@jest/globals';
 import { unitStatesFrom } from '../../src/adapters/unit-properties.js';
-import { expectedUnitsOf } from '../../src/duties/node-state.js';
+import { createNodeState, expectedUnitsOf } from '../../src/duties/node-state.js';
 import { conditionOf, judgeUnit, unitCheck } from '../../src/duties/unit-check.js';
-import { createMemoryNode } from '../../src/index.js';
+import { createMemoryNode, paths } from '../../src/index.js';
 
 it.each([
   ['active', true, undefined, 'AllUnitsHealthy'],
@@ -56,4 +56,14 @@ it('a unit is reported once two checks in a row find it down', async () => {
   const results: unknown[] = [];
   while (script.length > 0) results.push(await check().catch((error: Error) => error.message));
   expect(results).toEqual(['skipped', undefined, 'skipped', 'a.service: failed', undefined]);
+});
+
+it('the expected units follow a revert, which leaves the applied checksum as it was', async () => {
+  const { files } = createMemoryNode().ports;
+  const state = createNodeState(files);
+  for (const name of ['half-applied.service', 'reverted.service']) {
+    await files.write(paths.lastApplied, JSON.stringify({ spec: { units: [{ name, enable: true }] } }), 0o600);
+    await files.write(paths.journal, JSON.stringify({ format: 1, applied: 'same', answered: name }), 0o600);
+    expect(await state.expectedUnits()).toEqual(new Map([[name, true]]));
+  }
 });
