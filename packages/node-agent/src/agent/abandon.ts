@@ -52,9 +52,20 @@ async function goneUnits(
   const dropIns: string[] = [];
   for (const unit of [...changed, ...removed]) {
     const own = unit.dropIns.map((dropIn) => `${unit.name}.d/${dropIn}`);
-    for (const path of own) if (!(await exists(files, `${paths.units}/${path}`))) dropIns.push(path);
-    const isGone = own.every((path) => dropIns.includes(path)) && !(await exists(files, `${paths.units}/${unit.name}`));
+    for (const path of own) if (await sweepIfMissing(files, path)) dropIns.push(path);
+    if (own.length > 0) await files.removeEmptyDirectory(`${paths.units}/${unit.name}.d`);
+    const isGone =
+      own.every((path) => dropIns.includes(path)) &&
+      (unit.isOurs ? await sweepIfMissing(files, unit.name) : !(await exists(files, `${paths.units}/${unit.name}`)));
     if (isGone && !named.has(unit.name)) units.push(unit.name);
   }
   return { units, dropIns };
+}
+
+/** Whether a unit file or drop-in is missing. Removing it anyway clears the temporary file of an interrupted write. */
+async function sweepIfMissing(files: FileSystem, name: string): Promise<boolean> {
+  const path = `${paths.units}/${name}`;
+  if (await exists(files, path)) return false;
+  await files.remove(path);
+  return true;
 }
