@@ -1,0 +1,109 @@
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterAll, describe, expect, it } from '@jest/globals';
+import { acquireAgentLock } from '../../src/adapters/agent-lock.js';
+import { runInstaller } from '../../src/install/command-line.js';
+import { agentConfig, entry, shootNode, unit } from './machine.js';
+
+const scratch = mkdtempSync(join(tmpdir(), 'inplace-install-'));
+afterAll(() => rmSync(scratch, { recursive: true }));
+
+function createFolder() {
+  const folder = mkdtempSync(join(scratch, 'machine-'));
+  const root = join(folder, 'root');
+  mkdirSync(root);
+  const read = (path: string): string => readFileSync(join(root, path), 'utf8');
+  const files = (): Record<string, string> =>
+    Object.fromEntries(
+      readdirSync(root, { recursive: true, encoding: 'utf8' })
+        .filter((path) => !lstatSync(join(root, path)).isDirectory())
+        .map((path) => [`/${path}`, read(path)]),
+    );
+  return { folder, root, read, files };
+}
+
+function prepare(settings: (root: string) => object = () => ({}), script = 'exit 0') {
+  const machine = createFolder();
+  const put = (name: string, text: string): string => {
+    writeFileSync(join(machine.folder, name), text, { mode: 0o755 });
+    return join(machine.folder, name);
+  };
+  const systemctl = [put('systemctl', '#!/bin/sh\necho "$1" >> "$INPLACE_ROOT/jobs"')];
+  const config = put('agent.yaml', JSON.stringify({ nodeName: 'node-1', kubeconfig: '/kubeconfig', systemctl, ...settings(machine.root) }));
+  const executable = put('agent', `#!/bin/sh\n${script}`);
+  return {
+    ...machine,
+    install: (...args: string[]) => runInstaller('install', ['--root', machine.root, '--config', config, ...args], executable),
+  };
+}
+
+describe('install --root', () => {
+  it('enables the unit of a machine image without calling systemctl', async () => {
+    const { install, root } = prepare();
+    expect(await install()).toContain('starts at the next boot');
+    expect(readlinkSync(join(root, 'etc/systemd/system/multi-user.target.wants/gardener-node-agent.service'))).toBe(unit);
+    expect(statSync(join(root, agentConfig)).mode & 0o777).toBe(0o600);
+    expect(existsSync(join(root, 'jobs'))).toBe(false);
+  });
+
+  it('can be repeated, and uninstall then restores the files of gardener-node-agent', async () => {
+    const { install, root, read, files } = prepare();
+    const before = shootNode('v1');
+    for (const [path, text] of Object.entries(before)) {
+      mkdirSync(dirname(join(root, path)), { recursive: true });
+      writeFileSync(join(root, path), text);
+    }
+    await install();
+    await install();
+    expect(read(entry)).toBe('#!/bin/sh\nexit 0');
+    await runInstaller('uninstall', ['--root', root], 'unused');
+    rmSync(join(root, 'etc/systemd/system/multi-user.target.wants'), { recursive: true });
+    expect(files()).toEqual(before);
+  });
+
+  it('uses the systemctl of a config for that root', async () => {
+    const { install, read } = prepare((root) => ({ root }));
+    await install();
+    expect(read('jobs')).toBe('daemon-reload\nenable\nrestart\nshow\n');
+  });
+
+  it.each<[string, string, (root: string) => object, string[]]>([
+    ['a misspelt key', 'CONFIG_INVALID', () => ({ nodename: 'a' }), []],
+    ['a config for another root', 'ARGUMENTS_INVALID', (root) => ({ root: join(root, 'other') }), []],
+    ['an option of another command', 'ARGUMENTS_INVALID', () => ({}), ['--force']],
+  ])('refuses %s and writes nothing', async (_, code, settings, args) => {
+    const { install, files } = prepare(settings);
+    await expect(install(...args)).rejects.toMatchObject({ code });
+    expect(files()).toEqual({});
+  });
+
+  it('refuses a root that does not exist', async () => {
+    const { install, root } = prepare();
+    await expect(install('--root', join(root, 'absent'))).rejects.toThrow('--root must be an existing directory');
+  });
+
+  it('runs the copy of the executable before it switches', async () => {
+    const { install, files } = prepare(undefined, 'echo "cannot run"; exit 1');
+    await expect(install()).rejects.toThrow('cannot run');
+    expect(files()).toEqual({});
+  });
+
+  it('does not run beside another installer', async () => {
+    const { install, root } = prepare();
+    const lock = await acquireAgentLock(join(root, 'run/gardener-inplace-installer'));
+    await expect(install()).rejects.toMatchObject({ code: 'INSTALLER_RUNNING' });
+    if (lock.isHeld) await lock.release();
+  });
+});
