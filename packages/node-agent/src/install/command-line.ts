@@ -9,10 +9,12 @@ import { execute } from '../adapters/execute.js';
 import { createSystemctl } from '../adapters/systemctl.js';
 import type { AgentConfig } from '../config/agent-config.js';
 import { readAgentConfigFile } from '../config/read-agent-config.js';
+import { messageOf } from '../problems/problem.js';
 import { createDisk, type Disk } from './disk.js';
 import { install, uninstall, update } from './installer.js';
 import { layout, unitName } from './layout.js';
-import { messageOf, type Target } from './switch-over.js';
+import { leaveNode } from './leave-node.js';
+import type { Target } from './switch-over.js';
 
 const commands = ['install', 'update', 'uninstall'] as const;
 type Command = (typeof commands)[number];
@@ -81,6 +83,7 @@ function targetOf(root: string, disk: Disk, config: AgentConfig | undefined): Ta
   return {
     disk,
     sleep,
+    leaveNode: isRunning ? () => leaveNode(config) : undefined,
     services: isRunning ? createSystemctl({ root, ...(systemctl && { program: systemctl }) }) : undefined,
     images: isRunning && (root === '/' || ctr) ? images : undefined,
     check: async (executable, file) =>
@@ -100,5 +103,9 @@ async function locked(disk: Disk, work: () => Promise<string>): Promise<string> 
       detail: 'another installer is running',
       help: 'wait for it to end',
     });
-  return work().finally(lock.release);
+  try {
+    return await work();
+  } finally {
+    await lock.release();
+  }
 }

@@ -1,10 +1,10 @@
 import { createReadStream } from 'node:fs';
-import { link, lstat, mkdir, open, readdir, readlink, rename, rm, symlink, writeFile } from 'node:fs/promises';
+import { link, lstat, readdir, readlink, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { belowRoot } from '../adapters/below-root.js';
-import { createRootedFiles, replaceFile } from '../adapters/rooted-files.js';
+import { createRootedFiles, makeDirectory, replaceFile, syncDirectory } from '../adapters/rooted-files.js';
 
-/** The installer's file operations, by paths on the node. Each change but `remove` is atomic, and on disk when it resolves. */
+/** The installer's file operations, by paths on the node. Each change to a file is atomic, and on disk when it resolves. */
 export interface Disk {
   /** Where the file is for this process. */
   readonly locate: (path: string) => Promise<string>;
@@ -51,14 +51,13 @@ export function createDisk(root: string): Disk {
 
 async function replaceLink(path: string, create: (draft: string) => Promise<void>): Promise<void> {
   const draft = beside(path, 'inplace-new');
-  await mkdir(dirname(path), { recursive: true, mode: 0o755 });
+  await makeDirectory(dirname(path));
   await rm(draft, { force: true });
   await create(draft);
   await rename(draft, path);
   // rename(2) does nothing if both names belong to the same file.
   await rm(draft, { force: true });
-  const directory = await open(dirname(path), 'r');
-  await directory.sync().finally(() => directory.close());
+  await syncDirectory(dirname(path));
 }
 
 function unlessAbsent(error: NodeJS.ErrnoException): undefined {

@@ -64,15 +64,21 @@ export async function uninstall(target: Target, force: boolean): Promise<string>
   if (isActive && !force) await requireIdle(disk);
   if (isActive || (await disk.has(layout.record))) {
     const restore = await prepareOriginal(target, force);
+    // A pull can take minutes.
+    if (isActive && !force) await requireIdle(disk);
     await (restore === undefined ? removeUnit(target) : switchOver(target, restore));
   }
   if (await isEntryOurs(disk)) await disk.remove(layout.entry);
   await forgetOriginal(disk);
+  const warning = await target.leaveNode?.();
   await target.images?.removeMounts();
   await disk.remove(layout.state);
   // Last, so that an interrupted run can be repeated.
   await disk.remove(layout.executable);
-  return (await disk.has(layout.unit)) ? `Handed the node back to gardener-node-agent. ${stateOfUnit(target)}` : 'Removed the agent.';
+  const result = (await disk.has(layout.unit))
+    ? `Handed the node back to gardener-node-agent. ${stateOfUnit(target)}`
+    : 'Removed the agent.';
+  return warning === undefined ? result : `${result}\n${warning}`;
 }
 
 async function stage({ disk, check }: Target, release: Release): Promise<void> {

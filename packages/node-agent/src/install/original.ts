@@ -4,9 +4,10 @@ import { defineConfig, StartError } from '@gardener-inplace/kube-runtime';
 import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool';
 import { paths } from '../paths.js';
 import { readConfig } from '../plan/read-config.js';
+import { messageOf } from '../problems/problem.js';
 import type { Disk } from './disk.js';
 import { isOurUnit, layout, unitName } from './layout.js';
-import { messageOf, type Target } from './switch-over.js';
+import type { Target } from './switch-over.js';
 
 /** gardener-node-agent as `install` found it. */
 interface Saved {

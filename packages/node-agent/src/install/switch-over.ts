@@ -1,5 +1,6 @@
 import { StartError } from '@gardener-inplace/kube-runtime';
 import type { ImageExtractor, ServiceManager } from '../ports.js';
+import { messageOf } from '../problems/problem.js';
 import { beside, type Disk } from './disk.js';
 import { layout, unitName } from './layout.js';
 
@@ -11,6 +12,8 @@ export interface Target {
   readonly images: (ImageExtractor & { readonly removeMounts: () => Promise<void> }) | undefined;
   /** Runs an executable on the node with `--check`. Resolves to its complaint, if any. */
   readonly check: (executable: string, config: string) => Promise<string | undefined>;
+  /** Removes the agent's annotations from the Node. Resolves to a warning if it cannot. */
+  readonly leaveNode?: (() => Promise<string | undefined>) | undefined;
   readonly sleep: (milliseconds: number) => Promise<void>;
 }
 
@@ -18,8 +21,6 @@ export interface Target {
 const switched = [layout.entry, layout.unit, layout.config, layout.executable];
 
 const probationMilliseconds = 5000;
-
-export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /**
  * Changes the agent's files, restarts the unit, and puts the files back if it does not stay up. The unit is never stopped beforehand, so

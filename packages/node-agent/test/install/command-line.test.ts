@@ -13,6 +13,8 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from '@jest/globals';
+import { marks, resources } from '@gardener-inplace/api';
+import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { acquireAgentLock } from '../../src/adapters/agent-lock.js';
 import { runInstaller } from '../../src/install/command-line.js';
 import { agentConfig, entry, shootNode, unit } from './machine.js';
@@ -105,5 +107,30 @@ describe('install --root', () => {
     const lock = await acquireAgentLock(join(root, 'run/gardener-inplace-installer'));
     await expect(install()).rejects.toMatchObject({ code: 'INSTALLER_RUNNING' });
     if (lock.isHeld) await lock.release();
+  });
+});
+
+describe('uninstall', () => {
+  it.each([
+    ['successful', { foreign: 'x' }],
+    ['failed', { foreign: 'x', [marks.attempt]: 'x' }],
+  ])('removes the annotations that would go stale, after a %s update', async (result, kept) => {
+    const cluster = await startTestCluster();
+    try {
+      const annotations = { foreign: 'x', [marks.attempt]: 'x', [marks.heldBack]: 'x', [marks.agentProblems]: 'x' };
+      cluster.store.put(resources.nodes, { metadata: { name: 'node-1', annotations, labels: { [marks.updateResult]: result } } });
+      const machine = prepare((root) => ({ root, kubeconfig: undefined, server: cluster.url }));
+      await machine.install();
+      expect(await runInstaller('uninstall', ['--root', machine.root], 'unused')).toBe('Removed the agent.');
+      expect(cluster.store.get(resources.nodes, { name: 'node-1' })?.metadata?.annotations).toEqual(kept);
+    } finally {
+      await cluster.stop();
+    }
+  });
+
+  it('works without access to the API server, and says what is left to do', async () => {
+    const machine = prepare((root) => ({ root }));
+    await machine.install();
+    expect(await runInstaller('uninstall', ['--root', machine.root], 'unused')).toMatch(/^Removed the agent.*kubectl annotate node/s);
   });
 });

@@ -70,7 +70,7 @@ export function createMachine(initial: Record<string, string> = {}) {
     sleep: idle,
     // Each version reads the configs of earlier ones.
     check: async (executable, config) =>
-      /^needs ours/.test(read(config)) && read(config) > `needs ${read(executable)}` ? 'unknown key' : undefined,
+      read(config).startsWith('needs ours') && read(config) > `needs ${read(executable)}` ? 'unknown key' : undefined,
     services: {
       daemonReload: idle,
       enable: idle,
