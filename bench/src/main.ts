@@ -4,6 +4,7 @@ import { planRow } from './comparisons/pool-plan.js';
 import { featureMemory, memoryRow } from './comparisons/feature-memory.js';
 import { controllerMemory, controllerMemoryRow } from './controller-memory/controller-memory.js';
 import { fleet } from './fleet/fleet.js';
+import { idleAgent, idleAgentRow } from './idle-agent/idle-agent.js';
 import { informerCache } from './informer/informer-cache.js';
 import { jsonFile } from './json-file.js';
 import { measure } from './measure.js';
@@ -28,11 +29,11 @@ const { values } = parseArgs({
 const effort = values.smoke ? { rounds: 6, roundMs: 60, warmUpMs: 400 } : { rounds: 9, roundMs: 300, warmUpMs: 1_000 };
 
 const readable = ({ name, input, unit = 'µs', ours, peer, floor, ratio, goal, met, informs }: Row): string => {
-  if (informs) return `${name} (${input}): ${ours} ${unit}`;
+  const verdict = met === undefined ? '' : `, goal ${goal}: ${met ? 'met' : 'NOT MET'}`;
+  if (informs) return `${name} (${input}): ${ours} ${unit}${verdict}`;
   const other = peer === undefined ? floor : peer;
   const against =
     other === undefined ? 'its peer is not installed' : `${peer === undefined ? 'floor' : 'peer'} ${other} ${unit}, ratio ${ratio}`;
-  const verdict = met === undefined ? '' : `, goal ${goal}: ${met ? 'met' : 'NOT MET'}`;
   return `${name} (${input}): ${ours} ${unit}, ${against}${verdict}`;
 };
 
@@ -51,6 +52,7 @@ async function* rows(): AsyncGenerator<Row> {
   if (!values.smoke && isAsked('reading a JSON file')) yield await jsonFile();
   if (!values.smoke && isAsked('fleet')) yield* fleet();
   if (!values.smoke && process.platform === 'linux' && isAsked(controllerMemoryRow)) yield* controllerMemory();
+  if (!values.smoke && process.platform === 'linux' && isAsked(idleAgentRow)) yield* idleAgent();
 }
 
 /** How many rows there were, and how many of them missed their goal. */

@@ -3,7 +3,7 @@ export interface Row {
   readonly name: string;
   /** What was measured on, in words. */
   readonly input: string;
-  readonly unit?: 'µs' | 'ms' | 's' | 'bytes' | 'MB';
+  readonly unit?: 'µs' | 'ms' | 's' | 'bytes' | 'MB' | 'requests';
   readonly ours: number;
   /** Another way to answer the same question; absent when it is not installed. */
   readonly peer?: number;
@@ -11,7 +11,7 @@ export interface Row {
   readonly floor?: number;
   /** Ours by the peer or the floor. */
   readonly ratio?: number;
-  /** Highest ratio that is good enough; absent where the row only informs. */
+  /** Highest ratio that is good enough, or the highest figure if there is no ratio. */
   readonly goal?: number;
   /** Nothing answers the same question: the figure stands for itself. */
   readonly informs?: true;
