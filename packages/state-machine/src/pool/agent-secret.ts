@@ -47,7 +47,8 @@ const isTemplateNew = ({ deployments, machineSets }: PoolSnapshot): boolean =>
   });
 
 function isWitnessNeeded(node: Node): boolean {
-  const { claim, candidate, selected, attempt } = readMarks(node);
+  const { claim, candidate, selected, attempt, results } = readMarks(node);
   const isTaken = claim !== undefined || (candidate && selected);
-  return isTaken && !(attempt?.target !== undefined && attempt.target === claim?.target);
+  const isFinishedByAnotherAgent = results.includes('successful') && attempt?.ended === undefined;
+  return isTaken && (isFinishedByAnotherAgent || !(attempt?.target !== undefined && attempt.target === claim?.target));
 }

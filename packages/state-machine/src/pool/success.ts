@@ -32,7 +32,9 @@ export function judgeSuccess(member: Member, snapshot: PoolSnapshot, now: string
   if (attempt?.ended !== undefined && attempt.target === claim?.target && (claim !== undefined || looks !== false))
     return { is: 'confirmed', target: claimed };
   const isLeftBehind = claim === undefined || isOfEarlierClaim(state.marks);
-  if (attempt?.target !== undefined && !(isApplied === true && isLeftBehind)) return { is: 'for another target' };
+  // Our agent ends its attempt in the write that reports the result. Otherwise another agent has replaced it, and the checksum decides.
+  const isOfAnotherAgent = isApplied !== undefined && (attempt?.ended === undefined || isOfEarlierClaim(state.marks));
+  if (attempt?.target !== undefined && !isOfAnotherAgent && !(isApplied === true && isLeftBehind)) return { is: 'for another target' };
   if (looks === true && (claimed === deployment.hash || hasWantedConfiguration(member, snapshot, now)))
     return { is: 'confirmed', target: deployment.hash };
   // Our agent under another orchestrator: it recorded its end but no target, and nothing contradicts it.
