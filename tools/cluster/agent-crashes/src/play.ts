@@ -158,7 +158,7 @@ class Play {
       rollout.boot(rollout.reboot.system, true);
       return 'killed';
     }
-    const state = isPolling ? 'waiting' : rollout.proceed();
+    const state = isPolling ? 'waiting' : rollout.proceed(this.#now);
     if (state === 'over') {
       this.#isOver = true;
       rollout.problems.push(...unsynced(machine.disk));

@@ -3,13 +3,15 @@ import { type Journal, paths } from '@gardener-inplace/node-agent';
 import type { Ending } from './crash-points.js';
 import { resultOf } from './machine/cluster.js';
 import { firstSystem } from './machine/host.js';
-import type { Machine } from './machine/machine.js';
+import { healthSeconds, type Machine } from './machine/machine.js';
 import type { OperationReport } from './protocol.js';
 import { type Change, configOf, type Scenario } from './scenarios.js';
 
 export const mostCommandRuns = 3;
 /** Longer than the agent's pause before a retry, so that a wrong second run has time to happen. */
 const rebootDelay = 3000;
+/** Long enough for two health checks, so that a false alarm shows on the Node. */
+const quietTime = 2 * healthSeconds * 1000;
 
 /** Drives a scenario from outside the agent, and checks the rules that must hold along the way. */
 export class Rollout {
@@ -22,6 +24,7 @@ export class Rollout {
   stage = 0;
   #hasCommandEnded = false;
   #hasInstalled = false;
+  #doneSince: number | undefined;
   #hasFallenBack = false;
   readonly #scenario: Scenario;
   readonly #machine: Machine;
@@ -76,6 +79,7 @@ export class Rollout {
   /** What happens while the crashed agent is down. */
   afterCrash(ending: Ending): void {
     const { host, disk } = this.#machine;
+    this.#doneSince = undefined;
     if (ending === 'boot-new') this.boot(this.#wantedSystem, true);
     if (ending === 'boot-old') {
       this.boot(firstSystem, host.system !== firstSystem);
@@ -86,7 +90,7 @@ export class Rollout {
   }
 
   /** Called when the agent is at rest. Tells whether the cluster was changed, the agent needs more time, or the scenario is over. */
-  proceed(): 'changed' | 'waiting' | 'over' {
+  proceed(now: number): 'changed' | 'waiting' | 'over' {
     const { cluster, disk, host } = this.#machine;
     const { isOrdered } = this.#scenario;
     const { run, applied } = JSON.parse(disk.read(paths.journal) ?? '{}') as Journal;
@@ -103,9 +107,10 @@ export class Rollout {
     if (applied !== cluster.checksum && isOrdered && cluster.orders <= this.stage) return this.#order();
     if (applied !== cluster.checksum || annotations[marks.appliedChecksum] !== applied) return 'waiting';
     if (this.#nextChange()) return 'changed';
+    this.#doneSince ??= now;
     // The agent takes back a report about a unit at its next health check.
     const isUnhealthy = marks.agentProblems in annotations || cluster.node.status?.conditions?.some(({ status }) => status !== 'True');
-    return isUnhealthy === true ? 'waiting' : 'over';
+    return isUnhealthy === true || now < this.#doneSince + quietTime ? 'waiting' : 'over';
   }
 
   #order(): 'changed' {

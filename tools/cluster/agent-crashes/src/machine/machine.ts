@@ -29,6 +29,7 @@ export interface Machine {
   readonly remove: () => Promise<void>;
 }
 
+export const healthSeconds = 4;
 export const updateCommand = '/opt/update-os';
 const agentKubeconfig = '/var/lib/gardener-node-agent/credentials/kubeconfig';
 /** In an image, this replaces the URL of the case's API server. */
@@ -99,6 +100,7 @@ const agentConfig = (root: string, healthPort: number): object => ({
   containerd: ['test-containerd'],
   kubeletHealthURL: `http://127.0.0.1:${healthPort}/healthz`,
   tokens: [{ secretName: tokenSecret, path: '/var/lib/log-shipper/credentials/token' }],
+  health: { interval: `${healthSeconds}s` },
   timeouts: { osRetryPause: '1s', kubeletHealth: '20s', step: '20s', reboot: '20s' },
 });
 
