@@ -80,6 +80,22 @@ const seededCase = (bug: SeededBug): Case => ({
   },
 });
 
+/** Each of these once went wrong, so the sample always has them. */
+const regressions = [
+  // A power cut before the command started counted as a rollback.
+  'system/boot-old/before:spawn:supervisor:1',
+  // A second boot with a fresh /etc left the node without units.
+  'system/boot-old/after:run:systemctl:restart:kubelet.service:1',
+  // Mounts and temporary files stayed.
+  'kubelet/kill/after:run:ctr:images:mount:kubelet:1.32.0:state/image-mount:1',
+  'changed/kill/after:write:/etc/containerd/.config.toml.inplace-new:1',
+  'reverted/kill/after:write:/etc/systemd/system/second.service.d/.limits.conf.inplace-new:1',
+  // The health check kept expecting the units of the abandoned config.
+  'reverted/boot-new/after:rename:/var/lib/gardener-node-agent/last-applied-osc.yaml:1',
+  // An order for the applied config changed the stored copy of it.
+  'reverted-update/kill/after:link:state/agent.lock:1',
+];
+
 /** The cases that do not come from a recording. */
 export const fixedCases: readonly Case[] = [
   ...scenarios.map(uninterruptedCase),
@@ -88,6 +104,7 @@ export const fixedCases: readonly Case[] = [
   journalGrowthCase('kill'),
   journalGrowthCase('boot-old'),
   ...seededBugs.map(seededCase),
+  ...regressions.flatMap((name) => caseNamed(name) ?? []),
 ];
 
 export function caseNamed(name: string): Case | undefined {

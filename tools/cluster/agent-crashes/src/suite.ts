@@ -20,7 +20,7 @@ export interface Options {
 }
 
 /** Without --all, this many cases are played of each scenario and ending. */
-const sampleSize = 8;
+const sampleSize = 6;
 /** Without --all, the run ends after this many seconds. */
 const sampleSeconds = 220;
 
@@ -87,7 +87,7 @@ async function selectCases({ names, all, everyPoint }: Options, reference: Refer
   // Groups take turns, so a run that is cut short has still played a part of each.
   const turns = all === true ? Math.max(0, ...groups.map(({ length }) => length)) : sampleSize;
   const inTurns = Array.from({ length: turns }, (_, turn) => groups.flatMap((group) => group[turn] ?? []));
-  const cases = [...named, ...fixedCases.filter(isWanted), ...inTurns.flat()];
+  const cases = [...new Map([...named, ...fixedCases.filter(isWanted), ...inTurns.flat()].map((one) => [one.name, one])).values()];
   const unknown = prefixes.find((prefix) => !cases.some(({ name }) => name.startsWith(prefix)));
   if (unknown !== undefined) throw new Error(`no case starts with "${unknown}"; --all --list prints the names`);
   return cases;
