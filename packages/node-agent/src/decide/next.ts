@@ -35,10 +35,13 @@ export type WaitReason = 'config' | 'retry' | 'change' | 'corrected-config' | 'n
  */
 export function decideNext({ journal, checksum, node, isInPlace, isOtherOs = false, plan }: Facts): Next {
   const { run } = journal;
-  if (run !== undefined && !run.finished) return isReplaced(run, checksum, node) ? { do: 'abandon', run } : { do: 'continue', run };
-  if (checksum === undefined) return { do: 'wait', for: 'config' };
   const order = node === undefined ? undefined : readiness(node);
   const isAsked = isInPlace && node !== undefined && order !== undefined && order.ready && !isAnswered(journal, node, order);
+  if (isAsked && run !== undefined && run.checksum === checksum && waitsForMirror(run) && order.result !== 'successful') {
+    return { do: 'start', plan: { ...run.plan, flags: { ...noFlags, operatingSystem: isOtherOs } }, order };
+  }
+  if (run !== undefined && !run.finished) return isReplaced(run, checksum, node) ? { do: 'abandon', run } : { do: 'continue', run };
+  if (checksum === undefined) return { do: 'wait', for: 'config' };
   if (run?.failure !== undefined && run.checksum === checksum && !isAsked) return { do: 'wait', for: 'retry' };
   if (isApplied(journal, checksum)) return answer(checksum, node, isAsked ? order : undefined, isOtherOs);
   if (plan === undefined) return { do: 'wait', for: 'config' };
@@ -48,6 +51,10 @@ export function decideNext({ journal, checksum, node, isInPlace, isOtherOs = fal
   // An answered order is none any more: who gave it may be filling the node again.
   return isAsked ? { do: 'start', plan, order } : { do: 'wait', for: 'ready', plan };
 }
+
+/** Such a run may wait forever, so an order takes its place. An ordered run leaves the mirror for later. */
+const waitsForMirror = ({ order, defersMirrors, done }: Run): boolean =>
+  order === undefined && defersMirrors === true && !done.includes('configure-mirrors');
 
 /** Whether the journal alone tells what comes next. */
 export const mustFinish = ({ run }: Journal): boolean => run !== undefined && !run.finished && run.order !== undefined;

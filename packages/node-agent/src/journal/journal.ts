@@ -34,7 +34,7 @@ export interface Run {
   readonly writtenOn?: string;
   /** Units that were restarted or stopped, while others failed. */
   readonly commanded?: readonly string[];
-  /** A registry mirror was not ready. Another run adds it after this one. */
+  /** A registry mirror was not ready. If this run does not wait for it, another one adds it afterwards. */
   readonly defersMirrors?: boolean;
   readonly osUpdate?: OsUpdateRecord;
   /** The pods to restart, listed before the first deletion so that their replacements are not deleted too. */

@@ -68,10 +68,10 @@ export const configureMirrors: Step = {
     const problems: unknown[] = [];
     for (const registry of registriesOf(config)) await writeHosts(registry, context).catch((error: unknown) => problems.push(error));
     signal.throwIfAborted();
-    if (problems.length === 0) return done;
-    if (run().order === undefined && run().restores !== true) throw problems[0];
-    // The drain may have evicted the mirror, and it may only come back after the node is uncordoned.
-    await record({ defersMirrors: true });
+    const defersMirrors = problems.length > 0;
+    if (defersMirrors !== (run().defersMirrors ?? false)) await record({ defersMirrors });
+    // An update does not wait: its drain may have evicted the mirror, which may only come back after the node is uncordoned.
+    if (defersMirrors && run().order === undefined && run().restores !== true) throw problems[0];
     return done;
   },
 };

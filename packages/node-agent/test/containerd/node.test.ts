@@ -121,6 +121,16 @@ describe('a mirror with a readiness probe', () => {
     expect(textOf(memory, hosts)).toBeUndefined();
   });
 
+  it('does not keep an order for the same config from being answered', async () => {
+    const memory = await settledNode(withContainerd());
+    await apply(withPorts(memory, down), withContainerd({ registries }, { files }));
+    makeReady(memory);
+    await settle(withPorts(memory, down), {}, 3);
+    expect([resultOf(memory), textOf(memory, hosts)]).toEqual(['successful', undefined]);
+    await settle(memory);
+    expect(textOf(memory, hosts)).toContain('mirror.example');
+  });
+
   it('does not hold up an update whose drain evicted it', async () => {
     const memory = await settledNode(withContainerd({ registries }, { files }), { command: updateCommand });
     makeReady(memory);
