@@ -45,7 +45,7 @@ async function extract(file: ImageFile, options: ContainerdImagesOptions, signal
   const { root = '/' } = options;
   // A mount that is still busy must not block the update. The next extraction or start tries again.
   await removeImageMounts(options).catch(() => undefined);
-  await ctr(['pull', '--hosts-dir', '/etc/containerd/certs.d', file.image], options, signal);
+  await pull(file.image, options, signal);
   // One mount point per image: ctr reuses a snapshot of the same name, whichever image it was made from.
   const view = join(await stateDirectory(options), mountPrefix + createHash('sha256').update(file.image).digest('hex').slice(0, 16));
   await makeDirectory(view);
@@ -61,6 +61,17 @@ async function extract(file: ImageFile, options: ContainerdImagesOptions, signal
     throw error;
   }
   await unmount(view, options);
+}
+
+/** ctr 2 fetches the manifests of all platforms unless told not to, and a mirror may lack them. ctr 1 neither does so nor has the flag. */
+async function pull(image: string, options: ContainerdImagesOptions, signal: AbortSignal): Promise<void> {
+  const args = ['--hosts-dir', '/etc/containerd/certs.d', image];
+  try {
+    await ctr(['pull', '--skip-metadata', ...args], options, signal);
+  } catch (error) {
+    if (!String(error).includes('not defined: -skip-metadata')) throw error;
+    await ctr(['pull', ...args], options, signal);
+  }
 }
 
 /** Takes no signal, so that an agent that is stopping still unmounts. ctr succeeds if nothing is mounted. */
@@ -80,6 +91,8 @@ const ctr = (
 ): Promise<string> =>
   execute(program, ['--namespace', 'k8s.io', 'images', ...args], {
     deadlineMilliseconds,
+    // A pull redraws its progress ten times a second, even into a pipe.
+    discardsOutput: true,
     environment: { INPLACE_ROOT: root },
     ...(signal && { signal }),
   });

@@ -4,6 +4,8 @@ export interface Execution {
   readonly deadlineMilliseconds: number;
   readonly environment?: Readonly<Record<string, string>>;
   readonly signal?: AbortSignal;
+  /** Drops standard output, so that any amount of it is fine. Its end is quoted if the program fails with nothing on standard error. */
+  readonly discardsOutput?: boolean;
 }
 
 const outputLimit = 1024 * 1024;
@@ -19,13 +21,16 @@ export const execute = (program: readonly string[], args: readonly string[], opt
       env: { ...process.env, ...options.environment },
       ...(options.signal === undefined ? {} : { signal: options.signal }),
     } as const;
-    execFile(command, [...prefix, ...args], settings, (error, output, errorOutput) => {
+    let discarded = '';
+    const child = execFile(command, [...prefix, ...args], settings, (error, output, errorOutput) => {
       if (error === null) return resolve(output);
-      const said = `${output}${errorOutput}`.trim().slice(-2000);
+      const said = `${output}${errorOutput || discarded}`.trim().slice(-2000);
       reject(
         new Error(
           `${[command, ...prefix, ...args].join(' ')}: ${error.killed ? 'timed out' : `exit ${error.code ?? error.signal}`}${said === '' ? '' : `: ${said}`}`,
         ),
       );
     });
+    if (options.discardsOutput !== true) return;
+    child.stdout?.removeAllListeners('data').on('data', (text: string) => (discarded = (discarded + text).slice(-2000)));
   });

@@ -67,6 +67,15 @@ describe('a file out of a container image', () => {
     expect(readdirSync(state)).toEqual([]);
   });
 
+  it.each([
+    ['prints megabytes of progress', 'head -c 3000000 /dev/zero'],
+    ['is version 2, and the mirror has one platform', '[ "$4" = pull ] && [ "$5" != --skip-metadata ] && exit 1'],
+    ['is version 1', '[ "$5" = --skip-metadata ] && echo "ctr: flag provided but not defined: -skip-metadata" >&2 && exit 1'],
+  ])('arrives if ctr %s', async (_, lines) => {
+    await createContainerdImages({ root, program: ctr(lines) }).extract(file, signal);
+    expect(readFileSync(join(root, 'opt/bin/kubelet'), 'utf8')).toBe('binary\n');
+  });
+
   it('says why a pull failed', async () => {
     const program = ctr('echo "no such image" >&2; exit 1');
     await expect(createContainerdImages({ root, program }).extract(file, signal)).rejects.toThrow('exit 1: no such image');

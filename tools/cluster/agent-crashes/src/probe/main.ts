@@ -30,7 +30,7 @@ if (process.argv[1] === settings.probeFile) {
 }
 
 /** The harness answers for systemctl, ctr and containerd. */
-function runStandIn(command: string, rest: string[], _: unknown, done: (error: object | null, out: string, err: string) => void): void {
+function runStandIn(command: string, rest: string[], _: unknown, done: (error: object | null, out: string, err: string) => void): object {
   const args = [command, ...rest];
   announce({ when: 'before', verb: 'run', args });
   const { exitCode = 0, output = '' } = ask({ when: 'after', verb: 'run', args });
@@ -39,6 +39,7 @@ function runStandIn(command: string, rest: string[], _: unknown, done: (error: o
     done(exitCode === 0 ? null : { code: exitCode }, output, '');
     release();
   });
+  return {};
 }
 
 function spawnSupervisor(command: string, args: string[], options: SpawnOptions): childProcess.ChildProcess {
