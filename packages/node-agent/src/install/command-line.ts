@@ -10,6 +10,7 @@ import { createSystemctl } from '../adapters/systemctl.js';
 import type { AgentConfig } from '../config/agent-config.js';
 import { readAgentConfigFile } from '../config/read-agent-config.js';
 import { messageOf } from '../problems/problem.js';
+import { childOf } from './child-process.js';
 import { createDisk, type Disk } from './disk.js';
 import { install, uninstall, update } from './installer.js';
 import { layout, unitName } from './layout.js';
@@ -83,6 +84,7 @@ function targetOf(root: string, disk: Disk, config: AgentConfig | undefined): Ta
   return {
     disk,
     sleep,
+    childOf: root === '/' ? childOf : undefined,
     leaveNode: isRunning ? () => leaveNode(config) : undefined,
     services: isRunning ? createSystemctl({ root, ...(systemctl && { program: systemctl }) }) : undefined,
     images: isRunning && (root === '/' || ctr) ? images : undefined,

@@ -28,6 +28,7 @@ export async function install(target: Target, release: Release): Promise<string>
   const { disk } = target;
   try {
     await stage(target, release);
+    await requireOriginalIdle(target);
     await saveOriginal(disk);
     // An older executable may not know all keys of the installed config, and a newer config may have keys that are new.
     const isConfigFirst = !(await disk.has(layout.config)) || (await target.check(staged.executable, layout.config)) !== undefined;
@@ -108,6 +109,19 @@ async function forgetOriginal(disk: Disk): Promise<void> {
 const isInCharge = async (disk: Disk): Promise<boolean> => (await isEntryOurs(disk)) || isOurUnit(await disk.text(layout.unit));
 
 const stateOfUnit = ({ services }: Target): string => `${unitName} ${services === undefined ? 'starts at the next boot' : 'is running'}.`;
+
+/** gardener-node-agent runs the OS update command as its child, and leaves no sign of that on disk. */
+async function requireOriginalIdle({ disk, services, childOf }: Target): Promise<void> {
+  if (!(await disk.has(layout.entry)) || (await isInCharge(disk))) return;
+  const pid = (await services?.process?.(unitName))?.mainPID;
+  const command = pid ? await childOf?.(pid) : undefined;
+  if (command !== undefined)
+    throw new StartError('UPDATE_IN_PROGRESS', {
+      where: unitName,
+      detail: `gardener-node-agent is running ${JSON.stringify(command)}, which may be an OS update`,
+      help: 'wait until it has finished, or stop the unit first',
+    });
+}
 
 async function requireIdle(disk: Disk): Promise<void> {
   if (isBusy(await disk.text(paths.journal)))

@@ -14,6 +14,8 @@ export interface Target {
   readonly check: (executable: string, config: string) => Promise<string | undefined>;
   /** Removes the agent's annotations from the Node. Resolves to a warning if it cannot. */
   readonly leaveNode?: (() => Promise<string | undefined>) | undefined;
+  /** The name of a child of that process. Absent if the machine's processes cannot be seen. */
+  readonly childOf?: ((pid: number) => Promise<string | undefined>) | undefined;
   readonly sleep: (milliseconds: number) => Promise<void>;
 }
 

@@ -43,6 +43,12 @@ describe('install', () => {
     expect(files()).toEqual(shootNode('v1'));
   });
 
+  it('does not cut off a command of gardener-node-agent', async () => {
+    const machine = createMachine(shootNode('v1'));
+    const busy = { ...machine.target, childOf: async () => 'inplace-update' };
+    await expectRefusal(machine, 'UPDATE_IN_PROGRESS', () => install(busy, machine.release('ours 2')));
+  });
+
   it('needs a config on a machine without gardener-node-agent', async () => {
     const machine = createMachine();
     await expectRefusal(machine, 'CONFIG_MISSING', () => install(machine.target, machine.release('ours 2')));
