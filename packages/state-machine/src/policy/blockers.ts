@@ -9,10 +9,14 @@ import { windowBlocker } from './windows.js';
 
 /** Why no node of the pool may start. What needs a person comes first. */
 export const poolBlocker = (context: GateContext, progress: RolloutProgress): PolicyBlocker | undefined =>
-  failureBlocker(context) ??
-  canaryBlocker(context, progress) ??
-  waveBlocker(context, progress) ??
-  windowBlocker(context, progress.durations.length === 0 ? context.rules.expected : Math.max(...progress.durations));
+  failureBlocker(context) ?? canaryBlocker(context, progress) ?? waveBlocker(context, progress) ?? timeBlocker(context, progress);
+
+/** A single update that fits no window is an outlier. It would stop the rollout for good, as no newer measurement could replace it. */
+function timeBlocker(context: GateContext, { durations }: RolloutProgress): PolicyBlocker | undefined {
+  const [longest = context.rules.expected, next = context.rules.expected] = durations.toSorted((a, b) => b - a);
+  const blocker = windowBlocker(context, longest);
+  return blocker?.code === 'WINDOW_TOO_SHORT' && next < longest ? windowBlocker(context, next) : blocker;
+}
 
 const listed = (names: readonly string[]): string =>
   names.length > 3 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ');

@@ -106,6 +106,13 @@ describe('a window', () => {
     expect(pool.after(minutes, 'node-01', 'node-02')).toEqual(away);
   });
 
+  it('opens again after a single node that took longer than it lasts', () => {
+    const pool = rolling({ ...policy, canary: 1 });
+    pool.after(0);
+    expect([pool.after(40, 'node-01'), pool.why()]).toEqual([[], 'WINDOW_CLOSED']);
+    expect(pool.after(24 * 60 - 40)).toEqual(['node-02', 'node-03']);
+  });
+
   it('lets running updates finish, and stays shut while nodes take longer than it lasts', () => {
     const pool = rolling(policy);
     pool.after(0);
