@@ -1,9 +1,10 @@
-import { requireTimestamp } from '@gardener-inplace/api';
+import { type Node, requireTimestamp } from '@gardener-inplace/api';
 import { drainLimits, forceReason, isUnreachable } from '../drain/force.js';
 import { type DrainPlan, type Hold, planDrain } from '../drain/plan.js';
 import { isMoving, podName } from '../drain/pods.js';
 import { leftAttached, leftInUse } from '../drain/volumes.js';
 import { isTimeoutStated, timeoutOf } from '../machine/health.js';
+import type { Attempt } from '../node/attempt.js';
 import type { SnapshotInput } from '../readable/snapshot.js';
 import { nameOf } from './decision.js';
 import type { BlockedPod } from './disruptions.js';
@@ -49,7 +50,7 @@ export function drainOf(context: StepContext, { node, state, machine }: Member):
     held: new Map(holds.map(([{ pod }, hold]) => [podName(pod), hold])),
   });
   // An update may have broken the kubelet. The agent can repair that, but only after a ready mark.
-  const isRepairable = plan.isDrained && state?.marks.attempt !== undefined;
+  const isRepairable = plan.isDrained && wasLostDuring(node, state?.marks.attempt);
   if (isUnreachable(node) && !isRepairable)
     return { ...plan, isDrained: false, evict: [], end: [], remove: force === 'asked' ? plan.remove : [], isUnreachable: true };
   const waitMilliseconds = isStated ? timeoutMilliseconds : Math.min(askMilliseconds, timeoutMilliseconds);
@@ -61,6 +62,16 @@ export function drainOf(context: StepContext, { node, state, machine }: Member):
   if (Date.parse(now) <= first.until) return { ...plan, asksUntil: isoTime(first.until) };
   const { pod, detail, budgets } = first.blocker;
   return { ...plan, evict: [], end: [], remove: [], givenUp: `pod ${pod}: ${detail} (${budgets.join(', ')})` };
+}
+
+/** A node turns Unknown about a minute after its kubelet stops. The rest allows for clock skew. */
+const noticeMilliseconds = 10 * 60_000;
+
+/** Whether the kubelet had stopped responding by the end of the agent's last attempt. */
+function wasLostDuring({ status }: Node, attempt: Attempt | undefined): boolean {
+  if (attempt?.ended === undefined) return attempt !== undefined;
+  const lostAt = status?.conditions?.find(({ type }) => type === 'Ready')?.lastTransitionTime ?? '';
+  return Date.parse(lostAt) <= Date.parse(attempt.ended) + noticeMilliseconds;
 }
 
 /** A budget that used to allow evictions gives way to a deadline that somebody stated; one that never can only where the policy says so. */

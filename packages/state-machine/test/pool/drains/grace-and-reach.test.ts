@@ -112,6 +112,19 @@ describe('a node that does not answer', () => {
     expect(pool.phases()).toEqual({ 'node-01': phase });
   });
 
+  it('is not updated because of an attempt in an earlier rollout, even if it is empty', () => {
+    const pool = drive(poolBeforeUpdate({ nodes: 1 }));
+    pool.settle();
+    pool.report('node-01', 'successful');
+    pool.settle();
+    pool.pass(60);
+    pool.useClass('metal-v3');
+    while (pool.selected().length === 0) pool.writeOnly(1);
+    pool.patchNode('node-01', { status: { conditions: [{ type: 'Ready', status: 'Unknown', lastTransitionTime: at(60) }] } });
+    pool.settle();
+    expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]?.waitsFor).toBe('NODE_UNREACHABLE');
+  });
+
   it('is emptied once somebody says that it is out of service', () => {
     const pool = lost([{ key: 'node.kubernetes.io/out-of-service', value: 'nodeshutdown', effect: 'NoExecute' }]);
     expect(pool.writes.filter(({ resource }) => resource.kind === 'Pod').map(({ verb }) => verb)).toEqual(['delete']);
