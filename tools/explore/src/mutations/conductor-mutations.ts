@@ -46,7 +46,7 @@ export const conductorMutations: readonly Mutation[] = [
     name: 'a conductor ignores the window',
     breaks: 'window',
     file: 'conductor/conductor.ts',
-    find: '    policy,\n    freeSlots',
+    find: '    policy: withPodHold(policy),\n    freeSlots',
     replace: '    policy: { ...policy, window: undefined },\n    freeSlots',
     shownBy: conducted({}, 'window'),
   },

@@ -80,7 +80,7 @@ export const mutations: readonly Mutation[] = [
     'label a node as selected before it is ready',
     '2 order: a machine controller',
     'node/transitions.ts',
-    ["'Draining',\n    ['claim', 'cordon'],\n    'the budget", "'Draining',\n    ['add selected', 'claim', 'cordon'],\n    'the budget"],
+    ["'Draining', ['claim', 'cordon'], 'the budget", "'Draining', ['add selected', 'claim', 'cordon'], 'the budget"],
     {},
   ),
   mutation(
@@ -121,7 +121,7 @@ export const mutations: readonly Mutation[] = [
     'give the slot of a failed node back',
     '6 halt',
     'node/transitions.ts',
-    ["'acknowledged', 'orchestrator', 'Failed', ['close gate']", "'acknowledged', 'orchestrator', 'Failed', ['close gate', 'drop claim']"],
+    ["'Failed',\n    ['close gate']", "'Failed',\n    ['close gate', 'drop claim']"],
     { faults: 1 },
   ),
   mutation('select on although too many failed', '6 halt', 'pool/budget.ts', ['return failed > resolve(', 'return failed > 1 + resolve('], {
