@@ -1,4 +1,5 @@
 import { monotonic } from '../monotonic.js';
+import { errorDetail } from '../steps/error-detail.js';
 import { done, failed, recordFailure, type Step, type StepContext, type StepOutcome } from '../steps/step.js';
 import type { StepName } from '../steps/step-name.js';
 import { noteBoot } from '../steps/rewrite-config.js';
@@ -55,7 +56,7 @@ async function carryOutStep(step: Step, context: StepContext): Promise<StepOutco
       return await step.carryOut(context);
     } catch (error) {
       signal.throwIfAborted();
-      const detail = error instanceof Error ? error.message : String(error);
+      const detail = errorDetail(error);
       if (context.run().failure !== undefined && step.name !== 'report') {
         // The failure is told in any case. What was not put right is left over for the next attempt.
         ports.logger.error({ step: step.name, detail }, 'a step failed while cleaning up the failed update');

@@ -3,6 +3,7 @@ import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { collectFiles } from '@gardener-inplace/worker-pool';
 import { gardenerSettingsText } from '../plan/gardener-agent.js';
 import { ProblemError } from '../problems/problem.js';
+import { errorDetail } from './error-detail.js';
 import { done, type Step, type StepContext } from './step.js';
 
 const defaultMode = 0o600;
@@ -38,10 +39,7 @@ export async function writeChanged(context: StepContext, kept: ReadonlySet<strin
     } catch (error) {
       signal.throwIfAborted();
       if (run().restores !== true && run().failure === undefined) throw error;
-      ports.logger.error(
-        { path: file.path, detail: error instanceof Error ? error.message : String(error) },
-        'cannot restore a missing file',
-      );
+      ports.logger.error({ path: file.path, detail: errorDetail(error) }, 'cannot restore a missing file');
       if (!isLasting(error)) problems.push(error);
     }
   }

@@ -90,6 +90,16 @@ describe('a step of an update', () => {
     expect(resultOf(memory)).toBe('successful');
   });
 
+  it('keeps the signed URL of a failed pull off the Node and out of the log', async () => {
+    const memory = await settledNode();
+    memory.setSecret(secretOf(config({ kubelet: '1.32.0' })));
+    makeReady(memory);
+    const extract = () => Promise.reject(new Error('GET https://me:hunter2@images.example/blob?signature=hunter2 failed'));
+    await recover(withPorts(memory, { images: { extract } }));
+    expect(annotationsOf(memory)[marks.updateFailedReason]).toBe('STEP_FAILED: write-files: GET https://images.example/blob failed');
+    expect(memory.log.join()).not.toContain('hunter2');
+  });
+
   it('reports a missing Secret', async () => {
     const memory = await settledNode();
     memory.setSecret(secretOf(config({ kubelet: '1.32.0', files: [{ path: '/x', content: { secretRef: { name: 'a', dataKey: 'b' } } }] })));
