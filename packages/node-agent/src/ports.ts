@@ -214,6 +214,8 @@ export interface Ports {
   readonly certificates?: CertificateRequester;
   /** Without it new kubeconfigs are not tried. */
   readonly access?: KubeconfigAccess;
+  /** The cluster's present CAs (PEM), for nodes without the file `clusterCA`. */
+  readonly authorities?: () => Promise<Uint8Array | undefined>;
   readonly tokens?: TokenSync;
   readonly images?: ImageExtractor;
   readonly containerd?: ContainerdProgram;

@@ -1,24 +1,37 @@
 import { get as getPlain } from 'node:http';
 import { get as getSecure } from 'node:https';
-import type { RegistryProbe } from '../ports.js';
+import type { FileSystem, RegistryProbe } from '../ports.js';
 import { messageOf } from '../problems/problem.js';
 
 const timeout = 2000;
 
+/** Where Debian, SUSE and Red Hat keep the host's CAs. */
+const trustStores = ['/etc/ssl/certs/ca-certificates.crt', '/etc/ssl/ca-bundle.pem', '/etc/pki/tls/certs/ca-bundle.crt'];
+
+/** Without CAs of its own, a mirror is verified against the host's, as containerd does. They are read each time: a config may add one. */
+export const createRegistryProbe = (files: Pick<FileSystem, 'read'>): RegistryProbe => ({
+  probe: async (url, authorities, signal) => {
+    const trusted = authorities.length > 0 ? authorities : await Promise.all(trustStores.map((path) => files.read(path)));
+    return probe(
+      url,
+      trusted.filter((pem) => pem !== undefined),
+      signal,
+    );
+  },
+});
+
 /** One GET without credentials. Redirects are not followed, and the body is not read. */
-export const registryProbe: RegistryProbe = {
-  probe: (url, authorities, signal) =>
-    new Promise<undefined>((resolve, reject) => {
-      const get = new URL(url).protocol === 'http:' ? getPlain : getSecure;
-      const trust = authorities.length > 0 && { ca: authorities.map((pem) => Buffer.from(pem)) };
-      const request = get(url, { signal, agent: false, ...trust }, (response) => {
-        resolve(undefined);
-        response.destroy();
-      });
-      const timer = setTimeout(() => request.destroy(new Error(`no answer within ${timeout / 1000} s`)), timeout);
-      request.on('error', reject).once('close', () => clearTimeout(timer));
-    }).catch((error: unknown) => {
-      signal.throwIfAborted();
-      return messageOf(error);
-    }),
-};
+const probe: RegistryProbe['probe'] = (url, authorities, signal) =>
+  new Promise<undefined>((resolve, reject) => {
+    const get = new URL(url).protocol === 'http:' ? getPlain : getSecure;
+    const trust = authorities.length > 0 && { ca: authorities.map((pem) => Buffer.from(pem)) };
+    const request = get(url, { signal, agent: false, ...trust }, (response) => {
+      resolve(undefined);
+      response.destroy();
+    });
+    const timer = setTimeout(() => request.destroy(new Error(`no answer within ${timeout / 1000} s`)), timeout);
+    request.on('error', reject).once('close', () => clearTimeout(timer));
+  }).catch((error: unknown) => {
+    signal.throwIfAborted();
+    return messageOf(error);
+  });

@@ -8,6 +8,7 @@ import { paths } from '../paths.js';
 import type { Clock } from '../ports.js';
 import { defaultSettings, defaultTimeouts } from '../settings.js';
 import type { AgentConfig } from './agent-config.js';
+import { gardenerAuthorities } from './gardener-config.js';
 import { settingsOf } from './settings-of.js';
 
 /**
@@ -23,7 +24,7 @@ export async function writeFirstKubeconfig(config: AgentConfig, logger: Logger, 
   if ((await files.read(paths.bootstrapToken)) === undefined && (await files.read(paths.kubeletClientCertificate)) === undefined) return;
   const settings = { ...defaultSettings, ...settingsOf(config), timeouts: { ...defaultTimeouts, ...timeouts } };
   const access = createKubeconfigAccess({ root, nodeName, clock: systemClock });
-  const context = { ports: { files, access, logger, clock: systemClock }, settings, signal };
+  const context = { ports: { files, access, authorities: gardenerAuthorities(root), logger, clock: systemClock }, settings, signal };
   logger.info({ path: config.kubeconfig }, 'the agent has no kubeconfig and asks for a certificate');
   const kubeconfig = await insist(
     () => newAgentKubeconfig(context, (...wanted) => requestByAnyMeans(context, true, ...wanted)),

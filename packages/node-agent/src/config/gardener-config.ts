@@ -10,6 +10,8 @@ import { ProblemError } from '../problems/problem.js';
 export interface GardenerConfig {
   readonly apiServer?: string | undefined;
   readonly clusterCA?: string | undefined;
+  /** Older Gardener versions put the CAs here instead of into a file. */
+  readonly caBundle?: Uint8Array | undefined;
   readonly secretName?: string | undefined;
   readonly tokens?: readonly TokenFile[] | undefined;
   /** Milliseconds. */
@@ -17,7 +19,7 @@ export interface GardenerConfig {
 }
 
 interface GardenerConfigFile {
-  readonly apiServer?: { readonly server?: string; readonly caFile?: string };
+  readonly apiServer?: { readonly server?: string; readonly caFile?: string; readonly caBundle?: string | null };
   readonly controllers?: {
     readonly operatingSystemConfig?: { readonly secretName?: string };
     readonly token?: { readonly syncConfigs?: readonly TokenFile[]; readonly syncPeriod?: string };
@@ -39,7 +41,7 @@ const token = object({ secretName: configTypes.name('Secret.'), path: configType
 
 const format = defineConfig<GardenerConfigFile>(
   object({
-    apiServer: object({ server: string, caFile: string }),
+    apiServer: object({ server: string, caFile: string, caBundle: { type: ['string', 'null'] } }),
     controllers: object({
       operatingSystemConfig: object({ secretName: string }),
       token: object({ syncConfigs: { type: 'array', items: token }, syncPeriod: string }),
@@ -66,11 +68,14 @@ export async function readGardenerConfig(root: string): Promise<GardenerConfig> 
   return {
     apiServer: apiServer?.server || undefined,
     clusterCA: apiServer?.caFile || undefined,
+    caBundle: apiServer?.caBundle ? Buffer.from(apiServer.caBundle, 'base64') : undefined,
     secretName: controllers?.operatingSystemConfig?.secretName || undefined,
     tokens: syncConfigs,
     tokenPeriod: period?.ok ? period.value : undefined,
   };
 }
+
+export const gardenerAuthorities = (root: string) => async (): Promise<Uint8Array | undefined> => (await readGardenerConfig(root)).caBundle;
 
 /** The name holds Gardener's version. During an upgrade or a rollback there are two files, and the one written last counts. */
 async function newestFile(root: string) {

@@ -10,7 +10,7 @@ import { createHostInfo } from '../adapters/host-info.js';
 import { createNodeApi } from '../adapters/kube-node-api.js';
 import { createKubeletProbe } from '../adapters/kubelet-probe.js';
 import { createKubeconfigAccess, openKubeconfig } from '../adapters/kubeconfig-access.js';
-import { registryProbe } from '../adapters/registry-probe.js';
+import { createRegistryProbe } from '../adapters/registry-probe.js';
 import { createAgentFiles } from '../adapters/rooted-files.js';
 import { kubeconfigBelowRoot } from '../adapters/rooted-kubeconfig.js';
 import { systemClock } from '../adapters/system-clock.js';
@@ -19,9 +19,10 @@ import { type SharedServices, shareServices } from '../duties/supervision.js';
 import { createTokenKeeper, type TokenKeeper } from '../duties/tokens.js';
 import type { ImageExtractor, Ports } from '../ports.js';
 import type { ProblemList } from '../problems/problem-list.js';
-import { messageOf, ProblemError } from '../problems/problem.js';
+import { ProblemError } from '../problems/problem.js';
+import { errorDetail } from '../steps/error-detail.js';
 import type { AgentConfig } from './agent-config.js';
-import { readGardenerConfig } from './gardener-config.js';
+import { gardenerAuthorities, readGardenerConfig } from './gardener-config.js';
 
 export interface ProgramPorts extends Ports {
   readonly services: SharedServices;
@@ -52,10 +53,11 @@ export function portsFromConfig(
     kubelet: createKubeletProbe(config.kubeletHealthURL),
     images: namingTheImage(createContainerdImages({ root, ...(config.ctr && { program: config.ctr }) })),
     ...((root === '/' || config.containerd !== undefined) && { containerd: createContainerdProgram(root, config.containerd) }),
-    ...((config.probeRegistries ?? root === '/') && { registries: registryProbe }),
+    ...((config.probeRegistries ?? root === '/') && { registries: createRegistryProbe(files) }),
     tokens: createTokenKeeper(config.tokens, () => readGardenerConfig(root), { api, files, clock: systemClock }),
     // Without a kubeconfig there is no certificate of the agent to renew.
     ...(config.kubeconfig !== undefined && { certificates: createCertificateRequester(client, systemClock) }),
+    authorities: gardenerAuthorities(root),
     access: createKubeconfigAccess({ root, nodeName, clock: systemClock }),
   };
 }
@@ -66,7 +68,7 @@ const namingTheImage = (images: ImageExtractor): ImageExtractor => ({
     images.extract(file, signal).catch((cause: unknown) => {
       signal.throwIfAborted();
       const help = `check that the node can pull the image, and that it contains ${file.filePathInImage}`;
-      throw new ProblemError({ code: 'IMAGE_PULL_FAILED', place: file.image, detail: messageOf(cause), help }, { cause });
+      throw new ProblemError({ code: 'IMAGE_PULL_FAILED', place: file.image, detail: errorDetail(cause), help }, { cause });
     }),
 });
 

@@ -7,7 +7,7 @@ import { type Authorities, type Fields, targetOf } from './kubeconfig.js';
 
 /** What it takes to look after credentials; an agent has it all. */
 export interface CredentialContext {
-  readonly ports: Pick<Ports, 'files' | 'clock' | 'certificates' | 'access' | 'problems' | 'logger'>;
+  readonly ports: Pick<Ports, 'files' | 'clock' | 'certificates' | 'access' | 'authorities' | 'problems' | 'logger'>;
   readonly settings: Settings;
   readonly signal: AbortSignal;
 }
@@ -22,13 +22,14 @@ export interface Destination {
  * The API server of the agent, with the authorities that are right now: their bytes, since a path on the node leads elsewhere for an
  * agent that sees the node below another root. `undefined` where neither the settings nor a kubeconfig of the agent or the kubelet name one.
  */
-export async function destinationOf({ ports: { files }, settings }: Omit<CredentialContext, 'signal'>): Promise<Destination | undefined> {
+export async function destinationOf({ ports, settings }: Omit<CredentialContext, 'signal'>): Promise<Destination | undefined> {
+  const { files } = ports;
   const { cluster: known, path } = (await knownCluster(files, [settings.agentKubeconfig, paths.kubeletKubeconfig])) ?? {};
   const server = settings.apiServer ?? known?.['server'];
   if (server === undefined) return undefined;
   const { 'certificate-authority-data': data, 'certificate-authority': file } = known ?? {};
   const bytes =
-    (await files.read(settings.clusterCA)) ??
+    (await presentAuthorities({ ports, settings })) ??
     (typeof data === 'string' ? Buffer.from(data, 'base64') : undefined) ??
     (typeof file === 'string' ? await files.read(resolve(dirname(path ?? '/'), file)) : undefined);
   return {
@@ -37,6 +38,10 @@ export async function destinationOf({ ports: { files }, settings }: Omit<Credent
     authorities: bytes && { data: bytes },
   };
 }
+
+/** The cluster's CAs as the last config delivered them. */
+export const presentAuthorities = async ({ ports, settings }: Omit<CredentialContext, 'signal'>): Promise<Uint8Array | undefined> =>
+  (await ports.files.read(settings.clusterCA)) ?? ports.authorities?.();
 
 async function knownCluster(files: FileSystem, kubeconfigs: readonly string[]) {
   for (const path of kubeconfigs) {

@@ -1,4 +1,4 @@
-import type { CredentialContext } from './api-access.js';
+import { type CredentialContext, presentAuthorities } from './api-access.js';
 import { monotonic } from '../monotonic.js';
 import { paths } from '../paths.js';
 import { ProblemError } from '../problems/problem.js';
@@ -76,7 +76,7 @@ export function createCredentialManager(agent: CredentialContext, changed: () =>
 
   /** The cluster's authorities change without a new certificate too: at the end of their rotation the old ones are no longer trusted. */
   const withPresentAuthorities = async (kubeconfig: Uint8Array): Promise<string | undefined> => {
-    const authorities = await files.read(settings.clusterCA);
+    const authorities = await presentAuthorities(agent);
     const next = authorities && (await withOtherAuthorities(kubeconfig, authorities));
     const refusal = next && (await ports.access?.refusalOf(next, signal));
     tell(refusal, `${settings.clusterCA} is not used yet`);

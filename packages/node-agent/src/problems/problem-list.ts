@@ -1,5 +1,6 @@
 import { monotonic } from '../monotonic.js';
 import type { Clock, ProblemReporter } from '../ports.js';
+import { errorDetail } from '../steps/error-detail.js';
 import { type Problem, problemOf } from './problem.js';
 
 export interface ListedProblem extends Problem {
@@ -55,10 +56,8 @@ export function createProblemList(clock: Clock, changed: () => void): ProblemLis
 const isSame = (a: Problem, b: Problem): boolean =>
   a.code === b.code && a.place === b.place && (a.code !== 'ACCESS_MISSING' || a.detail === b.detail);
 
-/** Keeps both ends: the command comes first and its reason last. URLs of registries may carry a password or a signature. */
+/** Keeps both ends: the command comes first and its reason last. */
 function shorten(text: string): string {
-  const line = text
-    .replaceAll(/[\p{Cc}\s]+/gu, ' ')
-    .replaceAll(/\bhttps?:\/\/[^\s"']+/gu, (url) => url.replace(/\?.*/u, '').replace(/\/\/[^/]*@/u, '//'));
+  const line = errorDetail(text).replaceAll(/[\p{Cc}\s]+/gu, ' ');
   return line.length <= maximumLength ? line : `${line.slice(0, maximumLength / 2 - 1)}…${line.slice(-maximumLength / 2)}`;
 }
