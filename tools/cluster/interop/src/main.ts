@@ -59,7 +59,8 @@ async function main(): Promise<number> {
     return 0;
   }
   const asked = scenes.filter(isAsked);
-  const originals = whyNot() ?? buildOriginals(console.log);
+  const extra = asked.flatMap(({ programs = [] }) => programs);
+  const originals = whyNot() ?? buildOriginals(extra, console.log);
   if (typeof originals === 'string') {
     console.log(`skipped: ${originals}`);
     console.log(`0 passed, 0 failed, ${asked.length} skipped`);
@@ -67,9 +68,9 @@ async function main(): Promise<number> {
   }
   const begun = performance.now();
   playing = playScenes(asked, { originals, keep: values.keep === true, atOnce: Math.min(atOnce, asked.length), print: console.log });
-  const { passed, failed } = await playing.ended;
+  const { passed, failed, skipped } = await playing.ended;
   console.log(`${asked.length} scenes in ${Math.round((performance.now() - begun) / 60_000)} min`);
-  console.log(`${passed} passed, ${failed} failed, 0 skipped`);
+  console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`);
   return failed === 0 ? 0 : 1;
 }
 

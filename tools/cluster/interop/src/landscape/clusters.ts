@@ -27,7 +27,7 @@ const audit: readonly object[] = [
 ];
 
 async function startSide(controllers: readonly string[], namespaces: readonly string[]): Promise<Side> {
-  const controlPlane = await startControlPlane({ controllers, audit });
+  const controlPlane = await startControlPlane({ controllers, audit, readyWithinSeconds: 180 });
   try {
     const client = await createKubeClient({ kubeconfig: controlPlane.kubeconfig(), userAgent: 'interop/1' });
     for (const name of namespaces) await client.create(resources.namespaces, { metadata: { name } });

@@ -23,6 +23,8 @@ export const automatic = 'workers';
 export const manual = 'gpu';
 
 const home = dirname(createRequire(import.meta.url).resolve('@gardener-inplace-examples/quickstart/package.json'));
+/** Folder with the stand-ins for systemctl and the OS update. */
+export const machinePrograms = join(home, 'machine');
 const sizes: Readonly<Record<string, number>> = { [automatic]: 3, [manual]: 1 };
 
 const small = (pool: ShootWorker): ShootWorker => {
@@ -56,13 +58,14 @@ export async function readExample(layout: PoolLayout = (pools) => pools.map(smal
   return {
     shoot: { ...shoot, spec: { ...shoot.spec, provider: { ...shoot.spec.provider, workers: pools } } },
     cloudProfile,
-    workloads: workloadOf(8, 4),
+    // With two nodes, all pods end up on one. A smaller budget would only make its drain wait.
+    workloads: pools.reduce((sum, { minimum = 0 }) => sum + minimum, 0) > 2 ? workloadOf(8, 4) : workloadOf(2, 2),
     namespaces: ['shop'],
     secrets: [
       secretOf('cloudprovider', { account: 'none' }),
       ...pools.map(({ name }) => secretOf(`gardener-node-agent-${name}-init`, { userData: 'nothing to do' })),
     ],
-    machinePrograms: join(home, 'machine'),
+    machinePrograms,
     kubernetesVersion: shoot.spec.kubernetes.version,
   };
 }

@@ -36,6 +36,8 @@ export interface Landscape {
   access(program: string, side: 'control' | 'target'): Promise<string>;
   /** Which agents start from now on: on new machines, and on others when they start anew. */
   useAgents(whose: Leader): void;
+  /** Stops the agents on all machines, as systemd would, and starts these. */
+  exchangeAgents(whose: Leader): Promise<void>;
 }
 
 export interface LandscapeOptions {
@@ -134,7 +136,11 @@ export async function startLandscape({ example, originals, agents, undo, keep }:
     ),
   );
   const leaders = createLeaders({ programs, directory, access, machineControllerManager: originals['machine-controller-manager'] });
-  return { clusters, leaders, programs, directory, access, useAgents: (next) => void (whose = next) };
+  const exchangeAgents = async (next: Leader): Promise<void> => {
+    whose = next;
+    await Promise.all([...machines.values()].map((machine) => machine.restartAgent()));
+  };
+  return { clusters, leaders, programs, directory, access, exchangeAgents, useAgents: (next) => void (whose = next) };
 }
 
 /** Who wrote what, in order: the first thing to read after a failure. */

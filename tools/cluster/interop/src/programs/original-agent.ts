@@ -19,7 +19,8 @@ export interface OriginalAgentOptions {
 
 const home = '/var/lib/gardener-node-agent';
 const kubeconfigFile = `${home}/credentials/kubeconfig`;
-const configFile = `${home}/config-${releaseOf('github.com/gardener/gardener')}.yaml`;
+/** gardener-node-agent reads the settings that are named after its version. */
+export const agentConfigFile = `${home}/config-${releaseOf('github.com/gardener/gardener')}.yaml`;
 
 /** The agent's settings, as gardenlet writes them for each pool. */
 const configOf = (secretName: string, kubernetesVersion: string): string =>
@@ -41,7 +42,7 @@ export const originalAgent = ({ file, kubeconfig, systemctl, healthURL, kubernet
     await mkdir(join(root, 'etc/systemd/system'), { recursive: true });
     await write(kubeconfigFile, kubeconfig);
     await write(`${home}/machine-name`, name);
-    await write(configFile, configOf(node.metadata?.labels?.[marks.nodeAgentSecretName] ?? '', kubernetesVersion));
+    await write(agentConfigFile, configOf(node.metadata?.labels?.[marks.nodeAgentSecretName] ?? '', kubernetesVersion));
     const settings = { root, 'host-name': name, systemctl, kubeconfig: join(root, kubeconfigFile), 'kubelet-health': healthURL(name) };
     return { program: file, args: Object.entries(settings).map(([key, value]) => `--${key}=${value}`) };
   },
@@ -56,14 +57,14 @@ export const withOriginalAgent =
     const data = configOf(`gardener-node-agent-${pool.name}`, version);
     return {
       ...status,
-      extensionFiles: [...extensionFiles, { path: configFile, permissions: 0o600, content: { inline: { encoding: '', data } } }],
+      extensionFiles: [...extensionFiles, { path: agentConfigFile, permissions: 0o600, content: { inline: { encoding: '', data } } }],
       extensionUnits: [
         ...extensionUnits,
         {
           name: 'gardener-node-agent.service',
           enable: true,
           content: '[Service]\nExecStart=/opt/bin/gardener-node-agent\n',
-          filePaths: [configFile],
+          filePaths: [agentConfigFile],
         },
       ],
     };

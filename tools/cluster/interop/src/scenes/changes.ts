@@ -23,21 +23,26 @@ export const kubernetes = (version: string): Change => ({
   of: (shoot) => ({ ...shoot, spec: { ...shoot.spec, kubernetes: { ...shoot.spec.kubernetes, version } } }),
 });
 
-/** Other reserved resources: the kubelet is restarted. */
-export const reserved = (memory: string): Change => {
-  const withMemory = <T extends { readonly kubelet?: object }>(settings: T): T => ({
+const kubeletSettings = (title: string, fields: object): Change => {
+  const withFields = <T extends { readonly kubelet?: object }>(settings: T): T => ({
     ...settings,
-    kubelet: { ...settings.kubelet, kubeReserved: { memory } },
+    kubelet: { ...settings.kubelet, ...fields },
   });
   return {
-    title: `${memory} reserved for the kubelet`,
+    title,
     of: (shoot) => {
       // A pool's own settings replace those of the Shoot as a whole.
-      const changed = withPools(shoot, (pool) => (pool.kubernetes?.kubelet ? { ...pool, kubernetes: withMemory(pool.kubernetes) } : pool));
-      return { ...changed, spec: { ...changed.spec, kubernetes: withMemory(changed.spec.kubernetes) } };
+      const changed = withPools(shoot, (pool) => (pool.kubernetes?.kubelet ? { ...pool, kubernetes: withFields(pool.kubernetes) } : pool));
+      return { ...changed, spec: { ...changed.spec, kubernetes: withFields(changed.spec.kubernetes) } };
     },
   };
 };
+
+/** Other reserved resources: each node is drained and its kubelet restarted. */
+export const reserved = (memory: string): Change => kubeletSettings(`${memory} reserved for the kubelet`, { kubeReserved: { memory } });
+
+/** A kubelet setting that needs no drain. */
+export const maxPods = (pods: number): Change => kubeletSettings(`maxPods ${pods}`, { maxPods: pods });
 
 /** Another lower limit for the size of each pool: no node is updated. */
 export const minimum = (machines: number): Change => ({

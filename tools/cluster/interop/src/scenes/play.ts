@@ -1,9 +1,10 @@
 import { inspect } from 'node:util';
 import { createUndo } from '@gardener-inplace-examples/quickstart';
 import { ControlPlaneProblem } from '@gardener-inplace-tools/control-plane';
+import { Unavailable } from '@gardener-inplace-tools/e2e/check';
 import type { Originals } from '../programs/originals.js';
 import type { Scene } from './scenes.js';
-import { birthCheck, raiseStage } from './stage.js';
+import { playOnStage } from './stage.js';
 
 export interface PlayOptions {
   readonly originals: Originals;
@@ -18,6 +19,8 @@ export interface PlayOptions {
 export interface Totals {
   readonly passed: number;
   readonly failed: number;
+  /** Scenes that cannot run on this machine. */
+  readonly skipped: number;
 }
 
 export interface Play {
@@ -30,7 +33,7 @@ export interface Play {
 export function playScenes(scenes: readonly Scene[], { originals, keep, atOnce, print }: PlayOptions): Play {
   const waiting = [...scenes];
   const running = new Set<ReturnType<typeof createUndo>>();
-  const totals = { passed: 0, failed: 0 };
+  const totals = { passed: 0, failed: 0, skipped: 0 };
 
   const play = async (scene: Scene, report: (line: string) => void): Promise<void> => {
     const begun = performance.now();
@@ -45,13 +48,15 @@ export function playScenes(scenes: readonly Scene[], { originals, keep, atOnce, 
     const undo = createUndo();
     running.add(undo);
     try {
-      const stage = await raiseStage({ ...scene, originals, undo, keep, report });
-      if (keep) report(`     files and logs are in ${stage.landscape.directory}`);
-      const birth = await birthCheck(stage);
-      tell(birth.title, birth.problems, birth.figures);
-      // Without nodes everything that follows would only wait.
-      if (birth.problems.length === 0) for await (const { title, problems, figures } of scene.play(stage)) tell(title, problems, figures);
+      const context = { originals, undo, keep, report };
+      const checks = 'run' in scene ? scene.run(context) : playOnStage(scene, context);
+      for await (const { title, problems, figures } of checks) tell(title, problems, figures);
     } catch (error) {
+      if (error instanceof Unavailable) {
+        totals.skipped += 1;
+        report(`skipped: ${error.message}`);
+        return;
+      }
       tell(`${scene.name} did not end`, [error instanceof ControlPlaneProblem ? error.message : inspect(error)]);
     } finally {
       await undo.run().catch((error: unknown) => tell(`${scene.name} left something behind`, [inspect(error)]));

@@ -55,7 +55,7 @@ async function handOverCheck({ landscape: { clusters, leaders } }: Stage, { to, 
 }
 
 /** Each node is emptied, ordered and updated once, whoever led meanwhile. */
-function onceCheck({ history }: Stage): Check {
+export function onceCheck({ history }: Stage): Check {
   const events = { cordoned: isCordoned, 'told to begin': isOrdered, 'reported updated': isReported };
   const problems = Object.entries(events).flatMap(([what, becomes]) =>
     [...history.countOf(becomes)].filter(([, times]) => times > 1).map(([node, times]) => `${node} was ${what} ${times} times`),

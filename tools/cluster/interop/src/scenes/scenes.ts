@@ -1,30 +1,31 @@
 import type { Check } from '@gardener-inplace-tools/e2e/check';
+import type { GardenerProgram } from '@gardener-inplace-tools/oracle/gardener-programs';
+import { liveUnderAuthorizer } from '../agents/authorizer.js';
+import { compareOnGardenletSecrets, compareOnSequence } from '../agents/compare-agents.js';
 import { conductRollout, twelveManualNodes } from '../conductor/conductor.js';
-import type { PoolLayout } from '../landscape/example.js';
 import type { Ending, Leader } from '../programs/leaders.js';
 import { scaleDown } from './autoscaler.js';
 import { all, image, kubernetes, reserved } from './changes.js';
+import { exchangeBetweenUpdates, exchangeWithinRollouts, twoNodes } from './exchange.js';
 import { compareWrites } from './figures.js';
 import { moments } from './moments.js';
 import { overtake } from './newer-image.js';
 import { failAndRetry } from './retry.js';
 import { rollout } from './rollout.js';
-import type { Stage } from './stage.js';
+import type { SceneContext, Stage, StagePlay } from './stage.js';
 import { eventsCheck, webhookCheck } from './two-clusters.js';
 
-/** A play on a stage of its own. */
-export interface Scene {
+interface Heading {
   readonly name: string;
   readonly title: string;
-  /** Who makes the machines, and leads until a hand-over. */
-  readonly leader: Leader;
-  readonly agents: Leader;
-  /** Default: three automatic nodes and a manual one, in one zone. */
-  readonly pools?: PoolLayout;
-  /** Whether it belongs to what is played when nothing is asked for. */
+  /** Whether it is played when no scene is named. */
   readonly isDefault: boolean;
-  play(stage: Stage): AsyncIterable<Check>;
+  /** Programs that are built only if this scene is played. */
+  readonly programs?: readonly GardenerProgram[];
 }
+
+/** A scene either plays on a landscape of its own, or has a `run` that starts what it needs. */
+export type Scene = Heading & (StagePlay | { run(context: SceneContext): AsyncIterable<Check> });
 
 const newSystem = all(kubernetes('1.36.2'), image('1592.4.0'));
 const newReserve = reserved('512Mi');
@@ -73,7 +74,7 @@ const handOversWithOurAgents: readonly Scene[] = handOvers
     isDefault: false,
   }));
 
-const underOurController = (name: string, title: string, play: Scene['play']): Scene => ({
+const underOurController = (name: string, title: string, play: StagePlay['play']): Scene => ({
   name,
   title,
   leader: 'ours',
@@ -92,6 +93,49 @@ const retries: readonly Scene[] = (['ours', 'original'] as const).flatMap((leade
     play: (stage: Stage) => failAndRetry(stage, image('1592.4.0')),
   })),
 );
+
+const exchanges: readonly Scene[] = (['original', 'ours'] as const).flatMap((leader) => {
+  const under = leader === 'ours' ? 'our controller' : 'machine-controller-manager';
+  const shared = { leader, agents: 'original', pools: twoNodes } as const;
+  return [
+    {
+      ...shared,
+      name: `exchange-in-rollout-${leader}`,
+      title: `the agents are exchanged during rollouts, under ${under}`,
+      isDefault: false,
+      play: exchangeWithinRollouts,
+    },
+    {
+      ...shared,
+      name: `exchange-at-rest-${leader}`,
+      title: `the agents are exchanged between updates, under ${under}`,
+      isDefault: leader === 'ours',
+      play: exchangeBetweenUpdates,
+    },
+  ];
+});
+
+const singleNodes: readonly Scene[] = [
+  {
+    name: 'config-sequence',
+    title: 'both agents apply the same configs, and their nodes are compared',
+    isDefault: false,
+    run: compareOnSequence,
+  },
+  {
+    name: 'gardenlet-secrets',
+    title: "both agents apply gardenlet's own Secrets, and their nodes are compared",
+    isDefault: false,
+    run: compareOnGardenletSecrets,
+  },
+  {
+    name: 'authorizer',
+    title: "our agent bootstraps, updates and rotates credentials under Gardener's node-agent authorizer",
+    isDefault: false,
+    programs: ['node-agent-authorizer'],
+    run: liveUnderAuthorizer,
+  },
+];
 
 export const figures: Scene = {
   name: 'figures',
@@ -140,6 +184,8 @@ export const scenes: readonly Scene[] = [
   underOurController('scale-down-in-rollout', 'the cluster autoscaler chooses a machine during a rollout', (stage) =>
     scaleDown(stage, newSystem),
   ),
+  ...exchanges,
+  ...singleNodes,
   ...handOvers,
   ...handOversWithOurAgents,
   ...retries,

@@ -18,22 +18,41 @@ export interface Stage {
   report(line: string): void;
 }
 
-export interface StageOptions {
+/** What every scene is given. */
+export interface SceneContext {
   readonly originals: Originals;
-  readonly leader: Leader;
-  readonly agents: Leader;
-  readonly pools?: PoolLayout;
   readonly undo: ReturnType<typeof createUndo>;
+  /** Whether logs and the machines' files are kept afterwards. */
   readonly keep: boolean;
   readonly report: (line: string) => void;
 }
 
+/** A scene that needs a whole landscape. */
+export interface StagePlay {
+  /** Creates the machines, and leads until a hand-over. */
+  readonly leader: Leader;
+  readonly agents: Leader;
+  /** Default: three automatic nodes and a manual one, in one zone. */
+  readonly pools?: PoolLayout;
+  play(stage: Stage): AsyncIterable<Check>;
+}
+
 const limitSeconds = 180;
 
+/** Starts a landscape, waits for its nodes and plays the scene on it. */
+export async function* playOnStage(scene: StagePlay, context: SceneContext): AsyncIterable<Check> {
+  const stage = await raiseStage(scene, context);
+  if (context.keep) context.report(`     files and logs are in ${stage.landscape.directory}`);
+  const birth = await birthCheck(stage);
+  yield birth;
+  // Without nodes everything that follows would only wait.
+  if (birth.problems.length === 0) yield* scene.play(stage);
+}
+
 /** Two clusters, a leader, a Shoot and its workload. */
-export async function raiseStage({ leader, pools, ...options }: StageOptions): Promise<Stage> {
+async function raiseStage({ leader, agents, pools }: StagePlay, options: SceneContext): Promise<Stage> {
   const example = await readExample(pools);
-  const landscape = await startLandscape({ ...options, example });
+  const landscape = await startLandscape({ ...options, agents, example });
   await landscape.leaders.handOver(leader);
   const history = await followNodes(landscape.clusters);
   await options.undo.add(() => history.stop());
@@ -42,7 +61,7 @@ export async function raiseStage({ leader, pools, ...options }: StageOptions): P
 }
 
 /** The leader makes machines, Gardener's machine controller boots them, their agents make nodes of them. */
-export async function birthCheck({ landscape, example }: Stage): Promise<Check> {
+async function birthCheck({ landscape, example }: Stage): Promise<Check> {
   const { clusters, leaders } = landscape;
   const wanted = poolsOf(example).reduce((sum, { minimum = 0 }) => sum + minimum, 0);
   const title = `machines become nodes under ${leaders.leader === 'ours' ? 'our controller' : 'machine-controller-manager'}`;
