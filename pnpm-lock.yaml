@@ -670,6 +670,9 @@ importers:
       '@gardener-inplace/worker-pool':
         specifier: workspace:^
         version: link:../../../packages/worker-pool
+      smol-toml:
+        specifier: ^1.9.1
+        version: 1.9.1
       yaml:
         specifier: ^2.9.1
         version: 2.9.1
