@@ -1,5 +1,5 @@
 import type { OwnerReference, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { blockerOf } from '../drain/budgets.js';
+import { blockerOf, syncFailure } from '../drain/budgets.js';
 import { graceOf } from '../drain/grace.js';
 import { doNotDisturbMark } from './do-not-disturb.js';
 
@@ -45,16 +45,23 @@ export const controllerOf = ({ metadata }: Pod): OwnerReference | undefined =>
   metadata?.ownerReferences?.find(({ controller }) => controller === true);
 
 const budget: Check = (pod, { budgetsOf }) => {
-  const blocker = blockerOf(pod, budgetsOf(pod));
+  const budgets = budgetsOf(pod);
+  const blocker = blockerOf(pod, budgets);
   if (blocker === undefined) return undefined;
-  const names = blocker.budgets.join(', ');
-  const details = {
-    IMPOSSIBLE_BUDGET: `is covered by disruption budget ${names}, which allows no eviction even with all pods healthy`,
-    SEVERAL_BUDGETS: `is covered by several disruption budgets (${names}), so every eviction fails`,
-    BUDGET_USED_UP: `is covered by disruption budget ${names}, which allows no eviction right now`,
-  };
   const { code: kind, help } = blocker;
-  return { kind, effect: kind === 'BUDGET_USED_UP' ? 'delays' : 'blocks', detail: details[kind], help };
+  const names = blocker.budgets.join(', ');
+  if (kind === 'SEVERAL_BUDGETS')
+    return { kind, effect: 'blocks', detail: `is covered by several disruption budgets (${names}), so every eviction fails`, help };
+  const refuses = `is covered by disruption budget ${names}, which allows no eviction`;
+  const impossible = (why: string, cure: string) =>
+    ({ kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks', detail: `${refuses} ${why}`, help: cure }) as const;
+  const failure = syncFailure(budgets[0]?.status);
+  if (failure !== undefined)
+    return impossible(`because Kubernetes cannot compute it (${failure.message ?? 'SyncFailed'})`, 'use minAvailable with a whole number');
+  const { expectedPods = 0, desiredHealthy = 0 } = budgets[0]?.status ?? {};
+  if (kind === 'IMPOSSIBLE_BUDGET' || (expectedPods > 0 && desiredHealthy >= expectedPods))
+    return impossible('even with all pods healthy', 'lower minAvailable, raise maxUnavailable or add replicas');
+  return { kind, effect: 'delays', detail: `${refuses} right now`, help };
 };
 
 const doNotDisturb: Check = (pod) => {
@@ -126,16 +133,18 @@ const singleReplica: Check = (pod, { replicasOf }) => {
   };
 };
 
-const emptyDir: Check = ({ spec }) => {
-  const names = spec?.volumes?.filter((volume) => volume.emptyDir !== undefined).map(({ name }) => name) ?? [];
-  if (names.length === 0) return undefined;
-  return {
-    kind: 'LOCAL_DATA',
-    effect: 'disrupts',
-    detail: `loses the data in its emptyDir volumes (${names.join(', ')})`,
-    help: 'copy what you need, or use a persistent volume',
+const scratch =
+  (type: 'emptyDir' | 'ephemeral'): Check =>
+  ({ spec }) => {
+    const names = spec?.volumes?.filter((volume) => volume[type] !== undefined).map(({ name }) => name) ?? [];
+    if (names.length === 0) return undefined;
+    return {
+      kind: 'LOCAL_DATA',
+      effect: 'disrupts',
+      detail: `loses the data in its ${type} volumes (${names.join(', ')})`,
+      help: 'copy what you need, or use a persistent volume',
+    };
   };
-};
 
 const hostPath: Check = ({ spec }) => {
   const names = spec?.volumes?.filter((volume) => volume['hostPath'] !== undefined).map(({ name }) => name) ?? [];
@@ -170,7 +179,8 @@ const features: Check = (pod, { missingFeatures }) => {
   };
 };
 
-const allChecks = [budget, doNotDisturb, finalizer, gracePeriod, barePod, singleReplica, emptyDir, hostPath, localVolume, features];
+const localData = [scratch('emptyDir'), scratch('ephemeral'), hostPath, localVolume];
+const allChecks = [budget, doNotDisturb, finalizer, gracePeriod, barePod, singleReplica, ...localData, features];
 
 /** A drain cannot harm a pod that is already terminating, but still has to wait for it. */
 export const checksFor = ({ metadata }: Pod): readonly Check[] =>

@@ -1,4 +1,4 @@
-import type { LabelSelector, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import type { Condition, LabelSelector, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { own } from '../readable/own.js';
 import { podName, staysBecause } from './pods.js';
 
@@ -68,8 +68,13 @@ export function passesUnready({ status: pod }: Pod, { spec, status = {} }: PodDi
   return spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow' || (desiredHealthy > 0 && currentHealthy >= desiredHealthy);
 }
 
+/** Set if the disruption controller cannot compute the budget. It then allows no eviction and leaves `observedGeneration` as it was. */
+export const syncFailure = (status: PodDisruptionBudget['status']): Condition | undefined =>
+  status?.conditions?.find(({ reason }) => reason === 'SyncFailed');
+
 /** Evictions that a budget allows now; undefined where it was not computed since it changed. */
 export function allowedBy({ metadata, status }: PodDisruptionBudget): number | undefined {
+  if (syncFailure(status) !== undefined) return 0;
   const isCurrent = status?.observedGeneration !== undefined && status.observedGeneration === metadata?.generation;
   return isCurrent ? status.disruptionsAllowed : undefined;
 }
@@ -85,17 +90,10 @@ export const exhaustedSince = ({ status }: PodDisruptionBudget): string | undefi
  * @source machine-controller-manager, drain.go
  */
 export function isImpossible({ metadata, status }: PodDisruptionBudget): boolean {
-  const {
-    expectedPods = 0,
-    currentHealthy = 0,
-    disruptionsAllowed = 0,
-    disruptedPods = {},
-    observedGeneration,
-    conditions = [],
-  } = status ?? {};
+  const { expectedPods = 0, currentHealthy = 0, disruptionsAllowed = 0, disruptedPods = {}, observedGeneration } = status ?? {};
   const isCurrent = observedGeneration !== undefined && observedGeneration === metadata?.generation;
   const isDisrupting = Object.keys(disruptedPods).length > 0;
-  const isUnknown = conditions.some(({ reason }) => reason === 'SyncFailed');
+  const isUnknown = syncFailure(status) !== undefined;
   return isCurrent && expectedPods > 0 && currentHealthy >= expectedPods && !isDisrupting && disruptionsAllowed === 0 && !isUnknown;
 }
 

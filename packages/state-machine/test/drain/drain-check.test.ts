@@ -27,6 +27,7 @@ describe('checkDrain', () => {
     ['an hour of grace', { spec: { terminationGracePeriodSeconds: 3600 } }, ['LONG_GRACE_PERIOD delays']],
     ['more grace than the drain allows', { spec: { terminationGracePeriodSeconds: 3601 } }, ['LONG_GRACE_PERIOD disrupts']],
     ['an emptyDir', { spec: scratch }, ['LOCAL_DATA disrupts']],
+    ['an ephemeral volume', { spec: { volumes: [{ name: 'data', ephemeral: {} }] } }, ['LOCAL_DATA disrupts']],
     ['a hostPath', { spec: { volumes: [{ name: 'data', hostPath: { path: '/data' } }] } }, ['LOCAL_DATA disrupts']],
     ['a DaemonSet pod', { metadata: ownedBy('DaemonSet', 'logs'), spec: scratch }, []],
     ['a finished pod', { spec: scratch, status: { phase: 'Succeeded' } }, []],
@@ -51,12 +52,21 @@ describe('checkDrain', () => {
     [{ minAvailable: 1 }, 'Succeeded', ['IMPOSSIBLE_BUDGET blocks']],
     [{ minAvailable: '51%' }, 'Running', ['IMPOSSIBLE_BUDGET blocks']],
     [{ maxUnavailable: 0 }, 'Running', ['IMPOSSIBLE_BUDGET blocks']],
+    [{ maxUnavailable: 0 }, 'Pending', ['IMPOSSIBLE_BUDGET blocks']],
     [{ maxUnavailable: '1%' }, 'Running', []],
   ] as const)('judges the budget %j without a current status, if the other pod is %s', (limit, phase, expected) => {
     const manifest = { metadata: { namespace: 'shop', name: 'web', generation: 2 }, spec: { selector: {}, ...limit } };
     const pods = [pod('a'), pod('b', { status: { phase } })];
     for (const each of [manifest, { ...budget(2, 1), ...manifest }])
       expect(check({ pods, budgets: [each] }).filter((risk) => risk.includes('BUDGET'))).toEqual(expected);
+  });
+
+  it('reports a budget that the disruption controller cannot compute', () => {
+    const conditions = [{ type: 'DisruptionAllowed', status: 'False', reason: 'SyncFailed', message: 'no scale subresource' }] as const;
+    const budgets = [{ ...budget(2, 1), spec: { selector: {}, maxUnavailable: 1 }, status: { disruptionsAllowed: 0, conditions } }];
+    expect(checkDrain({ nodes: [node('a'), node('b')], pods: [pod('a'), pod('b')], budgets }, { nodeNames: ['a'] })).toMatchObject([
+      { kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks', detail: expect.stringContaining('no scale subresource') },
+    ]);
   });
 
   const on = (field: string, key: string, value: string) => ({

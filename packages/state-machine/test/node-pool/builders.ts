@@ -43,5 +43,11 @@ export const pod = (nodeName: string, { metadata, spec, status }: Pod = {}): Pod
 export const budget = (currentHealthy: number, disruptionsAllowed: number, name = 'web'): PodDisruptionBudget => ({
   metadata: { namespace: 'shop', name, generation: 1 },
   spec: { selector: {} },
-  status: { observedGeneration: 1, expectedPods: 2, desiredHealthy: 2 - disruptionsAllowed, currentHealthy, disruptionsAllowed },
+  status: {
+    observedGeneration: 1,
+    expectedPods: 2,
+    desiredHealthy: currentHealthy - disruptionsAllowed,
+    currentHealthy,
+    disruptionsAllowed,
+  },
 });
