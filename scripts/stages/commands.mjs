@@ -46,6 +46,7 @@ export const commands = {
   playground: program('playground', { file: 'examples/playground/dist/main.js', parts: ['examples/playground'] }),
   docs: async (args) =>
     (await build({ projects: ['tools/checks/docs'], types: true })) ||
+    (args.includes('--form') ? 0 : await commands['agent-binary']([])) ||
     stage('docs', () => node([inRoot('tools/checks/docs/dist/main.js'), ...args], { stdio: 'inherit' })),
   'node-matrix': script('node-matrix', 'scripts/node-matrix.mjs'),
   'release:rehearse': rehearse,
