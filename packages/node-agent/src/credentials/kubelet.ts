@@ -22,14 +22,32 @@ export async function kubeletLacks({ ports, signal }: CredentialContext): Promis
   return refusal && `${paths.kubeletClientCertificate}: ${refusal}`;
 }
 
+/** Files that the kubelet writes without an fsync, and their modes. It does sync its client certificate. */
+const unsyncedFiles = [
+  [paths.kubeletKubeconfig, 0o600],
+  [`${paths.kubeletPki}/kubelet.crt`, 0o644],
+  [`${paths.kubeletPki}/kubelet.key`, 0o600],
+] as const;
+
+/** Writes the kubelet's new files again, durably. A power cut would otherwise leave them empty, and the kubelet unable to start. */
+export async function persistKubeletCredentials({ ports: { files } }: CredentialContext): Promise<void> {
+  for (const [path, mode] of unsyncedFiles) {
+    const content = await files.read(path);
+    if (content !== undefined && content.length > 0) await files.write(path, content, mode);
+  }
+}
+
 /** Credentials that are no longer needed are not left lying around. Answers why they are still needed, if they are. */
 export async function forgetBootstrapCredentials(context: CredentialContext): Promise<string | undefined> {
   const { files } = context.ports;
   const left: string[] = [];
   for (const path of [paths.kubeletBootstrapKubeconfig, paths.bootstrapToken]) if (await files.read(path)) left.push(path);
-  const reason = left.length === 0 ? undefined : await kubeletLacks(context);
-  if (reason === undefined) for (const path of left) await files.remove(path);
-  return reason;
+  if (left.length === 0) return undefined;
+  const reason = await kubeletLacks(context);
+  if (reason !== undefined) return reason;
+  await persistKubeletCredentials(context);
+  for (const path of left) await files.remove(path);
+  return undefined;
 }
 
 /** A kubeconfig for the kubelet. It names the file of the authorities, which is read again at each start and so followed when they rotate. */

@@ -1,6 +1,6 @@
 import { destinationOf, tryKubeconfigs } from '../credentials/api-access.js';
 import { targetOf } from '../credentials/kubeconfig.js';
-import { kubeletKubeconfig, kubeletLacks } from '../credentials/kubelet.js';
+import { kubeletKubeconfig, kubeletLacks, persistKubeletCredentials } from '../credentials/kubelet.js';
 import { monotonic } from '../monotonic.js';
 import { kubeletUnit, paths } from '../paths.js';
 import { untilHealthy } from './await-kubelet.js';
@@ -23,7 +23,9 @@ export const rebootstrapKubelet: Step = {
     await files.removeTree(paths.kubeletPki);
     await services.restart(kubeletUnit);
     const certified = await untilCertified(context);
-    return certified.is === 'done' ? untilHealthy(context) : certified;
+    if (certified.is !== 'done') return certified;
+    await persistKubeletCredentials(context);
+    return untilHealthy(context);
   },
 };
 
@@ -60,7 +62,8 @@ async function fromPresentCertificate(context: StepContext): Promise<string | un
   const cluster = (await targetOf(kubeconfig))?.cluster ?? (await destinationOf(context))?.cluster;
   if (cluster === undefined) return undefined;
   const server = settings.apiServer ?? cluster['server'];
-  return kubeletKubeconfig(context, { cluster: { ...cluster, server }, authorities: undefined }, { certificate, key: certificate });
+  const data = (await ports.files.read(settings.clusterCA)) ?? (await ports.authorities?.());
+  return kubeletKubeconfig(context, { cluster: { ...cluster, server }, authorities: data && { data } }, { certificate, key: certificate });
 }
 
 /** Health comes second: a kubelet without a certificate may answer well, and ends every few minutes to ask again. */

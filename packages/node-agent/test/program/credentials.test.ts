@@ -1,7 +1,7 @@
 import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
-import { checksumOf, config, plainNode, readied, secretOf } from '../fixture.js';
+import { checksumOf, config, plainNode, readied, secretOf, textFile } from '../fixture.js';
 import { bundleProgram, exitOf, type MachineOptions, startMachine, until } from './machine.js';
 
 beforeAll(bundleProgram);
@@ -71,6 +71,32 @@ describe('an agent that sees its node below another root than /', () => {
     expect(machine.read('/var/lib/kubelet/pki/kubelet-client-current.pem')).toBe('new certificate\n');
     await superviseUntil(() => machine.read('/var/lib/kubelet/kubeconfig-bootstrap') === undefined);
   });
+});
+
+it("CAs that come only as caBundle in Gardener's config are followed from the bootstrap to the end of a rotation", async () => {
+  const path = `${folder}/config.yaml`;
+  const gardeners = (server: string, bundle: string): string => JSON.stringify({ apiServer: { server, caBundle: btoa(bundle) } });
+  const { cluster, machine, superviseUntil, isApplied } = await start((server) => ({
+    access: { kubeconfig: agentKubeconfig },
+    files: { [path]: gardeners(server, 'old'), [`${folder}/credentials/bootstrap-token`]: 'abcdef.0123456789abcdef' },
+  }));
+  const trusted = () =>
+    [agentKubeconfig, '/var/lib/kubelet/kubeconfig-real'].map((file) =>
+      atob(/authority-data": "(.*)"/u.exec(machine.read(file) ?? '')?.[1] ?? ''),
+    );
+  const deliver = (bundle: string) =>
+    cluster.store.put(
+      resources.secrets,
+      secretOf(config({ caRotation: '2026-01-01T00:00:00Z', files: [textFile(path, gardeners(cluster.url, bundle))] })),
+    );
+  await superviseUntil(isApplied);
+  expect(trusted()).toEqual(['old', 'old']);
+  deliver('both');
+  cluster.store.put(resources.nodes, readied(nodeIn(cluster)));
+  await superviseUntil(() => nodeIn(cluster).metadata?.labels?.[marks.updateResult] !== undefined);
+  expect(trusted()).toEqual(['both', 'both']);
+  deliver('new');
+  await superviseUntil(() => trusted()[0] === 'new');
 });
 
 describe('the agent of a new machine', () => {
