@@ -1,6 +1,6 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, readdir, rm } from 'node:fs/promises';
+import { copyFile, mkdtemp, readdir, rm } from 'node:fs/promises';
 import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
@@ -66,6 +66,9 @@ export async function* runApart(parts: Parts, plans: readonly ClusterPlan[]): As
 async function startCluster(plan: ClusterPlan & Parts, report: (check: Check) => void) {
   const name = `${prefix}${plan.name}-${process.pid}`;
   const folder = await mkdtemp(join(tmpdir(), `${name}.`));
+  // A build in another checkout may replace the cached executable while machines use it.
+  const agent = join(folder, 'agent');
+  await copyFile(plan.agent, agent);
   const groups = await makeGroups(await ownGroups(), name);
   await weighGroups(groups, 2 + plan.nodes);
   const child = fork(program, {
@@ -77,7 +80,7 @@ async function startCluster(plan: ClusterPlan & Parts, report: (check: Check) =>
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
   });
   child.on('message', (check: Check) => report(check));
-  child.send({ ...plan, folder, groups } satisfies Orders);
+  child.send({ ...plan, agent, folder, groups } satisfies Orders);
   // The last checks may arrive after the exit.
   const over = Promise.all([once(child, 'exit'), once(child, 'disconnect')]).then(([[code, signal]]) => {
     if (code !== 0) report({ title: `cluster ${plan.name} runs to its end`, problems: [`it ended with ${String(code ?? signal)}`] });

@@ -31,7 +31,7 @@ export async function writeUserData(
   drive: Drive,
   { node, index, apiServer, authorities, bootstrapToken, secretName }: UserData,
 ): Promise<void> {
-  const healthPort = 10_300 + index;
+  const healthPort = 10_248 + index;
   const config = {
     nodeName: node.metadata?.name,
     kubeconfig: '/var/lib/gardener-node-agent/credentials/kubeconfig',

@@ -65,7 +65,7 @@ export async function chooseSystem(drive: Drive, root: string): Promise<void> {
 const restored = ['/etc/hostname', '/etc/hosts', '/etc/machine-id', '/etc/containerd/config.toml'];
 
 /** Garden Linux does not restore the installed unit, but writes one that starts Gardener's own agent. */
-const restoredUnit = `[Service]
+export const gardenersUnit = `[Service]
 ExecStart=/opt/bin/gardener-node-agent --config-dir=/var/lib/gardener-node-agent
 Restart=always
 RestartSec=5
@@ -79,7 +79,7 @@ async function resetEtc(drive: Drive, root: string): Promise<void> {
   await run('cp', ['--archive', join(root, 'etc'), drive.path]);
   for (const [index, path] of restored.entries()) await drive.write(path, contents[index] ?? '');
   const unit = `/etc/systemd/system/${agentUnit}`;
-  await drive.write(unit, restoredUnit);
+  await drive.write(unit, gardenersUnit);
   await symlink(unit, join(drive.path, 'etc/systemd/system/multi-user.target.wants', agentUnit));
   // This is how Garden Linux makes the agent apply everything again.
   await drive.remove('/var/lib/gardener-node-agent/last-applied-osc.yaml');

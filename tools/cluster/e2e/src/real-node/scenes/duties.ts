@@ -4,9 +4,8 @@ import { resources } from '@gardener-inplace/api';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import { unless } from '../../simulation/eventually.js';
 import { imageRegistry } from '../machines/registry.js';
-import { onNode } from '../pool/disk.js';
 import { agentUnit } from '../pool/operating-system.js';
-import { changeFile, conditionOf, getNode, same, type Scene, settles, type Stage, unitProperty } from '../stage.js';
+import { conditionOf, getNode, same, type Scene, settles, type Stage, unitProperty } from '../stage.js';
 import { createDaemonSet, readyPods } from '../workloads.js';
 import { nodeReports } from './problems.js';
 
@@ -92,31 +91,3 @@ export const hung =
     );
     await settles(stage, 'the node is Ready and the problem is gone');
   };
-
-export const executable: Scene = async (stage) => {
-  const { machine } = stage;
-  const kubelet = await unitProperty(machine, 'kubelet', 'MainPID');
-  // Trailing bytes make a different file of the same program.
-  const next = '/var/tmp/next-agent';
-  await machine.run('sh', '-c', `cp ${onNode.download} ${next} && echo next >>${next}`);
-  await machine.run(next, 'update');
-  await stage.eventually('after update, systemd runs the new file', async () => {
-    await machine.run('cmp', next, `/proc/${await unitProperty(machine, agentUnit, 'MainPID')}/exe`);
-    return [];
-  });
-  await machine.drive.remove(next);
-  const arrives = await changeFile(stage);
-  await arrives('the updated agent applies a config');
-
-  await machine.run(onNode.agent, 'uninstall');
-  const names = ['-name', '*gardener-inplace*', '-o', '-name', 'gardener-node-agent*', '-not', '-type', 'd'];
-  stage.check('uninstall removes the unit, the executable and its state, and leaves the kubelet running', [
-    ...same('unit', await unitProperty(machine, agentUnit, 'LoadState'), 'not-found'),
-    ...same('agent process', await unitProperty(machine, agentUnit, 'MainPID'), '0'),
-    ...same('files', await machine.run('find', '/etc', '/opt', '/var/lib', '-xdev', ...names), ''),
-    ...same('kubelet process', await unitProperty(machine, 'kubelet', 'MainPID'), kubelet),
-  ]);
-  const catchesUp = await changeFile(stage);
-  await machine.run(onNode.download, 'install', '--config', onNode.userConfig);
-  await catchesUp('installed again, the agent applies the config that it missed');
-};

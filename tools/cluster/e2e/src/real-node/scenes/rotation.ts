@@ -44,7 +44,7 @@ async function isAccepted({ client }: Stage, token: string | undefined): Promise
 
 export const rotation: Scene = (stage) => rotate(stage);
 
-/** The power fails at the worst moment: the kubelet has given up its old certificate and has no new one yet. */
+/** The power fails twice: while the kubelet has no certificate, and as soon as it relies on the new one, which it does not sync. */
 export const cutRotation: Scene = async (stage) => {
   const { machine, kubectl } = stage;
   const pending = async (signer: string): Promise<string | undefined> =>
@@ -58,5 +58,12 @@ export const cutRotation: Scene = async (stage) => {
     });
     await machine.cutPower();
     resume();
+    await stage.until(
+      'the bootstrap kubeconfig is removed',
+      async () => (await machine.drive.read('/var/lib/kubelet/kubeconfig-bootstrap')) === undefined,
+    );
+    await machine.cutPower();
+    const kubeconfig = await machine.drive.read('/var/lib/kubelet/kubeconfig-real');
+    stage.check("the kubelet's new kubeconfig survives a power cut", unless(Boolean(kubeconfig), 'it is missing or empty'));
   });
 };

@@ -1,7 +1,8 @@
 import type { ClusterPlan } from '../apart.js';
 import type { Scene } from '../stage.js';
-import { containerd, executable, hung, idle } from './duties.js';
+import { containerd, hung, idle } from './duties.js';
 import { brokenKubelet, crashLoop, fallback } from './failures.js';
+import { executable, takeover } from './installation.js';
 import { kill, powerCut } from './interruptions.js';
 import { failingUnit, fullDisk, missingImage, missingRight, readOnlyDisk, refusedWatch, tornJournal } from './problems.js';
 import { cutRotation, rotation } from './rotation.js';
@@ -16,7 +17,7 @@ const clusters: readonly { readonly name: string; readonly nodes: number; readon
   {
     name: 'power',
     nodes: 1,
-    scenes: { 'broken-kubelet': brokenKubelet, 'power-cut': powerCut, 'cut-rotation': cutRotation, 'hung-kubelet': hung('kubelet') },
+    scenes: { 'broken-kubelet': brokenKubelet, 'power-cut': powerCut, 'cut-rotation': cutRotation },
   },
   {
     name: 'reboots',
@@ -43,7 +44,9 @@ const clusters: readonly { readonly name: string; readonly nodes: number; readon
       'torn-journal': tornJournal,
       'missing-right': missingRight,
       'refused-watch': refusedWatch,
+      'hung-kubelet': hung('kubelet'),
       executable,
+      takeover,
     },
   },
 ];
