@@ -36,7 +36,10 @@ const tableHtml = (table: Table): string =>
   ].join('\n');
 
 const row = (cells: readonly string[], open: string, close: string): string =>
-  `<tr>${cells.map((cell) => `<${open}>${escaped(cell)}</${close}>`).join('')}</tr>`;
+  `<tr>${cells.map((cell) => `<${open}>${cellText(cell)}</${close}>`).join('')}</tr>`;
+
+/** An invisible word joiner keeps a cell from becoming a formula when the table is pasted into a spreadsheet. */
+const cellText = (text: string): string => (/^\s*[=+@-]./u.test(text) ? '&NoBreak;' : '') + escaped(text);
 
 const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' };
 

@@ -21,6 +21,10 @@ describe('-o html', () => {
     expect(page).toContain('<pre>it&#39;s &amp; that\n</pre>');
   });
 
+  it.each(['=1+1', '+A1', '-A1', '@SUM(1)'])('keeps %s from becoming a formula in a spreadsheet', (text) => {
+    expect(htmlOf('t', [table(['NAME'], [[text]])])).toContain(`<td>&NoBreak;${text}</td>`);
+  });
+
   it('has a row for each line of a table, and says what is empty', () => {
     expect(
       htmlOf('t', [
