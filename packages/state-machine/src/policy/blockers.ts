@@ -11,9 +11,9 @@ import { windowBlocker } from './windows.js';
 export const poolBlocker = (context: GateContext, progress: RolloutProgress): PolicyBlocker | undefined =>
   failureBlocker(context) ?? canaryBlocker(context, progress) ?? waveBlocker(context, progress) ?? timeBlocker(context, progress);
 
-/** A single update that fits no window is an outlier. It would stop the rollout for good, as no newer measurement could replace it. */
+/** One update that fits no window, among others that do, is an outlier. No newer measurement could ever replace it. */
 function timeBlocker(context: GateContext, { durations }: RolloutProgress): PolicyBlocker | undefined {
-  const [longest = context.rules.expected, next = context.rules.expected] = durations.toSorted((a, b) => b - a);
+  const [longest = context.rules.expected, next = longest] = durations.toSorted((a, b) => b - a);
   const blocker = windowBlocker(context, longest);
   return blocker?.code === 'WINDOW_TOO_SHORT' && next < longest ? windowBlocker(context, next) : blocker;
 }

@@ -107,10 +107,17 @@ describe('a window', () => {
   });
 
   it('opens again after a single node that took longer than it lasts', () => {
+    const pool = rolling({ ...policy, canary: 2 });
+    pool.after(0);
+    pool.after(10, 'node-02');
+    expect([pool.after(30, 'node-01'), pool.why()]).toEqual([[], 'WINDOW_CLOSED']);
+    expect(pool.after(24 * 60 - 40)).toEqual(['node-03', 'node-04']);
+  });
+
+  it('stays shut if the only node so far took longer than it lasts', () => {
     const pool = rolling({ ...policy, canary: 1 });
     pool.after(0);
-    expect([pool.after(40, 'node-01'), pool.why()]).toEqual([[], 'WINDOW_CLOSED']);
-    expect(pool.after(24 * 60 - 40)).toEqual(['node-02', 'node-03']);
+    expect([pool.after(40, 'node-01'), pool.why()]).toEqual([[], 'WINDOW_TOO_SHORT']);
   });
 
   it('lets running updates finish, and stays shut while nodes take longer than it lasts', () => {
