@@ -1,5 +1,5 @@
 import type { OwnerReference, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { blockerOf, syncFailure } from '../drain/budgets.js';
+import { blockerOf, lastingRefusal } from '../drain/budgets.js';
 import { graceOf } from '../drain/grace.js';
 import { doNotDisturbMark } from './do-not-disturb.js';
 
@@ -53,14 +53,8 @@ const budget: Check = (pod, { budgetsOf }) => {
   if (kind === 'SEVERAL_BUDGETS')
     return { kind, effect: 'blocks', detail: `is covered by several disruption budgets (${names}), so every eviction fails`, help };
   const refuses = `is covered by disruption budget ${names}, which allows no eviction`;
-  const impossible = (why: string, cure: string) =>
-    ({ kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks', detail: `${refuses} ${why}`, help: cure }) as const;
-  const failure = syncFailure(budgets[0]?.status);
-  if (failure !== undefined)
-    return impossible(`because Kubernetes cannot compute it (${failure.message ?? 'SyncFailed'})`, 'use minAvailable with a whole number');
-  const { expectedPods = 0, desiredHealthy = 0 } = budgets[0]?.status ?? {};
-  if (kind === 'IMPOSSIBLE_BUDGET' || (expectedPods > 0 && desiredHealthy >= expectedPods))
-    return impossible('even with all pods healthy', 'lower minAvailable, raise maxUnavailable or add replicas');
+  const [lasting] = budgets.map(lastingRefusal);
+  if (lasting !== undefined) return { kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks', detail: `${refuses} ${lasting.why}`, help };
   return { kind, effect: 'delays', detail: `${refuses} right now`, help };
 };
 

@@ -39,22 +39,27 @@ export function blockerOf(pod: Pod, budgets: readonly PodDisruptionBudget[]): Dr
   }
   const [budget] = budgets as [PodDisruptionBudget];
   if (passesUnready(pod, budget)) return undefined;
-  if (isImpossible(budget)) {
+  if (!isImpossible(budget) && allowedBy(budget) !== 0) return undefined;
+  const lasting = lastingRefusal(budget);
+  return {
+    ...about,
+    code: isImpossible(budget) ? 'IMPOSSIBLE_BUDGET' : 'BUDGET_USED_UP',
+    detail: `its disruption budget allows no ${lasting === undefined ? 'further eviction now' : `eviction ${lasting.why}`}`,
+    help: lasting?.help ?? 'get the other pods of the budget ready again',
+  };
+}
+
+/** Why a budget will allow no eviction even after its pods have recovered. `why` completes "allows no eviction". */
+export function lastingRefusal(budget: PodDisruptionBudget): { readonly why: string; readonly help: string } | undefined {
+  const failure = syncFailure(budget.status);
+  if (failure !== undefined)
     return {
-      ...about,
-      code: 'IMPOSSIBLE_BUDGET',
-      detail: 'its disruption budget allows no eviction even with all pods healthy',
-      help: 'lower minAvailable, raise maxUnavailable or add replicas',
+      why: `because Kubernetes cannot compute it (${failure.message ?? 'SyncFailed'})`,
+      help: 'use minAvailable with a whole number',
     };
-  }
-  return allowedBy(budget) === 0
-    ? {
-        ...about,
-        code: 'BUDGET_USED_UP',
-        detail: 'its disruption budget allows no further eviction now',
-        help: 'get the other pods of the budget ready again',
-      }
-    : undefined;
+  const { expectedPods = 0, desiredHealthy = 0 } = budget.status ?? {};
+  if (!isImpossible(budget) && (expectedPods === 0 || desiredHealthy < expectedPods)) return undefined;
+  return { why: 'even with all pods healthy', help: 'lower minAvailable, raise maxUnavailable or add replicas' };
 }
 
 /** kube-apiserver evicts what is not started yet, over or on its way out without asking (`canIgnorePDB`, eviction.go). */
@@ -69,7 +74,7 @@ export function passesUnready({ status: pod }: Pod, { spec, status = {} }: PodDi
 }
 
 /** Set if the disruption controller cannot compute the budget. It then allows no eviction and leaves `observedGeneration` as it was. */
-export const syncFailure = (status: PodDisruptionBudget['status']): Condition | undefined =>
+const syncFailure = (status: PodDisruptionBudget['status']): Condition | undefined =>
   status?.conditions?.find(({ reason }) => reason === 'SyncFailed');
 
 /** Evictions that a budget allows now; undefined where it was not computed since it changed. */

@@ -1,5 +1,5 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { allowedBy, asksBudgets, blockerOf, indexBudgets, passesUnready } from '../drain/budgets.js';
+import { allowedBy, asksBudgets, blockerOf, indexBudgets, lastingRefusal, passesUnready } from '../drain/budgets.js';
 import { groupBy } from '../node-pool/node-objects.js';
 import { nameOf } from '../pool/decision.js';
 
@@ -22,8 +22,9 @@ export function modelBudgets(pods: readonly Pod[], budgets: readonly PodDisrupti
   const needs = new Map([...byNode].map(([node, onNode]) => [node, onNode.flatMap(({ covering }) => covering)]));
   return {
     impossible(node) {
-      const blockers = (byNode.get(node) ?? []).flatMap(({ pod, covering }) => blockerOf(pod, covering) ?? []);
-      const blocker = blockers.find(({ code }) => code !== 'BUDGET_USED_UP');
+      const [blocker] = (byNode.get(node) ?? [])
+        .filter(({ covering }) => covering.length > 1 || covering.some(lastingRefusal))
+        .flatMap(({ pod, covering }) => blockerOf(pod, covering) ?? []);
       return blocker && `pod ${blocker.pod}: ${blocker.detail} (${blocker.budgets.join(', ')}); ${blocker.help}`;
     },
     *admit(nodes, away) {

@@ -1,6 +1,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { checkDrain, type DrainCheckOptions, type NodeObjects } from '../../src/index.js';
+import { modelBudgets } from '../../src/simulate/budgets.js';
 import { budget, node, type NodeTraits, ownedBy, pod, since } from '../node-pool/builders.js';
 
 const check = (objects: Partial<NodeObjects>, options?: Partial<DrainCheckOptions>) =>
@@ -67,6 +68,7 @@ describe('checkDrain', () => {
     expect(checkDrain({ nodes: [node('a'), node('b')], pods: [pod('a'), pod('b')], budgets }, { nodeNames: ['a'] })).toMatchObject([
       { kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks', detail: expect.stringContaining('no scale subresource') },
     ]);
+    expect(modelBudgets([pod('a')], budgets).impossible('a')).toContain('no scale subresource');
   });
 
   const on = (field: string, key: string, value: string) => ({
