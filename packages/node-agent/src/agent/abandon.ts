@@ -15,10 +15,15 @@ import type { FileSystem, Ports } from '../ports.js';
  * neither the disk nor the journal grows with every config that does not get through.
  */
 export async function abandon({ run: _, ...journal }: Journal, run: Run, ports: Ports): Promise<void> {
+  await writeJournal(ports.files, { ...journal, leftovers: await sweepLeftovers(journal.leftovers, run, ports) });
+}
+
+/** Cleans up after a run that is given up, and returns what must still be remembered. */
+export async function sweepLeftovers(earlier: Plan | undefined, run: Run, ports: Ports): Promise<Plan> {
   const { files } = ports;
   const inUse = [await readApplied(files), await readConfigFile(files, paths.inProgress)].flatMap((config) => usable(config) ?? []);
   const obsolete = await cleanUp(run.plan, inUse, ports);
-  await writeJournal(files, { ...journal, leftovers: withoutObsolete(mergeLeftovers(journal.leftovers, run.plan), obsolete) });
+  return withoutObsolete(mergeLeftovers(earlier, run.plan), obsolete);
 }
 
 async function cleanUp(plan: Plan, inUse: readonly OperatingSystemConfig[], { files, host }: Ports): Promise<Obsolete> {

@@ -9,6 +9,7 @@ import { isBadConfig, readConfig } from '../plan/read-config.js';
 import type { Ports } from '../ports.js';
 import type { Settings } from '../settings.js';
 import { rewriting } from '../steps/rewrite-config.js';
+import { sweepLeftovers } from './abandon.js';
 
 /**
  * Another boot may have come with a fresh /etc, also when nobody ordered an update here. Where units of the applied config are gone,
@@ -62,12 +63,12 @@ const reopened = (run: Run, plan: Plan, bootID: string): Run => ({
 });
 
 /** In the middle of another config, what is on the node is neither the old config nor the new one: the next run does it. */
-async function withRestoration(journal: Journal, applied: string, text: Uint8Array, plan: Plan, { files }: Ports): Promise<Journal> {
+async function withRestoration(journal: Journal, applied: string, text: Uint8Array, plan: Plan, ports: Ports): Promise<Journal> {
   const { run, ...rest } = journal;
   if (run?.failure !== undefined) return { ...journal, leftovers: mergeLeftovers(journal.leftovers, plan) };
   if (run?.finished === false && run.restores !== true)
-    return { ...rest, leftovers: mergeLeftovers(mergeLeftovers(journal.leftovers, run.plan), plan) };
-  await files.write(paths.inProgress, text, 0o600);
+    return { ...rest, leftovers: mergeLeftovers(await sweepLeftovers(journal.leftovers, run, ports), plan) };
+  await ports.files.write(paths.inProgress, text, 0o600);
   return {
     ...rest,
     run: { id: `restoration/${applied.slice(0, 12)}`, checksum: applied, plan, done: [], finished: false, restores: true },
