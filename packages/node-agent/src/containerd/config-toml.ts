@@ -46,23 +46,39 @@ function editsFor(config: Table, settings: ContainerdSettings, release: string |
   const plugins = settings.plugins ?? [];
   const imports: Edit = [['imports'], withImport];
   if (version >= 3n)
-    return [imports, ...splitEdits(settings, takesBinDirs(config, release)), ...plugins.map(movedRuntimes).map(pluginEdit)];
+    return [
+      imports,
+      ...registryEdits(config, imagesPlugin, settings),
+      ...splitEdits(settings, takesBinDirs(config, release)),
+      ...plugins.map(movedRuntimes).map(pluginEdit),
+    ];
   // containerd 1.x looks up the plugins of a version 1 file by their short names.
   const names = version === 1n && valueAt(config, ['plugins', 'cri']) !== undefined ? [criPlugin, 'cri'] : [criPlugin];
-  return [imports, ...names.flatMap((name) => criEdits(name, settings)), ...plugins.map(pluginEdit)];
+  return [
+    imports,
+    ...names.flatMap((name) => [...registryEdits(config, name, settings), ...criEdits(name, settings)]),
+    ...plugins.map(pluginEdit),
+  ];
 }
 
 const set = (path: Path, value: unknown): Edit => [['plugins', ...path], () => value];
 
+/** containerd's CRI plugin does not start if the file has both `config_path` and the older inline settings. */
+function registryEdits(config: Table, plugin: string, { plugins, registries }: ContainerdSettings): readonly Edit[] {
+  const { mirrors, configs } = tableOf(valueAt((plugins ?? []).map(pluginEdit).reduce(edited, config), ['plugins', plugin, 'registry']));
+  const isInline = Object.keys(tableOf(mirrors)).length > 0 || Object.values(tableOf(configs)).some((host) => 'tls' in tableOf(host));
+  if (!isInline) return [set([plugin, 'registry', 'config_path'], containerdPaths.registries)];
+  if (registries?.length) throw new Error("registry.mirrors and registry.configs.*.tls cannot be combined with the pool's registries");
+  return [set([plugin, 'registry', 'config_path'], undefined)];
+}
+
 const criEdits = (plugin: string, settings: ContainerdSettings): readonly Edit[] => [
-  set([plugin, 'registry', 'config_path'], containerdPaths.registries),
   set([plugin, 'cni', 'bin_dir'], containerdPaths.cniPlugins),
   ...sandboxImageEdits([plugin, 'sandbox_image'], settings),
   ...cgroupEdits(plugin, settings),
 ];
 
 const splitEdits = (settings: ContainerdSettings, hasBinDirs: boolean): readonly Edit[] => [
-  set([imagesPlugin, 'registry', 'config_path'], containerdPaths.registries),
   set([runtimePlugin, 'cni', 'bin_dir'], hasBinDirs ? undefined : containerdPaths.cniPlugins),
   ...(hasBinDirs ? [set([runtimePlugin, 'cni', 'bin_dirs'], [containerdPaths.cniPlugins])] : []),
   ...sandboxImageEdits([imagesPlugin, 'pinned_images', 'sandbox'], settings),

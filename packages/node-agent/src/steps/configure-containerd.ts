@@ -10,7 +10,8 @@ import {
   registriesOf,
   registryFolder,
 } from '../containerd/settings.js';
-import { readText } from '../journal/files.js';
+import { exists, readText } from '../journal/files.js';
+import { paths } from '../paths.js';
 import { withoutUnmanaged } from '../plan/gardener-agent.js';
 import { withContainerdRestart } from '../plan/plan-change.js';
 import { ProblemError } from '../problems/problem.js';
@@ -71,7 +72,9 @@ export const configureMirrors: Step = {
     const defersMirrors = problems.length > 0;
     if (defersMirrors !== (run().defersMirrors ?? false)) await record({ defersMirrors });
     // An update does not wait: its drain may have evicted the mirror, which may only come back after the node is uncordoned.
-    if (defersMirrors && run().order === undefined && run().restores !== true) throw problems[0];
+    if (!defersMirrors || run().order !== undefined || run().restores === true) return done;
+    // Nor does the first config. Until it is recorded, a newer one would count as the first, and be applied without a drain.
+    if (await exists(context.ports.files, paths.lastApplied)) throw problems[0];
     return done;
   },
 };

@@ -30,6 +30,19 @@ describe('config.toml', () => {
     expect(patchConfigToml(`# comment\n${patched}`, settings, release)).toBe(`# comment\n${patched}`);
   });
 
+  it.each([
+    [2, cri, 'mirrors."images.example"'],
+    [2, cri, 'configs."images.example".tls'],
+    [3, 'io.containerd.cri.v1.images', 'mirrors."images.example"'],
+  ])('of version %i gets no config_path beside %s registry.%s, which containerd would refuse', (version, plugin, table) => {
+    const text = `version = ${version}\n[plugins."${plugin}".registry.${table}]`;
+    const withRegistry = { ...settings, registries: [{ upstream: 'images.example' }] };
+    expect(patchConfigToml(text, settings)).not.toContain('config_path');
+    expect(() => patchConfigToml(text, withRegistry)).toThrow('cannot be combined');
+    const plugins = [{ op: 'remove', path: [plugin, 'registry', table.slice(0, table.indexOf('.'))] }] as const;
+    expect(patchConfigToml(text, { ...withRegistry, plugins })).toContain('config_path');
+  });
+
   it('keeps other values and their types', () => {
     const lines = ['ratio = 1.0', 'count = 1', 'large = 9223372036854775807'];
     const patched = patchConfigToml([...lines, 'imports = ["/x.toml"]'].join('\n'), { ...settings, cgroupDriver: 'cgroupfs' });

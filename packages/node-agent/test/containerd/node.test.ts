@@ -106,7 +106,7 @@ describe('a mirror with a readiness probe', () => {
   it('is added once it answers, after the kubelet has started, and removed with its entry', async () => {
     const memory = newNode(withContainerd({ registries }, { files }));
     expect(await settle(withPorts(memory, down))).toContain('kubelet.service');
-    expect([textOf(memory, hosts), annotationsOf(memory)[marks.appliedChecksum]]).toEqual([undefined, undefined]);
+    expect(textOf(memory, hosts)).toBeUndefined();
 
     const probes: string[] = [];
     const probe = async (url: string, authorities: readonly Uint8Array[]) =>
@@ -119,6 +119,18 @@ describe('a mirror with a readiness probe', () => {
 
     await apply(up, withContainerd());
     expect(textOf(memory, hosts)).toBeUndefined();
+  });
+
+  it('does not let a new node update its kubelet without an order', async () => {
+    const memory = withPorts(newNode(withContainerd({ registries }, { files })), down);
+    await settle(memory);
+    expect(await apply(memory, withContainerd({ registries }, { files, kubelet: '1.40.0' }))).toEqual([]);
+  });
+
+  it('keeps a later config from counting as applied', async () => {
+    const memory = await settledNode(withContainerd());
+    await apply(withPorts(memory, down), withContainerd({ registries }, { files }));
+    expect(annotationsOf(memory)[marks.appliedChecksum]).toBe(checksumOf(withContainerd()));
   });
 
   it('does not keep an order for the same config from being answered', async () => {
