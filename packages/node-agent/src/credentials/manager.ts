@@ -25,7 +25,8 @@ const longestPause = 4 * 3600_000;
  * Credentials outside of rotations: the kubelet's first ones, and the agent's, renewed in time. It is asked whenever there is nothing else
  * to do. A certificate may be signed late, so one is awaited in the background, and `changed` is called when it is there.
  */
-export function createCredentialManager(agent: CredentialContext, changed: () => void): CredentialManager {
+export function createCredentialManager(context: CredentialContext, changed: () => void): CredentialManager {
+  const agent = withOptionalAuthorities(context);
   const { ports, settings, signal } = agent;
   const { files, clock, logger } = ports;
   let loaded: Uint8Array | undefined;
@@ -134,6 +135,12 @@ export function createCredentialManager(agent: CredentialContext, changed: () =>
       }),
   };
 }
+
+/** The token sync reports an invalid config file of Gardener. It must not let the certificate expire: the kubeconfig has CAs too. */
+const withOptionalAuthorities = ({ ports, ...context }: CredentialContext): CredentialContext => ({
+  ...context,
+  ports: { ...ports, authorities: async () => ports.authorities?.().catch(() => undefined) },
+});
 
 async function refusalOf({ ports: { access }, signal }: CredentialContext, kubeconfig: Uint8Array): Promise<string | undefined> {
   if ((await targetOf(kubeconfig)) === undefined) return 'it names no API server';

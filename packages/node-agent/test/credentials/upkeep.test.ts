@@ -54,6 +54,12 @@ describe("the agent's certificate", () => {
     });
   });
 
+  it("is renewed although Gardener's config file is invalid", async () => {
+    const memory = await nodeWith({ [agentKubeconfig]: kubeconfigWith(month) });
+    expect(await runUntil(memory, 30, { authorities: () => Promise.reject(new Error('not YAML')) })).toBe('restart');
+    expect(readKubeconfig(memory, agentKubeconfig)['client-certificate-data']).toContain('machine:node-1');
+  });
+
   it('is renewed at once by an agent that was off until shortly before its end', async () => {
     const memory = createMemoryNode({
       node: plainNode,
