@@ -57,18 +57,18 @@ export function unitCheck(
   ignored: readonly string[],
   context: DutyContext,
 ): Duty {
-  let hadFindings = false;
+  let suspects = new Set<string>();
   return async () => {
     const { services, clock } = context.ports;
     const expected = await state.expectedUnits();
     // In the middle of an update the units belong to neither config.
     if (expected === undefined || (await state.isUpdating())) return 'skipped';
     const states = await services.states?.([...expected.keys()].filter((unit) => !ignored.includes(unit)).toSorted());
-    const findings = (states ?? []).flatMap((each) => judgeUnit(each, expected.get(each.unit) === true, monotonic(clock)) ?? []);
+    const seen = (states ?? []).flatMap((each) => judgeUnit(each, expected.get(each.unit) === true, monotonic(clock)) ?? []);
     // After a boot, and while a config is applied, units are briefly missing or down. So it takes two checks in a row.
-    const isNew = findings.length > 0 && !hadFindings;
-    hadFindings = findings.length > 0;
-    if (isNew) return 'skipped';
+    const findings = seen.filter(({ unit }) => suspects.has(unit));
+    suspects = new Set(seen.map(({ unit }) => unit));
+    if (seen.length > 0 && findings.length === 0) return 'skipped';
     const errors: unknown[] = findings
       .filter(({ is }) => is !== 'progressing')
       .map(({ unit, detail }) => unitProblem('UNIT_FAILED', unit, detail));

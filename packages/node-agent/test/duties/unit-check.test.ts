@@ -58,6 +58,17 @@ it('a unit is reported once two checks in a row find it down', async () => {
   expect(results).toEqual(['skipped', undefined, 'skipped', 'a.service: failed', undefined]);
 });
 
+it("a unit's brief stop is not reported while another unit is down", async () => {
+  const { ports } = createMemoryNode();
+  const script = ['active', 'failed'];
+  const states = async (units: readonly string[]) => unitStatesFrom(units, `ActiveState=failed\n\nActiveState=${script.shift()}`);
+  const expectedUnits = async () => new Map(['a.service', 'b.service'].map((unit) => [unit, true]));
+  const context = { ports: { ...ports, services: { ...ports.services, states } }, signal: new AbortController().signal };
+  const check = unitCheck({} as never, { isUpdating: async () => false, expectedUnits }, [], context);
+  await check();
+  await expect(check()).rejects.toThrow(/^a.service: failed$/);
+});
+
 it('the expected units follow a revert, which leaves the applied checksum as it was', async () => {
   const { files } = createMemoryNode().ports;
   const state = createNodeState(files);
