@@ -37,7 +37,6 @@ describe('the config file', () => {
     ['an invalid node name', { ...good, nodeName: 'Node 1' }, 'nodeName', 'must be a lowercase DNS name, got "Node 1"'],
     ['an invalid Secret name', { ...good, secretName: 'a/b' }, 'secretName', 'must be a lowercase DNS name, got "a/b"'],
     ['a server that is not a URL', { ...good, server: 'api' }, 'server', expect.stringContaining('URL')],
-    ['an API server that is not a URL', { ...good, apiServer: 'api:443' }, 'apiServer', expect.stringContaining('URL')],
     ['a health URL with TLS', { ...good, kubeletHealthURL: 'https://127.0.0.1:1' }, 'kubeletHealthURL', 'must begin with http://'],
     ['no pause between checks', { ...good, health: { interval: 0 } }, 'health.interval', 'must be a duration from 1ms to 596h'],
     ['no way to the cluster', { nodeName: 'node-1' }, 'kubeconfig', 'neither kubeconfig nor server is set'],
@@ -52,4 +51,8 @@ describe('the config file', () => {
       problems: [{ path: 'nodename' }, { path: 'timeouts.step' }, { path: 'kubeconfig' }],
     });
   });
+});
+
+it('apiServer may be a host and port, as in a kubeconfig', () => {
+  expect(readAgentConfig({ kubeconfig: '/kubeconfig', apiServer: 'api.example:443' })).toMatchObject({ ok: true });
 });

@@ -50,7 +50,7 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
   kubeconfig: string("Path of the agent's kubeconfig on the node. Set either this or `server`."),
   server: serverUrl('URL of an API server that needs no credentials.'),
   secretName: configTypes.name("Secret in kube-system with the pool's OperatingSystemConfig. Used until the Node's label names one."),
-  apiServer: serverUrl('URL of the API server in kubeconfigs that the agent writes. Default: that of the replaced kubeconfig.'),
+  apiServer: string('URL of the API server in kubeconfigs that the agent writes. Default: that of the replaced kubeconfig.'),
   clusterCA: string(`Path of the cluster's CA bundle on the node. Default: ${defaultSettings.clusterCA}.`),
   ownUnit: string(`The agent's own systemd unit. When it changes, the agent exits to be restarted. Default: ${defaultSettings.ownUnit}.`),
   unmanagedUnits: {
