@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process';
+import { errorDetail } from '../problems/error-detail.js';
 
 export interface Execution {
   readonly deadlineMilliseconds: number;
@@ -24,7 +25,10 @@ export const execute = (program: readonly string[], args: readonly string[], opt
     let discarded = '';
     const child = execFile(command, [...prefix, ...args], settings, (error, output, errorOutput) => {
       if (error === null) return resolve(output);
-      const said = `${output}${errorOutput || discarded}`.trim().slice(-2000);
+      // Redacted before it is cut, since a URL without its beginning is not recognized.
+      const said = errorDetail(`${output}${errorOutput || discarded}`)
+        .trim()
+        .slice(-2000);
       reject(
         new Error(
           `${[command, ...prefix, ...args].join(' ')}: ${error.killed ? 'timed out' : `exit ${error.code ?? error.signal}`}${said === '' ? '' : `: ${said}`}`,
@@ -32,5 +36,5 @@ export const execute = (program: readonly string[], args: readonly string[], opt
       );
     });
     if (options.discardsOutput !== true) return;
-    child.stdout?.removeAllListeners('data').on('data', (text: string) => (discarded = (discarded + text).slice(-2000)));
+    child.stdout?.removeAllListeners('data').on('data', (text: string) => (discarded = (discarded + text).slice(-outputLimit)));
   });

@@ -1,5 +1,5 @@
 import { monotonic } from '../monotonic.js';
-import { errorDetail } from '../steps/error-detail.js';
+import { errorDetail } from '../problems/error-detail.js';
 import { done, failed, recordFailure, type Step, type StepContext, type StepOutcome } from '../steps/step.js';
 import type { StepName } from '../steps/step-name.js';
 import { noteBoot } from '../steps/rewrite-config.js';

@@ -20,7 +20,7 @@ import { createTokenKeeper, type TokenKeeper } from '../duties/tokens.js';
 import type { ImageExtractor, Ports } from '../ports.js';
 import type { ProblemList } from '../problems/problem-list.js';
 import { ProblemError } from '../problems/problem.js';
-import { errorDetail } from '../steps/error-detail.js';
+import { errorDetail } from '../problems/error-detail.js';
 import type { AgentConfig } from './agent-config.js';
 import { gardenerAuthorities, readGardenerConfig } from './gardener-config.js';
 

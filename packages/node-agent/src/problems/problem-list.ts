@@ -1,6 +1,6 @@
 import { monotonic } from '../monotonic.js';
 import type { Clock, ProblemReporter } from '../ports.js';
-import { errorDetail } from '../steps/error-detail.js';
+import { errorDetail } from './error-detail.js';
 import { type Problem, problemOf } from './problem.js';
 
 export interface ListedProblem extends Problem {

@@ -3,7 +3,7 @@ import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { collectFiles } from '@gardener-inplace/worker-pool';
 import { gardenerSettingsText } from '../plan/gardener-agent.js';
 import { ProblemError } from '../problems/problem.js';
-import { errorDetail } from './error-detail.js';
+import { errorDetail } from '../problems/error-detail.js';
 import { done, type Step, type StepContext } from './step.js';
 
 const defaultMode = 0o600;
