@@ -2,12 +2,13 @@ import { join } from 'node:path';
 import { marks } from '@gardener-inplace/api';
 import { bundleAgent } from './bundle.js';
 import { type Crash, type Ending, endings } from './crash-points.js';
+import { jobDifferences } from './jobs.js';
 import { resultOf } from './machine/cluster.js';
 import { play, type Setup } from './play.js';
 import { mostCommandRuns } from './rollout.js';
 import { churn, type Scenario, scenarios } from './scenarios.js';
 import { type SeededBug, seededBugs } from './seeded-bugs.js';
-import { differences, jobDifferences, type Outcome } from './verdict.js';
+import { differences, type Outcome } from './verdict.js';
 
 export interface Case {
   readonly name: string;
@@ -33,13 +34,12 @@ export const crashCase = (scenario: Scenario, crash: Crash): Case => ({
   run: async (setup, reference) => {
     const expected = await reference(scenario);
     const actual = await play(setup, scenario, crash);
-    // A boot or another config calls for other jobs. What the jobs achieve is compared in any case.
-    const hasSameJobs = crash.ending.startsWith('kill') && scenario.changes.length === 1;
+    const baseline = { uninterrupted: expected, setupJobs: setup.setupJobs, isConfigReplaced: scenario.changes.length > 1 };
     return [
       ...(actual.journalSizes.length === 0 ? ['the agent never reached this point'] : []),
       ...actual.problems,
       ...differences(expected, actual),
-      ...(hasSameJobs ? jobDifferences(expected.jobs, actual.jobs) : []),
+      ...jobDifferences(baseline, actual, crash.ending),
     ];
   },
 });

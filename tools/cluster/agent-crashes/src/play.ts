@@ -1,17 +1,19 @@
-import { paths } from '@gardener-inplace/node-agent';
+import { type Journal, paths } from '@gardener-inplace/node-agent';
 import { type Crash, createPointNamer, Recorder } from './crash-points.js';
 import { createMachine, type Image, type Machine } from './machine/machine.js';
 import { type AgentProcess, killSupervisor, startAgent, type Supervisor, untilGone } from './machine/processes.js';
 import type { IdleReport, OperationReport, Reply } from './protocol.js';
 import { Rollout } from './rollout.js';
 import type { Scenario } from './scenarios.js';
-import { leftovers, type Outcome, unsynced } from './verdict.js';
+import { leftovers, mismatchedKeys, type Outcome, unsynced } from './verdict.js';
 
 export interface Setup {
   readonly folder: string;
   readonly probeFile: string;
   readonly bundle: string;
   readonly image: Image;
+  /** Jobs that made this image from a bare machine. */
+  readonly setupJobs: readonly string[];
   /** Receives every operation and the agent's log. */
   readonly trace?: ((line: string) => void) | undefined;
 }
@@ -40,6 +42,9 @@ class Play {
   #operations = 0;
   #lastLog = '';
   readonly #journalSizes: number[] = [];
+  /** For each job, how far the journal had got. */
+  readonly #progressAtJobs: string[] = [];
+  #interruptedJobs: readonly string[] = [];
   readonly #recorder = new Recorder();
 
   constructor(
@@ -56,7 +61,7 @@ class Play {
         if (starts > mostStarts) throw new Error(`the agent was restarted ${mostStarts} times`);
         await this.#runAgent();
       }
-      rollout.problems.push(...leftovers(machine));
+      rollout.problems.push(...leftovers(machine), ...mismatchedKeys(machine.disk));
     } catch (error) {
       rollout.problems.push(`${error instanceof Error ? error.message : String(error)}; last log: ${this.#lastLog.slice(-500)}`);
     }
@@ -65,6 +70,8 @@ class Play {
       image: machine.image(),
       running: machine.host.running,
       jobs: machine.host.jobs,
+      interruptedJobs: this.#interruptedJobs,
+      orders: machine.cluster.orders,
       deletedPods: machine.cluster.deletedPods,
       commandRuns: rollout.commandRuns,
       problems: rollout.problems,
@@ -75,6 +82,11 @@ class Play {
 
   get #dueCrash(): Crash | undefined {
     return this.#journalSizes.length < (this.crash?.times ?? 1) ? this.crash : undefined;
+  }
+
+  get #progress(): string {
+    const { run } = JSON.parse(this.machine.disk.read(paths.journal) || '{}') as Journal;
+    return String(run?.done);
   }
 
   async #runAgent(): Promise<void> {
@@ -126,6 +138,7 @@ class Play {
     await kill(agent);
     if (crash.ending !== 'kill') await this.#killSupervisor();
     rollout.afterCrash(crash.ending);
+    this.#interruptedJobs = machine.host.jobs.filter((_job, at) => this.#progressAtJobs[at] === this.#progress);
     this.#journalSizes.push(machine.disk.read(paths.journal)?.length ?? 0);
     this.#nameOf = createPointNamer();
     return 'killed';
@@ -140,6 +153,7 @@ class Play {
     this.rollout.observe(report, this.#now);
     if (report.verb !== 'run') return {};
     const reply = this.machine.host.run(report.args);
+    if (this.machine.host.jobs.length > this.#progressAtJobs.length) this.#progressAtJobs.push(this.#progress);
     this.#updateNodeStatus();
     return reply;
   }

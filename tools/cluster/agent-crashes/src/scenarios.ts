@@ -13,8 +13,6 @@ export interface Change {
   readonly sandboxImage?: string;
   /** Name of a service with a unit, a drop-in and a file. Another name removes the first service and adds a new one. */
   readonly service?: string;
-  /** Content of the service's file. */
-  readonly setting?: string;
 }
 
 export interface Scenario {
@@ -48,7 +46,7 @@ export const preparation: Scenario = { name: 'preparation', isOrdered: false, ch
 export const churn: Scenario = {
   name: 'churn',
   isOrdered: false,
-  changes: Array.from({ length: 11 }, (_, round) => ({ service: round % 2 === 0 ? 'ping' : 'pong', setting: String(round) })),
+  changes: Array.from({ length: 11 }, (_, round) => ({ service: `service-${10 + round}` })),
 };
 
 const textFile = (path: string, data: string, permissions: number): File => ({
@@ -67,7 +65,7 @@ const unit = (name: string, filePaths: readonly string[]): Unit => ({
 const rotation = (isRotated = false) => ({ lastInitiationTime: isRotated ? '2026-01-01T00:00:00Z' : null });
 
 export function configOf(change: Change): OperatingSystemConfig {
-  const { system = firstSystem, kubelet = '1.31.1', cpuManagerPolicy = 'none', service = 'first', setting = 'on' } = change;
+  const { system = firstSystem, kubelet = '1.31.1', cpuManagerPolicy = 'none', service = 'first' } = change;
   const credentialsRotation = { certificateAuthorities: rotation(change.rotatesCA), serviceAccountKey: rotation(change.rotatesKey) };
   return {
     metadata: { name: secretName },
@@ -77,7 +75,7 @@ export function configOf(change: Change): OperatingSystemConfig {
       files: [
         textFile(kubeletConfig, JSON.stringify({ cpuManagerPolicy }), 0o600),
         textFile(clusterCA, change.rotatesCA === true ? 'second CA' : 'first CA', 0o644),
-        textFile(`/etc/${service}.conf`, setting, 0o640),
+        textFile(`/etc/${service}.conf`, 'on', 0o640),
         { path: kubeletBinary, permissions: 0o755, content: { imageRef: { image: `kubelet:${kubelet}`, filePathInImage: '/kubelet' } } },
       ],
       units: [

@@ -34,6 +34,14 @@ export const seededBugs: readonly SeededBug[] = [
     problem: /ran again although its end was known/,
   },
   {
+    name: 'wrong-key',
+    file: 'adapters/certificate-requests.ts',
+    replace: "'pkcs8', keys.privateKey",
+    by: "'pkcs8', (await crypto.subtle.generateKey(algorithm, true, ['sign'])).privateKey",
+    caughtBy: 'ca/kill/after:link:state/agent.lock:1',
+    problem: /has a certificate for another key/,
+  },
+  {
     name: 'lock-draft-stays',
     file: 'adapters/agent-lock.ts',
     replace: 'await removeLeftovers(path);',

@@ -23,6 +23,8 @@ export interface Options {
 const sampleSize = 6;
 /** Without --all, the run ends after this many seconds. */
 const sampleSeconds = 220;
+/** A case takes a few seconds; one that takes this long hangs. */
+const caseSeconds = 120;
 
 /** Returns whether everything that was played passed. */
 export async function runSuite(folder: string, options: Options): Promise<boolean> {
@@ -44,7 +46,8 @@ export async function runSuite(folder: string, options: Options): Promise<boolea
   const work = async (): Promise<void> => {
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
       const traced = { ...setup, trace: options.trace === true ? console.log : undefined };
-      const problems = await next.run(traced, reference).catch((error: unknown) => [String(error)]);
+      const hang = sleep(caseSeconds * 1000, [`the case did not end within ${caseSeconds} s`]);
+      const problems = await Promise.race([next.run(traced, reference), hang]).catch((error: unknown) => [String(error)]);
       count[problems.length === 0 ? 'passed' : 'failed'] += 1;
       if (problems.length > 0) console.log([`FAILED ${next.name}`, ...problems].join('\n    '));
       const played = count.passed + count.failed;
@@ -55,16 +58,18 @@ export async function runSuite(folder: string, options: Options): Promise<boolea
   await (options.all === true ? finished : Promise.race([finished, sleep(Math.max(0, sampleSeconds - process.uptime()) * 1000)]));
   const skipped = cases.length - count.passed - count.failed;
   if (skipped > 0) console.log(`${skipped} cases were skipped because ${sampleSeconds} s had passed.`);
+  const isEnough = count.passed + count.failed >= Math.min(cases.length, fixedCases.length);
+  if (!isEnough) console.log('Too few cases were played to count as a pass.');
   if (count.failed > 0) console.log('To replay a case: pnpm agent-crashes --trace NAME');
   console.log(`${count.passed} passed, ${count.failed} failed, ${skipped} skipped`);
-  return count.failed === 0 && count.passed > 0;
+  return count.failed === 0 && isEnough;
 }
 
 async function prepare(folder: string): Promise<Setup> {
   const [probeFile, bundle] = await Promise.all([bundleProbe(join(folder, 'probe.cjs')), bundleAgent(join(folder, 'agent.js'))]);
-  const { image, problems } = await play({ folder, probeFile, bundle, image: bareImage }, preparation);
+  const { image, jobs, problems } = await play({ folder, probeFile, bundle, image: bareImage, setupJobs: [] }, preparation);
   if (problems.length > 0) throw new Error(['the agent did not set up a bare machine:', ...problems].join('\n    '));
-  return { folder, probeFile, bundle, image };
+  return { folder, probeFile, bundle, image, setupJobs: jobs };
 }
 
 async function selectCases({ names, all, everyPoint }: Options, reference: Reference): Promise<readonly Case[]> {

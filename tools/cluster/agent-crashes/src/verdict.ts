@@ -1,5 +1,7 @@
+import { createPublicKey } from 'node:crypto';
 import { type Journal, paths } from '@gardener-inplace/node-agent';
 import type { RecordedCrash } from './crash-points.js';
+import { signedPrefix } from './machine/cluster.js';
 import type { Disk, Tree } from './machine/disk.js';
 import type { Image, Machine } from './machine/machine.js';
 
@@ -7,6 +9,9 @@ export interface Outcome {
   readonly image: Image;
   readonly running: ReadonlyMap<string, string>;
   readonly jobs: readonly string[];
+  /** Jobs of the step that the crash interrupted. */
+  readonly interruptedJobs: readonly string[];
+  readonly orders: number;
   readonly deletedPods: readonly string[];
   readonly commandRuns: number;
   /** Rules that were broken, whatever the uninterrupted run did. */
@@ -41,6 +46,17 @@ export function leftovers({ disk, host }: Machine): readonly string[] {
   ];
 }
 
+/** A certificate that was issued during the run must be stored with the key that requested it. */
+export function mismatchedKeys(disk: Disk): readonly string[] {
+  return [...disk.scan()].flatMap(([path, { content = '' }]) => {
+    const field = (name: string): string => atob(new RegExp(`"client-${name}-data": "([^"]+)"`).exec(content)?.[1] ?? '');
+    if (!field('certificate').startsWith(signedPrefix)) return [];
+    const request = Buffer.from(field('certificate').slice(signedPrefix.length), 'base64');
+    const publicKey = createPublicKey(field('key')).export({ type: 'spki', format: 'der' });
+    return request.includes(publicKey) ? [] : [`${path} has a certificate for another key`];
+  });
+}
+
 function repeatedEntries(value: unknown): readonly string[] {
   if (typeof value !== 'object' || value === null) return [];
   const entries = Array.isArray(value) ? value.map((entry) => JSON.stringify(entry)) : [];
@@ -54,7 +70,8 @@ const withoutChance = (text: string): string =>
   text
     .replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, 'TIME')
     .replaceAll(/boot-\d+/g, 'BOOT')
-    .replaceAll(/("client-key-data": )"[^"]+"/g, '$1KEY');
+    .replaceAll(/("client-key-data": )"[^"]+"/g, '$1KEY')
+    .replaceAll(/(?<="client-certificate-data": ")[^"]+/g, (data) => (atob(data).startsWith(signedPrefix) ? 'SIGNED' : data));
 
 function factsOf({ image: { files, node, enabled }, running, deletedPods }: Outcome): Facts {
   const journal = files.get(paths.journal);
@@ -82,13 +99,5 @@ export function differences(expected: Outcome, actual: Outcome): readonly string
     while (a?.[common] === b?.[common] && common < (a?.length ?? 0)) common += 1;
     const excerpt = (text?: string): string => JSON.stringify(text?.slice(Math.max(0, common - 40), common + 160)) ?? 'nothing';
     return `${key}: expected ${excerpt(a)}, found ${excerpt(b)}`;
-  });
-}
-
-/** After a kill, systemd gets the same jobs. Those of the interrupted step may come once more. */
-export function jobDifferences(expected: readonly string[], actual: readonly string[]): readonly string[] {
-  return [...new Set([...expected, ...actual])].flatMap((job) => {
-    const [wanted = 0, found = 0] = [expected, actual].map((jobs) => jobs.filter((other) => other === job).length);
-    return found === wanted || (wanted > 0 && found === wanted + 1) ? [] : [`job "${job}" ran ${found} times instead of ${wanted}`];
   });
 }

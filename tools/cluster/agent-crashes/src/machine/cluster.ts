@@ -5,6 +5,8 @@ import { nodeAgentSecretOf } from '@gardener-inplace/worker-pool';
 export const nodeName = 'node-1';
 export const secretName = 'gardener-node-agent-pool';
 export const tokenSecret = 'token';
+/** The signer's certificates are this prefix and the request, which contains the public key. */
+export const signedPrefix = 'signed request ';
 const namespace = 'kube-system';
 
 export const newNode: Node = {
@@ -31,7 +33,8 @@ export class Cluster {
     for (const name of ['network', 'logs']) this.#createPod(name);
     server.onWrite(({ verb, resource, name, after }) => {
       if (verb === 'create' && resource.plural === 'certificatesigningrequests') {
-        store.put(resource, { metadata: {}, ...after, status: { certificate: btoa('signed') } });
+        const request = atob((after as { spec?: { request?: string } }).spec?.request ?? '').replaceAll(/-----.+-----|\n/g, '');
+        store.put(resource, { metadata: {}, ...after, status: { certificate: btoa(signedPrefix + request) } });
       }
       if (verb === 'delete' && resource.plural === 'pods') {
         this.deletedPods.push(name);
