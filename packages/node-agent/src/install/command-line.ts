@@ -38,7 +38,7 @@ const options = {
   help: { type: 'boolean', short: 'h' },
 } as const;
 
-const badArguments = (detail: string, help = 'see --help'): StartError =>
+export const badArguments = (detail: string, help = 'see --help'): StartError =>
   new StartError('ARGUMENTS_INVALID', { where: 'command line', detail, help });
 
 /** Resolves to what is printed. Rejects with an error for `describeStartFailure`. */

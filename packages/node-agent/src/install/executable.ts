@@ -3,7 +3,7 @@ import { describeStartFailure, runProgram } from '@gardener-inplace/kube-runtime
 import { actAsSupervisor } from '../adapters/command-trace.js';
 import { agentProgram } from '../agent-program.js';
 import type { AgentConfig } from '../config/agent-config.js';
-import { commandsHelp, isInstallerCommand, runInstaller } from './command-line.js';
+import { badArguments, commandsHelp, isInstallerCommand, runInstaller } from './command-line.js';
 import { layout, ownScope } from './layout.js';
 
 /** The main function of the single executable: the agent and its installer. Called by the bundle of `pnpm agent-binary`. */
@@ -12,6 +12,8 @@ export async function runExecutable(version: string, licenses: () => string): Pr
   if (actAsSupervisor([first, ...rest])) return;
   if (first === 'licenses') return console.log(licenses());
   if (isInstallerCommand(first)) return runInstaller(first, rest, process.execPath).then(console.log, fail);
+  if (/^[^-]/.test(first))
+    return fail(badArguments(`unknown command ${JSON.stringify(first)}`, 'use install, update, uninstall or licenses'));
   const program = agentProgram(version);
   const directory = first === '--config-dir' ? rest[0] : /^--config-dir=(.+)$/.exec(first)?.[1];
   if (directory === undefined) return runProgram({ ...program, summary: `${program.summary}\n\n${commandsHelp}\n\nOptions:` });

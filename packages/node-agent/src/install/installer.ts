@@ -48,7 +48,7 @@ export async function install(target: Target, release: Release): Promise<string>
 /** Like `install`, but never takes a node over, so it is safe to run on a whole fleet. */
 export async function update(target: Target, release: Release): Promise<string> {
   if (!(await isInCharge(target.disk)))
-    throw new StartError('NOT_INSTALLED', { where: unitName, detail: 'does not start this agent', help: 'run install instead' });
+    throw new StartError('NOT_INSTALLED', { where: unitName, detail: 'the agent is not installed', help: 'run install instead' });
   await install(target, release);
   return `Updated ${layout.executable}. ${stateOfUnit(target)}`;
 }
@@ -87,7 +87,7 @@ async function stage({ disk, check }: Target, release: Release): Promise<void> {
   if (config === undefined && (await originalConfigs(disk)).length === 0)
     throw new StartError('CONFIG_MISSING', {
       where: layout.originalState,
-      detail: 'has no settings of gardener-node-agent to take over',
+      detail: 'no gardener-node-agent configuration was found',
       help: 'name a config file with --config',
     });
   await disk.write(staged.config, config ?? takeoverConfig, 0o600);

@@ -76,7 +76,14 @@ export async function prepareOriginal(target: Target, force: boolean): Promise<(
   const isPulled = !isCurrent && (await pull(target, source, force));
   if (isPulled) await writeSaved(disk, { ...saved, image: source.image, configs: {} });
   const content = (isCurrent || isPulled ? unit?.content : undefined) ?? saved.unit;
-  if (content === undefined || !(await disk.has(layout.savedOriginal))) return undefined;
+  if (!(await disk.has(layout.savedOriginal))) return undefined;
+  if (content === undefined && !force && !(await disk.has(layout.record)))
+    throw new StartError('RECORD_UNREADABLE', {
+      where: layout.record,
+      detail: "is missing, and no applied config has gardener-node-agent's unit, so the node cannot be handed back",
+      help: 'let the agent apply a config first, or add --force to leave the node without any agent',
+    });
+  if (content === undefined) return undefined;
   return async () => {
     for (const [name, text] of Object.entries(isPulled ? {} : (saved.configs ?? {}))) {
       const path = `${layout.originalState}/${name}`;

@@ -129,6 +129,13 @@ describe('uninstall', () => {
     await expectRefusal(machine, code, () => uninstall(machine.target, false));
   });
 
+  it('keeps the saved executable if its unit is no longer known', async () => {
+    const machine = await installed();
+    await machine.target.disk.remove('/var/lib/gardener-inplace-node-agent/installation.json');
+    await machine.target.disk.remove('/var/lib/gardener-node-agent/last-applied-osc.yaml');
+    await expectRefusal(machine, 'RECORD_UNREADABLE', () => uninstall(machine.target, false));
+  });
+
   it('leaves alone an agent that was installed from npm', async () => {
     const before = { [unit]: 'ExecStart=/opt/node_modules/.bin/gardener-inplace-node-agent', [agentConfig]: 'settings' };
     const { target, files } = createMachine(before);
