@@ -4,6 +4,7 @@ import { withContainerdDropIn } from '../containerd/settings.js';
 import { type Facts, needsPlan } from '../decide/next.js';
 import type { Journal } from '../journal/journal.js';
 import { readApplied, usable } from '../journal/last-applied.js';
+import { paths } from '../paths.js';
 import { planChange } from '../plan/plan-change.js';
 import type { Plan, PlanProblem } from '../plan/plan.js';
 import { type BadConfig, isBadConfig, readConfig } from '../plan/read-config.js';
@@ -70,7 +71,10 @@ export async function planFor(
   { host }: Ports,
   { ownUnit, unmanagedUnits, unmanagedFiles }: Settings,
 ): Promise<Plan | PlanProblem> {
-  if (applied !== undefined && isBadConfig(applied)) return { ...applied, detail: `last applied config: ${applied.detail}` };
+  if (applied !== undefined && isBadConfig(applied)) {
+    const help = `drain the node and remove ${paths.foreignLastApplied} and ${paths.lastApplied} to apply everything again`;
+    return { ...applied, detail: `last applied config: ${applied.detail}; ${help}` };
+  }
   const { parse } = await import('yaml');
   return planChange(applied, desired, {
     osRelease: await host.osRelease(),

@@ -128,6 +128,7 @@ const valueAt = (table: Table, path: Path): unknown =>
 
 function edited(table: Table, [[key = '', ...rest], change]: Edit): Table {
   const present = valueAt(table, [key]);
+  if (present === undefined && change(undefined) === undefined) return table;
   if (rest.length === 0) return { ...table, [key]: change(present) };
   if (present !== undefined && !isRecord(present)) throw new Error(`cannot set ${rest.join('.')}, because ${key} is not a table`);
   return { ...table, [key]: edited(tableOf(present), [rest, change]) };

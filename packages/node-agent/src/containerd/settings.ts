@@ -33,7 +33,8 @@ export const hostsToml = ({ server, hosts }: RegistryConfig): string =>
   [
     '# managed by gardener-node-agent',
     ...(server ? [`server = ${JSON.stringify(server)}`, ''] : []),
-    ...(hosts ?? []).flatMap(hostLines),
+    // TOML allows a table only once.
+    ...(hosts ?? []).filter((host, at, all) => all.findIndex(({ url }) => url === host.url) === at).flatMap(hostLines),
     '',
   ].join('\n');
 

@@ -1,4 +1,4 @@
-import type { OperatingSystemConfig } from '@gardener-inplace/api';
+import type { OperatingSystemConfig, Unit } from '@gardener-inplace/api';
 import { checkConfig } from './check-config.js';
 
 export interface BadConfig {
@@ -8,13 +8,16 @@ export interface BadConfig {
 
 export const isBadConfig = (config: OperatingSystemConfig | BadConfig): config is BadConfig => !('spec' in config);
 
+/** Kubernetes reads `0644` as octal, whereas YAML 1.2 reads it as decimal. */
+const octal = { tag: 'tag:yaml.org,2002:int', default: true, test: /^0[0-7]+$/, resolve: (text: string) => Number.parseInt(text, 8) };
+
 /** Reads YAML; JSON is tried first, because the YAML parser is large and often not needed. */
 export async function parseText(text: string): Promise<unknown> {
   try {
     return JSON.parse(text);
   } catch {
     const { parse } = await import('yaml');
-    return parse(text);
+    return parse(text, { customTags: (tags) => [octal, ...tags] });
   }
 }
 
@@ -24,10 +27,23 @@ export async function readConfig(bytes: Uint8Array): Promise<OperatingSystemConf
     const value = await parseText(new TextDecoder().decode(bytes));
     if (!isConfig(value)) return { code: 'PARSE', detail: 'the text is not an OperatingSystemConfig with a spec' };
     const problem = checkConfig(value);
-    return problem === undefined ? value : { code: 'CONFIG_INVALID', detail: problem };
+    return problem === undefined ? withoutEmptyKeys(value) : { code: 'CONFIG_INVALID', detail: problem };
   } catch (error) {
     return { code: 'PARSE', detail: `the text is not YAML: ${firstLineOf(error)}` };
   }
+}
+
+/** In YAML, a key without a value is null. */
+function withoutEmptyKeys({ spec, status, ...config }: OperatingSystemConfig): OperatingSystemConfig {
+  const cleaned = (unit: Unit): Unit => ({
+    name: unit.name,
+    ...Object.fromEntries(Object.entries(unit).filter(([, value]) => value !== null)),
+  });
+  return {
+    ...config,
+    spec: { ...spec, ...(spec.units && { units: spec.units.map(cleaned) }) },
+    ...(status && { status: { ...status, ...(status.extensionUnits && { extensionUnits: status.extensionUnits.map(cleaned) }) } }),
+  };
 }
 
 const isConfig = (value: unknown): value is OperatingSystemConfig =>
