@@ -7,7 +7,7 @@ export interface FileSystem {
   read(path: string): Promise<Uint8Array | undefined>;
   /** All or nothing, also across a power failure: temporary file, fsync, rename, fsync of the directory. */
   write(path: string, content: Uint8Array | string, mode: number): Promise<void>;
-  /** Removes a file. Succeeds if it does not exist. */
+  /** Removes a file. Succeeds if it does not exist, and leaves a directory alone. */
   remove(path: string): Promise<void>;
   /** Removes a directory and what is in it; absent is fine. */
   removeTree(path: string): Promise<void>;
@@ -17,6 +17,10 @@ export interface FileSystem {
   makeDirectory?(path: string): Promise<void>;
   /** Without this method the file is read to find out. */
   exists?(path: string): Promise<boolean>;
+  /** Where the path leads once links among its directories are resolved. Two paths of one file give the same result. */
+  locate?(path: string): Promise<string>;
+  /** The file's permission bits; `undefined` when there is no such file. */
+  modeOf?(path: string): Promise<number | undefined>;
 }
 
 /** The init system. Every call resolves when the job is finished and rejects when it failed. */

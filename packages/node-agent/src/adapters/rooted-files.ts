@@ -25,20 +25,25 @@ export const createRootedFiles = (root: string): FileSystem => {
     const place = await placeOf(path);
     await remove(place);
     // EINVAL: a read-only file system that cannot sync, where nothing was removed either.
-    await syncDirectory(dirname(place)).catch(unlessCode('ENOENT', 'EINVAL'));
+    await syncDirectory(dirname(place)).catch(unlessCode('ENOENT', 'ENOTDIR', 'EINVAL'));
+  };
+  const modeOf = async (path: string): Promise<number | undefined> => {
+    const facts = await stat(await settle(await belowRoot(root, path, 'followed'))).catch(unlessCode('ENOENT', 'ENOTDIR'));
+    return facts && facts.mode & 0o7777;
   };
   return {
     read: async (path) => readFile(await settle(await belowRoot(root, path, 'followed'))).catch(unlessCode('ENOENT', 'ENOTDIR')),
-    exists: async (path) =>
-      (await stat(await settle(await belowRoot(root, path, 'followed'))).catch(unlessCode('ENOENT', 'ENOTDIR'))) !== undefined,
+    exists: async (path) => (await modeOf(path)) !== undefined,
+    modeOf,
+    locate: (path) => belowRoot(root, path, 'itself'),
     makeDirectory: async (path) => makeDirectory(await settle(await belowRoot(root, path, 'followed'))),
     write: async (path, content, mode) => replaceFile(await placeOf(path), mode, (file) => file.writeFile(content)),
     remove: removeWith(async (place) => {
-      await rm(temporaryOf(place), { force: true }).catch(unlessCode('ENAMETOOLONG'));
-      await rm(place, { force: true });
+      await rm(temporaryOf(place), { force: true }).catch(unlessCode('ENAMETOOLONG', 'ENOTDIR'));
+      await rm(place, { force: true }).catch(unlessCode('ENAMETOOLONG', 'ENOTDIR', 'ERR_FS_EISDIR'));
     }),
     removeTree: removeWith((place) => rm(place, { force: true, recursive: true })),
-    removeEmptyDirectory: removeWith((place) => rmdir(place).catch(unlessCode('ENOENT', 'ENOTEMPTY', 'EEXIST'))),
+    removeEmptyDirectory: removeWith((place) => rmdir(place).catch(unlessCode('ENOENT', 'ENOTDIR', 'ENOTEMPTY', 'EEXIST'))),
   };
 };
 

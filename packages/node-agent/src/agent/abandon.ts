@@ -1,6 +1,6 @@
 import type { OperatingSystemConfig } from '@gardener-inplace/api';
-import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool';
-import { hostsPath, registriesOf, registryFolder } from '../containerd/settings.js';
+import { mergeUnits } from '@gardener-inplace/worker-pool';
+import { hostsPath, registryFolder } from '../containerd/settings.js';
 import { exists } from '../journal/files.js';
 import { writeJournal } from '../journal/journal-file.js';
 import type { Journal, Run } from '../journal/journal.js';
@@ -8,6 +8,7 @@ import { readApplied, readConfigFile, usable } from '../journal/last-applied.js'
 import { paths } from '../paths.js';
 import { mergeLeftovers, type Obsolete, withoutObsolete } from '../plan/leftovers.js';
 import type { Plan } from '../plan/plan.js';
+import { removerFor } from '../plan/wanted-paths.js';
 import type { FileSystem, Ports } from '../ports.js';
 
 /**
@@ -26,20 +27,14 @@ export async function sweepLeftovers(earlier: Plan | undefined, run: Run, ports:
   return withoutObsolete(mergeLeftovers(earlier, run.plan), obsolete);
 }
 
-async function cleanUp(plan: Plan, inUse: readonly OperatingSystemConfig[], { files, host }: Ports): Promise<Obsolete> {
-  const hostName = await host.hostname();
-  const kept = new Set([
-    ...inUse.flatMap((config) => collectFiles(config, hostName)).map(({ path }) => path),
-    ...inUse.flatMap(registriesOf).map(({ upstream }) => hostsPath(upstream)),
-  ]);
+async function cleanUp(plan: Plan, inUse: readonly OperatingSystemConfig[], ports: Ports): Promise<Obsolete> {
+  const { files } = ports;
+  const remove = await removerFor(inUse, ports);
   const removed: string[] = [];
   const candidates = [...plan.files.removed, ...(plan.containerd?.registries ?? []).map(hostsPath)];
-  for (const path of candidates.filter((candidate) => !kept.has(candidate))) {
+  for (const path of candidates) {
     // A file that cannot be removed stays in the journal. It must not block the newer config.
-    await files.remove(path).then(
-      () => removed.push(path),
-      () => undefined,
-    );
+    if (await remove(path).catch(() => false)) removed.push(path);
   }
   const registries = (plan.containerd?.registries ?? []).filter((upstream) => removed.includes(hostsPath(upstream)));
   for (const upstream of registries) await files.removeEmptyDirectory(registryFolder(upstream));

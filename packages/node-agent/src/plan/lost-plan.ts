@@ -1,12 +1,12 @@
 import type { OperatingSystemConfig } from '@gardener-inplace/api';
 import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool';
 import { exists } from '../journal/files.js';
-import { paths } from '../paths.js';
 import type { FileSystem, Ports } from '../ports.js';
 import type { Settings } from '../settings.js';
 import { unmanagedUnitsOf } from './gardener-agent.js';
 import type { Plan } from './plan.js';
 import { withEverything } from './plan-change.js';
+import { pathsOfUnit } from './wanted-paths.js';
 
 /**
  * All of a config, to be written again after a boot, but for what had to be fetched and is still there: its image or Secret may be gone.
@@ -47,8 +47,6 @@ export async function hasLostUnits(
 }
 
 const unitPaths = (config: OperatingSystemConfig, settings: Settings): readonly string[] =>
-  mergeUnits(config).flatMap(({ name, content, dropIns = [] }) => {
-    if (unmanagedUnitsOf(config, settings).includes(name)) return [];
-    const unit = `${paths.units}/${name}`;
-    return [...(content === undefined ? [] : [unit]), ...dropIns.map((dropIn) => `${unit}.d/${dropIn.name}`)];
-  });
+  mergeUnits(config)
+    .filter(({ name }) => !unmanagedUnitsOf(config, settings).includes(name))
+    .flatMap(pathsOfUnit);

@@ -1,5 +1,4 @@
 import type { RegistryConfig } from '@gardener-inplace/api';
-import { collectFiles } from '@gardener-inplace/worker-pool';
 import { minimalConfig, patchConfigToml } from '../containerd/config-toml.js';
 import {
   containerdPaths,
@@ -14,6 +13,7 @@ import { exists, readText } from '../journal/files.js';
 import { paths } from '../paths.js';
 import { withoutUnmanaged } from '../plan/gardener-agent.js';
 import { withContainerdRestart } from '../plan/plan-change.js';
+import { removerFor } from '../plan/wanted-paths.js';
 import { ProblemError } from '../problems/problem.js';
 import { done, type Step, type StepContext } from './step.js';
 
@@ -43,7 +43,23 @@ async function writeConfigToml(settings: ContainerdSettings, context: StepContex
   if (wanted === present) return;
   // Recorded first: once the file is written, nothing else shows that containerd still has to read it.
   await record({ plan: withoutUnmanaged(withContainerdRestart(run().plan, config), config, context.settings) });
-  await ports.files.write(containerdPaths.config, wanted, mode);
+  // The file may hold registry passwords.
+  await ports.files.write(containerdPaths.config, wanted, (await ports.files.modeOf?.(containerdPaths.config)) ?? mode);
+}
+
+/** A config may bring its own config.toml as a file. The pool's settings apply to that one too. */
+export async function withContainerdSettings(
+  path: string,
+  content: Uint8Array | string,
+  { config, ports, signal }: StepContext,
+): Promise<Uint8Array | string> {
+  const settings = containerdSettingsOf(config);
+  if (path !== containerdPaths.config || settings === undefined) return content;
+  return patched(
+    typeof content === 'string' ? content : new TextDecoder().decode(content),
+    settings,
+    await ports.containerd?.version(signal),
+  );
 }
 
 function patched(text: string, settings: ContainerdSettings, release: string | undefined): string {
@@ -79,15 +95,10 @@ export const configureMirrors: Step = {
   },
 };
 
-async function removeUnusedRegistries({ ports: { files, host }, config, run }: StepContext): Promise<void> {
-  const wanted = new Set([
-    ...registriesOf(config).map(({ upstream }) => hostsPath(upstream)),
-    ...collectFiles(config, await host.hostname()).map(({ path }) => path),
-  ]);
+async function removeUnusedRegistries({ ports, config, run }: StepContext): Promise<void> {
+  const remove = await removerFor([config], ports);
   for (const upstream of run().plan.containerd?.registries ?? []) {
-    if (wanted.has(hostsPath(upstream))) continue;
-    await files.remove(hostsPath(upstream));
-    await files.removeEmptyDirectory(registryFolder(upstream));
+    if (await remove(hostsPath(upstream))) await ports.files.removeEmptyDirectory(registryFolder(upstream));
   }
 }
 

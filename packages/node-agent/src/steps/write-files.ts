@@ -1,9 +1,12 @@
+import { posix } from 'node:path';
 import type { File } from '@gardener-inplace/api';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { collectFiles } from '@gardener-inplace/worker-pool';
 import { gardenerSettingsText } from '../plan/gardener-agent.js';
-import { ProblemError } from '../problems/problem.js';
+import { removerFor } from '../plan/wanted-paths.js';
 import { errorDetail } from '../problems/error-detail.js';
+import { ProblemError } from '../problems/problem.js';
+import { withContainerdSettings } from './configure-containerd.js';
 import { done, type Step, type StepContext } from './step.js';
 
 const defaultMode = 0o600;
@@ -20,13 +23,14 @@ export const writeFiles: Step = {
 };
 
 /**
- * Contents that are at hand come first: what is pulled from a registry may take long or fail. Where a node gets back what it lost, one
- * file must not keep it from its units: answers with the trouble that may pass.
+ * Inline files come first, since a pull may be slow or fail. When lost files are restored, one failure must not block the units, so
+ * transient errors are returned instead of thrown.
  */
 export async function writeChanged(context: StepContext, kept: ReadonlySet<string> = new Set()): Promise<readonly unknown[]> {
   const { ports, run, config, signal } = context;
   const changed = new Set(run().plan.files.changed.filter((path) => !kept.has(path)));
   const files = collectFiles(config, await ports.host.hostname()).filter(({ path }) => changed.has(path));
+  for (const { path } of files) await makeRoom(path, context);
   const isFetched = ({ content }: File): boolean => content.inline === undefined;
   for (const file of files.filter((file) => !isFetched(file))) await writeFile(file, context);
   const problems: unknown[] = [];
@@ -46,12 +50,22 @@ export async function writeChanged(context: StepContext, kept: ReadonlySet<strin
   return problems;
 }
 
+/** Old files are removed last, unless they are in the way: a file becomes a directory, or a directory becomes a file. */
+async function makeRoom(path: string, { ports: { files }, run }: StepContext): Promise<void> {
+  const isBelow = (inner: string, outer: string): boolean => inner.startsWith(`${outer}/`);
+  for (const old of run().plan.files.removed.filter((other) => isBelow(path, other) || isBelow(other, path))) {
+    await files.remove(old);
+    for (let inner = old; isBelow(inner, path); inner = posix.dirname(inner)) await files.removeEmptyDirectory(posix.dirname(inner));
+  }
+}
+
 export const removeFiles: Step = {
   name: 'remove-files',
   isNeeded: ({ plan }) => plan.files.removed.length > 0,
   carryOut: async ({ ports, run, config, signal }) => {
     const { removed } = run().plan.files;
-    for (const path of removed) await ports.files.remove(path);
+    const remove = await removerFor([config], ports);
+    for (const path of removed) await remove(path);
     // A token may have been a file of the old config, and be synced from a Secret from now on.
     const settings = gardenerSettingsText(config);
     if (removed.some((path) => settings.includes(path))) await ports.tokens?.sync(signal);
@@ -65,7 +79,8 @@ class GoneError extends ProblemError {}
 const isLasting = (error: unknown): boolean => error instanceof GoneError || (isKubeError(error) && error.code === 403);
 
 async function writeFile(file: File, context: StepContext): Promise<void> {
-  await context.ports.files.write(file.path, await contentOf(file, context), file.permissions ?? defaultMode);
+  const content = await withContainerdSettings(file.path, await contentOf(file, context), context);
+  await context.ports.files.write(file.path, content, file.permissions ?? defaultMode);
 }
 
 async function contentOf({ path, content }: File, { ports }: StepContext): Promise<Uint8Array | string> {

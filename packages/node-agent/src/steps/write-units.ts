@@ -2,6 +2,7 @@ import type { Unit } from '@gardener-inplace/api';
 import { mergeUnits } from '@gardener-inplace/worker-pool';
 import { paths } from '../paths.js';
 import type { TouchedUnit } from '../plan/plan.js';
+import { type Remove, removerFor } from '../plan/wanted-paths.js';
 import type { Ports } from '../ports.js';
 import { done, type Step } from './step.js';
 
@@ -19,9 +20,10 @@ export const writeUnits: Step = {
     const { units } = run().plan;
     const changed = new Set(units.changed.map(({ name }) => name));
     for (const unit of mergeUnits(config).filter(({ name }) => changed.has(name))) await writeUnit(unit, ports, settings.ownUnit);
-    for (const { unit, dropIn } of units.removedDropIns) await removeDropIn(unit, dropIn, ports);
+    const remove = await removerFor([config], ports);
+    for (const { unit, dropIn } of units.removedDropIns) await removeDropIn(unit, dropIn, remove, ports);
     const foreign = [];
-    for (const unit of units.removed) if (await removeUnit(unit, ports)) foreign.push(unit.name);
+    for (const unit of units.removed) if (await removeUnit(unit, remove, ports)) foreign.push(unit.name);
     await ports.services.daemonReload();
     // Only now does a unit run without its removed drop-ins.
     for (const unit of foreign) await ports.services.restart(unit);
@@ -35,20 +37,20 @@ async function writeUnit(unit: Unit, { files, services }: Ports, ownUnit: string
   await (unit.enable === false && unit.name !== ownUnit ? services.disable(unit.name) : services.enable(unit.name));
 }
 
-async function removeDropIn(unit: string, dropIn: string, { files }: Ports): Promise<void> {
-  await files.remove(`${dropInFolder(unit)}/${dropIn}`);
+async function removeDropIn(unit: string, dropIn: string, remove: Remove, { files }: Ports): Promise<void> {
+  await remove(`${dropInFolder(unit)}/${dropIn}`);
   await files.removeEmptyDirectory(dropInFolder(unit));
 }
 
 /** Answers whether the unit belongs to somebody else, lives on, and must be restarted. */
-async function removeUnit({ name, isOurs, dropIns }: TouchedUnit, ports: Ports): Promise<boolean> {
+async function removeUnit({ name, isOurs, dropIns }: TouchedUnit, remove: Remove, ports: Ports): Promise<boolean> {
   const exists = (await ports.files.read(unitPath(name))) !== undefined;
   if (isOurs && exists) {
     await ports.services.disable(name);
     await ports.services.stop(name);
   }
   // Even if it is missing: a write that was interrupted leaves a temporary file.
-  if (isOurs) await ports.files.remove(unitPath(name));
-  for (const dropIn of dropIns) await removeDropIn(name, dropIn, ports);
+  if (isOurs) await remove(unitPath(name));
+  for (const dropIn of dropIns) await removeDropIn(name, dropIn, remove, ports);
   return !isOurs && exists;
 }
