@@ -24,9 +24,9 @@ export interface Settings {
   readonly secretName?: string;
   /** The agent's own unit. When it changes, the agent exits and its supervisor restarts it. */
   readonly ownUnit: string;
-  /** Units of a config that are never written or removed. Default: `gardener-node-agent.service`. */
+  /** Units of a config that are never written or removed, in addition to `gardener-node-agent.service`. */
   readonly unmanagedUnits?: readonly string[];
-  /** Files of a config that are never written or removed. Default: `/opt/bin/gardener-node-agent`. */
+  /** Files of a config that are never written or removed, in addition to `/opt/bin/gardener-node-agent`. */
   readonly unmanagedFiles?: readonly string[];
   /** The agent's kubeconfig; renewed with a certificate authority rotation. */
   readonly agentKubeconfig: string;

@@ -21,9 +21,9 @@ export interface AgentConfig {
   /** File with the boot ID, not relative to `root`. */
   readonly bootIdPath: string | undefined;
   readonly ownUnit: string | undefined;
-  /** Units of a config that are never written or removed. Default: `gardener-node-agent.service`. */
+  /** Units of a config that are never written or removed, in addition to `gardener-node-agent.service`. */
   readonly unmanagedUnits?: readonly string[];
-  /** Files of a config that are never written or removed. Default: `/opt/bin/gardener-node-agent`. */
+  /** Files of a config that are never written or removed, in addition to `/opt/bin/gardener-node-agent`. */
   readonly unmanagedFiles?: readonly string[];
   readonly containerd?: readonly string[];
   /** Whether registry mirrors that ask for it are probed. Default: only if `root` is `/`. */

@@ -56,12 +56,12 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
   unmanagedUnits: {
     type: 'array',
     items: string('Name of a unit.'),
-    description: 'Units of a config that are never written or removed. Default: gardener-node-agent.service.',
+    description: 'Units of a config that are never written or removed, in addition to gardener-node-agent.service.',
   },
   unmanagedFiles: {
     type: 'array',
     items: { type: 'string', pattern: '^/', title: 'an absolute path' },
-    description: 'Files of a config that are never written or removed. Default: /opt/bin/gardener-node-agent.',
+    description: 'Files of a config that are never written or removed, in addition to /opt/bin/gardener-node-agent.',
   },
   commandPrefix: command("Put before the OS update command. `[systemd-run, --scope, --quiet]` lets it outlive the agent's unit."),
   tokens: {

@@ -9,9 +9,9 @@ const settingsFile = /^\/var\/lib\/gardener-node-agent\/config[^/]*\.yaml$/;
 
 export interface Unmanaged {
   readonly ownUnit: string;
-  /** Units that are never written, restarted or removed. Default: `gardener-node-agent.service`. */
+  /** Units that are never written, restarted or removed, in addition to `gardener-node-agent.service`. */
   readonly unmanagedUnits?: readonly string[] | undefined;
-  /** Files that are never written or removed. Default: `/opt/bin/gardener-node-agent`. */
+  /** Files that are never written or removed, in addition to `/opt/bin/gardener-node-agent`. */
   readonly unmanagedFiles?: readonly string[] | undefined;
 }
 
@@ -23,12 +23,12 @@ const startsGardenerAgent = (config: OperatingSystemConfig): boolean =>
 /** A config whose unit of that name starts another program deploys this agent, so by default the unit is applied. */
 export function unmanagedUnitsOf(config: OperatingSystemConfig, { ownUnit, unmanagedUnits }: Unmanaged): readonly string[] {
   const deploysThisAgent = ownUnit === unit && unitContent(config) !== undefined && !startsGardenerAgent(config);
-  return unmanagedUnits ?? (deploysThisAgent ? [] : [unit]);
+  return [...(unmanagedUnits ?? []), ...(deploysThisAgent ? [] : [unit])];
 }
 
 export function withoutUnmanaged(plan: Plan, config: OperatingSystemConfig, settings: Unmanaged): Plan {
   const names = unmanagedUnitsOf(config, settings);
-  const isManaged = (path: string): boolean => !(settings.unmanagedFiles ?? [binary]).includes(path);
+  const isManaged = (path: string): boolean => path !== binary && !settings.unmanagedFiles?.includes(path);
   const { files, units } = plan;
   return {
     ...plan,

@@ -17,9 +17,9 @@ export interface PlanFacts {
   readonly osRelease: string | undefined;
   readonly hostName: string;
   readonly ownUnit: string;
-  /** Units that are never written, restarted or removed. Default: `gardener-node-agent.service`. */
+  /** Units that are never written, restarted or removed, in addition to `gardener-node-agent.service`. */
   readonly unmanagedUnits?: readonly string[] | undefined;
-  /** Files that are never written or removed. Default: `/opt/bin/gardener-node-agent`. */
+  /** Files that are never written or removed, in addition to `/opt/bin/gardener-node-agent`. */
   readonly unmanagedFiles?: readonly string[] | undefined;
   /** Reads the text of the kubelet's configuration. */
   readonly parse: (text: string) => unknown;

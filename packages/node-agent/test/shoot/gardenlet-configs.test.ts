@@ -30,10 +30,10 @@ describe("gardener-node-agent's unit and binary", () => {
     expect(memory.jobs.filter((job) => job.endsWith(name))).toEqual([]);
   });
 
-  it('are only the default of a setting', async () => {
+  it('stay unmanaged when the settings name others', async () => {
     const memory = newNode(config(gardener));
     expect(await settle(memory, { unmanagedUnits: ['kubelet.service'], unmanagedFiles: ['/opt/bin/kubelet'] })).toEqual([]);
-    expect([unitFile, binary, '/opt/bin/kubelet'].map((path) => memory.files.has(path))).toEqual([true, true, false]);
+    expect([unitFile, binary, '/opt/bin/kubelet'].map((path) => memory.files.has(path))).toEqual([false, false, false]);
   });
 
   it.each([name, 'other.service'])('do not keep a config from deploying this agent as %s', async (ownUnit) => {
