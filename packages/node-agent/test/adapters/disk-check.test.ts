@@ -1,7 +1,6 @@
-import fs from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { expect, it, jest } from '@jest/globals';
-import { checkDisk } from '../../src/adapters/disk-check.js';
+import { expect, it } from '@jest/globals';
+import { checkDisk, noRoomError } from '../../src/adapters/disk-check.js';
 import { diskProblem } from '../../src/problems/problem.js';
 
 it.each([
@@ -9,9 +8,12 @@ it.each([
   ['has no limits', { blocks: 0, bavail: 0, files: 0, ffree: 0 }, undefined],
   ['is out of space', { blocks: 9, bavail: 0, files: 9, ffree: 1 }, 'DISK_FULL'],
   ['is out of inodes', { blocks: 9, bavail: 1, files: 9, ffree: 0 }, 'DISK_FULL'],
-])('a disk that %s', async (_, usage, code) => {
-  const statfs = jest.spyOn(fs, 'statfs').mockResolvedValue(usage as never);
-  const found = await checkDisk(tmpdir(), '/').catch((error: unknown) => diskProblem(error)?.code ?? error);
-  statfs.mockRestore();
-  expect(found).toBe(code);
+])('a disk that %s', (_, usage, code) => {
+  const error = noRoomError('/var/lib', usage);
+  expect(error && (diskProblem(error)?.code ?? error)).toBe(code);
+});
+
+it('a writable directory passes, and a missing one does not', async () => {
+  await expect(checkDisk(tmpdir(), '/')).resolves.toBeUndefined();
+  await expect(checkDisk(tmpdir(), '/no-such-directory')).rejects.toMatchObject({ code: 'ENOENT' });
 });
