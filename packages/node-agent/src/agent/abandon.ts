@@ -27,6 +27,13 @@ export async function sweepLeftovers(earlier: Plan | undefined, run: Run, ports:
   return withoutObsolete(mergeLeftovers(earlier, run.plan), obsolete);
 }
 
+/** A crash at the start of a run leaves its config on disk. If that config is withdrawn, no later run replaces it. */
+export async function forgetUnstarted({ run }: Journal, files: FileSystem): Promise<void> {
+  if (run?.failure !== undefined) return;
+  const [stored, applied] = [await files.read(paths.inProgress), await files.read(paths.lastApplied)];
+  if (stored && applied && Buffer.compare(stored, applied) !== 0) await files.write(paths.inProgress, applied, 0o600);
+}
+
 async function cleanUp(plan: Plan, inUse: readonly OperatingSystemConfig[], ports: Ports): Promise<Obsolete> {
   const { files } = ports;
   const remove = await removerFor(inUse, ports);

@@ -14,7 +14,7 @@ import type { Ports } from '../ports.js';
 import { otherKubelet } from '../steps/await-node-status.js';
 import { appliedPatch, heldBackPatch } from '../steps/node-patch.js';
 import type { RunChange, StepContext } from '../steps/step.js';
-import { abandon } from './abandon.js';
+import { abandon, forgetUnstarted } from './abandon.js';
 import type { Agent } from './agent.js';
 import { carryOut, type RunEnd } from './carry-out.js';
 import { lookAfterBoot } from './look-after-boot.js';
@@ -63,6 +63,7 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
       return { then: (await reportApplied(seen, ports)) ? 'again' : 'again-soon', secretName };
     }
     case 'wait':
+      if (next.for === 'change') await forgetUnstarted(journal, ports.files);
       await noteClosedGate({ ...seen, journal: await keepShared(journal, ports.files) }, ports);
       await tellHeldBack(next, seen, ports);
       return { then: 'wait', waitsFor: [next.for, reasonOf(next) ?? []].flat().join(': '), secretName };
