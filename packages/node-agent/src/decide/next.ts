@@ -49,7 +49,9 @@ export function decideNext({ journal, checksum, node, isInPlace, isOtherOs = fal
   if (!needsEmptyNode(plan.flags)) return { do: 'start', plan, order: undefined };
   if (order === undefined) return { do: 'wait', for: 'node', plan };
   // An answered order is none any more: who gave it may be filling the node again.
-  return isAsked ? { do: 'start', plan, order } : { do: 'wait', for: 'ready', plan };
+  if (!isAsked) return { do: 'wait', for: 'ready', plan };
+  // After a late rollback both configs name the same system, so comparing them finds no OS update.
+  return { do: 'start', plan: isOtherOs ? { ...plan, flags: { ...plan.flags, operatingSystem: true } } : plan, order };
 }
 
 /** Such a run may wait forever, so an order takes its place. An ordered run leaves the mirror for later. */

@@ -107,6 +107,13 @@ describe('what an agent does next', () => {
     expect(next({ checksum: 'old', isOtherOs: true }).do).toBe('report-applied');
   });
 
+  it('adds the OS update to an ordered change if the node runs another system', () => {
+    expect(next({ plan: kubelet, node: readyNode(), isOtherOs: true })).toMatchObject({
+      do: 'start',
+      plan: { flags: { ...kubelet.flags, operatingSystem: true } },
+    });
+  });
+
   it.each(['successful', 'failed'])('takes an order that was answered (%s) for none, whatever config comes after', (result) => {
     const answered = journal({ answered: order.claim });
     expect(next({ journal: answered, plan: kubelet, node: withResult(readyNode(), result) })).toMatchObject({ do: 'wait', for: 'ready' });

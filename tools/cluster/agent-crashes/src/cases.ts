@@ -94,6 +94,10 @@ const regressions = [
   'reverted/boot-new/after:rename:/var/lib/gardener-node-agent/last-applied-osc.yaml:1',
   // An order for the applied config changed the stored copy of it.
   'reverted-update/kill/after:link:state/agent.lock:1',
+  // A withdrawn config stayed on disk.
+  'reverted/kill/after:create:state/.journal.json.inplace-new:1',
+  // The retry after a late rollback left out the OS update.
+  'all/boot-old/after:fsync:state:38',
 ];
 
 /** The cases that do not come from a recording. */

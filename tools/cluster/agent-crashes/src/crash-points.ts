@@ -52,6 +52,8 @@ export class Recorder {
   #worlds: { readonly kill: string; readonly powerCut: string } | undefined;
 
   add(point: string, report: OperationReport, { disk, host }: Machine, hasSupervisor: boolean): void {
+    // Whether a run lasts until the next heartbeat differs from run to run. The Lease's creation stands for its renewals.
+    if (report.verb === 'PATCH' && point.includes('/leases/')) return;
     const isChange = report.when === 'after' && report.changesNothing !== true;
     if (isChange && /^(POST|PUT|PATCH|DELETE|spawn|exit|command)$/.test(report.verb)) this.#events += 1;
     if (isChange || this.#worlds === undefined) {
