@@ -5,6 +5,7 @@ import { decideOsUpdate, type OsUpdateFacts } from '../decide/os-update.js';
 import type { Failure, OsUpdateRecord } from '../journal/journal.js';
 import { monotonic } from '../monotonic.js';
 import type { CommandResult } from '../ports.js';
+import { errorDetail } from '../problems/error-detail.js';
 import { noteBoot } from './rewrite-config.js';
 import { done, failed, type Step, type StepContext, type StepOutcome } from './step.js';
 
@@ -95,7 +96,7 @@ async function runCommand(context: StepContext, { bootID, version, wanted, hasBe
     { command: update.command, args: update.args ?? [], deadlineMilliseconds: settings.timeouts.osCommand, attempt: attemptOf(context) },
     signal,
   );
-  ports.logger.info({ ...result }, 'the OS update command ended');
+  ports.logger.info({ ...redacted(result) }, 'the OS update command ended');
   // The boot stays that of the start: one that the command itself brought about is another.
   await note(context, bootID, endOf(result));
   return undefined;
@@ -106,8 +107,12 @@ type Moment = Pick<OsUpdateRecord, 'state' | 'failure' | 'knownRuns'>;
 function endOf(result: CommandResult): Moment {
   const verdict = classifyCommand(result);
   if (verdict !== 'final') return { state: verdict };
-  return { state: 'interrupted', failure: { code: 'OS_UPDATE_FAILED', detail: describeCommandFailure(result) } satisfies Failure };
+  const failure: Failure = { code: 'OS_UPDATE_FAILED', detail: describeCommandFailure(redacted(result)) };
+  return { state: 'interrupted', failure };
 }
+
+/** The command may download its image from a signed URL. Only os-update.log keeps the output as it was. */
+const redacted = (result: CommandResult): CommandResult => ({ ...result, output: errorDetail(result.output) });
 
 async function note({ ports, run, record }: StepContext, bootID: string, moment: Moment): Promise<void> {
   const [now, ticks] = [ports.clock.now(), monotonic(ports.clock)];

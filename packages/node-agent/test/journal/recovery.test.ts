@@ -100,6 +100,16 @@ describe('a step of an update', () => {
     expect(memory.log.join()).not.toContain('hunter2');
   });
 
+  it("keeps a signed URL in the OS update command's output off the Node and out of the log", async () => {
+    const output = `GET https://me:hunter2@os.example/image?signature=${'hunter2'.repeat(400)} failed`;
+    const memory = await settledNode(config(), { command: () => ({ exitCode: 1, output }) });
+    memory.setSecret(secretOf(config({ os: '2.0.0' })));
+    makeReady(memory);
+    await recover(memory);
+    expect(annotationsOf(memory)[marks.updateFailedReason]).toMatch(/output: GET https:\/\/os\.example\/image failed$/u);
+    expect(memory.log.join()).not.toContain('hunter2');
+  });
+
   it('reports a missing Secret', async () => {
     const memory = await settledNode();
     memory.setSecret(secretOf(config({ kubelet: '1.32.0', files: [{ path: '/x', content: { secretRef: { name: 'a', dataKey: 'b' } } }] })));
