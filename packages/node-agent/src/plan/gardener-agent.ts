@@ -1,5 +1,6 @@
 import { inPlaceSpecOf, type OperatingSystemConfig } from '@gardener-inplace/api';
 import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool';
+import { hostsPath } from '../containerd/settings.js';
 import type { Plan } from './plan.js';
 
 // Every config that gardenlet makes installs gardener-node-agent: its unit, its binary and its settings.
@@ -29,9 +30,10 @@ export function unmanagedUnitsOf(config: OperatingSystemConfig, { ownUnit, unman
 export function withoutUnmanaged(plan: Plan, config: OperatingSystemConfig, settings: Unmanaged): Plan {
   const names = unmanagedUnitsOf(config, settings);
   const isManaged = (path: string): boolean => path !== binary && !settings.unmanagedFiles?.includes(path);
-  const { files, units } = plan;
+  const { files, units, containerd } = plan;
   return {
     ...plan,
+    ...(containerd && { containerd: { registries: containerd.registries.filter((upstream) => isManaged(hostsPath(upstream))) } }),
     files: { changed: files.changed.filter(isManaged), removed: files.removed.filter(isManaged) },
     units: {
       changed: units.changed.filter(({ name }) => !names.includes(name)),

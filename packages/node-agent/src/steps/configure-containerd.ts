@@ -105,7 +105,7 @@ async function removeUnusedRegistries({ ports, config, run }: StepContext): Prom
 async function writeHosts(registry: RegistryConfig, context: StepContext): Promise<void> {
   const { files } = context.ports;
   const [path, wanted] = [hostsPath(registry.upstream), hostsToml(registry)];
-  if ((await readText(files, path)) === wanted) return;
+  if (context.settings.unmanagedFiles?.includes(path) || (await readText(files, path)) === wanted) return;
   if (registry.readinessProbe === true) await probeHosts(registry, context);
   await files.write(path, wanted, mode);
 }

@@ -98,6 +98,18 @@ describe('containerd', () => {
   });
 });
 
+it.each([
+  ['its registry is added', [], [mirror]],
+  ['its registry is added with a probe', [], [{ ...mirror, readinessProbe: true }]],
+  ['its registry is removed', [mirror], []],
+])('an unmanaged hosts.toml stays as it is when %s', async (_, before, after) => {
+  const memory = await settledNode(withContainerd({ registries: before }));
+  await memory.ports.files.write(hosts, 'by hand', 0o600);
+  const osc = withContainerd({ registries: after });
+  await apply(memory, osc, { unmanagedFiles: [hosts] });
+  expect([textOf(memory, hosts), annotationsOf(memory)[marks.appliedChecksum]]).toEqual(['by hand', checksumOf(osc)]);
+});
+
 describe('a mirror with a readiness probe', () => {
   const registries = [{ ...mirror, readinessProbe: true, hosts: [{ url: 'https://mirror.example', caCerts: ['ca.crt'] }] }];
   const files = [textFile('/etc/containerd/certs.d/images.example/ca.crt', 'CA')];
