@@ -23,6 +23,21 @@ describe('a late rollback', () => {
     },
   );
 
+  it('after a config with a new kubelet was recorded is made up for by the next order', async () => {
+    const memory = await settledNode(config(), { command: (_, node) => reboots(node) });
+    memory.setSecret(secretOf(config({ os: '1.1.0', kubelet: '1.32.0' })));
+    makeReady(memory);
+    await runUntilNoted(memory, '"record-applied"\n');
+    boot(memory, '1.0.0', 'boot-3');
+    await runUntilIdle(memory);
+    expect(answerOf(memory)).toEqual(['failed', 'OS_ROLLED_BACK']);
+
+    makeReady(memory, '2026-01-02T00:00:00Z');
+    await runUntilIdle(memory);
+    expect(answerOf(memory)).toEqual(['successful', undefined]);
+    expect(memory.commands).toHaveLength(2);
+  });
+
   it('after the report is seen on the Node', async () => {
     const memory = await settledNode(config(), { command: (_, node) => reboots(node) });
     memory.setSecret(secretOf(config({ os: '1.1.0' })));
