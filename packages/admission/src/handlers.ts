@@ -24,6 +24,7 @@ export interface ShootHandlerOptions {
 
 /** The same with a lookup that may be asynchronous. */
 export interface AsyncShootHandlerOptions extends Omit<ShootHandlerOptions, 'cloudProfileOf'> {
+  /** Looks up the CloudProfile of a Shoot. If the result is undefined, the Shoot is refused. */
   readonly cloudProfileOf: (shoot: Shoot) => CloudProfile | undefined | PromiseLike<CloudProfile | undefined>;
 }
 
@@ -122,6 +123,7 @@ export const machineDeploymentHandler =
       : allowed;
 
 export interface DeclaredFeaturesHandlerOptions {
+  /** Access to the cached nodes. */
   readonly nodes: ClusterNodes;
   /** Whether the node cache has synced. */
   readonly isReady: () => boolean;

@@ -14,6 +14,7 @@ export interface AdmissionServerOptions {
   readonly port?: number | undefined;
   /** Default: all addresses with TLS, loopback without. */
   readonly host?: string | undefined;
+  /** Receives failed requests and certificate changes. */
   readonly log: Logger;
   /** Readiness, served at /readyz. Default: always ready. */
   readonly isReady?: (() => boolean) | undefined;

@@ -13,6 +13,7 @@ export type WebhookPlace =
 export interface WebhookConfigurationOptions {
   /** Name of the object. Default: `gardener-inplace`. */
   readonly name?: string;
+  /** Where the API server reaches the webhook: a URL or a Service. */
   readonly at: WebhookPlace;
   /** PEM of the CA that signed the serving certificate. Concatenate both CAs during a rotation. */
   readonly authority: string;

@@ -15,12 +15,15 @@ import { extenderRoute, reviewRoute, type Route } from './routes.js';
 import { createSources } from './sources.js';
 
 export interface WebhookOptions {
+  /** Client of the cluster with the CloudProfiles and nodes. */
   readonly client: KubeClient;
+  /** Receives failures, and which checks are available. */
   readonly log: Logger;
   /** Validation options. `now` is the time of each request. */
   readonly validation?: Omit<ValidationOptions, 'now'> | undefined;
   /** Version and gates of the API server and scheduler; decides which features count. */
   readonly server: Component;
+  /** Returns the time of a request. Default: the system clock. */
   readonly clock?: (() => Date) | undefined;
   /** What to check. Only the kinds needed for it are watched. Default: whatever the cluster allows. */
   readonly questions?: readonly WebhookQuestion[] | undefined;

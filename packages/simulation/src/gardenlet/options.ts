@@ -12,6 +12,7 @@ export interface GardenletOptions extends Omit<SimulationOptions, 'client'> {
   readonly target: KubeClient;
   /** Namespace of the Shoot's control plane, for example `shoot--dev--demo`. */
   readonly technicalID: string;
+  /** What the operating system's extension adds to each OperatingSystemConfig. */
   readonly operatingSystem: OperatingSystemExtension;
   /** Source of the machine types' capacities, which Gardener's machine controller needs. Default: capacities are omitted. */
   readonly cloudProfile?: CloudProfile;
