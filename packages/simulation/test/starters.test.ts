@@ -39,6 +39,6 @@ describe('whoever is started says at once what it was not given', () => {
     for (const options of [undefined, null, {}, 'text'])
       expect(() => start(name, options, signal)).toThrow(new TypeError(`${name} needs the option ${first}`));
     for (const end of [undefined, null, {}, new AbortController()])
-      expect(() => start(name, needed, end)).toThrow(new TypeError(`${name} needs an AbortSignal, which ends what it starts`));
+      expect(() => start(name, needed, end)).toThrow(new TypeError(`${name} needs an AbortSignal to stop it`));
   });
 });

@@ -53,9 +53,9 @@ describe('virtual time', () => {
 
   it('says when what was waited for does not come', async () => {
     const time = createVirtualTime({ stallMilliseconds: 1 });
-    await expect(time.runUntil(() => false)).rejects.toThrow('nothing is left to happen, and what was waited for has not');
+    await expect(time.runUntil(() => false)).rejects.toThrow('the condition is still false, and no timers or requests are pending');
     const again = (): void => void time.clock.startTimer(60_000, again);
     again();
-    await expect(time.runUntil(() => false, { limitMilliseconds: 600_000 })).rejects.toThrow('has not happened within 600 s');
+    await expect(time.runUntil(() => false, { limitMilliseconds: 600_000 })).rejects.toThrow('did not become true within 600 s');
   });
 });

@@ -13,7 +13,9 @@ import {
 
 /** Options shared by all simulated components. */
 export interface SimulationOptions {
+  /** Client of the cluster that the component runs in. */
   readonly client: KubeClient;
+  /** Receives warnings and failed steps. */
   readonly log: Logger;
   /** Clock for waits and timestamps. Connections always use real time. Default: the system clock. */
   readonly clock?: Clock | undefined;
@@ -57,7 +59,7 @@ export function startActor(
     onReconciled: ({ key, error }) => {
       if (error === undefined || signal.aborted) return;
       const isOvertaken = isKubeError(error) && (error.code === 409 || error.code === 404);
-      log[isOvertaken ? 'debug' : 'warn']({ actor: name, key, err: error }, 'Step of the simulation failed');
+      log[isOvertaken ? 'debug' : 'warn']({ actor: name, key, err: error }, 'Simulation step failed');
     },
   });
   return { wake: (key) => queue.add(key), stopped: Promise.all([running, ...watching]).then(() => undefined) };

@@ -23,5 +23,5 @@ export function demandGiven(starter: string, options: object, needed: Readonly<R
   const fields = (options ?? {}) as Readonly<Record<string, unknown>>;
   const missing = Object.entries(needed).find(([name, isGiven]) => !isGiven(fields[name]));
   if (missing !== undefined) throw new TypeError(`${starter} needs the option ${missing[0]}`);
-  if (!isSignal(signal)) throw new TypeError(`${starter} needs an AbortSignal, which ends what it starts`);
+  if (!isSignal(signal)) throw new TypeError(`${starter} needs an AbortSignal to stop it`);
 }

@@ -63,12 +63,12 @@ export function createVirtualTime(options: VirtualTimeOptions = {}): VirtualTime
         const due = clock.nextDue;
         if (due === undefined) {
           idle += 1;
-          if (idle > maximumIdleStalls) throw new Error('nothing is left to happen, and what was waited for has not');
+          if (idle > maximumIdleStalls) throw new Error('the condition is still false, and no timers or requests are pending');
           await realSleep(stallMilliseconds / 10);
           continue;
         }
         idle = 0;
-        if (due > end) throw new Error(`what was waited for has not happened within ${limitMilliseconds / 1000} s`);
+        if (due > end) throw new Error(`the condition did not become true within ${limitMilliseconds / 1000} s`);
         await clock.advance(Math.max(due - clock.monotonic(), stepMilliseconds));
       }
     },

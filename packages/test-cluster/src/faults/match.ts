@@ -21,7 +21,7 @@ export function checkFault({ match = {}, effect }: Fault): void {
   const [possible, wanted] = [verbsOf(effect), wantedVerbs(match)];
   if (possible === undefined || wanted === undefined || wanted.some((verb) => possible.includes(verb))) return;
   const what = 'afterWrite' in effect ? `${effect.type} with afterWrite` : effect.type;
-  throw new TypeError(`a fault of type ${what} happens to ${possible.join(', ')} only; it can never hit ${wanted.join(', ')}`);
+  throw new TypeError(`a fault of type ${what} applies only to ${possible.join(', ')}; it can never match ${wanted.join(', ')}`);
 }
 
 function lackOf(effect: FaultEffect): string | undefined {

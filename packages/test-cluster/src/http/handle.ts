@@ -114,7 +114,12 @@ const reasons: Readonly<Record<number, string>> = {
 };
 
 function faultStatus({ code, reason = reasons[code], message, retryAfterSeconds }: Extract<FaultEffect, { type: 'error' }>) {
-  return failure(code, reason, message ?? `a fault answers ${code}`, retryAfterSeconds === undefined ? undefined : { retryAfterSeconds });
+  return failure(
+    code,
+    reason,
+    message ?? `injected fault with status ${code}`,
+    retryAfterSeconds === undefined ? undefined : { retryAfterSeconds },
+  );
 }
 
 /** A version of a group that nobody serves is no part of the API: its answer is no Status. */

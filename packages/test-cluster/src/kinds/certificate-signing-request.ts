@@ -17,7 +17,7 @@ export const certificateSigningRequestRules: KindRules = {
     const { expirationSeconds: seconds } = objectAt(request, 'spec');
     if (seconds === undefined || seconds === null || isInt32(seconds)) return;
     throw badRequest(
-      `CertificateSigningRequest in version "v1" cannot be handled: spec.expirationSeconds is no whole number: ${JSON.stringify(seconds)}`,
+      `CertificateSigningRequest in version "v1" cannot be handled: spec.expirationSeconds is not an integer: ${JSON.stringify(seconds)}`,
     );
   },
   /** Who asks is what the server saw, never what the request says. */

@@ -69,7 +69,7 @@ const featureProblems = (features: readonly unknown[]): readonly FieldProblem[] 
     return [
       ...(typeof name === 'string' && name.length <= 253 && feature.test(name)
         ? []
-        : [invalidValue(at(index), name, 'must start with an UpperCamelCase segment, with further ones behind slashes')]),
+        : [invalidValue(at(index), name, 'must start with an UpperCamelCase segment; separate further segments with slashes')]),
       ...(next === name ? [duplicateValue(at(index + 1), next)] : []),
       ...(next !== undefined && textOf(name) > textOf(next)
         ? [invalidValue(at(index + 1), next, 'list must be sorted alphabetically')]

@@ -11,7 +11,7 @@ const mostCopiedBytes = 3 * 1024 * 1024;
  * large (413).
  */
 export function jsonPatch(target: JsonObject, operations: readonly unknown[]): JsonObject {
-  if (!operations.every(isJsonObject)) throw badRequest('error decoding patch: an operation is an object');
+  if (!operations.every(isJsonObject)) throw badRequest('error decoding patch: each operation must be an object');
   if (!operations.every(isOperation)) throw unprocessable('an operation needs "op" and "path"');
   const copy = structuredClone(target) as JsonObject;
   let copied = 0;
@@ -21,8 +21,7 @@ export function jsonPatch(target: JsonObject, operations: readonly unknown[]): J
       if (isOfNothing(copy, operation)) continue;
       demandPaths(copy, operation);
       if (operation.op === 'copy') copied += Buffer.byteLength(JSON.stringify(found(copy, operation.from ?? '')?.value));
-      if (copied > mostCopiedBytes)
-        throw requestTooLarge(`the copies of a JSON patch may have ${mostCopiedBytes} bytes, these have ${copied}`);
+      if (copied > mostCopiedBytes) throw requestTooLarge(`the JSON patch copies ${copied} bytes; the limit is ${mostCopiedBytes}`);
       // A field that replaces nothing is added.
       const op = operation.op === 'replace' && !found(copy, operation.path) ? 'add' : operation.op;
       failed ??= applyPatch(copy, [{ value: null, ...operation, op } as Operation])[0];

@@ -23,7 +23,7 @@ export function saveStore(served: ServedResources, store: StoreEngine): string {
 export function loadStore(served: ServedResources, store: StoreEngine, yaml: string): void {
   // Aliases can make cycles; a saved state has none.
   const list: unknown = parse(yaml, { maxAliasCount: 0 });
-  if (!isJsonObject(list) || !Array.isArray(list['items'])) throw new Error('a saved state is a List with items');
+  if (!isJsonObject(list) || !Array.isArray(list['items'])) throw new Error('a saved state must be a List with items');
   const items: readonly unknown[] = list['items'];
   const defined = definitionsIn(served, items);
   const findKind = (apiVersion: string, kind: string): ResourceType | undefined =>
@@ -58,7 +58,7 @@ function objectOf(
   const what = `${resource.kind} ${name}`;
   demandTypes(metadata, metadataTypes, 'metadata.', what);
   if (resource.namespaced && !metadata['namespace']) throw new Error(`${what} needs metadata.namespace`);
-  if (!resource.namespaced && metadata['namespace'] !== undefined) throw new Error(`${what} can have no metadata.namespace`);
+  if (!resource.namespaced && metadata['namespace'] !== undefined) throw new Error(`${what} must not have metadata.namespace`);
   versionOf(object, what);
   return [resource, { ...object, metadata } as KubeObject];
 }
@@ -67,5 +67,5 @@ function versionOf(object: JsonObject, what: string): number | undefined {
   const version = objectAt(object, 'metadata')['resourceVersion'];
   if (version === undefined || version === null) return undefined;
   if (typeof version === 'string' && /^\d+$/.test(version) && Number.isSafeInteger(Number(version))) return Number(version);
-  throw new Error(`metadata.resourceVersion of ${what} is no version: ${JSON.stringify(version)}`);
+  throw new Error(`metadata.resourceVersion of ${what} is not a string of digits: ${JSON.stringify(version)}`);
 }

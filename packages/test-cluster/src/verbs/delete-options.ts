@@ -14,12 +14,12 @@ export function readDeleteOptions(sent: JsonObject): DeleteOptions {
   const { gracePeriodSeconds: grace, propagationPolicy: policy, orphanDependents: orphans } = sent;
   const preconditions = objectAt(sent, 'preconditions');
   demand(sent, 'gracePeriodSeconds', Number.isSafeInteger, 'a whole number');
-  demand(sent, 'propagationPolicy', isText, 'a text');
+  demand(sent, 'propagationPolicy', isText, 'a string');
   demand(sent, 'orphanDependents', isFlag, 'true or false');
   demand(sent, 'dryRun', Array.isArray, 'a list');
   demand(sent, 'preconditions', isJsonObject, 'an object');
-  demand(preconditions, 'uid', isText, 'a text');
-  demand(preconditions, 'resourceVersion', isText, 'a text');
+  demand(preconditions, 'uid', isText, 'a string');
+  demand(preconditions, 'resourceVersion', isText, 'a string');
   const problems = [...propagationProblems(policy, orphans), ...dryRunProblems(arrayAt(sent, 'dryRun'))];
   if (problems.length > 0) throw invalid(optionsOfKind('DeleteOptions'), '', problems);
   const { uid, resourceVersion } = preconditions;

@@ -79,6 +79,6 @@ function listOf(value: unknown): readonly unknown[] {
 }
 
 function objectOf(value: unknown): JsonObject {
-  if (!isJsonObject(value)) throw badRequest('error decoding patch: a merge patch is a JSON object');
+  if (!isJsonObject(value)) throw badRequest('error decoding patch: a merge patch must be a JSON object');
   return value;
 }

@@ -52,17 +52,17 @@ describe('which requests a fault hits', () => {
     [
       'a watch for an error after the write',
       { match: { verb: 'watch' }, effect: { type: 'error', code: 500, afterWrite: true } },
-      'a fault of type error with afterWrite happens to create, update, patch, delete, deletecollection only; it can never hit watch',
+      'a fault of type error with afterWrite applies only to create, update, patch, delete, deletecollection; it can never match watch',
     ],
     [
       'lists for the end of a watch',
       { match: { verb: ['get', 'list'] }, effect: { type: 'watch', end: 'close' } },
-      'a fault of type watch happens to watch only; it can never hit get, list',
+      'a fault of type watch applies only to watch; it can never match get, list',
     ],
     [
       'a write for an old state',
       { match: { verb: 'patch' }, effect: { type: 'stale', resourceVersion: '1' } },
-      'a fault of type stale happens to get, list only; it can never hit patch',
+      'a fault of type stale applies only to get, list; it can never match patch',
     ],
   ])('refuses %s: it could hit nothing', async (_, fault, message) => {
     const server = await cluster();
@@ -100,7 +100,7 @@ describe('errors', () => {
       429,
       '3',
       'TooManyRequests',
-      'a fault answers 429',
+      'injected fault with status 429',
       { retryAfterSeconds: 3 },
     ]);
   });

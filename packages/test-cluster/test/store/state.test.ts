@@ -52,21 +52,21 @@ describe('the state as YAML', () => {
   });
 
   it.each([
-    ['text', 'a saved state is a List with items'],
+    ['text', 'a saved state must be a List with items'],
     ['items: [{ apiVersion: v1, kind: Widget }]', 'Widget of v1 is not served'],
     ['items: [1]', 'an item without kind of no apiVersion is not served'],
     ['items: [{ apiVersion: v1, kind: Node }]', 'Node has no metadata.name'],
-    ['{ metadata: { resourceVersion: abc }, items: [] }', 'metadata.resourceVersion of the List is no version: "abc"'],
+    ['{ metadata: { resourceVersion: abc }, items: [] }', 'metadata.resourceVersion of the List is not a string of digits: "abc"'],
     [
       'items: [{ apiVersion: v1, kind: Node, metadata: { name: a, resourceVersion: abc } }]',
-      'metadata.resourceVersion of Node a is no version: "abc"',
+      'metadata.resourceVersion of Node a is not a string of digits: "abc"',
     ],
     [
       'items: [{ apiVersion: v1, kind: Node, metadata: { name: a, ownerReferences: 5 } }]',
       'cannot unmarshal 5 into metadata.ownerReferences',
     ],
     ['items: [{ apiVersion: v1, kind: Pod, metadata: { name: a } }]', 'Pod a needs metadata.namespace'],
-    ['items: [{ apiVersion: v1, kind: Node, metadata: { name: a, namespace: b } }]', 'Node a can have no metadata.namespace'],
+    ['items: [{ apiVersion: v1, kind: Node, metadata: { name: a, namespace: b } }]', 'Node a must not have metadata.namespace'],
     ['items: [&cycle { apiVersion: v1, kind: Node, metadata: { name: a }, spec: *cycle }]', 'Alias resolution is disabled'],
   ])('refuses %s and stays as it was', async (yaml, message) => {
     const server = await cluster();

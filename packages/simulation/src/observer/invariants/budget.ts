@@ -3,7 +3,7 @@ import { type Invariant, isNode } from './invariant.js';
 
 export const budget: Invariant = {
   number: 1,
-  title: 'Budget: never more nodes away than it allows',
+  title: 'Budget: no more nodes are out of service than the pool allows',
   isBroken: (sight) => {
     const { before, after, world, pools } = sight;
     const pool = pools.find(({ name }) => name === poolOf(after));

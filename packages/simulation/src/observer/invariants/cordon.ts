@@ -9,7 +9,7 @@ export const cordon: Invariant = {
     if (!isNode(sight) || after === undefined || before?.spec?.unschedulable !== true || isClaimed(before)) return undefined;
     if (!programs.isOurs(write.userAgent)) return undefined;
     if (after.spec?.unschedulable !== true) return `${write.userAgent} uncordoned a node that someone else had cordoned`;
-    return isClaimed(after) ? `${write.userAgent} put its name on the cordon of someone else` : undefined;
+    return isClaimed(after) ? `${write.userAgent} took ownership of someone else's cordon` : undefined;
   },
 };
 

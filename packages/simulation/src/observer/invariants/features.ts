@@ -5,7 +5,7 @@ const feature = 'RestartAllContainersOnContainerExits';
 
 export const features: Invariant = {
   number: 0,
-  title: 'Declared features: pods go only where what they need is declared',
+  title: 'Declared features: pods run only on nodes that declare what they need',
   isBroken: ({ write, before, after, world }) => {
     const nodeName = after?.spec?.nodeName;
     if (write.resource.plural !== 'pods' || nodeName === undefined || before?.spec?.nodeName === nodeName || !needsRestartOfAll(after))

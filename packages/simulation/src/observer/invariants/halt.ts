@@ -11,7 +11,7 @@ export const halt: Invariant = {
     // A release takes mark and claim off in one patch, so what stood before it counts too.
     if (!isTaken(after)) return hasFailed(before) || hasFailed(after) ? 'lost its slot while failed' : undefined;
     const isRetried = hasFailed(before) && !hasFailed(after) && !hasSucceeded(after) && targetOf(before) === targetOf(after);
-    return isRetried ? 'its failure was taken back without a person and without a new target' : undefined;
+    return isRetried ? 'its failure was cleared without a retry by a user or a new target' : undefined;
   },
 };
 

@@ -11,11 +11,11 @@ export const order: Invariant = {
     if (isOpened && isTaken(after) && programs.isOurs(write.userAgent)) return 'uncordoned before it was given back';
     if (!mayBegin(before) && mayBegin(after)) {
       const left = world.all('pods').filter((pod) => pod.spec?.nodeName === write.name && mustLeave(pod));
-      if (left.length > 0) return `told ready with ${left.length} pods on it`;
+      if (left.length > 0) return `marked ready with ${left.length} pods on it`;
     }
     const [earlier, attempt] = [attemptOf(before), attemptOf(after)];
     const begins = attempt !== undefined && attempt.ended === undefined && attempt.started !== earlier?.started;
-    if (begins && !mayBegin(before)) return 'began to update without being told';
+    if (begins && !mayBegin(before)) return 'began to update before it was marked ready';
     if (begins && earlier !== undefined && earlier.ended === undefined && earlier.target === attempt.target)
       return 'began twice for one target';
     return undefined;

@@ -2,7 +2,7 @@ import { isPerson } from '../programs.js';
 import { attemptOf, claimOf, hasSucceeded, isTaken, poolOf, slotsOf } from '../world.js';
 import { isNode, type Sight } from './invariant.js';
 
-export const restartTitle = 'Restart: no attempt repeated, no slot lost, no node claimed twice, whoever was killed';
+export const restartTitle = 'Restart: a crash repeats no attempt, loses no slot and claims no node twice';
 
 /** Judges with a memory: what a process that starts from nothing must find in the cluster instead of doing it again. */
 export function createRestartJudge(): (sight: Sight) => string | undefined {
