@@ -30,7 +30,7 @@ export const fits =
   (value, path) =>
     is(value) ? undefined : `${path} must be ${what}`;
 
-export const text = fits((value) => typeof value === 'string', 'a text');
+export const text = fits((value) => typeof value === 'string', 'a string');
 export const truth = fits((value) => typeof value === 'boolean', 'true or false');
 
 function first<T>(entries: readonly T[], problem: (entry: T) => string | undefined): string | undefined {

@@ -21,7 +21,7 @@ describe('a config', () => {
     [{ spec: { files: [null] } }, 'spec.files[0] must be an object'],
     [{ spec: { units: 'abc' } }, 'spec.units must be a list'],
     [{ spec: {}, status: { extensionFiles: [{}] } }, 'status.extensionFiles[0].path is missing'],
-    [{ spec: { inPlaceUpdates: { operatingSystemVersion: 5 } } }, 'spec.inPlaceUpdates.operatingSystemVersion must be a text'],
+    [{ spec: { inPlaceUpdates: { operatingSystemVersion: 5 } } }, 'spec.inPlaceUpdates.operatingSystemVersion must be a string'],
     [file({ path: 5 }), 'spec.files[0].path must be an absolute path of a file outside of /var/lib/gardener-inplace-node-agent'],
     [
       file({ path: '/var/lib//gardener-inplace-node-agent/journal.json' }),
@@ -31,7 +31,7 @@ describe('a config', () => {
     [file({ permissions: 'rwx' }), 'spec.files[0].permissions must be a file mode as a number, such as 420'],
     [file({ content: undefined }), 'spec.files[0].content is missing'],
     [file({ content: {} }), 'spec.files[0].content must have exactly one of inline, secretRef and imageRef'],
-    [file({ content: { inline: { data: 5 } } }), 'spec.files[0].content.inline.data must be a text'],
+    [file({ content: { inline: { data: 5 } } }), 'spec.files[0].content.inline.data must be a string'],
     [file({ content: { inline: { encoding: 'rot13', data: '' } } }), 'spec.files[0].content.inline.encoding must be b64 or empty'],
     [file({ content: { inline: { encoding: 'b64', data: '!!!!' } } }), 'spec.files[0].content.inline.data must be base64'],
     [
