@@ -33,6 +33,10 @@ export function readExports(files: readonly string[]): (file: string) => Export[
     return [comment, ...tags.map(({ name, text }) => `${tagLabels[name]} ${ts.displayPartsToString(text)}`)].join(' ');
   };
 
+  // A generic type has the members of its constraint, such as `toString`.
+  const isBuiltIn = ({ declarations = [] }: ts.Symbol): boolean =>
+    declarations.some((declaration) => program.isSourceFileDefaultLibrary(declaration.getSourceFile()));
+
   const describe = (exported: ts.Symbol): Export => {
     const { name } = exported;
     const symbol = exported.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(exported) : exported;
@@ -45,10 +49,12 @@ export function readExports(files: readonly string[]): (file: string) => Export[
       section,
       usage: call ? `${name}(${call.parameters.map(parameterOf).join(', ')})` : name,
       text: textOf(deprecated ?? symbol),
-      fields: (fields === undefined || fields.isUnion() ? [] : fields.getProperties()).map((field) => ({
-        name: field.name + (field.flags & ts.SymbolFlags.Optional ? '?' : ''),
-        text: textOf(field),
-      })),
+      fields: (fields === undefined || fields.isUnion() ? [] : fields.getProperties().filter((field) => !isBuiltIn(field))).map(
+        (field) => ({
+          name: field.name + (field.flags & ts.SymbolFlags.Optional ? '?' : ''),
+          text: textOf(field),
+        }),
+      ),
     };
   };
 
