@@ -12,7 +12,10 @@ export const poolBlocker = (context: GateContext, progress: RolloutProgress): Po
   failureBlocker(context) ?? canaryBlocker(context, progress) ?? waveBlocker(context, progress) ?? timeBlocker(context, progress);
 
 /** One update that fits no window, among others that do, is an outlier. No newer measurement could ever replace it. */
-function timeBlocker(context: GateContext, { durations }: RolloutProgress): PolicyBlocker | undefined {
+export function timeBlocker(
+  context: Pick<GateContext, 'policy' | 'rules' | 'shootInfo' | 'now'>,
+  { durations }: RolloutProgress,
+): PolicyBlocker | undefined {
   const [longest = context.rules.expected, next = longest] = durations.toSorted((a, b) => b - a);
   const blocker = windowBlocker(context, longest);
   return blocker?.code === 'WINDOW_TOO_SHORT' && next < longest ? windowBlocker(context, next) : blocker;

@@ -53,7 +53,10 @@ export function windowIntervals(
 }
 
 /** Why a node that takes `needed` milliseconds may not start now. */
-export function windowBlocker({ policy, shootInfo, now }: GateInput, needed: number): PolicyBlocker | undefined {
+export function windowBlocker(
+  { policy, shootInfo, now }: Pick<GateInput, 'policy' | 'shootInfo' | 'now'>,
+  needed: number,
+): PolicyBlocker | undefined {
   if (isAlwaysOpen(policy)) return undefined;
   const within = openSpans(policy, shootInfo);
   if (within === undefined) {

@@ -133,6 +133,36 @@ describe('a window', () => {
   });
 });
 
+describe('a slot that was stored just before the controller died', () => {
+  function interrupted(policy: PoolPolicy) {
+    const pool = rolling(policy);
+    while (Object.keys(poolRecordOf(pool.world.snapshot().deployments)?.selected ?? {}).length === 0) pool.writeOnly(1);
+    expect(pool.cordoned()).toEqual([]);
+    return pool;
+  }
+  const window = { start: '12:00', end: '12:30' };
+
+  it('is used while the update still fits into the window', () => {
+    expect(interrupted({ window }).after(5)).toEqual(['node-01', 'node-02']);
+  });
+
+  it.each([25, 60])('waits for the next window %d minutes later', (minutes) => {
+    const pool = interrupted({ window });
+    expect([pool.after(minutes), pool.why('node-01')]).toEqual([[], 'WINDOW_CLOSED']);
+    expect(pool.after(24 * 60 - minutes)).toEqual(['node-01', 'node-02']);
+    expect(pool.after(10, 'node-01', 'node-02')).toEqual(['node-03', 'node-04']);
+  });
+
+  it.each([
+    [{}, ['node-02', 'node-03']],
+    [{ canary: 1 }, ['node-02']],
+  ])('goes to another node if its own has been held since, under %j', (policy, away) => {
+    const pool = interrupted(policy);
+    pool.patchNode('node-01', holdPatch({}));
+    expect([pool.after(1), pool.why('node-01')]).toEqual([away, 'HELD']);
+  });
+});
+
 describe('waitForPods', () => {
   it.each([
     ['a pending replacement', [owned('new', '', 'ReplicaSet', unready)], false],

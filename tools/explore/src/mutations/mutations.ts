@@ -130,7 +130,7 @@ export const mutations: readonly Mutation[] = [
     failureBudget: 0,
     faults: 1,
   }),
-  mutation('select in a paused pool', '7 pause', select, ['(context.view.isPaused ? [] : [', '(context.view.replicas < 0 ? [] : ['], {
+  mutation('select in a paused pool', '7 pause', select, ['context.view.isPaused ? [] : [', 'context.view.replicas < 0 ? [] : ['], {
     mode: 'Manual',
     faults: 1,
   }),
@@ -165,5 +165,5 @@ export const mutations: readonly Mutation[] = [
     ['const isOver = Date.parse(now) - Date.parse(since) > timeout', 'const isOver = false'],
     { agent: 'silent', deadlines: true, faults: 2 },
   ),
-  mutation('take up no slot that a dead process recorded', '9 progress', select, ['  ...grantsPending(context),\n', ''], { faults: 1 }),
+  mutation('take up no slot that a dead process recorded', '9 progress', select, ['grantsPending(context);', '[];'], { faults: 1 }),
 ];

@@ -1,4 +1,4 @@
-import { marks, resources } from '@gardener-inplace/api';
+import { marks, type Node, resources } from '@gardener-inplace/api';
 import { decodeNode } from '../../node/decode.js';
 import { isUpdatedByGardenlet } from '../../node/gardenlet.js';
 import { nameOf, nodePatch } from '../decision.js';
@@ -13,10 +13,15 @@ export interface Grant {
   readonly slot: Slot;
 }
 
-/** Entries whose node finished are dropped; others only after a write or a live read shows that nothing of them can come back. */
+/**
+ * Entries whose node finished are dropped; others only after a write or a live read shows that nothing of them can come back.
+ *
+ * @param withdrawn members that give up a slot which they have not used yet
+ */
 export function nextRecord(
   view: PoolView,
   grants: readonly Grant[],
+  withdrawn: ReadonlySet<Member>,
 ): { readonly selected: Readonly<Record<string, Slot>>; readonly before: readonly Write[] } {
   const holding = view.slots.size === 0 ? [] : view.members.filter((member) => hasSlot(view, member));
   const members = new Map(holding.map((member) => [nameOf(member.node!), member]));
@@ -24,7 +29,7 @@ export function nextRecord(
   const before: Write[] = [];
   for (const [name, slot] of view.slots) {
     const member = members.get(name);
-    const write = giveUp(name, slot, member, view);
+    const write = member !== undefined && withdrawn.has(member) ? closeSlot(member.node!, slot) : giveUp(name, slot, member, view);
     if (write === 'drop') continue;
     if (write === undefined) selected[name] = slot;
     else before.push(write);
@@ -44,8 +49,11 @@ function giveUp(name: string, slot: Slot, member: Member | undefined, view: Pool
   if (isUpdatedByGardenlet(node)) return undefined;
   // Of a node that left the pool before its claim came, nothing but the record tells.
   const isHeld = member === undefined ? decodeNode(node).marks.claim !== undefined : member.holdsSlot || isPending(slot, member);
-  if (isHeld) return undefined;
-  // The claim may still be on its way from an orchestrator that leads no more: any write to the node makes it come too late.
+  return isHeld ? undefined : closeSlot(node, slot);
+}
+
+/** The claim may still be on its way from a former leader. Any write to the node makes it fail. */
+function closeSlot(node: Node, slot: Slot): Write {
   const { resourceVersion } = node.metadata ?? {};
   const annotations = { [marks.lastUpdate]: slotId(slot) };
   return nodePatch(node, {

@@ -4,6 +4,9 @@ import { isUpdatedByGardenlet } from '../../node/gardenlet.js';
 import { isMoment } from '../../node/marks.js';
 import { holdsSlot, type Phase } from '../../node/phase.js';
 import { type Effect, transitionFor } from '../../node/transitions.js';
+import { timeBlocker } from '../../policy/blockers.js';
+import { holdBlocker } from '../../policy/hold.js';
+import { rulesOf } from '../../policy/rules.js';
 import { own } from '../../readable/own.js';
 import { type Decision, nameOf, recordPatch } from '../decision.js';
 import { fitting } from '../disruptions.js';
@@ -22,9 +25,11 @@ export function planSelection(context: StepContext): readonly Decision[] {
   if (view.holder === undefined) return [];
   const former = formerHolders(view.snapshot.deployments);
   // Who still decides by a former holder's record must fail on it first: two records grant more than the budget.
-  const grants = former.length > 0 ? [] : grantsOf(context);
+  const pending = former.length > 0 ? [] : grantsPending(context);
+  const withdrawn = new Set(pending.map(({ member }) => member).filter((member) => isTooLate(member, context)));
+  const grants = former.length > 0 ? [] : [...pending.filter(({ member }) => !withdrawn.has(member)), ...newGrants(context)];
   const claims = claimsOf(context, grants);
-  const { selected, before } = nextRecord(view, grants);
+  const { selected, before } = nextRecord(view, grants, withdrawn);
   const progress = former.length === 0 && needsGate(context) ? context.gate().progress : view.record?.progress;
   const text = formatRecord({ templateHash: view.deployments[0]?.hash ?? '', selected, ...(progress && { progress }) });
   // Compared as text, so that one that nobody can read is replaced too.
@@ -47,10 +52,19 @@ export function planSelection(context: StepContext): readonly Decision[] {
   ];
 }
 
-const grantsOf = (context: StepContext): readonly Grant[] => [
-  ...grantsPending(context),
-  ...(context.view.isPaused ? [] : [...grantsToPeople(context), ...grantsByPolicy(context)]),
-];
+const newGrants = (context: StepContext): readonly Grant[] =>
+  context.view.isPaused ? [] : [...grantsToPeople(context), ...grantsByPolicy(context)];
+
+/** A crash or a pause can leave a slot unused for hours. By then the node may be held, or the window closed. */
+function isTooLate({ node, phase, deployment }: Member, { view, policy, now, gate }: StepContext): boolean {
+  if (holdsSlot(phase)) return false;
+  if (holdBlocker(node!, now) !== undefined) return true;
+  const progress = deployment.isAuto ? gate().progress : undefined;
+  return (
+    progress !== undefined &&
+    timeBlocker({ policy, rules: rulesOf(policy), shootInfo: view.snapshot.shootInfo, now }, progress) !== undefined
+  );
+}
 
 function claimsOf(context: StepContext, grants: readonly Grant[]): readonly Write[] {
   const writes = grants.flatMap(({ member, slot }) => claim(context, member, slot));
