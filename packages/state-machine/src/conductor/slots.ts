@@ -75,7 +75,8 @@ function withFailure(slot: ConductorSlot, seen: ObservedNode, { now, deadlineMil
   }
   if (slot.failure !== undefined && slot.failure !== overdue && slot.retriedAt === undefined) return { ...slot, retriedAt: now };
   const deadline = deadlineOf(slot, deadlineMilliseconds);
-  if (Date.parse(now) < deadline) return slot;
+  // The timeouts may have been raised since the node was counted as overdue.
+  if (Date.parse(now) < deadline) return slot.failure === overdue ? { ...slot, failedAt: undefined, failure: undefined } : slot;
   const failedAt = slot.failedAt ?? now;
   // A timeout leaves no result for a retry to remove. The retry shows as a step that began after the deadline.
   const isRetried = Date.parse(seen.stepSince ?? '') > deadline;

@@ -71,6 +71,14 @@ describe('a failure', () => {
     expect([0, 29, 1].map((minutes) => pool.after(minutes).run().state)).toEqual(['rolling', 'rolling', 'stopped']);
   });
 
+  it('that was only a timeout ends when the timeout is raised', () => {
+    const pool = begun().set('a', draining);
+    expect(pool.after(180).run().state).toBe('stopped');
+    pool.policy = { drainTimeout: '6h' };
+    expect(pool.run()).toMatchObject({ state: 'rolling', record: { policy: pool.policy }, requeueAt: '2026-01-01T06:20:00Z' });
+    expect(pool.set('a', updated).run().record?.finished[0]?.failedAt).toBeUndefined();
+  });
+
   it('is assumed at the deadline, which a retry restarts', () => {
     const pool = begun({ drainTimeout: '20m', updateTimeout: '10m' });
     expect(pool.after(29).run()).toMatchObject({ state: 'rolling', requeueAt: '2026-01-01T00:30:00Z' });
