@@ -1,5 +1,5 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { allowedBy, asksBudgets, blockerOf, budgetName, indexBudgets, passesUnready } from '../drain/budgets.js';
+import { allowedBy, asksBudgets, blockerOf, budgetName, indexBudgets, lastingRefusal, passesUnready } from '../drain/budgets.js';
 import { isUpdatedByGardenlet } from '../node/gardenlet.js';
 import type { PoolPolicy } from '../pool/policy.js';
 import { isWaiting, type ObservedNode } from './observe.js';
@@ -83,7 +83,8 @@ function podObstacle(evictions: readonly Eviction[], policy: PoolPolicy): Conduc
     const blocker = blockerOf(pod, budgets);
     if (blocker === undefined) continue;
     const detail = `pod ${blocker.pod}: ${blocker.detail} (${blocker.budgets.join(', ')})`;
-    if (blocker.code === 'BUDGET_USED_UP') return { code: 'BUDGET_IN_USE', detail };
+    if (blocker.code === 'BUDGET_USED_UP')
+      return { code: 'BUDGET_IN_USE', detail: budgets.some(lastingRefusal) ? `${detail}; ${blocker.help}` : detail };
     if (policy.drainDespiteImpossibleBudgets !== true) return { code: 'DRAIN_IMPOSSIBLE', detail: `${detail}; ${blocker.help}` };
   }
   return undefined;

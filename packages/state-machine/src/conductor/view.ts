@@ -1,8 +1,9 @@
 import { marks, type Pod, type PodDisruptionBudget, requireOptions, resolveIntOrPercent } from '@gardener-inplace/api';
 import { readNodeObjects } from '../node-pool/node-objects.js';
+import { checkPolicy } from '../policy/check.js';
 import type { GateNode } from '../policy/gate-types.js';
 import { parseProgress, type RolloutProgress } from '../policy/progress.js';
-import { type PoolPolicy, resolvePolicy } from '../pool/policy.js';
+import { type PoolPolicy, type ResolvedPolicy, resolvePolicy } from '../pool/policy.js';
 import { type ObservedNode, observeNode } from './observe.js';
 import { type ConductedUpdate, type ConductorRecord, type ConductorSlot, maxSlots, readConductorRecord } from './record.js';
 import { failureOf, isPending, syncRecord } from './slots.js';
@@ -26,6 +27,7 @@ export interface ConductorView {
 
 export function viewConductor(caller: string, snapshot: ConductorSnapshot, policy: PoolPolicy, now: string): ConductorView {
   requireOptions(caller, snapshot, ['pool', 'nodes', 'pods', 'budgets'], ['lease']);
+  requireValid(caller, policy);
   const { nodes: all, pods, budgets } = readNodeObjects(caller, snapshot);
   const nodes = all
     .filter(({ metadata }) => metadata?.labels?.[marks.pool] === snapshot.pool)
@@ -43,6 +45,13 @@ export function viewConductor(caller: string, snapshot: ConductorSnapshot, polic
   const pending = new Set(slots.filter((slot) => isPending(slot, byName.get(slot.node))).map(({ node }) => node));
   const started = new Map(slots.filter(({ node }) => !pending.has(node)).map((slot) => [slot.node, slot]));
   return { nodes, pods, budgets, ...limits, stored, record, started, pending };
+}
+
+/** A misspelt key would drop a window or a soak without notice. `resolvePolicy` checks the timeouts, and its result is accepted too. */
+function requireValid(caller: string, policy: PoolPolicy & Pick<ResolvedPolicy, 'isDrainTimeoutStated'>): void {
+  const { order, drainTimeout: _drain, updateTimeout: _update, healthTimeout: _health, isDrainTimeoutStated: _stated, ...rest } = policy;
+  const checked = checkPolicy(typeof order === 'function' ? rest : { ...rest, order });
+  if (!checked.ok) throw new TypeError(`${caller}: ${checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; ')}`);
 }
 
 /** The policy's state without the nodes that lost their slot unfinished. It would take them for updated, and soak them as canaries. */

@@ -5,8 +5,8 @@ import { nameOf } from '../pool/decision.js';
 
 /** How disruption budgets limit a simulated rollout. */
 export interface BudgetModel {
-  /** Why the node can never be drained. */
-  readonly impossible: (node: string) => string | undefined;
+  /** Why the node can never be drained. `drainDespiteImpossibleBudgets` does not overrule a budget that cannot be computed. */
+  readonly impossible: (node: string, isOverruled: boolean) => string | undefined;
   /** Those of the nodes, in order, that can start together while the nodes `away` are being updated. */
   readonly admit: (nodes: Iterable<Node>, away: Iterable<string>) => Iterable<Node>;
 }
@@ -21,10 +21,11 @@ export function modelBudgets(pods: readonly Pod[], budgets: readonly PodDisrupti
   const byNode = groupBy(evictions, ({ pod }) => pod.spec?.nodeName);
   const needs = new Map([...byNode].map(([node, onNode]) => [node, onNode.flatMap(({ covering }) => covering)]));
   return {
-    impossible(node) {
-      const [blocker] = (byNode.get(node) ?? [])
+    impossible(node, isOverruled) {
+      const blocker = (byNode.get(node) ?? [])
         .filter(({ covering }) => covering.length > 1 || covering.some(lastingRefusal))
-        .flatMap(({ pod, covering }) => blockerOf(pod, covering) ?? []);
+        .flatMap(({ pod, covering }) => blockerOf(pod, covering) ?? [])
+        .find(({ code }) => !isOverruled || code === 'BUDGET_USED_UP');
       return blocker && `pod ${blocker.pod}: ${blocker.detail} (${blocker.budgets.join(', ')}); ${blocker.help}`;
     },
     *admit(nodes, away) {

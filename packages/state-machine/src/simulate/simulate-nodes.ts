@@ -123,7 +123,7 @@ class SimulatedPool {
   private obstacleOf(waiting: GateNode): string | undefined {
     const name = nameOf(waiting.node);
     if (isOutOfService(waiting)) return 'the node is cordoned or not ready; it is updated once it is back in service';
-    const impossible = this.context.policy.drainDespiteImpossibleBudgets === true ? undefined : this.budgets.impossible(name);
+    const impossible = this.budgets.impossible(name, this.context.policy.drainDespiteImpossibleBudgets === true);
     return impossible ?? (waiting.isBlocked === true ? `the node cannot be selected; see kubectl inplace explain ${name}` : undefined);
   }
 }

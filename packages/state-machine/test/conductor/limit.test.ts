@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { type ConductorSnapshot, planConductor } from '../../src/index.js';
+import { type ConductorSnapshot, forecastConductor, planConductor, resolvePolicy } from '../../src/index.js';
 import { at, candidate, draining, failed, ManualPool, type NodeFacts, selections, updated } from './manual-pool.js';
 
 const three = { a: candidate, b: candidate, c: candidate };
@@ -100,9 +100,42 @@ describe('disruption budgets', () => {
     expect(selections(pool.run())).toEqual(names);
     expect(pool.run().nodes[1]?.blocker?.code).toBe(code);
   });
+
+  it.each([false, true])(
+    'that cannot be computed stop the plan and the forecast alike (overruled: %j)',
+    (drainDespiteImpossibleBudgets) => {
+      const pool = new ManualPool(three, { maxUnavailable: 3, drainDespiteImpossibleBudgets });
+      const status = { conditions: [{ type: 'DisruptionAllowed', status: 'False', reason: 'SyncFailed' }] } as const;
+      const { pods, budgets } = workloads(0, 2);
+      pool.workloads = { pods, budgets: budgets.map((budget) => ({ ...budget, status })) };
+      expect(selections(pool.plan())).toEqual(['c']);
+      expect(pool.plan().nodes[0]?.blocker?.detail).toContain('use minAvailable with a whole number');
+      expect(forecastConductor(pool.snapshot(), pool.policy, { now: at(0) }).left).toEqual(['a', 'b']);
+    },
+  );
 });
 
 it.each(['pool', 'lease', 'nodes', 'pods', 'budgets'])('refuses a snapshot without %s', (field) => {
   const snapshot: unknown = Object.fromEntries(Object.entries(new ManualPool(three).snapshot()).filter(([key]) => key !== field));
   expect(() => planConductor(snapshot as ConductorSnapshot, {}, at(0))).toThrow(`"${field}" is required`);
+});
+
+describe.each([
+  ['planConductor', (policy: object) => planConductor(new ManualPool(three).snapshot(), policy, at(0)).nodes],
+  ['forecastConductor', (policy: object) => forecastConductor(new ManualPool(three).snapshot(), policy, { now: at(0) }).nodes],
+])('%s', (name, nodesUnder) => {
+  it.each([
+    [{ windows: [{ start: '22:00', end: '04:00' }] }, 'policy.windows is not a known key; did you mean window?'],
+    [{ order: 'zone-after-zone' }, 'policy.order must be one of'],
+    [{ failureBudget: 'one' }, 'policy.failureBudget must be'],
+  ])('refuses the policy %j', (policy, message) => {
+    expect(() => nodesUnder(policy)).toThrow(`${name}: ${message}`);
+  });
+
+  it.each([{ order: () => 0 }, { window: undefined }, resolvePolicy({ drainTimeout: '1h' })])(
+    'accepts what only code can write',
+    (policy) => {
+      expect(nodesUnder(policy)).toHaveLength(3);
+    },
+  );
 });
