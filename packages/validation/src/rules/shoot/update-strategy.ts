@@ -70,7 +70,7 @@ export const noSwitchToRolling: Rule<ShootUpdate> = {
   since: '1.113',
   messages: {
     'V-SHOOT-04':
-      'cannot change from {from} to {to}: nodes that were updated in place cannot be rolled; create another pool and delete this one',
+      'cannot change from {from} to {to}: an in-place pool cannot switch to rolling updates; create another pool and delete this one',
   },
   check: (update) =>
     existingPairs(update)
