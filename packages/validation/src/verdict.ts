@@ -54,10 +54,12 @@ interface Objects {
  * ```ts
  * const { allowed, errors } = judgeShoot({ old, shoot, cloudProfile }, { now: new Date() });
  * ```
- * @throws TypeError if `shoot` or `now` is missing, or `now` is not a time. Never because of what the objects hold.
+ * @throws TypeError if `shoot` or `now` is missing, `old` or `cloudProfile` is misspelt, or `now` is not a time. Never because of what
+ * the objects hold.
  */
 export function judgeShoot(request: ShootRequest, options: JudgeShootOptions): ShootJudgement {
   if (request?.shoot === undefined) throw new TypeError('"shoot" is required: pass { shoot, old, cloudProfile }');
+  refuseMisspelt(request);
   requireTime(options?.now, 'options.now');
   const { causes = 'all', unknownFields = 'error', defaults = true } = options;
   const given = {
@@ -94,6 +96,16 @@ export function judgeShoot(request: ShootRequest, options: JudgeShootOptions): S
     if (causes === 'first' || step === 'structure') break;
   }
   return { allowed: errors.length === 0, errors, refusedBy, shoot, old, unresolved };
+}
+
+const lookalikes = { old: /old|prev|before|stored|current/i, cloudProfile: /prof/i };
+
+/** Both are optional, so a misspelt name would turn their rules off and allow a forbidden change. */
+function refuseMisspelt(request: ShootRequest): void {
+  for (const [name, pattern] of Object.entries(lookalikes)) {
+    const given = name in request ? undefined : Object.keys(request).find((key) => pattern.test(key));
+    if (given !== undefined) throw new TypeError(`unknown key "${given}": did you mean "${name}"?`);
+  }
 }
 
 /** People don't write a status, so an unknown field there comes from a newer server. */

@@ -1,0 +1,21 @@
+import { describe, expect, it } from '@jest/globals';
+import { judgeShoot } from '../src/index.js';
+import { shoot } from './builders.js';
+
+const judge = (others: object) => judgeShoot({ shoot: shoot(), ...others }, { now: '2026-03-01T00:00:00Z' });
+
+describe('the request of judgeShoot', () => {
+  it.each([
+    ['cloudprofile', 'cloudProfile'],
+    ['profile', 'cloudProfile'],
+    ['oldShoot', 'old'],
+    ['oldObject', 'old'],
+    ['previous', 'old'],
+  ])('refuses %s, which would turn off the rules about %s', (given, meant) => {
+    expect(() => judge({ [given]: {} })).toThrow(new TypeError(`unknown key "${given}": did you mean "${meant}"?`));
+  });
+
+  it.each([{ uid: '1' }, { old: undefined, oldObject: null }])('ignores the other keys of %j', (others) => {
+    expect(judge(others)).toEqual(judge({}));
+  });
+});
