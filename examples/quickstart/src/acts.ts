@@ -38,12 +38,17 @@ function isServed({ manifests, views }: Stage): boolean {
     });
 }
 
+function showLive(screen: Screen, lines: readonly string[]): string {
+  screen.live(lines);
+  return lines.join('\n');
+}
+
 const expect = (holds: boolean, where: string, detail: string): void => {
   if (!holds)
     throw new QuickstartProblem('NOT_OBSERVED', {
       where,
       detail,
-      help: 'run again with --keep and check the logs',
+      help: '`npm start -- --keep` keeps the logs',
     });
 };
 
@@ -60,7 +65,7 @@ export async function comeUp(stage: Stage): Promise<void> {
     'nodes of both pools',
     60,
     () => views.shoot()?.status?.lastOperation?.state === 'Succeeded' && standing() === total,
-    () => screen.live([`${standing()} of ${total} nodes have joined`]),
+    () => showLive(screen, [`${standing()} of ${total} nodes have joined`]),
   );
   await createWorkloads(manifests, landscape.client);
   await waitUntil(cluster, 'running workloads', 30, () => isServed(stage));
@@ -156,7 +161,11 @@ const restartAfter = 4;
 export async function rollAutomatic({ cluster, landscape, screen, views }: Stage): Promise<void> {
   screen.act('Updating the automatic pool within its maxUnavailable; the manual pool waits');
   const { controller } = landscape;
-  const show = (): void => screen.live([automatic, manual].map((pool) => progressLine(pool, views.report(pool))));
+  const show = (): string =>
+    showLive(
+      screen,
+      [automatic, manual].map((pool) => progressLine(pool, views.report(pool))),
+    );
   const updated = (): number => views.report(automatic).updated;
   await waitUntil(cluster, 'the new templates', 30, () => [automatic, manual].every((pool) => views.report(pool).updated === 0));
   await waitUntil(cluster, 'first updated nodes', 60, () => updated() >= restartAfter, show);
@@ -190,7 +199,7 @@ export async function selectByHand({ cluster, landscape, screen, views }: Stage)
     screen.line(output);
     const isUpdated = (): boolean =>
       views.report(manual).nodes.some((report) => report.node === name && report.isUpdated && report.phase === 'Idle');
-    await waitUntil(cluster, `node ${name} updated`, 60, isUpdated, () => screen.live([progressLine(manual, views.report(manual))]));
+    await waitUntil(cluster, `node ${name} updated`, 60, isUpdated, () => showLive(screen, [progressLine(manual, views.report(manual))]));
   }
 }
 

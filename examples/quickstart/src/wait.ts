@@ -1,25 +1,36 @@
 import type { TestCluster } from '@gardener-inplace/test-cluster';
 import { QuickstartProblem } from './problem.js';
 
-/** Resolves when the condition holds; it is asked again with every stored write. */
+/**
+ * Resolves when the condition holds; it is asked again with every stored write.
+ *
+ * @param seconds how long to wait without progress, so that a busy machine is slow but does not fail
+ * @param showProgress shows the current state and returns it; a state that was not seen before is progress
+ */
 export function waitUntil(
   cluster: TestCluster,
   what: string,
   seconds: number,
   condition: () => boolean,
-  onLook: () => void = () => undefined,
+  showProgress: () => string = () => '',
 ): Promise<void> {
   return new Promise((resolve, reject) => {
+    let isOver = false;
     const end = (): void => {
+      isOver = true;
       stopListening();
       clearInterval(ticking);
       clearTimeout(limit);
     };
+    const seen = new Set<string>();
     let isDue = false;
     const look = (): void => {
       isDue = false;
+      if (isOver) return;
       try {
-        onLook();
+        const state = showProgress();
+        if (!seen.has(state)) limit.refresh();
+        seen.add(state);
         if (!condition()) return;
         end();
         resolve();
@@ -40,8 +51,8 @@ export function waitUntil(
       reject(
         new QuickstartProblem('NOT_OBSERVED', {
           where: what,
-          detail: `was not seen within ${seconds} s`,
-          help: 'run again with --keep and check the logs',
+          detail: `no progress for ${seconds} s`,
+          help: 'if the machine is busy, try again; `npm start -- --keep` keeps the logs',
         }),
       );
     }, seconds * 1000);

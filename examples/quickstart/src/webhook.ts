@@ -44,6 +44,6 @@ async function startedURL({ ended }: Program, log: string): Promise<string> {
   throw new QuickstartProblem('PROCESS_FAILED', {
     where: log,
     detail: hasEnded ? 'the admission webhook ended before it listened' : 'the admission webhook did not start within 10 s',
-    help: 'run again with --keep and see its log',
+    help: '`npm start -- --keep` keeps its log',
   });
 }
