@@ -8,11 +8,11 @@ export interface AccessRule {
   /** Plurals; a subresource as `pods/eviction`. */
   readonly resources: readonly string[];
   readonly verbs: readonly string[];
-  /** Only these objects; none named: all. Nothing can be created under such a rule. */
+  /** Limits the rule to these objects, in which case it cannot grant `create`. Default: all objects. */
   readonly resourceNames?: readonly string[] | undefined;
 }
 
-/** A rule that is missing, and what the server says about it. */
+/** A missing rule, with the server's explanation. */
 export interface MissingAccess extends AccessRule {
   /** The server's reason, usually absent. */
   readonly reason?: string;
@@ -20,6 +20,7 @@ export interface MissingAccess extends AccessRule {
   readonly isDenied?: true;
 }
 
+/** Options of `missingAccess` and `requireAccess`. */
 export interface AccessQuestion extends CallOptions {
   /** Namespace to check. Default: all namespaces. */
   readonly namespace?: string | undefined;
@@ -42,7 +43,7 @@ interface Review extends KubeObject {
  * Returns the smallest rules that would grant the access that the client's user lacks. Sends one SelfSubjectAccessReview per verb,
  * resource and name. A server without that API is assumed to allow everything.
  *
- * @throws KubeError where the server does not answer, or neither yes nor no; TypeError for what is no rule about resources.
+ * @throws KubeError if a review fails or has no verdict; TypeError if a rule lacks `apiGroups`, `resources` or `verbs`.
  * @example await missingAccess(client, [{ apiGroups: [''], resources: ['nodes', 'nodes/status'], verbs: ['patch'] }]);
  */
 export async function missingAccess(
@@ -62,7 +63,7 @@ export async function missingAccess(
         throw new KubeError({
           code: 0,
           reason: 'ClientResponse',
-          message: `whether it may ${verb} ${path} was answered neither yes nor no`,
+          message: `the access review for ${verb} ${path} has no verdict`,
         });
       } catch (error) {
         if (isKubeError(error) && error.code === 404) return undefined;
@@ -128,7 +129,7 @@ function together(refusals: readonly Refusal[]): readonly MissingAccess[] {
   return [...rules.values()];
 }
 
-/** Rights that a program needs and its user lacks. */
+/** The client's user lacks permissions that the program needs. */
 export class MissingAccessError extends Error {
   override readonly name = 'MissingAccessError';
   readonly code = 'ACCESS_MISSING';
@@ -163,9 +164,9 @@ export class MissingAccessError extends Error {
 }
 
 /**
- * Makes sure that the client's user may do what the rules say, before work starts.
+ * Checks that the client's user has the access that the rules describe. Call it before work starts.
  *
- * @throws MissingAccessError naming each right that is missing, and the rule that grants it; KubeError where the server does not answer.
+ * @throws MissingAccessError with each missing permission and the rule that grants it; KubeError if a review fails.
  * @example await requireAccess(client, [{ apiGroups: [''], resources: ['nodes'], verbs: ['patch'] }]);
  */
 export async function requireAccess(

@@ -9,7 +9,7 @@ import { type Answer, createTransport, readAnswer } from './transport.js';
 import { userAgentOf } from './user-agent.js';
 import { warningsOf } from './warning.js';
 
-/** What a finished request looked like, for metrics. */
+/** A finished request, for metrics. */
 export interface RequestFacts {
   readonly method: string;
   readonly host: string;
@@ -60,7 +60,7 @@ const parse = (answer: Answer, what: string): object => {
   throw new KubeError({
     code: 0,
     reason: 'ClientResponse',
-    message: `${what} was answered ${answer.code} with a body that is not a JSON object`,
+    message: `${what} returned status ${answer.code} with a body that is not a JSON object`,
   });
 };
 
@@ -76,7 +76,7 @@ const errorOfAnswer = (answer: Answer, what: string, now: number): KubeError => 
   const status = answer.text.startsWith('{') ? statusOf(answer.text) : undefined;
   return errorOfStatus(status, {
     code: answer.code,
-    message: `${what} was answered ${answer.code}`,
+    message: `${what} failed with status ${answer.code}`,
     retryAfterSeconds: retryAfterOf(answer.headers, now),
   });
 };

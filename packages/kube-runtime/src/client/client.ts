@@ -13,11 +13,12 @@ import { patchBody, patchTypes, wholeObject } from './written.js';
 
 export interface KubeClientOptions {
   /**
-   * A kubeconfig's text, its path (several are merged as kubectl does: separated by the system's path delimiter), or a `KubeConfig` of
-   * `@kubernetes/client-node` 1.x or 2.x. With neither this nor `server`: KUBECONFIG, then `~/.kube/config`, then the pod's own account.
+   * A kubeconfig's content, its path, or a `KubeConfig` of `@kubernetes/client-node` 1.x or 2.x. Several paths, separated by the system's
+   * path delimiter, are merged as in kubectl. Default, unless `server` is set: KUBECONFIG or else `~/.kube/config`, then the pod's service
+   * account.
    */
   readonly kubeconfig?: KubeconfigSource | KubeConfigShape | undefined;
-  /** Default: the kubeconfig's current context. */
+  /** The kubeconfig context to use. Default: the current one. */
   readonly context?: string | undefined;
   /** Address and credentials of the server, instead of a kubeconfig. */
   readonly server?: ServerOptions | undefined;
@@ -33,9 +34,11 @@ export interface KubeClientOptions {
   readonly maximumResponseBytes?: number | undefined;
   /** Maximum number of concurrent requests, not counting watches. Default: 10. */
   readonly maximumRequestsInFlight?: number | undefined;
+  /** Source of time and timers. Default: `systemClock`. */
   readonly clock?: Clock | undefined;
 }
 
+/** A `KubeClient` that owns its connections. */
 export interface ClosableKubeClient extends KubeClient {
   /** Closes every connection; running calls and watches reject, and so do later ones. */
   close(): Promise<void>;
@@ -45,7 +48,7 @@ const pods: Resource = { group: '', version: 'v1', plural: 'pods', kind: 'Pod', 
 
 /** A watch that names no end gets one: a half-open connection must not stay unnoticed forever. */
 const defaultWatchSeconds = 600;
-/** The server ends the watch first; this much later the client concludes that nobody is there. */
+/** The server ends the watch first; this much later, the client considers the connection dead. */
 const watchGraceMilliseconds = 15_000;
 
 /**
@@ -116,7 +119,7 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
     },
 
     create: async (resource, object, { signal, timeoutMilliseconds, ...write } = {}) => {
-      // The server wants to be told what it is given; the resource knows.
+      // The server requires apiVersion and kind, which the resource provides.
       const body = wholeObject(resource, object);
       const path = withQuery(creationPath(resource, object.metadata?.namespace), writeQuery(write));
       return (await caller.json({ signal, timeoutMilliseconds, method: 'POST', path, body })) as typeof object;

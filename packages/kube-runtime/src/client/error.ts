@@ -14,7 +14,7 @@ export interface KubeErrorFacts {
   readonly retryAfterSeconds: number | undefined;
 }
 
-/** What a `KubeClient` rejects with. Its message never holds headers, tokens or whole bodies. */
+/** The error that a `KubeClient` rejects with. Its message never contains headers, tokens or whole bodies. */
 export class KubeError extends Error implements KubeErrorFacts {
   override readonly name = 'KubeError';
   readonly code: number;
@@ -31,5 +31,6 @@ export class KubeError extends Error implements KubeErrorFacts {
   }
 }
 
+/** Whether an error is a `KubeError` and, if `reason` is given, has that reason. */
 export const isKubeError = (error: unknown, reason?: string): error is KubeError =>
   error instanceof KubeError && (reason === undefined || error.reason === reason);

@@ -14,8 +14,8 @@ const isEqual = (a: unknown, b: unknown): boolean => {
 const own = (object: Json, key: string): unknown => (Object.hasOwn(object, key) ? object[key] : undefined);
 
 /**
- * The smallest JSON merge patch (RFC 7386) that turns one object into the other; undefined when there is nothing to change. A field that is
- * absent or undefined in `after` is removed. Lists change as a whole.
+ * Returns the smallest JSON merge patch (RFC 7386) that turns one object into the other; undefined when there is nothing to change. A field
+ * that is absent or undefined in `after` is removed. Lists are replaced as a whole.
  *
  * @example
  * mergePatchOf({ labels: { a: '1', b: '2' } }, { labels: { a: '1' } }); // { labels: { b: null } }

@@ -10,7 +10,7 @@ const refuse = (message: string): never => {
 /** One path segment. An empty name would address the whole collection, `.` and `..` another object altogether, and none one called `undefined`. */
 const segment = (text: string, what: string): string =>
   typeof text !== 'string' || text === '' || text === '.' || text === '..'
-    ? refuse(`${what} ${JSON.stringify(text)} cannot be addressed`)
+    ? refuse(`${JSON.stringify(text)} is not a valid ${what}`)
     : encodeURIComponent(text);
 
 const root = ({ group, version }: Resource): string =>

@@ -1,4 +1,4 @@
-/** The least that every Kubernetes object has; richer types are assignable to it. */
+/** The fields common to all Kubernetes objects. More specific types are assignable to it. */
 export interface KubeObject {
   readonly apiVersion?: string;
   readonly kind?: string;
@@ -23,7 +23,7 @@ export interface KubeObject {
   };
 }
 
-/** Where a kind is served. */
+/** Identifies an API resource. */
 export interface Resource {
   /** Empty for the core group. */
   readonly group: string;
@@ -41,31 +41,39 @@ export interface ObjectReference {
 }
 
 export interface CallOptions {
+  /** Cancels the request, which then rejects with the reason `ClientAborted`. */
   readonly signal?: AbortSignal | undefined;
-  /** Time limit of the request; watches have their own. Default: 30,000. */
+  /** Time limit of the request. Default: 30,000; for a watch, `timeoutSeconds` plus 15 seconds. */
   readonly timeoutMilliseconds?: number | undefined;
 }
 
 export interface WriteOptions extends CallOptions {
-  /** Names the writer in managedFields. Default: the client's. */
+  /** The writer's name in `managedFields`. Default: the client's `fieldManager`. */
   readonly fieldManager?: string | undefined;
+  /** The server checks the request but stores nothing. Default: false. */
   readonly dryRun?: boolean | undefined;
   /** How the server treats unknown fields. Use `Strict` for hand-written objects. Default: the server's, `Warn`. */
   readonly fieldValidation?: 'Ignore' | 'Warn' | 'Strict' | undefined;
 }
 
 export interface ListOptions extends CallOptions {
-  /** All namespaces when absent. */
+  /** Namespace to list. Default: all. */
   readonly namespace?: string | undefined;
+  /** Label selector, such as `app=shop,tier!=db`. Default: none. */
   readonly labelSelector?: string | undefined;
+  /** Field selector, such as `spec.nodeName=worker-1`. Default: none. */
   readonly fieldSelector?: string | undefined;
+  /** Maximum number of objects per page. Default: no limit; 500 for `listAll`. */
   readonly limit?: number | undefined;
+  /** The `continue` token of the previous page. Default: start with the first page. */
   readonly continue?: string | undefined;
+  /** The version to list at; see `resourceVersionMatch`. Default: the most recent. */
   readonly resourceVersion?: string | undefined;
   /** How `resourceVersion` is matched. Default: exactly if there is a `limit`, otherwise not older. */
   readonly resourceVersionMatch?: 'Exact' | 'NotOlderThan' | undefined;
 }
 
+/** One page of a list. `continue` is set if there are more pages. */
 export interface ListResult<T> {
   readonly items: readonly T[];
   readonly resourceVersion: string;
@@ -73,27 +81,32 @@ export interface ListResult<T> {
 }
 
 export interface WatchOptions extends CallOptions {
+  /** Namespace to watch. Default: all. */
   readonly namespace?: string | undefined;
+  /** Label selector, such as `app=shop,tier!=db`. Default: none. */
   readonly labelSelector?: string | undefined;
+  /** Field selector, such as `spec.nodeName=worker-1`. Default: none. */
   readonly fieldSelector?: string | undefined;
+  /** Reports the changes after this version. Default: start with an `ADDED` event for every existing object. */
   readonly resourceVersion?: string | undefined;
-  /** The server ends the watch after this many seconds. */
+  /** The server ends the watch after this many seconds. Default: 600. */
   readonly timeoutSeconds?: number | undefined;
   /** Rejects with `ClientTimeout` if nothing arrives for this long, not even a bookmark. Default: no limit. */
   readonly idleMilliseconds?: number | undefined;
 }
 
+/** A change to an object, or a bookmark to resume the watch from. */
 export type WatchEvent<T> =
   | { readonly type: 'ADDED' | 'MODIFIED' | 'DELETED'; readonly object: T }
   | { readonly type: 'BOOKMARK'; readonly resourceVersion: string | undefined };
 
 /**
- * A patch says what it is: the server never guesses. A precondition is `metadata.resourceVersion` (and `metadata.uid`) in the body
- * of a merge or strategic patch; a stale one is answered with a `KubeError` of reason `Conflict`.
+ * A patch and its type. For a precondition, put `metadata.resourceVersion` (and `metadata.uid`) in the body of a merge or strategic patch.
+ * If it is stale, the call rejects with a `KubeError` of reason `Conflict`.
  *
- * `apply` (server-side apply) owns fields over time: the body is the complete set of the fields that the writer's `fieldManager` wants to
- * own, and one that was in the last set and is left out is given up. A field that another manager owns is a `Conflict` whose causes name
- * the field and its owner, unless `force` takes it over. It creates what is not there.
+ * `apply` is server-side apply, and creates the object if it is missing. The body contains every field that the `fieldManager` wants to
+ * own; omitting a field that was applied earlier releases it. Changing a field that another manager owns fails with a `Conflict` whose
+ * causes name the field and its owner, unless `force` is set.
  */
 export type Patch =
   | { readonly type: 'merge'; readonly body: object }
@@ -101,25 +114,30 @@ export type Patch =
   | { readonly type: 'json'; readonly body: readonly object[] }
   | { readonly type: 'apply'; readonly body: object; readonly force?: boolean | undefined };
 
-/** A part of an object with a path, and rights, of its own: `approval` of CertificateSigningRequests, `resize` of running pods. */
+/** A subresource that can be written. `approval` is for CertificateSigningRequests, and `resize` is for running pods. */
 export type Subresource = 'status' | 'approval' | 'resize';
 
 export interface DeleteOptions extends WriteOptions {
+  /** Deletes the object only if it has this UID or resourceVersion; otherwise rejects with the reason `Conflict`. */
   readonly preconditions?: { readonly uid?: string | undefined; readonly resourceVersion?: string | undefined } | undefined;
+  /** Time that a pod gets to terminate; 0 deletes it immediately. Default: the pod's own grace period. */
   readonly gracePeriodSeconds?: number | undefined;
+  /** Whether dependents are deleted after the object, before it, or not at all. Default: the server's choice for the resource. */
   readonly propagationPolicy?: 'Background' | 'Foreground' | 'Orphan' | undefined;
 }
 
 export interface EvictOptions extends CallOptions {
   /** The pod's UID, so that a newer pod with the same name is never evicted. */
   readonly uid?: string | undefined;
+  /** Time that the pod gets to terminate. Default: the pod's own grace period. */
   readonly gracePeriodSeconds?: number | undefined;
+  /** The server checks the eviction but does not delete the pod. Default: false. */
   readonly dryRun?: boolean | undefined;
 }
 
 /**
- * A cluster, in plain JSON. Every method rejects with a `KubeError` only. Objects come as the server sent them, with
- * `apiVersion` and `kind` filled in on list items and watch events.
+ * A Kubernetes client that works with plain JSON. Methods reject only with a `KubeError`. Objects are returned as the server sent them,
+ * with `apiVersion` and `kind` filled in on list items and watch events.
  */
 export interface KubeClient {
   get<T extends KubeObject>(resource: Resource, reference: ObjectReference, options?: CallOptions): Promise<T>;

@@ -2,7 +2,7 @@ import type { IncomingHttpHeaders } from 'node:http';
 import type { TimeLimit } from '../clock/time-limit.js';
 import { isKubeError, KubeError, type KubeErrorFacts } from './error.js';
 
-/** What an API server says for a code when the answer is no Status (a proxy's page, an empty body). */
+/** The reason for each HTTP status, used if the response is not a Status (a proxy's page, an empty body). */
 const reasons: Readonly<Record<number, string>> = {
   400: 'BadRequest',
   401: 'Unauthorized',
@@ -22,7 +22,7 @@ const reasons: Readonly<Record<number, string>> = {
 };
 
 const longestMessage = 2000;
-/** No server that will be well again asks for more, and a larger number is a mistake or ill will. */
+/** A longer Retry-After is either a mistake or malicious. */
 const longestRetryAfterSeconds = 300;
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -71,7 +71,7 @@ export const errorOfStatus = (
 /** Turns whatever went wrong before an answer was complete into a `KubeError`. */
 export const errorOfFailure = (failure: unknown, what: string, limit: TimeLimit): KubeError => {
   if (limit.cause() === 'caller') return new KubeError({ code: 0, reason: 'ClientAborted', message: `${what} was cancelled` });
-  if (limit.cause() === 'timeout') return new KubeError({ code: 0, reason: 'ClientTimeout', message: `${what} got no answer in time` });
+  if (limit.cause() === 'timeout') return new KubeError({ code: 0, reason: 'ClientTimeout', message: `${what} timed out` });
   if (isKubeError(failure)) return failure;
   const { code, message } = fieldsOf(failure);
   const detail = textOf(code) ?? textOf(message) ?? 'unknown failure';

@@ -90,7 +90,7 @@ export const createTransport = (access: Access, options: { readonly maximumReque
         else reject(failure);
       });
       // A server that switches protocols unasked has its socket destroyed without an error and without a response.
-      request.once('close', () => isAnswered || reject(new Error('the connection was closed without an answer')));
+      request.once('close', () => isAnswered || reject(new Error('the connection was closed without a response')));
       request.end(wire.body);
     });
 
@@ -156,7 +156,7 @@ export const readAnswer = async (response: IncomingMessage, maximumBytes: number
     size += chunk.length;
     if (size > maximumBytes) {
       response.destroy();
-      throw new KubeError({ code: 0, reason: 'ClientResponse', message: `the answer is larger than ${maximumBytes} bytes` });
+      throw new KubeError({ code: 0, reason: 'ClientResponse', message: `the response is larger than ${maximumBytes} bytes` });
     }
     chunks.push(chunk);
   }

@@ -4,7 +4,7 @@ import { withKind } from './watch.js';
 
 const unsendable = (message: string): KubeError => new KubeError({ code: 0, reason: 'ClientRequest', message });
 
-/** An object that is sent as a whole: the server wants to be told what it is given, and the resource knows. */
+/** Prepares a whole object for sending. The server requires apiVersion and kind, which the resource provides. */
 export const wholeObject = (resource: Resource, object: unknown): KubeObject => {
   if (typeof object === 'object' && object !== null && !Array.isArray(object)) return withKind(resource, object);
   throw unsendable(`the ${resource.kind} to write must be an object`);

@@ -5,7 +5,7 @@ export interface Timer {
   cancel(): void;
 }
 
-/** Every reading of time and every wait in this package goes through here, so tests never wait for real. */
+/** The source of time and timers in this package. Replace it so that tests need not wait. */
 export interface Clock {
   /** Wall clock, milliseconds since 1970. Only for values that other machines read. */
   now(): number;
@@ -18,7 +18,7 @@ export interface Clock {
 /** setTimeout takes 32 bits and fires at once beyond them. */
 const longestTimeout = 2 ** 31 - 1;
 
-/** The machine's own clock. */
+/** The real clock. */
 export const systemClock: Clock = {
   now: () => Date.now(),
   monotonic: () => performance.now(),

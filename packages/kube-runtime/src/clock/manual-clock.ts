@@ -1,6 +1,6 @@
 import type { Clock } from './clock.js';
 
-/** A clock for tests: time moves only when told. */
+/** A clock for tests. Time moves only when `advance` is called. */
 export interface ManualClock extends Clock {
   /** Moves time on, firing due timers in order and letting promises settle in between. */
   advance(milliseconds: number): Promise<void>;
@@ -22,7 +22,7 @@ const settle = async (): Promise<void> => {
 };
 
 /**
- * Creates a clock that stands still until `advance` is called.
+ * Creates a clock that only moves when `advance` is called.
  *
  * @example
  * const clock = createManualClock({ now: Date.parse('2026-01-01T00:00:00Z') });

@@ -1,4 +1,6 @@
-/** RFC 3339 with exactly six fractional digits: what Lease and Event times need. Servers refuse the three of `toISOString`. */
+/**
+ * Formats a time as RFC 3339 with six fractional digits, as Leases and Events require. Servers reject the three digits of `toISOString`.
+ */
 export const microTime = (milliseconds: number): string => {
   const whole = Math.floor(milliseconds);
   const micros = Math.floor((milliseconds - whole) * 1000);

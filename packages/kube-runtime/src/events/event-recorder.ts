@@ -12,23 +12,29 @@ import { demandOptions, has } from '../process/demand-options.js';
 import { createSpamFilter } from './spam-filter.js';
 
 export interface EventRecorderOptions {
+  /** The client that creates and patches Events. */
   readonly client: Pick<KubeClient, 'create' | 'patch'>;
   /** Domain-qualified, such as `example.org/node-labeller`. */
   readonly reportingController: string;
   /** Unique per process. Default: host name and process id. */
   readonly reportingInstance?: string | undefined;
-  /** Called when an event is dropped because the queue is full or the server refused it. */
+  /**
+   * Called when an event is dropped: 1,000 are already queued (`full`), its object has too many (`spam`), or sending failed (`refused`).
+   */
   readonly onDropped?: ((reason: 'full' | 'spam' | 'refused', error?: unknown) => void) | undefined;
+  /** Source of time and timers. Default: `systemClock`. */
   readonly clock?: Clock | undefined;
+  /** Source of jitter, uniform in [0, 1). Default: `Math.random`. */
   readonly random?: (() => number) | undefined;
 }
 
+/** Sends Events in the background. */
 export interface EventRecorder {
-  /** Notes an occurrence and returns at once; never throws. Repeats become a series on one Event. */
+  /** Queues an event and returns immediately. Never throws. Repeats become a series on one Event. */
   record(occurrence: Occurrence): void;
   /** Resolves when everything recorded so far was sent or given up. */
   flush(): Promise<void>;
-  /** Writes the last counts of open series, sends what waits, and ends. After the signal's abort the rest is dropped. */
+  /** Writes the final counts of open series, sends the queued events and stops. If the signal aborts, the rest are dropped. */
   stop(signal?: AbortSignal): Promise<void>;
 }
 
@@ -49,9 +55,9 @@ const refreshMilliseconds = 30 * 60 * 1000;
 const quietMilliseconds = 6 * 60 * 1000;
 
 /**
- * Creates a recorder of events.k8s.io/v1 Events. Events are for people: they expire, and some get lost; no program may depend on them.
+ * Creates a recorder of events.k8s.io/v1 Events. Events expire and can be lost, so programs must not depend on them.
  *
- * @throws ConfigError without a client and the name of who reports.
+ * @throws ConfigError if `client` or `reportingController` is missing.
  * @example
  * const recorder = createEventRecorder({ client, reportingController: 'example.org/node-labeller' });
  * recorder.record({ regarding: node, type: 'Warning', reason: 'BudgetBlocked', action: 'Evicting', note: 'budget cart allows no eviction' });

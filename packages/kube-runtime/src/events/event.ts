@@ -4,6 +4,7 @@ import { microTime } from '../clock/micro-time.js';
 
 export const events: Resource = { group: 'events.k8s.io', version: 'v1', plural: 'events', kind: 'Event', namespaced: true };
 
+/** Identifies the object that an Event is about. */
 export interface EventReference {
   readonly apiVersion: string;
   readonly kind: string;

@@ -45,7 +45,7 @@ const isAboutBudgets = (error: KubeError): boolean =>
   error.message.includes('disruption budget') ||
   budgetRefused.test(error.message);
 
-/** Reads an eviction's refusal. */
+/** Converts the error of a failed eviction to an outcome. */
 export const evictionOutcomeOf = (error: KubeError): EvictionOutcome => {
   const retryAfterSeconds = error.retryAfterSeconds ?? customaryRetrySeconds;
   const { code, message, causes } = error;

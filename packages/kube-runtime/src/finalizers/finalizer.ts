@@ -2,6 +2,7 @@ import { isKubeError } from '../client/error.js';
 import { patchIfChanged } from '../client/patch-if-changed.js';
 import type { CallOptions, KubeClient, KubeObject, Resource } from '../client/port.js';
 
+/** A finalizer's name and its cleanup function. */
 export interface Finalizer<T> {
   /** Qualified by a domain of yours, for example `machines.example.org/disk`. */
   readonly name: string;
@@ -18,15 +19,16 @@ export type Finalized<T> = { readonly isLeaving: false; readonly object: T } | {
 const qualified = /^([a-z0-9]([-a-z0-9]*[a-z0-9])?\.)+[a-z0-9]([-a-z0-9]*[a-z0-9])?\/[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
 
 /**
- * Holds an object until what was made for it outside of the cluster is gone. Call it at the start of a reconcile, before anything is made: a
- * living object gets the finalizer, a deleted one is cleaned up and then released. Both are patches under the version that was read.
+ * Delays an object's deletion until its external resources are removed. Call it at the start of a reconcile, before creating anything. It
+ * adds the finalizer to an active object; for an object that is being deleted, it calls `cleanUp` and then removes the finalizer. Both
+ * patches use the object's resourceVersion as a precondition.
  *
- * Where cleaning up can never succeed a person takes the finalizer off by hand:
+ * If the cleanup can never succeed, remove the finalizer manually:
  * `kubectl patch KIND NAME --type=json -p '[{"op":"remove","path":"/metadata/finalizers/N"}]'`.
  *
- * @throws TypeError for a name without a domain, for Nodes (one that can't be deleted holds up its whole cluster), without a `cleanUp`, and for an
- * object without a version, which was not read from a server: the list of finalizers is written as a whole, and others' would be lost.
- * KubeError from the server; what `cleanUp` throws.
+ * @throws TypeError if the name has no domain, `cleanUp` is missing, the object is a Node (a stuck Node blocks its whole cluster), or it
+ * has no resourceVersion (the patch replaces the whole list, so other finalizers could be lost). Errors from the server and from `cleanUp`
+ * are passed on.
  * @example
  * const state = await finalize(client, machines, machine, { name: 'example.org/disk', cleanUp: ({ metadata }) => removeDisk(metadata.uid) });
  * if (state.isLeaving) return;
@@ -39,11 +41,11 @@ export async function finalize<T extends KubeObject>(
   { name, cleanUp }: Finalizer<T>,
   options: CallOptions = {},
 ): Promise<Finalized<T>> {
-  if (!qualified.test(name)) throw new TypeError(`finalizer ${JSON.stringify(name)} is not qualified by a domain, as example.org/disk is`);
-  if (resource.group === '' && resource.plural === 'nodes') throw new TypeError('a Node must not wait for a finalizer');
+  if (!qualified.test(name)) throw new TypeError(`finalizer ${JSON.stringify(name)} needs a domain prefix, as in example.org/disk`);
+  if (resource.group === '' && resource.plural === 'nodes') throw new TypeError('finalizers on Nodes are not supported');
   if (typeof cleanUp !== 'function') throw new TypeError(`finalizer ${name} has no cleanUp: its objects could never be deleted`);
   const { resourceVersion, deletionTimestamp } = object.metadata ?? {};
-  if (!resourceVersion) throw new TypeError(`the ${resource.kind} has no resourceVersion: a finalizer is for an object as it was read`);
+  if (!resourceVersion) throw new TypeError(`the ${resource.kind} has no resourceVersion: pass the object as it was read from the server`);
   const finalizers = object.metadata?.finalizers ?? [];
   const isHeld = finalizers.includes(name);
   const patched = (wanted: readonly string[]): Promise<T> =>

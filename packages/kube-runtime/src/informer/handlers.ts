@@ -4,6 +4,7 @@ export interface AddedFacts {
   readonly isInitial: boolean;
 }
 
+/** Extra information for a `deleted` handler. */
 export interface DeletedFacts {
   /** The watch missed the deletion. The object is the last known state, which may be out of date. */
   readonly isLastKnown: boolean;

@@ -18,10 +18,10 @@ export const informerCheck =
       .find((reason) => reason !== undefined);
 
 const troubleWith = (name: string, { isRunning, hasSynced, refusedMilliseconds, lastFailure }: InformerHealth): string | undefined => {
-  if (!isRunning) return `${name} are not followed`;
+  if (!isRunning) return `the informer for ${name} is not running`;
   const failure = isKubeError(lastFailure) ? ` (${lastFailure.reason})` : '';
-  if (!hasSynced) return `${name} are not listed yet${failure}`;
+  if (!hasSynced) return `the informer for ${name} has not synced yet${failure}`;
   return refusedMilliseconds > patienceMilliseconds
-    ? `${name} are refused for ${Math.round(refusedMilliseconds / 1000)} s${failure}`
+    ? `access to ${name} has been denied for ${Math.round(refusedMilliseconds / 1000)} s${failure}`
     : undefined;
 };

@@ -12,11 +12,13 @@ import { deepFreeze, withoutManagedFields } from './trim.js';
 export interface InformerOptions<T extends KubeObject> {
   /** Namespace to watch. Default: all. */
   readonly namespace?: string | undefined;
+  /** Label selector, such as `app=shop,tier!=db`. Default: none. */
   readonly labelSelector?: string | undefined;
+  /** Field selector, such as `spec.nodeName=worker-1`. Default: none. */
   readonly fieldSelector?: string | undefined;
   /** Index functions by name, as in `{ node: (pod) => [pod.spec.nodeName] }`. */
   readonly indexers?: Indexers<T> | undefined;
-  /** Cuts an object down to what is needed before it is stored; `managedFields` are always left out. Must not change its argument. */
+  /** Trims an object before it is cached; `managedFields` is always removed. Must not modify its argument. */
   readonly transform?: ((object: T) => T) | undefined;
   /** Freezes cached objects, so that tests catch mutations. Default: false. */
   readonly freeze?: boolean | undefined;
@@ -33,7 +35,9 @@ export interface InformerOptions<T extends KubeObject> {
   readonly onHandlerError?: ((error: unknown) => void) | undefined;
   /** Called when a list or watch fails and will be retried, or when an event of the wrong kind is dropped. */
   readonly onFailure?: ((error: unknown) => void) | undefined;
+  /** Source of time and timers. Default: `systemClock`. */
   readonly clock?: Clock | undefined;
+  /** Source of jitter, uniform in [0, 1). Default: `Math.random`. */
   readonly random?: (() => number) | undefined;
 }
 
@@ -77,7 +81,7 @@ const tenHours = 10 * 60 * 60 * 1000;
 /**
  * Creates an informer. Nothing happens before `start`.
  *
- * @throws ConfigError without a client and a resource.
+ * @throws ConfigError if `client` or `resource` is missing.
  * @example
  * const pods = createInformer<Pod>(client, resources.pods, { indexers: { node: (pod) => [pod.spec.nodeName ?? ''] } });
  * pods.onChange({ added: (pod) => queue.add(keyOf(pod)) });

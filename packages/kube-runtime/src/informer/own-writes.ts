@@ -6,10 +6,11 @@ import { keyOf } from './store.js';
 export interface OwnWritesOptions {
   /** How long to wait for a write to appear in the cache, so that a lost event cannot block a key. Default: 10,000. */
   readonly patienceMilliseconds?: number | undefined;
+  /** Source of time and timers. Default: `systemClock`. */
   readonly clock?: Clock | undefined;
 }
 
-/** Remembers what we wrote until the cache shows it, so that nothing is decided twice on one stale read. */
+/** Tracks a controller's writes until the cache reflects them, so that it does not act twice on the same stale object. */
 export interface OwnWrites<T extends KubeObject> {
   /**
    * Records a write. `before` is the cached object that it was based on, or undefined for a creation. The write must use the

@@ -40,7 +40,7 @@ const watchSeconds = { least: 300, spread: 300 };
 const isForeign = ({ kind }: KubeObject, resource: Resource): boolean => kind !== undefined && kind !== resource.kind;
 
 const foreign = ({ kind }: KubeObject, { plural }: Resource): KubeError =>
-  new KubeError({ code: 0, reason: 'ClientResponse', message: `the watch of ${plural} sent an event of kind ${kind}; it is left out` });
+  new KubeError({ code: 0, reason: 'ClientResponse', message: `the watch of ${plural} sent an event of kind ${kind}; it was ignored` });
 
 /**
  * Lists, then watches from the list's version, forever, until the signal aborts. One loop owns one list or one watch at a time, so

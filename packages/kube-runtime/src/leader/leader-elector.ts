@@ -9,7 +9,9 @@ import { demandOptions, has } from '../process/demand-options.js';
 import { createLeaseLock } from './lease-lock.js';
 
 export interface LeaderElectorOptions {
+  /** The client that reads and writes the Lease. */
   readonly client: Pick<KubeClient, 'get' | 'create' | 'replace'>;
+  /** Namespace of the Lease. */
   readonly namespace: string;
   /** The Lease's name: one per program. */
   readonly name: string;
@@ -23,7 +25,9 @@ export interface LeaderElectorOptions {
   readonly retryMilliseconds?: number | undefined;
   /** Called when an attempt fails. */
   readonly onFailure?: ((error: unknown) => void) | undefined;
+  /** Source of time and timers. Default: `systemClock`. */
   readonly clock?: Clock | undefined;
+  /** Source of jitter, uniform in [0, 1). Default: `Math.random`. */
   readonly random?: (() => number) | undefined;
 }
 
@@ -37,11 +41,12 @@ export interface Leadership {
   isCurrent(): boolean;
 }
 
+/** Runs work only while this process holds a Lease. */
 export interface LeaderElector {
   readonly identity: string;
   /**
-   * Waits for the lease, works, renews. Resolves with `stopped` after a clean end (the work ended, then the lease was released) or with `lost`:
-   * then the process should end with an error, since a restart is the recovery. Rejects with what the work rejects with.
+   * Acquires the lease, then renews it while `work` runs. Resolves with `stopped` once the work has ended and the lease is released, or
+   * with `lost`. After `lost`, exit with an error so that the process is restarted. Rejects if `work` rejects.
    */
   run(work: (leadership: Leadership) => Promise<void>, signal: AbortSignal): Promise<'stopped' | 'lost'>;
   isLeader(): boolean;
@@ -57,7 +62,7 @@ const healthGraceMilliseconds = 20_000;
 /**
  * Creates a leader elector on a coordination.k8s.io/v1 Lease.
  *
- * @throws ConfigError without a client and the Lease's place; RangeError unless lease > deadline > retry × 1.2.
+ * @throws ConfigError if `client`, `namespace` or `name` is missing; RangeError unless lease > deadline > retry × 1.2.
  * @example
  * const elector = createLeaderElector({ client, namespace: 'garden', name: 'node-labeller' });
  * const end = await elector.run(({ signal, lost }) => runController({ …, signal, cancelled: lost }), stopping);
@@ -69,7 +74,7 @@ export const createLeaderElector = (options: LeaderElectorOptions): LeaderElecto
   const { leaseMilliseconds = 15_000, renewDeadlineMilliseconds = 10_000, retryMilliseconds = 2000 } = options;
   const { clock = systemClock, random = Math.random, identity = `${hostname()}_${randomUUID()}`, onFailure } = options;
   if (!(leaseMilliseconds > renewDeadlineMilliseconds && renewDeadlineMilliseconds > retryMilliseconds * jitterFactor)) {
-    throw new RangeError('a lease must outlast the renew deadline, which must exceed 1.2 retry periods');
+    throw new RangeError('leaseMilliseconds must exceed renewDeadlineMilliseconds, which must exceed 1.2 times retryMilliseconds');
   }
   // Half the deadline, so that one call that hangs cannot lose the lease.
   const lock = createLeaseLock({ ...options, identity, leaseMilliseconds, requestMilliseconds: renewDeadlineMilliseconds / 2, clock });
@@ -143,7 +148,7 @@ export const createLeaderElector = (options: LeaderElectorOptions): LeaderElecto
     leader: lock.holder,
     check: () =>
       renewed !== undefined && clock.monotonic() - renewed > leaseMilliseconds + healthGraceMilliseconds
-        ? 'the lease ran out and was not renewed'
+        ? 'the lease expired and was not renewed'
         : undefined,
   };
 };

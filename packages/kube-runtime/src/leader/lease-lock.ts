@@ -65,7 +65,7 @@ export const createLeaseLock = (options: LeaseLockOptions): LeaseLock => {
     }
   };
 
-  /** Clocks of different machines are never compared: only how long the record stood still while we looked. */
+  /** Clocks of different machines are never compared: only how long we have seen the record unchanged. */
   const isHeldByAnother = ({ holderIdentity = '', leaseDurationSeconds = 0 }: LeaseSpec): boolean =>
     holderIdentity !== '' && holderIdentity !== identity && clock.monotonic() - unchangedSince < leaseDurationSeconds * 1000;
 

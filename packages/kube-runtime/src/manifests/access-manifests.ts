@@ -14,7 +14,9 @@ export interface AccessManifestOptions {
   readonly bindingName?: string;
   /** Namespace in which the rules apply. Default: the whole cluster. */
   readonly namespace?: string;
+  /** The rules of the role. If the list is empty, no manifests are returned. */
   readonly rules: readonly AccessRule[];
+  /** The service account, user or group that is bound to the role. */
   readonly subject:
     | { readonly kind: 'ServiceAccount'; readonly name: string; readonly namespace: string }
     | { readonly kind: 'User' | 'Group'; readonly name: string };

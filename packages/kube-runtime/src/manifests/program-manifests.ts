@@ -5,17 +5,19 @@ import { labelsOf, type Manifest } from './access-manifests.js';
 export interface ProgramManifestOptions {
   /** Name of every object, and the value of the label `app.kubernetes.io/name`. */
   readonly name: string;
+  /** Namespace of every object. */
   readonly namespace: string;
+  /** The container image. It runs as user 65532. */
   readonly image: string;
   /** Name of the container. Default: `name`. */
   readonly container?: string;
-  /** Default: the program `name` with `--config /etc/gardener-inplace/config.yaml`. */
+  /** The container's command. Default: the program `name` with `--config /etc/gardener-inplace/config.yaml`. */
   readonly command?: readonly string[];
   /** Content of `/etc/gardener-inplace/config.yaml`. A change replaces the pods. Default: no such file. */
   readonly configText?: string | undefined;
-  /** Default: 2. */
+  /** Number of pods. Default: 2. */
   readonly replicas?: number;
-  /** Memory request and limit in MiB. The heap gets three quarters of it. */
+  /** Memory request and limit in MiB. The heap gets 75% of it, or 60% below 512 MiB. */
   readonly memoryMebibytes: number;
   /** Port of /healthz, /readyz and /metrics. Default: no probes. */
   readonly probePort?: number;

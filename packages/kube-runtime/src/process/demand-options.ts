@@ -8,8 +8,8 @@ export const has =
     typeof value === 'object' && value !== null && methods.every((method) => typeof (value as never)[method] === 'function');
 
 /**
- * What a factory can't do without is told by the factory itself: later it would be a rejection that nobody awaits, or a loop that fails in
- * silence. Values are not shown, since they may be clients with their credentials.
+ * Checks a factory's required options up front. Later, a missing one would cause an unhandled rejection or a loop that fails silently.
+ * Values are not shown, since they may be clients with their credentials.
  *
  * @throws ConfigError naming the option.
  */
@@ -19,5 +19,5 @@ export function demandOptions(factory: string, options: unknown, needed: Readonl
   if (missing === undefined) return;
   const [path] = missing;
   const detail = given[path] === undefined ? 'is required' : 'has the wrong type';
-  throw new ConfigError('CONFIG_INVALID', { object: factory, path, detail, help: `give ${Object.keys(needed).join(', ')}` });
+  throw new ConfigError('CONFIG_INVALID', { object: factory, path, detail, help: `pass ${Object.keys(needed).join(', ')}` });
 }

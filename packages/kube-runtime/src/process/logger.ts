@@ -1,6 +1,7 @@
 import { pino } from 'pino';
 import { isKubeError } from '../client/error.js';
 
+/** The structured fields of a log line. */
 export type LogFields = Readonly<Record<string, unknown>>;
 type Write = (fields: LogFields, message: string) => void;
 
@@ -20,7 +21,7 @@ export interface LoggerOptions {
   readonly level?: 'debug' | 'info' | 'warn' | 'error' | 'fatal' | 'silent' | undefined;
   /** Added to every line, such as `{ component: 'node-agent', version }`. */
   readonly fields?: LogFields | undefined;
-  /** Default: standard error, written at once, so that nothing is lost at exit. */
+  /** Where lines are written. Default: standard error, synchronously, so that nothing is lost at exit. */
   readonly destination?: { write(line: string): void } | undefined;
 }
 
@@ -68,7 +69,7 @@ export const createLogger = (options: LoggerOptions = {}): Logger => {
   );
 };
 
-/** A logger that says nothing, for tests. */
+/** A logger that discards everything, for tests. */
 export const silentLogger: Logger = {
   debug: () => undefined,
   info: () => undefined,

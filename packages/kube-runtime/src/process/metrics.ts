@@ -10,6 +10,7 @@ import { type WebhookObserver, webhookMetrics } from './webhook-metrics.js';
 export interface MetricsOptions {
   /** Name of the program, a label of `build_info`. */
   readonly program: string;
+  /** Version of the program, a label of `build_info`. */
   readonly version: string;
   /** Whether to collect memory, garbage collection and event loop metrics. Default: true. */
   readonly withProcess?: boolean | undefined;
@@ -20,15 +21,15 @@ export interface Metrics {
   readonly contentType: string;
   /** All metrics in Prometheus' text format. */
   text(): Promise<string>;
-  /** Give it to `createKubeClient` as `onRequest`. */
+  /** Pass this to `createKubeClient` as `onRequest`. */
   readonly observeRequest: (facts: RequestFacts) => void;
-  /** Give it to `createWorkQueue` as `observer`. */
+  /** Pass this to `createWorkQueue` as `observer`. */
   readonly queue: (name: string) => QueueObserver;
-  /** Give it to `runController` as `onReconciled`. */
+  /** Pass this to `runController` as `onReconciled`. */
   readonly observeReconcile: (report: Pick<ReconcileReport, 'controller' | 'result' | 'seconds'>) => void;
   /** Pass this to an admission server. Its metrics are registered on first use. */
   readonly webhook: WebhookObserver;
-  /** Follows a cache from now on. */
+  /** Reports an informer's health from now on. */
   informer(name: string, informer: { health(): InformerHealth }): void;
   setLeader(lease: string, isLeader: boolean): void;
   /** A counter of the program's own. Labels must be bounded: never names of pods or objects. */
@@ -55,9 +56,9 @@ const reconcileResults: Readonly<Record<ReconcileReport['result'], string>> = {
 const durations = [0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 5, 10, 30, 60, 300];
 
 /**
- * Creates a registry of its own; nothing global is touched.
+ * Creates a program's metrics in a separate registry. The global registry is not used.
  *
- * @throws ConfigError without a program and its version.
+ * @throws ConfigError if `program` or `version` is missing.
  * @example
  * const metrics = createMetrics({ program: 'node-labeller', version: '1.0.0' });
  * const client = await createKubeClient({ userAgent, onRequest: metrics.observeRequest });
@@ -75,7 +76,7 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
     new Histogram({ name, help, labelNames: [...labelNames], buckets: durations, registers });
 
   if (withProcess) collectDefaultMetrics({ register: registry });
-  gaugeOf('build_info', 'Always 1; the labels say what runs.', ['program', 'version', 'node_version']).set(
+  gaugeOf('build_info', 'Always 1. The labels identify the program and its version.', ['program', 'version', 'node_version']).set(
     { program, version, node_version: process.version },
     1,
   );
@@ -126,8 +127,8 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
         for (const [informer, { health }] of informers) this.inc({ name: informer }, read(health()));
       },
     });
-  totalOf('reflector_lists_total', 'Lists begun.', ({ totals }) => totals.lists);
-  totalOf('reflector_watches_total', 'Watches begun.', ({ totals }) => totals.watches);
+  totalOf('reflector_lists_total', 'Lists started.', ({ totals }) => totals.lists);
+  totalOf('reflector_watches_total', 'Watches started.', ({ totals }) => totals.watches);
   totalOf('reflector_failures_total', 'Lists and watches that failed.', ({ totals }) => totals.failures);
   totalOf('reflector_missed_total', 'Changes that a watch missed and a periodic list found.', ({ totals }) => totals.missed);
   const stateOf = (name: string, help: string, read: (health: InformerHealth) => number) =>

@@ -1,13 +1,13 @@
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 
-/** Undefined when all is well, else the reason. A check that throws or takes too long has failed. */
+/** A health check. Returns undefined if it passes, otherwise the reason. It also fails if it throws or times out. */
 export type Check = () => string | undefined | Promise<string | undefined>;
 
 export interface ProbeServerOptions {
-  /** Default 8081; 0 takes any free port. */
+  /** Port to listen on; 0 picks a free one. Default: 8081. */
   readonly port?: number | undefined;
-  /** Default: all addresses, since the kubelet probes from outside the pod. */
+  /** Address to listen on. Default: all, since the kubelet probes from outside the pod. */
   readonly host?: string | undefined;
   /** Liveness checks, served at /healthz. Don't check other systems here: a restart won't fix them. */
   readonly healthz?: Readonly<Record<string, Check>> | undefined;
@@ -19,6 +19,7 @@ export interface ProbeServerOptions {
   readonly checkTimeoutMilliseconds?: number | undefined;
 }
 
+/** A running server for health probes and metrics. */
 export interface ProbeServer {
   readonly url: string;
   readonly port: number;
@@ -50,7 +51,7 @@ const send = (response: ServerResponse, code: number, text: string, contentType 
 };
 
 /**
- * Serves /healthz, /readyz (each `?verbose`, and each check under its own name as in /readyz/caches) and /metrics.
+ * Serves /healthz, /readyz and /metrics. `?verbose` lists the checks, and a path such as /readyz/caches runs a single one.
  *
  * @example
  * const probes = await startProbeServer({ readyz: { caches: () => (pods.hasSynced() ? undefined : 'pods not listed yet') } });

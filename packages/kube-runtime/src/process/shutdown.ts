@@ -14,15 +14,17 @@ export interface ShutdownStep {
 
 export interface ShutdownOptions {
   /**
-   * Ended one after the other. The customary order: fail readiness, stop intake, drain reconcilers, stop caches, webhooks, HTTP servers,
-   * release the lease, flush events.
+   * The steps, which run one at a time. The usual order: fail readiness, stop intake, drain reconcilers, stop caches, webhooks, HTTP
+   * servers, release the lease, flush events.
    */
   readonly steps: readonly ShutdownStep[];
+  /** Logs the start and end of the shutdown, failed steps and unhandled errors. */
   readonly log: Logger;
   /** Time limit of all steps together. Keep it below the pod's terminationGracePeriodSeconds. Default: 30,000. */
   readonly budgetMilliseconds?: number | undefined;
+  /** Source of time and timers. Default: `systemClock`. */
   readonly clock?: Clock | undefined;
-  /** Default: the process itself. */
+  /** The process to listen to and exit; replace it in tests. Default: the current process. */
   readonly process?: ProcessLike | undefined;
 }
 
@@ -33,10 +35,11 @@ export interface ProcessLike {
   exit(code: number): void;
 }
 
+/** Observes or starts the shutdown of the process. */
 export interface Shutdown {
   /** Aborts when shutting down begins. */
   readonly signal: AbortSignal;
-  /** Begins as a signal would, and exits with the code. Later calls change nothing. */
+  /** Starts the shutdown as a signal would, then exits with the code. Later calls have no effect. */
   begin(reason: string, code?: number): Promise<void>;
   /** Removes the signal handlers. */
   dispose(): void;
@@ -46,10 +49,10 @@ const signals = ['SIGTERM', 'SIGINT'] as const;
 const failures = ['unhandledRejection', 'uncaughtException'] as const;
 
 /**
- * Ends the process in order on SIGTERM or SIGINT; a second signal ends it at once with 1. A rejection or exception that nobody handled is
- * logged as fatal and ends it at once: what state it left is unknown.
+ * Shuts the process down gracefully on SIGTERM or SIGINT. A second signal exits immediately with code 1. So does an unhandled rejection or
+ * uncaught exception, which is logged as fatal, because the state of the process is then unknown.
  *
- * @throws ConfigError without steps and a log.
+ * @throws ConfigError if `steps` or `log` is missing.
  * @example
  * const { signal } = onShutdown({ log, steps: [{ name: 'probes', stop: () => probes.stop() }, { name: 'client', stop: () => client.close() }] });
  */

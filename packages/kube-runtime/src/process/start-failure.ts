@@ -16,11 +16,11 @@ export class StartError extends Error {
 }
 
 /**
- * Why a program could not start: code, place and cause in a line, then what to do, for stderr. Prints every reason if there are several.
+ * Formats a startup error for stderr: a line with code, location and cause, then a line of help. Lists every error of an AggregateError.
  *
  * @example
  * PORT_UNUSABLE: port 8081: EADDRINUSE
- *   help: name another port
+ *   help: use another port
  */
 export function describeStartFailure(error: unknown): string {
   if (error instanceof AggregateError && error.errors.length > 0) return error.errors.map(describeStartFailure).join('\n');
@@ -36,18 +36,18 @@ function causeAndHelp(error: unknown): readonly [string, string] {
   if (isKubeError(error)) return causeAndHelpOfServer(error);
   const { message = 'unknown', path, port, ...rest } = (error ?? {}) as Partial<NodeJS.ErrnoException> & { readonly port?: number };
   const code = typeof rest.code === 'string' ? rest.code : undefined;
-  if (port !== undefined) return [`PORT_UNUSABLE: port ${port}: ${code ?? message}`, 'name another port'];
-  if (path !== undefined) return [`FILE_UNREADABLE: ${path}: ${code ?? message}`, 'name a file that can be read'];
+  if (port !== undefined) return [`PORT_UNUSABLE: port ${port}: ${code ?? message}`, 'use another port'];
+  if (path !== undefined) return [`FILE_UNREADABLE: ${path}: ${code ?? message}`, 'check that the file exists and is readable'];
   if (code?.startsWith('ERR_OSSL') === true)
-    return [`CERTIFICATE_INVALID: certificate, key: ${message}`, 'name a certificate and its key, both PEM'];
+    return [`CERTIFICATE_INVALID: certificate, key: ${message}`, 'use a certificate and its matching key, both in PEM format'];
   if (code?.startsWith('ERR_PARSE_ARGS') === true) return [`ARGUMENTS_INVALID: command line: ${message}`, 'see --help'];
   return [`START_FAILED: program: ${message}`, 'see the log for details'];
 }
 
-/** A kubeconfig is to blame only where no server was asked, or it asks as somebody whom the server refuses. */
+/** Blames the kubeconfig only if it is unusable, or the server rejects its user. */
 function causeAndHelpOfServer({ code, reason, message }: KubeError): readonly [string, string] {
   const isOurs = code === 401 || code === 403 || reason === 'ClientConfiguration' || reason === 'ClientCredentials';
   return isOurs
-    ? [`${reason}: kubeconfig: ${message}`, 'correct the kubeconfig, or name another']
+    ? [`${reason}: kubeconfig: ${message}`, 'fix the kubeconfig or use another one']
     : [`${reason}: API server: ${message}`, 'check that the API server is healthy and reachable'];
 }

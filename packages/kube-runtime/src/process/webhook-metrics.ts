@@ -1,6 +1,6 @@
 import { Counter, Gauge, Histogram, type Registry } from 'prom-client';
 
-/** What metrics want to know about an admission server. */
+/** Receives the metrics of an admission server. */
 export interface WebhookObserver {
   /** A request to the webhook of this path begins. */
   begun(webhook: string): void;

@@ -8,6 +8,7 @@ import { demandOptions, has } from '../process/demand-options.js';
 import { type ReconcileResult, retryFor } from './outcome.js';
 import type { WorkQueue } from './work-queue.js';
 
+/** Passed to every reconcile. */
 export interface ReconcileContext {
   /** Aborts at the item's deadline, on `cancelled`, and when shutting down took too long. */
   readonly signal: AbortSignal;
@@ -30,8 +31,9 @@ export interface ReconcileReport {
 export interface ControllerOptions {
   /** Appears in reports and metrics. */
   readonly name: string;
+  /** The keys to reconcile. The controller shuts the queue down when it stops. */
   readonly queue: WorkQueue;
-  /** Reads the state behind the key and converges. May be called any number of times with the same key, never twice at once. */
+  /** Moves the key's object toward its desired state. May be called repeatedly for the same key, but never concurrently. */
   readonly reconcile: (key: string, context: ReconcileContext) => Promise<ReconcileResult> | ReconcileResult;
   /** Stops the controller: it takes no more keys and waits for running reconciles. */
   readonly signal: AbortSignal;
@@ -45,16 +47,18 @@ export interface ControllerOptions {
   readonly concurrency?: number | undefined;
   /** Time limit of one reconcile. Default: 300,000. */
   readonly deadlineMilliseconds?: number | undefined;
-  /** How long running reconciles may go on after `signal`. Default 20,000. */
+  /** How long running reconciles may continue after `signal` aborts. Default: 20,000. */
   readonly drainMilliseconds?: number | undefined;
+  /** Called after every reconcile, including failed ones; see `createMetrics().observeReconcile`. */
   readonly onReconciled?: ((report: ReconcileReport) => void) | undefined;
+  /** Source of time and timers. Default: `systemClock`. */
   readonly clock?: Clock | undefined;
 }
 
 /**
- * Works on a queue until the signal aborts; resolves when nothing runs any more.
+ * Reconciles the keys of a queue until the signal aborts. Resolves when the last reconcile has ended.
  *
- * @throws ConfigError without a name, a queue, a reconcile and a signal; Error when the informers did not sync in time.
+ * @throws ConfigError if `name`, `queue`, `reconcile` or `signal` is missing; Error if the informers do not sync in time.
  * @example
  * await runController({ name: 'labels', queue, informers: [nodes], signal, reconcile: async (key, { signal }) => { … } });
  */
@@ -111,7 +115,7 @@ const hasSynced = async (
   const outcome = await Promise.race([synced, limit]);
   waiting.release();
   waiting.abort();
-  if (outcome === 'timeout') throw new Error(`the caches of controller ${name} did not fill within ${syncTimeoutMilliseconds / 1000} s`);
+  if (outcome === 'timeout') throw new Error(`the caches of controller ${name} did not sync within ${syncTimeoutMilliseconds / 1000} s`);
   return outcome;
 };
 

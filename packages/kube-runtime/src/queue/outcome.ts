@@ -8,7 +8,7 @@ export class TerminalError extends Error {
   override readonly name = 'TerminalError';
 }
 
-/** How to go on after a failure. */
+/** Whether and when to retry after a failure. */
 export type Retry = { readonly kind: 'backoff' } | { readonly kind: 'after'; readonly milliseconds: number } | { readonly kind: 'never' };
 
 /** Client errors that a later attempt can overcome: credentials get refreshed, rights granted, conflicts re-read, versions re-listed. */

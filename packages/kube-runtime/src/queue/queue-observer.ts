@@ -1,4 +1,4 @@
-/** What metrics want to know about a queue. Times are in seconds. */
+/** Receives the metrics of a work queue. Times are in seconds. */
 export interface QueueObserver {
   depth?(keys: number): void;
   added?(): void;

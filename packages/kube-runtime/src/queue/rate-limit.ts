@@ -9,9 +9,9 @@ export interface FailureDelays {
 }
 
 export interface FailureDelayOptions {
-  /** First delay of a key. Default 5. */
+  /** Delay after a key's first failure. It doubles with each further failure. Default: 5. */
   readonly baseMilliseconds?: number | undefined;
-  /** Longest delay of a key. Default 1,000,000. */
+  /** Limit of that doubling. Default: 1,000,000. */
   readonly maximumMilliseconds?: number | undefined;
   /** Maximum retries per second, across all keys. Default: 10. */
   readonly perSecond?: number | undefined;

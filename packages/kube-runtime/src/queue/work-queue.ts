@@ -3,15 +3,17 @@ import { createFifo } from './fifo.js';
 import type { QueueObserver } from './queue-observer.js';
 import { createFailureDelays, type FailureDelayOptions } from './rate-limit.js';
 
-/** `low` is for a restart's backlog: it waits while anything changes. */
+/** `low` keys are processed only when no `normal` key is waiting. Use it for the backlog after a restart. */
 export type Priority = 'normal' | 'low';
 
 export interface WorkQueueOptions extends FailureDelayOptions {
+  /** Source of time and timers. Default: `systemClock`. */
   readonly clock?: Clock | undefined;
+  /** Receives the queue's metrics; see `createMetrics().queue`. */
   readonly observer?: QueueObserver | undefined;
 }
 
-/** Keys to work on. A key waits at most once, and is never worked on twice at the same time. */
+/** A queue of keys to process. A key is queued at most once, and is never processed concurrently. */
 export interface WorkQueue {
   /** Queues a key now, and cancels any delayed add for it. */
   add(key: string, options?: { readonly priority?: Priority }): void;

@@ -161,7 +161,7 @@ describe('§10.7 missing rights are said before work starts', () => {
       await expect(requireAccess(client, rules)).rejects.toMatchObject({
         name: 'KubeError',
         reason: 'ClientResponse',
-        message: 'whether it may create nodes was answered neither yes nor no',
+        message: 'the access review for create nodes has no verdict',
       });
     },
   );

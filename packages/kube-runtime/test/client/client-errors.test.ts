@@ -51,7 +51,7 @@ describe('errors', () => {
       response.end('<h1>token=hunter2</h1>');
     });
     const error = await failureOf(client.patch(nodes, { name: 'a' }, { type: 'merge', body: { data: 'hunter3' } }));
-    expect(error).toMatchObject({ code: 502, reason: 'Unknown', message: 'PATCH /api/v1/nodes/a was answered 502' });
+    expect(error).toMatchObject({ code: 502, reason: 'Unknown', message: 'PATCH /api/v1/nodes/a failed with status 502' });
     // Of the headers the User-Agent stands for all.
     expect(inspect(error, { depth: Infinity, showHidden: true })).not.toMatch(/hunter|spec\/1\.0\.0/);
   });
@@ -98,9 +98,9 @@ describe('errors', () => {
   it.each([
     [undefined, 'the name of the Node is missing'],
     [null, 'the name of the Node is missing'],
-    [{}, 'name undefined cannot be addressed'],
-    [{ name: null }, 'name null cannot be addressed'],
-    [{ name: 5 }, 'name 5 cannot be addressed'],
+    [{}, 'undefined is not a valid name'],
+    [{ name: null }, 'null is not a valid name'],
+    [{ name: 5 }, '5 is not a valid name'],
   ])('a reference that is %j addresses nothing, and no object of that name', async (reference, message) => {
     const { client, server } = await start((_, response) => json(response, 200, node('a')));
     const given = reference as never;
@@ -149,7 +149,7 @@ describe('errors', () => {
     const { client } = await start((_, response) => json(response, 200, { text: 'x'.repeat(5000) }), { maximumResponseBytes: 1000 });
     expect(await failureOf(client.get(nodes, { name: 'a' }))).toMatchObject({
       reason: 'ClientResponse',
-      message: 'the answer is larger than 1000 bytes',
+      message: 'the response is larger than 1000 bytes',
     });
   });
 

@@ -41,15 +41,15 @@ describe('a kubeconfig', () => {
   });
 
   it.each<[object, object, string]>([
-    [{ token: 12345 }, {}, "token of the kubeconfig's user is not a text"],
-    [{ username: 'jane', password: 12345 }, {}, "password of the kubeconfig's user is not a text"],
-    [{ 'client-key-data': {} }, {}, "client-key-data of the kubeconfig's user is not a text"],
-    [{ tokenFile: true }, {}, "tokenFile of the kubeconfig's user is not a text"],
-    [{ as: 5 }, {}, "as of the kubeconfig's user is not a text"],
+    [{ token: 12345 }, {}, "token of the kubeconfig's user is not a string"],
+    [{ username: 'jane', password: 12345 }, {}, "password of the kubeconfig's user is not a string"],
+    [{ 'client-key-data': {} }, {}, "client-key-data of the kubeconfig's user is not a string"],
+    [{ tokenFile: true }, {}, "tokenFile of the kubeconfig's user is not a string"],
+    [{ as: 5 }, {}, "as of the kubeconfig's user is not a string"],
     [{ as: 'jane', 'as-groups': 'dev' }, {}, "as-groups of the kubeconfig's user is not a list of strings"],
     [{ as: 'jane', 'as-user-extra': { a: 'b' } }, {}, "as-user-extra of the kubeconfig's user is not a map of string lists"],
     [{ exec: 'login' }, {}, "exec of the kubeconfig's user is not an object"],
-    [{ exec: { command: ['login'] } }, {}, "command of the kubeconfig's exec is not a text"],
+    [{ exec: { command: ['login'] } }, {}, "command of the kubeconfig's exec is not a string"],
     [{ exec: { command: 'login', args: '--now' } }, {}, "args of the kubeconfig's exec is not a list of strings"],
     [{ exec: { command: 'login', env: [null] } }, {}, "env of the kubeconfig's exec is not a list of names and values"],
     [{ exec: { command: 'login', env: [{ value: '12345' }] } }, {}, "env of the kubeconfig's exec is not a list of names and values"],
@@ -59,7 +59,7 @@ describe('a kubeconfig', () => {
       {},
       "env of the kubeconfig's exec is not a list of names and values",
     ],
-    [{}, { 'certificate-authority-data': 5 }, "certificate-authority-data of the kubeconfig's cluster is not a text"],
+    [{}, { 'certificate-authority-data': 5 }, "certificate-authority-data of the kubeconfig's cluster is not a string"],
     [{}, { 'insecure-skip-tls-verify': 'yes' }, "insecure-skip-tls-verify of the kubeconfig's cluster is not true or false"],
   ])('with %j for its user and %j for its cluster is refused before the first request', async (user, cluster, message) => {
     const failure = await failureOf(
@@ -114,23 +114,23 @@ describe('a kubeconfig', () => {
 
   it.each([
     ['that is no YAML', 'a: [\nsecret: hunter2', 'the kubeconfig is not a YAML or JSON object'],
-    ['without a current context', '{}', 'the kubeconfig names no current context'],
+    ['without a current context', '{}', 'the kubeconfig has no current context'],
     ['whose context is missing', '{"current-context": "x"}', 'the kubeconfig has no context "x"'],
     [
       'whose cluster is missing',
       '{"current-context": "x", "contexts": [{"name": "x", "context": {"cluster": "c"}}]}',
-      'context "x" points at the unknown cluster "c"',
+      'context "x" refers to the unknown cluster "c"',
     ],
     [
       'whose user is missing',
       '{"current-context": "x", "contexts": [{"name": "x", "context": {"cluster": "c", "user": "u"}}], "clusters": [{"name": "c"}]}',
-      'context "x" points at the unknown user "u"',
+      'context "x" refers to the unknown user "u"',
     ],
     ['that does not exist', '/nowhere/config', 'there is no kubeconfig at /nowhere/config'],
     [
       'full of surprises',
       '{"current-context": 3, "contexts": 4, "users": [null], "clusters": {"name": []}}',
-      'the kubeconfig names no current context',
+      'the kubeconfig has no current context',
     ],
   ])('%s is an error in words', async (_, text, message) => {
     expect(await failureOf(createKubeClient({ userAgent: 'spec/1', kubeconfig: text }))).toMatchObject({

@@ -82,7 +82,7 @@ describe('§6.7 a finalizer', () => {
   it('is not put on what was not read, which would take off those of others', async () => {
     await create(['example.com/other']);
     await expect(run({ metadata: reference })).rejects.toThrow(
-      'the Machine has no resourceVersion: a finalizer is for an object as it was read',
+      'the Machine has no resourceVersion: pass the object as it was read from the server',
     );
     expect((await read()).metadata?.finalizers).toEqual(['example.com/other']);
   });
@@ -103,8 +103,8 @@ describe('§6.7 a finalizer', () => {
 
   const asRead = { metadata: { name: 'm1', resourceVersion: '1' } };
   it.each<[string, typeof nodes, string, typeof cleanUp, string]>([
-    ['needs a domain', machines, 'disk', cleanUp, 'finalizer "disk" is not qualified by a domain, as example.org/disk is'],
-    ['is for no Node', nodes, disk, cleanUp, 'a Node must not wait for a finalizer'],
+    ['needs a domain', machines, 'disk', cleanUp, 'finalizer "disk" needs a domain prefix, as in example.org/disk'],
+    ['is for no Node', nodes, disk, cleanUp, 'finalizers on Nodes are not supported'],
     ['needs a clean-up', machines, disk, undefined as never, `finalizer ${disk} has no cleanUp: its objects could never be deleted`],
   ])('%s', async (_, resource, name, undo, message) => {
     await expect(finalize(client, resource, asRead, { name, cleanUp: undo })).rejects.toThrow(new TypeError(message));

@@ -29,7 +29,7 @@ describe('§2 §9.f trouble', () => {
     await clock.advance(0);
     expect(informer.list()).toEqual([node('b', '11')]);
     expect(failures).toMatchObject([
-      { reason: 'ClientResponse', message: 'the watch of nodes sent an event of kind Status; it is left out' },
+      { reason: 'ClientResponse', message: 'the watch of nodes sent an event of kind Status; it was ignored' },
     ]);
   });
 
@@ -160,7 +160,7 @@ describe('§2 §9.f trouble', () => {
     expect(source.watches.length).toBeLessThan(14);
     expect([check(), informer.health().totals.failures]).toEqual([undefined, source.watches.filter(({ isOver }) => isOver).length]);
     await refuse(60_000);
-    expect(check()).toMatch(/^nodes are refused for \d+ s \(Forbidden\)$/);
+    expect(check()).toMatch(/^access to nodes has been denied for \d+ s \(Forbidden\)$/);
     current().send({ type: 'BOOKMARK', resourceVersion: '11' });
     await clock.advance(30_000);
     expect(check()).toBeUndefined();
@@ -169,11 +169,11 @@ describe('§2 §9.f trouble', () => {
   it('§9.l is not ready before the list and after the end, and says why', async () => {
     const { informer, clock, stop } = await play([failure(403, 'Forbidden'), page('10')]);
     const check = informerCheck({ nodes: informer });
-    expect(check()).toBe('nodes are not listed yet (Forbidden)');
+    expect(check()).toBe('the informer for nodes has not synced yet (Forbidden)');
     await clock.advance(30_000);
     expect(check()).toBeUndefined();
     await stop();
-    expect(check()).toBe('nodes are not followed');
+    expect(check()).toBe('the informer for nodes is not running');
   });
 
   it('§2.2 a handler that throws or rejects neither stops the stream nor loses the version', async () => {

@@ -91,7 +91,7 @@ describe('§4.5 losing the lease', () => {
     await clock.advance(0);
     expect(a.elector.check()).toBeUndefined();
     jump = 36_000;
-    expect(a.elector.check()).toBe('the lease ran out and was not renewed');
+    expect(a.elector.check()).toBe('the lease expired and was not renewed');
     a.stop.abort();
     await a.ended;
   });

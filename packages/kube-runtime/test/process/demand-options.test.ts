@@ -80,7 +80,7 @@ describe('what a factory can not do without', () => {
 
   it('is told to people with what to give', async () => {
     expect(describeStartFailure(await failureOf(() => metrics({})))).toBe(
-      'CONFIG_INVALID: createMetrics program: is required\n  help: give program, version',
+      'CONFIG_INVALID: createMetrics program: is required\n  help: pass program, version',
     );
   });
 });

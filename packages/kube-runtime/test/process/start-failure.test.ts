@@ -3,27 +3,30 @@ import { ConfigError, describeStartFailure, KubeError, MissingAccessError } from
 
 describe('a program that cannot start says what, where and what to do', () => {
   it.each([
-    [Object.assign(new Error('x'), { code: 'ENOENT', path: '/a' }), 'FILE_UNREADABLE: /a: ENOENT\n  help: name a file that can be read'],
-    [Object.assign(new Error('x'), { code: 'EADDRINUSE', port: 80 }), 'PORT_UNUSABLE: port 80: EADDRINUSE\n  help: name another port'],
+    [
+      Object.assign(new Error('x'), { code: 'ENOENT', path: '/a' }),
+      'FILE_UNREADABLE: /a: ENOENT\n  help: check that the file exists and is readable',
+    ],
+    [Object.assign(new Error('x'), { code: 'EADDRINUSE', port: 80 }), 'PORT_UNUSABLE: port 80: EADDRINUSE\n  help: use another port'],
     [
       Object.assign(new Error('no start line'), { code: 'ERR_OSSL_PEM_NO_START_LINE' }),
-      'CERTIFICATE_INVALID: certificate, key: no start line\n  help: name a certificate and its key, both PEM',
+      'CERTIFICATE_INVALID: certificate, key: no start line\n  help: use a certificate and its matching key, both in PEM format',
     ],
     [
       new KubeError({ code: 0, reason: 'ClientConfiguration', message: 'there is no kubeconfig at /a' }),
-      'ClientConfiguration: kubeconfig: there is no kubeconfig at /a\n  help: correct the kubeconfig, or name another',
+      'ClientConfiguration: kubeconfig: there is no kubeconfig at /a\n  help: fix the kubeconfig or use another one',
     ],
     [
       new KubeError({ code: 401, reason: 'Unauthorized', message: 'who is it?' }),
-      'Unauthorized: kubeconfig: who is it?\n  help: correct the kubeconfig, or name another',
+      'Unauthorized: kubeconfig: who is it?\n  help: fix the kubeconfig or use another one',
     ],
     [
       new KubeError({ code: 403, reason: 'Forbidden', message: 'anonymous may not' }),
-      'Forbidden: kubeconfig: anonymous may not\n  help: correct the kubeconfig, or name another',
+      'Forbidden: kubeconfig: anonymous may not\n  help: fix the kubeconfig or use another one',
     ],
     [
       new KubeError({ code: 0, reason: 'ClientCredentials', message: 'the plugin failed' }),
-      'ClientCredentials: kubeconfig: the plugin failed\n  help: correct the kubeconfig, or name another',
+      'ClientCredentials: kubeconfig: the plugin failed\n  help: fix the kubeconfig or use another one',
     ],
     [
       new KubeError({ code: 503, reason: 'ServiceUnavailable', message: 'starting' }),
@@ -47,7 +50,7 @@ describe('a program that cannot start says what, where and what to do', () => {
     ],
     [
       new AggregateError([Object.assign(new Error('x'), { code: 'EADDRINUSE', port: 80 }), new Error('late')]),
-      'PORT_UNUSABLE: port 80: EADDRINUSE\n  help: name another port\nSTART_FAILED: program: late\n  help: see the log for details',
+      'PORT_UNUSABLE: port 80: EADDRINUSE\n  help: use another port\nSTART_FAILED: program: late\n  help: see the log for details',
     ],
     [new AggregateError([], 'none'), 'START_FAILED: program: none\n  help: see the log for details'],
     [{ code: 7 }, 'START_FAILED: program: unknown\n  help: see the log for details'],

@@ -184,7 +184,7 @@ describe('§3.6 running', () => {
 
   it('§2.1 the wait for the caches is capped', async () => {
     const { clock, ended } = run(() => undefined, { informers: [{ synced: new Promise(() => undefined) }] });
-    const rejected = expect(ended).rejects.toThrow('the caches of controller spec did not fill within 120 s');
+    const rejected = expect(ended).rejects.toThrow('the caches of controller spec did not sync within 120 s');
     await clock.advance(120_000);
     await rejected;
   });

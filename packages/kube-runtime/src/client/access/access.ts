@@ -27,7 +27,7 @@ export interface Access {
   credentials(request: { readonly rejected: boolean }): Promise<Credentials>;
   /** A person may be logging in: the limit of a request doesn't run while its credentials are prepared. */
   readonly isAttended?: boolean;
-  /** Nobody waits for credentials any more: ends whatever is fetching them. */
+  /** Cancels a running fetch of credentials, once no request is waiting for it. */
   abandon?(): void;
   /** Lets go of what it holds open. */
   close?(): void;

@@ -8,7 +8,7 @@ interface Kind {
 
 const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);
 const isText = (value: unknown): boolean => typeof value === 'string';
-const text: Kind = { is: isText, name: 'a text' };
+const text: Kind = { is: isText, name: 'a string' };
 const truth: Kind = { is: (value) => typeof value === 'boolean', name: 'true or false' };
 const isTexts = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
 const texts: Kind = { is: isTexts, name: 'a list of strings' };
@@ -42,7 +42,7 @@ const userFields: Readonly<Record<string, Kind>> = {
   'auth-provider': object,
 };
 
-/** A name without a value stands for an empty one, as for kubectl. */
+/** A variable without a value is empty, as in kubectl. */
 const isVariable = (entry: unknown): boolean =>
   isFields(entry) && isText(entry['name']) && entry['name'] !== '' && isText(entry['value'] ?? '');
 const pluginFields: Readonly<Record<string, Kind>> = {
@@ -67,7 +67,7 @@ const check = (what: string, entry: object, fields: Readonly<Record<string, Kind
   }
 };
 
-/** Refuses a cluster or a user with a field of another type, which would otherwise fail at every request, or be no credential at all. */
+/** Rejects a cluster or user with a field of the wrong type, which would otherwise fail every request or silently drop a credential. */
 export const checkTarget = (cluster: object, user: object): void => {
   check('cluster', cluster, clusterFields);
   check('user', user, userFields);

@@ -4,7 +4,7 @@ import type { KubeconfigCluster } from './kubeconfig.js';
 /** Under this name a kubeconfig's cluster keeps what is meant for the credential plugin. */
 const extensionName = 'client.authentication.k8s.io/exec';
 
-/** The cluster as credential plugins are told of it. client-go: `ConfigToExecCluster`, rest/exec.go. */
+/** The cluster details that are passed to credential plugins. client-go: `ConfigToExecCluster`, rest/exec.go. */
 export interface ClusterInfo {
   readonly server?: string | undefined;
   readonly 'tls-server-name'?: string | undefined;

@@ -24,7 +24,7 @@ export interface ExecCredential {
 
 export interface ExecCredentialSource {
   credential(request: { readonly rejected: boolean }): Promise<ExecCredential>;
-  /** Ends a plugin that is running; whoever asks next starts another. */
+  /** Stops a running plugin. The next call starts a new one. */
   abandon(): void;
 }
 
@@ -34,7 +34,7 @@ const expiryMarginMilliseconds = 30_000;
 const runLimitMilliseconds = 60_000;
 const longestOutput = 1024 * 1024;
 
-/** Somebody may be there to log in, for example in a browser: that takes as long as it takes. */
+/** Whether a user may be logging in, for example in a browser. If so, there is no time limit. */
 export const isAttended = ({ interactiveMode }: ExecPlugin): boolean =>
   interactiveMode !== 'Never' && [process.stdin, process.stdout, process.stderr].some(({ isTTY }) => isTTY === true);
 
@@ -85,12 +85,12 @@ const read = (output: string, command: string): { readonly credential: ExecCrede
   try {
     status = (JSON.parse(output) as { status?: typeof status }).status;
   } catch {
-    throw failed(`the credential plugin ${command} answered with invalid JSON`);
+    throw failed(`the credential plugin ${command} returned invalid JSON`);
   }
   const text = (value: unknown) => (typeof value === 'string' && value !== '' ? value : undefined);
   const [token, certificate, key] = [text(status?.token), text(status?.clientCertificateData), text(status?.clientKeyData)];
   if (token === undefined && (certificate === undefined || key === undefined))
-    throw failed(`the credential plugin ${command} answered without a credential`);
+    throw failed(`the credential plugin ${command} returned no credential`);
   const expires = Date.parse(text(status?.expirationTimestamp) ?? '');
   return {
     credential: {
@@ -105,7 +105,7 @@ const read = (output: string, command: string): { readonly credential: ExecCrede
 const run = (plugin: ExecPlugin, cluster: object | undefined, clock: Clock, signal: AbortSignal): Promise<string> =>
   new Promise((resolve, reject) => {
     const { command, args, env, apiVersion = 'client.authentication.k8s.io/v1', interactiveMode, installHint } = plugin;
-    if (command === undefined || command === '') return reject(failed('the kubeconfig names no command for its credential plugin'));
+    if (command === undefined || command === '') return reject(failed('the kubeconfig has no command for its credential plugin'));
     if (signal.aborted) return reject(failed(`the credential plugin ${command} was stopped`));
     const interactive = interactiveMode !== 'Never' && process.stdin.isTTY === true;
     if (interactiveMode === 'Always' && !interactive)

@@ -5,7 +5,7 @@ import { clusterInfoOf, type DescribedCluster } from './cluster-info.js';
 import { createExecCredentialSource, type ExecPlugin, isAttended } from './exec-plugin.js';
 import { serverUrl } from './server.js';
 
-/** The part of a `KubeConfig` of `@kubernetes/client-node` that is used; 1.x and 2.x have it alike. */
+/** The part of a `KubeConfig` of `@kubernetes/client-node` that this package uses. It is the same in 1.x and 2.x. */
 export interface KubeConfigShape {
   getCurrentCluster(): {
     readonly server: string;

@@ -57,7 +57,7 @@ const unusable = (message: string): KubeError => new KubeError({ code: 0, reason
 type Fields = Readonly<Record<string, unknown>>;
 const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** A field without a value is no field, as for kubectl. */
+/** Empty fields count as absent, as in kubectl. */
 const withoutEmpty = (fields: Fields): Fields =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== null && value !== ''));
 
@@ -114,7 +114,7 @@ const parseYaml = (text: string): Fields => {
   throw unusable('the kubeconfig is not a YAML or JSON object');
 };
 
-/** Joins kubeconfigs as kubectl does: whoever names something first wins, and so does the first current context. */
+/** Merges kubeconfigs as kubectl does: the first entry with a name wins, and so does the first current context. */
 export const mergeKubeconfigs = (configs: readonly Kubeconfig[]): Kubeconfig => {
   const firstWins = <T>(maps: readonly ReadonlyMap<string, T>[]): ReadonlyMap<string, T> =>
     new Map(maps.toReversed().flatMap((map) => [...map]));
@@ -151,15 +151,15 @@ const loadKubeconfig = async (path: string): Promise<Kubeconfig | undefined> => 
 
 /** The cluster and the user that a context (default: the current one) points at. */
 export const targetOf = (config: Kubeconfig, name = config['current-context']): KubeconfigTarget => {
-  if (name === undefined) throw unusable('the kubeconfig names no current context');
+  if (name === undefined) throw unusable('the kubeconfig has no current context');
   const context = config.contexts.get(name);
   if (context === undefined) throw unusable(`the kubeconfig has no context ${JSON.stringify(name)}`);
   const cluster = config.clusters.get(context.cluster ?? '');
   if (cluster === undefined)
-    throw unusable(`context ${JSON.stringify(name)} points at the unknown cluster ${JSON.stringify(context.cluster ?? '')}`);
+    throw unusable(`context ${JSON.stringify(name)} refers to the unknown cluster ${JSON.stringify(context.cluster ?? '')}`);
   const user = context.user === undefined || context.user === '' ? {} : config.users.get(context.user);
   if (user === undefined)
-    throw unusable(`context ${JSON.stringify(name)} points at the unknown user ${JSON.stringify(context.user ?? '')}`);
+    throw unusable(`context ${JSON.stringify(name)} refers to the unknown user ${JSON.stringify(context.user ?? '')}`);
   checkTarget(cluster, user);
   return { context, cluster, user };
 };

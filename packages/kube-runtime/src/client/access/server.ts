@@ -4,28 +4,42 @@ import type { Access, Credentials, TlsFacts } from './access.js';
 import { createFileCache, type FileCache } from './file-cache.js';
 import { systemRoots } from './system-roots.js';
 
-/** An API server described directly. Data fields are PEM text; files are read again when they may have changed. */
+/**
+ * The address and credentials of an API server. Certificates and keys are PEM. Files are cached for ten seconds, and read again after a
+ * 401.
+ */
 export interface ServerOptions {
   /** `https://…`; plain `http://` only on loopback, or with `insecure`. A path prefix is kept. */
   readonly url: string;
+  /** Bearer token. Takes precedence over `username`. */
   readonly token?: string | undefined;
+  /** File that contains the bearer token. Takes precedence over `token`. */
   readonly tokenFile?: string | undefined;
+  /** User name for basic authentication. Used only if there is no token. */
   readonly username?: string | undefined;
+  /** Password for `username`. Default: empty. */
   readonly password?: string | undefined;
   /** Authorities that may sign the server's certificate. Default: those that Node and the operating system trust. */
   readonly caData?: string | undefined;
+  /** File that contains the certificate authorities. Ignored if `caData` is set. */
   readonly caFile?: string | undefined;
+  /** Client certificate. Needs `key` or `keyFile`. */
   readonly certificate?: string | undefined;
+  /** File that contains the client certificate. Ignored if `certificate` is set. */
   readonly certificateFile?: string | undefined;
+  /** Private key of the client certificate. */
   readonly key?: string | undefined;
+  /** File that contains the private key. Ignored if `key` is set. */
   readonly keyFile?: string | undefined;
   /** The name the server's certificate is checked against, when it is not the host of `url`. */
   readonly serverName?: string | undefined;
-  /** Accepts any certificate, and plain http beyond loopback. For experiments. */
+  /** Accepts any server certificate, and plain HTTP to any host. For experiments only. Default: false. */
   readonly insecure?: boolean | undefined;
+  /** The user to impersonate, as with `kubectl --as`. Default: none. */
   readonly impersonate?: Impersonation | undefined;
 }
 
+/** The user that requests are made as. */
 export interface Impersonation {
   readonly user: string;
   readonly uid?: string | undefined;
@@ -46,7 +60,7 @@ export const serverUrl = (text: string, insecure: boolean): URL => {
   const url = new URL(text);
   if (url.protocol !== 'https:' && url.protocol !== 'http:') throw unusable(`the server address ${url.origin} is neither https nor http`);
   if (url.protocol === 'http:' && !insecure && !isLoopback(url.hostname)) {
-    throw unusable(`plain http to ${url.host} would show credentials to the network; use https`);
+    throw unusable(`plain http to ${url.host} would send credentials unencrypted; use https`);
   }
   return url;
 };
