@@ -1,6 +1,6 @@
 import type { resources } from './resources.js';
 
-/** How a cluster serves a kind that it knows through a CustomResourceDefinition only. */
+/** How a CustomResourceDefinition serves its kind. */
 export interface CustomResourceTraits {
   /** Short names that kubectl accepts. */
   readonly shortNames: readonly string[];
@@ -8,7 +8,7 @@ export interface CustomResourceTraits {
   readonly hasStatus: boolean;
 }
 
-/** The custom kinds among `resources`, as the definitions of Gardener and machine-controller-manager have them. */
+/** The custom kinds among `resources`, as Gardener and machine-controller-manager define them. */
 export const customResources = {
   cloudProfiles: { shortNames: ['cprofile', 'cpfl'], hasStatus: false },
   namespacedCloudProfiles: { shortNames: ['ncpfl'], hasStatus: true },

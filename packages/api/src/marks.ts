@@ -128,7 +128,7 @@ export const inPlaceReasons = [
   'UpdateFailed',
 ] as const;
 
-/** How far an update is, in the reason of the shipped `InPlaceUpdate` node condition; in this order, and the last two are alternatives. */
+/** Reasons of the shipped `InPlaceUpdate` node condition, in order of progress. The last two are alternatives. */
 export type InPlaceReason = (typeof inPlaceReasons)[number];
 
 /** Annotations on a Shoot. */

@@ -1,4 +1,4 @@
-/** Where a kind is served. */
+/** Identifies an API resource. */
 export interface ResourceType {
   /** Empty for the core group. */
   readonly group: string;

@@ -13,11 +13,11 @@ const isDeclaredBy = (feature: Feature, configuration: NodeConfiguration): boole
 };
 
 /**
- * The features a kubelet declares, in byte order: what it puts into `status.declaredFeatures`, or what an autoscaler puts into the
- * template of a node that doesn't exist yet.
+ * Returns the features that a kubelet declares in `status.declaredFeatures`, in byte order. An autoscaler can use it for the template of a
+ * node that doesn't exist yet.
  *
- * Only a feature's own gate and runtime flags are read; that prerequisite gates are on is checked elsewhere. An explicit
- * `NodeDeclaredFeatures: false` means nothing is declared, except from 1.37 on, where it is ignored.
+ * Only a feature's own gate and runtime flags are read. Prerequisite gates are checked elsewhere. An explicit `NodeDeclaredFeatures: false`
+ * means nothing is declared, except from 1.37 on, where it is ignored.
  *
  * ```ts
  * discover({ kubeletVersion: '1.36.2', featureGates: { RestartAllContainersOnContainerExits: true } });

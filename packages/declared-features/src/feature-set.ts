@@ -7,13 +7,13 @@ export interface FeatureSet {
   readonly positions: ReadonlySet<number>;
 }
 
-/** A set from positions; those outside of the registry are left out. */
+/** Creates a set from positions. Positions outside the registry are ignored. */
 export const featureSet = (size: number, positions: Iterable<number>): FeatureSet => ({
   size,
   positions: new Set([...positions].filter((position) => Number.isInteger(position) && position >= 0 && position < size)),
 });
 
-/** A set from names; those the registry doesn't know are left out. */
+/** Creates a set from names. Unregistered names are ignored. */
 export const featureSetOf = (registry: Registry, names: Iterable<string>): FeatureSet =>
   featureSet(
     registry.names.length,
@@ -28,7 +28,7 @@ export function difference(a: FeatureSet, b: FeatureSet): Result<readonly number
   return { ok: true, value: [...a.positions].filter((position) => !b.positions.has(position)).sort((x, y) => x - y) };
 }
 
-/** Whether the second set has all of the first. */
+/** Whether the first set is a subset of the second. */
 export function isSubset(a: FeatureSet, b: FeatureSet): Result<boolean> {
   const missing = difference(a, b);
   return missing.ok ? { ok: true, value: missing.value.length === 0 } : missing;

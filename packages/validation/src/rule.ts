@@ -29,8 +29,8 @@ export interface FieldPath {
 }
 
 /**
- * Path steps are only joined when somebody prints them, so a rule may build paths it never reports. A class, because rules build
- * thousands: objects of one class share their functions.
+ * Path steps are joined only when they are printed, so a rule may build paths it never reports. A class, because rules build thousands:
+ * objects of one class share their functions.
  */
 class Step implements FieldPath {
   constructor(

@@ -54,8 +54,8 @@ interface Objects {
  * ```ts
  * const { allowed, errors } = judgeShoot({ old, shoot, cloudProfile }, { now: new Date() });
  * ```
- * @throws TypeError if `shoot` or `now` is missing, `old` or `cloudProfile` is misspelt, or `now` is not a time. Never because of what
- * the objects hold.
+ * @throws TypeError if `shoot` or `now` is missing, `old` or `cloudProfile` is misspelt, or `now` is not a time. Malformed objects never
+ * throw.
  */
 export function judgeShoot(request: ShootRequest, options: JudgeShootOptions): ShootJudgement {
   if (request?.shoot === undefined) throw new TypeError('"shoot" is required: pass { shoot, old, cloudProfile }');

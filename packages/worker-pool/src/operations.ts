@@ -18,7 +18,7 @@ export const operationsIn = (annotation: string | undefined): readonly string[] 
   ),
 ];
 
-/** The operation that stands on a Shoot, as written. @internal */
+/** A Shoot's operation annotation, as written. @internal */
 export const operationOf = (shoot: Shoot): string | undefined => shoot?.metadata?.annotations?.[operations.annotation] ?? undefined;
 
 /** The Shoot with this operation, or without one. @internal */

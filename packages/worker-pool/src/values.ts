@@ -34,7 +34,7 @@ type Given<Members> = { readonly [Key in keyof Members]?: Exclude<Members[Key], 
 export const given = <Members extends object>(members: Members): Given<Members> =>
   Object.fromEntries(Object.entries(members).filter(([, value]) => value !== undefined)) as Given<Members>;
 
-/** How many a manifest says there are: 0 where it says nothing that can be counted. @internal */
+/** A count from a manifest, or 0 if it is missing or invalid. @internal */
 export const countOf = (value: unknown): number => (typeof value === 'number' && Number.isSafeInteger(value) ? value : 0);
 
 /** A number of machines: 0 where nothing is said. Errors: `COUNT_EXPECTED`. @internal */

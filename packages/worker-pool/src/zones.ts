@@ -1,8 +1,7 @@
 import type { IntOrString } from '@gardener-inplace/api';
 
 /**
- * A zone's share of a number: whole parts are equal, what is left goes to the first zones one by one. Shares add up to
- * `total`.
+ * A zone's share of a number. It is divided evenly, and the remainder goes to the first zones. Shares add up to `total`.
  *
  * ```ts
  * [0, 1, 2].map((zone) => shareOf(5, zone, 3)); // [2, 2, 1]

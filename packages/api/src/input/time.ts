@@ -59,7 +59,7 @@ export function requireTime(value: unknown, name: string): number {
 
 const rfc3339 = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$/;
 
-/** {@link requireTime} for a time that is written into objects: returns RFC 3339, and such a string unchanged. */
+/** {@link requireTime} for a time that is written into objects: returns RFC 3339. A string is returned as is. */
 export function requireTimestamp(value: unknown, name: string): string {
   const time = requireTime(value, name);
   return typeof value === 'string' && rfc3339.test(value) ? value : formatTime(time);

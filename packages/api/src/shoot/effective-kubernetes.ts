@@ -4,7 +4,7 @@ import type { Shoot } from '../kinds/shoot.js';
 import type { ShootWorker } from '../kinds/shoot-worker.js';
 
 /**
- * The Kubernetes version that a pool runs: its own, or else that of the Shoot. Empty when neither names one.
+ * The Kubernetes version that a pool runs: its own, or else that of the Shoot. Empty if neither is set.
  *
  * @source Gardener, `CalculateEffectiveKubernetesVersion`
  */

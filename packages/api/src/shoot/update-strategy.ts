@@ -7,7 +7,7 @@ export const isInPlace = (strategy: string | null | undefined): strategy is 'Aut
   strategy === 'AutoInPlaceUpdate' || strategy === 'ManualInPlaceUpdate';
 
 /**
- * Whether people select the nodes of a pool of this strategy themselves.
+ * Whether users select the nodes to update under this strategy.
  *
  * @source Gardener, `IsUpdateStrategyManualInPlace`
  */

@@ -5,7 +5,7 @@ import { fail, ok, type Result } from './result.js';
 /** Without repetition in the pattern: on megabytes of digits, `\d+` can overflow the stack. */
 const isPercent = (text: string): boolean => text.length > 1 && text.endsWith('%') && text.search(/\D/) === text.length - 1;
 
-/** Whether a value is an integer or a string of digits and `%`. Says nothing about its size. */
+/** Whether a value is an integer or a string of digits and `%`. The range is not checked. */
 export const isIntOrPercent = (value: unknown): value is IntOrString =>
   typeof value === 'string' ? isPercent(value) : Number.isSafeInteger(value);
 

@@ -23,7 +23,7 @@ const binarySuffixes = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
 /** Keeps a hostile `1e999999999` from filling memory; the largest suffix is 10^18. */
 const maximumExponent = 1000;
 
-/** Rounds away from zero: whoever asks for something gets something. */
+/** Rounds away from zero, so a tiny amount never becomes 0. */
 const divideUp = (dividend: bigint, divisor: bigint): bigint => {
   const quotient = dividend / divisor;
   return dividend % divisor === 0n ? quotient : quotient + (dividend < 0n ? -1n : 1n);

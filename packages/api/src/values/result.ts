@@ -21,7 +21,7 @@ export type Result<T> =
       readonly error: ValueError;
     };
 
-/** What is wrong with a value, as data. */
+/** Describes an invalid value. */
 export interface ValueError {
   /** Stable and in upper case, for example `VERSION_UNPARSABLE`. */
   readonly code: string;

@@ -65,9 +65,9 @@ const holds: Readonly<Record<VersionOperator, (version: SemVer, bound: Bound) =>
 };
 
 /**
- * Compares two versions as Gardener does: without suffixes, and with a **range on the right**. A right side of one or two parts
- * (or with wildcards `x`, `X`, `*`) covers every version that starts so: `<=` and `=` accept all of them, `>` only what lies beyond.
- * For `<` and `>=` its missing parts are 0. The left side is a version (see `parseVersion`); its missing parts are always 0.
+ * Compares two versions as Gardener does: without suffixes, and with a **range on the right**. A right side of one or two parts (or with
+ * wildcards `x`, `X`, `*`) covers every version with that prefix: `<=` and `=` accept all of them, `>` only higher ones. For `<` and `>=`
+ * its missing parts are 0. The left side is a version (see `parseVersion`); its missing parts are always 0.
  *
  * ```ts
  * compareVersions('1592.1.9', '<=', '1592.1'); // { ok: true, value: true }

@@ -27,7 +27,7 @@ export function isUpdateForced(shoot: Input<Shoot>): Reading<boolean> {
   return { value: shipped || gep === 'true', conflicts };
 }
 
-/** The Shoot with force on or off, in one spelling only. On, the shipped spelling replaces any other operation; off, others stay. */
+/** Turns force on or off, in one spelling only. In the shipped one, turning it on replaces other operations; turning it off keeps them. */
 export function writeForce(shootInput: Input<Shoot>, forced: boolean, vocabulary: Vocabulary): Shoot {
   const shoot = toPlain<Shoot>(shootInput);
   const { [operations.gepForceAnnotation]: _gep, [operations.annotation]: operation, ...rest } = shoot?.metadata?.annotations ?? {};

@@ -23,8 +23,8 @@ const minimaDisagree = (path: string, section: ImageInPlaceUpdates | undefined):
 };
 
 /**
- * Whether, and from which version, an image version can be reached in place. Undefined: the version says nothing, so it is not
- * usable for pools that are updated in place.
+ * Whether, and from which version, an image version can be reached in place. Undefined if it has no in-place section, so in-place pools
+ * cannot use it.
  *
  * ```ts
  * inPlaceConfigOf({ version: '1443.8.0', inPlaceUpdateConfig: { supported: true } }).value; // { supported: true }
@@ -52,7 +52,7 @@ export function inPlaceConfigOf(imageVersion: Input<MachineImageVersion>): Readi
   };
 }
 
-/** The image version with this section in one spelling only. Undefined removes it. */
+/** Sets an image version's in-place section, in one spelling only. Undefined removes it. */
 export function writeInPlaceConfig(
   imageVersionInput: Input<MachineImageVersion>,
   value: ImageInPlaceUpdates | undefined,

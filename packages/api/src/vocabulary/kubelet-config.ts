@@ -18,7 +18,7 @@ export function kubeletConfigOf(poolInput: Input<WorkerPool>): Reading<KubeletCo
   return { value: shipped ?? gep, conflicts };
 }
 
-/** The pool with these settings in one spelling only. Undefined removes them. */
+/** Sets a pool's kubelet settings, in one spelling only. Undefined removes them. */
 export function writeKubeletConfig(poolInput: Input<WorkerPool>, value: KubeletConfig | undefined, vocabulary: Vocabulary): WorkerPool {
   const pool = toPlain<WorkerPool>(poolInput);
   const { kubelet: _gep, kubeletConfig: _shipped, ...rest } = pool ?? {};

@@ -23,14 +23,14 @@ const readGepFields = (spec: OperatingSystemConfigSpec): OperatingSystemConfigIn
 };
 
 /**
- * The versions and credentials that a node must reach in place. Undefined: the node isn't updated in place. A version that
- * GEP-0031 fields leave out reads as an empty string.
+ * The versions and credentials that a node must reach in place. Undefined if it isn't updated in place. A version that GEP-0031 fields
+ * leave out reads as an empty string.
  *
  * ```ts
  * inPlaceSpecOf({ spec: { osVersion: '1631.0', kubeletVersion: '1.30.4' } }).value;
  * // { operatingSystemVersion: '1631.0', kubelet: '1.30.4' }
  * ```
- * @source GEP-0031 "OperatingSystemConfig API"; shipped as `spec.inPlaceUpdates`. A GEP-0031 field that is absent says nothing
+ * @source GEP-0031 "OperatingSystemConfig API"; shipped as `spec.inPlaceUpdates`. An absent GEP-0031 field is ignored
  */
 export function inPlaceSpecOf(configInput: Input<OperatingSystemConfig>): Reading<OperatingSystemConfigInPlaceUpdates | undefined> {
   const config = toPlain<OperatingSystemConfig>(configInput);
@@ -45,7 +45,7 @@ export function inPlaceSpecOf(configInput: Input<OperatingSystemConfig>): Readin
   return { value: shipped, conflicts };
 }
 
-/** The config with this section in one spelling only. Undefined removes it. */
+/** Sets the in-place section, in one spelling only. Undefined removes it. */
 export function writeInPlaceSpec(
   configInput: Input<OperatingSystemConfig>,
   valueInput: Input<OperatingSystemConfigInPlaceUpdates> | undefined,
@@ -91,7 +91,7 @@ export function osUpdateOf(configInput: Input<OperatingSystemConfig>): Reading<O
   return { value: first, conflicts };
 }
 
-/** The config with this program in one spelling only. Undefined removes it. */
+/** Sets the OS update command, in one spelling only. Undefined removes it. */
 export function writeOsUpdate(
   configInput: Input<OperatingSystemConfig>,
   value: OSUpdate | undefined,

@@ -21,7 +21,7 @@ export function orchestrationTypeOf(deployment: Input<MachineDeployment>): Readi
   return { value, conflicts: [] };
 }
 
-/** The deployment with this orchestration in one spelling. Undefined removes it. */
+/** Sets the orchestration type, in one spelling only. Undefined removes it. */
 export function writeOrchestrationType(
   deploymentInput: Input<MachineDeployment>,
   value: 'Auto' | 'Manual' | undefined,

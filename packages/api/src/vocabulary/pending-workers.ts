@@ -39,8 +39,8 @@ const readGep = (shoot: Input<Shoot>): PendingWorkers | undefined => {
 const nameSet = ({ auto, manual }: PendingWorkers): string => JSON.stringify([...new Set([...auto, ...manual])].sort());
 
 /**
- * The pools whose in-place update is running. Undefined: none was recorded. GEP-0031 keeps one list, which is split here by the
- * strategy that each pool has now.
+ * The pools whose in-place update is running. Undefined if none is recorded. GEP-0031 keeps one list, which is split here by the strategy
+ * that each pool has now.
  *
  * @source Gardener, `SetInPlaceUpdatePendingWorkers`
  */
@@ -57,8 +57,8 @@ export function pendingWorkersOf(shoot: Input<Shoot>): Reading<PendingWorkers | 
 const list = <Key extends string>(key: Key, value: readonly string[]) => (value.length > 0 ? { [key]: value } : {});
 
 /**
- * The Shoot with its pending pools in one spelling only. Undefined, or two empty lists, removes the record: an empty one would
- * still count as an update in progress for some readers.
+ * Sets a Shoot's pending pools, in one spelling only. Undefined, or two empty lists, removes the record: an empty one would still count as
+ * an update in progress for some readers.
  *
  * @source Gardener, `removeNonExistentPoolsFromPendingWorkersRollouts`
  */

@@ -1,6 +1,6 @@
 import { textOf } from '../text.js';
 
-/** An answer of the admission plugin, with the code, reason and message of the API server's Status. */
+/** The admission plugin's verdict, with the code, reason and message of the API server's Status. */
 export type AdmissionVerdict =
   | { readonly allowed: true }
   | { readonly allowed: false; readonly code: 400 | 403; readonly reason: 'BadRequest' | 'Forbidden'; readonly message: string };

@@ -8,7 +8,7 @@ import { settle, type Component } from '../component.js';
  * ```ts
  * const found = discover(configuration);
  * reportedFeatures(found.length > 0 ? found : undefined, node.status?.declaredFeatures, { version: '1.36.2' });
- * reportedFeatures(undefined, ['A'], { version: '1.36.2' }); // ['A']: stale, and nobody will remove it
+ * reportedFeatures(undefined, ['A'], { version: '1.36.2' }); // ['A']: stale, and never removed
  * ```
  * @source KEP-5328 "Discovery"
  */
@@ -21,8 +21,8 @@ export function reportedFeatures(
 }
 
 /**
- * Whether a Node shows names that its kubelet, in its present version and configuration, would not declare. Such a list attracts pods
- * that the kubelet refuses, or runs with the feature missing.
+ * Whether a Node lists features that its kubelet's current version and configuration would not declare. Such a list attracts pods that the
+ * kubelet refuses, or runs with the feature missing.
  *
  * @param discovered what the kubelet would declare (`discover`)
  */

@@ -1,7 +1,7 @@
 import { byBytes } from '../byte-order.js';
 import { nodesOf, type Group } from './group.js';
 
-/** Nodes that lack the same part of a requirement. */
+/** Nodes that lack the same required features. */
 export interface Shortfall<N> extends Iterable<N> {
   readonly missing: readonly string[];
   readonly size: number;

@@ -33,12 +33,12 @@ export interface NodeFeatureIndex<N extends Input<Node> = Node> {
 }
 
 export interface NodeFeatureIndexOptions {
-  /** Names outside of this registry are ignored, as a scheduler does: nodes that differ only in those then share a group. */
+  /** Names outside this registry are ignored, as in a scheduler, so nodes that differ only in such names share a group. */
   readonly registry?: Registry;
 }
 
 /**
- * An index over nodes, to be kept up to date from a watch.
+ * Creates an index of nodes by their declared features. Keep it up to date from a watch.
  *
  * ```ts
  * const index = createNodeFeatureIndex(nodes);

@@ -7,8 +7,8 @@ import { readVersion } from '../version.js';
 import type { Outlook } from './outlook.js';
 
 /**
- * Pods that need the same features, whoever asks: a list of names per viewpoint. Thousands of pods fall into few classes. Equal lists of a
- * class are one object.
+ * Pods that need the same features from every viewpoint, with one list of names per viewpoint. Thousands of pods fall into few classes.
+ * Equal lists of a class are one object.
  */
 export type PodClass = readonly (readonly string[])[];
 

@@ -30,7 +30,7 @@ const isElsewhere = (name: string, nodes: Iterable<Input<Node>>): boolean => {
 /**
  * Finds the nodes that run a pod whose required features no other node declares. Call it before cordoning.
  *
- * @returns by node name
+ * @returns the reason for each such node, by node name.
  */
 export function strandedPods(input: StrandedPodsInput<Input<Node>, Input<Pod>>): Readonly<Record<string, string>> {
   requireOptions('strandedPods', input, ['nodes', 'allNodes', 'podsOf'], ['kubernetesVersion']);

@@ -15,8 +15,8 @@ const defaults = byRelease<Gates>({}, (minor) => Object.fromEntries(minors[minor
 export const defaultGates = (release: Release): Gates => defaults[Object.hasOwn(defaults, release) ? release : releaseOf(release)];
 
 /**
- * Whether declared features are in force at all. Up to 1.34 they don't exist; in 1.35 they are off and in 1.36 on unless the gate says
- * otherwise; from 1.37 on the gate is locked and a setting is ignored without an error.
+ * Whether declared features are enabled. They don't exist before 1.35. The gate is off by default in 1.35 and on in 1.36. From 1.37 it is
+ * locked on, and a setting is silently ignored.
  *
  * @source KEP-5328 graduation
  */

@@ -4,8 +4,8 @@ import { isPastMaxVersion, type Registry } from './registry.js';
 import { registryFor } from './releases.js';
 
 /**
- * Features a component of this version treats as present everywhere: they are neither declared nor required any more. None for a
- * version that can't be read. No built-in feature has reached that point yet.
+ * Lists the features that a component of this version assumes on every node, so they are no longer declared or required. Empty for an
+ * invalid version. No built-in feature is retired yet.
  *
  * @source KEP-5328 "Post-GA clean-up"
  */
@@ -32,8 +32,8 @@ export function leftovers(
 }
 
 /**
- * The `maxVersion` to give a feature whose gate is locked on from a minor: as long as a supported kubelet, up to three minors older,
- * may still have it off. Undefined for a string that is not a version.
+ * Returns the `maxVersion` for a feature whose gate is locked on since the given minor. That is the last minor in which a supported
+ * kubelet, up to three minors older, may still have the gate off. Undefined for a string that is not a version.
  *
  * ```ts
  * recommendedMaxVersion('1.38'); // '1.40'

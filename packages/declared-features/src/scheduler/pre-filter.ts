@@ -16,7 +16,7 @@ const skip: PreFilterResult = { status: 'Skip' };
 export const preFilterStateKey = 'PreFilterNodeDeclaredFeatures';
 
 /**
- * Works out once per pod what its node must declare. Never narrows the list of nodes.
+ * Computes, once per pod, the features that its node must declare. Never narrows the list of nodes.
  *
  * ```ts
  * preFilter(pod, { version: '1.36.2' }); // { status: 'Success', required: ['RestartAllContainersOnContainerExits'] }

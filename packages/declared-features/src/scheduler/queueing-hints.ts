@@ -28,7 +28,7 @@ const haveSameList = (a: Input<Node> | null | undefined, b: Input<Node> | null |
   return before.length === after.length && before.every((name, position) => name === after[position]);
 };
 
-/** The action that a node update counts as, or undefined if the declared features didn't change or the gate is off. */
+/** Returns the scheduler's action type for a node update, or undefined if the declared features didn't change or the gate is off. */
 export const classifyNodeUpdate = (
   oldNode: Input<Node>,
   newNode: Input<Node>,

@@ -5,10 +5,10 @@ import { requiredForScheduling } from '../inference.js';
 import { settleScheduler, type Scheduler } from './scheduler.js';
 
 /**
- * The plugin's part of a pod's signature: pods of one signature fit the same nodes and may be scheduled in one batch. Since 1.36 one
- * digit per registered feature, in 1.35 the sorted names.
+ * Returns the plugin's part of a pod's signature. Pods with the same signature fit the same nodes and can be scheduled in one batch. Since
+ * 1.36 it has one digit per registered feature; in 1.35 it is the sorted names.
  *
- * Whether the plugin is on is ignored, but a version is needed: without one the pod can't be signed.
+ * It works even if the plugin is off, but needs a version.
  *
  * ```ts
  * podSignature(pod, { version: '1.36.2' }); // { ok: true, value: '00010' }

@@ -83,8 +83,8 @@ const assigned: readonly (readonly string[])[] = [
 ];
 
 /**
- * A manifest as the body of a request that replaces the stored Shoot. It keeps the stored metadata and what Gardener assigned:
- * seed, domain, networks, maintenance window. Any other setting that the manifest leaves out is taken out.
+ * Turns a manifest into a request body that replaces the stored Shoot. It keeps the stored metadata and what Gardener assigned: seed,
+ * domain, networks, maintenance window. Any other setting that the manifest omits is removed.
  *
  * ```ts
  * await client.replace(resources.shoots, asUpdateOf(stored, manifest), { dryRun: true });

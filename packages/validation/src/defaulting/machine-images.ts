@@ -62,7 +62,7 @@ export const imageFits: CompletionRule = {
   },
 };
 
-/** The Shoot with every architecture and image completed. Where there are errors, those pools are as they were. */
+/** The Shoot with architectures and images filled in. Pools with errors are left unchanged. */
 export interface DefaultedImages {
   readonly shoot: Shoot;
   readonly errors: readonly FieldError[];
@@ -144,11 +144,11 @@ export function completeMachines(shoot: unknown, { sent, old, cloudProfile, sett
 }
 
 /**
- * Completes the architecture of every pool and its machine image from the CloudProfile: the newest version that fits, for pools that are
- * updated in place the newest that supports it. With `old`, pools that stay with their image keep its version. A Shoot in deletion is left
- * alone, and so are the images of a self-hosted Shoot without managed infrastructure.
+ * Fills in each pool's architecture and machine image from the CloudProfile. It picks the newest suitable version, which for an in-place
+ * pool must support in-place updates. With `old`, a pool that keeps its image keeps its version. A Shoot being deleted is left alone, and
+ * so are the images of a self-hosted Shoot without managed infrastructure.
  *
- * The newest version need not be reachable from the current one: {@link admitShoot} says so afterwards.
+ * The newest version may be unreachable from the current one; {@link admitShoot} reports that.
  *
  * @source Gardener, plugin/pkg/shoot/mutator
  */

@@ -91,8 +91,8 @@ const mergers: Readonly<Record<string, (inherited: unknown, own: unknown) => unk
 };
 
 /**
- * What a NamespacedCloudProfile offers: its parent, with the project's expiration dates, life cycles, images, machine types, volume
- * types and limits. The result has the metadata of the NamespacedCloudProfile. `providerConfig`, which provider extensions merge, is the parent's.
+ * Merges a NamespacedCloudProfile into its parent: expiration dates, life cycles, images, machine types, volume types and limits. The
+ * result has the metadata of the NamespacedCloudProfile. `providerConfig`, which provider extensions merge, is the parent's.
  *
  * ```ts
  * admitShoot({ operation: 'create', shoot, cloudProfile: mergeCloudProfile(parent, namespaced) }, { now });

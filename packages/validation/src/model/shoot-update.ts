@@ -9,7 +9,7 @@ export interface ShootState extends InputProblems {
   readonly settings: Settings;
 }
 
-/** A pool and the pool of that name before the update; undefined when it is new. */
+/** A pool and its state before the update, which is undefined for a new pool. */
 export interface PoolPair {
   readonly pool: Pool;
   readonly before: Pool | undefined;

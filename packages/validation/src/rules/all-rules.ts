@@ -45,7 +45,7 @@ const describeAll = (): readonly RuleDescription[] => {
   return [...byId.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
 };
 
-/** Every id that an error or a path may name, described once, in the order of ids. */
+/** Describes every rule id that an error or update path can contain, sorted by id. */
 export const ruleDescriptions: readonly RuleDescription[] = /* @__PURE__ */ describeAll();
 
 /**

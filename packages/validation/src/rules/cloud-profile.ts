@@ -81,7 +81,7 @@ function forbiddenFields({ path, image, version, entry, inPlace }: ImageVersion,
   ];
 }
 
-/** The operator of the landscape says what an image can do; a project only decides how long it is offered. */
+/** The landscape's operator defines what an image supports; a project only decides how long it is offered. */
 export const overrideOnlyExpiration: Rule<NamespacedProfileState> = {
   id: 'V-NCP-01',
   sentence: 'A version of the parent is given another expiration date or life cycle and nothing else.',
@@ -135,7 +135,7 @@ export const overrideExpiration: Rule<NamespacedProfileState> = {
   check: (state) => state.overrides.flatMap((each) => refusedExpiry(each, state, { image: each.version.image })),
 };
 
-/** A version that a project made before the landscape had it may stay as it was, because pools already use it. */
+/** A version that a project added before its parent did may stay unchanged, because pools already use it. */
 export const overtakenVersionUnchanged: Rule<NamespacedProfileState> = {
   id: 'V-NCP-04',
   sentence: 'A version made here before the parent got it stays as it is, except for its expiration date and life cycle.',

@@ -86,10 +86,10 @@ const immutable = (fields: readonly string[]): Rule<ExtensionState> => ({
       .map(({ field, from, to }) => invalid(fieldPath('spec', field), to, { field, from, to })),
 });
 
-/** Another extension would find something it did not make, and the old one would leave it behind. */
+/** A new extension would inherit resources it did not create, and the old one would orphan them. */
 export const immutableWorkerFields: Rule<ExtensionState> = /* @__PURE__ */ immutable(['type', 'region']);
 
-/** The same for an OperatingSystemConfig. */
+/** Type and purpose determine which extension handles it, and how. */
 export const immutableOperatingSystemConfigFields: Rule<ExtensionState> = /* @__PURE__ */ immutable(['type', 'purpose']);
 
 const architectures: readonly unknown[] = ['amd64', 'arm64'];

@@ -2,8 +2,7 @@ import { toPlain, type File, type Input, type OperatingSystemConfig } from '@gar
 import { listOf, sameContent } from '../values.js';
 
 /**
- * The files that a node gets: those of the control plane, then those of the operating system's extension, without what is
- * meant for another host.
+ * Lists a node's files: the control plane's, then the OS extension's. Files meant for other hosts are left out.
  *
  * ```ts
  * collectFiles(osc, 'node-1').map(({ path }) => path);
@@ -25,7 +24,7 @@ export interface FileChanges {
 }
 
 /**
- * What to write and what to delete. A path that occurs twice counts with its last entry.
+ * Computes the files to write and delete. If a path occurs twice, the last entry wins.
  *
  * ```ts
  * const { changed, deleted } = diffFiles(collectFiles(applied, host), collectFiles(desired, host));

@@ -43,8 +43,7 @@ export const noFlags: InPlaceFlags = {
 };
 
 /**
- * Whether any change needs a drain. A missing flag counts as set, since an unnecessary drain is safer than update under running
- * pods.
+ * Whether any change needs a drain. A missing flag counts as set, since an unnecessary drain is safer than updating under running pods.
  *
  * ```ts
  * needsEmptyNode(noFlags); // false

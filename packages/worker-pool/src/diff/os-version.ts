@@ -15,9 +15,8 @@ const longest = 1_000;
 /**
  * The version of the running operating system: the first version in the value of `PRETTY_NAME`.
  *
- * Two deliberate differences from upstream, which finds other numbers there: the key must start its line (a comment or
- * `OLD_PRETTY_NAME` doesn't count), and a leading `v` belongs to the version (`v3815.2.0` is 3815.2.0, not 2.0).
- * A service pack (`15 SP5`) is not read.
+ * Unlike upstream, the key must start its line (a comment or `OLD_PRETTY_NAME` doesn't count), and a leading `v` belongs to the version
+ * (`v3815.2.0` is 3815.2.0, not 2.0). A service pack (`15 SP5`) is not read.
  *
  * ```ts
  * detectOsVersion('PRETTY_NAME="Garden Linux 1592.6"'); // { ok: true, value: '1592.6' }
@@ -65,7 +64,7 @@ export interface CompareOsVersions {
  * isSameOsVersion('1592.6.3', '1592.6'); // { ok: true, value: true }: 1592.6 is a release line
  * isSameOsVersion('1592.6.3', '1592.6', { exact: true }); // { ok: true, value: false }
  * ```
- * Errors: `OS_VERSION_UNKNOWN` (nothing is running), `OS_VERSION_INCOMPARABLE`.
+ * Errors: `OS_VERSION_UNKNOWN` (no running version), `OS_VERSION_INCOMPARABLE`.
  *
  * @source gardener-node-agent, `IsOsVersionUpToDate`
  */

@@ -25,8 +25,8 @@ export interface UnitChanges {
 }
 
 /**
- * The units that a node runs: the operating system's extension may add units and change those of the control plane by name.
- * What it sets replaces, drop-ins and file paths are added.
+ * Merges the OS extension's units into the control plane's, by name. The extension's fields win, except that drop-ins and file paths are
+ * appended.
  *
  * ```ts
  * mergeUnits({ spec: { units: [{ name: 'a', enable: true }] }, status: { extensionUnits: [{ name: 'a', content: '#' }] } });
@@ -52,8 +52,8 @@ const mergeUnit = (base: Unit, extension: Unit): Unit => {
 };
 
 /**
- * What to do about units. A changed unit is restarted, or stopped if it is switched off; nothing is ever merely started,
- * because a running unit would keep its old files.
+ * Computes the unit changes. A changed unit is restarted, or stopped if disabled. It is never just started, because a running unit would
+ * keep its old files.
  *
  * ```ts
  * const files = diffFiles(collectFiles(applied, host), collectFiles(desired, host));

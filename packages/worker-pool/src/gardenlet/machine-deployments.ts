@@ -47,10 +47,9 @@ export interface MachineDeployments {
 }
 
 /**
- * What a provider extension makes of a pool: per zone one MachineDeployment `<technicalID>-<pool>-z<n>` and the
- * MachineClass `<deployment>-<pool hash>` that it names. A pool without zones gets one deployment. Bounds and budgets are
- * distributed over the zones. Errors: those of {@link workerPoolHash}; a size or a
- * budget that can't be distributed (`COUNT_EXPECTED`, `BUDGET_EXPECTED`).
+ * Builds a MachineDeployment `<technicalID>-<pool>-z<n>` and its MachineClass `<deployment>-<pool hash>` for each zone of a pool, as a
+ * provider extension does. A pool without zones gets one deployment. Bounds and budgets are distributed over the zones. Errors: those of
+ * {@link workerPoolHash}; a size or a budget that can't be distributed (`COUNT_EXPECTED`, `BUDGET_EXPECTED`).
  *
  * ```ts
  * const built = worker.spec.pools.map((pool) => buildMachineDeployments({ worker, pool, technicalID: 'shoot--dev--a' }));

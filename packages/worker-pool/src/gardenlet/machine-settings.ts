@@ -35,7 +35,7 @@ export const poolSize = (pool: PoolSize): Result<PoolSize> =>
 
 const budgetOf = (value: IntOrString | null | undefined): Result<IntOrString> => {
   if (isAbsent(value)) return ok(0);
-  // Of a hundred machines: a percentage that says nothing there says nothing of any pool.
+  // A percentage that is invalid for 100 machines is invalid for any pool.
   const count = resolveIntOrPercent(value, 100, 'up');
   const isBudget = count.ok && count.value >= 0;
   return isBudget ? ok(value) : fail('BUDGET_EXPECTED', value, 'is neither a non-negative integer nor a percentage such as 25%');
@@ -60,8 +60,7 @@ export function machineStrategy(pool: WorkerPool, zone: number, zones: number): 
 }
 
 /**
- * A pool's machine settings as they stand inline in a machine template. Changing them is copied down to machines and
- * never starts an update.
+ * A pool's machine settings as inlined in a machine template. Changing them is copied down to machines and never starts an update.
  *
  * @internal
  */

@@ -51,9 +51,9 @@ export interface BuildOperatingSystemConfig {
 }
 
 /**
- * The OperatingSystemConfig of a pool. Purpose `reconcile`: kubelet unit and configuration, and for pools that are updated
- * in place what their nodes must reach. Purpose `provision`: only the units and files given, for a machine's first boot.
- * Errors: a version, time or quantity that can't be parsed.
+ * Builds a pool's OperatingSystemConfig. For `reconcile`, it has the kubelet's unit and configuration, and an in-place pool's target state.
+ * For `provision`, it has only the given units and files, for a machine's first boot. Errors: a version, time or quantity that can't be
+ * parsed.
  *
  * ```ts
  * const osc = buildOperatingSystemConfig({ shoot, pool, purpose: 'reconcile' });

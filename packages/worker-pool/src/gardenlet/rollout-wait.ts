@@ -123,8 +123,8 @@ const expectations = [
 ] as const satisfies readonly (readonly [string, Condition['status'], boolean])[];
 
 /**
- * Whether a MachineDeployment is healthy, by its conditions. Numbers of machines are not compared: a pool that users
- * orchestrate is healthy while some of its machines still wait.
+ * Whether a MachineDeployment is healthy, by its conditions. Machine counts are ignored, so a manual pool is healthy while some of its
+ * machines still wait.
  *
  * ```ts
  * machineDeploymentHealth(deployment).problems; // ['condition Available is missing']

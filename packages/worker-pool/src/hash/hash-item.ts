@@ -18,7 +18,7 @@ export type HashItemName =
   | 'evictionHard'
   | 'cpuManagerPolicy';
 
-/** One input of a hash, in the text that is hashed. */
+/** One input of a hash, as the hashed string. */
 export interface HashItem {
   readonly name: HashItemName;
   readonly text: string;
@@ -27,7 +27,7 @@ export interface HashItem {
 /** @internal */
 export const textsOf = (items: readonly HashItem[]): readonly string[] => items.map(({ text }) => text);
 
-/** The rotations that enter a hash; the shape of `Shoot.status.credentials`. */
+/** The rotations that affect a hash, shaped like `Shoot.status.credentials`. */
 export interface Credentials {
   readonly rotation?:
     | {

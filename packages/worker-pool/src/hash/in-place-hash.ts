@@ -5,7 +5,7 @@ import { kubernetesItem, rotationItems, textsOf, type Credentials, type HashItem
 import { kubeletItems } from './kubelet-items.js';
 import { combinedHash } from './sha256.js';
 
-/** What decides whether the nodes of a pool are up to date. */
+/** The inputs of a pool's in-place hash. */
 export interface InPlaceHashInput {
   /** Only to find the pool among those deferred from a rotation; the name itself is not hashed. */
   readonly poolName: string;
@@ -20,7 +20,7 @@ export interface InPlaceHashInput {
 }
 
 /**
- * The inputs of {@link inPlaceHash} by name, in the order in which they are hashed. Errors: as there.
+ * The inputs of {@link inPlaceHash} by name, in the order in which they are hashed. Returns the same errors.
  *
  * ```ts
  * inPlaceHashItems({ poolName: 'a', kubernetesVersion: '1.32.0' });
@@ -38,9 +38,9 @@ export function inPlaceHashItems(options: InputOptions<InPlaceHashInput, 'creden
 }
 
 /**
- * The hash that tells whether a pool's nodes must be updated in place: 16 hexadecimal digits, equal to what Gardener
- * records in `Worker.status.inPlaceUpdates.workerPoolToHashMap`. Errors: no input; a version, time or quantity that can't be parsed; what
- * should be a string and is none.
+ * The hash that tells whether a pool's nodes must be updated in place: 16 hexadecimal digits, equal to what Gardener records in
+ * `Worker.status.inPlaceUpdates.workerPoolToHashMap`. Errors: no input; a version, time or quantity that can't be parsed; a non-string in a
+ * string field.
  *
  * ```ts
  * inPlaceHash({ poolName: 'a', kubernetesVersion: '1.32.0' }); // { ok: true, value: '89e7871a154fd3d0' }

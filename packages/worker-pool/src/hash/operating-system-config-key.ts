@@ -16,7 +16,7 @@ import { kubernetesItem, rotationItems, textsOf, type Credentials, type HashItem
 import { kubeletItems } from './kubelet-items.js';
 import { combinedHash } from './sha256.js';
 
-/** What names a pool's OperatingSystemConfig; effective values. */
+/** Effective values that name a pool's OperatingSystemConfig. */
 export interface OperatingSystemConfigKeyInput {
   readonly poolName: string;
   readonly updateStrategy?: UpdateStrategy | undefined;
@@ -81,9 +81,8 @@ function nodeLocalDNSItems({ nodeLocalDNS, kubernetesVersion, kubeProxy }: Opera
 }
 
 /**
- * Name of the OperatingSystemConfig and of the node agent's Secret. For a pool that is updated in place it is the
- * pool's name alone, so that nodes keep their Secret; for a rolled pool a change of any input renames it, which is what
- * forces new nodes.
+ * Name of the OperatingSystemConfig and of the node agent's Secret. For an in-place pool it depends only on the pool's name, so nodes keep
+ * their Secret. For a rolling pool, any changed input renames it, which forces new nodes.
  *
  * ```ts
  * operatingSystemConfigKey({ poolName: 'a', updateStrategy: 'AutoInPlaceUpdate', kubernetesVersion: '1.32.0' });

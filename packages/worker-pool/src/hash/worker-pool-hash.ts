@@ -15,9 +15,8 @@ export interface WorkerPoolHashInput extends InPlaceHashInput {
 }
 
 /**
- * Suffix of a pool's machine class: 5 hexadecimal digits. A new suffix is what starts an update.
- * Errors: no input; no name of the agent's Secret; additional data that is not a list of strings; for pools that are updated in place also those of
- * {@link inPlaceHash}.
+ * Suffix of a pool's machine class: 5 hexadecimal digits. A new suffix starts an update. Errors: missing input or agent Secret name;
+ * additional data that is not a list of strings; for in-place pools, also those of {@link inPlaceHash}.
  *
  * ```ts
  * workerPoolHash({ poolName: 'a', kubernetesVersion: '1.32.0', nodeAgentSecretName: 'gardener-node-agent-a-0011223344556677' });

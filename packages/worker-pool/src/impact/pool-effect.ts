@@ -5,7 +5,7 @@ import { hashTriggers, unreachedChanges, type PlacedPool } from './hash-triggers
 import { shrinkingChanges } from './shrinking.js';
 import { trigger, type Trigger } from './trigger.js';
 
-/** `undecided`: a version, time or quantity can't be parsed, so that the pool has no hash. */
+/** What happens to a pool. `undecided` if a version, time or quantity can't be parsed for its hash. */
 export type PoolFate = 'untouched' | 'rolled' | 'inPlaceAuto' | 'inPlaceManual' | 'added' | 'removed' | 'undecided';
 
 /** What happens to the nodes of one pool. */
@@ -27,7 +27,7 @@ export interface PoolEffect {
   readonly error?: ValueError;
 }
 
-/** Strings of the infrastructure provider that force new nodes of a rolled pool, for example for data volumes. */
+/** Provider-specific strings, such as for data volumes. A change replaces a rolling pool's nodes. */
 export type ProviderData = (pool: ShootWorker, shoot: Shoot) => readonly string[];
 
 const quiet = { triggers: [], atOnce: [], unreached: [], drains: false } as const;
@@ -96,7 +96,7 @@ function providerTriggers(before: PlacedPool, after: PlacedPool, providerData: P
   return was === is ? [] : [trigger('providerData', after.path, was, is)];
 }
 
-/** A size that is not a number says nothing, and who is told that nothing is drained should be able to rely on it. */
+/** A size that is not a number is unknown, and a report that nothing is drained must be reliable. */
 const hasMachines = ({ maximum, minimum }: ShootWorker): boolean => {
   const most: unknown = maximum ?? minimum;
   return typeof most !== 'number' || most > 0;

@@ -23,7 +23,7 @@ export interface ShootReview extends ShootJudgement {
  * const { allowed, errors, impact } = reviewShoot({ old, shoot, cloudProfile }, { now: new Date() });
  * impact().pools[0]?.fate; // 'inPlaceAuto'
  * ```
- * @throws TypeError if `shoot` or `now` is missing, or `now` is not a time. Never because of what the objects hold.
+ * @throws TypeError if `shoot` or `now` is missing, or `now` is not a time. Malformed objects never throw.
  */
 export function reviewShoot(request: ShootRequest, options: ReviewShootOptions): ShootReview {
   const { allowed, errors, refusedBy, shoot, old, unresolved } = judgeShoot(request, options);

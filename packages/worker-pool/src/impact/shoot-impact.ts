@@ -24,6 +24,7 @@ export interface ShootImpact {
 }
 
 export interface ShootImpactOptions extends ValidationOptions {
+  /** What the provider extension adds to a pool's hash. Default: unknown. */
   readonly providerData?: ProviderData | undefined;
 }
 

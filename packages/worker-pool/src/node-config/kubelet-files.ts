@@ -8,9 +8,9 @@ export const kubeletConfigPath = '/var/lib/kubelet/config/kubelet';
 const kubeletPath = '/opt/bin/kubelet';
 
 /**
- * A kubelet configuration (`kubelet.config.k8s.io/v1beta1`) from effective settings, as text with a stable order of keys.
- * Only what the user set is written: were defaults written too, setting a value to its default would change the pool's
- * hash but not the file, and nodes would be drained for an update that never comes.
+ * Renders effective settings as a kubelet configuration (`kubelet.config.k8s.io/v1beta1`) with a stable key order. Defaults are not
+ * written. Otherwise, setting a value to its default would change the pool's hash but not the file, and nodes would be drained for an
+ * update that never comes.
  *
  * ```ts
  * renderKubeletConfig({ cpuManagerPolicy: 'static' });

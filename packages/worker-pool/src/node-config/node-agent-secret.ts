@@ -26,8 +26,8 @@ export interface NodeAgentSecret {
 }
 
 /**
- * The part of an OperatingSystemConfig that a node agent gets to see: wanted units, files, container runtime and in-place
- * section, and what the operating system's extension added. Everything else stays with the control plane.
+ * The part of an OperatingSystemConfig that a node agent sees: the desired units, files, container runtime and in-place section, and the OS
+ * extension's additions. Everything else stays with the control plane.
  *
  * ```ts
  * const secret = nodeAgentSecretOf(osc, { text: stringify(reducedOperatingSystemConfig(osc)) }); // your own YAML
@@ -53,8 +53,8 @@ export function reducedOperatingSystemConfig(
 }
 
 /**
- * The Secret from which the node agents of a pool read what to run. The checksum annotation is the SHA-256 of the bytes
- * under `osc.yaml`; a node reports it once it has applied them.
+ * The Secret from which a pool's node agents read their config. The checksum annotation is the SHA-256 of the bytes under `osc.yaml`; a
+ * node reports it once it has applied them.
  *
  * ```ts
  * const secret = nodeAgentSecretOf(osc);
@@ -82,7 +82,7 @@ export function nodeAgentSecretOf(osc: Input<OperatingSystemConfig>, options: No
 /**
  * Checksum of the text under `osc.yaml`: its SHA-256 in 64 hexadecimal digits.
  *
- * @throws TypeError for what is not a string.
+ * @throws TypeError if `text` is not a string.
  * ```ts
  * secretChecksum(''); // 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855'
  * ```

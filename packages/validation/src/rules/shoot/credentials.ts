@@ -115,8 +115,8 @@ const startFindings = (shoot: ShootView, { name, path }: RequestedOperation): re
 };
 
 /**
- * A rotation changes what every node trusts. Started on top of an update that is under way, nodes would be left on three
- * different states. Names of pools that are gone count until they are pruned.
+ * A rotation changes what every node trusts. Starting one during an update would leave nodes in three different states. Deleted pools count
+ * until their names are pruned.
  */
 export const rotationStart: Rule<ShootState> = {
   id: 'V-SHOOT-28',
@@ -136,7 +136,7 @@ export const rotationStart: Rule<ShootState> = {
   check: ({ shoot }) => effectiveOperations(shoot).flatMap((operation) => startFindings(shoot, operation)),
 };
 
-/** From 1.34 on the etcd key is rotated in one go and is no part of completing the others. */
+/** From 1.34 on the etcd key is rotated in one go and is not completed with the others. */
 const mustBePrepared = ({ version }: ShootView, operation: string, credential: string): boolean =>
   operation !== 'rotate-credentials-complete' || credential !== 'etcdEncryptionKey' || isKnownBelow134(version);
 

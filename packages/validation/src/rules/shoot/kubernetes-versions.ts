@@ -41,7 +41,7 @@ const ruleAbout = (check: Rule<ShootUpdate>['check']): Rule<ShootUpdate> => ({
 /** An unreadable version could hide a downgrade. The control plane is checked before the pools. */
 export const comparableControlPlaneVersion: Rule<ShootUpdate> = /* @__PURE__ */ ruleAbout(controlPlane);
 
-/** The same for pools. */
+/** An unreadable pool version could hide a downgrade. */
 export const comparablePoolVersion: Rule<ShootUpdate> = /* @__PURE__ */ ruleAbout(pools);
 
 /** Kubernetes supports neither downgrading an API server nor skipping a minor version. */

@@ -192,7 +192,7 @@ export const comparableImageVersion: Rule<ShootUpdate> = {
       .map(({ path, pool, from, to }) => invalid(path, to, { pool, from, to })),
 };
 
-/** An operating system update tool goes forward; going back leaves newer state behind an older system. */
+/** OS update tools only go forward. A downgrade would leave an older system with newer state. */
 export const noImageDowngrade: Rule<ShootUpdate> = {
   id: 'V-SHOOT-15',
   sentence: 'The machine image version of a pool that is updated in place never goes down.',

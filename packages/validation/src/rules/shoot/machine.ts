@@ -15,7 +15,7 @@ const missingFields = ({ path, name, machineType, image }: Pool, needsVersion: b
   return missing.map((field) => required(path.child('machine', field), undefined, { pool: name }));
 };
 
-/** Machines cannot be created without them. The server, like `defaultMachineImages`, fills in a missing image first. */
+/** Machines cannot be created without these fields. The server, like `defaultMachineImages`, fills in a missing image first. */
 export const machineFields: Rule<ShootState> = {
   id: 'V-SHOOT-35',
   sentence: 'A pool names its machine type and its machine image with a version.',

@@ -35,7 +35,7 @@ const annotationFindings = (annotations: unknown, path: FieldPath): Findings => 
   ];
 };
 
-/** They are copied to the pool's nodes, so the Shoot's API server has to accept them. */
+/** These values are copied to the nodes, so the Shoot's API server has to accept them. */
 export const nodeMetadata: Rule<ShootState> = {
   id: 'V-SHOOT-44',
   sentence: 'The labels and annotations of a pool are valid in Kubernetes.',
@@ -96,7 +96,7 @@ const sysctlFindings = (sysctls: unknown, path: FieldPath): Findings =>
     ...(value === '' || value === null ? [required(entryPath(path, key), undefined, { problem: 'missing' })] : []),
   ]);
 
-/** They are written to a sysctl file on every node, where a malformed entry cannot be applied. */
+/** Sysctls are written to a file on every node, where a malformed entry cannot be applied. */
 export const nodeSysctls: Rule<ShootState> = {
   id: 'V-SHOOT-46',
   sentence: 'Sysctls name a kernel parameter and have a value.',

@@ -103,7 +103,7 @@ const preservable = (pool: Pool): number => {
   return maximum > 0 && allowsSystemComponents(pool) ? maximum - 1 : maximum;
 };
 
-/** They are passed to the two controllers unchanged. Error paths name the sections as Gardener's errors do. */
+/** The two controllers get these settings as is. Error paths name the sections as Gardener's errors do. */
 export const controllerSettings: Rule<ShootState> = {
   id: 'V-SHOOT-43',
   sentence: 'The machineControllerManager and clusterAutoscaler settings of a pool are in range.',

@@ -101,7 +101,7 @@ export const inPlaceTimeoutNotNegative: Rule<ShootState> = {
   check: ({ shoot }) => collect(shoot.pools, timeoutFindings),
 };
 
-/** A rolled pool relies on unhealthy machines being replaced; a machine that is updated in place is unhealthy on purpose for a while. */
+/** A rolling pool relies on replacing unhealthy machines. During an in-place update, a machine is expected to be unhealthy. */
 export const healthTimeoutOnlyInPlace: Rule<ShootState> = {
   id: 'V-SHOOT-26',
   sentence: 'Only a pool that is updated in place switches the health timeout off.',

@@ -21,7 +21,7 @@ export const knownUpdateStrategy: Rule<ShootState> = {
       .map(({ path, strategy }) => notSupported(path.child('updateStrategy'), strategy, { value: strategy, supported: updateStrategies })),
 };
 
-/** The feature is alpha: a landscape that did not switch it on does not get pools it cannot update. */
+/** The feature is alpha. A landscape that has not enabled it could not update such pools. */
 export const featureGateOnCreation: Rule<ShootState> = {
   id: 'V-SHOOT-02',
   sentence: 'A new Shoot has pools that are updated in place only while the feature gate InPlaceNodeUpdates is on.',
@@ -125,7 +125,7 @@ function isSameVersion(a: string, b: string): boolean {
   return one.major === other.major && one.minor === other.minor && one.patch === other.patch && one.prerelease === other.prerelease;
 }
 
-/** With an unreadable control plane version no pool that follows it can be compared. */
+/** Pools that inherit an unreadable control plane version cannot be compared. */
 export const pendingLockControlPlaneVersion: Rule<ShootUpdate> = {
   id: 'V-SHOOT-19',
   sentence: 'While pools are being updated in place, the control plane versions are readable.',
