@@ -4,13 +4,21 @@ import { run } from './index.js';
 
 const { version } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8')) as { readonly version: string };
 
+const [command = ''] = process.argv.slice(2);
 const interrupted = new AbortController();
 // A handler would wait for a computation or for stdin, so commands with nothing to finish keep the default and end at once.
-const endsAtOnce = ['validate', 'path', 'impact', 'next'].includes(process.argv[2] ?? '') || process.argv.includes('-');
+const endsAtOnce = ['validate', 'path', 'impact', 'next'].includes(command) || process.argv.includes('-');
 // A second Ctrl-C ends the process at once, as without us.
 for (const name of endsAtOnce ? [] : ['SIGINT', 'SIGTERM']) process.once(name, () => interrupted.abort());
-// A reader that has seen enough, such as `head`, is no failure.
-process.stdout.on('error', (error: NodeJS.ErrnoException) => process.exit(error.code === 'EPIPE' ? 0 : 1));
+// A reader that has seen enough, such as `head`, is no failure, but must not turn a finding or a half-done job into exit code 0.
+// Commands therefore run to their end, except for the two that could go on for hours.
+for (const stream of [process.stdout, process.stderr]) {
+  stream.on('error', (error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EPIPE') process.exit(1);
+    if (command === 'roll') interrupted.abort();
+    if (command === 'status' && stream === process.stdout) process.exit(0);
+  });
+}
 
 const { stdout, stderr, stdin, env } = process;
 process.exitCode = await run(process.argv.slice(2), { stdout, stderr, stdin, env, signal: interrupted.signal, version });

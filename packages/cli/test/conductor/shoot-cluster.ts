@@ -3,8 +3,8 @@ import { type Landscape, startLandscape } from '../landscape/landscape.js';
 import { type Given, type Outcome, runCommand } from '../run-command.js';
 
 /** A Shoot's own cluster: the manual pool `gpu` with candidates, and no machines. */
-export interface ShootCluster extends Pick<Landscape, 'cluster' | 'node' | 'stop'> {
-  readonly run: (line: string, given?: Given) => Promise<Outcome>;
+export interface ShootCluster extends Pick<Landscape, 'cluster' | 'kubeconfig' | 'node' | 'stop'> {
+  readonly run: (line: string | readonly string[], given?: Given) => Promise<Outcome>;
   /** Selected nodes, in order. */
   readonly selections: readonly string[];
   /** Replaces a node's labels and the reason of its condition. */
@@ -31,8 +31,9 @@ export async function startShootCluster(names: readonly string[]): Promise<Shoot
   const selections: string[] = [];
   const put: ShootCluster['put'] = (...facts) => void cluster.store.put(resources.nodes, gpuNode(...facts));
   const finish = (name: string): void => put(name, {}, 'UpdateSuccessful');
-  const run: ShootCluster['run'] = (line, given) => runCommand([...line.split(' '), '--kubeconfig', kubeconfig], given);
-  const shoot = { cluster, node, stop, selections, put, finish, run, onSelected: finish };
+  const run: ShootCluster['run'] = (line, given) =>
+    runCommand([...(typeof line === 'string' ? line.split(' ') : line), '--kubeconfig', kubeconfig], given);
+  const shoot = { cluster, kubeconfig, node, stop, selections, put, finish, run, onSelected: finish };
   const isSelected = (object: Node | undefined): boolean => object?.metadata?.labels?.[marks.selected] !== undefined;
   for (const name of names) put(name, candidate);
   cluster.onWrite(({ name, before, after }) => {
