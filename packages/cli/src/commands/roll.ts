@@ -58,6 +58,9 @@ async function roll(call: Call, conductor: Conductor, dryRun: DryRun): Promise<n
   // A pool that is scaled to zero may get nodes later.
   if (plan.nodes.length === 0 && call.flags.follow) reporter.warn(`pool ${snapshot.pool} has no nodes`);
   else if (plan.nodes.length === 0) onlyPool(nodePools(reader.objects()), snapshot.pool);
+  // Nothing that happens in the cluster can end this wait, so a pipeline would hang.
+  if (plan.maxUnavailable === 0 && !call.flags.follow && plan.nodes.some(({ state }) => state === 'waiting'))
+    throw usage('the limit is 0, so no node could ever start', 'pass --max-unavailable 1 or more');
   if (dryRun !== 'none') {
     reporter.beforeWrites(plan);
     for (const write of plan.writes) {
@@ -65,6 +68,7 @@ async function roll(call: Call, conductor: Conductor, dryRun: DryRun): Promise<n
       reporter.written(write, dryRunSuffix(dryRun));
     }
     reporter.show(plan, snapshot);
+    throwIfStopped(snapshot.pool, plan);
     return 0;
   }
   if (!call.flags.yes && !conductor.isFinal(plan)) await ask(call, conductor, snapshot.pool, plan);
@@ -79,7 +83,7 @@ const usage = (detail: string, help: string): Problem => new Problem('USAGE', { 
 
 function poolOf({ positionals }: Call): string {
   const [pool] = positionals;
-  if (pool === undefined || positionals.length > 1) throw usage('exactly one pool is required', 'kubectl inplace status lists the pools');
+  if (pool === undefined) throw usage('exactly one pool is required', 'kubectl inplace status lists the pools');
   if (!isPoolName(pool)) throw usage(`${JSON.stringify(pool)} is not a valid pool name`, 'kubectl inplace status lists the pools');
   return pool;
 }
@@ -112,11 +116,15 @@ async function ask(call: Call, { reader, policy }: Conductor, pool: string, { no
   await confirm(call, `drain and update ${which} of pool ${pool}, ${maxUnavailable} at a time`);
 }
 
-function conclude({ stdout }: Call, pool: string, { state, blocker, nodes }: ConductorPlan): number {
+function throwIfStopped(pool: string, { state, blocker }: ConductorPlan): void {
   if (state === 'stopped' && blocker !== undefined) {
     throw new Problem(blocker.code, { where: `pool ${pool}`, detail: blocker.detail, help: helpFor(blocker.code, pool) });
   }
-  const held = nodes.filter((node) => node.state === 'waiting').map(({ name }) => name);
+}
+
+function conclude({ stdout }: Call, pool: string, plan: ConductorPlan): number {
+  throwIfStopped(pool, plan);
+  const held = plan.nodes.filter((node) => node.state === 'waiting').map(({ name }) => name);
   tell(stdout, held.length === 0 ? `No node of pool ${pool} is waiting for an update.` : `Only held nodes are left: ${someOf(held)}.`);
   return held.length === 0 ? 0 : onlyHeldNodesLeft;
 }

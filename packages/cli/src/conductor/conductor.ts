@@ -2,6 +2,7 @@ import { isKubeError, type KubeError, sleep, systemClock } from '@gardener-inpla
 import { type ConductorPlan, type ConductorWrite, planConductor, type PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Cluster } from '../cluster/cluster.js';
 import type { PoolReader } from './pool-reader.js';
+import { policyWrites } from './policy-write.js';
 import type { OnPass } from './probes.js';
 import type { Reporter } from './reporter.js';
 
@@ -26,12 +27,14 @@ const maxFailures = 70;
 export async function conduct(conductor: Conductor): Promise<ConductorPlan> {
   const { cluster, reader, reporter, onPass } = conductor;
   const { signal } = cluster.options;
+  let isFirst = true;
   for (let failures = 0; ;) {
     signal?.throwIfAborted();
     const begun = performance.now();
     try {
-      const { plan, isFinal } = await reconcile(conductor);
+      const { plan, isFinal } = await reconcile(conductor, isFirst);
       if (isFinal) return plan;
+      isFirst = false;
       failures = 0;
       onPass();
       // The larger the cluster, the longer a pass takes, and the more rest this process and the API server get.
@@ -49,7 +52,7 @@ export async function conduct(conductor: Conductor): Promise<ConductorPlan> {
   }
 }
 
-async function reconcile({ cluster, reader, policy, reporter, isFinal }: Conductor) {
+async function reconcile({ cluster, reader, policy, reporter, isFinal }: Conductor, isFirst: boolean) {
   const decide = async (source: 'cached' | 'live') => {
     const snapshot = await reader.snapshot(source);
     const plan = planConductor(snapshot, policy, cluster.now());
@@ -58,7 +61,8 @@ async function reconcile({ cluster, reader, policy, reporter, isFinal }: Conduct
   const preview = await decide('cached');
   const decided = preview.plan.writes.length > 0 || preview.isFinal ? await decide('live') : preview;
   reporter.beforeWrites(decided.plan);
-  for (const write of decided.plan.writes) {
+  const forPolicy = isFirst ? policyWrites(decided.snapshot, decided.plan, policy, cluster.now()) : [];
+  for (const write of [...forPolicy, ...decided.plan.writes]) {
     await send(cluster, write);
     reporter.written(write);
   }

@@ -38,6 +38,32 @@ it('starts nothing after Ctrl-C, and the next call continues with the same soak'
   expect([third.code, shoot.selections]).toEqual([0, ['a', 'b']]);
 });
 
+it.each(['--soak 2h', '--window 22:00-23:00'])(
+  'keeps %s for the next call, although it was given while nothing happened',
+  async (flags) => {
+    await shoot.run('roll gpu --yes --soak 1h', interruptAt('lasts until'));
+    await shoot.run(`roll gpu --yes ${flags}`, interruptAt('pool gpu:'));
+    await shoot.run('roll gpu --yes', { ...interruptAt('pool gpu:'), now: () => new Date('2026-11-30T13:30:00Z') });
+    expect(shoot.selections).toEqual(['a']);
+  },
+);
+
+it('stores its policy once, and then leaves that of another conductor alone', async () => {
+  await shoot.run('roll gpu --yes --soak 1h', interruptAt('lasts until'));
+  const [original = {}] = shoot.cluster.store.list(resources.leases);
+  const interrupt = new AbortController();
+  const verbs: string[] = [];
+  shoot.cluster.onRequest(({ verb, resource }) => {
+    if (resource !== 'leases') return;
+    if (verbs.at(-1) === 'patch') shoot.cluster.store.put(resources.leases, original);
+    if (verbs.push(verb) >= 8) interrupt.abort();
+    // Any change of a node starts another pass.
+    shoot.put('b', { ...candidate, pass: String(verbs.length) });
+  });
+  await shoot.run('roll gpu --yes --soak 2h', { signal: interrupt.signal });
+  expect(verbs.filter((verb) => verb === 'patch')).toEqual(['patch']);
+});
+
 it('selects each node once when two run at the same time', async () => {
   const both = await Promise.all([shoot.run('roll gpu --yes'), shoot.run('roll gpu --yes')]);
   expect([...both.map(({ code }) => code), ...shoot.selections]).toEqual([0, 0, 'a', 'b']);
@@ -100,6 +126,9 @@ it.each([
 it.each([
   ['roll gpu --dry-run=client', 0, 'node/a selected (dry run)'],
   ['roll gpu --dry-run=server', 0, 'node/a selected (server dry run)'],
+  ['roll gpu --dry-run=client --window 01:00-01:05', 1, 'WINDOW_TOO_SHORT'],
+  ['roll gpu --yes --max-unavailable 0', 1, 'the limit is 0'],
+  ['roll gpu --yes --max-unavailable 0%', 1, 'the limit is 0'],
   ['roll gpu', 1, 'drain and update 2 nodes of pool gpu, 1 at a time'],
   ['roll --yes', 1, 'exactly one pool'],
   ['roll cpu --yes', 1, 'available pools: gpu'],
