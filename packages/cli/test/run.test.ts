@@ -33,6 +33,11 @@ describe('the program', () => {
     [['status', '--frobnicate'], "unknown option '--frobnicate'", 'kubectl inplace status'],
     [['status', '--namespace'], "option '-n, --namespace <value>' argument missing", 'kubectl inplace status'],
     [['diagram', 'extra'], "unexpected argument 'extra'", 'kubectl inplace diagram'],
+    [['status', 'gpu', 'cpu'], "unexpected argument 'cpu'", 'kubectl inplace status'],
+    [['simulate', 'gpu', 'cpu'], "unexpected argument 'cpu'", 'kubectl inplace simulate'],
+    [['roll', 'gpu', '--window', 'Sat 8:00-9:00', '--window=shoot'], '--window can be given only once', 'kubectl inplace roll'],
+    [['roll', 'gpu', '--policy', 'a.yaml', '--policy', 'b.yaml'], '--policy can be given only once', 'kubectl inplace roll'],
+    [['select', '--all', '--pool', 'gpu', '--pool', 'cpu'], '--pool can be given only once', 'kubectl inplace select'],
     [['status', '--watch=yes'], "option '-w, --watch' does not take an argument", 'kubectl inplace status'],
   ])('says what is wrong with %j', async (words, detail, where) => {
     const { code, stdout, stderr } = await runCommand(words);

@@ -1,12 +1,15 @@
 import { parseArgs } from 'node:util';
 import type { Command } from './command.js';
-import { flagRow, type FlagValues } from './flags.js';
+import { flagRow, type FlagName, type FlagValues } from './flags.js';
 import { Problem } from '../problem/problem.js';
 
 export interface Arguments {
   readonly positionals: readonly string[];
   readonly flags: FlagValues;
 }
+
+/** The last value of a repeated flag wins. With these, the user expects both to apply, and would lose the first unnoticed. */
+const singleFlags: readonly FlagName[] = ['window', 'policy', 'pool', 'pools', 'secrets', 'feature-gates'];
 
 /** Reads the words after the command's name. */
 export function readArguments(command: Command, words: readonly string[]): Arguments {
@@ -17,10 +20,11 @@ export function readArguments(command: Command, words: readonly string[]): Argum
     }),
   );
   try {
-    const { values, positionals } = parseArgs({ args: words.flatMap(separated), options, allowPositionals: true });
-    if (positionals.length > 0 && command.positionals === undefined && values['help'] === undefined) {
-      throw new TypeError(`Unexpected argument '${positionals[0]}'`);
-    }
+    const { values, positionals, tokens } = parseArgs({ args: words.flatMap(separated), options, allowPositionals: true, tokens: true });
+    const extra = positionals[maxPositionals(command)];
+    if (extra !== undefined && values['help'] === undefined) throw new TypeError(`Unexpected argument '${extra}'`);
+    const repeated = singleFlags.find((name) => tokens.filter((token) => token.kind === 'option' && token.name === name).length > 1);
+    if (repeated !== undefined) throw new TypeError(`--${repeated} can be given only once`);
     return { positionals, flags: values as FlagValues };
   } catch (error) {
     throw new Problem('USAGE', {
@@ -30,6 +34,8 @@ export function readArguments(command: Command, words: readonly string[]): Argum
     });
   }
 }
+
+const maxPositionals = ({ positionals }: Command): number => (positionals === undefined ? 0 : positionals.includes('…') ? Infinity : 1);
 
 /** kubectl also takes `-o=json`. */
 const separated = (word: string): readonly string[] => (/^-[A-Za-z]=/.test(word) ? [word.slice(0, 2), word.slice(3)] : [word]);

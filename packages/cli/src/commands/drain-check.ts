@@ -50,9 +50,8 @@ const namesOf = (items: readonly { readonly node: string }[]): readonly string[]
 const usage = (detail: string, help: string): Problem => new Problem('USAGE', { where: 'kubectl inplace drain-check', detail, help });
 
 /** Returns the value of `--fail-on`. */
-function checkArguments({ flags, positionals }: Call): string {
+function checkArguments({ flags }: Call): string {
   const { 'fail-on': failOn = 'blocks', 'kubernetes-version': version } = flags;
-  if (positionals.length > 1) throw usage('specify at most one pool or node', 'leave out the name to check all pools');
   if (!levels.includes(failOn)) throw usage(`${JSON.stringify(failOn)} is not a valid value for --fail-on`, `one of ${levels.join(', ')}`);
   if (version !== undefined && !parseVersion(version).ok)
     throw usage(`${JSON.stringify(version)} is not a version`, 'for example --kubernetes-version 1.36.2');

@@ -30,8 +30,8 @@ export async function execute(call: Call): Promise<void> {
 }
 
 function subjectOf({ positionals }: Call): string {
-  const [subject, second] = positionals;
-  if (subject !== undefined && second === undefined) return subject.replace(/^(nodes?|pools?)\//, '');
+  const [subject] = positionals;
+  if (subject !== undefined) return subject.replace(/^(nodes?|pools?)\//, '');
   throw new Problem('USAGE', {
     where: 'kubectl inplace explain',
     detail: 'specify exactly one node or pool',
