@@ -11,6 +11,8 @@ import { nodeNames } from '../steering/node-names.js';
 import { exitCodeFor } from '../steering/unchanged.js';
 
 const maxReasonLength = 500;
+/** RFC 3339 has four digits for the year. */
+const latestEnd = Date.parse('9999-12-31T23:59:59Z');
 
 /** `hold` and `release`. Every node is looked up before the first one is changed. */
 export async function execute(call: Call): Promise<number> {
@@ -58,10 +60,17 @@ function requestedHold(call: Call): Hold {
 /** A time without an offset is refused: a hold that ends hours earlier than intended would go unnoticed. */
 function endOf(text: string, now: number): string {
   const duration = durationMilliseconds(text.replace(/^(\d+)d/, (_, days: string) => `${Number(days) * 24}h`));
-  const time = /T.+(Z|[+-]\d\d:\d\d)$/.test(text) ? timeOf(text) : undefined;
+  // `date` prints a space before the time with --rfc-3339, and an offset without a colon for %z.
+  const stamp = text
+    .toUpperCase()
+    .replace(/(?<=^[\d-]{10}) /, 'T')
+    .replace(/([+-]\d\d)(\d\d)$/, '$1:$2');
+  const time = /T.+(Z|[+-]\d\d:\d\d)$/.test(stamp) ? timeOf(stamp) : undefined;
   const end = duration.ok ? now + duration.value : time;
   const help = 'use a duration such as 8h or 3d, or a time such as 2030-01-31T18:00:00+01:00';
   if (end === undefined) throw usage('until', `${JSON.stringify(text)} is neither a duration nor a time with a UTC offset`, help);
   if (end <= now) throw usage('until', `${JSON.stringify(text)} is not in the future`, help);
+  if (end > latestEnd)
+    throw usage('until', `${JSON.stringify(text)} is too far in the future`, 'leave out --until to hold the node until it is released');
   return new Date(Math.ceil(end / 1000) * 1000).toISOString().replace('.000', '');
 }

@@ -35,7 +35,8 @@ export async function loadPools(call: Call, { withVolumes = false } = {}): Promi
   if (filename && loaded.objects.deployments.length === 0 && unlabelled > 0)
     tell(call.stderr, `note: skipping ${counted(unlabelled, 'node')}: listed twice, or without a name or the label ${marks.pool}`);
   if (loaded.nodePools.length > 0) return loaded;
-  const missing = filename && whatIsMissing(loaded.objects);
+  const isEmpty = loaded.objects.nodes.length === 0 && loaded.objects.deployments.length === 0;
+  const missing = filename && (isEmpty ? noNodesOrMachines : whatIsMissing(loaded.objects));
   if (missing !== undefined) tell(call.stderr, `note: ${missing}`);
   else if (loaded.pools.length === 0) tell(call.stderr, noPools);
   return loaded;
@@ -67,6 +68,7 @@ export function tellUnknowns({ stderr, flags }: Call, { nodePools, objects }: Lo
 
 const whereNodesAre = "Nodes are in the Shoot's cluster: add `kubectl get nodes,pods,pdb -A -o yaml` from there with another -f";
 const whereMachinesAre = 'Add `kubectl get machinedeployments,machinesets,machines -o yaml` from the seed with another -f';
+const noNodesOrMachines = `the files contain no Node and no MachineDeployment. ${whereNodesAre}; for a Shoot, use impact or validate`;
 
 /** Gardener keeps machines and nodes in two clusters, so one dump never has both. */
 function whatIsMissing({ deployments, machineSets, machines, nodes }: PoolObjects): string | undefined {

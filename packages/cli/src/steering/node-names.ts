@@ -3,10 +3,11 @@ import { Problem } from '../problem/problem.js';
 
 /** Nodes named on the command line, each once; `node/NAME` is taken as well. */
 export function nodeNames({ positionals, command }: Call): readonly string[] {
-  if (positionals.length > 0) return [...new Set(positionals.map((name) => name.replace(/^nodes?\//, '')))];
+  const names = [...new Set(positionals.map((name) => name.replace(/^nodes?\//, '')))];
+  if (names.length > 0 && !names.includes('')) return names;
   throw new Problem('USAGE', {
     where: `kubectl inplace ${command}`,
-    detail: 'no node specified',
+    detail: names.length === 0 ? 'no node specified' : 'a node name is empty',
     help: `see kubectl inplace ${command} --help`,
   });
 }

@@ -62,6 +62,11 @@ describe('simulate', () => {
     );
   });
 
+  it('asks for the nodes if the files have neither nodes nor machines', async () => {
+    const stdin = JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'notebook' } });
+    expect((await runCommand(['simulate', '-f', '-'], { stdin })).stderr).toContain('the files contain no Node');
+  });
+
   it('works from nodes alone, and names the pods that will be hurt', async () => {
     const labels = { [marks.pool]: 'gpu', [marks.candidate]: 'true' };
     const status = { conditions: [{ type: 'Ready', status: 'True' }] };
