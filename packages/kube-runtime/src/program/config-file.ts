@@ -31,8 +31,13 @@ export function parseYaml(text: string, object: string, maxAliasCount = 100): un
   const document = parseDocument(text, { logLevel: 'error' });
   const [problem] = document.errors;
   if (problem?.code === 'MULTIPLE_DOCS') throw notYaml('the file has more than one YAML document', 'keep only the configuration');
-  // Further lines quote the file, which may hold a credential.
-  if (problem !== undefined) throw notYaml((problem.message.split('\n')[0] ?? '').replace(/:$/, ''), 'correct the YAML');
+  if (problem !== undefined) {
+    // Further lines quote the file, which may hold a credential.
+    const detail = (problem.message.split('\n')[0] ?? '').replace(/:$/, '');
+    // Text copied from a web page has these, and they look like ordinary spaces.
+    const line = text.split('\n').findIndex((each) => /^[^#]*\u00a0/u.test(each)) + 1;
+    throw notYaml(line === 0 ? detail : `${detail}; line ${line} has a no-break space`, 'correct the YAML');
+  }
   try {
     return document.toJS({ maxAliasCount }) as unknown;
   } catch {

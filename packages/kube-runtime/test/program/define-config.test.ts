@@ -42,6 +42,7 @@ describe('a configuration with a schema', () => {
     ['', 'a.yaml name: is required'],
     ['[]', 'a.yaml: must be an object, got an empty list'],
     ['name: a\n---\nname: b', 'a.yaml: the file has more than one YAML document'],
+    ['name: a\nlevel:\u00a0info\nservers: []', '; line 2 has a no-break space'],
     ['name: a\nservers: &loop [*loop]', 'a.yaml servers[0]: must be an object, got a list of 1'],
     [`name: &a a\nservers: [${'*a, '.repeat(200)}]`, 'a.yaml: an alias cannot be expanded'],
   ])('refuses YAML %#', (text, message) => {
