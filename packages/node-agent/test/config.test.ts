@@ -19,6 +19,12 @@ describe('the config file', () => {
     });
   });
 
+  it('takes an unmanaged unit without a suffix for a service', () => {
+    expect(readAgentConfig({ ...good, unmanagedUnits: ['containerd', 'a.timer'] })).toMatchObject({
+      config: { unmanagedUnits: ['containerd', 'containerd.service', 'a.timer'] },
+    });
+  });
+
   it.each([
     ['no settings at all', 'text', '', 'must be an object, got "text"'],
     ['an unknown setting', { ...good, colour: 'red' }, 'colour', 'is not a known field'],
@@ -30,6 +36,10 @@ describe('the config file', () => {
       'must be a list of a program and its arguments, got "systemctl"',
     ],
     ['a token without a path', { ...good, tokens: [{ secretName: 'a' }] }, 'tokens[0].path', 'is required'],
+    ['a pasted token, without quoting it', { ...good, tokens: 'secret' }, 'tokens', 'must be a list'],
+    ['a list of pasted tokens, without quoting it', { ...good, tokens: ['secret'] }, 'tokens[0]', 'must be an object'],
+    ['a directory for an unmanaged file', { ...good, unmanagedFiles: ['/a', '/etc/'] }, 'unmanagedFiles[1]', 'must name one file'],
+    ['a pattern for an unmanaged file', { ...good, unmanagedFiles: ['/etc/*.conf'] }, 'unmanagedFiles[0]', 'must name one file'],
     ['an unknown timeout', { ...good, timeouts: { patience: 1 } }, 'timeouts.patience', 'is not a known field'],
     ['a timeout of nothing', { ...good, timeouts: { poll: 0 } }, 'timeouts.poll', 'must be a duration from 1ms to 596h'],
     ['a timeout that no timer keeps', { ...good, timeouts: { resync: 3e9 } }, 'timeouts.resync', 'must be a duration from 1ms to 596h'],

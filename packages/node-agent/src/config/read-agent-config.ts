@@ -67,9 +67,12 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
   tokens: {
     type: 'array',
     description: "Tokens to copy from Secrets to files, in addition to those that Gardener's config file names. Default: none.",
+    // Someone may paste the tokens themselves.
+    writeOnly: true,
     // Further keys have always been ignored here, and refusing them would stop an agent after its upgrade.
     items: {
       type: 'object',
+      writeOnly: true,
       required: ['secretName', 'path'],
       properties: {
         secretName: string('Secret in kube-system.'),
@@ -119,11 +122,15 @@ function* furtherProblems({
   timeouts,
   health,
   kubeletHealthURL,
+  unmanagedFiles,
 }: Section): Generator<ConfigProblem> {
   yield* durationProblems('timeouts', timeouts, Object.keys(defaultTimeouts));
   yield* durationProblems('health', health, ['interval', 'restartAfter']);
   if (typeof kubeletHealthURL === 'string' && !/^http:/iu.test(kubeletHealthURL))
     yield { path: 'kubeletHealthURL', detail: 'must begin with http://', help: "use the kubelet's healthzPort, which has no TLS" };
+  for (const [at, file] of Array.isArray(unmanagedFiles) ? unmanagedFiles.entries() : [])
+    if (typeof file === 'string' && /\*|\/$/u.test(file))
+      yield { path: `unmanagedFiles[${at}]`, detail: 'must name one file', help: 'list each file; directories and patterns match nothing' };
   if ((kubeconfig === undefined) === (server === undefined)) {
     const detail = kubeconfig === undefined ? 'neither kubeconfig nor server is set' : 'both kubeconfig and server are set';
     yield { path: 'kubeconfig', detail, help: 'set exactly one of them' };
@@ -149,12 +156,16 @@ const inMilliseconds = (section: Section): object =>
       .map(([name, value]) => [name, typeof value === 'boolean' ? value : millisecondsOf(value)]),
   );
 
+/** As in systemd, a name without a suffix means a service. A config may use either spelling. */
+const spellingsOf = (unit: string): readonly string[] => (unit.includes('.') ? [unit] : [unit, `${unit}.service`]);
+
 const withDefaults = ({ nodeName, root = '/', tokens = [], timeouts = {}, health, ...file }: AgentConfigFile): AgentConfig => ({
   ...file,
   ...(nodeName === undefined ? { nodeName: hostname().toLowerCase(), findByHostName: true } : { nodeName }),
   root,
   tokens,
   timeouts: inMilliseconds(timeouts),
+  ...(file.unmanagedUnits && { unmanagedUnits: file.unmanagedUnits.flatMap(spellingsOf) }),
   ...(health && { health: inMilliseconds(health) }),
 });
 
@@ -170,8 +181,11 @@ export function readAgentConfig(value: unknown): ConfigReading {
 }
 
 /** @throws ConfigError with all problems. */
-export async function readAgentConfigFile(path: string): Promise<AgentConfig> {
-  const config = withDefaults(format.parse(await readConfigFile(path), path));
+export const readAgentConfigFile = async (path: string): Promise<AgentConfig> => parseAgentConfig(await readConfigFile(path), path);
+
+/** The same for a file that has already been read. */
+export async function parseAgentConfig(text: string, path: string): Promise<AgentConfig> {
+  const config = withDefaults(format.parse(text, path));
   if (config.findByHostName !== true) return config;
   const { root, nodeName } = config;
   return { ...config, nodeName: (await createHostInfo(createRootedFiles(root), { root, nodeName }).hostname()).toLowerCase() };

@@ -8,7 +8,7 @@ import { createContainerdImages, removeImageMounts } from '../adapters/container
 import { execute } from '../adapters/execute.js';
 import { createSystemctl } from '../adapters/systemctl.js';
 import type { AgentConfig } from '../config/agent-config.js';
-import { readAgentConfigFile } from '../config/read-agent-config.js';
+import { parseAgentConfig, readAgentConfigFile } from '../config/read-agent-config.js';
 import { messageOf } from '../problems/problem.js';
 import { childOf } from './child-process.js';
 import { createDisk, type Disk } from './disk.js';
@@ -52,8 +52,10 @@ export async function runInstaller(command: Command, args: readonly string[], ex
   const root = resolve(values.root ?? '/');
   const disk = createDisk(root);
   try {
-    const target = targetOf(root, disk, await configOf(command, values.config, disk));
-    const release = { executable, config: values.config === undefined ? undefined : await readConfigFile(values.config) };
+    // Read once, because the file may be a pipe.
+    const given = values.config === undefined ? undefined : { file: values.config, text: await readConfigFile(values.config) };
+    const target = targetOf(root, disk, await (given ? parseAgentConfig(given.text, given.file) : installedConfig(command, disk)));
+    const release = { executable, config: given?.text };
     return await locked(disk, () =>
       command === 'uninstall' ? uninstall(target, values.force) : { install, update }[command](target, release),
     );
@@ -65,8 +67,7 @@ export async function runInstaller(command: Command, args: readonly string[], ex
   }
 }
 
-async function configOf(command: Command, file: string | undefined, disk: Disk): Promise<AgentConfig | undefined> {
-  if (file !== undefined) return readAgentConfigFile(file);
+async function installedConfig(command: Command, disk: Disk): Promise<AgentConfig | undefined> {
   if (!(await disk.has(layout.config))) return undefined;
   const installed = readAgentConfigFile(await disk.locate(layout.config));
   // A broken config must not block the way back.

@@ -6,7 +6,7 @@ import { defaultSettings } from '../settings.js';
 import { beside, type Disk } from './disk.js';
 import { isOurUnit, layout, ownScope, unitContent, unitName } from './layout.js';
 import { isEntryOurs, originalConfigs, prepareOriginal, saveOriginal } from './original.js';
-import { removeTemporaries, removeUnit, switchOver, type Target } from './switch-over.js';
+import { mirror, removeTemporaries, removeUnit, switchOver, type Target } from './switch-over.js';
 
 /** What to install. */
 export interface Release {
@@ -69,7 +69,8 @@ export async function uninstall(target: Target, force: boolean): Promise<string>
     if (isActive && !force) await requireIdle(disk);
     await (restore === undefined ? removeUnit(target) : switchOver(target, restore));
   }
-  if (await isEntryOurs(disk)) await disk.remove(layout.entry);
+  // gardener-node-agent may have had no unit to return to. Its executable is still not ours to delete.
+  if (await isEntryOurs(disk)) await mirror(disk, layout.savedOriginal, layout.entry);
   await forgetOriginal(disk);
   const warning = await target.leaveNode?.();
   await target.images?.removeMounts();

@@ -59,7 +59,8 @@ export async function removeUnit({ disk, services }: Target): Promise<void> {
   await services?.daemonReload();
 }
 
-const mirror = async (disk: Disk, from: string, to: string): Promise<void> =>
+/** Makes `to` the same file as `from`, or removes it if there is no such file. */
+export const mirror = async (disk: Disk, from: string, to: string): Promise<void> =>
   (await disk.has(from)) ? disk.hardLink(from, to) : disk.remove(to);
 
 async function rollBack(target: Target): Promise<void> {

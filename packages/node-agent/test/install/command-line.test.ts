@@ -1,3 +1,4 @@
+import { execFileSync, spawn } from 'node:child_process';
 import {
   existsSync,
   lstatSync,
@@ -73,6 +74,15 @@ describe('install --root', () => {
     await runInstaller('uninstall', ['--root', root], 'unused');
     rmSync(join(root, 'etc/systemd/system/multi-user.target.wants'), { recursive: true });
     expect(files()).toEqual(before);
+  });
+
+  it('reads the config only once, so it may come from a pipe', async () => {
+    const { install, folder, read } = prepare();
+    execFileSync('mkfifo', ['pipe'], { cwd: folder });
+    // The loop gives a second reader nothing, as a closed standard input would.
+    const writer = spawn('sh', ['-c', 'echo "kubeconfig: /piped" > pipe; while :; do : > pipe; done'], { cwd: folder });
+    await install('--config', join(folder, 'pipe')).finally(() => writer.kill());
+    expect(read(agentConfig)).toBe('kubeconfig: /piped\n');
   });
 
   it('uses the systemctl of a config for that root', async () => {

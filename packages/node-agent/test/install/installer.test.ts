@@ -3,7 +3,7 @@ import { parse } from 'yaml';
 import { readAgentConfig } from '../../src/index.js';
 import { install, uninstall, update } from '../../src/install/installer.js';
 import type { Target } from '../../src/install/switch-over.js';
-import { agentConfig, applied, createMachine, gardenletUnit, interrupt, type Machine, shootNode, unit } from './machine.js';
+import { agentConfig, applied, createMachine, entry, gardenletUnit, interrupt, type Machine, shootNode, unit } from './machine.js';
 
 async function installed(config?: string, files = shootNode('v1')): Promise<Machine> {
   const machine = createMachine(files);
@@ -92,6 +92,7 @@ describe('uninstall', () => {
   it.each([
     ['a node of a Shoot', shootNode('v1'), 'original:v1'],
     ['a bare machine', {}, undefined],
+    ["a machine with Gardener's executable but not its unit", { [entry]: 'original:v1' }, undefined],
   ])('leaves %s as it was before install, without a registry', async (_, before, running) => {
     const { target, state, files } = await installed('settings', before);
     state.isRegistryUp = false;
