@@ -8,6 +8,7 @@ import { heartbeat, heartbeatInterval } from '../duties/heartbeat.js';
 import { createNodeState } from '../duties/node-state.js';
 import { publishProblems } from '../duties/publish-problems.js';
 import { requestedRestarts } from '../duties/requested-restarts.js';
+import { requireSecretLabel } from '../duties/secret-label.js';
 import { supervise } from '../duties/supervision.js';
 import { unitCheck } from '../duties/unit-check.js';
 import { kubeletUnit, paths } from '../paths.js';
@@ -36,16 +37,21 @@ export function startReporting(program: RunningProgram, changes: Doorbell): Prom
 /** Starts the duties on the host. Each has a loop of its own, so that one that hangs does not hold up the others. */
 export function startDuties(program: RunningProgram, restart: () => void): Promise<unknown> {
   const { config, client, ports } = program;
-  const { root, ownUnit = defaultSettings.ownUnit, unmanagedUnits = [defaultSettings.ownUnit] } = config;
+  const { root, ownUnit = defaultSettings.ownUnit, unmanagedUnits = [] } = config;
+  const unmanaged = [ownUnit, defaultSettings.ownUnit, ...unmanagedUnits];
   const { units, supervision, interval, restartAfter } = { ...defaultHealth, ...config.health };
   const state = createNodeState(ports.files);
   // Below another root, the default address and socket are those of a different machine.
   const supervised = (unit: string, probe: KubeletProbe, setting: unknown): Duty | false =>
-    supervision && (root === '/' || setting !== undefined) && supervise({ unit, probe, restartAfter }, ports.services, state, program);
+    supervision &&
+    !unmanaged.includes(unit) &&
+    (root === '/' || setting !== undefined) &&
+    supervise({ unit, probe, restartAfter }, ports.services, state, program);
   const duties: Readonly<Record<string, Duty | false>> = {
     tokens: ports.tokens.keep,
     disk: () => checkDisk(root, dirname(paths.journal)),
-    units: units && unitCheck(client, state, [ownUnit, ...unmanagedUnits], program),
+    secretName: config.secretName === undefined && requireSecretLabel(program),
+    units: units && unitCheck(client, state, unmanaged, program),
     kubelet: supervised(kubeletUnit, ports.kubelet, config.kubeletHealthURL),
     containerd: supervised('containerd.service', createContainerdProbe(root, config.ctr), config.ctr),
     // A new machine may get its name from DHCP after the agent has started.

@@ -14,11 +14,15 @@ const gatherFor = 500;
  */
 export async function publishProblems(problems: ProblemList, changes: Doorbell, { ports, signal }: DutyContext): Promise<void> {
   let logged: string | undefined;
+  let wasAbsent = false;
   while (!signal.aborted) {
     try {
       await changes.wait(ports.clock, checkEvery, signal);
       await ports.clock.sleep(gatherFor, signal);
       const node = await currentNode(ports);
+      if (node === undefined && !wasAbsent)
+        ports.logger.info({ help: 'on a machine that has already joined, check nodeName or the host name' }, 'the Node does not exist');
+      wasAbsent = node === undefined;
       const wanted = problems.current().length === 0 ? undefined : JSON.stringify(problems.current());
       if (node !== undefined && node.metadata?.annotations?.[marks.agentProblems] !== wanted)
         await ports.api.patchNode({ metadata: { annotations: { [marks.agentProblems]: wanted ?? null } } });

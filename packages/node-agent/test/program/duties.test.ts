@@ -53,6 +53,20 @@ it.each([
   await until(() => scene.problems().length === 0);
 });
 
+it.each([
+  ['containerd.service', { unmanagedUnits: ['containerd.service'] }],
+  ['gardener-node-agent.service', { ownUnit: 'agent.service', unmanagedUnits: ['other.service'] }],
+])('an unmanaged %s is neither checked nor restarted', async (name, settings) => {
+  const files = { 'run/systemctl.sh': unitsAre('failed'), 'run/ctr.sh': '[ "$1" = version ] && exit 1', 'run/kubelet-hangs': '' };
+  const osc = config({ units: [{ name, enable: true }] });
+  const scene = await startScene({ files, settings }, osc);
+  scene.machine.startAgent();
+  const restarts = (): number => scene.machine.read('agent.log')?.match(/restarting an unhealthy unit/gu)?.length ?? 0;
+  await until(() => restarts() >= 4 && conditionOf(scene) !== undefined);
+  expect(conditionOf(scene)?.message).toBe('kubelet.service: failed');
+  expect(scene.machine.read('jobs.log')).not.toContain(name);
+});
+
 it('services are restarted on request, the agent last', async () => {
   const { machine, applied, annotate, annotation } = await startScene();
   const agent = machine.startAgent();

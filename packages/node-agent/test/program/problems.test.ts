@@ -35,6 +35,11 @@ const noSecret: Fault = ({ cluster }) => {
   cluster.store.remove(resources.secrets, { namespace: 'kube-system', name: secretName });
   return () => cluster.store.put(resources.secrets, secretOf(config()));
 };
+const noSecretName: Fault = ({ cluster, node }) => {
+  const labels = { [marks.nodeAgentSecretName]: secretName };
+  cluster.store.put(resources.nodes, { metadata: { name: 'node-1' } });
+  return () => cluster.store.put(resources.nodes, { ...node(), metadata: { ...node().metadata, labels } });
+};
 const failingUnit = file('run/systemctl.sh', '[ "$1" = restart ] && echo "no such user" && exit 1');
 const failingPull = file('run/ctr.sh', 'case "$*" in *pull*) echo "not found at $(date +%N)"; exit 1;; esac');
 
@@ -51,6 +56,7 @@ describe('the Node says what is wrong, and takes it back', () => {
     ['a disk that is read-only at the start', file('run/disk', 'EROFS'), 'DISK_READ_ONLY', dirname(paths.lock), 'EROFS'],
     ['a torn journal', file(paths.journal, '{"form'), 'JOURNAL_UNREADABLE', paths.journal, 'journal'],
     ['a missing Secret', noSecret, 'SECRET_MISSING', secretName, 'does not exist'],
+    ['no name of a Secret', noSecretName, 'SECRET_MISSING', 'Node node-1', marks.nodeAgentSecretName],
     ['a missing right', forbid('get', 'secrets'), 'ACCESS_MISSING', 'API server', 'cannot get secrets'],
     ['a refused watch of the Node', forbid('watch', 'nodes'), 'WATCH_REFUSED', 'Node node-1', 'cannot watch nodes'],
     ['a refused watch of the Secret', forbid('watch', 'secrets'), 'WATCH_REFUSED', secretName, 'cannot watch secrets'],
@@ -89,6 +95,13 @@ describe('the Node says what is wrong, and takes it back', () => {
     await until(() => scene.problems().length === 0);
     expect(scene.annotation('other')).toBe('stays');
   });
+});
+
+it('the log says that the Node does not exist', async () => {
+  const { machine } = await startScene({ settings: { nodeName: 'misspelt' } });
+  machine.startAgent();
+  await until(() => machine.read('agent.log')?.includes('the Node does not exist') === true);
+  expect(machine.read('agent.log')).toContain('check nodeName');
 });
 
 it('an agent that may not watch, write its Lease or list Nodes still follows its config', async () => {
