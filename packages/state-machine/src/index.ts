@@ -93,7 +93,7 @@ export { forecastPool, type ForecastPoolOptions, type PoolForecast } from './sim
 export { planRollout } from './simulate/plan-rollout.js';
 export { planConductor } from './conductor/conductor.js';
 export { forecastConductor } from './conductor/forecast.js';
-export { runningPolicy } from './conductor/running-policy.js';
+export { runningPolicy, runningPolicyWrites } from './conductor/running-policy.js';
 export type * from './conductor/types.js';
 export { rolloutHistory } from './timeline/history.js';
 export type { Timeline, TimelineNode, TimelinePhase } from './timeline/timeline.js';

@@ -1,8 +1,13 @@
 import { isKubeError, type KubeError, sleep, systemClock } from '@gardener-inplace/kube-runtime';
-import { type ConductorPlan, type ConductorWrite, planConductor, type PoolPolicy } from '@gardener-inplace/state-machine';
+import {
+  type ConductorPlan,
+  type ConductorWrite,
+  planConductor,
+  type PoolPolicy,
+  runningPolicyWrites,
+} from '@gardener-inplace/state-machine';
 import type { Cluster } from '../cluster/cluster.js';
 import type { PoolReader } from './pool-reader.js';
-import { policyWrites } from './policy-write.js';
 import type { OnPass } from './probes.js';
 import type { Reporter } from './reporter.js';
 
@@ -61,7 +66,7 @@ async function reconcile({ cluster, reader, policy, reporter, isFinal }: Conduct
   const preview = await decide('cached');
   const decided = preview.plan.writes.length > 0 || preview.isFinal ? await decide('live') : preview;
   reporter.beforeWrites(decided.plan);
-  const forPolicy = isFirst ? policyWrites(decided.snapshot, decided.plan, policy, cluster.now()) : [];
+  const forPolicy = isFirst ? runningPolicyWrites(decided.snapshot, decided.plan, policy) : [];
   for (const write of [...forPolicy, ...decided.plan.writes]) {
     await send(cluster, write);
     reporter.written(write);

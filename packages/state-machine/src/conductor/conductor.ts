@@ -3,12 +3,13 @@ import { timestamp } from '../policy/calendar.js';
 import type { GateResult } from '../policy/gate-types.js';
 import { gateRollout } from '../policy/gate.js';
 import { formatProgress } from '../policy/progress.js';
-import { rulesOf, withPodHold } from '../policy/rules.js';
+import { withPodHold } from '../policy/rules.js';
 import type { PoolPolicy } from '../pool/policy.js';
 import { readableMetadata } from '../readable/objects.js';
 import { isAway, type ObservedNode } from './observe.js';
 import { findObstacles } from './obstacles.js';
-import { type ConductorRecord, trimRecord } from './record.js';
+import type { ConductorRecord } from './record.js';
+import { withSettings } from './running-policy.js';
 import { deadlineOf, newSlot, quietMilliseconds, seemsAutomatic } from './slots.js';
 import { nodeStatus, poolStatus } from './status.js';
 import type { ConductorBlocker, ConductorPlan, ConductorSnapshot } from './types.js';
@@ -55,11 +56,15 @@ export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, t
   ];
   const nodes = view.nodes.map((seen) => {
     const slot = starting.includes(seen) ? newSlot(seen, now) : started.get(seen.name);
-    return nodeStatus(seen, slot, gate.skipped.get(seen.name) ?? obstacles.byNode.get(seen.name));
+    return nodeStatus(seen, slot, firstCause(gate.skipped.get(seen.name), obstacles.byNode.get(seen.name)));
   });
   const status = stop === undefined ? poolStatus(nodes, maxUnavailable, gate.blocker) : { state: 'stopped' as const, blocker: stop };
   return { ...status, writes, nodes, maxUnavailable, record, requeueAt: requeueAt(view, gate, now) };
 }
+
+/** A pod's mark expires, and removing it does not help a node that is blocked for another reason too. */
+const firstCause = (skipped: ConductorBlocker | undefined, obstacle: ConductorBlocker | undefined): ConductorBlocker | undefined =>
+  skipped?.code === 'HELD_BY_POD' ? (obstacle ?? skipped) : (skipped ?? obstacle);
 
 function stopReason({ stored, record }: ConductorView, now: string): ConductorBlocker | undefined {
   if (!stored.ok) return { code: 'RECORD_UNREADABLE', detail: stored.error.detail };
@@ -83,8 +88,7 @@ function nextRecord(
   const next = { ...record, slots, progress: gate.progress && formatProgress(gate.progress) };
   if (JSON.stringify(next) === JSON.stringify(stored.value)) return stored.value;
   // Settings are for readers only. They cause no write of their own, or conductors with different ones would overwrite each other.
-  const { canary, soak } = rulesOf(policy);
-  return trimRecord({ ...next, maxUnavailable, policy, canary: canary > 0 ? { nodes: canary, soakMilliseconds: soak } : undefined });
+  return withSettings(next, policy, maxUnavailable);
 }
 
 function requeueAt({ started, deadlineMilliseconds, record }: ConductorView, gate: GateResult, now: string): string | undefined {

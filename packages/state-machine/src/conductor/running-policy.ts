@@ -1,6 +1,9 @@
+import { rulesOf } from '../policy/rules.js';
 import type { PoolPolicy } from '../pool/policy.js';
-import { readConductorRecord } from './record.js';
-import type { ConductorSnapshot } from './types.js';
+import { readableMetadata } from '../readable/objects.js';
+import { type ConductorRecord, readConductorRecord, trimRecord } from './record.js';
+import type { ConductorPlan, ConductorSnapshot, ConductorWrite } from './types.js';
+import { recordWrite } from './writes.js';
 
 /**
  * The policy of the rollout that a conductor's Lease records as running, with some keys changed. Continuing without it would skip the
@@ -13,4 +16,26 @@ export function runningPolicy(lease: ConductorSnapshot['lease'], changes: PoolPo
   const { canary, ...recorded } = (stored.ok && stored.value?.endedAt === undefined && stored.value?.policy) || {};
   // A new soak implies a canary even if there was none so far, and turning canaries off ends the soak.
   return { ...(canary ? { canary } : {}), ...recorded, ...(changes.canary === 0 && { soak: '0s' }), ...changes };
+}
+
+/**
+ * The write that stores a changed policy in the Lease, if the plan does not. `planConductor` stores it only along with other changes,
+ * so a soak that is raised while the rollout waits would be unknown to the next caller. Send this once, at the start: conductors with
+ * different policies would otherwise overwrite each other forever.
+ *
+ * @param plan what `planConductor` returned for this snapshot and policy
+ */
+export function runningPolicyWrites(snapshot: ConductorSnapshot, plan: ConductorPlan, policy: PoolPolicy): readonly ConductorWrite[] {
+  const { record, maxUnavailable } = plan;
+  if (!snapshot.lease || record === undefined || record.endedAt !== undefined || isSame(record.policy ?? {}, policy)) return [];
+  return [recordWrite(snapshot.pool, readableMetadata(snapshot.lease), withSettings(record, policy, maxUnavailable))];
+}
+
+const isSame = (a: PoolPolicy, b: PoolPolicy): boolean =>
+  (Object.keys({ ...a, ...b }) as (keyof PoolPolicy)[]).every((key) => JSON.stringify(a[key]) === JSON.stringify(b[key]));
+
+/** The record with the settings that `status` and later calls read from it. */
+export function withSettings(record: Omit<ConductorRecord, 'maxUnavailable'>, policy: PoolPolicy, maxUnavailable: number): ConductorRecord {
+  const { canary, soak } = rulesOf(policy);
+  return trimRecord({ ...record, maxUnavailable, policy, canary: canary > 0 ? { nodes: canary, soakMilliseconds: soak } : undefined });
 }

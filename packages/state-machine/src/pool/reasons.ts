@@ -48,7 +48,7 @@ const remedies: ReadonlyMap<string, string> = new Map(
     PAUSE_BETWEEN_WAVES: wait,
     PODS_LEAVING: 'if this lasts, check the pod',
     POOL_SEEMS_AUTOMATIC: "check the pool's updateStrategy in the Shoot",
-    RECORD_UNREADABLE: "upgrade kubectl inplace, or stop all conductors and delete the pool's Lease",
+    RECORD_UNREADABLE: "upgrade kubectl inplace, or stop all conductors and remove the annotation from the pool's Lease",
     REPLACEMENT_BLOCKED: 'wait, or repair the node',
     SCALED_DOWN: wait,
     SLOT: wait,

@@ -101,6 +101,14 @@ describe('disruption budgets', () => {
     expect(pool.run().nodes[1]?.blocker?.code).toBe(code);
   });
 
+  it("that never allow an eviction are named before a pod's mark, because removing the mark would not help", () => {
+    const pool = new ManualPool(three);
+    const { pods, budgets } = workloads(0, 2);
+    const annotations = { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' };
+    pool.workloads = { budgets, pods: pods.map((pod) => ({ ...pod, metadata: { ...pod.metadata, annotations } })) };
+    expect(pool.run().nodes[0]?.blocker?.code).toBe('DRAIN_IMPOSSIBLE');
+  });
+
   it.each([false, true])(
     'that cannot be computed stop the plan and the forecast alike (overruled: %j)',
     (drainDespiteImpossibleBudgets) => {
