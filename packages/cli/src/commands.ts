@@ -207,6 +207,11 @@ export const commands: readonly Command[] = [
       ...policyFlags,
       'output',
     ],
+    flagHelp: {
+      namespace: "namespace to install in; the controller's may come from --config instead",
+      'kubernetes-version': 'version of the API server that calls the webhook',
+      output: 'yaml or json (default: yaml)',
+    },
     example: 'kubectl inplace manifests controller --image registry.example/gardener-inplace:1 -n shoot--dev--demo',
     load: () => import('./commands/manifests.js'),
   },

@@ -1,4 +1,4 @@
-import type { FlagName, FlagValues } from './flags.js';
+import { type FlagName, flagRow, type FlagValues } from './flags.js';
 import { Problem } from '../problem/problem.js';
 import type { RunOptions } from '../run-options.js';
 
@@ -21,12 +21,16 @@ export interface Command {
   /** More, where the summary is not enough; sentences. */
   readonly about?: string;
   readonly flags: readonly FlagName[];
+  /** Descriptions of flags whose values or defaults differ for this command. */
+  readonly flagHelp?: Readonly<Partial<Record<FlagName, string>>>;
   readonly example: string;
   /** Beyond 0 and 1. */
   readonly exitCodes?: Readonly<Record<number, string>>;
   /** Loads the command's module only when it is called. */
   readonly load: () => Promise<{ readonly execute: Execute }>;
 }
+
+export const flagAbout = ({ flagHelp }: Command, name: FlagName): string => flagHelp?.[name] ?? flagRow(name).about;
 
 /** The command of that name; a `Problem` where there is none. */
 export function commandNamed(commands: readonly Command[], name: string): Command {

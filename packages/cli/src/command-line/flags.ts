@@ -22,7 +22,11 @@ export const flags = {
   'request-timeout': { type: 'string', value: 'DURATION', about: 'timeout for each request, or 0 for none (default: 30s)' },
   output: { type: 'string', short: 'o', value: 'FORMAT', about: 'table, wide, json, yaml, html or name (default: table)' },
   policy: { type: 'string', value: 'FILE', about: 'rollout policy, or a controller configuration that contains one' },
-  'max-unavailable': { type: 'string', value: 'N', about: 'number or percentage of nodes away at once (default: 1 in manual pools)' },
+  'max-unavailable': {
+    type: 'string',
+    value: 'N',
+    about: 'maximum number or percentage of unavailable nodes (default: 1 in manual pools)',
+  },
   canary: { type: 'string', value: 'N', about: 'nodes to update before all others (default: 0, or 1 with --soak)' },
   soak: { type: 'string', value: 'DURATION', about: 'how long the canaries must stay healthy, for example 1h' },
   'pause-between-waves': { type: 'string', value: 'DURATION', about: 'pause after each wave, for example 10m' },

@@ -43,7 +43,7 @@ async function getNode({ target, options }: Cluster, name: string): Promise<Node
     return await target.get<Node>(resources.nodes, { name }, options);
   } catch (error) {
     if (!isKubeError(error, 'NotFound')) throw error;
-    throw new Problem('NODE_UNKNOWN', { where: `node/${name}`, detail: 'no node has this name', help: 'kubectl get nodes lists them' });
+    throw new Problem('NODE_UNKNOWN', { where: `node/${name}`, detail: 'node not found', help: 'kubectl get nodes lists them' });
   }
 }
 

@@ -109,7 +109,9 @@ async function continuedPolicy(call: Call, cluster: Cluster, pool: string, given
 }
 
 async function ask(call: Call, { reader, policy }: Conductor, pool: string, { nodes, maxUnavailable }: ConductorPlan): Promise<void> {
-  const names = nodes.filter(({ state }) => state === 'waiting' || state === 'selected').map(({ name }) => name);
+  const names = nodes
+    .filter(({ state, blocker }) => (state === 'waiting' && blocker?.code !== 'HELD') || state === 'selected')
+    .map(({ name }) => name);
   const risks = drainRisks(call, reader.objects(), names, resolvePolicy(policy).drainTimeoutMilliseconds);
   call.stderr.write(textOf(riskBlocks(risks, false)));
   const which = names.length === 0 || call.flags.follow ? 'every candidate' : counted(names.length, 'node');

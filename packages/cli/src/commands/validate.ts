@@ -53,7 +53,7 @@ export async function execute(call: Call): Promise<number> {
 }
 
 const limits =
-  "note: not checked: a Shoot's metadata, networking, DNS, control plane, schedules, extensions and provider configs; impact -f FILE asks the server";
+  "note: not checked: a Shoot's metadata, networking, DNS, control plane, schedules, extensions and provider configs; run impact -f FILE to check these on the server";
 
 /** The old object of the same name. Its own mistakes only cause a warning: the new file may be what mends them. */
 function earlierForm(call: Call, before: readonly FileObject[], { value, where }: FileObject): FileObject | undefined {

@@ -38,7 +38,7 @@ export function countsOf({ nodes, maxUnavailable }: ConductorPlan): string {
 export function expectedEnd({ forecast, now }: Progress): readonly string[] {
   if (forecast?.endsAt === undefined) return [];
   const end = Math.max(Date.parse(forecast.endsAt), Date.parse(now));
-  const except = forecast.left.length === 0 ? '' : `, except for ${counted(forecast.left.length, 'node')}`;
+  const except = forecast.left.length === 0 ? '' : `, excluding ${counted(forecast.left.length, 'node')}`;
   return [`expected end ${new Date(end).toISOString().slice(0, 16)}Z (in ${durationOf(end - Date.parse(now))})${except}`];
 }
 

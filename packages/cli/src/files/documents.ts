@@ -63,7 +63,7 @@ const slips = [
 function messageOf({ code, message }: YAMLError, line: string): string {
   if (code === 'DUPLICATE_KEY')
     return `the key ${line.split(':')[0]?.trim().slice(0, 80)} is given twice: remove one, or put --- between two objects`;
-  return message.includes('call stack') ? 'the YAML is nested too deeply' : message;
+  return message.includes('call stack') ? 'the YAML is nested too deeply: convert it to JSON' : message;
 }
 
 function fromYaml({ name, text: saved }: TextFile): readonly FileDocument[] {

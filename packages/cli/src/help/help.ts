@@ -1,5 +1,5 @@
-import type { Command } from '../command-line/command.js';
-import { flagRow, flagText } from '../command-line/flags.js';
+import { type Command, flagAbout } from '../command-line/command.js';
+import { flagText } from '../command-line/flags.js';
 
 /** What the program offers, one line a command. */
 export function overview(commands: readonly Command[]): string {
@@ -30,7 +30,7 @@ export function commandHelp(command: Command): string {
     '',
     `usage: ${usageLine(command)}`,
     '',
-    ...names.map((name) => `  ${flagText(name).padEnd(width)}  ${flagRow(name).about}`),
+    ...names.map((name) => `  ${flagText(name).padEnd(width)}  ${flagAbout(command, name)}`),
     '',
     'example:',
     ...example.split('\n').map((line) => `  ${line}`),

@@ -1,5 +1,5 @@
-import type { Command } from '../command-line/command.js';
-import { flagRow, flagText } from '../command-line/flags.js';
+import { type Command, flagAbout } from '../command-line/command.js';
+import { flagText } from '../command-line/flags.js';
 import { sentence, usageLine, wrap } from './help.js';
 
 /** The whole help as one Markdown page. */
@@ -32,6 +32,6 @@ const section = (command: Command): readonly string[] => [
   '',
   `Usage: \`${usageLine(command)}\``,
   ...(command.flags.length === 0 ? [] : ['']),
-  ...command.flags.map((name) => item(`\`${flagText(name).trim()}\`: ${flagRow(name).about}`)),
+  ...command.flags.map((name) => item(`\`${flagText(name).trim()}\`: ${flagAbout(command, name)}`)),
   ...Object.entries(command.exitCodes ?? {}).flatMap(([code, meaning]) => ['', ...wrap(`Exit code ${code}: ${meaning}.`, width)]),
 ];

@@ -21,7 +21,7 @@ it('fits 5,000 nodes into a small terminal, failures first', () => {
       'gpu [########--------------------------------]',
       '1000 of 5000 nodes up to date, 100 away (limit 100), 1 failed',
       'zones: z0 500/2500, z1 500/2500',
-      'expected end 2026-11-30T18:50Z (in 6h50m), except for 1 node',
+      'expected end 2026-11-30T18:50Z (in 6h50m), excluding 1 node',
       '',
       'NODE       STATE      FOR   NOTE',
       'gpu-4999   failed     0s    the node agent reported a failure',

@@ -100,6 +100,11 @@ it('exits with 1 and names the node when a failure uses up the limit', async () 
   expect(await shoot.run('roll gpu --yes')).toMatchObject({ code: 1, stderr: expect.stringMatching(/failed on a .*NODES_FAILED.*retry/s) });
 });
 
+it('leaves held nodes out of the question', async () => {
+  await shoot.run('hold a');
+  expect((await shoot.run('roll gpu')).stderr).toContain('drain and update 1 node of pool gpu');
+});
+
 it('exits with 3 when only held nodes are left, and reports a stray selection', async () => {
   shoot.put('c', { [marks.selected]: 'true' });
   await shoot.run('hold a --reason exam');

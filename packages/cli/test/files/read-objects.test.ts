@@ -54,6 +54,12 @@ describe('objects of a file', () => {
     expect(await problem(bomb)).toMatch(/^error: .*\(NOT_YAML\)/);
   });
 
+  it('may be nested 10,000 deep as JSON, and are refused with a reason as YAML', async () => {
+    const deep = `${'['.repeat(10_000)}${']'.repeat(10_000)}`;
+    expect(await read(`{"kind": "A", "deep": ${deep}}`)).toHaveLength(1);
+    expect(await problem(`kind: A\ndeep: ${deep}\n`)).toMatch(/^error: the YAML is nested too deeply: convert it to JSON \(NOT_YAML\)/);
+  });
+
   it('cannot be read where there is no file', async () => {
     expect(await runCommand(['validate', '-f', '/nowhere/shoot.yaml'])).toEqual({
       code: 1,
