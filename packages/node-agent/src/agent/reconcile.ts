@@ -65,7 +65,7 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
     case 'wait':
       if (next.for === 'change') await forgetUnstarted(journal, ports.files);
       await noteClosedGate({ ...seen, journal: await keepShared(journal, ports.files) }, ports);
-      await tellHeldBack(next, seen, ports);
+      if (next.for !== 'retry') await showHeldBack(reasonOf(next), seen, ports);
       return { then: 'wait', waitsFor: [next.for, reasonOf(next) ?? []].flat().join(': '), secretName };
   }
 }
@@ -79,8 +79,8 @@ function reasonOf({ plan, problem }: Waiting): string | undefined {
 }
 
 /** A conflict is no trouble: the Node changed, so it is looked at again. */
-async function tellHeldBack(next: Waiting, { node }: Observation, { api }: Ports): Promise<void> {
-  const patch = node === undefined || next.for === 'retry' ? undefined : heldBackPatch(node, reasonOf(next));
+async function showHeldBack(why: string | undefined, { node }: Observation, { api }: Ports): Promise<void> {
+  const patch = node && heldBackPatch(node, why);
   if (patch !== undefined) await api.patchNode(patch);
 }
 
@@ -103,6 +103,8 @@ async function start(
   if (text === undefined || checksum === undefined) return;
   const started = ports.clock.now();
   const ordered = order === undefined ? {} : { order: orderOf(order, checksum, await ports.host.bootID(), started) };
+  // What held back an earlier config no longer applies. An ordered run says so when it records its attempt.
+  if (order === undefined) await showHeldBack(undefined, seen, ports);
   ports.logger.info({ checksum, inPlace: disruptionsOf(plan.flags), ordered: order !== undefined }, 'applying a config');
   // The config is there before the journal speaks of it.
   await ports.files.write(paths.inProgress, text, 0o600);
