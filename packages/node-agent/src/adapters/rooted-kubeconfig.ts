@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { loadYamlParser } from '../yaml.js';
 import { belowRoot } from './below-root.js';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -12,7 +13,7 @@ const paths = ['certificate-authority', 'client-certificate', 'client-key', 'tok
  */
 export async function kubeconfigBelowRoot(root: string, text: string, folder = '/'): Promise<string> {
   if (root === '/') return text;
-  const { parse } = await import('yaml');
+  const parse = await loadYamlParser();
   let value: unknown;
   try {
     value = parse(text);

@@ -10,6 +10,7 @@ import type { Plan, PlanProblem } from '../plan/plan.js';
 import { type BadConfig, isBadConfig, readConfig } from '../plan/read-config.js';
 import type { Ports } from '../ports.js';
 import type { Settings } from '../settings.js';
+import { loadYamlParser } from '../yaml.js';
 
 /** What the world looks like now. */
 export interface Observation extends Facts {
@@ -75,14 +76,14 @@ export async function planFor(
     const help = `drain the node and remove ${paths.foreignLastApplied} and ${paths.lastApplied} to apply everything again`;
     return { ...applied, detail: `last applied config: ${applied.detail}; ${help}` };
   }
-  const { parse } = await import('yaml');
+  const parse = await loadYamlParser();
   return planChange(applied, desired, {
     osRelease: await host.osRelease(),
     hostName: await host.hostname(),
     ownUnit,
     unmanagedUnits,
     unmanagedFiles,
-    parse: (text) => parse(text),
+    parse,
     leftovers,
   });
 }

@@ -1,3 +1,5 @@
+import { loadYamlParser } from '../yaml.js';
+
 export type Fields = Readonly<Record<string, unknown>>;
 
 /** What a kubeconfig's current context leads to. */
@@ -63,7 +65,7 @@ const userOf = (identity: Identity): Fields =>
 
 /** `undefined` if the text is no kubeconfig or its context names no server. */
 export async function targetOf(kubeconfig: Uint8Array | string): Promise<KubeconfigTarget | undefined> {
-  const { parse } = await import('yaml');
+  const parse = await loadYamlParser();
   let value: unknown;
   try {
     value = parse(typeof kubeconfig === 'string' ? kubeconfig : new TextDecoder().decode(kubeconfig));

@@ -1,4 +1,5 @@
 import type { OperatingSystemConfig, Unit } from '@gardener-inplace/api';
+import { loadYamlParser } from '../yaml.js';
 import { checkConfig } from './check-config.js';
 
 export interface BadConfig {
@@ -16,8 +17,8 @@ export async function parseText(text: string): Promise<unknown> {
   try {
     return JSON.parse(text);
   } catch {
-    const { parse } = await import('yaml');
-    return parse(text, { customTags: (tags) => [octal, ...tags] });
+    const parse = await loadYamlParser({ customTags: (tags) => [octal, ...tags] });
+    return parse(text);
   }
 }
 
@@ -29,7 +30,7 @@ export async function readConfig(bytes: Uint8Array): Promise<OperatingSystemConf
     const problem = checkConfig(value);
     return problem === undefined ? withoutEmptyKeys(value) : { code: 'CONFIG_INVALID', detail: problem };
   } catch (error) {
-    return { code: 'PARSE', detail: `the text is not YAML: ${firstLineOf(error)}` };
+    return { code: 'PARSE', detail: `the text is not YAML: ${error instanceof Error ? error.message : String(error)}` };
   }
 }
 
@@ -48,7 +49,3 @@ function withoutEmptyKeys({ spec, status, ...config }: OperatingSystemConfig): O
 
 const isConfig = (value: unknown): value is OperatingSystemConfig =>
   typeof value === 'object' && value !== null && 'spec' in value && typeof value.spec === 'object' && value.spec !== null;
-
-/** Further lines quote the text, which may hold a password. */
-const firstLineOf = (error: unknown): string =>
-  (error instanceof Error ? error.message : String(error)).split('\n', 1)[0]!.replace(/:$/, '');
