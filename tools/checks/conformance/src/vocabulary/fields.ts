@@ -38,7 +38,7 @@ export const shootFields: readonly SpelledField<Shoot>[] = [
   },
   {
     name: 'operation force-in-place-update',
-    keptBecause: 'inside a list or between blanks it is another operation to whoever reads it; GEP-0031 has an annotation of its own',
+    keptBecause: 'in a list or with surrounding spaces it is read as a different operation; GEP-0031 has its own annotation',
     isIn: (shoot) => operationOf(shoot)?.includes(operations.force) === true,
     rewrite: (shoot) => (operationOf(shoot) === operations.force ? writeForce(shoot, isUpdateForced(shoot).value, 'gep') : undefined),
   },
