@@ -36,6 +36,7 @@ export interface ControllerOptions {
   readonly namespace: string;
   /** One policy for all pools, or a function that returns the policy for `namespace/pool`. */
   readonly policy?: PoolPolicy | ((pool: string) => PoolPolicy) | undefined;
+  /** Receives decisions and errors. */
   readonly log: Logger;
   /**
    * Skips a node if one of its pods needs features that no other node declares. The version is the scheduler's. Default: off, so such a pod
@@ -50,9 +51,11 @@ export interface ControllerOptions {
   readonly rivalCheckMilliseconds?: number | undefined;
   /** Called for every decision that was applied. */
   readonly onDecision?: ((pool: string, decision: Decision) => void) | undefined;
+  /** Called after every reconcile of a pool, including failed ones. */
   readonly onReconciled?: ((report: ReconcileReport) => void) | undefined;
   /** Records Kubernetes Events. Default: none are recorded. */
   readonly recorder?: EventRecorder | undefined;
+  /** Registry for the metrics of the queue, the caches and the decisions. Default: none are collected. */
   readonly metrics?: Metrics | undefined;
   /** Called once when the caches start, with a check for a readiness probe. */
   readonly onWatching?: ((check: () => string | undefined) => void) | undefined;

@@ -9,8 +9,11 @@ import { messageOf, missingSecret } from './problems/problem.js';
 import { defaultSettings, defaultTimeouts, type Settings, type Timeouts } from './settings.js';
 
 export interface NodeAgentOptions extends Partial<Omit<Settings, 'nodeName' | 'timeouts'>> {
+  /** Access to the machine and the cluster; `createMemoryNode` provides a simulated set. */
   readonly ports: Ports;
+  /** Name of the Node object. */
   readonly nodeName: string;
+  /** In milliseconds. Default: `defaultTimeouts`. */
   readonly timeouts?: Partial<Timeouts>;
   /** Stops the agent. */
   readonly signal: AbortSignal;

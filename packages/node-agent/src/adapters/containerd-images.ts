@@ -9,6 +9,7 @@ import { execute } from './execute.js';
 import { directoriesAbove, makeDirectory, replaceFile, syncDirectory, unlessCode } from './rooted-files.js';
 
 export interface ContainerdImagesOptions {
+  /** Directory with the node's files. Default: `/`. */
   readonly root?: string;
   /** Program and first arguments. Default `['ctr']`. */
   readonly program?: readonly string[] | undefined;

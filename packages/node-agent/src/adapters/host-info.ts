@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { FileSystem, HostInfo } from '../ports.js';
 
 export interface HostInfoOptions {
+  /** Directory with the node's files. Default: `/`. */
   readonly root?: string;
   /** File with the boot ID, not relative to `root`. Default: the kernel's, or `run/boot-id` below a root other than `/`. */
   readonly bootIdPath?: string;

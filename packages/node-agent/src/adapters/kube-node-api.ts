@@ -5,16 +5,19 @@ import { messageOf, ProblemError } from '../problems/problem.js';
 import { keepWatching, type ObjectWatch } from './object-watch.js';
 
 export interface NodeApiOptions {
+  /** Name of the Node object. */
   readonly nodeName: string;
   /** Treat `nodeName` as the host name, and find the Node by its label `kubernetes.io/hostname`. Default: false. */
   readonly findByHostName?: boolean;
   /** Namespace of the Secrets with the config and the tokens. Default: `kube-system`. */
   readonly namespace?: string;
+  /** Source of time and timers. */
   readonly clock: Clock;
   /** Aborts requests in progress. */
   readonly signal?: AbortSignal;
   /** Receives refused watches. */
   readonly problems?: ProblemReporter;
+  /** Receives errors of watches. Default: they are not logged. */
   readonly logger?: Pick<Logger, 'error'>;
 }
 

@@ -5,9 +5,11 @@ import { createNodeApi } from './kube-node-api.js';
 import { kubeconfigBelowRoot } from './rooted-kubeconfig.js';
 
 export interface KubeconfigAccessOptions {
+  /** Name of the Node object. */
   readonly nodeName: string;
   /** Directory with the node's files. Default: `/`. */
   readonly root?: string;
+  /** Source of time and timers. */
   readonly clock: Clock;
 }
 

@@ -7,12 +7,19 @@ import { startMemoryKubelet } from './memory-kubelet.js';
 
 /** What a node in memory starts with. Everything has a harmless default. */
 export interface MemoryNodeOptions {
+  /** The Node object. Default: the machine has not registered yet. */
   readonly node?: Node | undefined;
+  /** Pods in the cluster. Default: none. */
   readonly pods?: readonly Pod[];
+  /** Secrets with configs and tokens. Default: none. */
   readonly secrets?: readonly Secret[];
+  /** Initial files, as contents by absolute path. Default: none. */
   readonly files?: Readonly<Record<string, string>>;
+  /** Default: `node-1`. */
   readonly hostName?: string;
+  /** Content of /etc/os-release. Default: the file is missing. */
   readonly osRelease?: string | undefined;
+  /** ID of the current boot. Default: `boot-1`. */
   readonly bootID?: string;
   /** Simulates the OS update command. Default: it succeeds without changing anything. */
   readonly command?: (request: CommandRequest, node: MemoryNode) => CommandResult | Promise<CommandResult>;

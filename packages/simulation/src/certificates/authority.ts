@@ -18,6 +18,7 @@ export interface SigningOptions {
   readonly usages: readonly string[];
   /** Milliseconds since 1970. */
   readonly now: number;
+  /** How long the certificate is valid. */
   readonly lifetimeSeconds: number;
 }
 

@@ -2,12 +2,12 @@ import { plan, type Name, type Room } from './plan.js';
 import { ours, type Package } from './read-package.js';
 
 const floors: readonly (readonly [Room['floor'], string])[] = [
-  ['3', 'floor 3: the face'],
+  ['3', 'floor 3: command line'],
   ['2', 'floor 2: cluster, node, webhook'],
   ['1b', 'floor 1b: talks to an API server'],
   ['1a', 'floor 1a: pure, browser-safe'],
   ['0', 'floor 0: what the objects are'],
-  ['beside', 'beside the house'],
+  ['beside', 'test support'],
 ];
 
 /** The packages and what they depend on, as a Mermaid flowchart with one box per floor. */
