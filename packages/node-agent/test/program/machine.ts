@@ -102,9 +102,14 @@ export async function startMachine(server: string, { access = { server }, settin
     },
     read: (path: string): string | undefined => (existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : undefined),
     stop: (): void => {
-      for (const child of processes) child.kill('SIGKILL');
+      for (const child of processes) {
+        child.kill('SIGKILL');
+        // Output that is still in the pipe would be written to a directory that is gone.
+        child.stderr?.removeAllListeners('data').resume();
+      }
       health.close();
-      rmSync(root, { recursive: true, force: true });
+      // A script that the agent started may still be writing.
+      rmSync(root, { recursive: true, force: true, maxRetries: 5 });
     },
   };
 }
