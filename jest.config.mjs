@@ -45,6 +45,8 @@ export default {
   maxWorkers: 2,
   // A busy machine makes tests slow, not wrong; one that hangs still ends.
   testTimeout: 60_000,
+  // A worker that has run hundreds of files needs more than the default 500 ms to exit. One with a leaked handle is still reported.
+  workerGracefulExitTimeout: 10_000,
   collectCoverageFrom: ['packages/*/src/**/*.ts'],
   coverageReporters: ['text-summary', 'lcov'],
   reporters: ['default', join(root, 'scripts/jest-summary.mjs')],

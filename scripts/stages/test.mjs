@@ -28,8 +28,8 @@ const deeperChecks = [
   ['bench smoke', () => node([inRoot('bench/dist/main.js'), '--smoke'])],
 ];
 
-/** In CI a test that hangs fails the run while there is time left for the last line of `npm test`, which has 25 minutes. */
-const longestJest = 1_200_000;
+/** In CI a test that hangs fails the run while there is time left for the last line of `npm test`, which has 30 minutes. */
+const longestJest = 1_500_000;
 
 /**
  * Builds and runs the checks; every one of them even when an earlier one fails, so that one run shows all there is to
