@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { describeDifference, differencesOf, intended, nameOf } from '../src/agents/differences.js';
+import { describeDifference, differencesOf, haveSameUnits, intended, nameOf } from '../src/agents/differences.js';
 
 describe('comparing two nodes', () => {
   it.each([
@@ -31,4 +31,12 @@ describe('an intended difference', () => {
   ])('at "%s", stopping the kubelet %s times is allowed: %s', (checkpoint, ours, isAllowed) => {
     expect(nameOf({ key: 'job stop kubelet.service', original: undefined, ours }, checkpoint) !== undefined).toBe(isAllowed);
   });
+});
+
+it.each([
+  ['file /etc/motd', 'no-reload-without-changes'],
+  ['file /etc/systemd/system/a.service.d/10.conf', undefined],
+])('a missing reload after a change of %s is named %s', (changed, name) => {
+  const hasSameUnits = haveSameUnits(new Map(), new Map([[changed, 'new']]));
+  expect(nameOf({ key: 'job daemon-reload', original: 'done', ours: undefined }, 'a is applied', hasSameUnits)).toBe(name);
 });

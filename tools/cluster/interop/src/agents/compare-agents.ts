@@ -7,9 +7,9 @@ import { startNodeCluster } from '../test-node/cluster.js';
 import { playStep, type Step } from '../test-node/steps.js';
 import { createTestNode, joinCluster, type TestNode } from '../test-node/test-node.js';
 import { containerdEdits, lifeOfANode, stepsOf } from './config-sequence.js';
-import { describeDifference, differencesOf, nameOf } from './differences.js';
+import { describeDifference, differencesOf, haveSameUnits, nameOf } from './differences.js';
 import { gardenletSteps } from './gardenlet-secrets.js';
-import { stateOf } from './node-state.js';
+import { type NodeState, stateOf } from './node-state.js';
 
 interface Role {
   readonly name: string;
@@ -34,13 +34,15 @@ const settleSeconds = 20;
 function createComparison(participants: readonly Participant[]): (title: string) => Promise<Check> {
   const reported = new Set<string>();
   let earlierJobs = participants.map(() => 0);
+  let states: readonly NodeState[] = [];
   return async (title) => {
+    const earlier = states;
     const compare = async () => {
-      const states = await Promise.all(participants.map(({ node }, index) => stateOf(node, earlierJobs[index] ?? 0)));
+      states = await Promise.all(participants.map(({ node }, index) => stateOf(node, earlierJobs[index] ?? 0)));
       const [reference = new Map<string, string>()] = states;
       const found = states.flatMap((state, index) =>
         differencesOf(reference, state).map((difference) => ({
-          name: nameOf(difference, title),
+          name: nameOf(difference, title, haveSameUnits(earlier[index] ?? new Map(), state)),
           text: `${participants[index]?.name}: ${describeDifference(difference)}`,
         })),
       );

@@ -14,6 +14,8 @@ interface Intended {
   readonly key: RegExp;
   /** Limits it to checkpoints with a matching title. */
   readonly at?: RegExp;
+  /** Limits it to checkpoints before which no file of systemd changed on our node. */
+  readonly needsSameUnits?: boolean;
   /** Limits it to these values. */
   readonly values?: Partial<Omit<Difference, 'key'>>;
 }
@@ -43,12 +45,7 @@ export const intended: readonly Intended[] = [
     at: /^first is applied$/,
     values: { original: '1', ours: undefined },
   },
-  {
-    name: 'no-reload-without-changes',
-    key: /^job daemon-reload$/,
-    at: /^(file-moved-to-extension|agent-unit-changed) is applied$/,
-    values: { ours: undefined },
-  },
+  { name: 'no-reload-without-changes', key: /^job daemon-reload$/, values: { ours: undefined }, needsSameUnits: true },
   { name: 'progress-is-annotated', key: /^annotation inplace\.gardener\.cloud\/attempt$/ },
   { name: 'progress-is-annotated', key: /^annotation inplace\.gardener\.cloud\/held-back$/, at: /waits for the drain$/ },
   { ...afterReboot, values: { original: undefined, ours: '1' } },
@@ -68,10 +65,18 @@ export const differencesOf = (original: NodeState, ours: NodeState): readonly Di
     .map((key) => ({ key, original: original.get(key), ours: ours.get(key) }));
 
 /** The name under which a difference is documented, if it is intended. */
-export const nameOf = (found: Difference, checkpoint: string): string | undefined =>
+export const nameOf = (found: Difference, checkpoint: string, hasSameUnits = false): string | undefined =>
   intended.find(
-    ({ key, at, values }) => key.test(found.key) && at?.test(checkpoint) !== false && isDeepStrictEqual(found, { ...found, ...values }),
+    ({ key, at, values, needsSameUnits = false }) =>
+      key.test(found.key) &&
+      at?.test(checkpoint) !== false &&
+      (hasSameUnits || !needsSameUnits) &&
+      isDeepStrictEqual(found, { ...found, ...values }),
   )?.name;
+
+/** Whether systemd would read the same files in both states of a node. */
+export const haveSameUnits = (before: NodeState, after: NodeState): boolean =>
+  !differencesOf(before, after).some(({ key }) => /^file .*\/systemd\//.test(key));
 
 /** Shows the first line that differs. */
 export function describeDifference({ key, original, ours }: Difference): string {
