@@ -103,7 +103,7 @@ export const commands: readonly Command[] = [
     about:
       'Needs access to the nodes only. No node starts while --max-unavailable nodes are away for any reason. After Ctrl-C, running updates finish, and the next call continues with the same policy.',
     flags: [...cluster, 'policy', ...policyFlags, 'wait', 'follow', 'probe-port', 'yes', 'dry-run'],
-    example: 'kubectl inplace roll gpu --max-unavailable 2 --canary 1 --soak 1h --dry-run=client',
+    example: 'kubectl inplace roll gpu --max-unavailable 2 --order zone-by-zone --dry-run=client',
     exitCodes: { 1: 'the rollout stopped and needs attention', 3: 'only held nodes are left' },
     load: () => import('./commands/roll.js'),
   },
