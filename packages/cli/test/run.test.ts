@@ -36,8 +36,7 @@ describe('the program', () => {
     [['status', 'gpu', 'cpu'], "unexpected argument 'cpu'", 'kubectl inplace status'],
     [['simulate', 'gpu', 'cpu'], "unexpected argument 'cpu'", 'kubectl inplace simulate'],
     [['roll', 'gpu', '--window', 'Sat 8:00-9:00', '--window=shoot'], '--window can be given only once', 'kubectl inplace roll'],
-    [['roll', 'gpu', '--policy', 'a.yaml', '--policy', 'b.yaml'], '--policy can be given only once', 'kubectl inplace roll'],
-    [['select', '--all', '--pool', 'gpu', '--pool', 'cpu'], '--pool can be given only once', 'kubectl inplace select'],
+    [['manifests', 'agent', '--pools', 'gpu', '--pools', 'cpu'], '--pools can be given only once', 'kubectl inplace manifests'],
     [['status', '--watch=yes'], "option '-w, --watch' does not take an argument", 'kubectl inplace status'],
   ])('says what is wrong with %j', async (words, detail, where) => {
     const { code, stdout, stderr } = await runCommand(words);
@@ -63,4 +62,22 @@ describe('the program', () => {
     );
     await rm(folder, { recursive: true });
   });
+});
+
+it('the last --policy wins, so that a script can override its default', async () => {
+  const { stderr } = await runCommand([
+    'manifests',
+    'conductor',
+    '--policy',
+    '/nowhere/first.yaml',
+    '--policy',
+    '/nowhere/last.yaml',
+    '--image',
+    'a',
+    '-n',
+    'b',
+    '--pools',
+    'gpu',
+  ]);
+  expect(stderr).toContain('/nowhere/last.yaml');
 });

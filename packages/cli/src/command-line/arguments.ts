@@ -8,8 +8,11 @@ export interface Arguments {
   readonly flags: FlagValues;
 }
 
-/** The last value of a repeated flag wins. With these, the user expects both to apply, and would lose the first unnoticed. */
-const singleFlags: readonly FlagName[] = ['window', 'policy', 'pool', 'pools', 'secrets', 'feature-gates'];
+/**
+ * The last value of a repeated flag wins, as in kubectl, and scripts rely on that to override a default. With these flags, the user
+ * expects both to apply, and would lose the first unnoticed.
+ */
+const singleFlags: readonly FlagName[] = ['window', 'pools', 'secrets'];
 
 /** Reads the words after the command's name. */
 export function readArguments(command: Command, words: readonly string[]): Arguments {
