@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { appendFileSync, chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -101,17 +102,19 @@ export async function startMachine(server: string, { access = { server }, settin
       return child;
     },
     read: (path: string): string | undefined => (existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : undefined),
-    stop: (): void => {
-      for (const child of processes) {
-        child.kill('SIGKILL');
-        // Output that is still in the pipe would be written to a directory that is gone.
-        child.stderr?.removeAllListeners('data').resume();
-      }
+    stop: async (): Promise<void> => {
+      await Promise.all(processes.map(kill));
       health.close();
-      // A script that the agent started may still be writing.
-      rmSync(root, { recursive: true, force: true, maxRetries: 5 });
+      // The agent's commands outlive it and may still write. Unlike rmSync, rm lists the directory again for each retry.
+      await rm(root, { recursive: true, force: true, maxRetries: 10 });
     },
   };
+}
+
+async function kill(child: ChildProcess): Promise<void> {
+  // Output that is still in the pipe would be written to a directory that is gone.
+  child.stderr?.removeAllListeners('data').resume();
+  if (child.kill('SIGKILL')) await exitOf(child);
 }
 
 /** Polls until it is so; the test's own timeout is the limit. */
