@@ -11,6 +11,7 @@ import { requestedRestarts } from '../duties/requested-restarts.js';
 import { requireSecretLabel } from '../duties/secret-label.js';
 import { supervise } from '../duties/supervision.js';
 import { unitCheck } from '../duties/unit-check.js';
+import { readJournal } from '../journal/journal-file.js';
 import { kubeletUnit, paths } from '../paths.js';
 import type { KubeletProbe } from '../ports.js';
 import { defaultSettings } from '../settings.js';
@@ -50,6 +51,8 @@ export function startDuties(program: RunningProgram, restart: () => void): Promi
   const duties: Readonly<Record<string, Duty | false>> = {
     tokens: ports.tokens.keep,
     disk: () => checkDisk(root, dirname(paths.journal)),
+    // An idle agent may not open its journal for minutes. The report changes the Node, which wakes it for the repair.
+    journal: async () => void (await readJournal(ports.files)),
     secretName: config.secretName === undefined && requireSecretLabel(program),
     units: units && unitCheck(client, state, unmanaged, program),
     kubelet: supervised(kubeletUnit, ports.kubelet, config.kubeletHealthURL),

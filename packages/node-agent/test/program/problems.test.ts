@@ -1,4 +1,5 @@
 import { dirname, join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { marks, resources } from '@gardener-inplace/api';
 import { paths } from '../../src/index.js';
@@ -85,6 +86,21 @@ describe('the Node says what is wrong, and takes it back', () => {
     await until(() => scene.problems().length > 0);
     expect(scene.problems()).toMatchObject([{ code }]);
     repair();
+    await until(() => scene.problems().length === 0);
+  });
+
+  it('a journal that is torn while the agent is idle', async () => {
+    const scene = await startScene();
+    startAgent(scene);
+    await scene.applied();
+    await until(() => scene.machine.read('agent.log')?.includes('"for":"change"') === true);
+    // The agent's own last patch wakes it once more. After that nothing but its checks reads the journal.
+    await sleep(1000);
+    const journal = scene.machine.read(paths.journal) ?? '';
+    scene.machine.write(paths.journal, '{"form');
+    await until(() => scene.problems().length > 0);
+    expect(scene.problems()).toMatchObject([{ code: 'JOURNAL_UNREADABLE', place: paths.journal }]);
+    scene.machine.write(paths.journal, journal);
     await until(() => scene.problems().length === 0);
   });
 
