@@ -33,7 +33,7 @@ export { createInformer, type Informer, type InformerOptions } from './informer/
 export { type Indexers, keyOf, referenceOf } from './informer/store.js';
 export { checkConfig, type ConfigCheck, configChecks, type ConfigFields, parseConfig } from './process/config.js';
 export { ConfigError, type ConfigErrorFacts, type ConfigProblem } from './program/config-error.js';
-export { readConfigFile } from './program/config-file.js';
+export { isYamlTooDeep, readConfigFile } from './program/config-file.js';
 export { type ConfigSchema, configTypes } from './program/config-schema.js';
 export { type ConfigFormat, defineConfig } from './program/define-config.js';
 export { type Program, type ProgramContext, runProgram } from './program/program.js';

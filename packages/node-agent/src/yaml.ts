@@ -1,3 +1,4 @@
+import { isYamlTooDeep } from '@gardener-inplace/kube-runtime';
 import type { SchemaOptions } from 'yaml';
 
 /**
@@ -13,6 +14,7 @@ export async function loadYamlParser(options: SchemaOptions = {}): Promise<(text
     return position === undefined ? kind : `${kind} at line ${position.line}, column ${position.col}`;
   };
   return (text) => {
+    if (isYamlTooDeep(text)) throw new SyntaxError('nested too deeply');
     let mistake: string;
     try {
       return parse(text, { ...options, logLevel: 'error' });

@@ -12,6 +12,13 @@ it.each(['*TOPSECRET', '|TOPSECRET', '"TOPSECRET\\q"', '@TOPSECRET'])('the value
   expect(annotationsOf(memory)[marks.heldBack]).toMatch(/^PARSE: the text is not YAML: [a-z ]+( at line 2, column \d+)?$/);
 });
 
+it.each(['[', '- ', '{a: '])('a Secret that repeats "%s" is refused before the parser runs out of stack', async (level) => {
+  const memory = await settledNode();
+  memory.setSecret(brokenSecret(level.repeat(2000)));
+  await runUntilIdle(memory);
+  expect(annotationsOf(memory)[marks.heldBack]).toBe('PARSE: the text is not YAML: nested too deeply');
+});
+
 it('the Node stops naming the error of a config once a newer one is being applied', async () => {
   const memory = await settledNode();
   memory.setSecret(brokenSecret('{'));

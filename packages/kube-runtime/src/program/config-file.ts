@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
-import { parseDocument } from 'yaml';
+import { Lexer, parseDocument, Parser } from 'yaml';
 import { ConfigError } from './config-error.js';
 
 /** The size limit of a ConfigMap. */
@@ -28,6 +28,7 @@ const firstBytes = async (path: string): Promise<Buffer> => buffer(createReadStr
 export function parseYaml(text: string, object: string, maxAliasCount = 100): unknown {
   const notYaml = (detail: string, help: string): ConfigError => new ConfigError('CONFIG_NOT_YAML', { object, detail, help });
   if (typeof text !== 'string') throw notYaml('is not a string', 'pass the content of a YAML file');
+  if (isYamlTooDeep(text)) throw notYaml('the YAML is nested too deeply', 'look for brackets that are never closed');
   const document = parseDocument(text, { logLevel: 'error' });
   const [problem] = document.errors;
   if (problem?.code === 'MULTIPLE_DOCS') throw notYaml('the file has more than one YAML document', 'keep only the configuration');
@@ -43,6 +44,22 @@ export function parseYaml(text: string, object: string, maxAliasCount = 100): un
   } catch {
     throw notYaml('an alias cannot be expanded', 'write the value out');
   }
+}
+
+const maximumDepth = 200;
+
+/**
+ * Whether YAML is nested about 200 levels deep or more. Call it before parsing: the parser is recursive, and running out of stack can
+ * abort the process instead of throwing.
+ */
+export function isYamlTooDeep(text: string): boolean {
+  const parser = new Parser();
+  for (const lexeme of new Lexer().lex(text)) {
+    // The parser only advances while its generator is consumed.
+    Array.from(parser.next(lexeme));
+    if (parser.stack.length > maximumDepth) return true;
+  }
+  return false;
 }
 
 export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>

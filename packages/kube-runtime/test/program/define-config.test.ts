@@ -45,6 +45,9 @@ describe('a configuration with a schema', () => {
     ['name: a\nlevel:\u00a0info\nservers: []', '; line 2 has a no-break space'],
     ['name: a\nservers: &loop [*loop]', 'a.yaml servers[0]: must be an object, got a list of 1'],
     [`name: &a a\nservers: [${'*a, '.repeat(200)}]`, 'a.yaml: an alias cannot be expanded'],
+    ['['.repeat(200_000), 'a.yaml: the YAML is nested too deeply'],
+    ['- '.repeat(100_000), 'a.yaml: the YAML is nested too deeply'],
+    [`name: a\nservers: ${'['.repeat(150)}${']'.repeat(150)}`, 'a.yaml servers[0]: must be an object'],
   ])('refuses YAML %#', (text, message) => {
     expect(() => format.parse(text, 'a.yaml')).toThrow(message);
   });
