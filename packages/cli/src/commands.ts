@@ -54,6 +54,7 @@ export const commands: readonly Command[] = [
   {
     name: 'status',
     positionals: '[POOL]',
+    ignoresExtraArguments: true,
     summary: 'show the progress of pools and what each node is waiting for',
     flags: [...pools, 'watch'],
     example: 'kubectl inplace status gpu -n shoot--dev--demo',
@@ -81,6 +82,7 @@ export const commands: readonly Command[] = [
   {
     name: 'plan',
     positionals: '[POOL]',
+    ignoresExtraArguments: true,
     summary: 'show what the controller would do next, without changing anything',
     flags: pools,
     example: 'kubectl inplace plan -n shoot--dev--demo -o wide',
@@ -89,6 +91,7 @@ export const commands: readonly Command[] = [
   {
     name: 'simulate',
     positionals: '[POOL]',
+    ignoresExtraArguments: true,
     summary: 'forecast a rollout: which nodes are updated when, and when it ends',
     about:
       'Assumes that every update succeeds and that pods leave when they are evicted. Changes nothing. A manual pool that you name is forecast as roll would update it.',
@@ -225,6 +228,7 @@ export const commands: readonly Command[] = [
   {
     name: 'completion',
     positionals: 'bash|zsh|fish|kubectl',
+    ignoresExtraArguments: true,
     summary: 'print a shell completion script',
     about: 'To complete "kubectl inplace", save the script for kubectl as an executable named kubectl_complete-inplace on your PATH.',
     flags: [],
@@ -234,6 +238,7 @@ export const commands: readonly Command[] = [
   {
     name: 'help',
     positionals: '[COMMAND]',
+    ignoresExtraArguments: true,
     summary: 'show help for a command',
     flags: ['markdown'],
     example: 'kubectl inplace help select',

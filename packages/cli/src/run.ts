@@ -44,11 +44,13 @@ async function dispatch([name, ...words]: readonly string[], options: RunOptions
     return 0;
   }
   const command = commandNamed(commands, name);
-  const { positionals, flags } = readArguments(command, words);
+  const { positionals, extra, flags } = readArguments(command, words);
   if (flags.help) {
     options.stdout.write(commandHelp(command));
     return 0;
   }
+  if (extra.length > 0)
+    options.stderr.write(`warning: ignoring extra arguments: ${extra.map((word) => JSON.stringify(word)).join(', ')}\n`);
   const { execute } = await command.load();
   return (await execute({ ...options, command: name, positionals, flags }, commands)) ?? 0;
 }

@@ -5,6 +5,8 @@ import { Problem } from '../problem/problem.js';
 
 export interface Arguments {
   readonly positionals: readonly string[];
+  /** Arguments beyond those that the command takes. */
+  readonly extra: readonly string[];
   readonly flags: FlagValues;
 }
 
@@ -24,11 +26,12 @@ export function readArguments(command: Command, words: readonly string[]): Argum
   );
   try {
     const { values, positionals, tokens } = parseArgs({ args: words.flatMap(separated), options, allowPositionals: true, tokens: true });
-    const extra = positionals[maxPositionals(command)];
-    if (extra !== undefined && values['help'] === undefined) throw new TypeError(`Unexpected argument '${extra}'`);
+    const extra = positionals.splice(maxPositionals(command));
+    if (extra.length > 0 && !command.ignoresExtraArguments && values['help'] === undefined)
+      throw new TypeError(`Unexpected argument '${extra[0]}'`);
     const repeated = singleFlags.find((name) => tokens.filter((token) => token.kind === 'option' && token.name === name).length > 1);
     if (repeated !== undefined) throw new TypeError(`--${repeated} can be given only once`);
-    return { positionals, flags: values as FlagValues };
+    return { positionals, extra, flags: values as FlagValues };
   } catch (error) {
     throw new Problem('USAGE', {
       where: `kubectl inplace ${command.name}`,

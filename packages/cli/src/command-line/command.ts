@@ -17,6 +17,8 @@ export interface Command {
   readonly name: string;
   /** Positional arguments as the usage line shows them; none when absent. */
   readonly positionals?: string;
+  /** Warns of further arguments instead of refusing them. For commands that have always accepted them. */
+  readonly ignoresExtraArguments?: true;
   readonly summary: string;
   /** More, where the summary is not enough; sentences. */
   readonly about?: string;
