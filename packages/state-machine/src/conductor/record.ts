@@ -31,6 +31,8 @@ export interface ConductorSlot extends ConductedUpdate {
   readonly isSuperseded?: boolean | undefined;
   /** When a failed update was last retried. Restarts the deadline. */
   readonly retriedAt?: string | undefined;
+  /** Set once the node has been overdue. It only moves forward, so that conductors with different timeouts or clocks agree. */
+  readonly deadline?: string | undefined;
 }
 
 /** The current or last rollout of a manual pool, as stored in the pool's Lease. */
@@ -106,6 +108,7 @@ const isUpdate = objectWith(
     earlierSuccess: isString,
     isSuperseded: isBoolean,
     retriedAt: isTime,
+    deadline: isTime,
   },
 );
 const areUpdates: Check = (value) => Array.isArray(value) && value.every(isUpdate);

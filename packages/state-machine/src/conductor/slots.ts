@@ -1,3 +1,4 @@
+import { timestamp } from '../policy/calendar.js';
 import { isAway, isWaiting, type ObservedNode } from './observe.js';
 import { type ConductedUpdate, type ConductorRecord, type ConductorSlot, maxSlots } from './record.js';
 
@@ -63,7 +64,9 @@ const hasSucceeded = (slot: ConductorSlot, { success }: ObservedNode): boolean =
   success !== undefined && success !== slot.earlierSuccess && slot.isSuperseded !== true;
 
 export const deadlineOf = (slot: ConductorSlot, deadlineMilliseconds: number): number =>
-  Date.parse(slot.retriedAt ?? slot.startedAt) + deadlineMilliseconds;
+  Math.max(Date.parse(slot.retriedAt ?? slot.startedAt) + deadlineMilliseconds, storedDeadline(slot));
+
+const storedDeadline = ({ deadline }: ConductorSlot): number => (deadline === undefined ? 0 : Date.parse(deadline));
 
 /** Why the update counts as failed at the moment. A retry or a late success ends that. */
 export const failureOf = (slot: ConductorSlot | undefined, seen: ObservedNode): string | undefined =>
@@ -75,12 +78,16 @@ function withFailure(slot: ConductorSlot, seen: ObservedNode, { now, deadlineMil
   }
   if (slot.failure !== undefined && slot.failure !== overdue && slot.retriedAt === undefined) return { ...slot, retriedAt: now };
   const deadline = deadlineOf(slot, deadlineMilliseconds);
-  // The timeouts may have been raised since the node was counted as overdue.
-  if (Date.parse(now) < deadline) return slot.failure === overdue ? { ...slot, failedAt: undefined, failure: undefined } : slot;
+  if (Date.parse(now) < deadline) {
+    const wasRaised = slot.failure === overdue && deadline > storedDeadline(slot);
+    // A node that was retried has failed before, whatever the timeouts are.
+    return wasRaised ? { ...slot, deadline: timestamp(deadline), failedAt: slot.retriedAt && slot.failedAt, failure: undefined } : slot;
+  }
   const failedAt = slot.failedAt ?? now;
   // A timeout leaves no result for a retry to remove. The retry shows as a step that began after the deadline.
   const isRetried = Date.parse(seen.stepSince ?? '') > deadline;
-  return isRetried ? { ...slot, failedAt, failure: 'timed out', retriedAt: seen.stepSince } : { ...slot, failedAt, failure: overdue };
+  if (isRetried) return { ...slot, failedAt, failure: 'timed out', retriedAt: seen.stepSince };
+  return { ...slot, deadline: timestamp(deadline), failedAt, failure: overdue };
 }
 
 function finishedUpdate(slot: ConductorSlot, { succeededAt }: ObservedNode, now: string): ConductedUpdate {

@@ -79,6 +79,23 @@ describe('a failure', () => {
     expect(pool.set('a', updated).run().record?.finished[0]?.failedAt).toBeUndefined();
   });
 
+  it('is not set and cleared in turn by conductors with different timeouts', () => {
+    const pool = begun().set('a', draining);
+    pool.after(180).run();
+    const plans = ['6h', '2h', '6h', '2h'].map((drainTimeout) => {
+      pool.policy = { drainTimeout };
+      return pool.run();
+    });
+    expect(plans.map(({ state }) => state)).toEqual(['rolling', 'rolling', 'rolling', 'rolling']);
+    expect(plans.at(-1)?.record).toEqual(plans[0]?.record);
+    expect(pool.after(200).run().state).toBe('stopped');
+  });
+
+  it('that is a timeout is not cleared by a conductor whose clock is behind', () => {
+    const pool = begun({ drainTimeout: '20m', updateTimeout: '10m' }).set('a', draining);
+    expect([31, -5].map((minutes) => pool.after(minutes).run().state)).toEqual(['stopped', 'stopped']);
+  });
+
   it('is assumed at the deadline, which a retry restarts', () => {
     const pool = begun({ drainTimeout: '20m', updateTimeout: '10m' });
     expect(pool.after(29).run()).toMatchObject({ state: 'rolling', requeueAt: '2026-01-01T00:30:00Z' });
