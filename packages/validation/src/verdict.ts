@@ -98,7 +98,7 @@ export function judgeShoot(request: ShootRequest, options: JudgeShootOptions): S
   return { allowed: errors.length === 0, errors, refusedBy, shoot, old, unresolved };
 }
 
-const lookalikes = { old: /old|prev|before|stored|current/i, cloudProfile: /prof/i };
+const lookalikes = { old: /^(old|prev(?!iew|ent)|before|stored|current)|Old|Previous|Before|Stored/, cloudProfile: /prof/i };
 
 /** Both are optional, so a misspelt name would turn their rules off and allow a forbidden change. */
 function refuseMisspelt(request: ShootRequest): void {

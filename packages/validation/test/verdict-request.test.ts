@@ -11,11 +11,17 @@ describe('the request of judgeShoot', () => {
     ['oldShoot', 'old'],
     ['oldObject', 'old'],
     ['previous', 'old'],
+    ['shootOld', 'old'],
+    ['oldshoot', 'old'],
+    ['prevShoot', 'old'],
   ])('refuses %s, which would turn off the rules about %s', (given, meant) => {
     expect(() => judge({ [given]: {} })).toThrow(new TypeError(`unknown key "${given}": did you mean "${meant}"?`));
   });
 
-  it.each([{ uid: '1' }, { old: undefined, oldObject: null }])('ignores the other keys of %j', (others) => {
-    expect(judge(others)).toEqual(judge({}));
-  });
+  it.each([{ uid: '1' }, { folder: 'shoots', threshold: 1, preview: true, concurrent: 2 }, { old: undefined, oldObject: null }])(
+    'ignores the other keys of %j',
+    (others) => {
+      expect(judge(others)).toEqual(judge({}));
+    },
+  );
 });
