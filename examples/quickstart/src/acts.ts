@@ -1,4 +1,4 @@
-import { type CloudProfile, inPlaceConfigOf, marks, resources } from '@gardener-inplace/api';
+import { type CloudProfile, inPlaceConfigOf, marks, type Pod, resources } from '@gardener-inplace/api';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import type { Observer, Workload } from '@gardener-inplace/simulation';
 import type { TestCluster } from '@gardener-inplace/test-cluster';
@@ -38,6 +38,17 @@ function isServed({ manifests, views }: Stage): boolean {
     });
 }
 
+function untilServed(stage: Stage): Promise<void> {
+  const running = (): number => stage.cluster.store.list(resources.pods).filter((pod) => (pod as Pod).status?.phase === 'Running').length;
+  return waitUntil(
+    stage.cluster,
+    'running workloads',
+    30,
+    () => isServed(stage),
+    () => String(running()),
+  );
+}
+
 function showLive(screen: Screen, lines: readonly string[]): string {
   screen.live(lines);
   return lines.join('\n');
@@ -68,7 +79,7 @@ export async function comeUp(stage: Stage): Promise<void> {
     () => showLive(screen, [`${standing()} of ${total} nodes have joined`]),
   );
   await createWorkloads(manifests, landscape.client);
-  await waitUntil(cluster, 'running workloads', 30, () => isServed(stage));
+  await untilServed(stage);
   const declaring = [...views.nodes(automatic), ...views.nodes(manual)].filter(({ status }) => status?.declaredFeatures?.includes(feature));
   screen.line(`${total} nodes are ready; ${declaring.length} of them declare ${feature}`);
   screen.line(
@@ -215,7 +226,7 @@ export async function comeToRest(stage: Stage): Promise<void> {
     30,
     () => views.shoot()?.status?.inPlaceUpdates === undefined && views.shoot()?.status?.lastOperation?.state === 'Succeeded',
   );
-  await waitUntil(cluster, 'running workloads', 30, () => isServed(stage));
+  await untilServed(stage);
   const nodes = [...views.nodes(automatic), ...views.nodes(manual)];
   const isClean = nodes.every(
     ({ metadata, spec }) =>

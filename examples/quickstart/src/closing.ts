@@ -1,5 +1,5 @@
 import type { PoolFigures } from '@gardener-inplace/simulation';
-import type { Stage } from './acts.js';
+import { automatic, manual, type Stage } from './acts.js';
 import { poolsOf } from './manifests/manifests.js';
 import { QuickstartProblem } from './problem.js';
 import { table } from './screen.js';
@@ -13,7 +13,8 @@ const perNode = (writes: number, nodes: number): string => (nodes === 0 ? '-' : 
 export function close({ observer, landscape: { controller }, manifests, screen }: Stage): void {
   screen.act('Summary from an independent observer');
   const now = new Date().toISOString();
-  const rows = poolsOf(manifests).map(({ name }) => rowOf(name, observer.figures(name, now)));
+  const pools = poolsOf(manifests).map(({ name }) => ({ name, figures: observer.figures(name, now) }));
+  const rows = pools.map(({ name, figures }) => rowOf(name, figures));
   const head = ['POOL', 'NODES', 'UPDATED', 'WAVES', 'AT ONCE', 'LONGEST DOWNTIME', 'CONTROLLER WRITES/NODE', 'AGENT WRITES/NODE'];
   table([head, ...rows]).forEach((line) => screen.line(line));
   const outside = observer.writesOutsidePools();
@@ -26,6 +27,15 @@ export function close({ observer, landscape: { controller }, manifests, screen }
     screen.line(`${broken === 0 ? 'ok    ' : 'FAILED'} ${number === 0 ? ' F' : String(number).padStart(2)}  ${title}`),
   );
   screen.line(`checked ${observer.writes} API writes across ${controller.starts} controller processes; the first was killed mid-rollout`);
+  // An observer that missed the updates would find no violation either.
+  const missed = pools.find(({ name, figures }) => [automatic, manual].includes(name) && figures.updated < Math.max(1, figures.nodes));
+  if (missed !== undefined) {
+    throw new QuickstartProblem('NOT_OBSERVED', {
+      where: `pool ${missed.name}`,
+      detail: `the observer saw ${missed.figures.updated} of ${missed.figures.nodes} nodes updated`,
+      help: '`npm start -- --keep` keeps the logs',
+    });
+  }
   const [first] = violations;
   if (first !== undefined) {
     throw new QuickstartProblem('NOT_OBSERVED', {

@@ -36,14 +36,14 @@ export async function startWebhook(
 async function startedURL({ ended }: Program, log: string): Promise<string> {
   let hasEnded = false;
   void ended.then(() => (hasEnded = true));
-  for (let attempt = 0; attempt < 200 && !hasEnded; attempt += 1) {
+  for (let attempt = 0; attempt < 1200 && !hasEnded; attempt += 1) {
     const url = /"url":"(https:[^"]+)"/.exec(await readFile(log, 'utf8').catch(() => ''))?.[1];
     if (url !== undefined) return url;
     await sleep(50);
   }
   throw new QuickstartProblem('PROCESS_FAILED', {
     where: log,
-    detail: hasEnded ? 'the admission webhook ended before it listened' : 'the admission webhook did not start within 10 s',
+    detail: hasEnded ? 'the admission webhook ended before it listened' : 'the admission webhook did not start within 60 s',
     help: '`npm start -- --keep` keeps its log',
   });
 }
