@@ -82,6 +82,11 @@ async function* whileIdle(cluster: TestCluster, pid: number, input: string): Asy
       ours: kinds.filter((other) => other === kind).length,
       informs: true,
     };
+  // An agent that hangs sends no other requests either. Expected are 6 renewals and 2 watches.
+  const renewals = requests.filter(({ resource }) => resource === 'leases').length;
+  const watches = requests.filter(({ verb }) => verb === 'watch').length;
+  if (renewals < 1 || renewals > 12 || watches < 2 || watches > 6)
+    throw new Error(`the agent was not idle and healthy: ${renewals} Lease requests and ${watches} watches in ${idleSeconds} s`);
   // No certificate or token is due for renewal in so short a time.
   const ours = requests.filter(({ verb, resource }) => verb !== 'watch' && resource !== 'leases').length;
   yield { name: `${idleAgentRow}: all but watches and leases`, input, unit: 'requests', ours, informs: true, goal: 0, met: ours === 0 };
