@@ -28,7 +28,7 @@ const main = async (): Promise<number> => {
   });
   const unknown = positionals.find((name) => !subjects.some((subject) => subject.name === name));
   const numbers = [values.count ?? '1', values.seed].map(Number);
-  if (unknown !== undefined || !numbers.every((number) => Number.isSafeInteger(number) && number >= 0)) {
+  if (unknown !== undefined || numbers[0] === 0 || !numbers.every((number) => Number.isSafeInteger(number) && number >= 0)) {
     console.error(usage);
     return 1;
   }
