@@ -1,10 +1,9 @@
 import { execFile } from 'node:child_process';
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { describe, expect, it } from '@jest/globals';
-import type { ClosableKubeClient } from '../../src/index.js';
-import { base64, folder, kubeconfig, open, plugin, readNode, startServer, write } from '../support/access.js';
+import { type ClosableKubeClient, createManualClock, type ManualClock } from '../../src/index.js';
+import { base64, kubeconfig, open, plugin, readNode, startServer, write } from '../support/access.js';
 import { certificates } from '../support/certificates.js';
 import { failureOf } from '../support/failure-of.js';
 import { nodes } from '../support/resources.js';
@@ -143,34 +142,22 @@ describe('§9.r exec plugins', () => {
     expect(failure.message).toMatch(/did not start: ENOENT\. Install it with: example install plugin$/);
   });
 
-  it.each([
-    [
-      'times out',
-      (client: ClosableKubeClient) => failureOf(client.get(nodes, { name: 'a' }, { timeoutMilliseconds: 300 })),
-      'ClientTimeout',
-    ],
-    [
-      'is given up',
-      (client: ClosableKubeClient) => failureOf(client.get(nodes, { name: 'a' }, { signal: AbortSignal.timeout(300) })),
-      'ClientAborted',
-    ],
-    [
-      'loses its client',
-      async (client: ClosableKubeClient) => {
-        const failure = failureOf(client.get(nodes, { name: 'a' }));
-        setTimeout(() => void client.close(), 300);
-        return failure;
-      },
-      'ClientCredentials',
-    ],
-  ])('that hang are ended when the request %s', async (_, give, reason) => {
+  it.each<[string, (parts: { clock: ManualClock; caller: AbortController; client: ClosableKubeClient }) => unknown, string]>([
+    ['times out', ({ clock }) => clock.advance(300), 'ClientTimeout'],
+    ['is given up', ({ caller }) => caller.abort(), 'ClientAborted'],
+    ['loses its client', ({ client }) => client.close(), 'ClientCredentials'],
+  ])('that hang are ended when the request %s', async (_, end, reason) => {
     const { tlsUrl } = await startServer();
-    const pidFile = join(folder, `hanging-${reason}`);
+    const pidFile = await write(`hanging-${reason}`, '');
     const script = `echo $$ > ${pidFile}; sleep 60; true`;
-    const client = await open({ kubeconfig: kubeconfig(tlsUrl, { exec: { ...hanging, args: ['-c', script] } }) });
-    expect(await give(client)).toMatchObject({ code: 0, reason });
-    const pid = Number(await readFile(pidFile, 'utf8'));
-    await until(() => !isAlive(pid));
+    const [clock, caller] = [createManualClock(), new AbortController()];
+    const client = await open({ kubeconfig: kubeconfig(tlsUrl, { exec: { ...hanging, args: ['-c', script] } }), clock });
+    const failure = failureOf(client.get(nodes, { name: 'a' }, { timeoutMilliseconds: 300, signal: caller.signal }));
+    const pid = (): number => Number(readFileSync(pidFile, 'utf8'));
+    await until(() => pid() > 0);
+    await end({ clock, caller, client });
+    expect(await failure).toMatchObject({ code: 0, reason });
+    await until(() => !isAlive(pid()));
   });
 });
 

@@ -157,12 +157,18 @@ describe('§2.d §9.l what a watch brings', () => {
 
 describe('§13.6 a reused connection', () => {
   it('that is reset after the answer began is not asked again behind the caller’s back', async () => {
+    let reset: () => unknown = () => undefined;
     const { client, server } = await start((response, sequence) => {
+      reset = () => response.socket?.resetAndDestroy();
       if (sequence === 1) response.end();
-      else if (sequence === 2) response.write(line('ADDED', node('a')), () => setTimeout(() => response.socket?.resetAndDestroy(), 5));
+      else if (sequence === 2) response.write(line('ADDED', node('a')));
     });
     await read(client);
-    expect(await read(client)).toMatchObject({ events: ['ADDED a'], error: { code: 0, reason: 'ClientNetwork' } });
+    const events: string[] = [];
+    const watching = read(client, {}, events);
+    await until(() => events.length === 1);
+    reset();
+    expect(await watching).toMatchObject({ events: ['ADDED a'], error: { code: 0, reason: 'ClientNetwork' } });
     await until(() => server.connections().open === 0);
     for (let turn = 0; turn < 50; turn++) await new Promise((resolve) => setImmediate(resolve));
     expect([server.seen.length, server.connections()]).toEqual([2, { accepted: 1, open: 0 }]);

@@ -1,7 +1,13 @@
 import { resources } from '@gardener-inplace/api';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { type ClosableKubeClient, createEventRecorder, createKubeClient, createLeaderElector } from '../../src/index.js';
+import {
+  type ClosableKubeClient,
+  createEventRecorder,
+  createKubeClient,
+  createLeaderElector,
+  type LeaderElectorOptions,
+} from '../../src/index.js';
 import { createFastClock } from '../support/fast-clock.js';
 import { until } from '../support/until.js';
 
@@ -17,10 +23,10 @@ afterEach(async () => {
   expect(clock.pendingTimers).toBe(0);
 });
 
-const candidate = async (identity: string) => {
+const candidate = async (identity: string, options: Partial<LeaderElectorOptions> = {}) => {
   const client = await createKubeClient({ server: { url: cluster.url }, userAgent: `${identity}/1`, clock });
   clients.push(client);
-  const elector = createLeaderElector({ client, namespace: 'default', name: 'spec', identity, clock });
+  const elector = createLeaderElector({ client, namespace: 'default', name: 'spec', identity, clock, ...options });
   const stop = new AbortController();
   let state = 'waiting';
   const ended = elector.run(async ({ signal }) => {
@@ -35,9 +41,11 @@ const lease = () =>
 
 describe('§13.3 two replicas over the wire', () => {
   it('one leads; on SIGTERM it releases and the other follows', async () => {
-    const a = await candidate('a');
+    // By default, a pause of one real second would cost the leader its lease.
+    const lasting = { leaseMilliseconds: 3_600_000, renewDeadlineMilliseconds: 1_800_000 };
+    const a = await candidate('a', lasting);
     await until(() => a.state() === 'leading');
-    const b = await candidate('b');
+    const b = await candidate('b', lasting);
     await new Promise((resolve) => setTimeout(resolve, 100));
     expect([a.state(), b.state(), lease()?.spec['holderIdentity']]).toEqual(['leading', 'waiting', 'a']);
     expect(lease()?.spec['renewTime']).toMatch(/\.\d{6}Z$/);
