@@ -171,7 +171,10 @@ describe('§12.1 slow and broken connections', () => {
   it('a hanging request is never answered', async () => {
     const server = await cluster();
     server.faults.add({ times: 1, effect: { type: 'hang' } });
-    await expect(fetch(server.url + nodes, { signal: AbortSignal.timeout(50) })).rejects.toThrow();
+    // The time counts from the arrival: a request that is given up before would leave the fault to the next one.
+    const caller = new AbortController();
+    server.onRequest(() => void setTimeout(() => caller.abort(), 50));
+    await expect(fetch(server.url + nodes, { signal: caller.signal })).rejects.toThrow();
     expect((await send(server, 'GET', nodes)).status).toBe(200);
   });
 });
@@ -222,16 +225,16 @@ describe('reads from the past', () => {
 });
 
 describe('watches', () => {
-  const troubled = async (end: 'close' | 'reset' | 'cut' | 'silence' | 'expired', afterEvents?: number) => {
+  const troubled = async (end: 'close' | 'reset' | 'cut' | 'expired', afterEvents?: number) => {
     const server = await cluster();
     server.faults.add({
       match: { resource: 'configmaps' },
       times: 1,
       effect: { type: 'watch', end, ...(afterEvents !== undefined && { afterEvents }) },
     });
-    const stream = await watch(server, configMaps, 'timeoutSeconds=1');
+    const stream = await watch(server, configMaps);
     const write = (name: string) => send(server, 'POST', configMaps, configMap(name));
-    return { server, stream, write };
+    return { stream, write };
   };
 
   it('end cleanly after some events', async () => {
@@ -264,10 +267,13 @@ describe('watches', () => {
   });
 
   it('go silent and stay open, even beyond their timeout: half-open', async () => {
-    const { server, stream, write } = await troubled('silence', 1);
-    await write('a');
+    const server = await cluster();
+    server.faults.add({ match: { resource: 'configmaps' }, times: 1, effect: { type: 'watch', end: 'silence', afterEvents: 1 } });
+    // Written first, so that the watch is silent before its timeout can pass.
+    await send(server, 'POST', configMaps, configMap('a'));
+    const stream = await watch(server, configMaps, 'timeoutSeconds=1');
     expect(await stream.take(1)).toEqual(['ADDED a']);
-    await write('b');
+    await send(server, 'POST', configMaps, configMap('b'));
     server.watches.bookmark();
     const silence = Symbol('silence');
     const next = stream.next();
