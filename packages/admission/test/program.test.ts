@@ -35,18 +35,23 @@ const start = async (server: string): Promise<void> => {
   log = '';
   child = spawn(process.execPath, [program, '--config', config], { stdio: ['ignore', 'ignore', 'pipe'] });
   child.stderr?.on('data', (chunk: Buffer) => (log += chunk.toString()));
-  ended = new Promise((resolve) => child.once('exit', resolve));
+  // Unlike 'exit', 'close' comes after the end of the log.
+  ended = new Promise((resolve) => child.once('close', resolve));
+};
+
+/** Waits for a whole line of the log, as long as the program runs. */
+const logged = async (message: string): Promise<Readonly<Record<string, unknown>>> => {
+  for (;;) {
+    const lines = log.split('\n').slice(0, -1);
+    const line = lines.find((each) => each.includes(`"msg":"${message}"`));
+    if (line !== undefined) return JSON.parse(line) as Readonly<Record<string, unknown>>;
+    if (child.stderr?.readable !== true) throw new Error(`not logged: ${message}\n${log}`);
+    await new Promise((resolve) => setTimeout(resolve, 20));
+  }
 };
 
 /** The address logged with a message. */
-const urlOf = async (message: string): Promise<string> => {
-  for (let attempt = 0; attempt < 200; attempt += 1) {
-    const line = log.split('\n').find((each) => each.includes(`"msg":"${message}"`));
-    if (line !== undefined) return (JSON.parse(line) as { readonly url: string }).url;
-    await new Promise((resolve) => setTimeout(resolve, 20));
-  }
-  throw new Error(`not logged: ${message}`);
-};
+const urlOf = async (message: string): Promise<string> => String((await logged(message))['url']);
 
 const get = async (url: string): Promise<readonly [number, string]> => {
   const response = await fetch(url);
@@ -102,10 +107,7 @@ describe('the program before an API server that is away', () => {
   it('says why its caches do not fill', async () => {
     await start('http://127.0.0.1:1');
     await urlOf('Probes started');
-    for (let attempt = 0; attempt < 200 && !log.includes('Watch interrupted'); attempt += 1)
-      await new Promise((resolve) => setTimeout(resolve, 20));
-    const line = log.split('\n').find((each) => each.includes('"msg":"Watch interrupted"')) ?? '{}';
-    expect(JSON.parse(line)).toMatchObject({ level: 'warn', err: { reason: 'ClientNetwork' } });
+    expect(await logged('Watch interrupted')).toMatchObject({ level: 'warn', err: { reason: 'ClientNetwork' } });
   });
 });
 
