@@ -1,8 +1,16 @@
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { type CommandRequest, type CommandRunner, createCommandRunner, createSystemctl, paths } from '../../src/index.js';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import {
+  type CommandRequest,
+  type CommandResult,
+  type CommandRunner,
+  createCommandRunner,
+  createSystemctl,
+  paths,
+} from '../../src/index.js';
 
 let root: string;
 let commands: CommandRunner;
@@ -12,7 +20,10 @@ beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'inplace-commands-'));
   commands = createCommandRunner({ root });
 });
-afterEach(() => rmSync(root, { recursive: true, force: true }));
+afterEach(() => {
+  jest.useRealTimers();
+  rmSync(root, { recursive: true, force: true });
+});
 
 const script = (name: string, lines: string): string => {
   mkdirSync(join(root, 'opt'), { recursive: true });
@@ -34,6 +45,16 @@ const untilGone = async (): Promise<void> => {
   while (await commands.isRunning(`test-${root}`)) await new Promise((resolve) => setTimeout(resolve, 20));
 };
 
+/** Lets the deadline pass only once the script has touched `begun`, however long the start takes. */
+const timeOut = async (lines: string): Promise<CommandResult> => {
+  jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask', 'setImmediate'] });
+  const running = commands.run(request(script('slow', lines), { deadlineMilliseconds: 3000 }), signal);
+  while (!existsSync(join(root, 'begun'))) await sleep(20);
+  jest.advanceTimersByTime(3000);
+  jest.useRealTimers();
+  return running;
+};
+
 describe('the OS update command', () => {
   it('is found below the root, gets its arguments as they are, and knows root and attempt', async () => {
     const command = script('update', 'echo "$2"; echo "$INPLACE_ROOT $INPLACE_ATTEMPT" >&2; exit 3');
@@ -51,15 +72,13 @@ describe('the OS update command', () => {
   });
 
   it('is timed out together with its children', async () => {
-    const command = script('slow', 'echo begun; sleep 30 & wait');
-    const result = await commands.run(request(command, { deadlineMilliseconds: 3000 }), signal);
+    const result = await timeOut('echo begun; sleep 300 & touch "$INPLACE_ROOT/begun"; wait');
     expect(result).toEqual({ exitCode: undefined, problem: 'stopped after 3 s', output: 'begun\n' });
     await untilGone();
   });
 
   it('is timed out together with what left its process group', async () => {
-    const command = script('slow', 'setsid sleep 30 & sleep 30');
-    await commands.run(request(command, { deadlineMilliseconds: 300 }), signal);
+    await timeOut(`setsid sh -c 'touch "$INPLACE_ROOT/begun"; sleep 300' & sleep 300`);
     await untilGone();
   });
 

@@ -32,10 +32,14 @@ async function start(optionsFor: (url: string) => MachineOptions) {
   cleanUp.push(machine.stop);
   /** As systemd does. */
   const superviseUntil = async (isSo: () => boolean): Promise<void> => {
-    for (;;) {
+    // One poll for all agents: a second one could miss the state before the machine is removed, and never end.
+    const reached = until(isSo).then(() => true);
+    for (let isOver = false; !isOver;) {
       const agent = machine.startAgent();
-      const isOver = await Promise.race([until(isSo).then(() => true), exitOf(agent).then(() => false)]);
-      if (isOver) return void agent.kill('SIGKILL');
+      const exit = exitOf(agent);
+      isOver = await Promise.race([reached, exit.then(() => false)]);
+      agent.kill('SIGKILL');
+      await exit;
     }
   };
   const isApplied = () => nodeIn(cluster).metadata?.annotations?.[marks.appliedChecksum] === checksumOf(config());

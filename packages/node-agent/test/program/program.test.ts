@@ -66,7 +66,8 @@ describe('gardener-inplace-node-agent', () => {
     await until(() => isAsked);
     agent.kill('SIGTERM');
     expect(await exitOf(agent)).toBe(0);
-  }, 10_000);
+    // Room for a slow start, but less than the 30 s after which the call would end by itself.
+  }, 25_000);
 
   it('explains itself when asked', () => {
     const { status, stdout } = spawnSync(process.execPath, [program, '--help'], { encoding: 'utf8' });
