@@ -15,8 +15,8 @@ const replaced =
 
 let directory: string;
 let quickstart: QuickstartProcess;
-afterEach(() => {
-  quickstart.dispose();
+afterEach(async () => {
+  await quickstart.dispose();
   rmSync(directory, { recursive: true, force: true });
 });
 

@@ -1,5 +1,8 @@
-import { afterEach, describe, expect, it } from '@jest/globals';
+import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { type QuickstartProcess, startQuickstart } from './quickstart-process.js';
+
+// On two busy cores, the start of 15 agents alone can take a minute.
+jest.setTimeout(180_000);
 
 let quickstart: QuickstartProcess;
 afterEach(() => quickstart.dispose());
@@ -34,7 +37,7 @@ describe('an interrupted quickstart leaves neither process nor directory', () =>
     await quickstart.said('15 nodes are ready');
     expect(quickstart.processes().length).toBeGreaterThan(15);
     quickstart.child.kill('SIGKILL');
-    for (let look = 0; look < 500 && quickstart.processes().length > 0; look += 1) await new Promise((resolve) => setTimeout(resolve, 20));
+    while (quickstart.processes().length > 0) await new Promise((resolve) => setTimeout(resolve, 20));
     expect(quickstart.processes()).toEqual([]);
   });
 });

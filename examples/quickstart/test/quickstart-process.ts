@@ -2,20 +2,22 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 export const home = join(import.meta.dirname, '..');
 
 /** The built quickstart as a process of its own, with a directory for temporary files that nobody else uses. */
 export interface QuickstartProcess {
   readonly child: ChildProcess;
-  /** Resolves once the output holds the text, or the process ended without it. */
+  /** Resolves once the output holds the text. Rejects with what the process said if it ends without it. */
   said(text: string): Promise<void>;
   readonly ended: Promise<{ readonly code: number | null; readonly output: string; readonly errors: string }>;
   /** Files in the directory and processes that were started with a path in it. */
   leftovers(): readonly string[];
   /** The latter alone. */
   processes(): readonly string[];
-  dispose(): void;
+  /** Kills it, and removes the directory once everything that it started has ended. */
+  dispose(): Promise<void>;
 }
 
 export function startQuickstart(...args: readonly string[]): QuickstartProcess {
@@ -36,27 +38,31 @@ export function startQuickstart(...args: readonly string[]): QuickstartProcess {
     said: async (text) => {
       const heard = new Promise<void>((resolve) => child.stdout.on('data', () => output.includes(text) && resolve()));
       if (!output.includes(text)) await Promise.race([heard, ended]);
+      if (!output.includes(text)) throw new Error(`the quickstart ended without saying "${text}":\n${output}${errors}`);
     },
     leftovers: () => [...readdirSync(directory), ...processesNaming(directory)],
     processes: () => processesNaming(directory),
-    dispose: () => {
+    dispose: async () => {
       child.kill('SIGKILL');
+      await ended;
+      // The scripts of an agent outlive it and may still write. Only their environment names the directory.
+      while (processesNaming(directory, 'environ').length > 0) await sleep(20);
       rmSync(directory, { recursive: true, force: true });
     },
   };
 }
 
-function processesNaming(text: string): readonly string[] {
+function processesNaming(text: string, where: 'cmdline' | 'environ' = 'cmdline'): readonly string[] {
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
-    .map((pid) => commandLineOf(pid))
-    .filter((commandLine) => commandLine.includes(text));
+    .map((pid) => processFile(pid, where))
+    .filter((content) => content.includes(text));
 }
 
 /** Empty for a process that is gone meanwhile. */
-function commandLineOf(pid: string): string {
+function processFile(pid: string, name: string): string {
   try {
-    return readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' ');
+    return readFileSync(`/proc/${pid}/${name}`, 'utf8').replaceAll('\0', ' ');
   } catch {
     return '';
   }
