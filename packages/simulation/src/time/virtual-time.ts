@@ -1,4 +1,4 @@
-import { setTimeout as realSleep } from 'node:timers/promises';
+import { setImmediate as nextTurn, setTimeout as realSleep } from 'node:timers/promises';
 import { type Clock, createManualClock, type KubeClient } from '@gardener-inplace/kube-runtime';
 import { type Activity, createActivity } from './activity.js';
 
@@ -43,12 +43,14 @@ export function createVirtualTime(options: VirtualTimeOptions = {}): VirtualTime
   const clock = createManualClock({ now });
   const activity: Activity = createActivity();
 
+  const isQuiet = (): boolean => activity.silenceMilliseconds() >= (activity.isBusy() ? stallMilliseconds : quietMilliseconds);
   const quiet = async (): Promise<void> => {
-    for (;;) {
-      const silence = activity.silenceMilliseconds();
-      if (silence >= (activity.isBusy() ? stallMilliseconds : quietMilliseconds)) return;
-      await realSleep(1);
-    }
+    do {
+      while (!isQuiet()) await realSleep(1);
+      // The process may have been paused while an event arrived. Two turns of the event loop read the sockets at least once.
+      await nextTurn();
+      await nextTurn();
+    } while (!isQuiet());
   };
 
   return {
