@@ -101,7 +101,7 @@ export async function startMachine(server: string, { access = { server }, settin
       processes.push(child);
       return child;
     },
-    read: (path: string): string | undefined => (existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : undefined),
+    read: (path: string): string | undefined => readIfPresent(join(root, path)),
     stop: async (): Promise<void> => {
       await Promise.all(processes.map(kill));
       health.close();
@@ -109,6 +109,16 @@ export async function startMachine(server: string, { access = { server }, settin
       await rm(root, { recursive: true, force: true, maxRetries: 10 });
     },
   };
+}
+
+/** One call, because the agent may delete the file at any moment. */
+function readIfPresent(path: string): string | undefined {
+  try {
+    return readFileSync(path, 'utf8');
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+    return undefined;
+  }
 }
 
 async function kill(child: ChildProcess): Promise<void> {
@@ -122,5 +132,6 @@ export async function until(isSo: () => boolean): Promise<void> {
   while (!isSo()) await new Promise((resolve) => setTimeout(resolve, 20));
 }
 
+/** Resolves once the process has ended and all its output is read. */
 export const exitOf = (child: ChildProcess): Promise<number | null> =>
-  new Promise((resolve) => child.once('exit', (code) => resolve(code)));
+  new Promise((resolve) => child.once('close', (code) => resolve(code)));
