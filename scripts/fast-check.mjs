@@ -3,7 +3,8 @@
 // smallest counterexample met so far; a property that holds on a slow machine passes on the inputs it had time for.
 import fc from '../node_modules/fast-check/lib/fast-check.js';
 
-fc.configureGlobal({ interruptAfterTimeLimit: 15_000 });
+// In CI, a commit gets the same inputs on every run. Elsewhere, each run tries new ones.
+fc.configureGlobal({ interruptAfterTimeLimit: 15_000, ...(process.env.CI && { seed: 31 }) });
 
 export * from '../node_modules/fast-check/lib/fast-check.js';
 export default fc;
