@@ -2,8 +2,8 @@ import { isYamlTooDeep } from '@gardener-inplace/kube-runtime';
 import type { SchemaOptions } from 'yaml';
 
 /**
- * Loads the YAML parser, which is large and often not needed. Configs and kubeconfigs hold secrets, and the parser's warnings and errors
- * quote its input. So this one prints no warnings, and its errors name only the kind of mistake and its position.
+ * A YAML parser for configs and kubeconfigs. They hold secrets, and the library's warnings and errors quote its input. So this one prints
+ * no warnings, and its errors name only the kind of mistake and its position.
  */
 export async function loadYamlParser(options: SchemaOptions = {}): Promise<(text: string) => unknown> {
   const { parse, YAMLError } = await import('yaml');

@@ -113,6 +113,7 @@ describe('a kubeconfig', () => {
   });
 
   it.each([
+    ['that is nested too deeply', `a:\n  ${'['.repeat(300)}${']'.repeat(300)}`, 'the kubeconfig is nested too deeply'],
     ['that is no YAML', 'a: [\nsecret: hunter2', 'the kubeconfig is not a YAML or JSON object'],
     ['without a current context', '{}', 'the kubeconfig has no current context'],
     ['whose context is missing', '{"current-context": "x"}', 'the kubeconfig has no context "x"'],

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { parse } from 'yaml';
+import { isYamlTooDeep } from '../../program/config-file.js';
 import { isKubeError, KubeError } from '../error.js';
 import { checkTarget } from './check-target.js';
 import type { ExecPlugin } from './exec-plugin.js';
@@ -105,6 +106,7 @@ export const parseKubeconfig = (text: string, directory?: string): Kubeconfig =>
 };
 
 const parseYaml = (text: string): Fields => {
+  if (typeof text === 'string' && isYamlTooDeep(text)) throw unusable('the kubeconfig is nested too deeply');
   try {
     const document: unknown = parse(text, { logLevel: 'error', merge: true, uniqueKeys: false });
     if (document === null || isFields(document)) return document ?? {};
