@@ -81,7 +81,8 @@ function withFailure(slot: ConductorSlot, seen: ObservedNode, { now, deadlineMil
   if (Date.parse(now) < deadline) {
     const wasRaised = slot.failure === overdue && deadline > storedDeadline(slot);
     // A node that was retried has failed before, whatever the timeouts are.
-    return wasRaised ? { ...slot, deadline: timestamp(deadline), failedAt: slot.retriedAt && slot.failedAt, failure: undefined } : slot;
+    const earlier = slot.retriedAt === undefined ? { failedAt: undefined, failure: undefined } : { failure: 'failed before a retry' };
+    return wasRaised ? { ...slot, ...earlier, deadline: timestamp(deadline) } : slot;
   }
   const failedAt = slot.failedAt ?? now;
   // A timeout leaves no result for a retry to remove. The retry shows as a step that began after the deadline.

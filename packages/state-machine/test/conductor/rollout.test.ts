@@ -104,6 +104,18 @@ describe('a failure', () => {
     pool.after(600).set('a', draining).run();
     expect([pool.after(29).run().state, pool.after(1).run().state]).toEqual(['rolling', 'stopped']);
   });
+
+  it('before a retry stays on record when the timeout is raised', () => {
+    const pool = begun();
+    pool.set('a', failed).run();
+    pool.set('a', draining).run();
+    expect(pool.after(180).run().state).toBe('stopped');
+    pool.policy = { drainTimeout: '6h' };
+    expect(pool.run().state).toBe('rolling');
+    expect(pool.set('a', updated).run().record?.finished).toMatchObject([
+      { failedAt: expect.any(String), failure: 'failed before a retry' },
+    ]);
+  });
 });
 
 describe('selections by someone else', () => {
