@@ -98,12 +98,12 @@ export function judgeShoot(request: ShootRequest, options: JudgeShootOptions): S
   return { allowed: errors.length === 0, errors, refusedBy, shoot, old, unresolved };
 }
 
-const lookalikes = { old: /^(old|prev(?!iew|ent)|before|stored|current)|Old|Previous|Before|Stored/, cloudProfile: /prof/i };
+const lookalikes = { old: /(?:^|[^a-z])(?:old|prev(?!iew|ent)|before|stored|current)/i, cloudProfile: /prof/i };
 
 /** Both are optional, so a misspelt name would turn their rules off and allow a forbidden change. */
 function refuseMisspelt(request: ShootRequest): void {
   for (const [name, pattern] of Object.entries(lookalikes)) {
-    const given = name in request ? undefined : Object.keys(request).find((key) => pattern.test(key));
+    const given = name in request ? undefined : Object.keys(request).find((key) => pattern.test(key.replace(/(?<=[a-z])[A-Z]/g, ' $&')));
     if (given !== undefined) throw new TypeError(`unknown key "${given}": did you mean "${name}"?`);
   }
 }

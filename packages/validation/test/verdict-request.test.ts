@@ -12,6 +12,9 @@ describe('the request of judgeShoot', () => {
     ['oldObject', 'old'],
     ['previous', 'old'],
     ['shootOld', 'old'],
+    ['shoot_old', 'old'],
+    ['OLD', 'old'],
+    ['shootCurrent', 'old'],
     ['oldshoot', 'old'],
     ['prevShoot', 'old'],
   ])('refuses %s, which would turn off the rules about %s', (given, meant) => {
