@@ -110,7 +110,9 @@ export const webhooks: readonly Row[] = [
         await on.made('POST', path, { body: configMap('a') });
         await on.made('PATCH', `${path}/a`, { type: merge, body: { data: { x: 'y' } } });
         await on.made('DELETE', `${path}/a`);
-        on.record('asked', hook.asked.slice(before).map(reviewed));
+        // kube-controller-manager puts this ConfigMap into every new namespace, at a moment of its own.
+        const ours = hook.asked.slice(before).filter((request) => at(request, 'name') !== 'kube-root-ca.crt');
+        on.record('asked', ours.map(reviewed));
       } finally {
         await on.quietly('DELETE', `${configurations}/${on.name}`);
         hook.stop();
