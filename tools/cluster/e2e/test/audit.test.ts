@@ -20,6 +20,7 @@ const call = (more: Partial<AuditedCall>): AuditedCall => ({
   namespace: 'shop',
   name: 'web',
   subresource: undefined,
+  precondition: undefined,
   revision: undefined,
   ...more,
 });
@@ -53,6 +54,12 @@ describe('the audit log', () => {
     expect(created).toMatchObject({ name: 'web-1', revision: '7' });
   });
 
+  it('tells which version a write required', async () => {
+    const patch = (requestObject: object): string => `${event({ verb: 'patch', requestObject })}\n`;
+    const calls = await callsOf(patch({ metadata: { resourceVersion: '6' } }) + patch({}));
+    expect(calls.map(({ precondition }) => precondition)).toEqual(['6', undefined]);
+  });
+
   it('is read up to the line that the server is writing', async () => {
     expect(await callsOf(`${event({})}\n${event({}).slice(0, 40)}`)).toHaveLength(1);
     expect(await callsOf('')).toEqual([]);
@@ -75,6 +82,15 @@ describe('a change that a watch told', () => {
 
   it('was made by the first of them: a later one changed nothing', () => {
     expect(by([change('MODIFIED', 7)], [call({ revision: '7', userAgent: 'a' }), call({ revision: '7', userAgent: 'b' })])).toEqual(['a']);
+  });
+
+  it.each<[string, Partial<AuditedCall>, Partial<AuditedCall>]>([
+    ['arrived first', { at: '2026-11-30T12:00:01Z' }, {}],
+    ['required an older version', {}, { at: '2026-11-30T12:00:01Z', precondition: '6' }],
+    ['did not require that very version', { precondition: '7' }, { at: '2026-11-30T12:00:01Z' }],
+  ])('was made by the one that %s, although a no-op is logged before it', (_, idle, maker) => {
+    const calls = [call({ revision: '7', userAgent: 'a', ...idle }), call({ revision: '7', userAgent: 'b', ...maker })];
+    expect(by([change('MODIFIED', 7)], calls)).toEqual(['b']);
   });
 
   it('was made by the removal of that object where it left', () => {

@@ -13,6 +13,7 @@ const call = (more: Partial<AuditedCall>): AuditedCall => ({
   namespace: undefined,
   name: 'n1',
   subresource: undefined,
+  precondition: undefined,
   revision: '7',
   ...more,
 });
@@ -26,6 +27,9 @@ describe('writes of a rollout', () => {
     ['a change', [call({})], []],
     ['a write that is answered with the version before it', [call({}), call({ at: 'later' })], ['later controller: patch nodes/n1']],
     ['one of another program', [call({}), call({ user: 'machine-controller' })], []],
+    ['a change that is logged after the no-op that it provoked', [call({ user: 'node-agent', at: 'later' }), call({})], []],
+    ['a change that overtook a no-op', [call({ user: 'node-agent' }), call({ at: 'later', precondition: '6' })], []],
+    ['a write that is answered with its own precondition', [call({ at: 'then', precondition: '7' })], ['then controller: patch nodes/n1']],
     ['one that was refused', [call({}), call({ code: 409 })], []],
     ['a removal, which tells no version', [call({ revision: undefined }), call({ revision: undefined })], []],
   ])('%s', (_, calls, idle) => expect(problemsOf(...calls)).toEqual([[], idle]));

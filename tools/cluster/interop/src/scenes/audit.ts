@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { Check } from '@gardener-inplace-tools/e2e/check';
-import { type AuditedCall, readAuditLog } from '@gardener-inplace-tools/e2e/simulation/rollout/audit-log';
+import { type AuditedCall, makersOf, readAuditLog } from '@gardener-inplace-tools/e2e/simulation/rollout/audit-log';
 import type { Clusters } from '../landscape/clusters.js';
 
 /** Writes that both API servers accepted, each with whether it changed anything. */
@@ -16,15 +16,10 @@ export async function readWrites({ control, target }: Clusters): Promise<readonl
 
 /** One that changes nothing is answered with the version that stood already. */
 export function withIdle(calls: readonly AuditedCall[]): readonly Write[] {
-  const seen = new Set<string>();
+  const makers = makersOf(calls);
   return calls
     .filter(({ code }) => code >= 200 && code < 300)
-    .map((call) => {
-      const { revision } = call;
-      const isIdle = revision !== undefined && seen.has(revision);
-      if (revision !== undefined) seen.add(revision);
-      return { ...call, isIdle };
-    });
+    .map((call) => ({ ...call, isIdle: call.revision !== undefined && makers.get(call.revision) !== call }));
 }
 
 /** Users whose writes are held to account; Gardener's own programs write as they like. */

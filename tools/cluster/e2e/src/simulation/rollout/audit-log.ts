@@ -12,6 +12,8 @@ export interface AuditedCall {
   readonly namespace: string | undefined;
   readonly name: string;
   readonly subresource: string | undefined;
+  /** The version that the request required of the object, if any. */
+  readonly precondition: string | undefined;
   /** Of the object as the call left it; undefined where the answer does not tell. */
   readonly revision: string | undefined;
 }
@@ -22,6 +24,7 @@ interface AuditEvent {
   readonly userAgent?: string;
   readonly requestReceivedTimestamp: string;
   readonly objectRef?: { readonly resource?: string; readonly namespace?: string; readonly name?: string; readonly subresource?: string };
+  readonly requestObject?: { readonly metadata?: { readonly resourceVersion?: string } };
   readonly responseStatus?: { readonly code?: number };
   readonly responseObject?: { readonly kind?: string; readonly metadata?: { readonly name?: string; readonly resourceVersion?: string } };
 }
@@ -46,7 +49,7 @@ export async function readAuditLog(file: string): Promise<readonly AuditedCall[]
   const lines = (await readFile(file, 'utf8')).split('\n').slice(0, -1);
   return lines
     .map((line) => JSON.parse(line) as AuditEvent)
-    .map(({ verb, user, userAgent = '', requestReceivedTimestamp, objectRef, responseStatus, responseObject }) => {
+    .map(({ verb, user, userAgent = '', requestReceivedTimestamp, objectRef, requestObject, responseStatus, responseObject }) => {
       // A removal is answered with a Status, or with the object as it was.
       const isTold = verb !== 'delete' && responseObject?.kind !== 'Status';
       return {
@@ -60,7 +63,27 @@ export async function readAuditLog(file: string): Promise<readonly AuditedCall[]
         // A name that the server made stands in its answer alone.
         name: objectRef?.name ?? responseObject?.metadata?.name ?? '',
         subresource: objectRef?.subresource,
+        precondition: requestObject?.metadata?.resourceVersion || undefined,
         revision: isTold ? responseObject?.metadata?.resourceVersion : undefined,
       };
     });
 }
+
+/**
+ * The call that made each version. A write that changes nothing is answered with the current version, so several calls may share one.
+ * The order of the log cannot tell them apart: a watcher's reaction to a write may be logged before that write.
+ */
+export function makersOf(calls: readonly AuditedCall[]): ReadonlyMap<string, AuditedCall> {
+  const makers = new Map<string, AuditedCall>();
+  for (const call of calls) {
+    const { code, revision, precondition } = call;
+    if (code < 200 || code >= 300 || revision === undefined || precondition === revision) continue;
+    const rival = makers.get(revision);
+    if (rival === undefined || outranks(call, rival)) makers.set(revision, call);
+  }
+  return makers;
+}
+
+/** A call that required an older version certainly made the new one. Among the others, the first to arrive counts. */
+const outranks = (call: AuditedCall, rival: AuditedCall): boolean =>
+  rival.precondition === undefined && (call.precondition !== undefined || call.at < rival.at);

@@ -1,6 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
 import type { KubeClient, KubeObject, Resource } from '@gardener-inplace/kube-runtime';
-import type { AuditedCall } from './audit-log.js';
+import { type AuditedCall, makersOf } from './audit-log.js';
 import { type JudgedWrite, nobody } from './verdicts.js';
 
 /** A change as a watch told it. etcd counts all changes of all kinds in one row, so versions are in order. */
@@ -47,14 +47,12 @@ const keyOf = (plural: string, namespace: string | undefined, name: string): str
  * of those the one on that object that does such a thing. Else `nobody`.
  */
 export function attribute(changes: readonly StoredChange[], calls: readonly AuditedCall[]): readonly JudgedWrite[] {
-  const byRevision = new Map<string, AuditedCall>();
+  const byRevision = makersOf(calls);
   const others = new Map<string, AuditedCall[]>();
   for (const call of calls.filter(({ code }) => code >= 200 && code < 300)) {
     const { revision, plural, namespace, name } = call;
     const key = keyOf(plural, namespace, name);
     if (revision === undefined) others.set(key, [...(others.get(key) ?? []), call]);
-    // A write that changes nothing is answered with the version that stands: the first with it made it.
-    else if (!byRevision.has(revision)) byRevision.set(revision, call);
   }
   let at = changes[0]?.object.metadata?.creationTimestamp ?? '';
   return changes.map((change) => {
