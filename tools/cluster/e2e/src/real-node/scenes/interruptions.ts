@@ -23,14 +23,15 @@ async function killAgent(stage: Stage): Promise<void> {
   });
 }
 
-async function checkNothingLeft(stage: Stage): Promise<void> {
+/** The agent still writes its journal after it has reported, each time through a temporary file. A leftover is one that stays. */
+function checkNothingLeft(stage: Stage): Promise<void> {
   const { machine } = stage;
-  const mounts = (await machine.run('findmnt', '--list', '--noheadings', '--output=TARGET', '--types=overlay')).split('\n');
-  const drafts = await machine.run('find', '/opt/bin', '/etc/systemd/system', onNode.agentState, '-name', '*.tmp*', '-o', '-name', '.*');
-  stage.check('no mounted image or temporary file is left', [
-    ...mounts.filter((path) => path.length > 1 && !path.startsWith('/run/containerd/')),
-    ...unless(drafts === '', drafts),
-  ]);
+  const folders = ['/opt/bin', '/etc/systemd/system', onNode.agentState];
+  return stage.eventually('no mounted image or temporary file is left', async () => {
+    const mounts = (await machine.run('findmnt', '--list', '--noheadings', '--output=TARGET', '--types=overlay')).split('\n');
+    const drafts = await machine.run('find', ...folders, '-name', '*.tmp*', '-o', '-name', '.*');
+    return [...mounts.filter((path) => path.length > 1 && !path.startsWith('/run/containerd/')), ...unless(drafts === '', drafts)];
+  });
 }
 
 export const kill: Scene = async (stage) => {
