@@ -28,11 +28,18 @@ const disksOf = async ({ landscape }: Stage): Promise<readonly (Disk & { readonl
 
 /** Shows that the exchange really happened: the audit log names the agent that last wrote to each Node. */
 async function lastWriterProblems(stage: Stage, agent: Leader): Promise<readonly string[]> {
-  const writes = (await readWrites(stage.landscape.clusters)).filter(({ user, plural }) => user === 'node-agent' && plural === 'nodes');
-  return (await disksOf(stage)).flatMap(({ name }) => {
-    const writer = writes.findLast((write) => write.name === name)?.userAgent ?? 'no agent';
-    return unless(writer.includes(userAgents[agent]), `${name} was last written by ${writer}`);
+  const disks = await disksOf(stage);
+  // A write can be read before it is logged, and it may be the new agent's only one.
+  const { problems } = await eventually('', async () => {
+    const writes = (await readWrites(stage.landscape.clusters)).filter(({ user, plural }) => user === 'node-agent' && plural === 'nodes');
+    return {
+      problems: disks.flatMap(({ name }) => {
+        const writer = writes.findLast((write) => write.name === name)?.userAgent ?? 'no agent';
+        return unless(writer.includes(userAgents[agent]), `${name} was last written by ${writer}`);
+      }),
+    };
   });
+  return problems;
 }
 
 /**
