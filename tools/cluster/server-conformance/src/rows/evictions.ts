@@ -116,6 +116,8 @@ export const evictions: readonly Row[] = [
       const path = await budgetFor(on, { minAvailable: 1 }, 2);
       await on.call('GET', path);
       await evict(on, 'a');
+      // The refusal is worded differently until the controller has counted again.
+      await on.until(path, ({ body }) => at(body, 'status.currentHealthy') === 1);
       await evict(on, 'b');
     },
   },
@@ -172,7 +174,7 @@ export const evictions: readonly Row[] = [
     run: async (on) => {
       await on.inNamespace();
       await podOnNode(on, 'a');
-      const path = await budgetFor(on, { maxUnavailable: 1 });
+      const path = await budgetFor(on, { maxUnavailable: 1 }, 1);
       const { body } = await on.until(
         path,
         ({ body: budget }) => at(budget, 'status.conditions.0') !== undefined || Array.isArray(at(budget, 'status.conditions')),

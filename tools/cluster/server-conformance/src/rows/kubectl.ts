@@ -207,10 +207,20 @@ export const kubectl: readonly Row[] = [
       const path = `${await on.inNamespace()}/configmaps`;
       await on.made('POST', path, { body: configMap('a', { metadata: { name: 'a', finalizers: ['example.org/hold'] } }) });
       await on.kubectl(['delete', 'configmap', 'a', '-n', on.name, '--wait=false']);
-      const waiting = on.kubectl(['wait', 'configmap/a', '-n', on.name, '--for=delete', '--timeout=20s']);
-      await sleep(1_000);
+      // kubectl prints nothing if the object is gone before it looks. With -v=6 it logs each request, so we know when it watches.
+      let [logged, isOver] = ['', false];
+      const waiting = on
+        .kubectlQuietly(['wait', 'configmap/a', '-n', on.name, '--for=delete', '--timeout=20s', '-v=6'], {
+          onErrorOutput: (text) => void (logged += text),
+        })
+        .finally(() => (isOver = true));
+      const isWatching = (): boolean => logged.includes('watch=true');
+      while (!isWatching() && !isOver) await sleep(50);
       await on.made('PATCH', `${path}/a`, { type: merge, body: { metadata: { finalizers: null } } });
-      await waiting;
+      const { code, stdout, stderr } = await waiting;
+      demand(isWatching(), `kubectl never watched: ${stderr}`);
+      const complained = stderr.split('\n').filter((line) => line !== '' && !/^I\d{4} /.test(line));
+      on.record('kubectl wait --for=delete', { code, said: stdout, complained });
     },
   },
 ];

@@ -109,6 +109,8 @@ export const webhooks: readonly Row[] = [
         await on.post(path, configMap('a', { data: { deny: 'yes' } }));
         await on.made('POST', path, { body: configMap('a') });
         await on.made('PATCH', `${path}/a`, { type: merge, body: { data: { x: 'y' } } });
+        // A deletion is first reviewed with the object from the server's cache, and a second time if that was stale.
+        await on.until(`${path}/a?resourceVersion=0`, ({ body }) => at(body, 'data.x') === 'y');
         await on.made('DELETE', `${path}/a`);
         // kube-controller-manager puts this ConfigMap into every new namespace, at a moment of its own.
         const ours = hook.asked.slice(before).filter((request) => at(request, 'name') !== 'kube-root-ca.crt');

@@ -16,6 +16,8 @@ export interface KubectlOptions {
   readonly signal?: AbortSignal;
   /** Hears standard output while it comes. */
   readonly onOutput?: (text: string) => void;
+  /** The same for standard error. */
+  readonly onErrorOutput?: (text: string) => void;
 }
 
 /** Runs kubectl to its end, or until the signal. Without `input` it has nothing to read. */
@@ -29,7 +31,7 @@ export async function createKubectl(file: string, kubeconfig: string): Promise<{
   const config = join(folder, 'kubeconfig');
   await writeFile(config, kubeconfig, { mode: 0o600 });
   return {
-    run: (args, { input, signal, onOutput }) =>
+    run: (args, { input, signal, onOutput, onErrorOutput }) =>
       new Promise((resolve, reject) => {
         const child = spawn(file, ['--kubeconfig', config, '--cache-dir', join(folder, 'cache'), ...args], {
           env: { ...process.env, HOME: folder, KUBECONFIG: config },
@@ -43,7 +45,10 @@ export async function createKubectl(file: string, kubeconfig: string): Promise<{
           stdout.push(part);
           onOutput?.(part.toString('utf8'));
         });
-        child.stderr.on('data', (part: Buffer) => stderr.push(part));
+        child.stderr.on('data', (part: Buffer) => {
+          stderr.push(part);
+          onErrorOutput?.(part.toString('utf8'));
+        });
         child.on('error', reject);
         child.on('close', (code) => {
           ends.removeEventListener('abort', kill);
