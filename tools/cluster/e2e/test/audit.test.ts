@@ -99,6 +99,20 @@ describe('a change that a watch told', () => {
     expect(by([change('DELETED', 8)], [call({ verb: 'delete', name: 'other' })])).toEqual([nobody]);
   });
 
+  it('was made by a call that lost its client, if no other call accounts for it', () => {
+    const lost = call({ code: 504, userAgent: 'a' });
+    expect(by([change('MODIFIED', 7)], [lost])).toEqual(['a']);
+    expect(by([change('ADDED', 7)], [{ ...lost, verb: 'create', name: '' }])).toEqual(['a']);
+    expect(by([change('MODIFIED', 7)], [lost, call({ revision: '7', userAgent: 'b' })])).toEqual(['b']);
+  });
+
+  it.each<Partial<AuditedCall>>([{ name: 'other' }, { name: '' }, { plural: 'nodes' }, { namespace: 'other' }, { verb: 'get' }])(
+    'was not made by a call that lost its client and had %j',
+    (more) => {
+      expect(by([change('MODIFIED', 7)], [call({ code: 504, ...more })])).toEqual([nobody]);
+    },
+  );
+
   it('was made by nobody where the call was refused, or is not there', () => {
     expect(by([change('MODIFIED', 7)], [])).toEqual([nobody]);
     expect(by([change('MODIFIED', 7)], [call({ revision: '7', code: 409 })])).toEqual([nobody]);

@@ -40,11 +40,12 @@ export async function startRecording(client: KubeClient, kinds: readonly Resourc
 }
 
 const verbs = { ADDED: 'create', MODIFIED: 'patch', DELETED: 'delete' } as const;
+const writeVerbs = ['create', 'update', 'patch', 'delete'];
 const keyOf = (plural: string, namespace: string | undefined, name: string): string => `${plural}/${namespace ?? ''}/${name}`;
 
 /**
  * Who made each change: the call that was answered with its version. A binding, an eviction and a removal are answered with something else:
- * of those the one on that object that does such a thing. Else `nobody`.
+ * of those the one on that object that does such a thing. Else one on that object that was cut off, or `nobody`.
  */
 export function attribute(changes: readonly StoredChange[], calls: readonly AuditedCall[]): readonly JudgedWrite[] {
   const byRevision = makersOf(calls);
@@ -54,11 +55,16 @@ export function attribute(changes: readonly StoredChange[], calls: readonly Audi
     const key = keyOf(plural, namespace, name);
     if (revision === undefined) others.set(key, [...(others.get(key) ?? []), call]);
   }
+  // The server logs a timeout for the call of a client that was killed, and may store the write all the same.
+  const cutOff = calls.filter(({ code, verb }) => code >= 500 && writeVerbs.includes(verb));
   let at = changes[0]?.object.metadata?.creationTimestamp ?? '';
   return changes.map((change) => {
     const { plural, type, object, revision } = change;
     const { namespace, name = '' } = object.metadata ?? {};
-    const call = byRevision.get(String(revision)) ?? suitable(change, others.get(keyOf(plural, namespace, name)) ?? []);
+    const call =
+      byRevision.get(String(revision)) ??
+      suitable(change, others.get(keyOf(plural, namespace, name)) ?? []) ??
+      cutOff.find((each) => isAbout(each, change));
     if (call !== undefined) ({ at } = call);
     return {
       verb: verbs[type],
@@ -73,6 +79,12 @@ export function attribute(changes: readonly StoredChange[], calls: readonly Audi
     };
   });
 }
+
+/** Without an answer, a name that the server made is unknown. */
+const isAbout = (call: AuditedCall, { plural, type, object: { metadata } }: StoredChange): boolean =>
+  call.plural === plural &&
+  call.namespace === metadata?.namespace &&
+  (call.name === metadata?.name || (call.name === '' && type === 'ADDED'));
 
 /** The first removal marks an object, the last one takes it away; an eviction first sets a condition. */
 function suitable({ type, object }: StoredChange, calls: readonly AuditedCall[]): AuditedCall | undefined {
