@@ -4,7 +4,7 @@ import type { Check } from '../check.js';
 import { type Cluster, inCluster } from '../in-cluster.js';
 import { featureGates } from './features.js';
 import { randomNodes } from './nodes.js';
-import { register } from './nodes-in-cluster.js';
+import { register, untilScheduledOn } from './nodes-in-cluster.js';
 import { startOwnAnswers } from './own-answers.js';
 import { type Placement, place } from './placements.js';
 import { podToPlace, type PodToPlace } from './pods-to-place.js';
@@ -46,6 +46,7 @@ interface Answers {
 /** The same nodes, pods and resizes in one cluster. */
 const ask = async (cluster: Cluster, { nodes, pods, bound, resizes }: Plan): Promise<Answers> => {
   for (const node of nodes) await register(cluster, node);
+  await untilScheduledOn(cluster, nodes.at(-1)!);
   const placements = await place(
     cluster,
     pods.map(({ pod }) => pod),

@@ -1,4 +1,5 @@
 import { type Node, resources } from '@gardener-inplace/api';
+import { createManualClock } from '@gardener-inplace/kube-runtime';
 import type { Check } from '../../check.js';
 import { eventually, unless } from '../eventually.js';
 import { readinessOf } from './fleet.js';
@@ -10,11 +11,14 @@ const rebootMilliseconds = 1_500;
 export async function* rebootChecks({ client, hosts }: Stage): AsyncIterable<Check> {
   const [name = ''] = hosts.keys();
   const nodeNow = () => client.get<Node>(resources.nodes, { name });
-  const rebooted = hosts.get(name)?.reboot({ milliseconds: rebootMilliseconds, facts: { osImage: 'Linux 2.0.0' } });
+  // The machine stays away until that was seen, however slow the server is.
+  const clock = createManualClock();
+  const rebooted = hosts.get(name)?.reboot({ milliseconds: rebootMilliseconds, clock, facts: { osImage: 'Linux 2.0.0' } });
   yield await eventually('reboot: while its machine is away a node is of unknown readiness', async () => {
     const node = await nodeNow();
     return { problems: unless(readinessOf(node) === 'Unknown', `Ready is ${readinessOf(node)}`) };
   });
+  await clock.advance(rebootMilliseconds);
   await rebooted;
   yield await eventually('reboot: it is ready again with another boot id and what it came up with', async () => {
     const node = await nodeNow();
