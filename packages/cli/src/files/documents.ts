@@ -60,10 +60,21 @@ const slips = [
   [/^[\p{L}\d$=][^:]*$/u, 'the line is not "key: value": if it is a title, remove it or start it with #'],
 ] as const;
 
+const tooDeep = 'the YAML is nested too deeply: convert it to JSON';
+
 function messageOf({ code, message }: YAMLError, line: string): string {
   if (code === 'DUPLICATE_KEY')
     return `the key ${line.split(':')[0]?.trim().slice(0, 80)} is given twice: remove one, or put --- between two objects`;
-  return message.includes('call stack') ? 'the YAML is nested too deeply: convert it to JSON' : message;
+  return message.includes('call stack') ? tooDeep : message;
+}
+
+/** The library reports a stack overflow as an error of the document while it builds values, but throws one while it parses. */
+function parseYaml(name: string, text: string, lineCounter: LineCounter): readonly Document.Parsed[] {
+  try {
+    return parseAllDocuments(text, { ...kubectlYaml, lineCounter, logLevel: 'error' });
+  } catch (error) {
+    throw (error as Error).message.includes('call stack') ? notYaml(name, tooDeep) : error;
+  }
 }
 
 function fromYaml({ name, text: saved }: TextFile): readonly FileDocument[] {
@@ -75,8 +86,7 @@ function fromYaml({ name, text: saved }: TextFile): readonly FileDocument[] {
     throw notYaml(`${name}:${countLines(text)().linePos(odd.index).line}`, `YAML forbids the invisible character ${character}`);
   }
   const lineCounter = new LineCounter();
-  const documents = parseAllDocuments(text, { ...kubectlYaml, lineCounter, logLevel: 'error' });
-  return ('empty' in documents ? [] : documents).map((document) => {
+  return parseYaml(name, text, lineCounter).map((document) => {
     const [problem] = document.errors;
     if (problem !== undefined) {
       // A title is read as the whole document, and the parser then blames what follows it.

@@ -60,6 +60,10 @@ describe('objects of a file', () => {
     expect(await problem(`kind: A\ndeep: ${deep}\n`)).toMatch(/^error: the YAML is nested too deeply: convert it to JSON \(NOT_YAML\)/);
   });
 
+  it.each(['? ', '- '])('are refused with a reason where "%s" opens 10,000 levels that one line closes', async (opener) => {
+    expect(await problem(`${opener.repeat(10_000)}a\nkind: A\n`)).toMatch(/^error: the YAML is nested too deeply.*\(NOT_YAML\)/);
+  });
+
   it('cannot be read where there is no file', async () => {
     expect(await runCommand(['validate', '-f', '/nowhere/shoot.yaml'])).toEqual({
       code: 1,
