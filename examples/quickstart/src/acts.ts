@@ -5,7 +5,7 @@ import type { TestCluster } from '@gardener-inplace/test-cluster';
 import { planUpdatePath } from '@gardener-inplace/validation';
 import { reviewShoot } from '@gardener-inplace/worker-pool';
 import { createWorkloads, type Landscape, technicalID } from './landscape.js';
-import { poolsOf } from './manifests/manifests.js';
+import { automatic, manual, poolsOf, restartAfter } from './manifests/pools.js';
 import type { Manifests } from './manifests/contents.js';
 import { QuickstartProblem } from './problem.js';
 import { programOf } from './programs.js';
@@ -23,8 +23,6 @@ export interface Stage {
   readonly screen: Screen;
 }
 
-export const automatic = 'workers';
-export const manual = 'gpu';
 const feature = 'RestartAllContainersOnContainerExits';
 
 /** Whether every workload has all its pods running. */
@@ -165,8 +163,6 @@ const words: Readonly<Record<string, string>> = {
   untouched: 'unchanged',
   rolled: 'replaced by new machines',
 };
-
-const restartAfter = 4;
 
 /** The automatic pool is rolled within its budget; halfway the controller is killed and another takes over. */
 export async function rollAutomatic({ cluster, landscape, screen, views }: Stage): Promise<void> {

@@ -1,6 +1,6 @@
 import type { PoolFigures } from '@gardener-inplace/simulation';
-import { automatic, manual, type Stage } from './acts.js';
-import { poolsOf } from './manifests/manifests.js';
+import type { Stage } from './acts.js';
+import { automatic, manual, poolsOf } from './manifests/pools.js';
 import { QuickstartProblem } from './problem.js';
 import { table } from './screen.js';
 
@@ -27,6 +27,14 @@ export function close({ observer, landscape: { controller }, manifests, screen }
     screen.line(`${broken === 0 ? 'ok    ' : 'FAILED'} ${number === 0 ? ' F' : String(number).padStart(2)}  ${title}`),
   );
   screen.line(`checked ${observer.writes} API writes across ${controller.starts} controller processes; the first was killed mid-rollout`);
+  const [first] = violations;
+  if (first !== undefined) {
+    throw new QuickstartProblem('NOT_OBSERVED', {
+      where: `${first.object} at ${first.at}`,
+      detail: `invariant ${first.invariant} was violated: ${first.detail} (${violations.length} in all)`,
+      help: 'this is a bug in the controller or the agent',
+    });
+  }
   // An observer that missed the updates would find no violation either.
   const missed = pools.find(({ name, figures }) => [automatic, manual].includes(name) && figures.updated < Math.max(1, figures.nodes));
   if (missed !== undefined) {
@@ -34,14 +42,6 @@ export function close({ observer, landscape: { controller }, manifests, screen }
       where: `pool ${missed.name}`,
       detail: `the observer saw ${missed.figures.updated} of ${missed.figures.nodes} nodes updated`,
       help: '`npm start -- --keep` keeps the logs',
-    });
-  }
-  const [first] = violations;
-  if (first !== undefined) {
-    throw new QuickstartProblem('NOT_OBSERVED', {
-      where: `${first.object} at ${first.at}`,
-      detail: `invariant ${first.invariant} was violated: ${first.detail} (${violations.length} in all)`,
-      help: 'this is a bug in the controller or the agent',
     });
   }
 }

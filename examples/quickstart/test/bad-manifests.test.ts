@@ -98,6 +98,16 @@ describe('a bad manifest is told in three lines, and nothing is started', () => 
       'nothing says how many nodes of pool workers may be away at once',
       /shoot\.yaml Shoot\/demo$/,
     ],
+    ...(
+      [
+        ['a renamed automatic pool', replaced(/(- name: |budget-)workers/g, '$1cpu')],
+        ['an automatic pool that is too small to kill the controller in', replaced('minimum: 12', 'minimum: 3')],
+        ['no automatic pool', replaced('AutoInPlaceUpdate\n', 'ManualInPlaceUpdate\n')],
+      ] as const
+    ).map(
+      ([title, change]) =>
+        [title, 'shoot.yaml', change, 'MANIFEST_MISSING', 'the run needs a pool named workers', /shoot\.yaml Shoot\/demo$/] as const,
+    ),
   ])('%s', async (_, file, change, code, detail, where) => {
     directory = mkdtempSync(join(tmpdir(), 'manifests-test-'));
     for (const name of ['cloudprofile', 'shoot', 'nodes', 'workloads']) cpSync(join(home, `${name}.yaml`), join(directory, `${name}.yaml`));

@@ -4,6 +4,7 @@ import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import { QuickstartProblem } from '../problem.js';
 import { checkBudgets } from './expectations.js';
 import { checkInventory } from './inventory.js';
+import { checkPools } from './pools.js';
 import { readObjects } from './read-objects.js';
 import type { Manifests } from './contents.js';
 
@@ -30,6 +31,7 @@ export async function readManifests(directory: string): Promise<Manifests> {
     nodes: nodes as readonly Node[],
     workloads,
   };
+  checkPools(manifests, shootFile);
   checkBudgets(manifests, shootFile);
   checkInventory(manifests, nodesFile);
   return manifests;
