@@ -100,10 +100,12 @@ export function judgeShoot(request: ShootRequest, options: JudgeShootOptions): S
 
 const lookalikes = { old: /(?:^|[^a-z])(?:old|prev(?!iew|ent)|before|stored|current)/i, cloudProfile: /prof/i };
 
+const splitCamelCase = (key: string): string => key.replace(/(?<=[a-z])[A-Z]/g, ' $&');
+
 /** Both are optional, so a misspelt name would turn their rules off and allow a forbidden change. */
 function refuseMisspelt(request: ShootRequest): void {
   for (const [name, pattern] of Object.entries(lookalikes)) {
-    const given = name in request ? undefined : Object.keys(request).find((key) => pattern.test(key.replace(/(?<=[a-z])[A-Z]/g, ' $&')));
+    const given = name in request ? undefined : Object.keys(request).find((key) => pattern.test(splitCamelCase(key)));
     if (given !== undefined) throw new TypeError(`unknown key "${given}": did you mean "${name}"?`);
   }
 }

@@ -51,6 +51,8 @@ const maximumDepth = 200;
 /**
  * Whether YAML is nested about 200 levels deep or more. Call it before parsing: the parser is recursive, and running out of stack can
  * abort the process instead of throwing.
+ *
+ * @example isYamlTooDeep('['.repeat(1000)); // true
  */
 export function isYamlTooDeep(text: string): boolean {
   const parser = new Parser();
