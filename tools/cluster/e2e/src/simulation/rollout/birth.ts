@@ -29,7 +29,8 @@ export async function* birthChecks(stage: Stage): AsyncIterable<Check> {
         ],
       };
     },
-    90,
+    // Each machine starts an agent process, which is slow on a busy computer.
+    180,
   );
   await createWorkloads(manifests, landscape.client);
   yield await servedCheck(stage, 'birth: the workloads run');
