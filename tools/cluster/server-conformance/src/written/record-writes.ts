@@ -62,6 +62,7 @@ export async function recordWrites(): Promise<readonly Written[]> {
   try {
     await client.create<KubeObject>(resources.shoots, shoot);
     await until(() => updatedMachines(cluster, '1.35.4') === 2);
+    const before = wantedClass(cluster);
     const workers = shoot.spec.provider.workers?.map((pool) => ({
       ...pool,
       machine: { ...pool.machine, image: { name: 'gardenlinux', version: '1592.4.0' } },
@@ -71,7 +72,8 @@ export async function recordWrites(): Promise<readonly Written[]> {
       { namespace: 'garden-dev', name: 'demo' },
       { type: 'merge', body: { spec: { kubernetes: { version: '1.36.2' }, provider: { workers } } } },
     );
-    await until(() => updatedMachines(cluster, '1.36.2') === 2);
+    // The Worker changes before the MachineDeployment does, and in between the machines still have the wanted class.
+    await until(() => wantedClass(cluster) !== before && updatedMachines(cluster, '1.36.2') === 2);
   } finally {
     stopping.abort();
     await Promise.all(running.map(({ stopped }) => stopped));
@@ -83,20 +85,22 @@ export async function recordWrites(): Promise<readonly Written[]> {
 
 type Cluster = Awaited<ReturnType<typeof startTestCluster>>;
 
+function wantedClass(cluster: Cluster): string | undefined {
+  const deployments = cluster.store.list(resources.machineDeployments) as unknown as readonly MachineDeployment[];
+  return deployments.find(({ metadata }) => metadata?.name?.includes('-auto-'))?.spec.template.spec.class.name;
+}
+
 /** Machines of the automatic pool that stand on nodes and have the class of the deployment as it is for this version. */
 function updatedMachines(cluster: Cluster, version: string): number {
   const worker = cluster.store.list(resources.workers)[0] as unknown as
     | { readonly spec: { readonly pools: readonly { readonly kubernetesVersion?: string }[] } }
     | undefined;
   if (worker?.spec.pools[0]?.kubernetesVersion !== version) return 0;
-  const deployments = cluster.store.list(resources.machineDeployments) as unknown as readonly MachineDeployment[];
-  const wanted = deployments.find(({ metadata }) => metadata?.name?.includes('-auto-'));
+  const wanted = wantedClass(cluster);
   const machines = cluster.store.list(resources.machines) as unknown as readonly Machine[];
   return machines.filter(
     ({ metadata, spec }) =>
-      metadata?.name?.includes('-auto-') === true &&
-      metadata.labels?.[marks.machineNode] !== undefined &&
-      spec.class.name === wanted?.spec.template.spec.class.name,
+      metadata?.name?.includes('-auto-') === true && metadata.labels?.[marks.machineNode] !== undefined && spec.class.name === wanted,
   ).length;
 }
 
