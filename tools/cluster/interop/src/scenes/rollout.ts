@@ -60,7 +60,13 @@ export function onceCheck({ history }: Stage): Check {
   const problems = Object.entries(events).flatMap(([what, becomes]) =>
     [...history.countOf(becomes)].filter(([, times]) => times > 1).map(([node, times]) => `${node} was ${what} ${times} times`),
   );
-  return { title: 'every node was cordoned, ordered and updated once', figures: `${history.countOf(isReported).size} nodes`, problems };
+  const { size } = history.countOf(isReported);
+  return {
+    title: 'every node was cordoned, ordered and updated once',
+    figures: `${size} nodes`,
+    // A watch that broke would find no repetition either.
+    problems: [...problems, ...unless(size > 0, 'no update was seen')],
+  };
 }
 
 export async function changeShoot({ landscape }: Stage, change: Change): Promise<void> {
