@@ -44,8 +44,8 @@ const writeVerbs = ['create', 'update', 'patch', 'delete'];
 const keyOf = (plural: string, namespace: string | undefined, name: string): string => `${plural}/${namespace ?? ''}/${name}`;
 
 /**
- * Who made each change: the call that was answered with its version. A binding, an eviction and a removal are answered with something else:
- * of those the one on that object that does such a thing. Else one on that object that was cut off, or `nobody`.
+ * Attributes each change to the call that returned its version. Bindings, evictions and deletions return none, so they are matched by
+ * object and effect. Failing that, an interrupted write to the same object counts; otherwise the change is left unattributed.
  */
 export function attribute(changes: readonly StoredChange[], calls: readonly AuditedCall[]): readonly JudgedWrite[] {
   const byRevision = makersOf(calls);
