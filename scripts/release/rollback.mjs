@@ -12,8 +12,8 @@ import { assertRolledOut } from './installing.mjs';
 import { changelogEntry } from './publishing.mjs';
 import { runIn, scope } from './sandbox.mjs';
 
-/** Stands in for the previous release until there is one. It is also the baseline of `pnpm api`. */
-const beforeFirstRelease = '58ec471b4b91d646c0b213ce6a89035e8710e9f0';
+/** Stands in for the previous release until there is one. It is also the latest baseline of `pnpm api`. */
+const beforeFirstRelease = '1330c7a4ea57332a7456c0b007bd05e8bbde76d6';
 
 const programs = ['controller', 'node-agent', 'cli'];
 

@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readSurface } from './programs/surface.js';
 import type { Surface } from './programs/compare-surfaces.js';
@@ -16,7 +16,17 @@ const files = (directory: string) => ({
   surface: join(directory, 'programs.golden.json'),
 });
 
-export function readBaseline(directory: string): Baseline {
+/**
+ * One baseline per folder.
+ * @throws Error if there is none
+ */
+export function readBaselines(home: string): readonly Baseline[] {
+  const commits = readdirSync(home).sort();
+  if (commits.length === 0) throw new Error(`${home} has no baseline`);
+  return commits.map((commit) => readBaseline(join(home, commit)));
+}
+
+function readBaseline(directory: string): Baseline {
   const { declarations, surface } = files(directory);
   const { commit, ...programs } = JSON.parse(readFileSync(surface, 'utf8')) as { readonly commit: string; readonly programs: Surface };
   return { commit, surface: programs.programs, declarations: unpackDeclarations(readFileSync(declarations, 'utf8')) };
@@ -25,7 +35,8 @@ export function readBaseline(directory: string): Baseline {
 /** Writes down what a built checkout offers. */
 export async function recordBaseline(directory: string, checkout: string, commit: string): Promise<void> {
   const { declarations, surface } = files(directory);
-  mkdirSync(directory, { recursive: true });
+  mkdirSync(join(directory, 'configurations'), { recursive: true });
+  if (!existsSync(join(directory, 'exceptions.json'))) writeFileSync(join(directory, 'exceptions.json'), '[]\n');
   writeFileSync(declarations, packDeclarations(readDeclarations(checkout)));
   writeFileSync(surface, `${JSON.stringify({ commit, programs: await readSurface(checkout) }, undefined, 1)}\n`);
 }

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { readBaseline, recordBaseline } from './baseline.js';
+import { readBaselines, recordBaseline } from './baseline.js';
 import { readExceptions, sortByExceptions } from './exceptions.js';
 import { compareSurfaces } from './programs/compare-surfaces.js';
 import { checkConfigurations, readersOf } from './programs/configurations.js';
@@ -12,34 +12,36 @@ import { readDeclarations } from './types/declarations.js';
 
 const usage = `usage: npm run api [-- --record CHECKOUT]
 
-Tells what programs written against the baseline miss today.
-  --record  takes a built checkout of another commit as the baseline`;
+Tells what programs written against each baseline miss today.
+  --record  adds a built checkout of another commit as a baseline`;
 
 const home = join(import.meta.dirname, '..');
 const root = join(home, '../../..');
-const baseline = join(home, 'baseline');
+const baselines = join(home, 'baselines');
 
 /** Types that users write and no function asks for. */
 const written = ['controller: ControllerConfig', 'admission: AdmissionConfig'];
 
 async function check(): Promise<number> {
-  const { commit, declarations, surface } = readBaseline(baseline);
-  const programs = await readSurface(root);
-  const configurations = await checkConfigurations(join(baseline, 'configurations'), await readersOf(root));
-  const differences = [
-    ...comparePackages(declarations, readDeclarations(root), written),
-    ...compareSurfaces(surface, programs),
-    ...configurations,
-  ];
-  const sorted = sortByExceptions(differences, readExceptions(join(home, 'exceptions.json')));
-  console.log(describe(sorted, commit));
-  return sorted.open.length === 0 ? 0 : 1;
+  const [programs, readers, today] = [await readSurface(root), await readersOf(root), readDeclarations(root)];
+  let open = 0;
+  for (const { commit, declarations, surface } of readBaselines(baselines)) {
+    const differences = [
+      ...comparePackages(declarations, today, written),
+      ...compareSurfaces(surface, programs),
+      ...(await checkConfigurations(join(baselines, commit, 'configurations'), readers)),
+    ];
+    const sorted = sortByExceptions(differences, readExceptions(join(baselines, commit, 'exceptions.json')));
+    console.log(describe(sorted, commit));
+    open += sorted.open.length;
+  }
+  return open === 0 ? 0 : 1;
 }
 
 async function record(checkout: string): Promise<number> {
-  const commit = execFileSync('git', ['rev-parse', '--short', 'HEAD'], { cwd: checkout, encoding: 'utf8' }).trim();
-  await recordBaseline(baseline, checkout, commit);
-  console.log(`the baseline is ${commit} now`);
+  const commit = execFileSync('git', ['rev-parse', '--short=7', 'HEAD'], { cwd: checkout, encoding: 'utf8' }).trim();
+  await recordBaseline(join(baselines, commit), checkout, commit);
+  console.log(`${commit} is a baseline now; add its new configuration keys to baselines/${commit}/configurations`);
   return 0;
 }
 

@@ -190,6 +190,21 @@ export const harmless: readonly Omit<Case, 'told'>[] = [
     after: 'export declare function first<Item>(list: readonly Item[], from?: number): Item | undefined;',
   },
   {
+    title: 'a method of the language gives way to our own',
+    before: 'export declare function f(): Pick<Date, "toString">;',
+    after: 'export declare function f(): { toString(): string };',
+  },
+  {
+    title: 'a conditional type is as it was',
+    before: 'export type Loose<T> = T extends string ? string : T;',
+    after: 'export type Loose<T> = T extends string ? string : T;',
+  },
+  {
+    title: 'a type with a brand grows',
+    before: 'declare const brand: unique symbol;\nexport interface Branded { readonly [brand]: 1 }',
+    after: 'declare const brand: unique symbol;\nexport interface Branded { readonly [brand]: 1; readonly note?: string }',
+  },
+  {
     title: 'a type has moved',
     before: 'export interface Options { readonly a: string }\nexport declare function f(options: Options): void;',
     after: 'interface Base { readonly a: string }\nexport type Options = Base;\nexport declare function f(options: Base): void;',

@@ -16,7 +16,7 @@ const type = 788_968;
 export function comparePackages(before: Declarations, after: Declarations, taken: readonly string[] = []): readonly Difference[] {
   const trees = openTrees({ before, after });
   try {
-    const { checker, exportsOf, isSame, resolve } = trees;
+    const { checker, exportsOf, isDeclaredAlike, resolve } = trees;
     const comparison = createComparison(trees);
     const { compare, tell } = comparison;
     const types: (readonly [string, Type, Type])[] = [];
@@ -31,7 +31,7 @@ export function comparePackages(before: Declarations, after: Declarations, taken
           tell(place, 'is no longer exported');
           continue;
         }
-        if (isSame(name)) continue;
+        if (isDeclaredAlike(name)) continue;
         const [old, current] = [resolve(exported), resolve(counterpart)];
         const isLost = (kind: number): boolean => (old.flags & kind) !== 0 && (current.flags & kind) === 0;
         const isOnlyType = (old.flags & value) !== 0 && areTypes.has(name) && !wereTypes.has(name);

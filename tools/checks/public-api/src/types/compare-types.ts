@@ -5,6 +5,7 @@ import { compareSignatures } from './compare-signatures.js';
 import type { Comparison, Role } from './comparison.js';
 import {
   alternativesOf,
+  argumentsOf,
   callsOf,
   constructorsOf,
   isAnyObject,
@@ -22,6 +23,9 @@ import type { Trees } from './compiler.js';
 
 /** Types that grow while they are unfolded end here. */
 const deepest = 30;
+
+/** The name of a unique symbol ends with a number that differs between the two trees. */
+const keyOf = ({ escapedName }: Symbol): string => String(escapedName).replace(/(?<=^__@.+)@\d+$/, '');
 
 /**
  * Compares types part by part, each in the direction in which it travels: what is handed out must be assignable to what it was, what is
@@ -97,7 +101,7 @@ export function createComparison(trees: Trees): Comparison {
 
   /** Arrays, promises, maps: the same generic type, so its arguments travel as it does. */
   const compareArguments = (before: Type, after: Type, role: Role, place: string): void => {
-    const [old, now] = [before, after].map((type) => checker.getTypeArguments(type as Parameters<typeof checker.getTypeArguments>[0]));
+    const [old, now] = [before, after].map((type) => argumentsOf(checker, type));
     if (old === undefined || now === undefined || old.length !== now.length) {
       const [source, target] = role === 'gives' ? [after, before] : [before, after];
       if (!checker.isTypeAssignableTo(source, target)) tell(place, lost(source, target, role));
@@ -107,12 +111,12 @@ export function createComparison(trees: Trees): Comparison {
   };
 
   const compareProperties = (before: Type, after: Type, role: Role, place: string): void => {
-    const now = new Map(checker.getPropertiesOfType(after).map((property) => [property.escapedName, property]));
+    const now = new Map(checker.getPropertiesOfType(after).map((property) => [keyOf(property), property]));
     const isOpen = checker.getIndexInfosOfType(after).length > 0;
     const old = checker.getPropertiesOfType(before).filter(({ name }) => name !== 'prototype');
     const pairs = old.flatMap((property) => {
-      const counterpart = now.get(property.escapedName);
-      now.delete(property.escapedName);
+      const counterpart = now.get(keyOf(property));
+      now.delete(keyOf(property));
       if (counterpart !== undefined) return [[property, counterpart] as const];
       if (!isOpen) tell(`${place}.${property.name}`, 'is gone');
       return [];

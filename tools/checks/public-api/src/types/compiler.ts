@@ -15,6 +15,8 @@ export interface Trees {
   readonly packageOf: (symbol: Symbol) => string | undefined;
   /** Whether a name of ours means the same in both trees, as far as their texts tell. */
   readonly isSame: (name: string) => boolean;
+  /** The same for its declaration alone: a generic type may still be used with other arguments. */
+  readonly isDeclaredAlike: (name: string) => boolean;
   /** What an export stands for. */
   readonly resolve: (exported: Symbol) => Symbol;
   readonly close: () => void;
@@ -47,7 +49,7 @@ export function openTrees(trees: Readonly<Record<Tree, Declarations>>): Trees {
     if (project === undefined) throw new Error('TypeScript did not open the declarations');
     const { checker, program } = project;
     rememberAnswers(checker);
-    const changed = new Set([...changedNames(trees.before, trees.after), ...genericNames(trees.before)]);
+    const [changed, generic] = [changedNames(trees.before, trees.after), genericNames(trees.before)];
     /** Path below its tree. */
     const fileOf = ({ declarations }: Symbol): string | undefined => {
       const path = declarations[0]?.path ?? '';
@@ -65,7 +67,8 @@ export function openTrees(trees: Readonly<Record<Tree, Declarations>>): Trees {
         return new Map(checker.getExportsOfModule(module).map((symbol) => [symbol.name, symbol]));
       },
       packageOf: (symbol) => fileOf(symbol)?.split('/')[0],
-      isSame: (name) => !changed.has(name),
+      isSame: (name) => !changed.has(name) && !generic.has(name),
+      isDeclaredAlike: (name) => !changed.has(name),
       resolve: (exported) => ((exported.flags & alias) === 0 ? exported : checker.getAliasedSymbol(exported)),
     };
   } catch (error) {

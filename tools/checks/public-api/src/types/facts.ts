@@ -41,8 +41,14 @@ export const alternativesOf = (type: Type): readonly Type[] => (type.isUnionType
 
 const reference = 4;
 
+const isReference = (type: Type): boolean => 'objectFlags' in type && ((type.objectFlags as number) & reference) !== 0;
+
+/** Undefined for a type that is not generic; asking the compiler about one would crash it. */
+export const argumentsOf = (checker: Checker, type: Type): readonly Type[] | undefined =>
+  isReference(type) ? checker.getTypeArguments(type as Parameters<typeof checker.getTypeArguments>[0]) : undefined;
+
 export const isList = (checker: Checker, type: Type): boolean =>
-  'objectFlags' in type && ((type.objectFlags as number) & reference) !== 0 && (checker.isArrayType(type) || checker.isTupleType(type));
+  isReference(type) && (checker.isArrayType(type) || checker.isTupleType(type));
 
 export const callsOf = (checker: Checker, type: Type): readonly Signature[] => checker.getSignaturesOfType(type, call);
 export const constructorsOf = (checker: Checker, type: Type): readonly Signature[] => checker.getSignaturesOfType(type, construct);
