@@ -21,6 +21,7 @@ import {
 import type { PoolPolicy } from '@gardener-inplace/state-machine';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { runPoolController } from '../../src/index.js';
+import { noticing } from '../virtual-pool.js';
 
 export const namespace = 'shoot--dev--demo';
 const updated = { osImage: 'Garden Linux 1592.4.0', kubeletVersion: '1.36.2' };
@@ -53,6 +54,8 @@ export interface Fleet {
   readonly deployments: () => readonly MachineDeployment[];
   /** How often each server went down for an update since the fleet was started. */
   readonly reboots: ReadonlyMap<string, number>;
+  /** Patches of the controller that changed nothing. */
+  readonly inVain: readonly string[];
   readonly stop: () => Promise<void>;
 }
 
@@ -68,6 +71,7 @@ export async function startFleet({ policy, servers, now, saved, failure = () => 
   const stopping = new AbortController();
   const { signal } = stopping;
 
+  const inVain: string[] = [];
   const reboots = new Map<string, number>();
   const hosts = new Map<string, MemoryHost>();
   const kubelets = startKubelets({ ...surroundings, leases: 'none' }, signal);
@@ -100,7 +104,14 @@ export async function startFleet({ policy, servers, now, saved, failure = () => 
     startMachineProvider({ ...surroundings, control: client, target: client, namespace, inventory }, signal).stopped,
     startAgents({ ...surroundings, hosts: (name) => hosts.get(name), update }, signal).stopped,
     runPoolController(
-      { control: client, namespace, policy, log: silentLogger, clock: time.clock, rivalCheckMilliseconds: 600_000 },
+      {
+        control: time.observe(noticing(connection, cluster, inVain)),
+        namespace,
+        policy,
+        log: silentLogger,
+        clock: time.clock,
+        rivalCheckMilliseconds: 600_000,
+      },
       signal,
     ),
   ];
@@ -108,6 +119,7 @@ export async function startFleet({ policy, servers, now, saved, failure = () => 
     cluster,
     client,
     reboots,
+    inVain,
     now: () => new Date(time.clock.now()).toISOString(),
     runUntil: (condition) => time.runUntil(condition),
     nodes: () => list(resources.nodes),

@@ -1,5 +1,5 @@
 import { mkdir, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { marks } from '@gardener-inplace/api';
 import { mergePatchOf } from '@gardener-inplace/kube-runtime';
 import type { TestCluster, WriteRecord } from '@gardener-inplace/test-cluster';
@@ -78,10 +78,11 @@ async function record(scenario: Scenario, keep: (yaml: string) => Promise<void>)
 // Records the states that the tests beside it finish. It is run on the release that is to be recorded, from packages/controller in a
 // checkout of it, built, that this folder was copied into:
 //   tsup test/stored/record.ts --no-config --format esm --external yaml -d .tsbuild/record && node .tsbuild/record/record.js DIRECTORY
+// The directory is named after the release, and gets the scenarios that name it.
 const directory = process.argv[2];
 if (directory === undefined) throw new Error('usage: record.js DIRECTORY');
 await mkdir(directory, { recursive: true });
-for (const scenario of scenarios) {
+for (const scenario of scenarios.filter(({ release }) => release === basename(directory))) {
   const lines = await record(scenario, async (yaml) => writeFile(join(directory, 'saved-cluster.golden.yaml'), yaml));
   await writeFile(join(directory, `${scenario.name}.golden.jsonl`), `${lines.join('\n')}\n`);
   console.log(`${scenario.name}: ${lines.length} states`);

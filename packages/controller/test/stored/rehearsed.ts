@@ -1,7 +1,7 @@
 import { type Machine, type MachineDeployment, type MachineSet, marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { planPool, type PoolSnapshot, readiness, rehearse, type Rehearsal, resultPatch } from '@gardener-inplace/state-machine';
 import { systemOf } from './fleet.js';
-import { helpFrom, isWaitingForPerson, type Scenario, wantedClasses } from './scenarios.js';
+import { helpFrom, isWaitingForPerson, type Scenario, soakMinutes, wantedClasses } from './scenarios.js';
 import type { StoredState } from './stored-states.js';
 
 const ready = [{ type: 'Ready', status: 'True', reason: 'KubeletReady', message: '' }];
@@ -29,7 +29,8 @@ export function rehearseFrom(state: StoredState, scenario: Scenario): Ending {
   const world = rehearse(snapshotOf(state));
   const updatedTwice: string[] = [];
   let time = Date.parse(state.now);
-  for (let idle = 0; idle < 3; time += 60_000) {
+  const longestWait = scenario.policy.soak === undefined ? 3 : 3 + soakMinutes;
+  for (let idle = 0; idle < longestWait; time += 60_000) {
     const now = new Date(time).toISOString();
     const decided = decide(world, scenario, now);
     const lived = live(world, scenario, now, updatedTwice);
@@ -77,7 +78,7 @@ function systemWantedOn({ metadata }: Node, { deployments, machines }: PoolSnaps
   return systemOf(deployment?.spec.template.spec.class.name);
 }
 
-/** Servers boot, nodes come and go with their machines, and pods end that were told to. */
+/** Servers boot, nodes come and go with their machines, and pods start and end. */
 function runMachines(
   { deployments, machines, nodes, pods = [] }: PoolSnapshot,
   { perform, change }: Doing,
@@ -106,6 +107,10 @@ function runMachines(
     else if (!conditions.some((condition) => condition.type === 'Ready' && condition.status === 'True'))
       change('nodes', name, { status: { conditions: [...conditions.filter(({ type }) => type !== 'Ready'), ...ready], nodeInfo } });
   }
+  for (const { metadata } of pods.filter(({ spec, status }) => spec?.nodeName !== undefined && status?.phase === 'Pending'))
+    change('pods', metadata?.name ?? '', {
+      status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: now }] },
+    });
   for (const { metadata } of pods.filter((pod) => pod.metadata?.deletionTimestamp !== undefined)) {
     const { name = '', uid = '' } = metadata ?? {};
     perform({ verb: 'delete', store: 'target', resource: resources.pods, object: { name }, uid }, now);

@@ -4,6 +4,8 @@ import { type Fleet, namespace } from './fleet.js';
 
 export interface Scenario {
   readonly name: string;
+  /** The commit that recorded it, and the folder of its states. */
+  readonly release: string;
   readonly policy: PoolPolicy;
   readonly servers: readonly string[];
   readonly deployments: readonly MachineDeployment[];
@@ -17,10 +19,11 @@ interface Shape {
   readonly zones?: readonly string[];
   readonly replicas?: number;
   readonly surge?: number;
+  readonly unavailable?: number;
   readonly type?: 'Auto' | 'Manual';
 }
 
-const deploymentsOf = ({ zones = ['z1'], replicas = 2, surge = 0, type = 'Auto' }: Shape): readonly MachineDeployment[] =>
+const deploymentsOf = ({ zones = ['z1'], replicas = 2, surge = 0, unavailable = 1, type = 'Auto' }: Shape): readonly MachineDeployment[] =>
   zones.map((zone) => ({
     apiVersion: 'machine.sapcloud.io/v1alpha1',
     kind: 'MachineDeployment',
@@ -29,7 +32,7 @@ const deploymentsOf = ({ zones = ['z1'], replicas = 2, surge = 0, type = 'Auto' 
       replicas,
       revisionHistoryLimit: 0,
       selector: { matchLabels: { name: `pool-${zone}` } },
-      strategy: { type: 'InPlaceUpdate', inPlaceUpdate: { maxSurge: surge, maxUnavailable: 1, orchestrationType: type } },
+      strategy: { type: 'InPlaceUpdate', inPlaceUpdate: { maxSurge: surge, maxUnavailable: unavailable, orchestrationType: type } },
       template: {
         metadata: { labels: { name: `pool-${zone}`, [marks.pool]: 'pool' } },
         spec: { class: { kind: 'MachineClass', name: 'metal-v1' } },
@@ -37,7 +40,7 @@ const deploymentsOf = ({ zones = ['z1'], replicas = 2, surge = 0, type = 'Auto' 
     },
   }));
 
-const courses: readonly Omit<Scenario, 'policy'>[] = [
+const courses: readonly Omit<Scenario, 'policy' | 'release'>[] = [
   { name: 'automatic', servers: ['node-0', 'node-1'], deployments: deploymentsOf({}) },
   { name: 'manual', servers: ['node-0', 'node-1'], deployments: deploymentsOf({ type: 'Manual' }) },
   { name: 'failed', servers: ['node-0', 'node-1'], deployments: deploymentsOf({}), failsOnce: true },
@@ -50,13 +53,26 @@ const courses: readonly Omit<Scenario, 'policy'>[] = [
 const isToldByMachines = ({ name }: { readonly name: string }): boolean => name === 'surge' || name === 'zones';
 
 /** Every course of a rollout, in the vocabulary of Gardener's components and in that of GEP-0031. */
-export const scenarios: readonly Scenario[] = courses.flatMap((course) =>
+const firstScenarios: readonly Scenario[] = courses.flatMap((course) =>
   (isToldByMachines(course) ? (['shipped'] as const) : (['shipped', 'gep'] as const)).map((vocabulary) => ({
     ...course,
     name: `${course.name}-${vocabulary}`,
+    release: '58ec471',
     policy: { vocabulary },
   })),
 );
+
+export const soakMinutes = 10;
+
+export const withCanary: Scenario = {
+  name: 'canary-shipped',
+  release: '1330c7a',
+  policy: { vocabulary: 'shipped', canary: 1, soak: `${soakMinutes}m`, maxUnavailable: 2, pauseBetweenWaves: '1m' },
+  servers: ['node-0', 'node-1', 'node-2', 'node-3'],
+  deployments: deploymentsOf({ replicas: 4, unavailable: 2 }),
+};
+
+export const scenarios: readonly Scenario[] = [...firstScenarios, withCanary];
 
 /** Names the machine class that every machine must have from now on. */
 export async function useClass({ client, deployments }: Fleet, name: string): Promise<void> {

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from '@jest/globals';
-import type { Machine, MachineDeployment, MachineSet, Node } from '@gardener-inplace/api';
+import { type Machine, type MachineDeployment, type MachineSet, marks, type Node } from '@gardener-inplace/api';
 import { decodeNode } from '@gardener-inplace/state-machine';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { parse } from 'yaml';
 import { type Fleet, startFleet, systemOf } from './fleet.js';
 import { rehearseFrom } from './rehearsed.js';
-import { classesOf, isClean, rollOut, type Scenario, scenarios, wantedClasses } from './scenarios.js';
+import { classesOf, isClean, rollOut, type Scenario, scenarios, soakMinutes, wantedClasses, withCanary } from './scenarios.js';
 import { readStates, savedCluster, type StoredState } from './stored-states.js';
 
 interface Pool {
@@ -45,7 +45,7 @@ const keepsMachines = ({ name }: Scenario): boolean => !name.startsWith('surge')
 
 describe('a rollout that an earlier release left half way', () => {
   it.each(scenarios)('$name: ends well from every state that was stored', (scenario) => {
-    const states = readStates(scenario.name);
+    const states = readStates(scenario);
     expect(states.length).toBeGreaterThan(30);
     for (const [index, state] of states.entries()) {
       const { snapshot, updatedTwice } = rehearseFrom(state, scenario);
@@ -61,11 +61,11 @@ describe('a rollout that an earlier release left half way', () => {
 function landmarks() {
   const seen = new Set<string>();
   return scenarios.flatMap((scenario) =>
-    readStates(scenario.name).flatMap((state) => {
+    readStates(scenario).flatMap((state) => {
       const nodes = Object.values(state.objects).filter(({ kind }) => kind === 'Node') as unknown as readonly Node[];
       return nodes.flatMap((node) => {
         const { phase } = decodeNode(node);
-        const landmark = `${scenario.policy.vocabulary} ${phase}`;
+        const landmark = `${scenario.release} ${scenario.policy.vocabulary} ${phase}`;
         if (seen.has(landmark)) return [];
         seen.add(landmark);
         return [{ name: scenario.name, phase, scenario, state }];
@@ -78,7 +78,7 @@ describe('the controller on a saved cluster of an earlier release', () => {
   let fleet: Fleet;
   afterEach(() => fleet.stop());
   it('opens the file whole, and goes on', async () => {
-    const saved = readFileSync(join(import.meta.dirname, 'saved-cluster.golden.yaml'), 'utf8');
+    const saved = readFileSync(join(import.meta.dirname, '58ec471/saved-cluster.golden.yaml'), 'utf8');
     const [scenario] = scenarios;
     const cluster = await startTestCluster();
     cluster.load(saved);
@@ -91,12 +91,29 @@ describe('the controller on a saved cluster of an earlier release', () => {
     expect(ending(pool)).toEqual(goodEnding(pool));
   });
 
+  it('lets the canary of 1330c7a soak to its end, and takes no second one', async () => {
+    const states = readStates(withCanary);
+    const isBack = ({ objects }: StoredState): boolean => objects['Node node-0']?.metadata.annotations?.[marks.lastUpdate] !== undefined;
+    const back = states.find(isBack)!;
+    const soaking = states.findLast(({ now }) => Date.parse(now) < Date.parse(back.now) + 60_000)!;
+    const minutesSoaked = (): number => (Date.parse(fleet.now()) - Date.parse(back.now)) / 60_000;
+    const selected = (): number => fleet.nodes().filter(({ metadata }) => metadata?.annotations?.[marks.target] !== undefined).length;
+    const halfWay = new Date(Date.parse(back.now) + soakMinutes * 30_000).toISOString();
+    fleet = await startFleet({ ...withCanary, now: halfWay, saved: savedCluster(soaking) });
+    await fleet.runUntil(() => selected() > 0);
+    expect(Math.floor(minutesSoaked())).toBe(soakMinutes);
+    await rollOut(fleet, withCanary);
+    expect([...fleet.reboots.keys()].toSorted()).toEqual(['node-1', 'node-2', 'node-3']);
+    expect(minutesSoaked()).toBeLessThan(2 * soakMinutes);
+  });
+
   it.each(landmarks())('$name: goes on from $phase', async ({ scenario, state }) => {
     fleet = await startFleet({ ...scenario, now: state.now, saved: savedCluster(state) });
     await rollOut(fleet, scenario);
     const pool = { deployments: fleet.deployments(), machineSets: fleet.sets(), machines: fleet.machines(), nodes: fleet.nodes() };
     expect(ending(pool)).toEqual(goodEnding(pool));
     expect([...fleet.reboots.values()].filter((times) => times > 1)).toEqual([]);
+    expect(fleet.inVain).toEqual([]);
     if (keepsMachines(scenario))
       expect(pool.machines.map(({ metadata }) => metadata?.uid).toSorted()).toEqual(uidsOf(state, 'Machine').toSorted());
   });

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Condition, ObjectMeta } from '@gardener-inplace/api';
+import type { Scenario } from './scenarios.js';
 
 export interface StoredObject {
   readonly kind: string;
@@ -19,9 +20,9 @@ export interface StoredState {
 }
 
 /** The recorded states of a scenario: every line says what changed since the one before it. */
-export function readStates(scenario: string): readonly StoredState[] {
+export function readStates({ release, name }: Scenario): readonly StoredState[] {
   let objects: unknown = {};
-  const lines = readFileSync(join(import.meta.dirname, `${scenario}.golden.jsonl`), 'utf8')
+  const lines = readFileSync(join(import.meta.dirname, release, `${name}.golden.jsonl`), 'utf8')
     .trim()
     .split('\n');
   return lines.map((line) => {

@@ -5,12 +5,18 @@ import { readStates, type StoredNode, wakeUp } from './stored-node.js';
 import { ordered, osRelease, superviseUntilIdle } from './updates.js';
 
 const courses = [
-  { course: 'updated-shipped', states: 38, vocabulary: 'shipped' },
-  { course: 'updated-gep', states: 38, vocabulary: 'gep' },
-  { course: 'failed-shipped', states: 22, vocabulary: 'shipped' },
-  { course: 'failed-gep', states: 22, vocabulary: 'gep' },
-  { course: 'retried', states: 42, vocabulary: 'shipped' },
-  { course: 'replaced', states: 47, vocabulary: 'shipped' },
+  { release: '58ec471', course: 'updated-shipped', states: 38, vocabulary: 'shipped' },
+  { release: '58ec471', course: 'updated-gep', states: 38, vocabulary: 'gep' },
+  { release: '58ec471', course: 'failed-shipped', states: 22, vocabulary: 'shipped' },
+  { release: '58ec471', course: 'failed-gep', states: 22, vocabulary: 'gep' },
+  { release: '58ec471', course: 'retried', states: 42, vocabulary: 'shipped' },
+  { release: '58ec471', course: 'replaced', states: 47, vocabulary: 'shipped' },
+  { release: '1330c7a', course: 'updated-shipped', states: 47, vocabulary: 'shipped' },
+  { release: '1330c7a', course: 'updated-gep', states: 47, vocabulary: 'gep' },
+  { release: '1330c7a', course: 'failed-shipped', states: 32, vocabulary: 'shipped' },
+  { release: '1330c7a', course: 'failed-gep', states: 32, vocabulary: 'gep' },
+  { release: '1330c7a', course: 'retried', states: 51, vocabulary: 'shipped' },
+  { release: '1330c7a', course: 'replaced', states: 56, vocabulary: 'shipped' },
 ] as const;
 
 const success = { shipped: { [marks.updateResult]: 'successful' }, gep: { [marks.updateSuccessful]: 'true' } } as const;
@@ -42,35 +48,38 @@ async function finish(stored: StoredNode, secret: Secret, vocabulary: 'gep' | 's
 }
 
 describe('a node whose agent of an earlier release was killed', () => {
-  it.each(courses)('$course: is brought to its wanted state from every moment', async ({ course, states, vocabulary }) => {
-    const stored = readStates(course);
-    const { secret } = stored.at(-1)!;
-    expect(stored).toHaveLength(states);
-    for (const [index, state] of stored.entries()) {
-      const memory = await finish(state, secret, vocabulary);
-      const { labels = {}, annotations = {} } = memory.node()?.metadata ?? {};
-      const textOf = (path: string): string | undefined => memory.files.get(path)?.content;
-      expect({
-        index,
-        isSuccessful: has(memory, success[vocabulary]),
-        hasFailed: has(memory, failure[vocabulary]),
-        checksum: annotations[marks.appliedChecksum],
-        files: ['/etc/old', '/etc/passing', '/etc/new', '/opt/bin/kubelet'].map(textOf),
-        units: ['extra.service', 'extra.service.d/10.conf'].map((unit) => textOf(`/etc/systemd/system/${unit}`)),
-        updates: memory.commands.length,
-        pods: [...memory.pods.keys()],
-        secretName: labels[marks.nodeAgentSecretName],
-      }).toEqual({
-        index,
-        isSuccessful: true,
-        hasFailed: false,
-        checksum: secret.metadata?.annotations?.[marks.secretChecksum],
-        files: [undefined, undefined, 'new', 'kubelet:1.32.0:kubelet'],
-        units: ['[Service]', 'x'],
-        updates: state.osRelease === osRelease('1.1.0') ? 0 : 1,
-        pods: Object.keys(successors(state)),
-        secretName: 'gardener-node-agent-worker-1',
-      });
-    }
-  });
+  it.each(courses)(
+    '$release, $course: is brought to its wanted state from every moment',
+    async ({ release, course, states, vocabulary }) => {
+      const stored = readStates(release, course);
+      const { secret } = stored.at(-1)!;
+      expect(stored).toHaveLength(states);
+      for (const [index, state] of stored.entries()) {
+        const memory = await finish(state, secret, vocabulary);
+        const { labels = {}, annotations = {} } = memory.node()?.metadata ?? {};
+        const textOf = (path: string): string | undefined => memory.files.get(path)?.content;
+        expect({
+          index,
+          isSuccessful: has(memory, success[vocabulary]),
+          hasFailed: has(memory, failure[vocabulary]),
+          checksum: annotations[marks.appliedChecksum],
+          files: ['/etc/old', '/etc/passing', '/etc/new', '/opt/bin/kubelet'].map(textOf),
+          units: ['extra.service', 'extra.service.d/10.conf'].map((unit) => textOf(`/etc/systemd/system/${unit}`)),
+          updates: memory.commands.length,
+          pods: [...memory.pods.keys()],
+          secretName: labels[marks.nodeAgentSecretName],
+        }).toEqual({
+          index,
+          isSuccessful: true,
+          hasFailed: false,
+          checksum: secret.metadata?.annotations?.[marks.secretChecksum],
+          files: [undefined, undefined, 'new', 'kubelet:1.32.0:kubelet'],
+          units: ['[Service]', 'x'],
+          updates: state.osRelease === osRelease('1.1.0') ? 0 : 1,
+          pods: Object.keys(successors(state)),
+          secretName: 'gardener-node-agent-worker-1',
+        });
+      }
+    },
+  );
 });

@@ -16,9 +16,9 @@ export interface StoredNode {
 }
 
 /** The recorded states of one course of events: every line says what changed since the one before it. */
-export function readStates(course: string): readonly StoredNode[] {
+export function readStates(release: string, course: string): readonly StoredNode[] {
   let state: unknown = {};
-  const lines = readFileSync(join(import.meta.dirname, `${course}.golden.jsonl`), 'utf8')
+  const lines = readFileSync(join(import.meta.dirname, release, `${course}.golden.jsonl`), 'utf8')
     .trim()
     .split('\n');
   return lines.map((line) => {

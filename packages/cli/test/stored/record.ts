@@ -1,0 +1,31 @@
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { marks } from '@gardener-inplace/api';
+import { candidate, interruptAt, startShootCluster } from '../conductor/shoot-cluster.js';
+
+// Records the clusters that the tests beside it finish. Run it in packages/cli of a built checkout of the release:
+//   tsup test/stored/record.ts --no-config --format esm --external @gardener-inplace/test-cluster -d .tsbuild/record && node .tsbuild/record/record.js DIRECTORY
+const directory = process.argv[2];
+if (directory === undefined) throw new Error('usage: record.js DIRECTORY');
+await mkdir(directory, { recursive: true });
+
+const shoot = await startShootCluster(['a', 'b', 'c', 'd']);
+const save = (name: string): Promise<void> => writeFile(join(directory, `${name}.golden.yaml`), shoot.cluster.save());
+const roll = (time: string, until: string, flags = '') =>
+  shoot.run(`roll gpu --yes${flags}`, { ...interruptAt(until), now: () => new Date(`2026-11-30T${time}:00Z`) });
+shoot.onSelected = () => undefined;
+
+await roll('12:00', 'pool gpu:', ' --canary 1 --soak 1h --max-unavailable 2');
+await save('canary-away');
+
+shoot.finish('a');
+await roll('12:10', 'lasts until');
+await save('soaking');
+
+await roll('13:10', '2 away');
+shoot.put('c', { ...candidate, [marks.selected]: 'true', [marks.updateResult]: 'failed' }, 'UpdateFailed');
+const stored = new AbortController();
+shoot.cluster.onWrite(({ resource }) => resource.kind === 'Lease' && stored.abort());
+await shoot.run('roll gpu --yes', { signal: stored.signal, now: () => new Date('2026-11-30T13:15:00Z') });
+await save('failed');
+await shoot.stop();
