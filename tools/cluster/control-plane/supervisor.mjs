@@ -2,11 +2,12 @@
 // one goes away, also by kill -9: then its end of the channel closes. It stays plain JavaScript so that it starts from
 // the sources too.
 import { spawn } from 'node:child_process';
-import { mkdtempSync, openSync, closeSync, rmSync } from 'node:fs';
+import { closeSync, cpSync, mkdtempSync, openSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 
 const folder = mkdtempSync(join(tmpdir(), 'control-plane-'));
+const [logFolder] = process.argv.slice(2);
 const running = new Map();
 let ending = false;
 
@@ -40,7 +41,12 @@ const end = async () => {
   if (ending) return;
   ending = true;
   await Promise.all([...running.keys()].map((name) => kill({ name, signal: 'SIGKILL' })));
-  rmSync(folder, { recursive: true, force: true });
+  try {
+    const logs = logFolder ? readdirSync(folder).filter((name) => name.endsWith('.log')) : [];
+    for (const name of logs) cpSync(join(folder, name), join(logFolder, basename(folder), name));
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
   process.exit(0);
 };
 

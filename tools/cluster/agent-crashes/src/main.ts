@@ -21,7 +21,7 @@ async function main(): Promise<boolean> {
     options: { all: flag, 'every-point': flag, list: flag, trace: flag, help: flag },
   });
   if (values.help === true || process.platform !== 'linux') {
-    console.log(values.help === true ? usage : 'The node agent runs only on Linux.\n0 passed, 0 failed, 1 skipped');
+    console.log(values.help === true ? usage : 'skipped: the node agent runs only on Linux.\n0 passed, 0 failed, 1 skipped');
     return true;
   }
   process.umask(0o022);
@@ -40,5 +40,5 @@ try {
   console.log('0 passed, 1 failed, 0 skipped');
   process.exitCode = 1;
 }
-// Cases may still be running if time ran out.
+// Cases may still be running if one of them hangs.
 process.stdout.write('', () => process.exit());

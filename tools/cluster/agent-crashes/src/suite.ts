@@ -21,12 +21,10 @@ export interface Options {
 
 /** Without --all, this many cases are played of each scenario and ending. */
 const sampleSize = 6;
-/** Without --all, the run ends after this many seconds. */
-const sampleSeconds = 220;
 /** A case takes a few seconds; one that takes this long hangs. */
 const caseSeconds = 120;
 
-/** Returns whether everything that was played passed. */
+/** Returns whether every case passed. */
 export async function runSuite(folder: string, options: Options): Promise<boolean> {
   const setup = await prepare(folder);
   const references = new Map<Scenario, Promise<Outcome>>();
@@ -54,15 +52,10 @@ export async function runSuite(folder: string, options: Options): Promise<boolea
       if (played % 100 === 0) console.log(`${played} of ${cases.length} after ${Math.round(process.uptime())} s`);
     }
   };
-  const finished = Promise.all(Array.from({ length: options.trace === true ? 1 : Math.min(availableParallelism() + 1, 8) }, work));
-  await (options.all === true ? finished : Promise.race([finished, sleep(Math.max(0, sampleSeconds - process.uptime()) * 1000)]));
-  const skipped = cases.length - count.passed - count.failed;
-  if (skipped > 0) console.log(`${skipped} cases were skipped because ${sampleSeconds} s had passed.`);
-  const isEnough = count.passed + count.failed >= Math.min(cases.length, fixedCases.length);
-  if (!isEnough) console.log('Too few cases were played to count as a pass.');
+  await Promise.all(Array.from({ length: options.trace === true ? 1 : Math.min(availableParallelism() + 1, 8) }, work));
   if (count.failed > 0) console.log('To replay a case: pnpm agent-crashes --trace NAME');
-  console.log(`${count.passed} passed, ${count.failed} failed, ${skipped} skipped`);
-  return count.failed === 0 && isEnough;
+  console.log(`${count.passed} passed, ${count.failed} failed, 0 skipped`);
+  return count.failed === 0;
 }
 
 async function prepare(folder: string): Promise<Setup> {
@@ -89,10 +82,8 @@ async function selectCases({ names, all, everyPoint }: Options, reference: Refer
   }
   if (recorded.length > 0 && everyPoint !== true) console.log('Of crashes that leave the same world, only the first is a case.');
   if (recorded.length > 0 && all !== true) console.log(`This is a sample of ${groups.flat().length} such cases; --all plays them all.`);
-  // Groups take turns, so a run that is cut short has still played a part of each.
-  const turns = all === true ? Math.max(0, ...groups.map(({ length }) => length)) : sampleSize;
-  const inTurns = Array.from({ length: turns }, (_, turn) => groups.flatMap((group) => group[turn] ?? []));
-  const cases = [...new Map([...named, ...fixedCases.filter(isWanted), ...inTurns.flat()].map((one) => [one.name, one])).values()];
+  const chosen = groups.flatMap((group) => (all === true ? group : group.slice(0, sampleSize)));
+  const cases = [...new Map([...named, ...fixedCases.filter(isWanted), ...chosen].map((one) => [one.name, one])).values()];
   const unknown = prefixes.find((prefix) => !cases.some(({ name }) => name.startsWith(prefix)));
   if (unknown !== undefined) throw new Error(`no case starts with "${unknown}"; --all --list prints the names`);
   return cases;

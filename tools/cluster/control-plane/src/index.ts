@@ -11,8 +11,9 @@ export {
   serviceAccountKeys,
   signingRequest,
 } from './certificates/authority.js';
+export { logFolder, logKeeper, logsVariable, withOwnLogs } from './logs.js';
 export { ControlPlaneProblem } from './problem.js';
 export type { ControlPlane, ControlPlaneOptions } from './server/control-plane.js';
 export { defaultControllers } from './server/arguments.js';
-export { freePorts } from './server/free-ports.js';
+export { freePorts, retryTakenPorts } from './server/free-ports.js';
 export { startControlPlane } from './server/start-control-plane.js';

@@ -1,23 +1,25 @@
-import { ControlPlaneProblem, findControlPlane } from '@gardener-inplace-tools/control-plane';
+import { ControlPlaneProblem, findControlPlane, withOwnLogs } from '@gardener-inplace-tools/control-plane';
 import { type Suite, Unavailable } from './check.js';
 import { declaredFeatures } from './declared-features/suite.js';
 import { image } from './image/suite.js';
 import { manifests } from './manifests/suite.js';
 import { scenes } from './real-node/scenes/scenes.js';
 import { realNode } from './real-node/suite.js';
-import { simulation } from './simulation/suite.js';
+import { lifeChecks } from './simulation/life/life.js';
+import { rolloutChecks } from './simulation/rollout/rollout.js';
 
 const names = process.argv.slice(2).filter((argument) => argument !== '--require');
 const askedScenes = names.filter((name) => scenes.has(name));
-const asked = names.map((name) => (scenes.has(name) ? 'real-node' : name));
+const asked = names.flatMap((name) => (name === 'simulation' ? ['life', 'rollout'] : [scenes.has(name) ? 'real-node' : name]));
 
-/** `simulation` is last: it goes on to listen to signals, and would end the process before another suite has cleaned up. */
+/** `rollout` is last: it goes on to listen to signals, and would end the process before another suite has cleaned up. */
 const suites: Readonly<Record<string, Suite>> = {
   'declared-features': declaredFeatures,
   manifests,
   image,
   'real-node': () => realNode(askedScenes),
-  simulation,
+  life: lifeChecks,
+  rollout: rolloutChecks,
 };
 
 const totals = { passed: 0, failed: 0, skipped: 0 };
@@ -59,7 +61,10 @@ if (unknown.length > 0) {
 } else if (found.from === 'kubeconfig') {
   skip(wanted.length, 'KUBECONFIG is set, and the suites need clusters of their own');
 } else {
-  for (const [name, suite] of wanted) await run(name, suite);
+  for (const [name, suite] of wanted) {
+    const { failed } = totals;
+    await withOwnLogs(name, () => run(name, suite).then(() => totals.failed === failed));
+  }
 }
 console.log(`${totals.passed} passed, ${totals.failed} failed, ${totals.skipped} skipped`);
 process.exitCode = totals.failed === 0 ? 0 : 1;

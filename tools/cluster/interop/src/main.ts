@@ -1,20 +1,21 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { interruption } from '@gardener-inplace-examples/quickstart';
-import { findControlPlane } from '@gardener-inplace-tools/control-plane';
+import { findControlPlane, findGo } from '@gardener-inplace-tools/control-plane';
 import { buildOriginals } from './programs/originals.js';
 import { type Play, playScenes } from './scenes/play.js';
-import { figures, type Scene, scenes } from './scenes/scenes.js';
+import { figures, programsOf, type Scene, scenes } from './scenes/scenes.js';
 
 /** Each scene keeps about half a processor busy, and is slow to start where others are starting. */
 const defaultAtOnce = Math.min(4, availableParallelism());
 
-const usage = `usage: npm run interop -- [SCENE…] [--all] [--figures] [--list] [--keep] [--at-once N]
+const usage = `usage: npm run interop -- [SCENE…] [--all] [--figures] [--list] [--build] [--keep] [--at-once N]
 
 Plays real rollouts beside Gardener's own components, on two real API servers.
   --all        every scene, not only the default ones
   --figures    counts writes per node, ours beside machine-controller-manager's
   --list       names all scenes
+  --build      only builds Gardener's programs for these scenes
   --keep       leaves logs and the machines' files where they are
   --at-once N  plays so many scenes side by side; ${defaultAtOnce} on this machine`;
 
@@ -37,6 +38,7 @@ async function main(): Promise<number> {
       all: { type: 'boolean' },
       figures: { type: 'boolean' },
       list: { type: 'boolean' },
+      build: { type: 'boolean' },
       keep: { type: 'boolean' },
       'at-once': { type: 'string', default: String(defaultAtOnce) },
       help: { type: 'boolean', short: 'h' },
@@ -59,13 +61,15 @@ async function main(): Promise<number> {
     return 0;
   }
   const asked = scenes.filter(isAsked);
-  const extra = asked.flatMap(({ programs = [] }) => programs);
-  const originals = whyNot() ?? buildOriginals(extra, console.log);
+  const unavailable = whyNot();
+  const originals = unavailable ?? buildOriginals(asked.flatMap(programsOf), console.log);
   if (typeof originals === 'string') {
-    console.log(`skipped: ${originals}`);
-    console.log(`0 passed, 0 failed, ${asked.length} skipped`);
-    return 0;
+    const isBroken = unavailable === undefined && findGo().ok;
+    console.log(`${isBroken ? 'FAIL' : 'skipped:'} ${originals}`);
+    console.log(isBroken ? '0 passed, 1 failed, 0 skipped' : `0 passed, 0 failed, ${asked.length} skipped`);
+    return isBroken ? 1 : 0;
   }
+  if (values.build) return 0;
   const begun = performance.now();
   playing = playScenes(asked, { originals, keep: values.keep === true, atOnce: Math.min(atOnce, asked.length), print: console.log });
   const { passed, failed, skipped } = await playing.ended;

@@ -16,7 +16,7 @@ export const judgeGo = (version: string | undefined): Go => {
     : { ok: false, reason: `${version || 'this Go'} is older than go1.${oldest}` };
 };
 
-export const findGo = (): Go => {
-  const asked = spawnSync('go', ['env', 'GOVERSION'], { cwd: tmpdir(), encoding: 'utf8', env: { ...process.env, GOTOOLCHAIN: 'local' } });
+export const findGo = (env: NodeJS.ProcessEnv = process.env): Go => {
+  const asked = spawnSync('go', ['env', 'GOVERSION'], { cwd: tmpdir(), encoding: 'utf8', env: { ...env, GOTOOLCHAIN: 'local' } });
   return judgeGo(asked.status === 0 ? asked.stdout.trim() : undefined);
 };

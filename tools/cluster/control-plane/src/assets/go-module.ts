@@ -39,16 +39,13 @@ export const readGoModule = (goMod = readFileSync(join(moduleFolder, 'go.mod'), 
   return { kubernetes, etcd: versionOf(goMod, 'go.etcd.io/etcd/server/v3'), linkerFlags: linkerFlagsOf(kubernetes) };
 };
 
+/** The project's folder among the caches of this machine. */
+export const cacheHome = (env: NodeJS.ProcessEnv): string => join(env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'gardener-inplace');
+
 /** Where the binaries of this module are kept, for every clone on the machine: another version is another folder. */
 export const cacheFolder = (env: NodeJS.ProcessEnv = process.env): string => {
   const { kubernetes, etcd, linkerFlags } = readGoModule();
   const sums = readFileSync(join(moduleFolder, 'go.sum'));
   const hash = createHash('sha256').update(linkerFlags).update(sums).digest('hex').slice(0, 8);
-  const caches = env['XDG_CACHE_HOME'] || join(homedir(), '.cache');
-  return join(
-    caches,
-    'gardener-inplace',
-    'control-plane',
-    `kubernetes-${kubernetes}-etcd-${etcd}-${process.platform}-${process.arch}-${hash}`,
-  );
+  return join(cacheHome(env), 'control-plane', `kubernetes-${kubernetes}-etcd-${etcd}-${process.platform}-${process.arch}-${hash}`);
 };

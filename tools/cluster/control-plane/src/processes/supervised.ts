@@ -2,6 +2,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { rm } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
+import { logFolder } from '../logs.js';
 
 const supervisor = fileURLToPath(new URL('../../supervisor.mjs', import.meta.url));
 
@@ -17,7 +18,7 @@ interface Waiting {
 
 /** Programs that never outlive this process, whatever ends it. */
 export interface Supervised {
-  /** Where their data and logs are (`NAME.log`). Removed with them. */
+  /** Where their data and logs are (`NAME.log`). Removed with them, after the logs were copied to `logFolder()`. */
   readonly folder: string;
   readonly pid: number;
   /** @throws where the file can't be started */
@@ -32,7 +33,7 @@ export interface Supervised {
 
 /** Starts the supervisor, a process of its own group. */
 export async function startSupervisor(): Promise<Supervised> {
-  const child = fork(supervisor, { detached: true, execArgv: [], stdio: ['ignore', 'ignore', 'ignore', 'ipc'] });
+  const child = fork(supervisor, [logFolder() ?? ''], { detached: true, execArgv: [], stdio: ['ignore', 'ignore', 'ignore', 'ipc'] });
   const waiting = new Map<number, Waiting>();
   const exits = new Map<string, string>();
   let lastId = 0;

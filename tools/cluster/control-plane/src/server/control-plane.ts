@@ -17,7 +17,7 @@ export interface ControlPlaneOptions {
   readonly audit?: readonly object[];
   /** Whether pods need their service account and get its token, as in a real cluster. Default: false. */
   readonly serviceAccounts?: boolean;
-  /** Default 60. */
+  /** Default 120. */
   readonly readyWithinSeconds?: number;
 }
 

@@ -11,18 +11,27 @@ const lastLines = async (file: string): Promise<string> => {
 
 /**
  * Asks again and again until the answer is yes; trouble in asking means no.
- * @throws ControlPlaneProblem with the program's last words when it ended meanwhile or the time is over
+ * @param names the program, then those that it cannot become ready without
+ * @throws ControlPlaneProblem with a program's last lines if one of them ends meanwhile, or the time is over
  */
-export async function untilReady(programs: Supervised, name: string, seconds: number, isReady: () => Promise<boolean>): Promise<void> {
+export async function untilReady(
+  programs: Supervised,
+  names: readonly [string, ...string[]],
+  seconds: number,
+  isReady: () => Promise<boolean>,
+): Promise<void> {
   const end = performance.now() + seconds * 1_000;
   for (;;) {
-    if (await isReady().catch(() => false)) return;
-    const exit = programs.exitOf(name);
-    const isLate = performance.now() > end;
-    if (exit !== undefined || isLate) {
-      throw new ControlPlaneProblem(exit === undefined ? 'NOT_READY' : 'NOT_STARTED', {
-        where: name,
-        detail: `${exit === undefined ? `was not ready within ${seconds} s` : `ended (${exit})`}: ${await lastLines(join(programs.folder, `${name}.log`))}`,
+    const hasAnswered = await isReady().catch(() => false);
+    // If the program has ended, the answer came from the process that took its port.
+    const ended = names.findLast((name) => programs.exitOf(name) !== undefined);
+    if (hasAnswered && ended === undefined) return;
+    if (ended !== undefined || performance.now() > end) {
+      const where = ended ?? names[0];
+      const what = ended === undefined ? `was not ready within ${seconds} s` : `ended (${programs.exitOf(ended)})`;
+      throw new ControlPlaneProblem(ended === undefined ? 'NOT_READY' : 'NOT_STARTED', {
+        where,
+        detail: `${what}: ${await lastLines(join(programs.folder, `${where}.log`))}`,
         help: 'its log says why; a busy machine may need more readyWithinSeconds',
       });
     }

@@ -6,6 +6,7 @@ import { apiServerArguments, controllerManagerArguments, defaultControllers, etc
 import { ask } from './ask.js';
 import type { ControlPlane, ControlPlaneOptions } from './control-plane.js';
 import { compactHistory } from './etcd-history.js';
+import { retryTakenPorts } from './free-ports.js';
 import { kubeconfigOf } from './kubeconfig.js';
 import { untilReady } from './ready.js';
 import { prepare, type Prepared } from './write-files.js';
@@ -14,21 +15,16 @@ import { prepare, type Prepared } from './write-files.js';
  * Starts the programs of a KUBEBUILDER_ASSETS folder, and answers when the last of them is ready.
  * @throws ControlPlaneProblem with a program's last words when one doesn't become ready; nothing is left running then
  */
-export async function startComponents(binaries: string, options: ControlPlaneOptions): Promise<ControlPlane> {
-  for (let attempt = 1; ; attempt += 1) {
+export const startComponents = (binaries: string, options: ControlPlaneOptions): Promise<ControlPlane> =>
+  retryTakenPorts(async () => {
     const programs = await startSupervisor();
     try {
       return await startAll(programs, binaries, options, await prepare(programs.folder, options));
     } catch (error) {
       await programs.end();
-      if (attempt === mostAttempts || !isTaken(error)) throw error;
+      throw error;
     }
-  }
-}
-
-const mostAttempts = 3;
-/** Between choosing a port and using it another process may take it. */
-const isTaken = (error: unknown): boolean => error instanceof Error && error.message.includes('address already in use');
+  });
 
 async function startAll(programs: Supervised, binaries: string, options: ControlPlaneOptions, prepared: Prepared): Promise<ControlPlane> {
   const { plan, url, authority, kubeconfig } = prepared;
@@ -37,14 +33,15 @@ async function startAll(programs: Supervised, binaries: string, options: Control
     scheduler,
     apiServerFlags = [],
     controllerManagerFlags = [],
-    readyWithinSeconds = 60,
+    readyWithinSeconds = 120,
   } = options;
   const etcdUrl = `http://127.0.0.1:${plan.ports.etcd}`;
   const { certificate: cert, key } = await authority.client({ user: 'readiness', groups: ['system:masters'] });
   const secure = { ca: authority.certificate, cert, key };
 
   const start = (name: Binary, args: readonly string[]): Promise<void> => programs.start(name, join(binaries, name), args);
-  const until = (name: Binary, isReady: () => Promise<boolean>): Promise<void> => untilReady(programs, name, readyWithinSeconds, isReady);
+  const until = (name: Binary, isReady: () => Promise<boolean>): Promise<void> =>
+    untilReady(programs, [name, 'etcd'], readyWithinSeconds, isReady);
   const answers = async (address: string): Promise<boolean> => (await ask(address, secure)).status === 200;
 
   const startEtcd = (): Promise<void> => start('etcd', etcdArguments(plan));

@@ -5,6 +5,7 @@ import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { fileURLToPath } from 'node:url';
+import { logFolder, logsVariable } from '@gardener-inplace-tools/control-plane';
 import type { Check } from '../check.js';
 import { childrenOf, makeGroups, ownGroups, removeGroups, weighGroups } from './machines/cgroups.js';
 import type { Kubelet } from './parts/kubelets.js';
@@ -74,7 +75,7 @@ async function startCluster(plan: ClusterPlan & Parts, report: (check: Check) =>
   const child = fork(program, {
     execPath: 'unshare',
     execArgv: [...namespaces, process.execPath],
-    env: { ...process.env, TMPDIR: folder },
+    env: { ...process.env, TMPDIR: folder, [logsVariable]: logFolder() },
     // A process group of its own: Ctrl-C reaches only this process, which ends the other one.
     detached: true,
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],

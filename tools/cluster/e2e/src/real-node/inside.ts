@@ -1,8 +1,8 @@
 import type { Check } from '../check.js';
 import { podChecks } from '../image/pods.js';
 import type { Orders } from './apart.js';
-import { startLandscape } from './landscape.js';
-import { collectLogs } from './logs.js';
+import { type Landscape, startLandscape } from './landscape.js';
+import { keepLogs } from './logs.js';
 import { enterGroups } from './machines/cgroups.js';
 import { run } from './parts/run.js';
 import { birth } from './scenes/birth.js';
@@ -25,17 +25,20 @@ async function prepare({ groups, nodes }: Orders): Promise<void> {
 }
 
 let sent: Promise<unknown> = Promise.resolve();
+let hasFailed = false;
 function report(check: Check): void {
+  hasFailed ||= check.problems.length > 0;
   sent = new Promise((resolve) => process.send?.(check, resolve));
 }
 
 const problemsOf = (error: unknown): readonly string[] =>
   error instanceof CheckFailed ? error.problems : String(error instanceof Error ? error.stack : error).split('\n');
 
+const reportEnd = ({ name }: Orders, error: unknown): void =>
+  report({ title: `cluster ${name} runs to its end`, problems: problemsOf(error) });
+
 /** A failed scene leaves the nodes in an unknown state, so it is the last one in its cluster. */
-async function play(orders: Orders): Promise<void> {
-  await prepare(orders);
-  const landscape = await startLandscape(orders);
+async function playScenes(orders: Orders, landscape: Landscape): Promise<void> {
   const program = [[`birth (${orders.name})`, birth] as const, ...[...scenes].filter(([name]) => orders.scenes.includes(name))];
   for (const [index, [name, scene]] of program.entries()) {
     try {
@@ -44,18 +47,24 @@ async function play(orders: Orders): Promise<void> {
       const rest = orders.scenes.slice(index);
       return report({
         title: `${name}: ${error instanceof CheckFailed ? error.message : 'the scene runs to its end'}`,
-        problems: [...problemsOf(error), ...(await collectLogs(landscape))],
+        problems: problemsOf(error),
         ...(rest.length > 0 && { figures: `not played: ${rest.join(', ')}` }),
       });
     }
   }
   if (orders.imageArchive !== undefined) for await (const check of podChecks(landscape, orders.folder)) report(check);
-  if (process.env['E2E_LOGS']) await collectLogs(landscape);
+}
+
+async function play(orders: Orders): Promise<void> {
+  await prepare(orders);
+  const landscape = await startLandscape(orders);
+  await playScenes(orders, landscape).catch((error: unknown) => reportEnd(orders, error));
+  if (hasFailed) await keepLogs(landscape);
 }
 
 process.once('message', (orders: Orders) => {
   void play(orders)
-    .catch((error: unknown) => report({ title: `cluster ${orders.name} runs to its end`, problems: problemsOf(error) }))
+    .catch((error: unknown) => reportEnd(orders, error))
     .then(() => sent)
     .then(() => process.exit(0));
 });

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePorts } from '@gardener-inplace-tools/control-plane';
+import { freePorts, retryTakenPorts } from '@gardener-inplace-tools/control-plane';
 import type { Check } from '@gardener-inplace-tools/e2e/check';
 import { eventually, unless } from '@gardener-inplace-tools/e2e/simulation/eventually';
 import { readAuditLog } from '@gardener-inplace-tools/e2e/simulation/rollout/audit-log';
@@ -37,13 +37,17 @@ const webhookConfig = (server: string): string =>
     clusters: [{ name: 'authorizer', cluster: { server } }],
   });
 
+/** Whether the authorizer has the port, and not some other process. */
+const isAuthorizer = (port: number): Promise<boolean> =>
+  fetch(`http://127.0.0.1:${port}`, { method: 'POST', signal: AbortSignal.timeout(5_000) })
+    .then(async (answer) => (await answer.text()).includes('"status"'))
+    .catch(() => false);
+
 /** As in a Shoot, the webhook comes after the Node and RBAC authorizers, and its answers are not cached. */
 async function startUnderAuthorizer(context: SceneContext): Promise<TestNode> {
-  const program = context.originals['node-agent-authorizer'];
-  if (program === undefined) throw new Error('the scene does not list node-agent-authorizer among its programs');
   const folder = await mkdtemp(join(tmpdir(), 'interop-webhook-'));
   await context.undo.add(() => rm(folder, { recursive: true, force: true }));
-  const [port] = await freePorts(1);
+  const [port = 0] = await freePorts(1);
   await writeFile(join(folder, 'webhook.yaml'), webhookConfig(`http://127.0.0.1:${port}`));
   const cluster = await startNodeCluster(context, {
     audit: [{ level: 'Metadata', users: [agentIdentity.user] }, { level: 'Metadata', verbs: ['create'] }, { level: 'None' }],
@@ -58,11 +62,12 @@ async function startUnderAuthorizer(context: SceneContext): Promise<TestNode> {
   });
   const node = await createTestNode(context, cluster, 'authorizer');
   const kubeconfig = join(cluster.controlPlane.folder ?? '', 'admin.kubeconfig');
-  node.programs.start(
-    program,
-    [`--kubeconfig=${kubeconfig}`, `--namespace=${namespace}`, `--port=${port}`],
-    join(node.disk.root, 'authorizer.log'),
-  );
+  const flags = [`--kubeconfig=${kubeconfig}`, `--namespace=${namespace}`, `--port=${port}`];
+  const { ended } = node.programs.start(context.originals('node-agent-authorizer'), flags, join(node.disk.root, 'authorizer.log'));
+  let hasEnded = false;
+  void ended.then(() => (hasEnded = true));
+  const { problems } = await eventually('', async () => ({ problems: unless(hasEnded || (await isAuthorizer(port)), 'no answer') }), 120);
+  if (hasEnded || problems.length > 0) throw new Error(`the authorizer did not start: ${node.disk.read('/authorizer.log')}`);
   return node;
 }
 
@@ -129,7 +134,7 @@ async function deniedCheck({ cluster }: TestNode): Promise<Check> {
 
 /** Our agent has no RBAC role here. It starts with a bootstrap token, and has only the rights that Gardener's authorizer grants. */
 export async function* liveUnderAuthorizer(context: SceneContext): AsyncIterable<Check> {
-  const node = await startUnderAuthorizer(context);
+  const node = await retryTakenPorts(() => startUnderAuthorizer(context));
   const { cluster, disk } = node;
   yield await definitionsCheck(cluster.client);
   await provision(node);

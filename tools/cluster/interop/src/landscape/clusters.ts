@@ -19,7 +19,7 @@ export interface Clusters {
   stop(): Promise<void>;
 }
 
-/** Everything that is written, with the object as it then stood: from it scenes tell who did what, and what changed nothing. */
+/** Every write with its object, for the figures and for reading after a failure. */
 const audit: readonly object[] = [
   { level: 'None', resources: [{ group: 'coordination.k8s.io' }] },
   { level: 'RequestResponse', verbs: ['create', 'update', 'patch', 'delete', 'deletecollection'] },

@@ -14,6 +14,7 @@ import {
   startHealth,
   technicalID,
 } from '@gardener-inplace-examples/quickstart';
+import { logKeeper } from '@gardener-inplace-tools/control-plane';
 import { resources } from '@gardener-inplace/api';
 import { createKubeClient, createLogger, type KubeObject } from '@gardener-inplace/kube-runtime';
 import { startGardenlet, startKubelets, startScheduler, startWorkloads } from '@gardener-inplace/simulation';
@@ -36,6 +37,8 @@ export interface Landscape {
   access(program: string, side: 'control' | 'target'): Promise<string>;
   /** Which agents start from now on: on new machines, and on others when they start anew. */
   useAgents(whose: Leader): void;
+  /** Which agent was started last on that machine. */
+  agentOn(node: string): Leader | undefined;
   /** Stops the agents on all machines, as systemd would, and starts these. */
   exchangeAgents(whose: Leader): Promise<void>;
 }
@@ -52,6 +55,7 @@ export interface LandscapeOptions {
 export async function startLandscape({ example, originals, agents, undo, keep }: LandscapeOptions): Promise<Landscape> {
   const directory = mkdtempSync(join(tmpdir(), 'interop-'));
   await undo.add(() => (keep ? undefined : rm(directory, { recursive: true, force: true, maxRetries: 5 })));
+  await undo.add(logKeeper(directory));
   const clusters = await startClusters(example.namespaces);
   await undo.add(() => clusters.stop());
   if (keep) await undo.add(() => keepAuditLogs(clusters, directory));
@@ -86,6 +90,11 @@ export async function startLandscape({ example, originals, agents, undo, keep }:
   await undo.add(() => health.stop());
   const agent = await agentsOf({ example, originals, clusters, healthURL: health.url });
   let whose = agents;
+  const started = new Map<string | undefined, Leader>();
+  const prepare: MachineAgent['prepare'] = (place) => {
+    started.set(place.node.metadata?.name, whose);
+    return agent[whose].prepare(place);
+  };
   const stopping = new AbortController();
   const { signal } = stopping;
   const kubelets = startKubelets({ client: targetActor, log }, signal);
@@ -105,7 +114,7 @@ export async function startLandscape({ example, originals, agents, undo, keep }:
         node,
         osVersion,
         root: join(directory, 'machines', node.metadata?.name ?? ''),
-        agent: { prepare: (place) => agent[whose].prepare(place) },
+        agent: { prepare },
         kubelets,
         programs,
         onFailure,
@@ -116,7 +125,7 @@ export async function startLandscape({ example, originals, agents, undo, keep }:
   for (const object of example.secrets) await control.client.create<KubeObject>(resources.secrets, object);
   const name = 'machine-controller';
   const flags = [...(await originalFlags(name, { access })), `--machines=${folder}`];
-  programs.start(originals['machine-controller'], flags, join(directory, `${name}.log`));
+  programs.start(originals('machine-controller'), flags, join(directory, `${name}.log`));
   const features = { version: example.kubernetesVersion };
   actors.push(
     startScheduler({ client: targetActor, log, features }, signal),
@@ -135,12 +144,21 @@ export async function startLandscape({ example, originals, agents, undo, keep }:
       signal,
     ),
   );
-  const leaders = createLeaders({ programs, directory, access, machineControllerManager: originals['machine-controller-manager'] });
+  const leaders = createLeaders({ programs, directory, access, machineControllerManager: originals('machine-controller-manager') });
   const exchangeAgents = async (next: Leader): Promise<void> => {
     whose = next;
     await Promise.all([...machines.values()].map((machine) => machine.restartAgent()));
   };
-  return { clusters, leaders, programs, directory, access, exchangeAgents, useAgents: (next) => void (whose = next) };
+  return {
+    clusters,
+    leaders,
+    programs,
+    directory,
+    access,
+    exchangeAgents,
+    agentOn: (node) => started.get(node),
+    useAgents: (next) => void (whose = next),
+  };
 }
 
 /** Who wrote what, in order: the first thing to read after a failure. */
@@ -160,8 +178,11 @@ async function agentsOf({ example, originals, clusters, healthURL }: AgentsOptio
   const systemctl = join(example.machinePrograms, 'systemctl');
   const kubeconfig = await clusters.target.controlPlane.kubeconfigFor({ user: 'node-agent', groups: ['system:masters'] });
   const shared = { systemctl, healthURL };
+  const { kubernetesVersion } = example;
   return {
     ours: ownAgent({ ...shared, ground: { kubeconfig: () => kubeconfig } }),
-    original: originalAgent({ ...shared, kubeconfig, file: originals['node-agent'], kubernetesVersion: example.kubernetesVersion }),
+    original: {
+      prepare: (place) => originalAgent({ ...shared, kubeconfig, file: originals('node-agent'), kubernetesVersion }).prepare(place),
+    },
   };
 }

@@ -1,6 +1,5 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { freePorts } from '@gardener-inplace-tools/control-plane';
 import { type Program, programOf, type Programs, technicalID } from '@gardener-inplace-examples/quickstart';
 import { stringify } from 'yaml';
 
@@ -26,13 +25,13 @@ export interface Leaders {
 
 /** The flags that Gardener's own programs share. */
 export async function originalFlags(name: string, { access }: Pick<LeadersOptions, 'access'>): Promise<readonly string[]> {
-  const [port] = await freePorts(1);
   return [
     `--control-kubeconfig=${await access(name, 'control')}`,
     `--target-kubeconfig=${await access(name, 'target')}`,
     `--namespace=${technicalID}`,
     '--address=127.0.0.1',
-    `--port=${port}`,
+    // The kernel chooses, so the port cannot be taken. Nothing reads their metrics.
+    '--port=0',
     '--v=3',
   ];
 }

@@ -1,20 +1,22 @@
 import { buildGardenerProgram, type GardenerProgram } from '@gardener-inplace-tools/oracle/gardener-programs';
 
-const names = ['machine-controller-manager', 'machine-controller', 'node-agent'] as const satisfies readonly GardenerProgram[];
-
-/** Files of Gardener's own programs. */
-export type Originals = Readonly<Record<(typeof names)[number], string> & Partial<Record<GardenerProgram, string>>>;
-
 /**
- * Builds the programs that are missing, or returns the reason why it cannot.
- * @param extra programs that only some scenes need
+ * The file of one of Gardener's own programs.
+ * @throws Error if no scene that is played lists it
  */
-export function buildOriginals(extra: readonly GardenerProgram[], report: (line: string) => void): Originals | string {
-  const files: Partial<Record<GardenerProgram, string>> = {};
-  for (const name of [...names, ...extra]) {
+export type Originals = (name: GardenerProgram) => string;
+
+/** Builds the programs that are missing, or returns the reason why it cannot. */
+export function buildOriginals(names: readonly GardenerProgram[], report: (line: string) => void): Originals | string {
+  const files = new Map<GardenerProgram, string>();
+  for (const name of new Set(names)) {
     const built = buildGardenerProgram(name, report);
     if (!built.ok) return built.reason;
-    files[name] = built.file;
+    files.set(name, built.file);
   }
-  return files as Originals;
+  return (name) => {
+    const file = files.get(name);
+    if (file === undefined) throw new Error(`${name} was not built: add it to the programs of the scene`);
+    return file;
+  };
 }

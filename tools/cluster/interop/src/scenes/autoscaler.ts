@@ -6,7 +6,7 @@ import { deletionOrder } from '@gardener-inplace/state-machine';
 import type { Clusters } from '../landscape/clusters.js';
 import { automatic } from '../landscape/example.js';
 import { look } from '../landscape/look.js';
-import { readWrites, writeChecks } from './audit.js';
+import { drainersCheck, readWrites } from './audit.js';
 import { type Change, minimum } from './changes.js';
 import { actAt, ready } from './moments.js';
 import { restCheck } from './rest.js';
@@ -38,7 +38,7 @@ export async function* scaleDown(stage: Stage, change?: Change): AsyncIterable<C
       unless(metadata?.name === chosen || left.includes(metadata?.uid), `${metadata?.name} is gone`),
     ),
   };
-  yield* writeChecks(await readWrites(clusters));
+  yield drainersCheck(await readWrites(clusters));
 }
 
 /** gardenlet raises `replicas` to the pool's minimum. */

@@ -1,8 +1,9 @@
 import type { Check } from '@gardener-inplace-tools/e2e/check';
+import type { AuditedCall } from '@gardener-inplace-tools/e2e/simulation/rollout/audit-log';
 import { automatic } from '../landscape/example.js';
 import { look } from '../landscape/look.js';
 import type { Leader } from '../programs/leaders.js';
-import { readWrites, type Write } from './audit.js';
+import { readWrites } from './audit.js';
 import { reserved } from './changes.js';
 import { restCheck } from './rest.js';
 import { changeCheck } from './rollout.js';
@@ -23,11 +24,11 @@ const columns = [
 const uncounted = ['selfsubjectaccessreviews', 'events', 'pods'];
 const limitSeconds = 300;
 
-const kindOf = ({ plural, subresource }: Write): string => (subresource === undefined ? plural : `${plural}/${subresource}`);
+const kindOf = ({ plural, subresource }: AuditedCall): string => (subresource === undefined ? plural : `${plural}/${subresource}`);
 
 /** Writes per node by kind, and how many our controller needs of what the two original programs need. */
 export function compare(
-  writes: Readonly<Record<Leader, readonly Write[]>>,
+  writes: Readonly<Record<Leader, readonly AuditedCall[]>>,
   nodes: number,
 ): { readonly lines: string[]; readonly share: number } {
   const counted = columns.map(({ leader, user }) =>
@@ -35,7 +36,7 @@ export function compare(
   );
   const kinds = [...new Set(counted.flat().map(kindOf))].sort();
   const row = (title: string, cells: readonly string[]): string => `${title.padEnd(28)}${cells.map((cell) => cell.padStart(10)).join('')}`;
-  const perNode = (all: readonly Write[]): string => (all.length / nodes).toFixed(1);
+  const perNode = (all: readonly AuditedCall[]): string => (all.length / nodes).toFixed(1);
   const [ours = 0, , manager = 0, machines = 0] = counted.map(({ length }) => length);
   const lines = [
     row(
@@ -56,7 +57,7 @@ export function compare(
 /** The same update led by one after the other, on the same nodes with the same agents. */
 export async function* compareWrites(stage: Stage): AsyncIterable<Check> {
   const { clusters, leaders } = stage.landscape;
-  const led = async function* (leader: Leader, memory: string): AsyncGenerator<Check, readonly Write[]> {
+  const led = async function* (leader: Leader, memory: string): AsyncGenerator<Check, readonly AuditedCall[]> {
     await leaders.handOver(leader);
     const begun = new Date().toISOString();
     const change = reserved(memory);

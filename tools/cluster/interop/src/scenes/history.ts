@@ -1,4 +1,4 @@
-import { startRecording, type StoredChange } from '@gardener-inplace-tools/e2e/simulation/rollout/stored-writes';
+import { startRecording, type StoredChange } from '@gardener-inplace-tools/e2e/simulation/rollout/recording';
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import type { Clusters } from '../landscape/clusters.js';
 

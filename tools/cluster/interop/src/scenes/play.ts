@@ -1,6 +1,6 @@
 import { inspect } from 'node:util';
 import { createUndo } from '@gardener-inplace-examples/quickstart';
-import { ControlPlaneProblem } from '@gardener-inplace-tools/control-plane';
+import { ControlPlaneProblem, withOwnLogs } from '@gardener-inplace-tools/control-plane';
 import { Unavailable } from '@gardener-inplace-tools/e2e/check';
 import type { Originals } from '../programs/originals.js';
 import type { Scene } from './scenes.js';
@@ -35,10 +35,13 @@ export function playScenes(scenes: readonly Scene[], { originals, keep, atOnce, 
   const running = new Set<ReturnType<typeof createUndo>>();
   const totals = { passed: 0, failed: 0, skipped: 0 };
 
-  const play = async (scene: Scene, report: (line: string) => void): Promise<void> => {
+  /** Resolves with whether no check failed. */
+  const play = async (scene: Scene, report: (line: string) => void): Promise<boolean> => {
     const begun = performance.now();
+    let hasPassed = true;
     const tell = (title: string, problems: readonly string[], figures = ''): void => {
       const isFine = problems.length === 0;
+      hasPassed &&= isFine;
       totals[isFine ? 'passed' : 'failed'] += 1;
       const at = `${Math.round((performance.now() - begun) / 1_000)} s`.padStart(6);
       report(`${isFine ? 'ok  ' : 'FAIL'} ${at} ${title}${figures === '' ? '' : ` (${figures.trim()})`}`);
@@ -55,19 +58,18 @@ export function playScenes(scenes: readonly Scene[], { originals, keep, atOnce, 
       if (error instanceof Unavailable) {
         totals.skipped += 1;
         report(`skipped: ${error.message}`);
-        return;
-      }
-      tell(`${scene.name} did not end`, [error instanceof ControlPlaneProblem ? error.message : inspect(error)]);
+      } else tell(`${scene.name} did not end`, [error instanceof ControlPlaneProblem ? error.message : inspect(error)]);
     } finally {
       await undo.run().catch((error: unknown) => tell(`${scene.name} left something behind`, [inspect(error)]));
       running.delete(undo);
     }
+    return hasPassed;
   };
 
   const player = async (): Promise<void> => {
     for (let scene = waiting.shift(); scene !== undefined; scene = waiting.shift()) {
       const lines: string[] = [];
-      await play(scene, atOnce === 1 ? print : (line) => void lines.push(line));
+      await withOwnLogs(scene.name, () => play(scene, atOnce === 1 ? print : (line) => void lines.push(line)));
       if (lines.length > 0) print(lines.join('\n'));
     }
   };

@@ -4,7 +4,7 @@ import { type MachineDeployment, resources, type Shoot } from '@gardener-inplace
 import { automatic, manual } from '../landscape/example.js';
 import { look } from '../landscape/look.js';
 import type { Ending, Leader } from '../programs/leaders.js';
-import { readWrites, writeChecks } from './audit.js';
+import { drainersCheck, readWrites } from './audit.js';
 import type { Change } from './changes.js';
 import { commandCheck, truthCheck } from './command-line.js';
 import { isCordoned, isOrdered, isReported } from './history.js';
@@ -45,7 +45,7 @@ export async function* rollout(stage: Stage, change: Change, handOver?: HandOver
     ],
   };
   yield onceCheck(stage);
-  yield* writeChecks((await readWrites(clusters)).filter(({ at }) => at > begun));
+  yield drainersCheck((await readWrites(clusters)).filter(({ at }) => at > begun));
 }
 
 async function handOverCheck({ landscape: { clusters, leaders } }: Stage, { to, ending, at }: HandOver): Promise<Check> {
@@ -92,6 +92,14 @@ export async function changeCheck(stage: Stage, change: Change): Promise<Check> 
 
 async function* selectByHand({ landscape }: Stage, change: Change): AsyncIterable<Check> {
   const { clusters } = landscape;
+  yield await eventually(
+    'the manual pool waits for a person',
+    async () => {
+      const { nodes } = (await look(clusters)).report(manual);
+      return { problems: nodes.flatMap(({ node, phase }) => unless(phase === 'Candidate', `${node} is ${phase}`)) };
+    },
+    limitSeconds,
+  );
   for (const { metadata } of (await look(clusters)).nodes(manual))
     yield await commandCheck(landscape, 'select', metadata?.name ?? '', '--yes');
   yield await restCheck(`the manual pool is brought to ${change.title} once its nodes are selected`, clusters, [manual], limitSeconds);

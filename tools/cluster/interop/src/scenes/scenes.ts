@@ -20,12 +20,19 @@ interface Heading {
   readonly title: string;
   /** Whether it is played when no scene is named. */
   readonly isDefault: boolean;
-  /** Programs that are built only if this scene is played. */
+  /** Programs that it needs besides those of `programsOf`. */
   readonly programs?: readonly GardenerProgram[];
 }
 
 /** A scene either plays on a landscape of its own, or has a `run` that starts what it needs. */
 export type Scene = Heading & (StagePlay | { run(context: SceneContext): AsyncIterable<Check> });
+
+/** Gardener's programs that a scene runs. Its node agent takes the longest to build, and CI's scene does without. */
+export const programsOf = (scene: Scene): readonly GardenerProgram[] => [
+  ...('run' in scene ? [] : (['machine-controller-manager', 'machine-controller'] as const)),
+  ...('run' in scene || scene.agents === 'original' ? (['node-agent'] as const) : []),
+  ...(scene.programs ?? []),
+];
 
 const newSystem = all(kubernetes('1.36.2'), image('1592.4.0'));
 const newReserve = reserved('512Mi');

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { createMachine, createPrograms, type Machine, programOf, type Programs, startHealth } from '@gardener-inplace-examples/quickstart';
+import { logKeeper } from '@gardener-inplace-tools/control-plane';
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { stringify } from 'yaml';
 import { machinePrograms } from '../landscape/example.js';
@@ -97,6 +98,7 @@ export async function createTestNode(context: SceneContext, cluster: NodeCluster
   const disk = diskAt(await mkdtemp(join(tmpdir(), `interop-${name}-`)));
   if (keep) report(`     files and logs are in ${disk.root}`);
   else await undo.add(() => rm(disk.root, { recursive: true, force: true, maxRetries: 5 }));
+  await undo.add(logKeeper(disk.root));
   disk.write('/etc/hostname', nodeName);
   disk.write('/etc/systemd/system/.keep', '');
   disk.write('/var/lib/valitail/.keep', '');
@@ -120,7 +122,7 @@ export async function createTestNode(context: SceneContext, cluster: NodeCluster
   const prepare = async () =>
     running === 'ours'
       ? { program: programOf('node-agent'), args: ourArguments(disk, health.url(nodeName)) }
-      : { program: originals['node-agent'], args: originalArguments(disk, health.url(nodeName)) };
+      : { program: originals('node-agent'), args: originalArguments(disk, health.url(nodeName)) };
   const machine: Machine = createMachine({
     node: manifest,
     root: disk.root,

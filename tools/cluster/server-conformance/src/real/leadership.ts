@@ -7,14 +7,17 @@ interface Lease extends KubeObject {
   readonly spec?: { readonly renewTime?: string; readonly holderIdentity?: string; readonly leaseTransitions?: number };
 }
 
+/** On a busy machine, etcd needs longer to come back than the default of 10 s. The Lease outlasts every wait, so only a release frees it. */
+const lock = { name: 'lease', leaseMilliseconds: 120_000, renewDeadlineMilliseconds: 60_000 };
+
 export const leadership: readonly Check[] = [
   {
     title: 'leader elector: etcd is away for 3 s, the leader stays; released, another leads at once',
     run: (plane) =>
       withNamespace(plane, 'leadership', async (client, namespace) => {
         const stop = new AbortController();
-        const first = createLeaderElector({ client, namespace, name: 'lease', identity: 'first' });
-        const second = createLeaderElector({ client, namespace, name: 'lease', identity: 'second' });
+        const first = createLeaderElector({ client, namespace, ...lock, identity: 'first' });
+        const second = createLeaderElector({ client, namespace, ...lock, identity: 'second' });
         const work = ({ signal }: { readonly signal: AbortSignal }): Promise<void> =>
           new Promise((resolve) => signal.addEventListener('abort', () => resolve(), { once: true }));
         const stopSecond = new AbortController();

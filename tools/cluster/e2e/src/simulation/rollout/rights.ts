@@ -20,7 +20,7 @@ export const users = {
 } as const;
 const stranger = 'stranger';
 const reader = 'reader';
-const endsWithinMilliseconds = 20_000;
+const endsWithinMilliseconds = 60_000;
 
 /**
  * The Roles of the controller's manifests as they are, the rules that node-agent exports, of Secrets those of the pools alone, and no

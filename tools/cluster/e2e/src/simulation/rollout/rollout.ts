@@ -2,22 +2,23 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { type ResourceType, resources } from '@gardener-inplace/api';
 import { createUndo, interruption, readManifests, startLandscape, technicalID } from '@gardener-inplace-examples/quickstart';
+import { logKeeper } from '@gardener-inplace-tools/control-plane';
 import type { Check } from '../../check.js';
 import { checksInCluster, type Cluster } from '../../in-cluster.js';
 import { auditRulesFor, readAuditLog } from './audit-log.js';
 import { birthChecks } from './birth.js';
 import { definitionsCheck } from './definitions.js';
 import { evictionCheck } from './evictions.js';
+import { startRecording } from './recording.js';
 import { grantRights, rightsCheck, strangerCheck, users } from './rights.js';
 import { signingCheck } from './signing.js';
-import { attribute, startRecording } from './stored-writes.js';
 import { updateChecks } from './update.js';
 import { verdictChecks } from './verdicts.js';
 
 const home = dirname(createRequire(import.meta.url).resolve('@gardener-inplace-examples/quickstart/package.json'));
 const namespaces = ['garden-dev', technicalID, 'shop', 'research'];
-const { nodes, pods, machines, machineSets, machineDeployments, events } = resources;
-const recorded: readonly ResourceType[] = [nodes, pods, machines, machineSets, machineDeployments, events];
+const { nodes, pods, machines, machineSets, machineDeployments } = resources;
+const recorded: readonly ResourceType[] = [nodes, pods, machines, machineSets, machineDeployments];
 
 /** The quickstart's landscape on a real API server: its Shoot, pools and workloads, with our controller, webhook and agents as processes. */
 export const rolloutChecks = (): AsyncIterable<Check> =>
@@ -48,18 +49,18 @@ async function* inRollout({ controlPlane, client }: Cluster): AsyncIterable<Chec
     ]);
     const ground = { kubeconfig: (program = '') => own.get(program) ?? controlPlane.kubeconfig() };
     const landscape = await startLandscape({ ground, manifests, machinePrograms: join(home, 'machine'), keep: false, undo });
+    await undo.add(logKeeper(landscape.directory));
     const stage = { controlPlane, client, landscape, manifests };
     yield* birthChecks(stage);
     yield await strangerCheck(stage);
     const begin = Math.max(...recording.changes().map(({ revision }) => revision));
     yield* updateChecks(stage);
+    yield* verdictChecks(manifests, recording, begin);
     stopping.abort();
     await recording.ended;
-    const readCalls = () => readAuditLog(join(controlPlane.folder ?? '', 'audit.log'));
-    const calls = await readCalls();
+    const calls = await readAuditLog(join(controlPlane.folder ?? '', 'audit.log'));
     yield rightsCheck(calls);
     yield evictionCheck(calls);
-    yield* verdictChecks(manifests, async () => attribute(recording.changes(), await readCalls()), begin);
   } finally {
     stopping.abort();
     await undo.run();

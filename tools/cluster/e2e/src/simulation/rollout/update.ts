@@ -1,4 +1,4 @@
-import { type Node, resources, type Shoot } from '@gardener-inplace/api';
+import { type MachineDeployment, type Node, resources, type Shoot } from '@gardener-inplace/api';
 import { programOf, skipping, technicalID, type Versions, wanted, withVersions } from '@gardener-inplace-examples/quickstart';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import type { Check } from '../../check.js';
@@ -6,6 +6,7 @@ import { eventually, unless } from '../eventually.js';
 import { servedCheck } from './birth.js';
 import { readerCheck } from './rights.js';
 import { automatic, manual, type Stage } from './stage.js';
+import { markNodes } from './survivors.js';
 import { look } from './views.js';
 
 const limitSeconds = 120;
@@ -23,14 +24,15 @@ export async function* updateChecks(stage: Stage): AsyncIterable<Check> {
   const [shoot] = (await client.list<Shoot>(resources.shoots)).items;
   if (shoot === undefined) throw new Error('there is no Shoot');
   yield await refusalCheck(stage, shoot);
+  const survivorsCheck = await markNodes(stage);
+  const classes = async (): Promise<readonly (string | undefined)[]> =>
+    (await client.list<MachineDeployment>(resources.machineDeployments)).items.map(({ spec }) => spec.template.spec.class.name);
+  const oldClasses = await classes();
   await changeTo(stage, shoot, wanted);
-  // Until then every node is updated, to what it is.
-  yield await eventually('rollout: gardenlet changes the templates of both pools', async () => {
-    const world = await look(client);
-    return {
-      problems: [automatic, manual].flatMap((pool) => unless(world.report(pool).updated === 0, `${pool} counts nodes as updated`)),
-    };
-  });
+  // Until then, every node counts as updated.
+  yield await eventually('rollout: gardenlet changes the templates of both pools', async () => ({
+    problems: (await classes()).filter((name) => oldClasses.includes(name)).map((name) => `${name} is still wanted`),
+  }));
   yield await eventually(
     `rollout: the first ${killedAfter} nodes of the automatic pool are updated`,
     () => progress(stage, killedAfter),
@@ -58,6 +60,7 @@ export async function* updateChecks(stage: Stage): AsyncIterable<Check> {
   });
   yield* selectByHand(stage);
   yield await restCheck(stage);
+  yield await survivorsCheck();
   yield await servedCheck(stage, 'rest: the workloads run');
 }
 

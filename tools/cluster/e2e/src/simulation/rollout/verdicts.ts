@@ -2,57 +2,59 @@ import { expectationsOf, type Manifests, poolsOf } from '@gardener-inplace-examp
 import { createObserver, type ObservedWrite } from '@gardener-inplace/simulation';
 import type { Check } from '../../check.js';
 import { eventually, unless } from '../eventually.js';
+import type { Recording, StoredChange } from './recording.js';
 
-/** Stands for whoever made a change that no call accounts for. */
-export const nobody = 'nobody';
+/**
+ * Cordon ownership and foreign marks say what our programs may not do, while others may. A real server does not say who made a change,
+ * so `npm start` checks each write on the in-memory server, and `update.ts` checks the end state here.
+ */
+const needAuthors: readonly number[] = [3, 8];
+const progress = 9;
 
-export interface JudgedWrite extends ObservedWrite {
-  readonly revision: number;
-}
+const verbs = { ADDED: 'create', MODIFIED: 'patch', DELETED: 'delete' } as const;
 
-const programs = ['gardener-inplace-controller', 'gardener-inplace-node-agent'] as const;
+/** The observer excuses only people and other programs, so as the controller's, a change meets every rule. */
+const writeOf = ({ plural, type, object, revision }: StoredChange): ObservedWrite => ({
+  verb: verbs[type],
+  resource: { plural },
+  namespace: object.metadata?.namespace,
+  name: object.metadata?.name ?? '',
+  userAgent: 'gardener-inplace-controller',
+  after: type === 'DELETED' ? undefined : object,
+  at: `version ${revision}`,
+});
 
-/** What the observer says to every write, one check per promise. Figures are of what came after the given version. */
-export async function* verdictChecks(
-  manifests: Manifests,
-  readWrites: () => Promise<readonly JudgedWrite[]>,
-  begin: number,
-): AsyncIterable<Check> {
-  let writes: readonly JudgedWrite[] = [];
-  // A change is told to watches before its call is answered and logged.
-  yield await eventually('observed: the audit log has a call for every change that the watches told', async () => {
-    writes = await readWrites();
-    const unknown = writes.filter(({ userAgent }) => userAgent === nobody);
+/** The invariants of the architecture, on every stored version. Machines are counted after the version `begin`. */
+function judge(manifests: Manifests, changes: readonly StoredChange[], begin: number) {
+  const observer = createObserver(expectationsOf(manifests));
+  const see = (some: readonly StoredChange[]): void => some.forEach((change) => observer.see(writeOf(change)));
+  see(changes.filter(({ revision }) => revision <= begin));
+  observer.resetFigures();
+  see(changes.filter(({ revision }) => revision > begin));
+  const { verdicts, violations } = observer.conclude('the end');
+  const problemsOf = (number: number): readonly string[] =>
+    violations.filter(({ invariant }) => invariant === number).map(({ at, object, detail }) => `${at} ${object}: ${detail}`);
+  const kept = verdicts
+    .filter(({ number }) => !needAuthors.includes(number))
+    .map(({ number, title }) => ({ title: `kept: ${title}`, figures: `${changes.length} changes`, problems: problemsOf(number) }));
+  const moved = poolsOf(manifests).map(({ name, minimum = 0 }) => {
+    const { updated, waves, mostAtOnce } = observer.figures(name, 'the end');
     return {
-      figures: `${writes.length} changes by ${new Set(writes.map(({ userAgent }) => userAgent.split(/[/ ]/)[0])).size} programs`,
-      problems: unknown.map(({ verb, resource, name, revision }) => `${verb} ${resource.plural}/${name} at ${revision}`),
+      title: `observed: pool ${name} was moved as a whole`,
+      figures: `${updated} machines in ${waves} waves, at most ${mostAtOnce} nodes at once`,
+      problems: unless(updated === minimum, `${updated} machines were moved, not ${minimum}`),
     };
   });
-  const observer = createObserver(expectationsOf(manifests));
-  const judge = (some: readonly JudgedWrite[]): void => some.forEach((write) => observer.see(write));
-  judge(writes.filter(({ revision }) => revision <= begin));
-  observer.resetFigures();
-  judge(writes.filter(({ revision }) => revision > begin));
-  const now = writes.at(-1)?.at ?? '';
-  const { verdicts, violations } = observer.conclude(now);
-  for (const { number, title } of verdicts) {
-    const broken = violations.filter(({ invariant }) => invariant === number);
-    yield {
-      title: `kept: ${title}`,
-      figures: `${observer.writes} writes`,
-      problems: broken.map(({ at, object, detail }) => `${at} ${object}: ${detail}`),
-    };
-  }
-  for (const { name, minimum = 0 } of poolsOf(manifests)) {
-    const { nodes, updated, waves, mostAtOnce, longestUnavailableMilliseconds, writes: by } = observer.figures(name, now);
-    const written = programs.map((program) => `${((by[program] ?? 0) / nodes).toFixed(1)} writes per node of ${program}`);
-    yield {
-      title: `observed: pool ${name} was moved as a whole, by controller and agents`,
-      figures: `${updated} machines in ${waves} waves, ${mostAtOnce} nodes at once at most, away for ${longestUnavailableMilliseconds / 1_000} s at most, ${written.join(', ')}`,
-      problems: [
-        ...unless(updated === minimum, `${updated} machines were moved, not ${minimum}`),
-        ...programs.flatMap((program) => unless((by[program] ?? 0) > 0, `no write of ${program} was seen`)),
-      ],
-    };
-  }
+  return { unfinished: problemsOf(progress), checks: [...kept, ...moved] };
+}
+
+/** Waits for the end state, then judges the whole history once. */
+export async function* verdictChecks(manifests: Manifests, recording: Recording, begin: number): AsyncIterable<Check> {
+  let changes: readonly StoredChange[] = [];
+  yield await eventually('observed: the watches have reported everything up to the end of the rollout', async () => {
+    const settled = await recording.settled();
+    changes = settled ?? recording.changes();
+    return { problems: settled === undefined ? ['a watch is behind'] : judge(manifests, changes, begin).unfinished };
+  });
+  yield* judge(manifests, changes, begin).checks;
 }

@@ -1,0 +1,41 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { findGo, type Go, judgeGo } from './find-go.js';
+import { cacheHome } from './go-module.js';
+
+const installMilliseconds = 300_000;
+
+/** The standard output, or undefined if the program is missing or fails. */
+function run(env: NodeJS.ProcessEnv, program: string, ...args: readonly string[]): string | undefined {
+  const options = { env: { ...env, DEBIAN_FRONTEND: 'noninteractive' }, encoding: 'utf8', timeout: installMilliseconds } as const;
+  const { status, stdout } = spawnSync(program, args, { ...options, stdio: ['ignore', 'pipe', 'ignore'] });
+  return status === 0 ? stdout : undefined;
+}
+
+function installFromConda(env: NodeJS.ProcessEnv): void {
+  const prefix = join(cacheHome(env), 'go');
+  const isThere = (): boolean => existsSync(join(prefix, 'bin/go'));
+  if (!isThere()) run(env, 'micromamba', 'create', '--yes', '--prefix', prefix, '--override-channels', '-c', 'conda-forge', 'go-nocgo');
+  if (isThere()) env['PATH'] = [join(prefix, 'bin'), env['PATH']].join(delimiter);
+}
+
+function installFromApt(env: NodeJS.ProcessEnv): void {
+  if (run(env, 'apt-get', 'update') === undefined) return;
+  // Debian 12 has only Go 1.19.
+  const offered = /^Version: (?:\d+:)?(1\.\d+)/m.exec(run(env, 'apt-cache', 'show', 'golang-go') ?? '')?.[1];
+  if (judgeGo(`go${offered}`).ok) run(env, 'apt-get', 'install', '--yes', '--no-install-recommends', 'golang-go');
+}
+
+/** Finds Go. If it is missing or too old, installs it with micromamba or apt-get, and adds it to the PATH in `env`. */
+export function provideGo(report: (line: string) => void, env: NodeJS.ProcessEnv = process.env): Go {
+  const present = findGo(env);
+  if (present.ok) return present;
+  report(`${present.reason}; looking for one to install`);
+  for (const install of [installFromConda, installFromApt]) {
+    install(env);
+    const installed = findGo(env);
+    if (installed.ok) return installed;
+  }
+  return { ok: false, reason: `${present.reason}, and neither micromamba nor apt-get could install a recent one` };
+}
