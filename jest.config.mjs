@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { workspacesIn } from './scripts/stages/root.mjs';
+import { isBundled } from './scripts/stages/bundle.mjs';
+import { packageNames, readJson, workspacesIn } from './scripts/stages/root.mjs';
 
 const root = import.meta.dirname;
 const loopbackOnly = join(root, 'scripts/loopback-only.mjs');
@@ -9,8 +10,10 @@ const loopbackOnly = join(root, 'scripts/loopback-only.mjs');
 // Programs that tests start reach nobody either: they inherit it.
 process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import=${pathToFileURL(loopbackOnly).href}`.trim();
 
-/** Every workspace folder that has tests. */
-const tested = ['packages', 'tools', 'examples'].flatMap(workspacesIn).filter((folder) => existsSync(join(root, folder, 'test')));
+/** Every folder that has tests. */
+const tested = [...['packages', 'tools', 'examples'].flatMap(workspacesIn), 'scripts'].filter((folder) =>
+  existsSync(join(root, folder, 'test')),
+);
 
 const swc = [
   '@swc/jest',
@@ -22,18 +25,29 @@ const swc = [
   },
 ];
 
-/** One jest project per folder, named after it; packages resolve to each other's TypeScript sources. */
+const bundled = process.argv.includes('--coverage') ? [] : packageNames().filter(isBundled);
+
+/** Jest loads every module again for each test file. A bundle is one module where the sources are a hundred. */
+const bundleMappings = (name) => {
+  const manifest = readJson(join(root, 'packages', name, 'package.json'));
+  return Object.entries(manifest.exports)
+    .filter(([, target]) => target.import !== undefined)
+    .map(([entry, target]) => [`^${manifest.name}${entry.slice(1)}$`, join(root, 'packages', name, target.import.default)]);
+};
+
+/** One jest project per folder, named after it. It runs from its sources, and so does any other package whose bundle is out of date. */
 const project = (folder) => ({
   displayName: basename(folder),
   rootDir: join(root, folder),
   testMatch: ['<rootDir>/test/**/*.test.ts'],
-  testEnvironment: 'node',
+  testEnvironment: join(root, 'scripts/jest-environment.mjs'),
   setupFiles: [loopbackOnly],
   testEnvironmentOptions: { customExportConditions: ['@gardener-inplace/source', 'node', 'node-addons'] },
   extensionsToTreatAsEsm: ['.ts'],
   moduleNameMapper: {
     '^(\\.{1,2}/(?!.*node_modules/).*)\\.js$': '$1',
     '^fast-check$': join(root, 'scripts/fast-check.mjs'),
+    ...Object.fromEntries(bundled.filter((name) => folder !== `packages/${name}`).flatMap(bundleMappings)),
   },
   modulePathIgnorePatterns: ['<rootDir>/dist/', '<rootDir>/.tsbuild/'],
   transform: { '\\.ts$': swc },

@@ -1,26 +1,21 @@
-// Loads the built packages on every Node that is supported, as ESM and as CJS, and runs the tests on the newer ones as far as
-// there is time for them: what was left out is said and counted as skipped. `--smoke` leaves the tests out. The Nodes come
-// from npm, without running any install script.
+// Installs the packed packages outside the checkout and loads them on every supported Node, as ESM and as CJS. Then runs the
+// tests on the newer ones; `--smoke` leaves that out. The Nodes come from npm, without running any install script.
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { arch } from 'node:os';
+import { existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { arch, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { installTarballs } from './packages/install-tarballs.mjs';
 import { loadEntries } from './packages/load-entries.mjs';
-import { published } from './packages/pack.mjs';
+import { pack } from './packages/pack.mjs';
 import { execute } from './packages/execute.mjs';
-import { formatDuration } from './stages/duration.mjs';
+import { since } from './stages/duration.mjs';
 import { inRoot, readJson } from './stages/root.mjs';
 import { jest } from './stages/jest.mjs';
-import { outOfTime } from './stages/stage.mjs';
 
 const versions = readJson(inRoot('tools/upstream/support.json')).node;
 const major = (version) => Number(version.split('.')[0]);
 
-/** The stage of CI ends after 620 s; the tests end early enough to say what they saw. */
-const endOfTests = 600;
-const shortestRun = 60;
-const begun = performance.now();
-const elapsed = () => Math.round((performance.now() - begun) / 1000);
-const say = (line) => console.log(`[${formatDuration(elapsed())}] ${line}`);
+const say = (line) => console.log(`[${since()}] ${line}`);
 
 /** The program of one Node version: this very one where its major is the same, else the one from npm. */
 const programOf = async (version) => {
@@ -42,45 +37,42 @@ const assertVersion = (program, version) => {
   if (major(actual.slice(1)) !== major(version)) throw new Error(`${program} is Node ${actual}`);
 };
 
-/** What goes wrong when the built packages are loaded; a Node that cannot be had is a problem as well, never a version less. */
-const smoke = async (version) => {
+const sum = { passed: 0, failed: 0, skipped: 0 };
+
+/** A Node that cannot be installed is a failure, never one version less. */
+const loadProblems = async (version, packed, folder) => {
   try {
     const program = await programOf(version);
     assertVersion(program, version);
-    const problems = await Promise.all(published().map((pkg) => loadEntries([pkg], inRoot('packages', pkg.folder), program)));
-    return problems.flat();
+    return await loadEntries(packed, folder, program);
   } catch (error) {
     return [error.message];
   }
 };
 
-const sum = { passed: 0, failed: 0, skipped: 0 };
-const loaded = [];
-
-for (const version of versions) {
-  const problems = await smoke(version);
-  problems.forEach((problem) => console.log(`Node ${version}: ${problem}`));
-  sum.failed += problems.length;
-  if (problems.length > 0) continue;
-  sum.passed += 1;
-  loaded.push(version);
-  say(`Node ${version}: the built packages load as ESM and as CJS`);
-}
-
-const newer = process.argv.includes('--smoke') ? [] : loaded.filter((version) => major(version) > 20).reverse();
-for (const version of newer) {
-  const seconds = endOfTests - elapsed();
-  if (seconds < shortestRun) {
-    say(`Node ${version}: no time for the tests, left out`);
-    sum.skipped += 1;
-    continue;
+/** @returns {Promise<string[]>} the versions on which the packages load */
+const loadEverywhere = async (folder) => {
+  const packed = await pack(undefined, folder);
+  const notInstalled = await installTarballs(packed, folder, say);
+  const loaded = [];
+  for (const version of versions) {
+    const problems = notInstalled.length > 0 ? notInstalled : await loadProblems(version, packed, folder);
+    sum[problems.length === 0 ? 'passed' : 'failed'] += 1;
+    if (problems.length === 0) loaded.push(version);
+    say(`Node ${version}: ${problems.length === 0 ? 'the packed packages load as ESM and as CJS' : ['FAIL', ...problems].join('\n  ')}`);
   }
-  say(`Node ${version}: the tests, ${formatDuration(seconds)} at most`);
-  const { code, ...counts } = await jest(['--silent'], { node: await programOf(version), milliseconds: seconds * 1_000 });
+  return loaded;
+};
+
+const elsewhere = realpathSync(mkdtempSync(join(tmpdir(), 'gardener-inplace-')));
+const loaded = await loadEverywhere(elsewhere).finally(() => rmSync(elsewhere, { recursive: true, force: true }));
+
+// `npm test` covers the oldest.
+const newer = process.argv.includes('--smoke') ? [] : loaded.filter((version) => version !== versions[0]);
+for (const version of newer.reverse()) {
+  say(`Node ${version}: the tests`);
+  const counts = await jest(['--silent'], { node: await programOf(version) });
   for (const key of Object.keys(sum)) sum[key] += counts[key];
-  if (code !== outOfTime) continue;
-  say(`Node ${version}: no time for the rest of the tests, left out`);
-  sum.skipped += 1;
 }
 console.log(`${sum.passed} passed, ${sum.failed} failed, ${sum.skipped} skipped`);
 process.exitCode = sum.failed === 0 ? 0 : 1;

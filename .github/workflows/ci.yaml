@@ -20,8 +20,6 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
-          # The release rehearsal builds the previous release.
-          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
@@ -34,3 +32,10 @@ jobs:
           path: ~/.cache/gardener-inplace
           key: go-programs-${{ runner.arch }}-${{ hashFiles('tools/**/go.sum', 'tools/**/*.go') }}
       - run: .ci/run
+      - name: Keep the logs of a failure
+        if: failure()
+        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        with:
+          name: logs
+          path: .cache/logs
+          include-hidden-files: true

@@ -8,28 +8,40 @@ permissions: {}
 concurrency: release
 
 jobs:
-  # A job of its own: it runs third-party packages that are not in the lock file, and must not see the npm token.
-  rehearse:
+  # Jobs of their own: they run third-party packages that are not in the lock file, and must not see the npm token.
+  ci:
     if: github.ref == 'refs/heads/main'
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 90
     permissions:
       contents: read
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
-          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: 20
           package-manager-cache: false
       - run: node scripts/release/require-versions.mjs
-      - run: npm test
-      - run: npm run release:rehearse -- --all
+      - run: .ci/run
+
+  # `real-node` and `image` need cgroup v1 and root, so they are run by hand first.
+  verify:
+    if: github.ref == 'refs/heads/main'
+    strategy:
+      matrix:
+        # Written by `node scripts/suites/tables.mjs`.
+        suite: [agent-crashes, interop, server-conformance, e2e, manual, explore, oracle, release, newer-node, bench]
+    permissions:
+      contents: read
+    uses: ./.github/workflows/verify.yaml
+    with:
+      suite: ${{ matrix.suite }}
+      all: ${{ matrix.suite == 'release' }}
 
   publish:
-    needs: rehearse
+    needs: [ci, verify]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     environment: npm

@@ -21,6 +21,9 @@ const outputs = (name) => {
 const isFresh = (name, hash) =>
   existsSync(stamp(name)) && readFileSync(stamp(name), 'utf8') === hash && outputs(name).every((path) => existsSync(path));
 
+/** Whether the package's bundle was made from its present sources. */
+export const isBundled = (name) => isFresh(name, inputsHash(name));
+
 /**
  * Bundles the packages whose inputs changed since they were last bundled, two at a time. Every package keeps its
  * imports of the others external, so that each one's bundle depends on its own sources alone.

@@ -1,9 +1,18 @@
 import { rehearse } from '../release/rehearse.mjs';
-import { check, test } from './test.mjs';
+import { test } from './test.mjs';
+import { withLogs } from '../suites/logs.mjs';
+import { verify } from '../suites/verify.mjs';
 import { build } from './build.mjs';
 import { packCommand } from './pack.mjs';
 import { inRoot } from './root.mjs';
 import { node, reporterTo, stage } from './stage.mjs';
+
+const launch = (name, file, args, quiet = false) =>
+  stage(
+    name,
+    () => withLogs(name, (env) => node([inRoot(file), ...args], { stdio: 'inherit', env })),
+    reporterTo(quiet ? 'stderr' : 'stdout'),
+  );
 
 /** Prepares, then hands over to the program; its output and its exit code are the command's. */
 const program =
@@ -11,12 +20,12 @@ const program =
   async (args) => {
     const prepared = await build({ projects: parts, quiet });
     if (prepared !== 0) return prepared;
-    return stage(name, () => node([inRoot(file), ...args], { stdio: 'inherit' }), reporterTo(quiet ? 'stderr' : 'stdout'));
+    return launch(name, file, args, quiet);
   };
 
 const script = (name, file) => async (args) => {
   const prepared = await build({ types: true });
-  return prepared === 0 ? stage(name, () => node([inRoot(file), ...args], { stdio: 'inherit' })) : prepared;
+  return prepared === 0 ? launch(name, file, args) : prepared;
 };
 
 const upkeep = (name) => (args) =>
@@ -25,7 +34,7 @@ const upkeep = (name) => (args) =>
 export const commands = {
   start: program('start', { file: 'examples/quickstart/dist/main.js', parts: ['examples/quickstart'] }),
   test,
-  check,
+  verify: (args) => verify(args, () => build({ types: true })),
   build: () => build({ types: true }),
   conformance: program('conformance', { file: 'tools/checks/conformance/dist/main.js', parts: ['tools/checks/conformance'], quiet: true }),
   bench: program('bench', { file: 'bench/dist/main.js', parts: ['bench'], quiet: true }),
@@ -47,7 +56,7 @@ export const commands = {
   docs: async (args) =>
     (await build({ projects: ['tools/checks/docs'], types: true })) ||
     (args.includes('--form') ? 0 : await commands['agent-binary']([])) ||
-    stage('docs', () => node([inRoot('tools/checks/docs/dist/main.js'), ...args], { stdio: 'inherit' })),
+    launch('docs', 'tools/checks/docs/dist/main.js', args),
   'node-matrix': script('node-matrix', 'scripts/node-matrix.mjs'),
   'release:rehearse': rehearse,
   kubernetes: upkeep('kubernetes'),

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { inRoot } from './root.mjs';
-import { outOfTime, run } from './stage.mjs';
+import { run } from './stage.mjs';
 
 // A file per process: two runs at once must not read each other's numbers.
 const file = inRoot(`.cache/jest-counts-${process.pid}.json`);
@@ -14,20 +14,19 @@ const readCounts = () => {
 };
 
 /**
- * Runs jest with the Node given, for as long as given.
+ * Runs jest with the Node given.
  * @returns {Promise<{ code: number, passed: number, failed: number, skipped: number }>} never without a failure where jest
- *   failed; the code is `outOfTime` where it was ended
+ *   failed
  */
-export const jest = async (args = [], { node = process.execPath, milliseconds } = {}) => {
+export const jest = async (args = [], { node = process.execPath } = {}) => {
   mkdirSync(inRoot('.cache'), { recursive: true });
   rmSync(file, { force: true });
   const flags = ['--experimental-vm-modules', '--disable-warning=ExperimentalWarning'];
   const code = await run(node, [...flags, inRoot('node_modules/jest/bin/jest.js'), ...args], {
     env: { JEST_COUNTS: file },
-    milliseconds,
   });
   const counts = readCounts();
   rmSync(file, { force: true });
-  const isUnexplained = code !== 0 && code !== outOfTime && counts.failed === 0;
+  const isUnexplained = code !== 0 && counts.failed === 0;
   return { code, ...counts, failed: isUnexplained ? 1 : counts.failed };
 };

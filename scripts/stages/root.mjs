@@ -4,14 +4,20 @@ import { fileURLToPath } from 'node:url';
 
 export const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 
+/** @param {...string} parts */
 export const inRoot = (...parts) => join(root, ...parts);
 
+/** @param {string} file */
 export const readJson = (file) => JSON.parse(readFileSync(file, 'utf8'));
 
 /** Names of the published packages. */
 export const packageNames = () => readdirSync(inRoot('packages'));
 
-/** The folders at or below `folder` that have a package.json, as paths from the root. */
+/**
+ * The folders at or below `folder` that have a package.json, as paths from the root.
+ * @param {string} folder
+ * @returns {string[]}
+ */
 export const workspacesIn = (folder) => {
   if (!existsSync(inRoot(folder))) return [];
   if (existsSync(inRoot(folder, 'package.json'))) return [folder];

@@ -6,7 +6,7 @@ type Kind = Pick<Configuration, 'vocabulary' | 'mode' | 'maxSurge'>;
 const unlimited = 20_000_000;
 const base = { agent: 'recording', lag: 0, cap: unlimited } as const;
 
-/** What CI visits, largest first. */
+/** The usual sizes, largest first. */
 const everyDay: readonly Size[] = [
   { ...base, nodes: 1, faults: 3 },
   { ...base, nodes: 2, faults: 1, deployments: 2 },

@@ -5,11 +5,12 @@ import { runMutations } from './mutations/run-mutations.js';
 import { exploreAll } from './pool.js';
 import type { Outcome } from './search/finding.js';
 
-const usage = `usage: pnpm explore [--deep] [--seed N] [--only TEXT] [--minutes N] | --mutations
+const usage = `usage: pnpm explore [--deep] [--seed N] [--only TEXT] [--states N] [--minutes N] | --mutations
 
   --deep       what takes hours
   --seed       of the walks, 1 by default
   --only       pools or mutations whose name contains this text; each line of a run begins with the name
+  --states     visit at most so many states of each pool, the same on every machine; walks keep their number
   --minutes    end after so long, smallest pools first; by default every pool is explored
   --mutations  break the state machine on purpose, and see that it is found`;
 
@@ -19,6 +20,7 @@ const { values } = parseArgs({
     seed: { type: 'string', default: '1' },
     mutations: { type: 'boolean', default: false },
     only: { type: 'string', default: '' },
+    states: { type: 'string' },
     minutes: { type: 'string' },
     help: { type: 'boolean', short: 'h', default: false },
   },
@@ -45,6 +47,11 @@ async function run(): Promise<boolean> {
     console.error(`--minutes ${values.minutes}: give a number from 0 to 10000`);
     return false;
   }
+  const cap = Number(values.states ?? Infinity);
+  if (values.states !== undefined && !(Number.isSafeInteger(cap) && cap > 0)) {
+    console.error(`--states ${values.states}: give a whole number above 0`);
+    return false;
+  }
   const all = [...configurationsFor(values.deep), ...conductorConfigurations(values.deep)];
   const asked = all.filter(({ name }) => name.includes(values.only));
   if (asked.length === 0) {
@@ -52,7 +59,11 @@ async function run(): Promise<boolean> {
     return false;
   }
   const subject = import.meta.resolve('@gardener-inplace/state-machine');
-  const jobs = asked.map((configuration) => ({ configuration, subject, seed: Number(values.seed) }));
+  const jobs = asked.map((configuration) => ({
+    configuration: { ...configuration, cap: Math.min(cap, configuration.cap) },
+    subject,
+    seed: Number(values.seed),
+  }));
   const outcomes = await (minutes === undefined
     ? exploreAll(jobs, 2, told)
     : exploreAll(jobs.toReversed(), 2, told, AbortSignal.timeout(minutes * 60_000)));

@@ -70,7 +70,14 @@ async function runPages(queue: Page[], kept: string | undefined): Promise<void> 
   }
 }
 
-const { values, positionals } = parseArgs({ options: { form: { type: 'boolean' }, keep: { type: 'string' } }, allowPositionals: true });
+const { values, positionals } = parseArgs({
+  options: { form: { type: 'boolean' }, keep: { type: 'string' }, only: { type: 'string' } },
+  allowPositionals: true,
+});
+if (![undefined, 'real-cluster', 'no-real-cluster'].includes(values.only)) {
+  console.error(`--only takes real-cluster or no-real-cluster, not "${values.only}"`);
+  process.exit(1);
+}
 const pages = readPages();
 const prefixes = positionals.map(normalize);
 const isChosen = (text: string): boolean => prefixes.length === 0 || prefixes.some((prefix) => text.startsWith(prefix));
@@ -81,7 +88,9 @@ report('widths, links and lengths', [
 ]);
 const runnable = pages
   .filter(({ path, blocks }) => isChosen(path) && isManual(path) && blocks.some(isRunnable))
-  .map((page) => withSetup(page, pages));
+  .map((page) => withSetup(page, pages))
+  .filter(({ cluster }) => values.only === undefined || (cluster === 'real') === (values.only === 'real-cluster'));
+if (values.only !== undefined && runnable.length === 0) report(`--only ${values.only}`, ['no page has blocks to run']);
 if (!values.form && runnable.length > 0) await runPages(runnable, values.keep);
 console.log(`${count.passed} passed, ${count.failed} failed, ${count.skipped} skipped`);
 process.exitCode = count.failed === 0 ? 0 : 1;

@@ -9,7 +9,7 @@ type Size = Pick<ConductorConfiguration, 'nodes' | 'maxUnavailable' | 'canary' |
 export function conducted(size: Partial<Size>, ...disturbances: readonly Disturbance[]): ConductorConfiguration {
   const { nodes = 2, maxUnavailable = 1, canary = 0, faults = disturbances.length } = size;
   const name = `2 conductors, ${nodes} nodes, limit ${maxUnavailable}, canary ${canary}, at most ${faults} of ${disturbances.join('/')}`;
-  return { name, conductors: 2, nodes, maxUnavailable, canary, faults, disturbances };
+  return { name, conductors: 2, nodes, maxUnavailable, canary, faults, disturbances, cap: Infinity };
 }
 
 /** The largest first. */
@@ -56,6 +56,7 @@ export function exploreConductors(subject: Subject, configuration: ConductorConf
   };
 
   for (const entry of queue) {
+    if (visits.size - queue.size >= configuration.cap) return { ...outcome(), end: 'capped', states: configuration.cap };
     queue.delete(entry);
     const { world, visit } = entry;
     if (world.nodes.every(({ stage, isSelected }) => stage === 'done' && !isSelected)) canFinish.add(visit);

@@ -10,6 +10,8 @@ export interface ConductorConfiguration {
   /** How many disturbances may happen in one run, and which. */
   readonly faults: number;
   readonly disturbances: readonly Disturbance[];
+  /** The search ends after this many states. */
+  readonly cap: number;
 }
 
 export type Disturbance = 'crash' | 'hold' | 'window' | 'cordon' | 'unlabel' | 'failure' | 'heartbeat' | 'revert' | 'change';

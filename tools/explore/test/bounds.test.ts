@@ -14,3 +14,15 @@ it('ends when its time is over, and says what was left out', async () => {
 it.each(['0', '-1', 'six'])('refuses --minutes %s', async (minutes) => {
   await expect(explore(`--minutes=${minutes}`)).rejects.toMatchObject({ code: 1, stderr: expect.stringContaining(`--minutes ${minutes}`) });
 });
+
+it.each([
+  ['1 node, at most 3 faults, gep, Manual', 2],
+  ['2 conductors', 4],
+])('visits 50 states of every pool with "%s" in its name', async (name, pools) => {
+  const { stdout } = await explore('--only', name, '--states', '50');
+  expect(stdout.match(/^capped .*: 50 distinct states/gm)).toHaveLength(pools);
+});
+
+it.each(['0', '1.5', 'many', ''])('refuses --states=%s', async (states) => {
+  await expect(explore(`--states=${states}`)).rejects.toMatchObject({ code: 1, stderr: expect.stringContaining(`--states ${states}:`) });
+});

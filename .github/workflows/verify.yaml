@@ -1,0 +1,48 @@
+# One suite of `npm run verify`, for the nightly and the release workflow.
+name: Verify
+
+on:
+  workflow_call:
+    inputs:
+      suite:
+        type: string
+        required: true
+      all:
+        description: Run the long form.
+        type: boolean
+        default: false
+
+permissions: {}
+
+jobs:
+  suite:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 150
+    permissions:
+      contents: read
+    env:
+      SUITE: ${{ inputs.suite }}
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          # The release rehearsal builds the previous release.
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 20
+          package-manager-cache: false
+      - name: Cache the control plane and Gardener's programs
+        uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        with:
+          path: ~/.cache/gardener-inplace
+          key: go-programs-${{ runner.arch }}-${{ hashFiles('tools/**/go.sum', 'tools/**/*.go') }}-${{ inputs.suite }}
+          restore-keys: go-programs-${{ runner.arch }}-${{ hashFiles('tools/**/go.sum', 'tools/**/*.go') }}
+      - run: npm run verify -- "$SUITE" ${{ inputs.all && '--all' || '' }}
+      - name: Keep the logs of a failure
+        if: failure()
+        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        with:
+          name: logs-${{ inputs.suite }}
+          path: .cache/logs
+          include-hidden-files: true

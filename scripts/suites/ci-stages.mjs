@@ -1,0 +1,21 @@
+// Reads the table in `.ci/run`.
+
+/** @type {readonly import('./run-stages.mjs').Stage['needs'][]} */
+const knownNeeds = ['Go', 'Chromium', 'upstream'];
+
+/**
+ * @param {string} table a stage per line: `title | minutes | needs | command`; lines that start with `#` are comments
+ * @returns {import('./run-stages.mjs').Stage[]}
+ * @throws Error for a line that is not a stage, or if there is no stage
+ */
+export const parseStages = (table) => {
+  const lines = table.split('\n').filter((line) => !/^\s*(#|$)/.test(line));
+  if (lines.length === 0) throw new Error('.ci/run lists no stage');
+  return lines.map((line) => {
+    const [title, minutes, need, command, ...rest] = line.split('|').map((cell) => cell.trim());
+    const needs = knownNeeds.find((known) => known === need);
+    if (!title || !command || rest.length > 0 || !(Number(minutes) > 0 && Number(minutes) <= 600) || (need !== '' && needs === undefined))
+      throw new Error(`.ci/run: write "title | minutes | ${knownNeeds.join(', ')} or nothing | command", not "${line}"`);
+    return { title, minutes: Number(minutes), needs, command };
+  });
+};

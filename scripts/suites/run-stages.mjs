@@ -1,0 +1,132 @@
+// The runner behind `.ci/run` and `npm run verify`: every stage of a list runs, whatever happened to the earlier ones.
+import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { formatDuration, since } from '../stages/duration.mjs';
+import { runCommand } from './command.mjs';
+import { emptyLogFolder, lastLines, logEnds, logsHome, logsVariable } from './logs.mjs';
+import { closingLine, judge } from './verdict.mjs';
+
+/**
+ * @typedef {'Go' | 'Chromium'} Program
+ *
+ * @typedef {object} Stage
+ * @property {string} title
+ * @property {string} command words separated by spaces; no shell reads them
+ * @property {number} minutes a stage that takes longer has hung, and fails
+ * @property {Program | 'upstream' | undefined} [needs] a program to install first, or upstream's files, without which some tests skip
+ *
+ * @typedef {object} RunOptions
+ * @property {boolean} maySkip whether a stage may skip checks for lack of a program that cannot be installed
+ * @property {(program: Program) => Promise<string | undefined>} [provide] resolves with the reason if the program stays missing
+ * @property {(text: string) => void} [write]
+ * @property {AbortSignal} [signal] ends the running stage and starts no other; the run then fails
+ * @property {string} [logs] the folder for the logs of failed stages
+ * @property {number} [graceSeconds]
+ *
+ * @typedef {import('./verdict.mjs').Verdict & { title: string, took: string, details: string[] }} Outcome
+ */
+
+/**
+ * Loaded late, because an earlier stage builds them.
+ * @param {Program} program
+ */
+const provideProgram = async (program) => {
+  if (program === 'Go') {
+    const go = (await import('../../tools/cluster/control-plane/dist/assets/provide-go.js')).provideGo(console.log);
+    return go.ok ? undefined : go.reason;
+  }
+  const found = (await import('../../tools/checks/browser/dist/chromium.js')).findChromium({ install: true });
+  return 'missing' in found ? found.missing : undefined;
+};
+
+const interruption = () => {
+  const stopping = new AbortController();
+  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => stopping.abort());
+  process.stdout.on('error', () => stopping.abort());
+  return stopping.signal;
+};
+
+/** @param {Outcome} outcome */
+const resultOf = ({ result, reason }) => (reason === undefined ? result : `${result}: ${reason}`);
+
+/**
+ * @param {Stage} stage
+ * @param {Required<RunOptions>} options
+ * @returns {Promise<Outcome>}
+ */
+const runStage = async ({ title, command, minutes, needs }, { maySkip, provide, write, signal, logs, graceSeconds }) => {
+  const begun = performance.now();
+  const seconds = minutes * 60;
+  write(`\n#### ${title} (at most ${formatDuration(seconds)}): ${command}\n`);
+  const folder = emptyLogFolder(logs, title);
+  let output = '';
+  /** @param {string} text */
+  const onOutput = (text) => {
+    output += text;
+    write(text);
+  };
+  // An installer that breaks excuses nothing.
+  const missing = needs === 'Go' || needs === 'Chromium' ? await provide(needs).catch((error) => onOutput(`${error}\n`)) : undefined;
+  // Suites break their clusters on purpose, so they never get the developer's.
+  const { KUBECONFIG: _, ...inherited } = process.env;
+  const env = { ...inherited, [logsVariable]: folder };
+  const end = await runCommand(command.split(/ +/), { seconds, graceSeconds, env, onOutput, signal });
+  const verdict = judge(end, output, { seconds, missing: (maySkip && missing) || undefined, skipsUpstream: needs === 'upstream' });
+  /** @type {Outcome} */
+  const outcome = { ...verdict, title, took: since(begun), details: [] };
+  if (verdict.result === 'FAILED') {
+    writeFileSync(join(folder, 'output.txt'), output);
+    outcome.details = [`\n#### logs of ${title}`, ...logEnds(folder), 'end of its output:', ...lastLines(output, 30)];
+  } else rmSync(folder, { recursive: true, force: true });
+  write(`#### ${title} after ${outcome.took}: ${resultOf(outcome)}\n`);
+  return outcome;
+};
+
+/**
+ * @param {readonly Outcome[]} outcomes
+ * @param {number} begun
+ */
+const summaryOf = (outcomes, begun) => {
+  const stages = { passed: 0, FAILED: 0, SKIPPED: 0 };
+  const checks = { passed: 0, failed: 0, skipped: 0 };
+  for (const { result, counts } of outcomes) {
+    stages[result] += 1;
+    checks.passed += counts.passed;
+    checks.failed += counts.failed;
+    checks.skipped += counts.skipped;
+  }
+  return [
+    ...outcomes.flatMap(({ details }) => details),
+    '\n#### summary',
+    ...outcomes.map((outcome) => `${outcome.title.padEnd(20)}${outcome.took.padStart(12)}  ${resultOf(outcome)}`),
+    `stages: ${closingLine({ passed: stages.passed, failed: stages.FAILED, skipped: stages.SKIPPED })}, in ${since(begun)}`,
+    closingLine(checks),
+  ];
+};
+
+/**
+ * Ends with the logs of the failed stages, each stage's time, and the sum of their closing lines.
+ * @param {readonly Stage[]} stages
+ * @param {RunOptions} given
+ * @returns {Promise<number>} the exit code
+ */
+export const runStages = async (stages, given) => {
+  const begun = performance.now();
+  /** @type {Required<RunOptions>} */
+  const options = {
+    provide: provideProgram,
+    write: (text) => void process.stdout.write(text),
+    logs: logsHome,
+    graceSeconds: 15,
+    ...given,
+    signal: given.signal ?? interruption(),
+  };
+  /** @type {Omit<Outcome, 'title'>} */
+  const interrupted = { result: 'FAILED', reason: 'interrupted', took: '', counts: { passed: 0, failed: 1, skipped: 0 }, details: [] };
+  /** @type {Outcome[]} */
+  const outcomes = [];
+  for (const stage of stages)
+    outcomes.push(options.signal.aborted ? { ...interrupted, title: stage.title } : await runStage(stage, options));
+  options.write(`${summaryOf(outcomes, begun).join('\n')}\n`);
+  return outcomes.some(({ result }) => result === 'FAILED') ? 1 : 0;
+};

@@ -1,0 +1,104 @@
+// The suites of `npm run verify`: everything that `.ci/run` leaves out. CONTRIBUTING.md and the workflows are checked against this list.
+
+/**
+ * @typedef {import('./run-stages.mjs').Stage} Stage
+ *
+ * @typedef {object} Suite
+ * @property {string} name
+ * @property {string} after the changes that call for it
+ * @property {string} command
+ * @property {string} [long] the command under `--all`, if it has a long form
+ * @property {Stage['needs']} [needs]
+ * @property {readonly Stage[]} [builds] what is built once per machine, outside the suite's time
+ * @property {string} [notOnGitHub] why GitHub's runners cannot run it
+ */
+
+const minutes = { usual: 20, long: 120, build: 40 };
+
+/** @type {(title: string, command: string) => Stage} */
+const goBuild = (title, command) => ({ title, command, minutes: minutes.build, needs: 'Go' });
+const controlPlane = goBuild('build Kubernetes', 'npm run control-plane');
+const gardener = goBuild('build Gardener', 'npm run interop -- --build');
+const notOnGitHub = 'needs cgroup v1 and root';
+
+/** @type {readonly Suite[]} */
+export const suites = [
+  {
+    name: 'real-node',
+    after: 'the node agent or its installer',
+    command: 'npm run e2e -- real-node --require',
+    needs: 'Go',
+    builds: [controlPlane],
+    notOnGitHub,
+  },
+  {
+    name: 'image',
+    after: 'the Dockerfile, manifests, RBAC',
+    command: 'npm run e2e -- image --require',
+    needs: 'Go',
+    builds: [controlPlane],
+    notOnGitHub,
+  },
+  {
+    name: 'agent-crashes',
+    after: "the agent's steps, journal or files",
+    command: 'npm run agent-crashes',
+    long: 'npm run agent-crashes -- --all',
+  },
+  {
+    name: 'interop',
+    after: 'marks, the controller, the conductor, the agent',
+    command: 'npm run interop',
+    long: 'npm run interop -- --all',
+    needs: 'Go',
+    builds: [controlPlane, gardener],
+  },
+  {
+    name: 'server-conformance',
+    after: '`kube-runtime`, `test-cluster`, CRDs',
+    command: 'npm run server-conformance',
+    builds: [controlPlane],
+  },
+  {
+    name: 'e2e',
+    after: 'declared features, manifests, `simulation`',
+    command: 'npm run e2e -- declared-features manifests life --require',
+    builds: [controlPlane],
+  },
+  {
+    name: 'manual',
+    after: 'the pages on installing and operating, alerts',
+    command: 'npm run docs -- --only real-cluster',
+    builds: [controlPlane],
+  },
+  {
+    name: 'explore',
+    after: 'decisions of `state-machine`',
+    command: 'npm run explore -- --states 100000',
+    long: 'npm run explore',
+  },
+  { name: 'oracle', after: 'validation rules, declared features', command: 'npm run oracle', needs: 'Go' },
+  {
+    name: 'release',
+    after: 'packaging, dependencies, stored data',
+    command: 'npm run release:rehearse',
+    long: 'npm run release:rehearse -- --all',
+  },
+  { name: 'newer-node', after: "code that uses Node's built-ins, dependencies", command: 'npm run node-matrix', needs: 'upstream' },
+  { name: 'bench', after: 'planners, informers, matching', command: 'npm run bench -- --smoke', long: 'npm run bench' },
+];
+
+/**
+ * The builds that the suites need, each once, then the suites.
+ * @param {readonly Suite[]} chosen
+ * @param {boolean} isLong
+ * @returns {Stage[]}
+ */
+export const stagesOf = (chosen, isLong) => [
+  ...new Set(chosen.flatMap(({ builds = [] }) => builds)),
+  ...chosen.map(({ name, command, long, needs }) =>
+    isLong && long !== undefined
+      ? { title: name, needs, command: long, minutes: minutes.long }
+      : { title: name, needs, command, minutes: minutes.usual },
+  ),
+];

@@ -1,0 +1,59 @@
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { describe, expect, it } from '@jest/globals';
+import { parseStages } from '../suites/ci-stages.mjs';
+import { suites } from '../suites/suites.mjs';
+import { readArguments } from '../suites/verify.mjs';
+
+describe('the table of .ci/run', () => {
+  it('has a stage per line', () => {
+    expect(parseStages('# title\nnpm test | 20 |  | npm test\n\nbrowser | 5 | Chromium | npm run browser\n')).toEqual([
+      { title: 'npm test', minutes: 20, needs: undefined, command: 'npm test' },
+      { title: 'browser', minutes: 5, needs: 'Chromium', command: 'npm run browser' },
+    ]);
+  });
+
+  it.each(['', '# a comment', 'a | 1 | true', 'a | | | true', 'a | 1e9 | | true', 'a | 1 | Rust | true', 'a | 1 | |', 'a | 1 | | ls | wc'])(
+    'refuses %j',
+    (table) => expect(() => parseStages(table)).toThrow('.ci/run'),
+  );
+
+  it('decides the exit code', () => {
+    const exitCode = (input: string) => spawnSync(process.execPath, [join(import.meta.dirname, '../suites/ci.mjs')], { input }).status;
+    expect([exitCode('own test | 1 | | true'), exitCode('')]).toEqual([0, 1]);
+  });
+});
+
+describe('verify', () => {
+  const plan = (args: readonly string[], env = {}) => {
+    const asked = readArguments(args, env);
+    return 'stages' in asked ? asked.stages.map(({ title, command, minutes }) => `${title}, ${minutes} min: ${command}`) : asked;
+  };
+
+  it('builds what the named suites need once, before them', () => {
+    expect(plan(['server-conformance', 'interop'])).toEqual([
+      'build Kubernetes, 40 min: npm run control-plane',
+      'build Gardener, 40 min: npm run interop -- --build',
+      'interop, 20 min: npm run interop',
+      'server-conformance, 20 min: npm run server-conformance',
+    ]);
+  });
+
+  it('runs every suite if none is named', () => {
+    expect(plan([])).toEqual(expect.arrayContaining(suites.map(({ name, command }) => `${name}, 20 min: ${command}`)));
+  });
+
+  it.each([
+    ['after --', ['bench', 'oracle', '--all'], {}],
+    ['that npm has taken for its own', ['bench', 'oracle'], { npm_config_all: 'true' }],
+  ])('runs the long forms for an --all %s', (_, args, env) => {
+    expect(plan(args, env)).toEqual(['oracle, 20 min: npm run oracle', 'bench, 120 min: npm run bench']);
+  });
+
+  it.each([
+    ['real-nodes', 'Unknown suite "real-nodes"'],
+    ['--long', 'Unknown flag "--long"'],
+  ])('refuses %s and lists the suites', (word, complaint) => {
+    expect(plan(['bench', word])).toEqual({ code: 1, text: expect.stringMatching(new RegExp(`${complaint}[^]*\n  real-node `)) });
+  });
+});
