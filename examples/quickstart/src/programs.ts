@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { createWriteStream } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
+import { finished } from 'node:stream/promises';
 import { QuickstartProblem } from './problem.js';
 
 const require = createRequire(import.meta.url);
@@ -16,7 +17,7 @@ export function programOf(name: 'controller' | 'node-agent' | 'admission' | 'cli
 /** A process that was started. */
 export interface Program {
   readonly pid: number | undefined;
-  /** Resolves when it ended, or could not be started. Never rejects. */
+  /** Resolves when it has ended and its log is written, or it could not be started. Never rejects. */
   readonly ended: Promise<void>;
   /** Ends it, as a rule without a chance to say goodbye. */
   kill(signal?: 'SIGKILL' | 'SIGTERM'): void;
@@ -78,8 +79,8 @@ export function createPrograms(): Programs {
       streams.forEach((stream) => stream?.pipe(output, { end: false }));
       // A log that cannot be written must not hold up who writes it.
       output.on('error', () => streams.forEach((stream) => stream?.unpipe(output).resume()));
-      void program.ended.then(() => output.end());
-      return program;
+      const ended = program.ended.then(() => finished(output.end())).catch(() => undefined);
+      return { ...program, ended };
     },
     run: async (file, args) => {
       const { child, program } = launch(file, args);

@@ -10,6 +10,7 @@ import { definitionsCheck } from '@gardener-inplace-tools/e2e/simulation/rollout
 import { marks, resources } from '@gardener-inplace/api';
 import { createKubeClient } from '@gardener-inplace/kube-runtime';
 import { stringify } from 'yaml';
+import { untilListening } from '../programs/listening.js';
 import type { SceneContext } from '../scenes/stage.js';
 import { grant, secretWith, startNodeCluster } from '../test-node/cluster.js';
 import { nodePaths } from '../test-node/disk.js';
@@ -37,12 +38,6 @@ const webhookConfig = (server: string): string =>
     clusters: [{ name: 'authorizer', cluster: { server } }],
   });
 
-/** Whether the authorizer has the port, and not some other process. */
-const isAuthorizer = (port: number): Promise<boolean> =>
-  fetch(`http://127.0.0.1:${port}`, { method: 'POST', signal: AbortSignal.timeout(5_000) })
-    .then(async (answer) => (await answer.text()).includes('"status"'))
-    .catch(() => false);
-
 /** As in a Shoot, the webhook comes after the Node and RBAC authorizers, and its answers are not cached. */
 async function startUnderAuthorizer(context: SceneContext): Promise<TestNode> {
   const folder = await mkdtemp(join(tmpdir(), 'interop-webhook-'));
@@ -63,11 +58,8 @@ async function startUnderAuthorizer(context: SceneContext): Promise<TestNode> {
   const node = await createTestNode(context, cluster, 'authorizer');
   const kubeconfig = join(cluster.controlPlane.folder ?? '', 'admin.kubeconfig');
   const flags = [`--kubeconfig=${kubeconfig}`, `--namespace=${namespace}`, `--port=${port}`];
-  const { ended } = node.programs.start(context.originals('node-agent-authorizer'), flags, join(node.disk.root, 'authorizer.log'));
-  let hasEnded = false;
-  void ended.then(() => (hasEnded = true));
-  const { problems } = await eventually('', async () => ({ problems: unless(hasEnded || (await isAuthorizer(port)), 'no answer') }), 120);
-  if (hasEnded || problems.length > 0) throw new Error(`the authorizer did not start: ${node.disk.read('/authorizer.log')}`);
+  const log = join(node.disk.root, 'authorizer.log');
+  await untilListening(node.programs.start(context.originals('node-agent-authorizer'), flags, log), port, log);
   return node;
 }
 

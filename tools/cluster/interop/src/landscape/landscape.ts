@@ -18,7 +18,7 @@ import { logKeeper } from '@gardener-inplace-tools/control-plane';
 import { resources } from '@gardener-inplace/api';
 import { createKubeClient, createLogger, type KubeObject } from '@gardener-inplace/kube-runtime';
 import { startGardenlet, startKubelets, startScheduler, startWorkloads } from '@gardener-inplace/simulation';
-import { createLeaders, type Leader, type Leaders, originalFlags } from '../programs/leaders.js';
+import { createLeaders, type Leader, type Leaders, startOriginal } from '../programs/leaders.js';
 import { originalAgent, withOriginalAgent } from '../programs/original-agent.js';
 import type { Originals } from '../programs/originals.js';
 import { type Clusters, startClusters } from './clusters.js';
@@ -123,9 +123,8 @@ export async function startLandscape({ example, originals, agents, undo, keep }:
   await undo.add(() => dataCentre.stop());
 
   for (const object of example.secrets) await control.client.create<KubeObject>(resources.secrets, object);
-  const name = 'machine-controller';
-  const flags = [...(await originalFlags(name, { access })), `--machines=${folder}`];
-  programs.start(originals('machine-controller'), flags, join(directory, `${name}.log`));
+  const leadersOptions = { programs, directory, access, originals };
+  await startOriginal('machine-controller', leadersOptions, [`--machines=${folder}`]);
   const features = { version: example.kubernetesVersion };
   actors.push(
     startScheduler({ client: targetActor, log, features }, signal),
@@ -144,7 +143,7 @@ export async function startLandscape({ example, originals, agents, undo, keep }:
       signal,
     ),
   );
-  const leaders = createLeaders({ programs, directory, access, machineControllerManager: originals('machine-controller-manager') });
+  const leaders = createLeaders(leadersOptions);
   const exchangeAgents = async (next: Leader): Promise<void> => {
     whose = next;
     await Promise.all([...machines.values()].map((machine) => machine.restartAgent()));

@@ -1,7 +1,10 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { freePorts, retryTakenPorts } from '@gardener-inplace-tools/control-plane';
 import { type Program, programOf, type Programs, technicalID } from '@gardener-inplace-examples/quickstart';
 import { stringify } from 'yaml';
+import { untilListening } from './listening.js';
+import type { Originals } from './originals.js';
 
 /** Who decides about machines: our controller, or machine-controller-manager. */
 export type Leader = 'ours' | 'original';
@@ -12,8 +15,7 @@ export interface LeadersOptions {
   readonly directory: string;
   /** Kubeconfig files by program and side. */
   readonly access: (program: string, side: 'control' | 'target') => Promise<string>;
-  /** What `buildGardenerProgram('machine-controller-manager')` built. */
-  readonly machineControllerManager: string;
+  readonly originals: Originals;
 }
 
 /** One leader at a time, as in a landscape that moves from one to the other. */
@@ -23,21 +25,28 @@ export interface Leaders {
   readonly leader: Leader | undefined;
 }
 
-/** The flags that Gardener's own programs share. */
-export async function originalFlags(name: string, { access }: Pick<LeadersOptions, 'access'>): Promise<readonly string[]> {
-  return [
-    `--control-kubeconfig=${await access(name, 'control')}`,
-    `--target-kubeconfig=${await access(name, 'target')}`,
-    `--namespace=${technicalID}`,
-    '--address=127.0.0.1',
-    // The kernel chooses, so the port cannot be taken. Nothing reads their metrics.
-    '--port=0',
-    '--v=3',
-  ];
-}
+/** Starts machine-controller-manager or the machine controller. Both insist on a port for their metrics. */
+export const startOriginal = (
+  name: 'machine-controller-manager' | 'machine-controller',
+  { programs, directory, access, originals }: LeadersOptions,
+  moreFlags: readonly string[] = [],
+): Promise<Program> =>
+  retryTakenPorts(async () => {
+    const [port = 0] = await freePorts(1);
+    const flags = [
+      `--control-kubeconfig=${await access(name, 'control')}`,
+      `--target-kubeconfig=${await access(name, 'target')}`,
+      `--namespace=${technicalID}`,
+      '--address=127.0.0.1',
+      `--port=${port}`,
+      '--v=3',
+    ];
+    const log = join(directory, `${name}.log`);
+    return untilListening(programs.start(originals(name), [...flags, ...moreFlags], log), port, log);
+  });
 
 export function createLeaders(options: LeadersOptions): Leaders {
-  const { programs, directory, access, machineControllerManager } = options;
+  const { programs, directory, access } = options;
   let running: { readonly leader: Leader; readonly program: Program } | undefined;
 
   const startOurs = async (): Promise<Program> => {
@@ -47,16 +56,12 @@ export function createLeaders(options: LeadersOptions): Leaders {
     await writeFile(config, stringify({ namespace: technicalID, kubeconfig, targetKubeconfig, policy, probePort: 0 }));
     return programs.start(programOf('controller'), ['--config', config], join(directory, 'controller.log'));
   };
-  const startOriginal = async (): Promise<Program> => {
-    const name = 'machine-controller-manager';
-    return programs.start(machineControllerManager, await originalFlags(name, options), join(directory, `${name}.log`));
-  };
 
   return {
     handOver: async (to, ending = 'SIGTERM') => {
       running?.program.kill(ending);
       await running?.program.ended;
-      running = { leader: to, program: await (to === 'ours' ? startOurs() : startOriginal()) };
+      running = { leader: to, program: await (to === 'ours' ? startOurs() : startOriginal('machine-controller-manager', options)) };
     },
     get leader() {
       return running?.leader;
