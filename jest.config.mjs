@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isBundled } from './scripts/stages/bundle.mjs';
@@ -56,7 +57,10 @@ const project = (folder) => ({
 export default {
   rootDir: root,
   projects: tested.map(project),
-  maxWorkers: 2,
+  // Many tests wait for a process or a socket, so one more worker than cores keeps the cores busy.
+  maxWorkers: Math.min(availableParallelism() + 1, 8),
+  // ES modules of finished files are never freed, and a large heap makes collecting garbage and starting processes slow.
+  workerIdleMemoryLimit: '800MB',
   // A busy machine makes tests slow, not wrong; one that hangs still ends.
   testTimeout: 60_000,
   // A worker that has run hundreds of files needs more than the default 500 ms to exit. One with a leaked handle is still reported.

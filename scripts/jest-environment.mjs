@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { runInContext } from 'node:vm';
 import { TestEnvironment } from 'jest-environment-node';
 
@@ -10,13 +11,26 @@ const builtIns = [
 const bind = (name) => `let ${name} = globalThis.${name};
   globalThis.Object.defineProperty(globalThis, '${name}', { configurable: true, get: () => ${name}, set: (value) => { ${name} = value; } });`;
 
-/**
- * Jest's environment, with variables for the common built-ins. In the sandbox, every use of a global such as `Object` goes through an
- * interceptor and a Proxy, which is some 50 times slower than reading a variable.
- */
-export default class FastBuiltIns extends TestEnvironment {
+/** The storages that the present test file has used. */
+const storages = new Set();
+const { run } = AsyncLocalStorage.prototype;
+AsyncLocalStorage.prototype.run = function (...args) {
+  storages.add(this);
+  return run.apply(this, args);
+};
+
+/** Jest's environment without its two largest costs. */
+export default class LeanEnvironment extends TestEnvironment {
+  /** In the sandbox, a global such as `Object` is read through an interceptor and a Proxy, some 50 times slower than a variable. */
   constructor(config, context) {
     super(config, context);
     for (const name of builtIns) runInContext(bind(name), this.getVmContext());
+  }
+
+  /** Jest leaves a storage enabled for every file. Before Node 24, each of them slows down every later promise of the worker. */
+  async teardown() {
+    for (const storage of storages) storage.disable();
+    storages.clear();
+    await super.teardown();
   }
 }

@@ -1,3 +1,4 @@
+import { execute } from '../packages/execute.mjs';
 import { build } from './build.mjs';
 import { jest } from './jest.mjs';
 import { inRoot } from './root.mjs';
@@ -17,6 +18,16 @@ const checks = [
   ['references', () => script('check-references.mjs')],
 ];
 
+/** Starts at once, beside the other checks: it mostly waits for npm. The stage prints its output later, in one piece. */
+const startPackageCheck = () => {
+  const checked = execute(process.execPath, [inRoot('scripts/check-packages.mjs')]);
+  return async () => {
+    const { ok, stdout, stderr } = await checked;
+    process.stdout.write(stdout + stderr);
+    return ok ? 0 : 1;
+  };
+};
+
 /**
  * Builds and runs the checks; every one of them even when an earlier one fails, so that one run shows all there is to
  * mend. The last line counts tests; a check other than jest that fails adds one failure.
@@ -31,8 +42,8 @@ export const test = async (jestArgs) => {
   };
   const codes = [['build', await build({ types: true })]];
   const isBuilt = codes[0][1] === 0;
-  for (const [title, work] of isBuilt ? [...checks, ['jest', jestStage], ['packages', () => script('check-packages.mjs')]] : [])
-    codes.push([title, await stage(title, work)]);
+  const stages = isBuilt ? [...checks, ['packages', startPackageCheck()], ['jest', jestStage]] : [];
+  for (const [title, work] of stages) codes.push([title, await stage(title, work)]);
   const failures = codes.filter(([, code]) => code !== 0);
   if (failures.length > 0) console.log(`failed: ${failures.map(([title]) => title).join(', ')}`);
   const others = failures.filter(([title]) => title !== 'jest').length;
