@@ -74,8 +74,7 @@ export const suites = [
   {
     name: 'explore',
     after: 'decisions of `state-machine`',
-    command: 'npm run explore -- --states 100000',
-    long: 'npm run explore',
+    command: 'npm run explore',
   },
   { name: 'oracle', after: 'validation rules, declared features', command: 'npm run oracle', needs: 'Go' },
   {
