@@ -26,7 +26,11 @@ const swc = [
   },
 ];
 
-const bundled = process.argv.includes('--coverage') ? [] : packageNames().filter(isBundled);
+/** Coverage counts sources, and the other flags follow changes to them. */
+const needsSources = process.argv.some((flag) =>
+  /^--(coverage|watch|watchAll|onlyChanged|changedSince|findRelatedTests)\b|^-o$/.test(flag),
+);
+const bundled = needsSources ? [] : packageNames().filter(isBundled);
 
 /** Jest loads every module again for each test file. A bundle is one module where the sources are a hundred. */
 const bundleMappings = (name) => {

@@ -30,7 +30,13 @@ const rules = [
   { what: 'a path of one machine', pattern: /(?:^|[\s"'`(=:])\/(?:work|root|(?:home|Users)\/[\w.-]+)\/[\w.-]/ },
   { what: 'a path of one machine', pattern: new RegExp(literally(root)) },
   { what: 'the address of a registry', pattern: new RegExp(registryHosts()) },
-  { what: 'a focused or skipped test', pattern: /\.(?:only|skip)\(|\b(?:xit|xdescribe|fit|fdescribe)\(/, where: isTest },
+  // `… ? describe : describe.skip` is for the tests that need upstream's files.
+  {
+    what: 'a focused or skipped test',
+    pattern:
+      /(?<!\? describe : )\b(?:it|test|describe)(?:\.\w+)*\.(?:only|skip|todo)\b|\b(?:xit|xtest|xdescribe|fit|fdescribe)(?:\(|\.each)/,
+    where: isTest,
+  },
   { what: 'a property with more than 1000 runs', pattern: /numRuns:\s*(?!1_?000\b)\d[\d_]*\d{3}\b/, where: isTest },
   { what: 'a limit that scripts/fast-check.mjs sets for all', pattern: /interruptAfterTimeLimit|configureGlobal\(/, where: isTest },
   {

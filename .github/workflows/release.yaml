@@ -8,27 +8,28 @@ permissions: {}
 concurrency: release
 
 jobs:
-  # Jobs of their own: they run third-party packages that are not in the lock file, and must not see the npm token.
-  ci:
+  versions:
     if: github.ref == 'refs/heads/main'
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 5
     permissions:
       contents: read
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with:
-          node-version: 20
-          package-manager-cache: false
       - run: node scripts/release/require-versions.mjs
-      - run: .ci/run
+
+  # Jobs of their own: they run third-party packages that are not in the lock file, and must not see the npm token.
+  ci:
+    needs: versions
+    permissions:
+      contents: read
+    uses: ./.github/workflows/ci.yaml
 
   # `real-node` and `image` need cgroup v1 and root, so they are run by hand first.
   verify:
-    if: github.ref == 'refs/heads/main'
+    needs: versions
     strategy:
       matrix:
         # Written by `node scripts/suites/tables.mjs`.

@@ -40,7 +40,7 @@ jobs:
           restore-keys: go-programs-${{ runner.arch }}-${{ hashFiles('tools/**/go.sum', 'tools/**/*.go') }}
       - run: npm run verify -- "$SUITE" ${{ inputs.all && '--all' || '' }}
       - name: Keep the logs of a failure
-        if: failure()
+        if: failure() || cancelled()
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
           name: logs-${{ inputs.suite }}

@@ -55,12 +55,12 @@ async function* rows(): AsyncGenerator<Row> {
   if (!values.smoke && process.platform === 'linux' && isAsked(idleAgentRow)) yield* idleAgent();
 }
 
-/** How many rows there were, and how many of them missed their goal. */
-async function run(): Promise<{ readonly told: number; readonly unmet: number }> {
-  const count = { told: 0, unmet: 0 };
+/** A row is skipped if it has a goal but its peer is missing. A short run does without the peers that Go builds. */
+async function run(): Promise<Record<'passed' | 'failed' | 'skipped', number>> {
+  const count = { passed: 0, failed: 0, skipped: 0 };
   for await (const row of rows()) {
-    count.told += 1;
-    if (row.met === false) count.unmet += 1;
+    const isUnjudged = !values.smoke && row.goal !== undefined && row.met === undefined;
+    count[row.met === false ? 'failed' : isUnjudged ? 'skipped' : 'passed'] += 1;
     console.log(values.json ? JSON.stringify(row) : readable(row));
   }
   return count;
@@ -68,7 +68,9 @@ async function run(): Promise<{ readonly told: number; readonly unmet: number }>
 
 if (values.help) console.log(usage);
 else {
-  const { told, unmet } = await run();
-  if (told === 0) console.error([`no row has ${JSON.stringify(values.only)} in its name; there are:`, ...known].join('\n  '));
-  process.exitCode = told > 0 && unmet === 0 ? 0 : 1;
+  const { passed, failed, skipped } = await run();
+  const isEmpty = passed + failed + skipped === 0;
+  if (isEmpty) console.error([`no row has ${JSON.stringify(values.only)} in its name; there are:`, ...known].join('\n  '));
+  else console.error(`${passed} passed, ${failed} failed, ${skipped} skipped`);
+  process.exitCode = isEmpty || failed > 0 ? 1 : 0;
 }

@@ -7,12 +7,13 @@ import { packCommand } from './pack.mjs';
 import { inRoot } from './root.mjs';
 import { node, reporterTo, stage } from './stage.mjs';
 
-const launch = (name, file, args, quiet = false) =>
-  stage(
-    name,
-    () => withLogs(name, (env) => node([inRoot(file), ...args], { stdio: 'inherit', env })),
-    reporterTo(quiet ? 'stderr' : 'stdout'),
-  );
+/** These start clusters. If they fail, the ends of the programs' logs are printed. */
+const withClusters = ['e2e', 'interop', 'server-conformance', 'docs'];
+
+const launch = (name, file, args, quiet = false) => {
+  const run = (env) => node([inRoot(file), ...args], { stdio: 'inherit', env });
+  return stage(name, () => (withClusters.includes(name) ? withLogs(name, run) : run({})), reporterTo(quiet ? 'stderr' : 'stdout'));
+};
 
 /** Prepares, then hands over to the program; its output and its exit code are the command's. */
 const program =

@@ -17,6 +17,7 @@ import { root } from '../stages/root.mjs';
  * @typedef {object} CommandEnd
  * @property {number} code
  * @property {boolean} isTimedOut
+ * @property {boolean} isInterrupted
  * @property {string[]} leftOver the command lines of processes that outlived it and were killed
  */
 
@@ -97,6 +98,7 @@ export const runCommand = async ([program = '', ...args], { seconds, graceSecond
     stop();
   };
   timers.push(setTimeout(timeOut, seconds * 1_000));
+  if (signal.aborted) stop();
   signal.addEventListener('abort', stop);
   const code = await exited;
   timers.forEach(clearTimeout);
@@ -107,5 +109,5 @@ export const runCommand = async ([program = '', ...args], { seconds, graceSecond
   // A process that dropped the mark and left the group may hold the pipes open for ever.
   await Promise.race([closed, sleep(graceSeconds * 1_000, undefined, { ref: false })]);
   for (const stream of streams) stream.destroy();
-  return { code, isTimedOut, leftOver };
+  return { code, isTimedOut, isInterrupted: signal.aborted, leftOver };
 };

@@ -65,7 +65,7 @@ const runStage = async ({ title, command, minutes, needs }, { maySkip, provide, 
     output += text;
     write(text);
   };
-  // An installer that breaks excuses nothing.
+  // If the installer throws, the stage may not skip.
   const missing = needs === 'Go' || needs === 'Chromium' ? await provide(needs).catch((error) => onOutput(`${error}\n`)) : undefined;
   // Suites break their clusters on purpose, so they never get the developer's.
   const { KUBECONFIG: _, ...inherited } = process.env;

@@ -76,7 +76,13 @@ export const suites = [
     after: 'decisions of `state-machine`',
     command: 'npm run explore',
   },
-  { name: 'oracle', after: 'validation rules, declared features', command: 'npm run oracle', needs: 'Go' },
+  {
+    name: 'oracle',
+    after: 'validation rules, declared features',
+    command: 'npm run oracle',
+    needs: 'Go',
+    builds: [controlPlane, gardener],
+  },
   {
     name: 'release',
     after: 'packaging, dependencies, stored data',
@@ -84,7 +90,7 @@ export const suites = [
     long: 'npm run release:rehearse -- --all',
   },
   { name: 'newer-node', after: "code that uses Node's built-ins, dependencies", command: 'npm run node-matrix', needs: 'upstream' },
-  { name: 'bench', after: 'planners, informers, matching', command: 'npm run bench -- --smoke', long: 'npm run bench' },
+  { name: 'bench', after: 'planners, informers, matching', command: 'npm run bench -- --smoke', long: 'npm run bench', needs: 'Go' },
 ];
 
 /**

@@ -37,7 +37,7 @@ export const closingLine = ({ passed, failed, skipped }) => `${passed} passed, $
  * @param {Allowances} allowances
  * @returns {Verdict}
  */
-export const judge = ({ code, isTimedOut, leftOver }, output, { seconds, missing, skipsUpstream = false }) => {
+export const judge = ({ code, isTimedOut, isInterrupted, leftOver }, output, { seconds, missing, skipsUpstream = false }) => {
   const reported = closingCounts(output);
   const counts = reported ?? { passed: 1, failed: 0, skipped: 0 };
   /** @type {(reason: string) => Verdict} */
@@ -47,6 +47,7 @@ export const judge = ({ code, isTimedOut, leftOver }, output, { seconds, missing
     counts: { passed: reported?.passed ?? 0, failed: Math.max(1, counts.failed), skipped: counts.skipped },
   });
   if (isTimedOut) return fail(`it did not end within ${formatDuration(seconds)}`);
+  if (isInterrupted) return fail('interrupted');
   if (code !== 0) return fail(`exit code ${code}`);
   if (counts.failed > 0) return fail('it reported failures');
   if (leftOver.length > 0) return fail(`it left processes running: ${leftOver.join('; ')}`);
@@ -56,5 +57,5 @@ export const judge = ({ code, isTimedOut, leftOver }, output, { seconds, missing
     return fail(`it skipped ${counts.skipped} of its checks${why === undefined ? '' : `: ${why}`}`);
   }
   if (counts.passed === 0) return fail('it checked nothing');
-  return { result: 'passed', counts, ...(counts.skipped > 0 && { reason: `${counts.skipped} tests need upstream's files` }) };
+  return { result: 'passed', counts, ...(counts.skipped > 0 && { reason: `${counts.skipped} skipped for lack of upstream's files` }) };
 };

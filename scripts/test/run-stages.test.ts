@@ -80,7 +80,7 @@ describe('a skipped check', () => {
     ['fails if the installer breaks', 'Go', { provide: () => Promise.reject(new Error('broken')) }, 1, 'FAILED: it skipped 1'],
     ['fails if the stage needs no Go', undefined, noGo, 1, 'FAILED: it skipped 1'],
     ['fails under verify, even without Go', 'Go', { ...noGo, maySkip: false }, 1, 'FAILED: it skipped 1'],
-    ["is counted if it needs upstream's files", 'upstream', { maySkip: false }, 0, "passed: 1 tests need upstream's files"],
+    ["is counted if it needs upstream's files", 'upstream', { maySkip: false }, 0, "passed: 1 skipped for lack of upstream's files"],
   ])('%s', async (_, needs, options, code, result) => {
     const expected = { code, closing: `1 passed, ${code} failed, 1 skipped`, output: expect.stringContaining(result) };
     expect(await run([stage(skipping, { needs })], options)).toEqual(expected);
@@ -122,7 +122,7 @@ it('an interruption ends the running stage, starts no other, and fails the run',
     output += text;
     if (text.includes('waiting')) stopping.abort();
   };
-  const stages = [stage('echo waiting; exec sleep 600'), stage('echo "too late"', { title: 'later' })];
+  const stages = [stage('trap "exit 0" TERM; echo waiting; while :; do sleep 0.05; done'), stage('echo "too late"', { title: 'later' })];
   expect((await run(stages, { signal: stopping.signal, write })).code).toBe(1);
   expect(output).toMatch(/later +FAILED: interrupted\nstages: 0 passed, 2 failed/);
   expect(output).not.toContain('too late');

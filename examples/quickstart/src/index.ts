@@ -3,6 +3,7 @@ export type { Ground } from './ground.js';
 export { interruption } from './interruption.js';
 export { startHealth } from './health.js';
 export { createWorkloads, type Landscape, operatingSystem, startLandscape, technicalID } from './landscape.js';
+export { copyLogs } from './logs.js';
 export { createMachine, type Machine } from './machine.js';
 export { expectationsOf, poolsOf, readManifests } from './manifests/manifests.js';
 export type { Manifests } from './manifests/contents.js';

@@ -16,6 +16,7 @@ import { ownAgent } from './agent.js';
 import { type ControllerProcess, startController } from './controller-process.js';
 import { clientOf, type Ground } from './ground.js';
 import { startHealth } from './health.js';
+import { copyLogs } from './logs.js';
 import { createMachine, type Machine } from './machine.js';
 import type { MachineOptions } from './machine-options.js';
 import { poolsOf, resourceOf } from './manifests/manifests.js';
@@ -45,6 +46,8 @@ export interface LandscapeOptions {
   readonly machinePrograms: string;
   /** Leaves the directory where it is. */
   readonly keep: boolean;
+  /** Gets a copy of the logs at the end. */
+  readonly logs?: string | undefined;
   readonly undo: Undo;
 }
 
@@ -78,10 +81,11 @@ export async function startLandscape(options: LandscapeOptions): Promise<Landsca
   }
 }
 
-async function startAll({ ground, manifests, machinePrograms, keep, undo }: LandscapeOptions): Promise<Landscape> {
+async function startAll({ ground, manifests, machinePrograms, keep, logs, undo }: LandscapeOptions): Promise<Landscape> {
   // Made at once: an interruption finds either no directory, or one that is undone.
   const directory = mkdtempSync(join(tmpdir(), 'gardener-inplace-'));
   await undo.add(() => (keep ? undefined : rm(directory, { recursive: true, force: true, maxRetries: 5 })));
+  await undo.add(() => copyLogs(directory, logs));
   const client = await createKubeClient({ ...clientOf(ground), userAgent: 'quickstart', fieldManager: 'quickstart' });
   await undo.add(() => client.close());
   const actors = await createKubeClient({

@@ -46,7 +46,9 @@ async function run({ directory, keep, timeline }: Options, undo: Undo): Promise<
     if (resource.kind === resources.nodes.kind && after !== undefined) phases.see(after as Node, at);
   });
   const ground = { server: cluster.url, kubeconfig: () => cluster.kubeconfig() };
-  const landscape = await startLandscape({ ground, manifests, machinePrograms: join(home, 'machine'), keep, undo });
+  // CI names a folder, and keeps it if the run fails.
+  const logs = process.env['GARDENER_INPLACE_LOGS'] || undefined;
+  const landscape = await startLandscape({ ground, manifests, machinePrograms: join(home, 'machine'), keep, logs, undo });
   const views = createViews((resource) => cluster.store.list(resource));
   const stage: Stage = { cluster, observer, landscape, manifests, screen, views };
   if (keep) screen.line(`files and logs are in ${landscape.directory}`);

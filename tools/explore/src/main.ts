@@ -10,7 +10,7 @@ const usage = `usage: pnpm explore [--deep] [--seed N] [--only TEXT] [--states N
   --deep       what takes hours
   --seed       of the walks, 1 by default
   --only       pools or mutations whose name contains this text; each line of a run begins with the name
-  --states     visit at most so many states of each pool, the same on every machine; walks keep their number
+  --states     visit at most N states of each pool, the same on every machine; random walks are not limited
   --minutes    end after so long, smallest pools first; by default every pool is explored
   --mutations  break the state machine on purpose, and see that it is found`;
 

@@ -22,9 +22,12 @@ describe('select', () => {
   });
 
   it('leaves a node that is selected already', async () => {
+    const patched: unknown[] = [];
+    landscape.cluster.onRequest(({ verb, resource }) => verb === 'patch' && patched.push(resource));
     await landscape.inplace('select', 'hand-1', '--yes');
     expect(await landscape.inplace('select', 'hand-1')).toEqual({ code: 0, stdout: 'node/hand-1 unchanged\n', stderr: '' });
     expect((await landscape.inplace('select', 'hand-1', '--exit-code')).code).toBe(3);
+    expect(patched).toEqual(['nodes']);
   });
 
   it('takes several nodes, each once, by kubectl-like names too', async () => {

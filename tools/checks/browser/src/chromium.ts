@@ -12,6 +12,7 @@ const aptGet = (...args: readonly string[]): string =>
   spawnSync('apt-get', args, {
     stdio: ['ignore', 'ignore', 'pipe'],
     encoding: 'utf8',
+    timeout: 300_000,
     env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' },
   }).stderr ?? '';
 

@@ -11,7 +11,7 @@ export {
   serviceAccountKeys,
   signingRequest,
 } from './certificates/authority.js';
-export { logFolder, logKeeper, logsVariable, withOwnLogs } from './logs.js';
+export { logFolder, logsVariable, withOwnLogs } from './logs.js';
 export { ControlPlaneProblem } from './problem.js';
 export type { ControlPlane, ControlPlaneOptions } from './server/control-plane.js';
 export { defaultControllers } from './server/arguments.js';

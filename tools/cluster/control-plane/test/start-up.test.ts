@@ -1,8 +1,8 @@
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { logKeeper, logsVariable, withOwnLogs } from '../src/logs.js';
+import { logFolder, logsVariable, withOwnLogs } from '../src/logs.js';
 import { startComponents } from '../src/server/start-components.js';
 
 let folder: string;
@@ -33,16 +33,12 @@ describe('a control plane that does not start', () => {
 });
 
 it('of parts that run side by side, only the failed one keeps its logs', async () => {
-  const machine = join(folder, 'machine');
-  mkdirSync(join(machine, 'var/log'), { recursive: true });
-  for (const file of ['var/log/agent.log', 'kubeconfig']) writeFileSync(join(machine, file), file);
   const part = (name: string, passes: boolean) =>
     withOwnLogs(name, async () => {
       await Promise.resolve();
-      logKeeper(machine)();
+      mkdirSync(logFolder() ?? '', { recursive: true });
       return passes;
     });
   await Promise.all([part('fails', false), part('passes', true)]);
-  expect(readdirSync(join(logs, 'fails', basename(machine)))).toEqual(['var-log-agent.log']);
-  expect(existsSync(join(logs, 'passes'))).toBe(false);
+  expect(readdirSync(logs)).toEqual(['fails']);
 });

@@ -59,7 +59,7 @@ export async function buildImage(folder: string): Promise<BuiltImage> {
   return { archive, root, config: OCIv1.config };
 }
 
-/** CI reaches no image registry, so this machine's Node, npm and shell stand in for `node:24-slim`. */
+/** The suite uses no image registry, so this machine's Node, npm and shell stand in for `node:24-slim`. */
 async function writeBase(root: string): Promise<void> {
   const copy = async (source: string, path = source): Promise<void> => {
     await mkdir(dirname(join(root, path)), { recursive: true });

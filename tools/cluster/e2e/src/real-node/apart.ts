@@ -5,6 +5,7 @@ import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { fileURLToPath } from 'node:url';
+import { copyLogs } from '@gardener-inplace-examples/quickstart';
 import { logFolder, logsVariable } from '@gardener-inplace-tools/control-plane';
 import type { Check } from '../check.js';
 import { childrenOf, makeGroups, ownGroups, removeGroups, weighGroups } from './machines/cgroups.js';
@@ -70,12 +71,13 @@ async function startCluster(plan: ClusterPlan & Parts, report: (check: Check) =>
   // A build in another checkout may replace the cached executable while machines use it.
   const agent = join(folder, 'agent');
   await copyFile(plan.agent, agent);
+  const logs = logFolder();
   const groups = await makeGroups(await ownGroups(), name);
   await weighGroups(groups, 2 + plan.nodes);
   const child = fork(program, {
     execPath: 'unshare',
     execArgv: [...namespaces, process.execPath],
-    env: { ...process.env, TMPDIR: folder, [logsVariable]: logFolder() },
+    env: { ...process.env, TMPDIR: folder, [logsVariable]: logs },
     // A process group of its own: Ctrl-C reaches only this process, which ends the other one.
     detached: true,
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
@@ -90,6 +92,7 @@ async function startCluster(plan: ClusterPlan & Parts, report: (check: Check) =>
     child.kill('SIGKILL');
     await over;
     await removeGroups(groups, { self: true });
+    copyLogs(folder, logs);
     await rm(folder, { recursive: true, force: true, maxRetries: 5 });
   };
   return { over, remove };

@@ -178,7 +178,7 @@ async function startController(controlPlane: ControlPlane, user: string, folder:
   const [config, kubeconfig] = [join(home, 'config.yaml'), join(home, 'kubeconfig')];
   await writeFile(kubeconfig, await controlPlane.kubeconfigFor({ user }), { mode: 0o600 });
   await writeFile(config, stringify({ namespace, kubeconfig }));
-  const output = openSync(join(home, 'log'), 'a');
+  const output = openSync(join(home, 'controller.log'), 'a');
   // It exits if it loses its Lease while the API server restarts. A Deployment would start it again too.
   const start = (): void => {
     const child = spawn(process.execPath, [programOf('controller'), '--config', config], { stdio: ['ignore', output, output] });

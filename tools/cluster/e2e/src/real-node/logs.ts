@@ -1,11 +1,11 @@
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { logFolder, logKeeper } from '@gardener-inplace-tools/control-plane';
+import { logFolder } from '@gardener-inplace-tools/control-plane';
 import type { Landscape } from './landscape.js';
 import { agentUnit } from './pool/operating-system.js';
 
-/** Saves each program's log and the cluster's objects in the log folder. The supervisor cannot: it dies with the namespaces. */
-export async function keepLogs({ orders, machines, kubectl, controlPlane }: Landscape): Promise<void> {
+/** Saves the machines' journals and the cluster's objects, which can only be read while the cluster runs. */
+export async function keepLogs({ orders, machines, kubectl }: Landscape): Promise<void> {
   const folder = logFolder();
   if (folder === undefined) return;
   await mkdir(folder, { recursive: true });
@@ -14,7 +14,5 @@ export async function keepLogs({ orders, machines, kubectl, controlPlane }: Land
     for (const [name, machine] of machines)
       await save(`${name}-${unit}.log`, await machine.run('journalctl', '--merge', '--output=cat', `--unit=${unit}`).catch(String));
   }
-  await save('controller.log', await readFile(join(orders.folder, 'controller/log'), 'utf8'));
   await save('objects.yaml', await kubectl('get', 'nodes,pods,machines,csr', '--all-namespaces', '--output=yaml').catch(String));
-  if (controlPlane.folder !== undefined) logKeeper(controlPlane.folder)();
 }

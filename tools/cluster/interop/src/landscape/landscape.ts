@@ -3,6 +3,7 @@ import { copyFile, mkdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
+  copyLogs,
   createMachine,
   createPrograms,
   type createUndo,
@@ -14,7 +15,7 @@ import {
   startHealth,
   technicalID,
 } from '@gardener-inplace-examples/quickstart';
-import { logKeeper } from '@gardener-inplace-tools/control-plane';
+import { logFolder } from '@gardener-inplace-tools/control-plane';
 import { resources } from '@gardener-inplace/api';
 import { createKubeClient, createLogger, type KubeObject } from '@gardener-inplace/kube-runtime';
 import { startGardenlet, startKubelets, startScheduler, startWorkloads } from '@gardener-inplace/simulation';
@@ -55,7 +56,8 @@ export interface LandscapeOptions {
 export async function startLandscape({ example, originals, agents, undo, keep }: LandscapeOptions): Promise<Landscape> {
   const directory = mkdtempSync(join(tmpdir(), 'interop-'));
   await undo.add(() => (keep ? undefined : rm(directory, { recursive: true, force: true, maxRetries: 5 })));
-  await undo.add(logKeeper(directory));
+  const logs = logFolder();
+  await undo.add(() => copyLogs(directory, logs));
   const clusters = await startClusters(example.namespaces);
   await undo.add(() => clusters.stop());
   if (keep) await undo.add(() => keepAuditLogs(clusters, directory));

@@ -80,7 +80,7 @@ async function* update(stage: Stage, change: Change, finishedBy: Leader, meanwhi
   stage.history.mark();
   yield* await Promise.all([changeCheck(stage, change), ...(meanwhile === undefined ? [] : [meanwhile()])]);
   yield await restCheck(`the pool reaches ${change.title}, every node clean`, stage.landscape.clusters, [automatic], limitSeconds);
-  yield onceCheck(stage);
+  yield await onceCheck(stage);
   yield await versionsCheck(stage, finishedBy);
 }
 

@@ -8,6 +8,8 @@ export interface History {
   mark(): void;
   /** How often something became true of a node since the mark, by node. */
   countOf(becomes: (before: Node, after: Node) => boolean): ReadonlyMap<string, number>;
+  /** Whether the watch has reported everything that is stored now. */
+  isCurrent(): Promise<boolean>;
   stop(): Promise<void>;
 }
 
@@ -30,6 +32,7 @@ export async function followNodes({ target }: Clusters): Promise<History> {
       }
       return counts;
     },
+    isCurrent: async () => (await recording.settled()) !== undefined,
     stop: async () => {
       stopping.abort();
       await recording.ended.catch(() => undefined);

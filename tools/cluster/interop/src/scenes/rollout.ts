@@ -44,7 +44,7 @@ export async function* rollout(stage: Stage, change: Change, handOver?: HandOver
       ...after.filter((machine) => !before.includes(machine)).map((machine) => `${machine} is new`),
     ],
   };
-  yield onceCheck(stage);
+  yield await onceCheck(stage);
   yield drainersCheck((await readWrites(clusters)).filter(({ at }) => at > begun));
 }
 
@@ -55,7 +55,8 @@ async function handOverCheck({ landscape: { clusters, leaders } }: Stage, { to, 
 }
 
 /** Each node is emptied, ordered and updated once, whoever led meanwhile. */
-export function onceCheck({ history }: Stage): Check {
+export async function onceCheck({ history }: Stage): Promise<Check> {
+  const watch = await eventually('', async () => ({ problems: unless(await history.isCurrent(), 'the watch of the nodes is behind') }));
   const events = { cordoned: isCordoned, 'told to begin': isOrdered, 'reported updated': isReported };
   const problems = Object.entries(events).flatMap(([what, becomes]) =>
     [...history.countOf(becomes)].filter(([, times]) => times > 1).map(([node, times]) => `${node} was ${what} ${times} times`),
@@ -64,8 +65,7 @@ export function onceCheck({ history }: Stage): Check {
   return {
     title: 'every node was cordoned, ordered and updated once',
     figures: `${size} nodes`,
-    // A watch that broke would find no repetition either.
-    problems: [...problems, ...unless(size > 0, 'no update was seen')],
+    problems: [...watch.problems, ...problems, ...unless(size > 0, 'no update was seen')],
   };
 }
 

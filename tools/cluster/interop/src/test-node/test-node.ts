@@ -2,8 +2,16 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { createMachine, createPrograms, type Machine, programOf, type Programs, startHealth } from '@gardener-inplace-examples/quickstart';
-import { logKeeper } from '@gardener-inplace-tools/control-plane';
+import {
+  copyLogs,
+  createMachine,
+  createPrograms,
+  type Machine,
+  programOf,
+  type Programs,
+  startHealth,
+} from '@gardener-inplace-examples/quickstart';
+import { logFolder } from '@gardener-inplace-tools/control-plane';
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { stringify } from 'yaml';
 import { machinePrograms } from '../landscape/example.js';
@@ -98,7 +106,8 @@ export async function createTestNode(context: SceneContext, cluster: NodeCluster
   const disk = diskAt(await mkdtemp(join(tmpdir(), `interop-${name}-`)));
   if (keep) report(`     files and logs are in ${disk.root}`);
   else await undo.add(() => rm(disk.root, { recursive: true, force: true, maxRetries: 5 }));
-  await undo.add(logKeeper(disk.root));
+  const logs = logFolder();
+  await undo.add(() => copyLogs(disk.root, logs));
   disk.write('/etc/hostname', nodeName);
   disk.write('/etc/systemd/system/.keep', '');
   disk.write('/var/lib/valitail/.keep', '');

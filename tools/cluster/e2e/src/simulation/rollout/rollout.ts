@@ -2,7 +2,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { type ResourceType, resources } from '@gardener-inplace/api';
 import { createUndo, interruption, readManifests, startLandscape, technicalID } from '@gardener-inplace-examples/quickstart';
-import { logKeeper } from '@gardener-inplace-tools/control-plane';
+import { logFolder } from '@gardener-inplace-tools/control-plane';
 import type { Check } from '../../check.js';
 import { checksInCluster, type Cluster } from '../../in-cluster.js';
 import { auditRulesFor, readAuditLog } from './audit-log.js';
@@ -48,8 +48,14 @@ async function* inRollout({ controlPlane, client }: Cluster): AsyncIterable<Chec
       ['node-agent', agent],
     ]);
     const ground = { kubeconfig: (program = '') => own.get(program) ?? controlPlane.kubeconfig() };
-    const landscape = await startLandscape({ ground, manifests, machinePrograms: join(home, 'machine'), keep: false, undo });
-    await undo.add(logKeeper(landscape.directory));
+    const landscape = await startLandscape({
+      ground,
+      manifests,
+      machinePrograms: join(home, 'machine'),
+      keep: false,
+      logs: logFolder(),
+      undo,
+    });
     const stage = { controlPlane, client, landscape, manifests };
     yield* birthChecks(stage);
     yield await strangerCheck(stage);

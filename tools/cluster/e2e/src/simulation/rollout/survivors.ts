@@ -1,6 +1,6 @@
 import { type Node, resources } from '@gardener-inplace/api';
 import type { Check } from '../../check.js';
-import { unless } from '../eventually.js';
+import { eventually, unless } from '../eventually.js';
 import type { Stage } from './stage.js';
 import { look } from './views.js';
 
@@ -18,10 +18,15 @@ const lostOn = ({ metadata, spec, status }: Node): readonly string[] =>
 /** Gives every node a label, an annotation, a taint and a condition of another tool. Returns the check for after the rollout. */
 export async function markNodes({ client }: Stage): Promise<() => Promise<Check>> {
   const before = await look(client);
-  for (const { metadata: { name = '' } = {}, spec: { taints = [] } = {} } of before.nodes()) {
-    const metadata = { name, labels: { [key]: value }, annotations: { [key]: value } };
-    const spec = { taints: [...taints, { key, effect: 'PreferNoSchedule' }] };
-    await client.patch(resources.nodes, { name }, { type: 'merge', body: { metadata, spec } });
+  for (const { metadata: { name = '' } = {} } of before.nodes()) {
+    // Conflicts with the kubelet are tried again. If the marks never arrive, the check fails.
+    await eventually('', async () => {
+      const node = await client.get<Node>(resources.nodes, { name });
+      const metadata = { resourceVersion: node.metadata?.resourceVersion, labels: { [key]: value }, annotations: { [key]: value } };
+      const spec = { taints: [...(node.spec?.taints ?? []), { key, effect: 'PreferNoSchedule' }] };
+      await client.patch(resources.nodes, { name }, { type: 'merge', body: { metadata, spec } });
+      return { problems: [] };
+    });
     const status = { conditions: [{ type: key, status: 'True' }] };
     await client.patch(resources.nodes, { name }, { type: 'strategic', body: { status } }, { subresource: 'status' });
   }

@@ -6,14 +6,14 @@ import type { Recording, StoredChange } from './recording.js';
 
 /**
  * Cordon ownership and foreign marks say what our programs may not do, while others may. A real server does not say who made a change,
- * so `npm start` checks each write on the in-memory server, and `update.ts` checks the end state here.
+ * so `npm start` checks each write on the in-memory server, and `update.ts` and `survivors.ts` check the end state here.
  */
 const needAuthors: readonly number[] = [3, 8];
 const progress = 9;
 
 const verbs = { ADDED: 'create', MODIFIED: 'patch', DELETED: 'delete' } as const;
 
-/** The observer excuses only people and other programs, so as the controller's, a change meets every rule. */
+/** Every change counts as the controller's. The controller may add and remove machines, so `survivors.ts` compares those. */
 const writeOf = ({ plural, type, object, revision }: StoredChange): ObservedWrite => ({
   verb: verbs[type],
   resource: { plural },
