@@ -11,6 +11,9 @@ const loopbackOnly = join(root, 'scripts/loopback-only.mjs');
 // Programs that tests start reach nobody either: they inherit it.
 process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import=${pathToFileURL(loopbackOnly).href}`.trim();
 
+// Tests break programs on purpose, and those logs would only bury the report of a failure.
+delete process.env.GARDENER_INPLACE_LOGS;
+
 /** Every folder that has tests. */
 const tested = [...['packages', 'tools', 'examples'].flatMap(workspacesIn), 'scripts'].filter((folder) =>
   existsSync(join(root, folder, 'test')),

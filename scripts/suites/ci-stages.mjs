@@ -16,6 +16,7 @@ export const parseStages = (table) => {
     const needs = knownNeeds.find((known) => known === need);
     if (!title || !command || rest.length > 0 || !(Number(minutes) > 0 && Number(minutes) <= 600) || (need !== '' && needs === undefined))
       throw new Error(`.ci/run: write "title | minutes | ${knownNeeds.join(', ')} or nothing | command", not "${line}"`);
+    if (/["'`&;$<>*\\]/.test(command)) throw new Error(`.ci/run: no shell reads the commands, so put this one in a script: ${command}`);
     return { title, minutes: Number(minutes), needs, command };
   });
 };

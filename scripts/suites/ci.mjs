@@ -5,4 +5,7 @@ import { parseStages } from './ci-stages.mjs';
 import { runStages } from './run-stages.mjs';
 
 requireNode();
-process.exitCode = await runStages(parseStages(await text(process.stdin)), { maySkip: true });
+const stages = await text(process.stdin)
+  .then(parseStages)
+  .catch(({ message }) => console.error(message));
+process.exitCode = stages === undefined ? 1 : await runStages(stages, { maySkip: true });

@@ -57,8 +57,14 @@ const kill = (pid, signal) => {
  */
 const killLeftOvers = async (mark, graceSeconds) => {
   const end = performance.now() + graceSeconds * 1_000;
-  while (markedProcesses(mark).length > 0 && performance.now() < end) await sleep(100);
-  const left = markedProcesses(mark);
+  // A process shows no environment for a moment while it changes its program, so one look is not enough.
+  const look = async () => {
+    const first = markedProcesses(mark);
+    await sleep(50);
+    return first.length > 0 ? first : markedProcesses(mark);
+  };
+  let left = await look();
+  while (left.length > 0 && performance.now() < end) left = await look();
   for (const { pid } of left) kill(pid, 'SIGKILL');
   return left.map(({ line }) => line);
 };

@@ -1,23 +1,11 @@
 // A suite gets a folder for the logs of the programs that it starts. The folder stays only if the suite fails.
-import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { inRoot } from '../stages/root.mjs';
 
 /** Read by `logFolder` of tools/cluster/control-plane. */
 export const logsVariable = 'GARDENER_INPLACE_LOGS';
 export const logsHome = inRoot('.cache/logs');
-
-/**
- * @param {string} home
- * @param {string} name
- * @returns {string} an empty folder
- */
-export const emptyLogFolder = (home, name) => {
-  const folder = join(home, name.replaceAll(/\W+/g, '-'));
-  rmSync(folder, { recursive: true, force: true });
-  mkdirSync(folder, { recursive: true });
-  return folder;
-};
 
 /**
  * @param {string} text

@@ -1,9 +1,9 @@
 // The runner behind `.ci/run` and `npm run verify`: every stage of a list runs, whatever happened to the earlier ones.
-import { rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatDuration, since } from '../stages/duration.mjs';
 import { runCommand } from './command.mjs';
-import { emptyLogFolder, lastLines, logEnds, logsHome, logsVariable } from './logs.mjs';
+import { lastLines, logEnds, logsHome, logsVariable } from './logs.mjs';
 import { closingLine, judge } from './verdict.mjs';
 
 /**
@@ -20,7 +20,7 @@ import { closingLine, judge } from './verdict.mjs';
  * @property {(program: Program) => Promise<string | undefined>} [provide] resolves with the reason if the program stays missing
  * @property {(text: string) => void} [write]
  * @property {AbortSignal} [signal] ends the running stage and starts no other; the run then fails
- * @property {string} [logs] the folder for the logs of failed stages
+ * @property {string} [logs] a new folder for the logs of failed stages
  * @property {number} [graceSeconds]
  *
  * @typedef {import('./verdict.mjs').Verdict & { title: string, took: string, details: string[] }} Outcome
@@ -41,7 +41,11 @@ const provideProgram = async (program) => {
 
 const interruption = () => {
   const stopping = new AbortController();
-  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => stopping.abort());
+  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'])
+    process.on(name, () => {
+      console.error('\nstopping; the running stage gets a few seconds to clean up');
+      stopping.abort();
+    });
   process.stdout.on('error', () => stopping.abort());
   return stopping.signal;
 };
@@ -58,7 +62,8 @@ const runStage = async ({ title, command, minutes, needs }, { maySkip, provide, 
   const begun = performance.now();
   const seconds = minutes * 60;
   write(`\n#### ${title} (at most ${formatDuration(seconds)}): ${command}\n`);
-  const folder = emptyLogFolder(logs, title);
+  const folder = join(logs, title.replaceAll(/\W+/g, '-'));
+  mkdirSync(folder, { recursive: true });
   let output = '';
   /** @param {string} text */
   const onOutput = (text) => {
@@ -76,7 +81,7 @@ const runStage = async ({ title, command, minutes, needs }, { maySkip, provide, 
   const outcome = { ...verdict, title, took: since(begun), details: [] };
   if (verdict.result === 'FAILED') {
     writeFileSync(join(folder, 'output.txt'), output);
-    outcome.details = [`\n#### logs of ${title}`, ...logEnds(folder), 'end of its output:', ...lastLines(output, 30)];
+    outcome.details = [`\n#### logs of ${title}`, ...logEnds(folder), 'end of output.txt:', ...lastLines(output, 30)];
   } else rmSync(folder, { recursive: true, force: true });
   write(`#### ${title} after ${outcome.took}: ${resultOf(outcome)}\n`);
   return outcome;
@@ -116,7 +121,7 @@ export const runStages = async (stages, given) => {
   const options = {
     provide: provideProgram,
     write: (text) => void process.stdout.write(text),
-    logs: logsHome,
+    logs: join(logsHome, `run-${process.pid}`),
     graceSeconds: 15,
     ...given,
     signal: given.signal ?? interruption(),
@@ -125,8 +130,11 @@ export const runStages = async (stages, given) => {
   const interrupted = { result: 'FAILED', reason: 'interrupted', took: '', counts: { passed: 0, failed: 1, skipped: 0 }, details: [] };
   /** @type {Outcome[]} */
   const outcomes = [];
+  options.write(`#### plan: ${stages.map(({ title }) => title).join(', ')}\n`);
   for (const stage of stages)
     outcomes.push(options.signal.aborted ? { ...interrupted, title: stage.title } : await runStage(stage, options));
   options.write(`${summaryOf(outcomes, begun).join('\n')}\n`);
-  return outcomes.some(({ result }) => result === 'FAILED') ? 1 : 0;
+  if (outcomes.some(({ result }) => result === 'FAILED')) return 1;
+  rmSync(options.logs, { recursive: true, force: true });
+  return 0;
 };

@@ -10,7 +10,7 @@
  * @property {string} [long] the command under `--all`, if it has a long form
  * @property {Stage['needs']} [needs]
  * @property {readonly Stage[]} [builds] what is built once per machine, outside the suite's time
- * @property {string} [notOnGitHub] why GitHub's runners cannot run it
+ * @property {string} [notOnGitHub] what it needs that GitHub's runners lack
  */
 
 const minutes = { usual: 20, long: 120, build: 40 };
@@ -19,13 +19,13 @@ const minutes = { usual: 20, long: 120, build: 40 };
 const goBuild = (title, command) => ({ title, command, minutes: minutes.build, needs: 'Go' });
 const controlPlane = goBuild('build Kubernetes', 'npm run control-plane');
 const gardener = goBuild('build Gardener', 'npm run interop -- --build');
-const notOnGitHub = 'needs cgroup v1 and root';
+const notOnGitHub = 'root, cgroup v1';
 
 /** @type {readonly Suite[]} */
 export const suites = [
   {
     name: 'real-node',
-    after: 'the node agent or its installer',
+    after: 'how `node-agent` installs or changes a machine',
     command: 'npm run e2e -- real-node --require',
     needs: 'Go',
     builds: [controlPlane],
@@ -33,7 +33,7 @@ export const suites = [
   },
   {
     name: 'image',
-    after: 'the Dockerfile, manifests, RBAC',
+    after: 'the Dockerfile, or the manifests of a program',
     command: 'npm run e2e -- image --require',
     needs: 'Go',
     builds: [controlPlane],
@@ -41,13 +41,13 @@ export const suites = [
   },
   {
     name: 'agent-crashes',
-    after: "the agent's steps, journal or files",
+    after: 'the steps or the journal of `node-agent`',
     command: 'npm run agent-crashes',
     long: 'npm run agent-crashes -- --all',
   },
   {
     name: 'interop',
-    after: 'marks, the controller, the conductor, the agent',
+    after: '`controller`, `node-agent`, `cli`, `worker-pool`',
     command: 'npm run interop',
     long: 'npm run interop -- --all',
     needs: 'Go',
@@ -55,30 +55,30 @@ export const suites = [
   },
   {
     name: 'server-conformance',
-    after: '`kube-runtime`, `test-cluster`, CRDs',
+    after: '`kube-runtime`, `test-cluster`, the CRDs of `api`',
     command: 'npm run server-conformance',
     builds: [controlPlane],
   },
   {
     name: 'e2e',
-    after: 'declared features, manifests, `simulation`',
+    after: '`declared-features`, `admission`, `simulation`',
     command: 'npm run e2e -- declared-features manifests life --require',
     builds: [controlPlane],
   },
   {
     name: 'manual',
-    after: 'the pages on installing and operating, alerts',
+    after: 'docs/install.md, docs/operate.md, metrics',
     command: 'npm run docs -- --only real-cluster',
     builds: [controlPlane],
   },
   {
     name: 'explore',
-    after: 'decisions of `state-machine`',
+    after: '`state-machine`',
     command: 'npm run explore',
   },
   {
     name: 'oracle',
-    after: 'validation rules, declared features',
+    after: '`validation`, `declared-features`',
     command: 'npm run oracle',
     needs: 'Go',
     builds: [controlPlane, gardener],
@@ -90,7 +90,13 @@ export const suites = [
     long: 'npm run release:rehearse -- --all',
   },
   { name: 'newer-node', after: "code that uses Node's built-ins, dependencies", command: 'npm run node-matrix', needs: 'upstream' },
-  { name: 'bench', after: 'planners, informers, matching', command: 'npm run bench -- --smoke', long: 'npm run bench', needs: 'Go' },
+  {
+    name: 'bench',
+    after: 'code on a hot path: plans, informers, filters',
+    command: 'npm run bench -- --smoke',
+    long: 'npm run bench',
+    needs: 'Go',
+  },
 ];
 
 /**

@@ -19,8 +19,11 @@ const stageTable = table(
   stages.map(({ title, command, minutes }) => [title, `\`${command}\``, `${minutes} min`]),
 );
 const suiteTable = table(
-  ['Suite', 'Run it when you change', 'Notes'],
-  suites.map(({ name, after, long, notOnGitHub }) => [`\`${name}\``, after, notOnGitHub ?? (long === undefined ? '' : 'has a long form')]),
+  ['Suite', 'Run it when you change', 'Needs', 'Long form'],
+  suites.map(({ name, after, long, needs, builds, notOnGitHub }) => {
+    const needed = [(needs === 'Go' || builds !== undefined) && 'Go', notOnGitHub].filter(Boolean).join(', ');
+    return [`\`${name}\``, after, needed, long === undefined ? '' : 'yes'];
+  }),
 );
 const matrix = suites.flatMap(({ name, notOnGitHub }) => (notOnGitHub === undefined ? name : [])).join(', ');
 const matrixPlace = /(?<=\n +suite: \[).*(?=\])/;

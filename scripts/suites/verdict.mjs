@@ -1,4 +1,5 @@
 // Decides whether a stage passed. Whatever it left out counts against it, unless the list names an excuse that holds.
+import { stripVTControlCharacters } from 'node:util';
 import { formatDuration } from '../stages/duration.mjs';
 
 /**
@@ -38,7 +39,7 @@ export const closingLine = ({ passed, failed, skipped }) => `${passed} passed, $
  * @returns {Verdict}
  */
 export const judge = ({ code, isTimedOut, isInterrupted, leftOver }, output, { seconds, missing, skipsUpstream = false }) => {
-  const reported = closingCounts(output);
+  const reported = closingCounts(stripVTControlCharacters(output));
   const counts = reported ?? { passed: 1, failed: 0, skipped: 0 };
   /** @type {(reason: string) => Verdict} */
   const fail = (reason) => ({

@@ -13,10 +13,18 @@ describe('the table of .ci/run', () => {
     ]);
   });
 
-  it.each(['', '# a comment', 'a | 1 | true', 'a | | | true', 'a | 1e9 | | true', 'a | 1 | Rust | true', 'a | 1 | |', 'a | 1 | | ls | wc'])(
-    'refuses %j',
-    (table) => expect(() => parseStages(table)).toThrow('.ci/run'),
-  );
+  it.each([
+    '',
+    '# a comment',
+    'a | 1 | true',
+    'a | | | true',
+    'a | 1e9 | | true',
+    'a | 1 | Rust | true',
+    'a | 1 | |',
+    'a | 1 | | ls | wc',
+    'a | 1 | | true && false',
+    'a | 1 | | sh -c "exit 1"',
+  ])('refuses %j', (table) => expect(() => parseStages(table)).toThrow('.ci/run'));
 
   it('decides the exit code', () => {
     const exitCode = (input: string) => spawnSync(process.execPath, [join(import.meta.dirname, '../suites/ci.mjs')], { input }).status;

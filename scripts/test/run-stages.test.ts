@@ -44,6 +44,13 @@ describe('a stage', () => {
     ['fails after its closing line', `${passing}; exit 1`, 1, 'FAILED: exit code 1', '2 passed, 1 failed, 0 skipped'],
     ['hides failures', 'echo "1 passed, 2 failed, 0 skipped"', 1, 'FAILED: it reported failures', '1 passed, 2 failed, 0 skipped'],
     ['checks nothing', 'echo "0 passed, 0 failed, 0 skipped"', 1, 'FAILED: it checked nothing', '0 passed, 1 failed, 0 skipped'],
+    [
+      'skips in colour',
+      String.raw`printf '\033[1m1 passed, 0 failed, 1 skipped\033[0m\n'`,
+      1,
+      'FAILED: it skipped 1 of its checks',
+      '1 passed, 1 failed, 1 skipped',
+    ],
     ['skips', skipping, 1, 'FAILED: it skipped 1 of its checks: it needs root', '1 passed, 1 failed, 1 skipped'],
   ])('that %s', async (_, script, code, result, closing) => {
     expect(await run([stage(script)])).toEqual({ code, closing, output: expect.stringContaining(`  ${result}\n`) });
@@ -97,7 +104,7 @@ describe('logs', () => {
   it('of a failed stage are kept, and their ends printed', async () => {
     const { output } = await run([stage(`${logging}; exit 1`)]);
     expect(output).toContain('end of cluster/etcd.log:\n    95\n    96\n    97\n    98\n    99\n    100\n');
-    expect(output).toContain(`the logs are kept in ${join(folder, 'logs/stage')}\nend of its output:\n    last words\n`);
+    expect(output).toContain(`the logs are kept in ${join(folder, 'logs/stage')}\nend of output.txt:\n    last words\n`);
     expect(readFileSync(join(folder, 'logs/stage/cluster/etcd.log'), 'utf8')).toMatch(/^1\n2\n/);
     expect(readFileSync(join(folder, 'logs/stage/output.txt'), 'utf8')).toBe('last words\n');
   });

@@ -7,14 +7,13 @@ import { startComponents } from '../src/server/start-components.js';
 
 let folder: string;
 let logs: string;
-const outerLogs = process.env[logsVariable] ?? '';
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'start-up-'));
   logs = join(folder, 'kept');
   process.env[logsVariable] = logs;
 });
 afterEach(() => {
-  process.env[logsVariable] = outerLogs;
+  delete process.env[logsVariable];
   rmSync(folder, { recursive: true });
 });
 

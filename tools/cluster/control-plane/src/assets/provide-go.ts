@@ -6,25 +6,31 @@ import { cacheHome } from './go-module.js';
 
 const installMilliseconds = 300_000;
 
-/** The standard output, or undefined if the program is missing or fails. */
-function run(env: NodeJS.ProcessEnv, program: string, ...args: readonly string[]): string | undefined {
-  const options = { env: { ...env, DEBIAN_FRONTEND: 'noninteractive' }, encoding: 'utf8', timeout: installMilliseconds } as const;
-  const { status, stdout } = spawnSync(program, args, { ...options, stdio: ['ignore', 'pipe', 'ignore'] });
-  return status === 0 ? stdout : undefined;
-}
+/** Returns the standard output, or undefined if the program is missing or fails. */
+type Run = (program: string, ...args: readonly string[]) => string | undefined;
 
-function installFromConda(env: NodeJS.ProcessEnv): void {
+const runner =
+  (report: (line: string) => void, env: NodeJS.ProcessEnv): Run =>
+  (program, ...args) => {
+    const options = { env: { ...env, DEBIAN_FRONTEND: 'noninteractive' }, encoding: 'utf8', timeout: installMilliseconds } as const;
+    const { status, stdout, stderr, error } = spawnSync(program, args, options);
+    if (status === 0) return stdout;
+    report(`${program} failed: ${error?.message ?? stderr.trim().split('\n').slice(-3).join('\n')}`);
+    return undefined;
+  };
+
+function installFromConda(run: Run, env: NodeJS.ProcessEnv): void {
   const prefix = join(cacheHome(env), 'go');
   const isThere = (): boolean => existsSync(join(prefix, 'bin/go'));
-  if (!isThere()) run(env, 'micromamba', 'create', '--yes', '--prefix', prefix, '--override-channels', '-c', 'conda-forge', 'go-nocgo');
+  if (!isThere()) run('micromamba', 'create', '--yes', '--prefix', prefix, '--override-channels', '-c', 'conda-forge', 'go-nocgo');
   if (isThere()) env['PATH'] = [join(prefix, 'bin'), env['PATH']].join(delimiter);
 }
 
-function installFromApt(env: NodeJS.ProcessEnv): void {
-  if (run(env, 'apt-get', 'update') === undefined) return;
+function installFromApt(run: Run): void {
+  if (run('apt-get', 'update') === undefined) return;
   // Debian 12 has only Go 1.19.
-  const offered = /^Version: (?:\d+:)?(1\.\d+)/m.exec(run(env, 'apt-cache', 'show', 'golang-go') ?? '')?.[1];
-  if (judgeGo(`go${offered}`).ok) run(env, 'apt-get', 'install', '--yes', '--no-install-recommends', 'golang-go');
+  const offered = /^Version: (?:\d+:)?(1\.\d+)/m.exec(run('apt-cache', 'show', 'golang-go') ?? '')?.[1];
+  if (judgeGo(`go${offered}`).ok) run('apt-get', 'install', '--yes', '--no-install-recommends', 'golang-go');
 }
 
 /** Finds Go. If it is missing or too old, installs it with micromamba or apt-get, and adds it to the PATH in `env`. */
@@ -33,7 +39,7 @@ export function provideGo(report: (line: string) => void, env: NodeJS.ProcessEnv
   if (present.ok) return present;
   report(`${present.reason}; looking for one to install`);
   for (const install of [installFromConda, installFromApt]) {
-    install(env);
+    install(runner(report, env), env);
     const installed = findGo(env);
     if (installed.ok) return installed;
   }
