@@ -48,6 +48,14 @@ describe('an update of a Shoot', () => {
     expect(kinds(judgeShoot({ shoot: { old: shoot(version), new: shoot(version), gate: true } }, { answer }))).toEqual([expected]);
   });
 
+  it.each([
+    ['1.99.0', 'features of an unknown minor pass'],
+    ['1.35.0', 'different'],
+  ])('judges swap without its gate, if only upstream refuses it in %s, as %s', (version, expected) => {
+    const answer = [{ type: 'FieldValueForbidden', field: 'spec.kubernetes.kubelet.memorySwap' }];
+    expect(kinds(judgeShoot({ shoot: { old: shoot(version), new: shoot(version), gate: true } }, { answer }))).toEqual([expected]);
+  });
+
   it('explains a crash only by a version that cannot be parsed', () => {
     const unparsable = { shoot: { old: shoot('latest'), new: shoot('1.33.1'), gate: true } };
     expect(kinds(judgeShoot(unparsable, { panic: 'nil' }))).toEqual(['upstream crashes on an unparsable version']);

@@ -75,8 +75,10 @@ interface Case {
 /** The minors of the generated table of V-SHOOT-54. */
 const knownMinor = /^v?1\.3[0-7](\.\d+)?([-+]|$)/;
 
-const isOfUnknownMinor = (complaint: string, { current }: Case): boolean => {
-  if (!/\.(featureGates|admissionPlugins|runtimeConfig)/.test(complaint)) return false;
+const isOfUnknownMinor = (complaint: string, ours: Complaints, { current }: Case): boolean => {
+  // Upstream reports the missing gate NodeSwap at memorySwap.
+  const isSwapGate = /^Forbidden .*\.memorySwap$/.test(complaint) && !ours.includes(complaint);
+  if (!isSwapGate && !/\.(featureGates|admissionPlugins|runtimeConfig)/.test(complaint)) return false;
   const [ofShoot, ...ofPools] = versionsOf(current);
   const version = ofPools[Number(/workers\[(\d+)\]/.exec(complaint)?.[1])] ?? ofShoot;
   return !knownMinor.test(String(version));
@@ -98,7 +100,7 @@ type Sides = readonly [ours: Complaints, theirs: Complaints];
 const explanations: Readonly<Record<string, (sides: Sides, asked: Case) => Sides>> = {
   'upstream repeats an error': ([ours, theirs]) => [once(ours), once(theirs)],
   'a hibernated Shoot is reported at two fields': ([ours, theirs], { current }) => [ours, withoutSecondSaying(theirs, current)],
-  'features of an unknown minor pass': ([ours, theirs], asked) => [ours, theirs.filter((each) => !isOfUnknownMinor(each, asked))],
+  'features of an unknown minor pass': ([ours, theirs], asked) => [ours, theirs.filter((each) => !isOfUnknownMinor(each, ours, asked))],
   'the server drops an unchanged cloudProfileName before it validates': ([ours, theirs], asked) => [
     ours,
     theirs.filter((each) => each !== 'Forbidden spec.cloudProfileName' || ours.includes(each) || !keepsProfileName(asked)),
