@@ -131,6 +131,17 @@ export const commands: readonly Command[] = [
     load: () => import('./commands/hold.js'),
   },
   {
+    name: 'set-aside',
+    positionals: 'NODE',
+    summary: 'let rollouts go on without a node',
+    about:
+      'The node is not updated, takes no slot, and is neither a failure nor a canary. It need not exist any more. gone ends when another node of that name registers, accepted with its next update, and repair with --undo.',
+    flags: [...cluster, 'because', 'reason', 'undo', 'pool', 'dry-run', 'exit-code'],
+    example: 'kubectl inplace set-aside gpu-3 --because repair --reason "waiting for a mainboard"',
+    exitCodes: { 3: 'nothing was changed (with --exit-code)' },
+    load: () => import('./commands/set-aside.js'),
+  },
+  {
     name: 'select',
     positionals: 'NODE…',
     summary: 'start the update of nodes in a manual pool',

@@ -46,6 +46,9 @@ export const eventAccess: readonly AccessRule[] = [{ apiGroups: ['events.k8s.io'
 /** Optional permission to set the condition `DisruptionTarget` on a pod before deleting it. */
 export const disruptionAccess: readonly AccessRule[] = [{ apiGroups: [''], resources: ['pods/status'], verbs: ['patch'] }];
 
+/** Optional permissions for the policy `waitForPods`, to tell a scale-down from pods that are not created. */
+export const workloadAccess: readonly AccessRule[] = [{ apiGroups: ['apps'], resources: ['replicasets', 'statefulsets'], verbs: ['get'] }];
+
 /** Permissions for the policy `window: shoot`, in `kube-system` of the cluster with the nodes. */
 export const shootInfoAccess: readonly AccessRule[] = [
   { apiGroups: [''], resources: ['configmaps'], resourceNames: ['shoot-info'], verbs: ['get'] },

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import { createRequire } from 'node:module';
-import { createKubeClient, createLeaderElector, type ProgramContext, runProgram } from '@gardener-inplace/kube-runtime';
+import { createKubeClient, createLeaderElector, createServerClock, type ProgramContext, runProgram } from '@gardener-inplace/kube-runtime';
 import { leaseName } from './access.js';
 import { checkAccess } from './check-access.js';
 import { type ControllerConfig, readControllerConfig } from './config.js';
@@ -11,7 +11,9 @@ const { version } = createRequire(import.meta.url)('../package.json') as { reado
 
 async function run({ config, log, metrics, signal, clientOptions, serveProbes, defer }: ProgramContext<ControllerConfig>): Promise<number> {
   const { namespace, kubeconfig, targetKubeconfig, policy, holdStrandedPods } = config;
-  const control = await createKubeClient({ kubeconfig, ...clientOptions });
+  const clock = createServerClock();
+  const onRequest: typeof clock.observe = (facts) => [clientOptions.onRequest, clock.observe].forEach((observe) => observe?.(facts));
+  const control = await createKubeClient({ kubeconfig, ...clientOptions, onRequest });
   const target = targetKubeconfig === undefined ? control : await createKubeClient({ kubeconfig: targetKubeconfig, ...clientOptions });
   defer('clients', () => Promise.all([control.close(), target.close()]));
   const recorder = createPoolRecorder({ control, target });
@@ -33,7 +35,11 @@ async function run({ config, log, metrics, signal, clientOptions, serveProbes, d
 
   const work = (until: AbortSignal, lost?: AbortSignal): Promise<void> => {
     metrics.setLeader(leaseName, true);
-    return runPoolController({ control, target, namespace, policy, holdStrandedPods, log, recorder, metrics, onWatching }, until, lost);
+    return runPoolController(
+      { control, target, namespace, policy, holdStrandedPods, log, clock, recorder, metrics, onWatching },
+      until,
+      lost,
+    );
   };
   try {
     const end = await (elector?.run((leadership) => work(leadership.signal, leadership.lost), signal) ?? work(signal));

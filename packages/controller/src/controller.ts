@@ -45,7 +45,7 @@ export interface ControllerOptions {
   readonly holdStrandedPods?: { readonly kubernetesVersion: string } | undefined;
   /** Maximum number of pools reconciled at the same time. Default: 4. */
   readonly concurrency?: number | undefined;
-  /** Tests can pass a manual clock; connections to servers still use real time. Default: the system clock. */
+  /** Pass a `createServerClock()` so that a wrong clock cannot shorten a soak, or a manual clock in tests. Default: the system clock. */
   readonly clock?: Clock | undefined;
   /** Milliseconds between reads of machine-controller-manager's Leases, which it renews every 2 s. Default: 4,000. */
   readonly rivalCheckMilliseconds?: number | undefined;

@@ -15,6 +15,7 @@ const wordings: Partial<Readonly<Record<DecisionKind, Wording>>> = {
   'give-up': { reason: 'DrainGivenUp', action: 'Draining', type: 'Warning' },
   'mark-ready': { reason: 'ReadyForUpdate', action: 'Draining' },
   'fail-overdue': { reason: 'UpdateOverdue', action: 'Updating', type: 'Warning' },
+  judge: { reason: 'NodeUnhealthy', action: 'Updating', type: 'Warning' },
   repair: { reason: 'MarksRepaired', action: 'Repairing', type: 'Warning' },
   move: { reason: 'MachinesMoved', action: 'Moving' },
   release: { reason: 'NodeReleased', action: 'Releasing' },

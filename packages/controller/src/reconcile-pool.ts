@@ -1,6 +1,7 @@
-import type { Logger, ReconcileResult } from '@gardener-inplace/kube-runtime';
+import { type Logger, readReplicas, type ReconcileResult } from '@gardener-inplace/kube-runtime';
 import {
   agentSecretOf,
+  awaitedWorkloads,
   type CheckedSnapshot,
   type Decision,
   readSnapshot,
@@ -13,6 +14,7 @@ import {
 import type { AgentSecrets } from './agent-secrets.js';
 import { type Caches, index } from './caches.js';
 import type { EvictionMemory } from './eviction-memory.js';
+import { withLiveNodes } from './live-nodes.js';
 import type { NodeGauge } from './node-gauge.js';
 import type { PoolWrites } from './own-writes.js';
 import { performWrites, type Performer, type Refusal } from './perform.js';
@@ -51,6 +53,21 @@ async function readPool(objects: PoolObjects, { agentSecrets }: PoolReconciler, 
   return readSnapshot(checksum === undefined ? objects : { ...objects, expected: { checksum } });
 }
 
+/** Plans from the caches, and again from the server if a decision rests on the health of nodes. */
+async function decide(cached: CheckedSnapshot, policy: PoolPolicy, now: Date, { target }: PoolReconciler, signal: AbortSignal) {
+  const plan = async (pool: CheckedSnapshot) => {
+    const awaited = policy.waitForPods === true ? awaitedWorkloads(pool) : [];
+    const read =
+      awaited.length === 0 ? pool : readSnapshot({ ...pool.snapshot, replicas: await readReplicas(target, awaited, { signal }) });
+    return { pool, decisions: planPool(read, policy, now) };
+  };
+  // Reading a snapshot again would forget that a deployment is unreadable.
+  if (cached.isUnclear) return { pool: cached, decisions: [] };
+  const first = await plan(cached);
+  const names = first.decisions.flatMap(({ reliesOn = [] }) => reliesOn);
+  return names.length === 0 ? first : plan(await withLiveNodes(cached, names, target, signal));
+}
+
 /** Reads, plans and applies one pool. It runs again on the next event or after the returned delay. */
 export async function reconcilePool(key: string, reconciler: PoolReconciler, signal: AbortSignal): Promise<ReconcileResult> {
   const { caches, evictions, ownWrites, clock, policyOf, log, onDecision, backoff, statusPace } = reconciler;
@@ -69,8 +86,7 @@ export async function reconcilePool(key: string, reconciler: PoolReconciler, sig
     reconciler.countNodes?.(key);
     return;
   }
-  const pool = await readPool({ ...found, shootInfo }, reconciler, signal);
-  const decisions = planPool(pool, policy, now.toISOString());
+  const { pool, decisions } = await decide(await readPool({ ...found, shootInfo }, reconciler, signal), policy, now, reconciler, signal);
   const refusals: Refusal[] = [];
   const waits: number[] = [];
   for (const decision of decisions) {

@@ -38,14 +38,15 @@ export function snapshotOf(
   const nodes = [...names].flatMap((name) => caches.nodes.get(name) ?? []);
   const podsOf = (node: string): readonly CheckedObject<Pod>[] => caches.pods.byIndex(index.node, node);
   const pods = nodes.flatMap(({ metadata }) => podsOf(metadata.name ?? ''));
-  const isRolling = nodes.some(({ metadata }) => metadata.labels?.[marks.candidate] !== undefined);
+  const isRolling = (): boolean =>
+    poolRecordOf(deployments)?.progress !== undefined || nodes.some(({ metadata }) => metadata.labels?.[marks.candidate] !== undefined);
   return {
     deployments,
     machineSets,
     machines,
     nodes,
     pods,
-    otherPods: needsOtherPods && isRolling ? siblingsOf(caches, pods, deployments) : undefined,
+    otherPods: needsOtherPods && isRolling() ? siblingsOf(caches, pods, deployments) : undefined,
     budgets: caches.budgets.list(),
     awayElsewhere: nodesAway(caches).filter((name) => !names.has(name)),
     evictions,

@@ -32,7 +32,8 @@ export { trimPod } from './drain/trim-pod.js';
 export { agentSecretOf, needsChecksum } from './pool/agent-secret.js';
 export { budgetOf, maxUnavailableOf, surgeOf, type Budget } from './pool/budget.js';
 export type { Decision, DecisionKind } from './pool/decision.js';
-export { explain, type NodeReport, type PoolReport } from './pool/explain.js';
+export { explain, type PoolReport } from './pool/explain.js';
+export type { NodeReport } from './pool/node-report.js';
 export type { PoolWarning } from './pool/warnings.js';
 export { resolveFenceposts, type Fenceposts, type StatedLimits } from './pool/fenceposts.js';
 export { leaderLeases, leadersOf, type Leader, type LeaseFacts } from './pool/leader.js';
@@ -76,6 +77,7 @@ export {
   templateHashOf,
 } from './public/machines.js';
 export { decodeNode, encodeEffects, isAwayForUpdate, lint, readMarks, readiness } from './public/nodes.js';
+export { awaitedWorkloads, setAsideWrite } from './public/rollouts.js';
 export { readObject, type CheckedObject } from './readable/objects.js';
 export { readSnapshot, type CheckedSnapshot, type SnapshotInput } from './readable/snapshot.js';
 export type { Unreadable } from './readable/shape.js';
@@ -84,6 +86,7 @@ export * from './deprecated.js';
 export { checkPolicy, type PolicyError } from './policy/check.js';
 export type { PolicyBlocker } from './policy/gate-types.js';
 export { holdOf, holdPatch, type Hold } from './policy/hold.js';
+export type { SetAside } from './policy/set-aside.js';
 export type { RolloutSchedule, TimeWindow } from './policy/schedule.js';
 export { policySchema } from './policy/schema.js';
 export { windowIntervals } from './policy/windows.js';

@@ -3,6 +3,7 @@ import {
   type CallOptions,
   type ClosableKubeClient,
   createKubeClient,
+  createServerClock,
   inClusterNamespace,
   type KubeClient,
 } from '@gardener-inplace/kube-runtime';
@@ -22,7 +23,7 @@ export interface Cluster {
   readonly namespace: string | undefined;
   /** For every request. */
   readonly options: CallOptions;
-  /** RFC 3339. */
+  /** RFC 3339. It follows the API server if this computer's clock is wrong. */
   readonly now: () => string;
 }
 
@@ -30,9 +31,10 @@ export interface Cluster {
 export async function withCluster<T>(call: Call, work: (cluster: Cluster) => Promise<T>): Promise<T> {
   const { flags, signal, env } = call;
   const timeoutMilliseconds = requestTimeout(call);
+  const clock = createServerClock();
   const opened: ClosableKubeClient[] = [];
   const open = async (kubeconfig: string | undefined, context: string | undefined): Promise<KubeClient> => {
-    const client = await createKubeClient({ ...clientOptions(call), kubeconfig, context });
+    const client = await createKubeClient({ ...clientOptions(call), kubeconfig, context, onRequest: clock.observe });
     opened.push(client);
     return client;
   };
@@ -44,7 +46,7 @@ export async function withCluster<T>(call: Call, work: (cluster: Cluster) => Pro
       target,
       namespace: await namespaceOf(call),
       options: { signal, timeoutMilliseconds },
-      now: () => nowOf(call),
+      now: () => nowOf({ now: call.now ?? (() => new Date(clock.now())) }),
     });
   } finally {
     await Promise.all(opened.map((client) => client.close()));

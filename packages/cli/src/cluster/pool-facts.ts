@@ -1,7 +1,8 @@
 import { marks, resources, type Secret } from '@gardener-inplace/api';
-import { isKubeError, type KubeObject } from '@gardener-inplace/kube-runtime';
+import { isKubeError, type KubeObject, readReplicas } from '@gardener-inplace/kube-runtime';
 import {
   agentSecretOf,
+  awaitedWorkloads,
   conductorLease,
   leaderLeases,
   leadersOf,
@@ -35,10 +36,12 @@ export async function withFacts(cluster: Cluster, { pools, nodePools, objects }:
     ifVisible(target.get<KubeObject & { readonly data?: Record<string, string> }>(resources.configMaps, shootInfoName, options)),
   ]);
   const shootInfo = configMap?.data && { shootInfo: configMap.data };
+  const snapshots = [...pools.map(({ snapshot }) => snapshot), ...leases.map((lease) => ({ lease, pods: objects.pods ?? [] }))];
+  const replicas = await readReplicas(target, snapshots.flatMap(awaitedWorkloads), options);
   return {
-    pools: led.map((pool) => ({ ...pool, snapshot: { ...pool.snapshot, ...shootInfo } })),
+    pools: led.map((pool) => ({ ...pool, snapshot: { ...pool.snapshot, ...shootInfo, replicas } })),
     nodePools,
-    objects: { ...objects, ...shootInfo, leases: leases.filter((lease) => lease !== undefined) },
+    objects: { ...objects, ...shootInfo, replicas, leases: leases.filter((lease) => lease !== undefined) },
   };
 }
 

@@ -53,6 +53,8 @@ export const flags = {
   'fail-on': { type: 'string', value: 'blocks|disrupts|delays|none', about: 'mildest effect that causes exit code 1 (default: blocks)' },
   strict: { type: 'boolean', about: 'also reject risky changes that Gardener accepts' },
   vocabulary: { type: 'string', value: 'gep|shipped', about: 'use the field names of GEP-0031 or of Gardener releases (default: shipped)' },
+  because: { type: 'string', value: 'gone|repair|accepted', about: 'gone for good, waiting for repair, or accepted as it is' },
+  undo: { type: 'boolean', about: 'let the node count again' },
   all: { type: 'boolean', about: 'select every candidate in manual pools' },
   pool: { type: 'string', value: 'POOL', about: 'limit the command to this pool' },
   'feature-gates': { type: 'string', value: 'NAME=BOOLEAN', about: 'Gardener feature gates to assume (default: InPlaceNodeUpdates=true)' },
@@ -74,7 +76,7 @@ export const flags = {
   'probe-port': { type: 'string', value: 'PORT', about: 'serve /healthz and /readyz on this port (default: none)' },
   wait: { type: 'string', value: 'DURATION', about: 'how long to wait for the first candidate (default: 0s)' },
   until: { type: 'string', value: 'TIME|DURATION', about: 'end of the hold: RFC 3339, or 8h or 3d (default: until released)' },
-  reason: { type: 'string', value: 'TEXT', about: 'why the node is held; shown wherever the hold is' },
+  reason: { type: 'string', value: 'TEXT', about: 'a note that is shown with the node' },
   watch: { type: 'boolean', short: 'w', about: 'keep running and show every change' },
   'minutes-per-node': {
     type: 'string',

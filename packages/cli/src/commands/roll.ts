@@ -4,15 +4,15 @@ import {
   conductorLease,
   type ConductorPlan,
   nodePools,
-  planConductor,
   type PoolPolicy,
+  readConductorRecord,
   resolvePolicy,
   runningPolicy,
 } from '@gardener-inplace/state-machine';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
 import type { Call } from '../command-line/command.js';
 import { clusterRules, isPoolName, systemRules } from '../conductor/access.js';
-import { conduct, type Conductor, send } from '../conductor/conductor.js';
+import { conduct, type Conductor, decide, send } from '../conductor/conductor.js';
 import { readLease, withPoolReader } from '../conductor/pool-reader.js';
 import { type OnPass, withProbes } from '../conductor/probes.js';
 import { Reporter } from '../conductor/reporter.js';
@@ -45,16 +45,15 @@ async function start(call: Call, onPass: OnPass): Promise<number> {
       });
     }
     return withPoolReader(cluster, { pool, needsShootInfo }, (reader) => {
-      const reporter = new Reporter(call, policy, () => reader.objects());
+      const reporter = new Reporter({ ...call, now: () => new Date(cluster.now()) }, policy, () => reader.objects());
       return roll(call, { cluster, reader, policy, reporter, onPass, isFinal }, dryRun);
     });
   });
 }
 
 async function roll(call: Call, conductor: Conductor, dryRun: DryRun): Promise<number> {
-  const { cluster, reader, policy, reporter } = conductor;
-  const snapshot = await reader.snapshot('live');
-  const plan = planConductor(snapshot, policy, cluster.now());
+  const { cluster, reader, reporter } = conductor;
+  const { snapshot, plan } = await decide(conductor, 'live', true);
   // A pool that is scaled to zero may get nodes later.
   if (plan.nodes.length === 0 && call.flags.follow) reporter.warn(`pool ${snapshot.pool} has no nodes`);
   else if (plan.nodes.length === 0) onlyPool(nodePools(reader.objects()), snapshot.pool);
@@ -102,7 +101,16 @@ function finalPlans({ flags: { follow, wait = '0s' } }: Call): Conductor['isFina
 /** Without this, someone who continues a rollout and leaves out the flags would skip its soak and its windows. */
 async function continuedPolicy(call: Call, cluster: Cluster, pool: string, given: PoolPolicy): Promise<PoolPolicy> {
   if (call.flags.policy !== undefined) return given;
-  const policy = runningPolicy(await readLease(cluster, pool), given);
+  const lease = await readLease(cluster, pool);
+  const stored = readConductorRecord(lease);
+  if (stored.ok && stored.value?.policyError !== undefined && stored.value.endedAt === undefined) {
+    throw new Problem('POLICY_INVALID', {
+      where: `pool ${pool}`,
+      detail: `the policy of the running rollout cannot be read: ${stored.value.policyError}`,
+      help: 'upgrade kubectl-inplace, or replace the policy with --policy',
+    });
+  }
+  const policy = runningPolicy(lease, given);
   if (Object.keys(policy).length > Object.keys(given).length)
     tell(call.stderr, `note: continuing with the policy ${JSON.stringify(policy)}; use --policy to replace it`);
   return policy;
@@ -110,7 +118,9 @@ async function continuedPolicy(call: Call, cluster: Cluster, pool: string, given
 
 async function ask(call: Call, { reader, policy }: Conductor, pool: string, { nodes, maxUnavailable }: ConductorPlan): Promise<void> {
   const names = nodes
-    .filter(({ state, blocker }) => (state === 'waiting' && blocker?.code !== 'HELD') || state === 'selected')
+    .filter(
+      ({ state, blocker }) => (state === 'waiting' && blocker?.code !== 'HELD' && blocker?.code !== 'SET_ASIDE') || state === 'selected',
+    )
     .map(({ name }) => name);
   const risks = drainRisks(call, reader.objects(), names, resolvePolicy(policy).drainTimeoutMilliseconds);
   call.stderr.write(textOf(riskBlocks(risks, false)));
@@ -137,7 +147,7 @@ function helpFor(code: string, pool: string): string {
     POOL_SEEMS_AUTOMATIC:
       "check the pool's updateStrategy; if it is manual, stop selecting by hand and try again 10 minutes after the last update",
     RECORD_UNREADABLE: `upgrade kubectl-inplace, or stop all conductors and remove the annotation from the Lease ${namespace}/${name}`,
-    NODES_FAILED: 'fix the cause, run kubectl inplace retry NODE, and then run this command again',
+    NODES_FAILED: 'fix the cause and run kubectl inplace retry NODE, or set-aside NODE; then run this command again',
   };
   return helps[code] ?? 'afterwards, run this command again to continue';
 }

@@ -10,6 +10,9 @@ export const clusterRules: readonly AccessRule[] = [
   { apiGroups: ['policy'], resources: ['poddisruptionbudgets'], verbs: ['list', 'watch'] },
 ];
 
+/** Optional, for `waitForPods`: to tell a scale-down from pods that are not created. */
+export const workloadRules: readonly AccessRule[] = [{ apiGroups: ['apps'], resources: ['replicasets', 'statefulsets'], verbs: ['get'] }];
+
 /** What it needs in kube-system. RBAC cannot limit `create` to one name, so the manifests contain the Lease instead of that right. */
 export const systemRules = (pool: string, needsShootInfo: boolean): readonly AccessRule[] => [
   { apiGroups: ['coordination.k8s.io'], resources: ['leases'], resourceNames: [conductorLease(pool).name], verbs: ['get', 'patch'] },

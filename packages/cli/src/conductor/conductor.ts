@@ -1,6 +1,7 @@
 import { isKubeError, type KubeError, sleep, systemClock } from '@gardener-inplace/kube-runtime';
 import {
   type ConductorPlan,
+  type ConductorSnapshot,
   type ConductorWrite,
   planConductor,
   type PoolPolicy,
@@ -25,6 +26,8 @@ export interface Conductor {
 const settleMilliseconds = 250;
 /** The Lease and the ConfigMap are not watched, so they are read at least this often. */
 const resyncMilliseconds = 10_000;
+/** Longer without a pass, the conductor may have missed a canary's death. The wall clock also runs while a laptop sleeps. */
+const gapMilliseconds = 45_000;
 /** With the backoff, a little over ten minutes: enough for a restart of the control plane. */
 const maxFailures = 70;
 
@@ -32,14 +35,14 @@ const maxFailures = 70;
 export async function conduct(conductor: Conductor): Promise<ConductorPlan> {
   const { cluster, reader, reporter, onPass } = conductor;
   const { signal } = cluster.options;
-  let isFirst = true;
+  let lastPass: number | undefined;
   for (let failures = 0; ;) {
     signal?.throwIfAborted();
     const begun = performance.now();
     try {
-      const { plan, isFinal } = await reconcile(conductor, isFirst);
+      const { plan, isFinal } = await reconcile(conductor, lastPass === undefined, !(Date.now() - (lastPass ?? 0) < gapMilliseconds));
       if (isFinal) return plan;
-      isFirst = false;
+      lastPass = Date.now();
       failures = 0;
       onPass();
       // The larger the cluster, the longer a pass takes, and the more rest this process and the API server get.
@@ -57,14 +60,20 @@ export async function conduct(conductor: Conductor): Promise<ConductorPlan> {
   }
 }
 
-async function reconcile({ cluster, reader, policy, reporter, isFinal }: Conductor, isFirst: boolean) {
-  const decide = async (source: 'cached' | 'live') => {
-    const snapshot = await reader.snapshot(source);
-    const plan = planConductor(snapshot, policy, cluster.now());
-    return { snapshot, plan, isFinal: isFinal(plan) };
-  };
-  const preview = await decide('cached');
-  const decided = preview.plan.writes.length > 0 || preview.isFinal ? await decide('live') : preview;
+/** Plans from the caches, or from the server: a watch can be silent for minutes without failing. */
+export async function decide({ cluster, reader, policy }: Conductor, source: 'cached' | 'live', isAfterGap: boolean) {
+  const found = { ...(await reader.snapshot(source)), isAfterGap };
+  const plan = (snapshot: ConductorSnapshot) => ({ snapshot, plan: planConductor(snapshot, policy, now) });
+  // Taken before the pods are read, so that they prove a soak up to this time even if the process is suspended.
+  const now = cluster.now();
+  return plan(await reader.complete(found, source === 'live' ? plan(found).plan.reliesOn : []));
+}
+
+async function reconcile(conductor: Conductor, isFirst: boolean, isAfterGap: boolean) {
+  const { cluster, policy, reporter, isFinal } = conductor;
+  const preview = await decide(conductor, 'cached', isAfterGap);
+  const isLive = isAfterGap || preview.plan.writes.length > 0 || isFinal(preview.plan);
+  const decided = isLive ? await decide(conductor, 'live', isAfterGap) : preview;
   reporter.beforeWrites(decided.plan);
   const forPolicy = isFirst ? runningPolicyWrites(decided.snapshot, decided.plan, policy) : [];
   for (const write of [...forPolicy, ...decided.plan.writes]) {
@@ -72,7 +81,7 @@ async function reconcile({ cluster, reader, policy, reporter, isFinal }: Conduct
     reporter.written(write);
   }
   reporter.show(decided.plan, decided.snapshot);
-  return decided;
+  return { ...decided, isFinal: isLive && isFinal(decided.plan) };
 }
 
 export async function send({ target, options }: Cluster, write: ConductorWrite, dryRun = false): Promise<void> {

@@ -5,11 +5,12 @@ import {
   type KubeObject,
   listAll,
   type ObjectReference,
+  readReplicas,
   type Resource,
   sleep,
   systemClock,
 } from '@gardener-inplace/kube-runtime';
-import { conductorLease, type ConductorSnapshot, type NodeObjects } from '@gardener-inplace/state-machine';
+import { awaitedWorkloads, conductorLease, type ConductorSnapshot, type NodeObjects } from '@gardener-inplace/state-machine';
 import type { Cluster } from '../cluster/cluster.js';
 import { shootInfoReference } from './access.js';
 
@@ -17,6 +18,8 @@ import { shootInfoReference } from './access.js';
 export interface PoolReader {
   /** Cached nodes are good enough to show progress. A write needs `live` ones, which are at least as new as the Lease. */
   snapshot(nodes: 'cached' | 'live'): Promise<ConductorSnapshot>;
+  /** The snapshot with the pods of these nodes from the server, and the desired replicas of the workloads that lack pods. */
+  complete(snapshot: ConductorSnapshot, nodes?: readonly string[]): Promise<ConductorSnapshot>;
   /** The cached objects of all pools. */
   objects(): Required<NodeObjects>;
   /** Resolves once something has changed since the last snapshot, the time is up, or the command is interrupted. */
@@ -59,13 +62,22 @@ export async function withPoolReader<T>(
     return { pool, lease, shootInfo, ...objects(), nodes: live.items };
   };
 
+  const complete: PoolReader['complete'] = async (found, names = []) => {
+    const lists = names.map((name) =>
+      listAll<Pod>(target, resources.pods, { ...options, fieldSelector: `spec.nodeName=${name}`, transform: withoutCommands }),
+    );
+    const live = (await Promise.all(lists)).flatMap(({ items }) => items);
+    const read = { ...found, pods: [...found.pods.filter((pod) => !names.includes(pod?.spec?.nodeName ?? '')), ...live] };
+    return { ...read, replicas: await readReplicas(target, awaitedWorkloads(read), options) };
+  };
+
   options.signal?.throwIfAborted();
   options.signal?.addEventListener('abort', end);
   const running = Promise.all(informers.map((informer) => informer.start(ending.signal)));
   try {
     await Promise.race([Promise.all(informers.map(({ synced }) => synced)), failed]);
     options.signal?.throwIfAborted();
-    return await work({ snapshot, objects, waitForChange: (milliseconds) => sleep(systemClock, milliseconds, changed.signal) });
+    return await work({ snapshot, complete, objects, waitForChange: (milliseconds) => sleep(systemClock, milliseconds, changed.signal) });
   } finally {
     options.signal?.removeEventListener('abort', end);
     end();

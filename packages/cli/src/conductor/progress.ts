@@ -25,7 +25,7 @@ export function durationOf(milliseconds: number): string {
 /** @example '3 of 12 nodes up to date, 2 away (limit 2), 1 failed' */
 export function countsOf({ nodes, maxUnavailable }: ConductorPlan): string {
   const failed = nodes.filter(({ state }) => state === 'failed').length;
-  const held = nodes.filter(({ blocker }) => blocker?.code === 'HELD').length;
+  const held = nodes.filter(({ blocker }) => blocker?.code === 'HELD' || blocker?.code === 'SET_ASIDE').length;
   return [
     `${doneOf(nodes)} of ${counted(nodes.length, 'node')} up to date`,
     `${nodes.filter(({ isAway }) => isAway).length} away (limit ${maxUnavailable})`,
@@ -50,8 +50,8 @@ export const waitOf = ({ state, blocker }: ConductorPlan): string | undefined =>
     : `${state === 'stopped' ? 'stopped' : 'waiting'}: ${blocker.detail}`;
 
 /** Why a node is skipped, unless it is merely not its turn. */
-export const skipOf = ({ blocker }: ConductorNode): string | undefined =>
-  blocker?.code === 'OTHER_ZONE_FIRST' || blocker?.code === 'BUDGET_IN_USE' ? undefined : blocker?.detail;
+export const skipOf = ({ state, blocker }: ConductorNode): string | undefined =>
+  state !== 'waiting' || blocker?.code === 'OTHER_ZONE_FIRST' || blocker?.code === 'BUDGET_IN_USE' ? undefined : blocker?.detail;
 
 /** The view for a terminal of this size. It lists only the nodes that need attention, failures first. */
 export function progressView(progress: Progress, height: number, width: number): string {

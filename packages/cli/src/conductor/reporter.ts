@@ -79,8 +79,10 @@ export class Reporter {
     tell(this.call.stderr, `Interrupted.${rest} Run the same command again to continue.`);
   }
 
-  private logChange({ name, state, detail }: ConductorNode, { record }: ConductorPlan): void {
+  private logChange({ name, state, detail, blocker }: ConductorNode, { record }: ConductorPlan): void {
     if (this.isNew(`failure/${name}`, state === 'failed' ? detail : undefined)) this.log(`node/${name} failed: ${detail}`);
+    const isKeptBack = state !== 'failed' && state !== 'waiting' && blocker !== undefined;
+    if (this.isNew(`verdict/${name}`, isKeptBack ? detail : undefined)) this.log(`node/${name} is not back: ${detail}`);
     if (state === 'done' && this.running.has(name)) {
       const update = record?.finished.findLast(({ node }) => node === name);
       const took = update?.endedAt && durationOf(Date.parse(update.endedAt) - Date.parse(update.startedAt));
@@ -89,7 +91,7 @@ export class Reporter {
     if (state === 'done' || state === 'waiting' || state === 'failed') this.running.delete(name);
     else if (!this.running.has(name)) {
       this.running.add(name);
-      this.log(`node/${name} is being updated`);
+      if (!isKeptBack) this.log(`node/${name} is being updated`);
     }
   }
 

@@ -49,13 +49,29 @@ export function reportPools(loaded: LoadedPools, policy: PoolPolicy, now: string
   ];
 }
 
-/** The controller only knows that a node of a manual pool has not been selected. The conductor knows why. */
-function withConductor(report: PoolReport, { nodes }: NodePoolReport): PoolReport {
-  const gated = new Map(
-    nodes.filter(({ waitsFor }) => waitsFor !== 'SELECTION').map(({ node, waitsFor, detail }) => [node, { waitsFor, detail }]),
-  );
-  return { ...report, nodes: report.nodes.map((node) => (node.waitsFor === 'MANUAL' ? { ...node, ...gated.get(node.node) } : node)) };
+/** The controller only knows that a node of a manual pool has not been selected. The conductor knows why, and whether it is back. */
+function withConductor(report: PoolReport, conducted: NodePoolReport): PoolReport {
+  const byName = new Map(conducted.nodes.map((node) => [node.node, node]));
+  const nodes = report.nodes.map((node) => {
+    const { waitsFor = 'SELECTION', detail = '' } = byName.get(node.missingNode ?? node.node) ?? {};
+    const isKnownBetter = node.waitsFor === 'MANUAL' ? waitsFor !== 'SELECTION' : recordedReasons.includes(waitsFor);
+    return isKnownBetter ? { ...node, waitsFor, detail } : node;
+  });
+  const shown = new Set(nodes.map((node) => node.missingNode ?? node.node));
+  const lost = conducted.nodes.filter(({ node, waitsFor }) => waitsFor === 'NODE_LOST' && !shown.has(node));
+  const worse = nodes.filter(({ isUpdated, phase, waitsFor }) => isUpdated && phase === 'Idle' && waitsFor === 'NODE_WORSE');
+  return {
+    ...report,
+    updated: report.updated - worse.length,
+    failed: Math.max(report.failed, conducted.failed),
+    isComplete: report.isComplete && !conducted.isRolling,
+    warnings: [...report.warnings, ...conducted.warnings.filter(({ code }) => code === 'SET_ASIDE')],
+    nodes: [...nodes, ...lost],
+  };
 }
+
+/** What only the conductor's Lease shows. */
+const recordedReasons = ['NODE_WORSE', 'NODE_LOST', 'SET_ASIDE', 'SOAKING', 'CANARY_UNHEALTHY', 'PODS_NOT_READY'];
 
 /** One line per pool, then one line per node. Namespaces are shown if there are several. */
 export function statusBlocks(pools: readonly ReportedPool[], isWide: boolean): readonly Block[] {

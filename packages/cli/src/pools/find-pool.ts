@@ -19,12 +19,17 @@ export interface ClusterObjects extends PoolObjects {
   readonly leases?: readonly NonNullable<ConductorSnapshot['lease']>[];
   /** The `data` of the ConfigMap `kube-system/shoot-info`. */
   readonly shootInfo?: Readonly<Record<string, string>>;
+  /** The desired replicas of workloads that a rollout waits for, by UID. */
+  readonly replicas?: Readonly<Record<string, number>>;
 }
 
 /** What a conductor of the pool reads besides nodes, pods and budgets. */
-export function conductorFacts({ leases = [], shootInfo }: ClusterObjects, pool: string): Pick<ConductorSnapshot, 'lease' | 'shootInfo'> {
+export function conductorFacts(
+  { leases = [], shootInfo, replicas }: ClusterObjects,
+  pool: string,
+): Pick<ConductorSnapshot, 'lease' | 'shootInfo' | 'replicas'> {
   const { namespace, name } = conductorLease(pool);
-  return { lease: leases.find(({ metadata }) => metadata?.namespace === namespace && metadata.name === name), shootInfo };
+  return { lease: leases.find(({ metadata }) => metadata?.namespace === namespace && metadata.name === name), shootInfo, replicas };
 }
 
 /** The pools that a user can see. At most one of the two lists has entries. */

@@ -7,7 +7,15 @@ import {
   type Manifest,
   programManifests,
 } from '@gardener-inplace/kube-runtime';
-import { agentSecretAccess, controlAccess, disruptionAccess, eventAccess, shootInfoAccess, targetAccess } from '../access.js';
+import {
+  agentSecretAccess,
+  controlAccess,
+  disruptionAccess,
+  eventAccess,
+  shootInfoAccess,
+  targetAccess,
+  workloadAccess,
+} from '../access.js';
 import { type ControllerConfig, controllerFields, furtherProblems } from '../config.js';
 
 /** Options of `controllerManifests`. */
@@ -70,6 +78,7 @@ export function controllerManifests(options: ControllerManifestOptions): Control
   const account = { kind: 'ServiceAccount', name: program, namespace } as const;
   const nodeAccess = (subject: AccessManifestOptions['subject']): readonly Manifest[] => [
     ...accessManifests({ program, bindingName, subject, rules: [...targetAccess, ...disruptionAccess] }),
+    ...accessManifests({ program, name: `${bindingName}:workloads`, subject, rules: config.policy?.waitForPods ? workloadAccess : [] }),
     // Events about nodes go to `default`, because nodes have no namespace.
     ...(namespace === 'default' && target === undefined
       ? []

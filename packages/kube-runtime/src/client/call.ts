@@ -16,6 +16,8 @@ export interface RequestFacts {
   /** HTTP status, or 0 when no answer came. */
   readonly code: number;
   readonly seconds: number;
+  /** The answer's `Date` header, in milliseconds since 1970. */
+  readonly serverTime?: number;
 }
 
 export interface CallerOptions {
@@ -109,10 +111,13 @@ export const createCaller = (access: Access, options: CallerOptions): Caller => 
 
   const observed = async (method: string, send: () => Promise<IncomingMessage>): Promise<IncomingMessage> => {
     const started = clock.monotonic();
-    const report = (code: number) => onRequest?.({ method, host: access.server.host, code, seconds: (clock.monotonic() - started) / 1000 });
+    const report = (code: number, date = ''): void => {
+      const [seconds, serverTime] = [(clock.monotonic() - started) / 1000, Date.parse(date)];
+      onRequest?.({ method, host: access.server.host, code, seconds, ...(!Number.isNaN(serverTime) && { serverTime }) });
+    };
     try {
       const response = await send();
-      report(response.statusCode ?? 0);
+      report(response.statusCode ?? 0, response.headers.date);
       warningsOf(response.headers).forEach(warn);
       return response;
     } catch (failure) {

@@ -6,15 +6,15 @@ import { formatProgress } from '../policy/progress.js';
 import { withPodHold } from '../policy/rules.js';
 import type { PoolPolicy } from '../pool/policy.js';
 import { readableMetadata } from '../readable/objects.js';
-import { isAway, type ObservedNode } from './observe.js';
+import { isWaiting, type ObservedNode } from './observe.js';
 import { findObstacles } from './obstacles.js';
 import type { ConductorRecord } from './record.js';
 import { withSettings } from './running-policy.js';
 import { deadlineOf, newSlot, quietMilliseconds, seemsAutomatic } from './slots.js';
-import { nodeStatus, poolStatus } from './status.js';
+import { nodeStatuses, poolStatus } from './status.js';
 import type { ConductorBlocker, ConductorPlan, ConductorSnapshot } from './types.js';
-import { type ConductorView, gateNodes, gateProgress, viewConductor } from './view.js';
-import { labelWrite, recordWrite } from './writes.js';
+import { type ConductorView, gateFacts, takesSlot, viewConductor } from './view.js';
+import { autoscalerWrite, labelWrite, recordWrite } from './writes.js';
 
 /**
  * Decides which nodes of a manual pool to select next, from nodes, pods and disruption budgets alone. No node is selected while
@@ -29,19 +29,16 @@ import { labelWrite, recordWrite } from './writes.js';
 export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, time: string | Date): ConductorPlan {
   const now = requireTimestamp(time, 'planConductor: now');
   const view = viewConductor('planConductor', snapshot, policy, now);
-  const { maxUnavailable, started, pending, stored } = view;
+  const { maxUnavailable, pending, stored } = view;
   const stop = stopReason(view, now);
   const obstacles = findObstacles(view.nodes, view, policy);
-  const away = view.nodes.filter((seen) => isAway(seen) || started.has(seen.name));
+  const away = view.nodes.filter((seen) => takesSlot(view, seen));
   // A pending node may be selected at any moment by a late patch. Until that is settled, only the pending nodes may start.
   const isBlocked = (name: string): boolean => obstacles.byNode.has(name) || (pending.size > 0 && !pending.has(name));
   const gate = gateRollout({
-    nodes: gateNodes(view, isBlocked),
-    pods: view.pods,
+    ...gateFacts(view, snapshot, isBlocked),
     policy: withPodHold(policy),
     freeSlots: stop === undefined ? maxUnavailable - away.length : 0,
-    progress: gateProgress(view),
-    shootInfo: snapshot.shootInfo,
     admit: obstacles.admit,
     now,
   });
@@ -53,18 +50,13 @@ export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, t
     ...view.nodes.filter((seen) => seen.hasStraySelection).map((seen) => labelWrite('remove-stray-selection', seen)),
     ...(isChanged ? [recordWrite(snapshot.pool, snapshot.lease ? readableMetadata(snapshot.lease) : undefined, record)] : []),
     ...starting.map((seen) => labelWrite('select', seen)),
+    // A write to a waiting node would make its selection fail.
+    ...view.nodes.flatMap((seen) => (stored.ok && !isWaiting(seen) ? autoscalerWrite(seen, gate.soaking.includes(seen.name)) : [])),
   ];
-  const nodes = view.nodes.map((seen) => {
-    const slot = starting.includes(seen) ? newSlot(seen, now) : started.get(seen.name);
-    return nodeStatus(seen, slot, firstCause(gate.skipped.get(seen.name), obstacles.byNode.get(seen.name)));
-  });
+  const nodes = nodeStatuses(view, gate, obstacles.byNode);
   const status = stop === undefined ? poolStatus(nodes, maxUnavailable, gate.blocker) : { state: 'stopped' as const, blocker: stop };
-  return { ...status, writes, nodes, maxUnavailable, record, requeueAt: requeueAt(view, gate, now) };
+  return { ...status, writes, nodes, maxUnavailable, record, reliesOn: gate.reliesOn, requeueAt: requeueAt(view, gate, now) };
 }
-
-/** A pod's mark expires, and removing it does not help a node that is blocked for another reason too. */
-const firstCause = (skipped: ConductorBlocker | undefined, obstacle: ConductorBlocker | undefined): ConductorBlocker | undefined =>
-  skipped?.code === 'HELD_BY_POD' ? (obstacle ?? skipped) : (skipped ?? obstacle);
 
 function stopReason({ stored, record }: ConductorView, now: string): ConductorBlocker | undefined {
   if (!stored.ok) return { code: 'RECORD_UNREADABLE', detail: stored.error.detail };
@@ -85,7 +77,8 @@ function nextRecord(
   const slots = [...record.slots.filter(({ node }) => !gate.start.includes(node)), ...starting.map((seen) => newSlot(seen, now))].map(
     (slot) => (gate.progress?.canaries.includes(slot.node) ? { ...slot, isCanary: true } : slot),
   );
-  const next = { ...record, slots, progress: gate.progress && formatProgress(gate.progress) };
+  const endedAt = record.endedAt ?? (slots.length === 0 && gate.progress === undefined ? now : undefined);
+  const next = { ...record, slots, endedAt, progress: gate.progress && formatProgress(gate.progress) };
   if (JSON.stringify(next) === JSON.stringify(stored.value)) return stored.value;
   // Settings are for readers only. They cause no write of their own, or conductors with different ones would overwrite each other.
   return withSettings(next, policy, maxUnavailable);

@@ -6,7 +6,7 @@ import type { RolloutForecast } from '../simulate/forecast.js';
 import { simulateNodes } from '../simulate/simulate-nodes.js';
 import { findObstacles } from './obstacles.js';
 import type { ConductorSnapshot } from './types.js';
-import { gateNodes, gateProgress, viewConductor } from './view.js';
+import { gateFacts, viewConductor } from './view.js';
 
 /**
  * Predicts the rest of a conducted rollout, assuming that every update succeeds. The time per node comes from the nodes that have
@@ -21,14 +21,10 @@ export function forecastConductor(
 ): RolloutForecast {
   const now = requireTimestamp(assumptions?.now, 'forecastConductor: now');
   const view = viewConductor('forecastConductor', snapshot, policy, now);
-  const { pods, budgets, maxUnavailable } = view;
+  const { budgets, maxUnavailable } = view;
   // The simulation has its own model of disruption budgets, in which they recover.
   const { byNode } = findObstacles(view.nodes, { pods: [], budgets: [] }, policy);
   const started = new Map([...view.started].map(([name, slot]) => [name, { ...slot, isSuperseded: false }]));
-  const nodes = gateNodes({ ...view, started }, (name) => byNode.has(name));
-  const progress = gateProgress(view);
-  return simulateNodes(
-    { nodes, pods, budgets, policy: { ...withPodHold(policy), maxUnavailable }, progress, shootInfo: snapshot.shootInfo },
-    { ...assumptions, now },
-  );
+  const facts = gateFacts({ ...view, started }, snapshot, (name) => byNode.has(name));
+  return simulateNodes({ ...facts, budgets, policy: { ...withPodHold(policy), maxUnavailable } }, { ...assumptions, now });
 }

@@ -1,4 +1,5 @@
 import type { Node } from '@gardener-inplace/api';
+import { removalTaints } from '../machine/taints.js';
 import { type AwayReason, poolNodeOf } from '../node-pool/node-pool.js';
 import type { Phase } from '../node/phase.js';
 
@@ -20,6 +21,8 @@ export interface ObservedNode {
   /** Identifies the last success. The condition stays for ever, so only a change of this value shows a new one. */
   readonly success: string | undefined;
   readonly succeededAt: string | undefined;
+  /** An autoscaler or machine-controller-manager is removing the node, which works and is not being updated. */
+  readonly isLeaving: boolean;
 }
 
 const steps: Readonly<Record<Phase, ObservedNode['step']>> = {
@@ -40,7 +43,7 @@ const outages: Readonly<Partial<Record<AwayReason, string>>> = {
 };
 
 export function observeNode(node: Node): ObservedNode {
-  const { name, zone, phase, away, isFailed, hasStraySelection, marks } = poolNodeOf(node);
+  const { name, zone, phase, away, isReady, isFailed, hasStraySelection, marks } = poolNodeOf(node);
   const succeededAt = marks.reason === 'UpdateSuccessful' ? marks.reasonSince : undefined;
   return {
     node,
@@ -54,8 +57,15 @@ export function observeNode(node: Node): ObservedNode {
     outOfService: node.metadata?.deletionTimestamp === undefined ? away && outages[away] : 'being deleted',
     success: succeededAt ?? marks.lastUpdate,
     succeededAt,
+    isLeaving: isReady && steps[phase] !== 'updating' && isMarkedForRemoval(node),
   };
 }
+
+/** machine-controller-manager sets the condition before it drains a machine that is being deleted (machine_util.go). */
+const isMarkedForRemoval = ({ metadata, spec, status }: Node): boolean =>
+  metadata?.deletionTimestamp !== undefined ||
+  spec?.taints?.some(({ key }) => removalTaints.includes(key)) === true ||
+  status?.conditions?.some(({ type, status: is, reason }) => type === 'Terminating' && is === 'True' && reason !== 'Unhealthy') === true;
 
 /** Whether the node counts against the limit, with or without a slot. */
 export const isAway = ({ step, outOfService, hasStraySelection }: ObservedNode): boolean =>

@@ -1,6 +1,6 @@
 import type { Input, ObjectMeta, Result } from '@gardener-inplace/api';
-import { checkPolicy } from '../policy/check.js';
 import type { PoolPolicy } from '../pool/policy.js';
+import { joinPolicy, splitPolicy } from './stored-policy.js';
 
 /** The update of one node, as a conductor saw it. Times are RFC 3339. */
 export interface ConductedUpdate {
@@ -45,6 +45,8 @@ export interface ConductorRecord {
   readonly canary?: { readonly nodes: number; readonly soakMilliseconds: number } | undefined;
   /** The policy of the conductor that wrote last. Absent if this version does not accept it. `planConductor` never reads it. */
   readonly policy?: PoolPolicy | undefined;
+  /** Why this version does not accept the stored policy. */
+  readonly policyError?: string | undefined;
   readonly slots: readonly ConductorSlot[];
   /** Oldest first. At most 500: a long rollout keeps its first 100 and its latest updates. */
   readonly finished: readonly ConductedUpdate[];
@@ -134,12 +136,15 @@ export function readConductorRecord(lease: Input<ConductorLease> | undefined): R
   if (text === undefined) return { ok: true, value: undefined };
   const value = typeof text === 'string' ? parseJson(text) : undefined;
   if (isConductorRecord(value)) {
-    const record = value as ConductorRecord;
-    return { ok: true, value: checkPolicy(record.policy).ok ? record : { ...record, policy: undefined } };
+    const { morePolicy, ...record } = value as ConductorRecord & { readonly morePolicy?: unknown };
+    return { ok: true, value: { ...record, ...joinPolicy(record.policy, morePolicy) } };
   }
   const detail = `the annotation ${recordAnnotation} is damaged or was written by a newer version`;
   return { ok: false, error: { code: 'RECORD_UNREADABLE', value: text, detail } };
 }
+
+export const formatRecord = ({ policyError: _, ...record }: ConductorRecord): string =>
+  JSON.stringify({ ...record, ...splitPolicy(record.policy) });
 
 function parseJson(text: string): unknown {
   try {

@@ -1,4 +1,5 @@
 import { timestamp } from '../policy/calendar.js';
+import { isWrittenOff, type SetAsideNodes } from '../policy/set-aside.js';
 import { isAway, isWaiting, type ObservedNode } from './observe.js';
 import { type ConductedUpdate, type ConductorRecord, type ConductorSlot, maxSlots } from './record.js';
 
@@ -7,6 +8,7 @@ interface Settings {
   readonly maxUnavailable: number;
   /** Time from getting a slot to being back in service, after which a node counts as failed. */
   readonly deadlineMilliseconds: number;
+  readonly setAside: SetAsideNodes;
 }
 
 type NodesByName = ReadonlyMap<string, ObservedNode>;
@@ -30,15 +32,15 @@ export function syncRecord(stored: ConductorRecord | undefined, nodes: NodesByNa
   const ended: ConductedUpdate[] = [];
   for (const slot of record.slots) {
     const seen = nodes.get(slot.node);
-    if (seen === undefined || seen.node.metadata?.uid !== slot.uid) continue;
+    // The policy's progress keeps the slot of a node that has disappeared.
+    if (seen === undefined || seen.node.metadata?.uid !== slot.uid || isWrittenOff(settings.setAside, slot.node)) continue;
     if (isPending(slot, seen)) slots.push(slot);
     else if (isWaiting(seen)) continue;
     else if (isAway(seen)) slots.push(withFailure(slot, seen, settings));
     else if (hasSucceeded(slot, seen)) ended.push(finishedUpdate(slot, seen, settings.now));
   }
   const synced = { ...record, slots, finished: [...record.finished, ...ended], finishedCount: record.finishedCount + ended.length };
-  const all = [...slots, ...foreignSlots(synced, nodes, settings)];
-  return { ...synced, slots: all, endedAt: all.length > 0 || hasWork(nodes) ? undefined : settings.now };
+  return { ...synced, slots: [...slots, ...foreignSlots(synced, nodes, settings)] };
 }
 
 const hasWork = (nodes: NodesByName): boolean => [...nodes.values()].some(({ isCandidate, step }) => isCandidate || step !== undefined);
@@ -60,7 +62,7 @@ export const isPending = (slot: ConductorSlot, seen: ObservedNode | undefined): 
   seen !== undefined && isWaiting(seen) && seen.node.metadata?.resourceVersion === slot.resourceVersion;
 
 /** Labels also disappear when a change is reverted. That frees the slot, but is not a success. */
-const hasSucceeded = (slot: ConductorSlot, { success }: ObservedNode): boolean =>
+export const hasSucceeded = (slot: ConductorSlot, { success }: ObservedNode): boolean =>
   success !== undefined && success !== slot.earlierSuccess && slot.isSuperseded !== true;
 
 export const deadlineOf = (slot: ConductorSlot, deadlineMilliseconds: number): number =>
@@ -115,7 +117,7 @@ function foreignSlots({ slots, finished }: ConductorRecord, nodes: NodesByName, 
   const justEnded = [...finished.slice(-2 * settings.maxUnavailable), ...slots.filter(({ node }) => nodes.get(node)?.step === undefined)];
   const foreignRound = 1 + Math.max(0, ...justEnded.map((update) => update.foreignRound ?? 0));
   return [...nodes.values()]
-    .filter(({ name, step }) => step !== undefined && !known.has(name))
+    .filter(({ name, step }) => step !== undefined && !known.has(name) && !isWrittenOff(settings.setAside, name))
     .slice(0, Math.max(0, maxSlots - slots.length))
     .map((seen) => {
       const earlierSuccess = seen.step === 'updating' ? undefined : seen.success;

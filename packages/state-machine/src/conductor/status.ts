@@ -1,12 +1,47 @@
-import { isAway, type ObservedNode } from './observe.js';
-import type { ConductorSlot } from './record.js';
+import { byName } from '../node-pool/node-pool.js';
+import { isAboutHealth } from '../policy/blockers.js';
+import type { GateResult } from '../policy/gate-types.js';
+import { isWrittenOff, setAsideBlocker } from '../policy/set-aside.js';
+import { verdictText } from '../policy/watch.js';
+import type { ObservedNode } from './observe.js';
 import { failureOf } from './slots.js';
 import type { ConductorBlocker, ConductorNode, ConductorPlan } from './types.js';
+import { type ConductorView, takesSlot } from './view.js';
 
-/** `slot` is the slot of an update that has started, or starts with this plan. */
-export function nodeStatus(seen: ObservedNode, slot: ConductorSlot | undefined, blocker?: ConductorBlocker): ConductorNode {
+/** Every node as it will be once the plan is applied, and those that have disappeared with their slot. */
+export function nodeStatuses(
+  view: ConductorView,
+  gate: GateResult,
+  obstacles: ReadonlyMap<string, ConductorBlocker>,
+): readonly ConductorNode[] {
+  const nodes = new Map(
+    view.nodes.map((seen) => [seen.name, nodeStatus(view, seen, firstCause(gate.skipped.get(seen.name), obstacles.get(seen.name)))]),
+  );
+  for (const [name, { code, cause, isFailed }] of gate.verdicts) {
+    const state = isFailed ? 'failed' : code === 'NODE_WORSE' ? 'returning' : 'updating';
+    nodes.set(name, {
+      name,
+      zone: nodes.get(name)?.zone,
+      state,
+      isAway: true,
+      detail: `it ${cause}`,
+      blocker: { code, detail: verdictText(name, gate.verdicts.get(name)!) },
+    });
+  }
+  for (const name of gate.start) nodes.set(name, { name, zone: nodes.get(name)?.zone, state: 'selected', isAway: true });
+  return [...nodes.values()].sort(byName);
+}
+
+/** A pod's mark expires, and removing it does not help a node that is blocked for another reason too. */
+const firstCause = (skipped: ConductorBlocker | undefined, obstacle: ConductorBlocker | undefined): ConductorBlocker | undefined =>
+  skipped?.code === 'HELD_BY_POD' ? (obstacle ?? skipped) : (skipped ?? obstacle);
+
+function nodeStatus(view: ConductorView, seen: ObservedNode, blocker: ConductorBlocker | undefined): ConductorNode {
   const { name, zone, step, isCandidate, outOfService } = seen;
-  const base = { name, zone, isAway: slot !== undefined || isAway(seen) };
+  const slot = view.started.get(name);
+  const base = { name, zone, isAway: takesSlot(view, seen) };
+  if (isWrittenOff(view.setAside, name) && (isCandidate || step !== undefined))
+    return { ...base, state: 'waiting', blocker: setAsideBlocker(view.setAside, name) };
   const failure = failureOf(slot, seen);
   if (failure !== undefined) return { ...base, state: 'failed', detail: failure };
   if (step !== undefined) return { ...base, state: step };
@@ -28,17 +63,19 @@ export function poolStatus(
   byPolicy: ConductorBlocker | undefined,
 ): Pick<ConductorPlan, 'state' | 'blocker'> {
   const open = nodes.filter(({ state }) => state !== 'done');
-  if (open.length === 0) return { state: 'done', blocker: undefined };
+  if (open.length === 0) return { state: byPolicy === undefined ? 'done' : 'waiting', blocker: byPolicy };
   const waiting = open.filter(({ state }) => state === 'waiting');
   const failed = open.filter(({ state }) => state === 'failed');
-  const blocker = waiting.length === 0 ? undefined : (byPolicy ?? noFreeSlot(nodes, limit) ?? skipped(waiting));
+  const blocker = byPolicy ?? (waiting.length === 0 ? undefined : (noFreeSlot(nodes, limit) ?? skipped(waiting)));
   if (open.length > waiting.length + failed.length) return { state: 'rolling', blocker };
 
-  const areAllHeld = waiting.every((node) => node.blocker?.code === 'HELD');
-  if (areAllHeld && failed.length === 0) return { state: 'held', blocker: skipped(waiting) };
+  const areAllHeld = waiting.every((node) => node.blocker?.code === 'HELD' || node.blocker?.code === 'SET_ASIDE');
+  if (areAllHeld && failed.length === 0)
+    return isAboutHealth(byPolicy) ? { state: 'waiting', blocker } : { state: 'held', blocker: skipped(waiting) };
   if (blocker !== undefined && needsPerson.has(blocker.code)) return { state: 'stopped', blocker };
   if (!areAllHeld && failed.length < Math.max(1, limit)) return { state: 'waiting', blocker };
-  return { state: 'stopped', blocker: { code: 'NODES_FAILED', detail: `the update failed on ${describe(failed)}` } };
+  const judged = failed.every((node) => node.blocker !== undefined) ? failed[0]?.blocker : undefined;
+  return { state: 'stopped', blocker: judged ?? { code: 'NODES_FAILED', detail: `the update failed on ${describe(failed)}` } };
 }
 
 function noFreeSlot(nodes: readonly ConductorNode[], limit: number): ConductorBlocker | undefined {

@@ -11,12 +11,19 @@ export interface ConductorSnapshot {
   readonly lease: Input<ConductorLease> | undefined;
   /** To apply a plan, list these from the API server after reading the Lease, not from a cache. Nodes of other pools are ignored. */
   readonly nodes: readonly Input<Node>[];
-  /** Pods of all nodes. May come from a cache. */
+  /** Pods of all nodes. May come from a cache, except those on the nodes that the plan `reliesOn`. */
   readonly pods: readonly Input<Pod>[];
   /** May come from a cache. */
   readonly budgets: readonly Input<PodDisruptionBudget>[];
   /** The `data` of the ConfigMap `kube-system/shoot-info`. Needed for `window: shoot`. */
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
+  /** For `waitForPods`: the desired replicas of the `awaitedWorkloads` that could be read, by UID. 0 for one that is gone. */
+  readonly replicas?: Readonly<Record<string, number>> | undefined;
+  /**
+   * Set it after a start or an outage, until a plan has been applied. A canary that disappeared during its soak then counts as lost,
+   * because nobody saw whether it was healthy. Default: false.
+   */
+  readonly isAfterGap?: boolean | undefined;
 }
 
 /** Why a pool or a node waits. */
@@ -38,7 +45,7 @@ export interface ConductorBlocker extends Omit<PolicyBlocker, 'code'> {
 export interface ConductorNode {
   readonly name: string;
   readonly zone: string | undefined;
-  /** `returning`: updated, but not yet taking pods. `done`: needs no update. */
+  /** `returning`: updated, but not yet taking pods, or worse than before. `done`: needs no update. */
   readonly state: 'waiting' | 'selected' | 'draining' | 'updating' | 'returning' | 'failed' | 'done';
   /** Whether the node counts against the limit. */
   readonly isAway: boolean;
@@ -50,13 +57,13 @@ export interface ConductorNode {
 
 /** Creates or merge-patches one object. A patch carries the `resourceVersion` that it was decided on. */
 export type ConductorWrite = Extract<Write, { readonly verb: 'create' | 'patch' }> & {
-  readonly purpose: 'record' | 'select' | 'remove-stray-selection';
+  readonly purpose: 'record' | 'select' | 'remove-stray-selection' | 'autoscaler';
 };
 
 /** What a conductor does next, and why. */
 export interface ConductorPlan {
   /**
-   * `done`: no node needs an update. `rolling`: nodes are being updated. `waiting`: nothing runs, but that may change by itself.
+   * `done`: no node needs an update, and the last ones have passed all checks. `rolling`: nodes are being updated. `waiting`: nothing runs, but that may change by itself.
    * `held`: only held nodes are left. `stopped`: a person has to act.
    */
   readonly state: 'done' | 'rolling' | 'waiting' | 'held' | 'stopped';
@@ -64,8 +71,10 @@ export interface ConductorPlan {
   readonly writes: readonly ConductorWrite[];
   /** Why no further node starts. */
   readonly blocker: ConductorBlocker | undefined;
-  /** Sorted by name. */
+  /** Sorted by name. Includes nodes that have disappeared and still hold a slot. */
   readonly nodes: readonly ConductorNode[];
+  /** Nodes whose health the plan rests on. Before you apply it or take it as final, list their pods from the server and plan again. */
+  readonly reliesOn?: readonly string[];
   /** The limit, in nodes. */
   readonly maxUnavailable: number;
   /** The record once the plan is applied. */

@@ -1,18 +1,22 @@
 import { marks, type Pod, type PodDisruptionBudget, requireOptions, resolveIntOrPercent } from '@gardener-inplace/api';
 import { readNodeObjects } from '../node-pool/node-objects.js';
 import { checkPolicy } from '../policy/check.js';
-import type { GateNode } from '../policy/gate-types.js';
+import type { GateInput, GateNode } from '../policy/gate-types.js';
 import { parseProgress, type RolloutProgress } from '../policy/progress.js';
+import { isWrittenOff, type SetAsideNodes, setAsideNodes } from '../policy/set-aside.js';
 import { type PoolPolicy, type ResolvedPolicy, resolvePolicy } from '../pool/policy.js';
-import { type ObservedNode, observeNode } from './observe.js';
+import { readableMetadata } from '../readable/objects.js';
+import { isAway, type ObservedNode, observeNode } from './observe.js';
 import { type ConductedUpdate, type ConductorRecord, type ConductorSlot, maxSlots, readConductorRecord } from './record.js';
-import { failureOf, isPending, syncRecord } from './slots.js';
+import { failureOf, hasSucceeded, isPending, syncRecord } from './slots.js';
 import type { ConductorSnapshot } from './types.js';
 
 /** A checked snapshot, with its record brought up to date. */
 export interface ConductorView {
   /** The nodes of the pool, sorted by name. */
   readonly nodes: readonly ObservedNode[];
+  readonly byName: ReadonlyMap<string, ObservedNode>;
+  readonly setAside: SetAsideNodes;
   readonly pods: readonly Pod[];
   readonly budgets: readonly PodDisruptionBudget[];
   readonly maxUnavailable: number;
@@ -40,11 +44,17 @@ export function viewConductor(caller: string, snapshot: ConductorSnapshot, polic
     deadlineMilliseconds: drainTimeoutMilliseconds + updateTimeoutMilliseconds,
   };
   const stored = readConductorRecord(snapshot.lease);
-  const record = syncRecord(stored.ok ? stored.value : undefined, byName, { ...limits, now });
+  const before = stored.ok ? stored.value : undefined;
+  const setAside = setAsideNodes(
+    [readableMetadata(snapshot.lease)],
+    nodes.map(({ node }) => node),
+    parseProgress(before?.progress),
+  );
+  const record = syncRecord(before, byName, { ...limits, setAside, now });
   const slots = record?.slots ?? [];
   const pending = new Set(slots.filter((slot) => isPending(slot, byName.get(slot.node))).map(({ node }) => node));
   const started = new Map(slots.filter(({ node }) => !pending.has(node)).map((slot) => [slot.node, slot]));
-  return { nodes, pods, budgets, ...limits, stored, record, started, pending };
+  return { nodes, byName, setAside, pods, budgets, ...limits, stored, record, started, pending };
 }
 
 /** A misspelt key would drop a window or a soak without notice. `resolvePolicy` checks the timeouts, and its result is accepted too. */
@@ -54,14 +64,39 @@ function requireValid(caller: string, policy: PoolPolicy & Pick<ResolvedPolicy, 
   if (!checked.ok) throw new TypeError(`${caller}: ${checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; ')}`);
 }
 
-/** The policy's state without the nodes that lost their slot unfinished. It would take them for updated, and soak them as canaries. */
-export function gateProgress({ record, stored }: ConductorView): RolloutProgress | undefined {
-  const progress = parseProgress(record?.progress);
-  if (record === undefined || progress === undefined || !stored.ok) return undefined;
-  const lost = new Set(stored.value?.slots.map(({ node }) => node));
-  for (const { node } of [...record.slots, ...record.finished]) lost.delete(node);
+/** What the rollout policy needs to know about the pool, apart from the policy and the free slots. */
+export function gateFacts(view: ConductorView, snapshot: ConductorSnapshot, isBlocked: (name: string) => boolean) {
+  const { stored, record, setAside, deadlineMilliseconds, byName } = view;
+  const before = stored.ok && stored.value?.endedAt === undefined ? stored.value : undefined;
+  const absence = snapshot.isAfterGap === true ? 'unseen' : undefined;
+  return {
+    nodes: gateNodes(view, isBlocked),
+    pods: view.pods,
+    progress: before && gateProgress(before, view),
+    // A record without the stored progress is that of a new rollout.
+    isNewRollout: before?.progress !== record?.progress,
+    shootInfo: snapshot.shootInfo,
+    replicas: snapshot.replicas,
+    setAside,
+    removalOf: (name) => (byName.has(name) ? (byName.get(name)!.isLeaving ? 'intended' : undefined) : absence),
+    deadlineOf: (startedAt) => Date.parse(startedAt) + deadlineMilliseconds,
+  } satisfies Partial<GateInput>;
+}
+
+/** The policy's state without the nodes that gave up their slot unfinished. It would take them for updated, and soak them as canaries. */
+function gateProgress(before: ConductorRecord, { record, byName }: ConductorView): RolloutProgress | undefined {
+  const progress = parseProgress(before.progress);
+  if (record === undefined || progress === undefined) return undefined;
+  const dropped = new Set(
+    before.slots.filter(({ node, uid }) => byName.has(node) && byName.get(node)!.node.metadata?.uid === uid).map(({ node }) => node),
+  );
+  for (const { node } of [...record.slots, ...record.finished]) dropped.delete(node);
   const { running, canaries } = progress;
-  return { ...progress, running: running.filter(({ name }) => !lost.has(name)), canaries: canaries.filter((name) => !lost.has(name)) };
+  return {
+    ...progress,
+    running: running.filter(({ name }) => !dropped.has(name)),
+    canaries: canaries.filter((name) => !dropped.has(name)),
+  };
 }
 
 /** A percentage is rounded down, but not to zero: the pool would never move. */
@@ -72,17 +107,25 @@ function limitOf(caller: string, { manualMaximumParallel, maxUnavailable = 1 }: 
   return Math.min(Math.max(atLeast, limit.value), manualMaximumParallel ?? maxSlots, maxSlots);
 }
 
+/** Whether the node counts against the limit by its marks or its slot. */
+export const takesSlot = ({ started, setAside }: ConductorView, seen: ObservedNode): boolean =>
+  (isAway(seen) || started.has(seen.name)) && !isWrittenOff(setAside, seen.name);
+
 /** The nodes as the rollout policy sees them. */
-export function gateNodes({ nodes, started, record }: ConductorView, isBlocked: (name: string) => boolean): readonly GateNode[] {
-  const ends = new Map(record?.finished.map((update) => [update.node, endOf(update)]));
-  return nodes.map((seen): GateNode => {
-    const { node, name } = seen;
-    const slot = started.get(name);
-    if (failureOf(slot, seen) !== undefined) return { node, state: 'failed' };
+function gateNodes(view: ConductorView, isBlocked: (name: string) => boolean): readonly GateNode[] {
+  const ends = new Map(view.record?.finished.map((update) => [update.node, endOf(update)]));
+  return view.nodes.map((seen): GateNode => {
+    const { node, name, step } = seen;
+    const slot = view.started.get(name);
+    const base = { node, isAway: takesSlot(view, seen) };
+    if (failureOf(slot, seen) !== undefined) return { ...base, state: 'failed' };
     // It may end on the previous version, so it must not pass for a canary.
-    if (slot?.isSuperseded === true) return { node, state: 'waiting', isBlocked: true };
-    if (slot !== undefined || seen.step !== undefined) return { node, state: 'updating' };
-    return seen.isCandidate ? { node, state: 'waiting', isBlocked: isBlocked(name) } : { node, state: 'done', endedAt: ends.get(name) };
+    if (slot?.isSuperseded === true) return { ...base, state: 'waiting', isBlocked: true, isPending: true };
+    if (step !== undefined) return { ...base, state: 'updating', isUntouched: step !== 'updating' };
+    if (slot !== undefined)
+      return { ...base, state: 'updating', isReturning: hasSucceeded(slot, seen) && node.spec?.unschedulable !== true };
+    if (seen.isCandidate) return { ...base, state: 'waiting', isBlocked: isBlocked(name), isPending: view.pending.has(name) };
+    return { ...base, state: 'done', endedAt: ends.get(name), hasSuccess: seen.success !== undefined, isUpdated: ends.has(name) };
   });
 }
 

@@ -1,6 +1,6 @@
 import { marks, type ObjectMeta, resources } from '@gardener-inplace/api';
 import type { ObservedNode } from './observe.js';
-import { conductorLease, type ConductorRecord, recordAnnotation } from './record.js';
+import { conductorLease, type ConductorRecord, formatRecord, recordAnnotation } from './record.js';
 import type { ConductorWrite } from './types.js';
 
 /** Without a version a patch would apply unconditionally. No stored object has version 1, so it fails instead. */
@@ -8,8 +8,11 @@ const precondition = ({ resourceVersion }: ObjectMeta = {}): ObjectMeta => ({ re
 
 /** Stores the record. Of two conductors that read the same Lease, or none, only one succeeds. */
 export function recordWrite(pool: string, lease: ObjectMeta | undefined, record: ConductorRecord): ConductorWrite {
+  return leaseWrite(pool, lease, { [recordAnnotation]: formatRecord(record) });
+}
+
+export function leaseWrite(pool: string, lease: ObjectMeta | undefined, annotations: Readonly<Record<string, string>>): ConductorWrite {
   const object = conductorLease(pool);
-  const annotations = { [recordAnnotation]: JSON.stringify(record) };
   const address = { purpose: 'record', store: 'target', resource: resources.leases, object } as const;
   if (lease !== undefined) return { ...address, verb: 'patch', type: 'merge', body: { metadata: { ...precondition(lease), annotations } } };
   return {
@@ -19,13 +22,38 @@ export function recordWrite(pool: string, lease: ObjectMeta | undefined, record:
   };
 }
 
+/** Marks the autoscaler's annotation as the conductor's, and holds the value that it replaced. */
+const protectionAnnotation = 'inplace.gardener.cloud/canary-protection';
+
+/**
+ * Keeps the cluster autoscaler away from a canary, which is empty and so the first node that it would remove, or lets it back. While
+ * the pool's controller has set the annotation too, it is that controller's to remove.
+ */
+export function autoscalerWrite({ name, node }: ObservedNode, isSoaking: boolean): readonly ConductorWrite[] {
+  const { autoscalerScaleDownDisabled: key, autoscalerScaleDownDisabledByUs: byController, autoscalerPrevious } = marks;
+  const found = node.metadata?.annotations ?? {};
+  const replaced = found[protectionAnnotation];
+  if (isSoaking ? found[key] === 'true' : replaced === undefined) return [];
+  const annotations = isSoaking
+    ? { [key]: 'true', [protectionAnnotation]: replaced ?? found[key] ?? '' }
+    : { [found[byController] === undefined ? key : autoscalerPrevious]: replaced || null, [protectionAnnotation]: null };
+  return [nodeWrite('autoscaler', { name, node }, { annotations })];
+}
+
 /** Sets or removes the label. The patch fails if the node has changed at all: if it was held, say, or is no longer a candidate. */
-export const labelWrite = (purpose: 'select' | 'remove-stray-selection', { name, node }: ObservedNode): ConductorWrite => ({
+export const labelWrite = (purpose: 'select' | 'remove-stray-selection', seen: ObservedNode): ConductorWrite =>
+  nodeWrite(purpose, seen, { labels: { [marks.selected]: purpose === 'select' ? 'true' : null } });
+
+const nodeWrite = (
+  purpose: ConductorWrite['purpose'],
+  { name, node }: Pick<ObservedNode, 'name' | 'node'>,
+  metadata: object,
+): ConductorWrite => ({
   purpose,
   store: 'target',
   resource: resources.nodes,
   object: { name },
   verb: 'patch',
   type: 'merge',
-  body: { metadata: { ...precondition(node.metadata), labels: { [marks.selected]: purpose === 'select' ? 'true' : null } } },
+  body: { metadata: { ...precondition(node.metadata), ...metadata } },
 });

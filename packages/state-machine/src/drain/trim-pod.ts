@@ -1,6 +1,6 @@
 import type { Condition, Pod } from '@gardener-inplace/api';
 import { doNotDisturbMark } from '../drain-check/do-not-disturb.js';
-import { type ContainerStatus, lastCrashOf } from '../policy/restarts.js';
+import { type ContainerStatus, isDown, isRejected, lastCrashOf, rejectionPrefix } from '../policy/pod-status.js';
 import { type ObjectInput, readablePod } from '../readable/objects.js';
 import { evictionInProgress, mirrorAnnotation, toleratesCordon } from './pods.js';
 import { isAttachable } from './volumes.js';
@@ -31,6 +31,7 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
     spec: {
       nodeName: spec?.nodeName,
       priority: spec?.priority,
+      restartPolicy: spec?.restartPolicy === 'Always' ? undefined : spec?.restartPolicy,
       terminationGracePeriodSeconds: spec?.terminationGracePeriodSeconds,
       tolerations: only(spec?.tolerations, toleratesCordon),
       volumes: only(spec?.volumes, isAttachable),
@@ -38,8 +39,9 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
     status: {
       phase: status?.phase,
       conditions: only(status?.conditions, ({ type }) => type === 'Ready' || type === 'DisruptionTarget')?.map(trimCondition),
-      initContainerStatuses: troubled(status?.initContainerStatuses),
-      containerStatuses: troubled(status?.containerStatuses),
+      initContainerStatuses: troubled(status?.initContainerStatuses, ({ state }) => state?.waiting !== undefined),
+      containerStatuses: troubled(status?.containerStatuses, isDown),
+      ...(status && isRejected({ status }) && { reason: status.reason, message: rejectionPrefix, startTime: status.startTime }),
     },
   } as Pod;
 }
@@ -62,8 +64,15 @@ function trimCondition({ type, status, reason, lastTransitionTime }: Condition) 
   return status === 'True' ? { type, status } : { type, status, lastTransitionTime };
 }
 
-const troubled = (statuses: readonly ContainerStatus[] | undefined) =>
-  only(statuses, (status) => status.state?.waiting !== undefined || lastCrashOf(status) !== undefined)?.map((status) => ({
-    state: status.state?.waiting && { waiting: { reason: status.state.waiting.reason } },
-    ...(lastCrashOf(status) && { restartCount: status.restartCount, lastState: { terminated: { finishedAt: lastCrashOf(status) } } }),
+const troubled = (statuses: readonly ContainerStatus[] | undefined, isKept: (status: ContainerStatus) => boolean) =>
+  only(statuses, (status) => isKept(status) || lastCrashOf(status) !== undefined)?.map(({ ready, state, restartCount, lastState }) => ({
+    ready,
+    state: state && {
+      waiting: state.waiting && { reason: state.waiting.reason },
+      terminated: state.terminated && { exitCode: state.terminated.exitCode },
+    },
+    restartCount,
+    lastState: lastState?.terminated && {
+      terminated: { exitCode: lastState.terminated.exitCode, finishedAt: lastState.terminated.finishedAt },
+    },
   }));

@@ -7,6 +7,9 @@ const repeating = 'node.kubernetes.io/';
 /** A node that should take pods but is still tainted is waited for so long, in case somebody tainted it by hand meanwhile. */
 const timeoutMilliseconds = 60 * 60_000;
 
+/** Set by autoscalers on nodes that they are about to delete. */
+export const removalTaints: readonly string[] = ['ToBeDeletedByClusterAutoscaler', 'karpenter.sh/disrupted', 'karpenter.sh/disruption'];
+
 /** Whether a taint keeps pods off and tells something new. */
 const isHard = ({ key, effect }: Taint): boolean => (effect === 'NoSchedule' || effect === 'NoExecute') && !key.startsWith(repeating);
 

@@ -7,15 +7,19 @@ import { isMoving, podName, podsToDrain } from '../drain/pods.js';
 import { agentProblemsOf } from '../node/agent-problems.js';
 import { lint } from '../node/lint.js';
 import { holdsSlot } from '../node/phase.js';
-import type { NodeReport } from '../pool/explain.js';
+import { isAboutHealth } from '../policy/blockers.js';
+import { parseProgress } from '../policy/progress.js';
+import { isWrittenOff, setAsideNodes } from '../policy/set-aside.js';
+import { lostNodeReport, type NodeReport } from '../pool/node-report.js';
 import { failingPods, startMilliseconds } from '../pool/nothing-starts.js';
 import { type PoolPolicy, resolvePolicy } from '../pool/policy.js';
-import { nothingStarts, type PoolWarning } from '../pool/warnings.js';
+import { nothingStarts, type PoolWarning, setAsideWarnings } from '../pool/warnings.js';
+import { readableMetadata } from '../readable/objects.js';
 import type { NodePool, PoolNode } from './node-pool.js';
-import { isOutdated, isTimedOut, type ReasonContext, reasonOf } from './node-reasons.js';
+import { hasVerdict, isOutdated, isTimedOut, type ReasonContext, reasonOf } from './node-reasons.js';
 
 /** Options of `explainNodePool`. */
-export interface ExplainNodePoolOptions extends Partial<Pick<ConductorSnapshot, 'lease' | 'shootInfo'>> {
+export interface ExplainNodePoolOptions extends Partial<Pick<ConductorSnapshot, 'lease' | 'shootInfo' | 'replicas'>> {
   /** The current time. */
   readonly now: string | Date;
   /** Default: the policy that a conductor recorded in the Lease, if any. */
@@ -29,7 +33,7 @@ export interface NodePoolReport {
   /** Nodes that are unavailable for any reason. */
   readonly away: number;
   readonly isRolling: boolean;
-  /** The pool has had an in-place update, and no node needs another. */
+  /** The pool has had an in-place update, no node needs another, and the last ones have passed the conductor's checks. */
   readonly isComplete: boolean;
   /** Maximum number of unavailable nodes, if a conductor or the policy sets one. */
   readonly limit: number | undefined;
@@ -47,33 +51,47 @@ export interface NodePoolReport {
 export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions): NodePoolReport {
   requireOptions('explainNodePool', options, ['now']);
   const now = requireTimestamp(options.now, 'explainNodePool: now');
-  const { members, isRolling, cluster } = pool;
+  const { members, cluster } = pool;
   const stored = readConductorRecord(options.lease);
   const record = stored.ok && stored.value?.endedAt === undefined ? stored.value : undefined;
   const policy = { ...(record && { maxUnavailable: record.maxUnavailable }), ...(options.policy ?? record?.policy) };
-  const { lease, shootInfo } = options;
-  const plan = isRolling ? planConductor({ ...cluster, pool: pool.name, lease, shootInfo }, policy, now) : undefined;
+  const { lease, shootInfo, replicas } = options;
+  const plan =
+    pool.isRolling || record ? planConductor({ ...cluster, pool: pool.name, lease, shootInfo, replicas }, policy, now) : undefined;
+  const isRolling = pool.isRolling || (plan !== undefined && plan.state !== 'done');
+  const setAside = setAsideNodes([readableMetadata(lease)], cluster.nodes, parseProgress(record?.progress));
   const limit = policy.maxUnavailable === undefined ? undefined : plan?.maxUnavailable;
   const { isDrainTimeoutStated, drainTimeoutMilliseconds, updateTimeoutMilliseconds } = resolvePolicy(policy);
   const context: ReasonContext = {
     facts: drainFacts(cluster, isDrainTimeoutStated ? { drainTimeoutMilliseconds } : {}),
     blocker: plan && currentBlocker(plan, limit),
     conducted: new Map(plan?.nodes.map((node) => [node.name, node])),
+    unproven: new Set(isAboutHealth(plan?.blocker) && plan?.nodes.every(({ state }) => state === 'done') ? plan?.reliesOn : []),
+    setAside,
     updateTimeoutMilliseconds,
     isRolling,
     now,
   };
   const isInPlace = isRolling || members.some(({ updatedAt }) => updatedAt !== undefined);
-  const nodes = members.map((member) => nodeReport(member, isInPlace, context));
+  const names = members.map(({ name }) => name);
+  const judged = plan?.nodes.filter(hasVerdict) ?? [];
+  const nodes = [
+    ...members.map((member) => nodeReport(member, isInPlace, context)),
+    ...judged
+      .filter(({ name }) => !names.includes(name))
+      .map(({ name, blocker }) => lostNodeReport(name, [blocker!.code, blocker!.detail])),
+  ];
+  const counted = (found: readonly string[]): number => new Set(found.filter((name) => !isWrittenOff(setAside, name))).size;
+  const failed = nodes.filter(({ phase, waitsFor }) => phase === 'Failed' || waitsFor === 'OVERDUE').map(({ node }) => node);
   return {
     updated: nodes.filter(({ isUpdated }) => isUpdated).length,
-    failed: nodes.filter(({ phase, waitsFor }) => phase === 'Failed' || waitsFor === 'OVERDUE').length,
-    away: members.filter(({ away }) => away !== undefined).length,
+    failed: counted([...failed, ...judged.filter(({ state }) => state === 'failed').map(({ name }) => name)]),
+    away: counted([...members.filter(({ away }) => away !== undefined), ...judged].map(({ name }) => name)),
     isRolling,
-    isComplete: nodes.every(({ isUpdated }) => isUpdated),
+    isComplete: !isRolling && nodes.every(({ isUpdated }) => isUpdated),
     limit,
     unknown: ['strategy', ...(limit === undefined ? ['limit' as const] : []), 'targetVersion', 'timeouts'],
-    warnings: members.flatMap((member) => warningsOn(member, pool, now)),
+    warnings: [...members.flatMap((member) => warningsOn(member, pool, now)), ...setAsideWarnings(setAside, names)],
     nodes,
   };
 }
@@ -88,7 +106,7 @@ function nodeReport(member: PoolNode, isInPlace: boolean, context: ReasonContext
   const { name, zone, node, pods, phase } = member;
   const [waitsFor, detail] = reasonOf(member, context);
   const agentProblems = agentProblemsOf(node);
-  const isUpdated = isInPlace && phase === 'Idle' && !isOutdated(member);
+  const isUpdated = isInPlace && phase === 'Idle' && !isOutdated(member) && waitsFor !== 'NODE_WORSE' && waitsFor !== 'NODE_LOST';
   return {
     node: name,
     machine: node.metadata?.labels?.[marks.nodeMachineName] ?? '',

@@ -8,6 +8,7 @@ import { toldSince } from '../node/decode.js';
 import { isUpdatedByGardenlet } from '../node/gardenlet.js';
 import { durationText } from '../policy/calendar.js';
 import { holdBlocker } from '../policy/hold.js';
+import { setAsideBlocker, type SetAsideNodes } from '../policy/set-aside.js';
 import { agentReason, failureReason, type Reason, reasons, withRemedy } from '../pool/reasons.js';
 import type { PoolNode } from './node-pool.js';
 
@@ -17,16 +18,26 @@ export interface ReasonContext {
   readonly blocker: ConductorPlan['blocker'];
   /** How a conductor sees each node. */
   readonly conducted: ReadonlyMap<string, ConductorNode>;
+  /** Updated nodes that `blocker` is about, once no node is waiting that could show it. */
+  readonly unproven: ReadonlySet<string>;
+  readonly setAside: SetAsideNodes;
   readonly updateTimeoutMilliseconds: number;
   readonly isRolling: boolean;
   readonly now: string;
 }
 
+export const hasVerdict = ({ blocker }: Partial<ConductorNode> = {}): boolean =>
+  blocker?.code === 'NODE_WORSE' || blocker?.code === 'NODE_LOST';
+
 /** What a node is waiting for, and what to do about it. */
 export function reasonOf(member: PoolNode, context: ReasonContext): Reason {
   if (isUpdatedByGardenlet(member.node)) return reasons.gardenlet;
+  const conducted = context.conducted.get(member.name);
+  const judged = hasVerdict(conducted) ? conducted?.blocker : context.unproven.has(member.name) ? context.blocker : undefined;
+  const recorded = setAsideBlocker(context.setAside, member.name) ?? judged;
+  if (recorded !== undefined) return withRemedy([recorded.code, recorded.detail]);
   const [code, detail] = withRemedy(reasonByPhase(member, context));
-  const isOverdue = !member.isFailed && context.conducted.get(member.name)?.state === 'failed';
+  const isOverdue = !member.isFailed && conducted?.state === 'failed';
   return isOverdue ? ['OVERDUE', `past the conductor's deadline: ${detail}`] : [code, detail];
 }
 

@@ -1,10 +1,11 @@
 import { marks, type Node } from '@gardener-inplace/api';
+import { devicesOf } from '../policy/baseline.js';
 import { holdAnnotation } from '../policy/hold.js';
 import { type ObjectInput, readableNode } from '../readable/objects.js';
 import { readMarks } from './marks.js';
 
 /**
- * Whether a change to a node can affect a plan. Heartbeats, images, capacity and unrelated labels and annotations cannot. Of conditions
+ * Whether a change to a node can affect a plan. Heartbeats, images, CPU, memory and unrelated labels and annotations cannot. Of conditions
  * only type and status count, and the reason of `InPlaceUpdate`.
  *
  * @example if (hasRelevantChange(before, after)) queue.add(pool);
@@ -23,6 +24,7 @@ function relevantPart(node: Node): string {
     marksOf(metadata?.annotations),
     spec?.taints?.map(({ key, value, effect }) => [key, value, effect]),
     (status?.conditions ?? []).map(({ type, status: value }) => `${type}=${value}`).sort(),
+    devicesOf(node),
     status?.nodeInfo?.kubeletVersion,
     status?.declaredFeatures,
     status?.volumesAttached?.map(({ name, devicePath }) => [name, devicePath]),

@@ -1,15 +1,38 @@
 import { resolveIntOrPercent } from '@gardener-inplace/api';
 import { nameOf } from '../pool/decision.js';
-import { timestamp } from './calendar.js';
-import type { PolicyBlocker } from './gate-types.js';
-import { recoveryProblem } from './health.js';
-import { type GateContext, unhealthyCanary } from './observe.js';
+import { minute, timestamp } from './calendar.js';
+import type { GateContext, PolicyBlocker } from './gate-types.js';
+import { type Observation, unhealthyCanary } from './observe.js';
 import type { RolloutProgress } from './progress.js';
+import { hasSoaked } from './rules.js';
+import { verdictText } from './watch.js';
 import { windowBlocker } from './windows.js';
 
+/** How long missing pods are waited for if their workload cannot be read. */
+const unseenWait = 60 * minute;
+
 /** Why no node of the pool may start. What needs a person comes first. */
-export const poolBlocker = (context: GateContext, progress: RolloutProgress): PolicyBlocker | undefined =>
-  failureBlocker(context) ?? canaryBlocker(context, progress) ?? waveBlocker(context, progress) ?? timeBlocker(context, progress);
+export const poolBlocker = (seen: Observation): PolicyBlocker | undefined =>
+  failureBlocker(seen) ??
+  canaryBlocker(seen) ??
+  waveBlocker(seen) ??
+  podsBlocker(seen) ??
+  pauseBlocker(seen) ??
+  timeBlocker(seen.context, seen.progress);
+
+/** Why a rollout without a node left to start is not over. Its last wave has to pass what a further wave would wait for. */
+export const proofBlocker = (seen: Observation): PolicyBlocker | undefined => canaryBlocker(seen) ?? podsBlocker(seen);
+
+const healthCodes = ['SOAKING', 'CANARY_UNHEALTHY', 'CANARY_FAILED', 'PODS_NOT_READY', 'NODE_WORSE', 'NODE_LOST'];
+
+/** Whether a blocker is about what updated nodes still have to prove. That counts even if no other node is going to start. */
+export const isAboutHealth = (blocker: { readonly code: string } | undefined): boolean => healthCodes.includes(blocker?.code ?? '');
+
+/** The first node that keeps its slot by a verdict, failed ones first. */
+export function verdictBlocker({ verdicts }: Observation): PolicyBlocker | undefined {
+  const [name, verdict] = [...verdicts].find(([, { isFailed }]) => isFailed) ?? [...verdicts][0] ?? [];
+  return verdict && { code: verdict.code, detail: verdictText(name!, verdict), ...(verdict.until && { until: verdict.until }) };
+}
 
 /** One update that fits no window, among others that do, is an outlier. No newer measurement could ever replace it. */
 export function timeBlocker(
@@ -24,40 +47,62 @@ export function timeBlocker(
 const listed = (names: readonly string[]): string =>
   names.length > 3 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ');
 
-function failureBlocker({ nodes, policy: { stopAfterFailures = Infinity, failureBudget } }: GateContext): PolicyBlocker | undefined {
+function failureBlocker({ context: { nodes, policy }, verdicts }: Observation): PolicyBlocker | undefined {
+  const { stopAfterFailures = Infinity, failureBudget } = policy;
   const failed = nodes.filter(({ state }) => state === 'failed').map(({ node }) => nameOf(node));
   const budget = failureBudget === undefined ? undefined : resolveIntOrPercent(failureBudget, nodes.length, 'down');
   const limit = Math.min(stopAfterFailures, budget?.ok ? budget.value + 1 : Infinity);
   if (failed.length < limit) return undefined;
-  const failures = limit === 1 ? 'the first failure' : `${limit} failures`;
-  return {
-    code: 'TOO_MANY_FAILURES',
-    detail: `${listed(failed)} failed, and the policy stops after ${failures}; fix the cause, then run kubectl inplace retry`,
-  };
+  const cause = `${listed(failed)} failed, and the policy stops after ${limit === 1 ? 'the first failure' : `${limit} failures`}`;
+  const judged = failed.find((name) => verdicts.has(name));
+  const rest = judged === undefined ? '; fix the cause, then run kubectl inplace retry' : `: ${verdictText(judged, verdicts.get(judged)!)}`;
+  return { code: 'TOO_MANY_FAILURES', detail: cause + rest };
 }
 
-function canaryBlocker(context: GateContext, { canaries, soakingSince, soakedAt }: RolloutProgress): PolicyBlocker | undefined {
-  const { rules, nodeNamed } = context;
-  if (rules.canary === 0 || soakedAt !== undefined) return undefined;
+function canaryBlocker(seen: Observation): PolicyBlocker | undefined {
+  const { context, progress, verdicts } = seen;
+  const { rules, nodes, nodeNamed } = context;
+  const { canaries, soakingSince, restartedBy } = progress;
+  if (rules.canary === 0) return undefined;
   const failed = canaries.find((name) => nodeNamed(name)?.state === 'failed');
-  if (failed !== undefined)
-    return { code: 'CANARY_FAILED', detail: `canary ${failed} failed; fix the cause, then run kubectl inplace retry ${failed}` };
-  const problem = unhealthyCanary(context, canaries);
-  if (problem !== undefined) return { code: 'CANARY_UNHEALTHY', detail: `${problem}; the soak starts again once that is fixed` };
-  if (canaries.length < rules.canary) return undefined;
+  const judged = failed ?? canaries.find((name) => verdicts.has(name));
+  if (judged !== undefined) {
+    const verdict = verdicts.get(judged);
+    const text =
+      verdict === undefined ? `${judged} failed; fix the cause, then run kubectl inplace retry ${judged}` : verdictText(judged, verdict);
+    return { code: failed === undefined ? 'CANARY_UNHEALTHY' : 'CANARY_FAILED', detail: `canary ${text}` };
+  }
+  const isOver = hasSoaked(progress, rules);
+  const problem = unhealthyCanary(context, progress, seen);
+  const next = isOver ? 'the rollout goes on' : 'the soak starts again';
+  if (problem !== undefined) return { code: 'CANARY_UNHEALTHY', detail: `${problem}; ${next} once that is fixed` };
+  const areMoreDue = canaries.length < rules.canary && nodes.some(({ state }) => state === 'waiting');
+  if (isOver || areMoreDue || canaries.length === 0) return undefined;
   if (soakingSince === undefined) return { code: 'CANARY_UPDATING', detail: `waiting for the canary update of ${listed(canaries)}` };
   const until = timestamp(Date.parse(soakingSince) + rules.soak);
-  return { code: 'SOAKING', detail: `the soak of ${listed(canaries)} lasts until ${until}`, until };
+  const restart = restartedBy === undefined ? '' : ` (it started again: ${restartedBy})`;
+  return { code: 'SOAKING', detail: `the soak of ${listed(canaries)} lasts until ${until}${restart}`, until };
 }
 
-function waveBlocker(context: GateContext, { running, lastWave, lastEndedAt, workloads }: RolloutProgress): PolicyBlocker | undefined {
-  const { rules, policy, nodeNamed, podsOn, pods = [], time } = context;
-  if (!rules.hasWaves) return undefined;
-  const updating = running.map(({ name }) => name).filter((name) => nodeNamed(name)?.state === 'updating');
-  if (updating.length > 0) return { code: 'WAVE_UPDATING', detail: `waiting for the current wave: ${listed(updating)}` };
-  const problem = policy.waitForPods === true ? recoveryProblem(lastWave.flatMap(podsOn), pods, workloads) : undefined;
-  if (problem !== undefined) return { code: 'PODS_NOT_READY', detail: `${problem}; the next wave starts once it is ready or gone` };
-  if (lastEndedAt === undefined || time >= Date.parse(lastEndedAt) + rules.pause) return undefined;
+function waveBlocker({ context: { rules, nodeNamed }, progress, verdicts }: Observation): PolicyBlocker | undefined {
+  const updating = rules.hasWaves ? progress.running.map(({ name }) => name).filter((name) => nodeNamed(name)?.state === 'updating') : [];
+  if (updating.length === 0) return undefined;
+  const judged = updating.find((name) => verdicts.has(name));
+  if (judged !== undefined) return { code: verdicts.get(judged)!.code, detail: verdictText(judged, verdicts.get(judged)!) };
+  return { code: 'WAVE_UPDATING', detail: `waiting for the current wave: ${listed(updating)}` };
+}
+
+function podsBlocker({ context, progress: { unseenSince }, recovery }: Observation): PolicyBlocker | undefined {
+  if (recovery === undefined) return undefined;
+  const code = 'PODS_NOT_READY';
+  if (unseenSince === undefined) return { code, detail: `${recovery.cause}; the rollout goes on once the workload has recovered` };
+  const until = timestamp(Date.parse(unseenSince) + unseenWait);
+  const detail = `${recovery.cause}, and cannot be read to see if it was scaled down; the rollout waits until ${until} at most`;
+  return context.time < Date.parse(until) ? { code, detail, until } : undefined;
+}
+
+function pauseBlocker({ context: { rules, time }, progress: { lastEndedAt } }: Observation): PolicyBlocker | undefined {
+  if (!rules.hasWaves || lastEndedAt === undefined || time >= Date.parse(lastEndedAt) + rules.pause) return undefined;
   const until = timestamp(Date.parse(lastEndedAt) + rules.pause);
   return { code: 'PAUSE_BETWEEN_WAVES', detail: `pausing between waves until ${until}`, until };
 }

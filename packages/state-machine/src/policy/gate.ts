@@ -1,17 +1,18 @@
 import type { Node, Pod } from '@gardener-inplace/api';
-import { doNotDisturbMark, hasOwnMark } from '../drain-check/do-not-disturb.js';
 import { groupBy } from '../node-pool/node-objects.js';
-import { podName, staysBecause } from '../drain/pods.js';
 import { nameOf } from '../pool/decision.js';
-import { poolBlocker } from './blockers.js';
+import { poolBlocker, proofBlocker, timeBlocker, verdictBlocker } from './blockers.js';
 import { timestamp } from './calendar.js';
-import type { GateInput, GateNode, GateResult, PolicyBlocker } from './gate-types.js';
-import { workloadsOf } from './health.js';
+import type { GateContext, GateInput, GateNode, GateResult, PolicyBlocker } from './gate-types.js';
 import { holdBlocker } from './hold.js';
-import { type GateContext, observe, zoneOf } from './observe.js';
+import { type Observation, observe, zoneOf } from './observe.js';
 import { orderCandidates } from './order.js';
-import type { RolloutProgress } from './progress.js';
-import { type Rules, rulesOf } from './rules.js';
+import { markedPod, podBlocker, podHoldStart } from './pod-marks.js';
+import { noProgress, packWatches, type RolloutProgress, type Watch } from './progress.js';
+import { hasSoaked, rulesOf } from './rules.js';
+import { setAsideBlocker } from './set-aside.js';
+import { createRoomCheck, newWatch } from './watch.js';
+import { brokenBefore, workloadsOf } from './workloads.js';
 
 /**
  * Applies a policy to a pool: which nodes may start now and in which order, why the others may not, and when to ask again. The
@@ -32,25 +33,63 @@ export function gateContext(input: GateInput): GateContext {
   };
 }
 
-export function decideStarts(context: GateContext): GateResult {
-  if (context.nodes.every(({ state }) => state === 'done'))
-    return { start: [], blocker: undefined, skipped: new Map(), requeueAt: undefined, progress: undefined };
-  const observed = observe(context);
-  const waiting = context.nodes.filter(({ state }) => state === 'waiting');
-  const blocker = waiting.length === 0 ? undefined : poolBlocker(context, observed);
-  const room = blocker === undefined ? Math.min(context.freeSlots, missingCanaries(context, observed) ?? Infinity) : 0;
+const isDone = ({ state }: GateNode): boolean => state === 'done';
 
-  const holds = sift(waiting, (node) => holdBlocker(node, context.now));
+export function decideStarts(given: GateContext): GateResult {
+  const nothing = { start: [], blocker: undefined, skipped: new Map(), verdicts: new Map(), soaking: [], requeueAt: undefined };
+  if (given.progress === undefined && given.nodes.every(isDone)) return { ...nothing, reliesOn: [], progress: undefined };
+  const seen = observe(given);
+  const { context, progress: observed, verdicts } = seen;
+  const reliesOn = judgedNodes(given);
+  const waiting = context.nodes.filter(({ state }) => state === 'waiting');
+  const free = given.freeSlots - slotsOfVerdicts(given, seen);
+  const byPolicy = waiting.length > 0 ? poolBlocker(seen) : lastWaveBlocker(seen);
+  const blocker = byPolicy ?? (waiting.length === 0 || free <= 0 ? verdictBlocker(seen) : undefined);
+  if (blocker === undefined && context.nodes.every(isDone)) return { ...nothing, reliesOn, progress: undefined };
+  const room = blocker === undefined ? Math.min(free, missingCanaries(context, observed) ?? Infinity) : 0;
+
+  const holds = sift(waiting, (node) => setAsideBlocker(context.setAside, nameOf(node)) ?? holdBlocker(node, context.now));
   const zone = currentZone(context, observed, holds.passed);
   const zones = sift(holds.passed, (node) => zoneBlocker(node, zone));
   const podHoldSince = podHoldStart(context, zones.passed, zone === observed.zone ? observed.podHoldSince : undefined, room);
   const podMarks = sift(zones.passed, (node) => podBlocker(context, node, podHoldSince));
 
-  const start = pick(context, podMarks.passed, room);
+  const again = free < 0 ? [] : restarts(given, seen);
+  const picked = again.length > 0 ? [] : pick(seen, podMarks.passed, room);
+  const progress = recordStarts(seen, { ...observed, zone, podHoldSince }, picked);
   const skipped = new Map([...holds.skipped, ...zones.skipped, ...podMarks.skipped]);
-  const ends = [blocker, ...skipped.values()].flatMap((each) => each?.until ?? []);
+  const ends = [blocker, ...skipped.values(), ...verdicts.values()].flatMap((each) => each?.until ?? []);
   const [requeueAt] = ends.sort((a, b) => Date.parse(a) - Date.parse(b));
-  return { start, blocker, skipped, requeueAt, progress: recordStarts(context, { ...observed, zone, podHoldSince }, start) };
+  const soaking = hasSoaked(progress, context.rules) ? [] : progress.canaries;
+  return { start: [...again, ...picked.map(({ name }) => name)], blocker, skipped, verdicts, reliesOn, soaking, requeueAt, progress };
+}
+
+/** The updated nodes whose health is looked at. */
+function judgedNodes({ progress = noProgress, policy, nodeNamed }: GateContext): readonly string[] {
+  const { watched = [], running, canaries, lastWave } = progress;
+  const names = [...[...watched, ...running].map(({ name }) => name), ...canaries, ...(policy.waitForPods === true ? lastWave : [])];
+  return [...new Set(names)].filter((name) => nodeNamed(name)?.state === 'done');
+}
+
+/** While updates run there is nothing to prove yet. */
+const lastWaveBlocker = (seen: Observation): PolicyBlocker | undefined =>
+  seen.context.nodes.every((each) => isDone(each) || seen.verdicts.has(nameOf(each.node))) ? proofBlocker(seen) : undefined;
+
+/** Slots that verdicts keep, apart from those that the caller has counted. */
+function slotsOfVerdicts({ nodeNamed, countedMissing = 0 }: GateContext, { verdicts }: Observation): number {
+  const found = [...verdicts.keys()].map(nodeNamed);
+  const missing = found.filter((each) => each === undefined).length;
+  return found.filter((each) => each !== undefined && each.isAway !== true).length + Math.max(0, missing - countedMissing);
+}
+
+/** Lost nodes that have registered again and need the update. They use the slot that they have kept. */
+function restarts(given: GateContext, { verdicts, progress }: Observation): readonly string[] {
+  const nodes = [...verdicts.keys()]
+    .flatMap((name) => given.nodeNamed(name) ?? [])
+    .filter(({ node, state, isBlocked }) => state === 'waiting' && isBlocked !== true && holdBlocker(node, given.now) === undefined)
+    .map(({ node }) => node);
+  if (nodes.length === 0 || timeBlocker(given, progress) !== undefined) return [];
+  return [...(given.admit?.(nodes) ?? nodes)].map(nameOf);
 }
 
 function sift(nodes: readonly GateNode[], blockerOf: (node: Node) => PolicyBlocker | undefined) {
@@ -65,8 +104,8 @@ function sift(nodes: readonly GateNode[], blockerOf: (node: Node) => PolicyBlock
 }
 
 /** Undefined if the rollout is past its canaries or has none. */
-const missingCanaries = ({ rules }: GateContext, { canaries, soakedAt }: RolloutProgress): number | undefined =>
-  rules.canary === 0 || soakedAt !== undefined ? undefined : rules.canary - canaries.length;
+const missingCanaries = ({ rules }: GateContext, progress: RolloutProgress): number | undefined =>
+  rules.canary === 0 || hasSoaked(progress, rules) ? undefined : rules.canary - progress.canaries.length;
 
 /** A zone keeps its turn until all its nodes are done, failed or held. */
 function currentZone({ policy, nodes }: GateContext, { zone }: RolloutProgress, waiting: readonly GateNode[]): string | undefined {
@@ -81,65 +120,43 @@ function zoneBlocker(node: Node, zone: string | undefined): PolicyBlocker | unde
   return { code: 'OTHER_ZONE_FIRST', detail: `the nodes ${zone === '' ? 'without a zone' : `in zone ${zone}`} are updated first` };
 }
 
-/** Marks that were set for an autoscaler must not slow down a pool whose owner has not asked for that. */
-const asksToStay = (pod: Pod, { policy }: Rules): boolean =>
-  policy.podHoldTimeout === undefined ? hasOwnMark(pod) : doNotDisturbMark(pod) !== undefined;
-
-/** A pod that the drain would evict although it asks not to be. */
-export const markedPod = ({ podsOn, rules }: GateContext, node: Node): Pod | undefined =>
-  rules.podHold === 0
-    ? undefined
-    : podsOn(nameOf(node)).find(
-        (pod) => asksToStay(pod, rules) && pod.metadata?.deletionTimestamp === undefined && staysBecause(pod) === undefined,
-      );
-
-/** The timeout starts when the marks begin to cost time. Counted from the start of the rollout, it could pass before a window opens. */
-function podHoldStart(context: GateContext, waiting: readonly GateNode[], since: string | undefined, room: number): string | undefined {
-  const isMarked = ({ node }: GateNode): boolean => markedPod(context, node) !== undefined;
-  if (since !== undefined) return waiting.some(isMarked) ? since : undefined;
-  const startable = waiting.filter(({ isBlocked }) => isBlocked !== true);
-  // While an update runs, a blocked node may only be waiting for its end.
-  const others = context.nodes.some(({ state }) => state === 'updating') ? waiting : startable;
-  return room > 0 && startable.length > 0 && others.every(isMarked) ? context.now : undefined;
-}
-
-function podBlocker(context: GateContext, node: Node, since: string | undefined): PolicyBlocker | undefined {
-  const pod = markedPod(context, node);
-  if (pod === undefined) return undefined;
-  const cause = `pod ${podName(pod)} is marked ${doNotDisturbMark(pod) ?? ''}`;
-  if (since === undefined) return { code: 'HELD_BY_POD', detail: `${cause}, so other nodes go first; remove the mark to change that` };
-  const end = Date.parse(since) + context.rules.podHold;
-  if (context.time >= end) return undefined;
-  const until = timestamp(end);
-  return { code: 'HELD_BY_POD', detail: `${cause}; the node waits for it to finish or lose the mark, until ${until} at most`, until };
-}
-
-function pick(context: GateContext, candidates: readonly GateNode[], room: number): readonly string[] {
+/** Nodes that an earlier version left worse go first: nothing is lost on them, and they show whether this one is the fix. */
+function pick({ context, watches }: Observation, candidates: readonly GateNode[], room: number): readonly Watch[] {
   if (room <= 0) return [];
   const ordered = orderCandidates(
     candidates.filter(({ isBlocked }) => isBlocked !== true).map(({ node }) => node),
     context,
   );
-  const markedLast = [false, true].flatMap((isMarked) => ordered.filter((node) => (markedPod(context, node) !== undefined) === isMarked));
-  const picked: string[] = [];
-  for (const node of context.admit?.(markedLast) ?? markedLast) {
-    picked.push(nameOf(node));
-    if (picked.length >= room) break;
+  const rankOf = (node: Node): number => (markedPod(context, node) === undefined ? (watches.has(nameOf(node)) ? 0 : 1) : 2);
+  const ranked = [0, 1, 2].flatMap((rank) => ordered.filter((node) => rankOf(node) === rank));
+  const hasRoom = createRoomCheck(watches.values());
+  const picked: Watch[] = [];
+  for (const node of context.admit?.(ranked) ?? ranked) {
+    const watch = newWatch(context, context.nodeNamed(nameOf(node))!, watches.get(nameOf(node)));
+    if (!hasRoom(watch) && (picked.length > 0 || context.nodes.some(({ state }) => state === 'updating'))) break;
+    if (picked.push(watch) >= room) break;
   }
   return picked;
 }
 
-function recordStarts(context: GateContext, progress: RolloutProgress, start: readonly string[]): RolloutProgress {
+function recordStarts({ context, watches }: Observation, progress: RolloutProgress, picked: readonly Watch[]): RolloutProgress {
   const { rules, policy, podsOn, pods = [], now } = context;
+  const start = picked.map(({ name }) => name);
   // Sorted, so that the order of a list from the server causes no write.
   const running = [...progress.running, ...start.map((name) => ({ name, since: now }))].sort((a, b) => (a.name < b.name ? -1 : 1));
   if (start.length === 0) return { ...progress, running };
+  const canaries = missingCanaries(context, progress) === undefined ? progress.canaries : [...progress.canaries, ...start];
+  const kept = [...watches.values()].filter(({ name, state }) => !start.includes(name) && (state !== 'back' || canaries.includes(name)));
+  const isWaitedFor = policy.waitForPods === true;
   return {
     ...progress,
     running,
-    canaries: missingCanaries(context, progress) === undefined ? progress.canaries : [...progress.canaries, ...start],
+    canaries,
     // Without waves, one finished node is kept to recognise a new rollout by.
     lastWave: rules.hasWaves ? [] : progress.lastWave.slice(-1),
-    workloads: policy.waitForPods === true ? workloadsOf(start.flatMap(podsOn), pods) : [],
+    ...workloadsOf(isWaitedFor ? start.flatMap(podsOn) : [], isWaitedFor ? pods : []),
+    unseenSince: undefined,
+    broken: isWaitedFor || rules.canary > 0 ? brokenBefore(context, start, progress.broken) : undefined,
+    ...packWatches([...kept, ...picked]),
   };
 }

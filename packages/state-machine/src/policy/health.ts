@@ -1,78 +1,102 @@
 import type { Node, Pod } from '@gardener-inplace/api';
-import { podName, staysBecause } from '../drain/pods.js';
+import { podName } from '../drain/pods.js';
 import { minute } from './calendar.js';
-import type { RolloutProgress } from './progress.js';
-import { lastCrashOf } from './restarts.js';
+import { type ContainerStatus, hasExitedCleanly, isBackedOff, isDown, isRejected, lastCrashOf } from './pod-status.js';
 
 /** A pod that is merely starting must not restart a soak. */
 const startupAllowance = 5 * minute;
-/** Keeps the stored progress well below the 256 KiB that annotations may take. */
-const maximumWorkloads = 2000;
+/** One rejection may be a race between the scheduler and the kubelet. This many in a row are not. */
+const lastingRejections = 3;
 
 const readyCondition = ({ status }: Node | Pod) => status?.conditions?.find(({ type }) => type === 'Ready');
-const isReady = (object: Node | Pod): boolean => readyCondition(object)?.status === 'True';
-const controllerOf = ({ metadata }: Pod) => metadata?.ownerReferences?.find(({ controller }) => controller === true);
+export const isReady = (object: Node | Pod): boolean => readyCondition(object)?.status === 'True';
+export const controllerOf = ({ metadata }: Pod) => metadata?.ownerReferences?.find(({ controller }) => controller === true);
 
 /** The UID of the pod's controller. */
 export const workloadOf = (pod: Pod): string | undefined => controllerOf(pod)?.uid;
 
-const isActive = ({ metadata, status }: Pod): boolean =>
+export const isOfDaemonSet = (pod: Pod): boolean => controllerOf(pod)?.kind === 'DaemonSet';
+
+/** A name that a pod's replacement has too, as `namespace/name`: that of its controller, unless the pod's own name comes back. */
+export function lastingNameOf(pod: Pod): string {
+  const { kind, name } = controllerOf(pod) ?? {};
+  return name === undefined || kind === 'StatefulSet' || kind === 'Node' ? podName(pod) : `${pod.metadata?.namespace ?? ''}/${name}`;
+}
+
+export const isActive = ({ metadata, status }: Pod): boolean =>
   metadata?.deletionTimestamp === undefined && status?.phase !== 'Succeeded' && status?.phase !== 'Failed';
 
+const containersOf = ({ status }: Pod): readonly ContainerStatus[] => [
+  ...(status?.initContainerStatuses ?? []),
+  ...(status?.containerStatuses ?? []),
+];
+
 /** A Job's pod may wait in a queue or never become ready, and still be fine. */
-const shouldBeReady = (pod: Pod): boolean => isActive(pod) && controllerOf(pod)?.kind !== 'Job';
+export const shouldBeReady = (pod: Pod): boolean => isActive(pod) && controllerOf(pod)?.kind !== 'Job';
 
-const isCrashLooping = (pod: Pod): boolean =>
-  isActive(pod) &&
-  [pod.status?.initContainerStatuses, pod.status?.containerStatuses].some((statuses) =>
-    statuses?.some(({ state }) => state?.waiting?.reason === 'CrashLoopBackOff'),
-  );
-
-function podProblem(pods: readonly Pod[], isMissed: (unready: Pod) => boolean): string | undefined {
-  const crashing = pods.find(isCrashLooping);
-  if (crashing !== undefined) return `pod ${podName(crashing)} is crash-looping`;
-  const unready = pods.find((pod) => shouldBeReady(pod) && !isReady(pod) && isMissed(pod));
-  return unready && `pod ${podName(unready)} is not ready`;
+/** Not ready, and not merely because containers have finished their work. */
+export function isUnready(pod: Pod): boolean {
+  if (isReady(pod)) return false;
+  const down = (pod.status?.containerStatuses ?? []).filter(isDown);
+  return down.length === 0 || !down.every(hasExitedCleanly);
 }
 
-/** Why an updated canary does not count as healthy. */
-export function canaryProblem(node: Node, pods: readonly Pod[], time: number): string | undefined {
-  if (!isReady(node)) return 'the node is not ready';
-  if (node.spec?.unschedulable === true) return 'the node is cordoned';
-  const unreadySince = (pod: Pod): number => Date.parse(readyCondition(pod)?.lastTransitionTime ?? pod.metadata?.creationTimestamp ?? '');
-  return podProblem(pods, (pod) => time - unreadySince(pod) > startupAllowance);
+export const isCrashLooping = (pod: Pod): boolean =>
+  isActive(pod) && containersOf(pod).some((status) => isBackedOff(status) && !hasExitedCleanly(status));
+
+/** Crash-looping, or unready for longer than a start takes. */
+export function isBroken(pod: Pod, time: number): boolean {
+  const since = Date.parse(readyCondition(pod)?.lastTransitionTime ?? pod.metadata?.creationTimestamp ?? '');
+  return isCrashLooping(pod) || (shouldBeReady(pod) && isUnready(pod) && time - since > startupAllowance);
 }
 
-/** When a canary that is healthy now last had trouble. The objects keep these times even while no controller is watching. */
-export function troubleTimes(node: Node, pods: readonly Pod[]): readonly number[] {
-  const containers = pods
+export const problemOf = (pod: Pod): string => `pod ${podName(pod)} is ${isCrashLooping(pod) ? 'crash-looping' : 'not ready'}`;
+
+/** An updated canary. Times are milliseconds. */
+export interface Canary {
+  readonly node: Node;
+  /** Without those that were broken before the update. */
+  readonly pods: readonly Pod[];
+  readonly startedAt: number;
+}
+
+/** Why a canary is ill. A cordon is no illness. */
+export function illnessOf(canary: Canary, time: number): string | undefined {
+  if (!isReady(canary.node)) return 'the node is not ready';
+  const broken = canary.pods.find(isCrashLooping) ?? canary.pods.find((pod) => isBroken(pod, time));
+  return broken === undefined ? rejectionProblem(canary, time) : problemOf(broken);
+}
+
+const arrivalOf = ({ metadata, status }: Pod): number =>
+  Math.max(Date.parse(metadata?.creationTimestamp ?? '') || 0, Date.parse(status?.startTime ?? '') || 0);
+
+const rejectedPods = ({ pods, startedAt }: Canary): readonly Pod[] =>
+  pods.filter((pod) => isRejected(pod) && arrivalOf(pod) >= startedAt).sort((a, b) => arrivalOf(a) - arrivalOf(b));
+
+const rejectionOf = (pod: Pod): string => `the kubelet rejected pod ${podName(pod)} (${pod.status?.reason ?? 'no reason'})`;
+
+/** Rejected pods stay for ever. They count while they are fresh, or while several are the last thing that the kubelet was given. */
+function rejectionProblem(canary: Canary, time: number): string | undefined {
+  const rejected = rejectedPods(canary);
+  const last = rejected.at(-1);
+  if (last === undefined) return undefined;
+  const isAdmittedSince = (pod: Pod): boolean =>
+    isActive(pod) && isReady(pod) && Date.parse(pod.metadata?.creationTimestamp ?? '') > arrivalOf(last);
+  if (rejected.length >= lastingRejections && !canary.pods.some(isAdmittedSince))
+    return `${rejectionOf(last)} and ${rejected.length - 1} before it, which count until they are deleted or a newer pod runs there`;
+  return time - arrivalOf(last) < startupAllowance ? rejectionOf(last) : undefined;
+}
+
+/** What went wrong on a canary, and when. The objects keep these traces even while no controller is watching. */
+export function troublesOf(canary: Canary): readonly { readonly time: number; readonly cause: string }[] {
+  const crashes = canary.pods
     .filter(isActive)
-    .flatMap(({ status }) => [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])]);
-  return [readyCondition(node)?.lastTransitionTime, ...containers.map(lastCrashOf)].flatMap((time) => Date.parse(time ?? '') || []);
-}
-
-/** The workloads that lose a pod when nodes with the pods `onNodes` are drained. */
-export function workloadsOf(onNodes: readonly Pod[], all: readonly Pod[]): RolloutProgress['workloads'] {
-  const evicted = onNodes.filter((pod) => shouldBeReady(pod) && staysBecause(pod) === undefined);
-  const ready = readyCounts(all);
-  const uids = new Set(evicted.flatMap((pod) => workloadOf(pod) ?? []));
-  return [...uids].slice(0, maximumWorkloads).map((uid) => [uid, ready.get(uid) ?? 0]);
-}
-
-/**
- * Why the pods of the last wave do not count as ready again. A workload is waited for only while it has an unready pod and fewer ready
- * ones than before, so that neither a scale-down nor a replica that was already pending stops the rollout.
- */
-export function recoveryProblem(onNodes: readonly Pod[], all: readonly Pod[], workloads: RolloutProgress['workloads']): string | undefined {
-  const before = new Map<string | undefined, number>(workloads);
-  const related = all.filter((pod) => before.has(workloadOf(pod)));
-  const ready = readyCounts(related);
-  const isShort = (pod: Pod): boolean => (ready.get(workloadOf(pod)) ?? 0) < (before.get(workloadOf(pod)) ?? Infinity);
-  return podProblem([...related, ...onNodes], isShort);
-}
-
-function readyCounts(pods: readonly Pod[]): ReadonlyMap<string | undefined, number> {
-  const counts = new Map<string | undefined, number>();
-  for (const uid of pods.filter((pod) => isActive(pod) && isReady(pod)).map(workloadOf)) counts.set(uid, (counts.get(uid) ?? 0) + 1);
-  return counts;
+    .flatMap((pod) =>
+      containersOf(pod).map((status) => ({ time: Date.parse(lastCrashOf(status) ?? ''), cause: `pod ${podName(pod)} crashed` })),
+    );
+  return [
+    { time: Date.parse(readyCondition(canary.node)?.lastTransitionTime ?? ''), cause: 'the node was not ready' },
+    ...crashes,
+    ...rejectedPods(canary).map((pod) => ({ time: arrivalOf(pod), cause: rejectionOf(pod) })),
+  ].filter(({ time }) => !Number.isNaN(time));
 }

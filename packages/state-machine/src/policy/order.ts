@@ -1,7 +1,8 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { nameOf } from '../pool/decision.js';
 import type { CandidateView } from '../pool/policy.js';
-import { type GateContext, zoneOf } from './observe.js';
+import type { GateContext } from './gate-types.js';
+import { zoneOf } from './observe.js';
 
 type Comparator = (a: CandidateView, b: CandidateView) => number;
 

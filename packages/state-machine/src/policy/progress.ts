@@ -1,3 +1,49 @@
+import { isRecord } from '@gardener-inplace/api';
+
+/** What a node was like before its update. */
+export interface Baseline {
+  /** Absent if the policy turned the comparison off. */
+  readonly node?: {
+    /** Allocatable devices and huge pages. */
+    readonly devices: Readonly<Record<string, string>>;
+    /** Taints that keep pods off, as `key:effect`. */
+    readonly taints: readonly string[];
+    /** Whether each condition was true. */
+    readonly conditions: Readonly<Record<string, boolean>>;
+  };
+  /** DaemonSets whose pod was not ready, as `namespace/name`. */
+  readonly unready: readonly string[];
+}
+
+const watchStates = ['updating', 'worse', 'back', 'ill', 'lost', 'gone', 'waiting'] as const;
+
+/** A node whose update the rollout has to account for, even if the node disappears. */
+export interface WatchedNode<BaselineType = number> {
+  readonly name: string;
+  readonly uid: string;
+  readonly startedAt: string;
+  /**
+   * How it was last seen. `worse`: updated, but worse than its baseline. `ill`: back, but not ready or an unhealthy canary. `lost`:
+   * disappeared during its update. `gone`: disappeared afterwards. `waiting`: needs another update, and is still worse.
+   */
+  readonly state: (typeof watchStates)[number];
+  /** Since when it has been worse, lost or gone. */
+  readonly since?: string | undefined;
+  readonly hasFailed?: boolean | undefined;
+  /** An index into `baselines`. Absent if the update was first seen after its drain. */
+  readonly baseline?: BaselineType | undefined;
+}
+
+/** More about a workload that lost a pod. */
+export interface WorkloadFacts {
+  /** As `kind/namespace/name`. */
+  readonly owner?: string | undefined;
+  /** Its pods that were crash-looping before. Default: 0. */
+  readonly crashing?: number | undefined;
+  /** Its pods run to completion, so they may never be replaced. */
+  readonly isFinite?: boolean | undefined;
+}
+
 /** What `gateRollout` remembers between calls. It is plain JSON: store it and hand it back unchanged. Times are RFC 3339. */
 export interface RolloutProgress {
   /** Nodes that are being updated. `since` is absent where the time would say nothing about other nodes, as after a failure. */
@@ -12,21 +58,57 @@ export interface RolloutProgress {
   readonly canaries: readonly string[];
   /** Since when all canaries have been updated and healthy. */
   readonly soakingSince?: string | undefined;
-  /** When they had been so for long enough. */
+  /** Until when they are known to have stayed so. Set when a soak ends; a policy with a longer soak goes on from there. */
   readonly soakedAt?: string | undefined;
+  /** What last made the soak start again. */
+  readonly restartedBy?: string | undefined;
   /** The zone whose turn it is. */
   readonly zone?: string | undefined;
   /** Since when only nodes with do-not-disturb pods have been left to start. */
   readonly podHoldSince?: string | undefined;
   /** The controllers of the pods that the last wave evicted, by UID, each with its number of ready pods before. */
   readonly workloads: readonly (readonly [uid: string, ready: number])[];
+  /** One entry for each of the first `workloads`. */
+  readonly workloadFacts?: readonly WorkloadFacts[] | undefined;
+  /** Since when the wave has waited only for missing pods of workloads that cannot be read. */
+  readonly unseenSince?: string | undefined;
+  /** Workloads and pods that were broken on nodes of the old version, as `namespace/name`. */
+  readonly broken?: readonly string[] | undefined;
+  readonly watched?: readonly WatchedNode[] | undefined;
+  /** Nodes of one pool are mostly alike, so equal baselines are stored once. */
+  readonly baselines?: readonly Baseline[] | undefined;
+  /** The template hash of each MachineDeployment that takes part. A conductor knows none. */
+  readonly targets?: Readonly<Record<string, string>> | undefined;
 }
 
 export const noProgress: RolloutProgress = { running: [], lastWave: [], durations: [], canaries: [], workloads: [] };
 
+export type Watch = WatchedNode<Baseline>;
+
+export const watchesOf = ({ watched = [], baselines = [] }: RolloutProgress): readonly Watch[] =>
+  watched.map((each) => ({ ...each, baseline: baselines[each.baseline ?? -1] }));
+
+/** The inverse of `watchesOf`. Equal watches give equal JSON. */
+export function packWatches(watches: readonly Watch[]): Pick<RolloutProgress, 'watched' | 'baselines'> {
+  const indexes = new Map<string, number>();
+  const baselines: Baseline[] = [];
+  const indexOf = (baseline: Baseline): number => {
+    const text = JSON.stringify(baseline);
+    if (!indexes.has(text)) indexes.set(text, baselines.push(baseline) - 1);
+    return indexes.get(text)!;
+  };
+  const watched = watches
+    .toSorted((a, b) => (a.name < b.name ? -1 : 1))
+    .map(({ name, uid, startedAt, state, since, hasFailed, baseline }) => {
+      return { name, uid, startedAt, state, since, hasFailed: hasFailed || undefined, baseline: baseline && indexOf(baseline) };
+    });
+  return { watched: watched.length > 0 ? watched : undefined, baselines: baselines.length > 0 ? baselines : undefined };
+}
+
 type Check = (value: unknown) => boolean;
 
 const isText: Check = (value) => typeof value === 'string';
+const isFlag: Check = (value) => typeof value === 'boolean';
 const isTime: Check = (value) => typeof value === 'string' && /^\d{4}-/.test(value) && !Number.isNaN(Date.parse(value));
 const isCount: Check = (value) => typeof value === 'number' && value >= 0 && value < 1e13;
 const optional =
@@ -37,10 +119,29 @@ const listOf =
   (check: Check): Check =>
   (value) =>
     Array.isArray(value) && value.every(check);
+const mapOf =
+  (check: Check): Check =>
+  (value) =>
+    isRecord(value) && Object.values(value).every(check);
 const objectOf =
   (checks: Readonly<Record<string, Check>>): Check =>
   (value) =>
-    typeof value === 'object' && value !== null && Object.entries(checks).every(([key, check]) => check(Reflect.get(value, key)));
+    isRecord(value) && Object.entries(checks).every(([key, check]) => check(value[key]));
+
+const isWatchedNode = objectOf({
+  name: isText,
+  uid: isText,
+  startedAt: isTime,
+  state: (value) => watchStates.some((state) => state === value),
+  since: optional(isTime),
+  hasFailed: optional(isFlag),
+  baseline: optional(isCount),
+});
+
+const isBaseline = objectOf({
+  node: optional(objectOf({ devices: mapOf(isText), taints: listOf(isText), conditions: mapOf(isFlag) })),
+  unready: listOf(isText),
+});
 
 const fields: Readonly<Record<keyof RolloutProgress, Check>> = {
   running: listOf(objectOf({ name: isText, since: optional(isTime) })),
@@ -51,15 +152,25 @@ const fields: Readonly<Record<keyof RolloutProgress, Check>> = {
   canaries: listOf(isText),
   soakingSince: optional(isTime),
   soakedAt: optional(isTime),
+  restartedBy: optional(isText),
   zone: optional(isText),
   podHoldSince: optional(isTime),
   workloads: listOf((value) => Array.isArray(value) && isText(value[0]) && isCount(value[1])),
+  workloadFacts: optional(listOf(objectOf({ owner: optional(isText), crashing: optional(isCount), isFinite: optional(isFlag) }))),
+  unseenSince: optional(isTime),
+  broken: optional(listOf(isText)),
+  watched: optional(listOf(isWatchedNode)),
+  baselines: optional(listOf(isBaseline)),
+  targets: optional(mapOf(isText)),
 };
 
 /** The same progress always gives the same text. */
-export const formatProgress = (progress: RolloutProgress): string => JSON.stringify(progress, [...Object.keys(fields), 'name', 'since']);
+export function formatProgress(progress: RolloutProgress): string {
+  const known = Object.fromEntries(Object.keys(fields).map((key) => [key, progress[key as keyof RolloutProgress]]));
+  return JSON.stringify({ ...known, running: progress.running.map(({ name, since }) => ({ name, since })) });
+}
 
-/** Undefined if the text is damaged. The rollout then continues with new canaries, which is the cautious choice. */
+/** Undefined if the text is damaged. The rollout then continues with new canaries. */
 export function parseProgress(text: string | undefined): RolloutProgress | undefined {
   if (text === undefined) return undefined;
   try {

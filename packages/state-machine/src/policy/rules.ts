@@ -1,6 +1,7 @@
 import { durationMilliseconds } from '@gardener-inplace/api';
 import type { PoolPolicy } from '../pool/policy.js';
 import { checkPolicy } from './check.js';
+import type { RolloutProgress } from './progress.js';
 import type { RolloutSchedule } from './schedule.js';
 import { scheduleProperties } from './schema.js';
 
@@ -14,6 +15,9 @@ export interface Rules {
   readonly expected: number;
   /** Whether nodes start only when no other is being updated. */
   readonly hasWaves: boolean;
+  readonly isCompared: boolean;
+  readonly recovery: number;
+  readonly mayChange: (name: string) => boolean;
 }
 
 const defaultPodHold = '1h';
@@ -37,8 +41,16 @@ export function rulesOf(policy: PoolPolicy): Rules {
     podHold: milliseconds(policy.podHoldTimeout ?? defaultPodHold),
     expected: milliseconds(policy.expectedNodeDuration ?? '10m'),
     hasWaves: pause > 0 || policy.waitForPods === true,
+    isCompared: policy.compareWithBaseline !== false,
+    recovery: milliseconds(policy.recoveryTimeout ?? '30m'),
+    mayChange: (name) =>
+      policy.mayChange?.some((each) => (each.endsWith('*') ? name.startsWith(each.slice(0, -1)) : name === each)) === true,
   };
 }
+
+/** Each policy measures its own soak from the stored start. */
+export const hasSoaked = ({ soakingSince = '', soakedAt = '' }: RolloutProgress, { soak }: Rules): boolean =>
+  Date.parse(soakedAt) - Date.parse(soakingSince) >= soak;
 
 /** Whether the policy depends on what happened earlier in the rollout. */
 export const needsHistory = ({ policy, canary, hasWaves }: Rules): boolean =>

@@ -36,4 +36,16 @@ export interface RolloutSchedule {
    * automatic pools, the marks of the cluster autoscaler and Karpenter count only if this is set.
    */
   readonly podHoldTimeout?: string;
+  /**
+   * Whether an updated node keeps its slot while it is worse than before: fewer devices or huge pages, a new taint or problem condition,
+   * or a DaemonSet pod that is not ready. Default true.
+   */
+  readonly compareWithBaseline?: boolean;
+  /** How long a node may be worse than before, or missing after its update, until it counts as failed. Default `30m`. */
+  readonly recoveryTimeout?: string;
+  /**
+   * What may differ after an update: up to 100 names of resources, taint keys, condition types, or workloads as `namespace/name`. A name
+   * that ends with `*` is a prefix. Default: none.
+   */
+  readonly mayChange?: readonly string[];
 }

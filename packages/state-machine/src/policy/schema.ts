@@ -84,6 +84,15 @@ export const scheduleProperties = {
     description:
       'How long to wait for pods with a do-not-disturb mark; 0s ignores the marks. Default: 1h. Automatic pools respect the marks of autoscalers only if it is set.',
   },
+  compareWithBaseline: { ...flag, description: 'An updated node keeps its slot while it is worse than before. Default: true.' },
+  recoveryTimeout: { ...duration, description: 'How long a node may be worse than before until it counts as failed. Default: 30m.' },
+  mayChange: {
+    type: 'array',
+    maxItems: 100,
+    items: { type: 'string', pattern: '^[\\w./-]{1,320}\\*?$', title: 'a name such as nvidia.com/gpu, or a prefix such as example.com/*' },
+    title: 'a list of at most 100 names',
+    description: 'Resources, taint keys, conditions and workloads (namespace/name) that an update may change. Default: none.',
+  },
 };
 
 const properties = {

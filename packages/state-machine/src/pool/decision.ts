@@ -33,6 +33,8 @@ export interface Decision {
   readonly subject: string;
   readonly why: string;
   readonly writes: readonly Write[];
+  /** Nodes whose health the decision rests on. If they or their pods came from a cache, read them from the server and plan again. */
+  readonly reliesOn?: readonly string[];
 }
 
 export const nodePatch = ({ metadata }: Node, { subresource, body }: NodePatch): Write => {

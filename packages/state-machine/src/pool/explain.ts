@@ -1,17 +1,19 @@
 import { requireTimestamp, type Pod } from '@gardener-inplace/api';
-import { type AgentProblem, agentProblemsOf } from '../node/agent-problems.js';
+import { agentProblemsOf } from '../node/agent-problems.js';
 import { isUpdatedByGardenlet } from '../node/gardenlet.js';
-import { type Finding, lint } from '../node/lint.js';
-import type { Phase } from '../node/phase.js';
+import { lint } from '../node/lint.js';
 import type { Unreadable } from '../readable/shape.js';
 import { isMoving, podName } from '../drain/pods.js';
 import { isHealthy } from '../machine/health.js';
-import { taintOfUpdate } from '../machine/taints.js';
+import { isAboutHealth } from '../policy/blockers.js';
+import type { GateResult } from '../policy/gate-types.js';
 import { readSnapshot, type SnapshotInput } from '../readable/snapshot.js';
 import { missingNodeOf, whatSurgeLacks, whoIsAway, whyNoNode } from './away.js';
-import { type Budget, budgetOf, isLeaving } from './budget.js';
+import { type Budget, isLeaving } from './budget.js';
 import { nameOf } from './decision.js';
 import { whoseAreNotStarting } from './nothing-starts.js';
+import { budgetWith, recordedReason, verdictReason } from './explain-verdicts.js';
+import { lostNodeReport, type NodeReport } from './node-report.js';
 import { planPool } from './plan.js';
 import { drainReason } from './drain-reason.js';
 import { agentReason, failureReason, type Reason, reasons, withRemedy } from './reasons.js';
@@ -22,37 +24,13 @@ import { doneReason, notesOn } from './node-notes.js';
 import { passedOver, selectionStop, type SelectionStop } from './steps/selectable.js';
 import { healthOf } from './steps/health.js';
 import { minReadyWait } from './policy-facts.js';
-import type { StepContext } from './steps/context.js';
+import { awaitedTaint, type StepContext } from './steps/context.js';
 import { contextOf } from './steps/create-context.js';
-import type { Member } from './view.js';
+import { type Member, nodeNameOf, setAsideOf, writtenOff } from './view.js';
 import { managerReason, managerStop } from './explain-manager.js';
 import type { Leader } from './leader.js';
 import { numberOf } from './number-of.js';
-import { type PoolWarning, warningsOf } from './warnings.js';
-
-/** The state of one node and what it is waiting for. */
-export interface NodeReport {
-  readonly node: string;
-  /** The node that the machine names, if its Node object was not found; `node` is then empty. */
-  readonly missingNode?: string;
-  readonly machine: string;
-  readonly zone: string;
-  readonly phase: Phase;
-  readonly isUpdated: boolean;
-  /** Stable code of what it waits for. */
-  readonly waitsFor: string;
-  /** One sentence with the cause and what to do. */
-  readonly detail: string;
-  /** Only from `explainNodePool`: the agent has not reported within the policy's `updateTimeout`, so the update may be retried. */
-  readonly isTimedOut?: boolean;
-  /** Pods, as `namespace/name`, that their own controllers are still moving although the node is not being drained. */
-  readonly evacuations: readonly string[];
-  readonly findings: readonly Finding[];
-  /** What the node's agent reports as wrong. Absent if there is nothing. */
-  readonly agentProblems?: readonly AgentProblem[];
-  /** Warnings about pods that a drain would disrupt or wait for. `checkDrain` returns them as data. */
-  readonly notes: readonly string[];
-}
+import { isPolicyMissing, type PoolWarning, setAsideWarnings, warningsOf } from './warnings.js';
 
 /** The state of a pool, with a reason for everything that waits. */
 export interface PoolReport {
@@ -82,18 +60,34 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
   const snapshot = readSnapshot(pool);
   const context = contextOf(snapshot, policy, now);
   const { view } = context;
-  const updated = numberOf(view.members, ({ isUpdated, holdsSlot }) => isUpdated && !holdsSlot);
   const isManaged = view.snapshot.leader === 'machine-controller-manager';
+  const gate = isManaged || view.record?.progress === undefined ? undefined : context.gate();
+  const verdicts: GateResult['verdicts'] = gate?.verdicts ?? new Map();
+  const updated = numberOf(view.members, (member) => member.isUpdated && !member.holdsSlot && !verdicts.has(nodeNameOf(member)));
+  const isProven =
+    gate === undefined || (gate.progress === undefined && !isAboutHealth(gate.blocker) && !isPolicyMissing(view, context.policy));
+  const shown = view.members.map(nodeNameOf);
+  const failed = view.members.filter((member) => member.phase === 'Failed' && !writtenOff(view).includes(member)).map(nodeNameOf);
   const stop = isManaged ? managerStop(view) : selectionStop(context);
   const stopped = stop === undefined || isManaged ? undefined : stopReason(stop, context);
   return {
-    budget: budgetOf(view, context.policy),
+    budget: budgetWith(verdicts, context),
     updated,
-    failed: numberOf(view.members, ({ phase }) => phase === 'Failed'),
-    isComplete: updated === view.replicas && view.members.length === view.replicas && view.members.every(({ phase }) => phase === 'Idle'),
+    failed: new Set([...failed, ...[...verdicts].filter(([, { isFailed }]) => isFailed).map(([name]) => name)]).size,
+    isComplete:
+      isProven && updated === view.replicas && view.members.length === view.replicas && view.members.every(({ phase }) => phase === 'Idle'),
     selection: stop,
-    warnings: [...warningsOf(view, context.policy, now), ...(view.snapshot.leader === 'nobody' ? [nobodyLeads] : [])],
-    nodes: view.members.map((member) => report(member, context, stopped)).sort((a, b) => (a.node < b.node ? -1 : 1)),
+    warnings: [
+      ...warningsOf(view, context.policy, now),
+      ...(view.snapshot.leader === 'nobody' ? [nobodyLeads] : []),
+      ...setAsideWarnings(setAsideOf(view), shown),
+    ],
+    nodes: [
+      ...view.members.map((member) => report(member, context, gate, stopped)),
+      ...[...verdicts]
+        .filter(([name]) => !shown.includes(name))
+        .map(([name, verdict]) => lostNodeReport(name, verdictReason(name, verdict))),
+    ].sort((a, b) => (a.node < b.node ? -1 : 1)),
     next: planPool(snapshot, policy, now).map(({ kind, subject, why }) => `${kind} ${subject}: ${why}`),
     unreadable: view.unreadable,
     leader: view.snapshot.leader,
@@ -106,9 +100,11 @@ const nobodyLeads: PoolWarning = {
   help: 'start one of them',
 };
 
-function report(member: Member, context: StepContext, stopped: Reason | undefined): NodeReport {
+function report(member: Member, context: StepContext, gate: GateResult | undefined, stopped: Reason | undefined): NodeReport {
   const isManaged = context.view.snapshot.leader === 'machine-controller-manager';
-  const [waitsFor, detail] = withRemedy(isManaged ? managerReason(member, context) : reason(member, context, stopped));
+  const [waitsFor, detail] = withRemedy(
+    isManaged ? managerReason(member, context) : (recordedReason(member, context, gate) ?? reason(member, context, stopped)),
+  );
   const agentProblems = agentProblemsOf(member.node ?? {});
   const missingNode = missingNodeOf(member);
   return {
@@ -180,7 +176,7 @@ function reason(member: Member, context: StepContext, stopped: Reason | undefine
   if (!member.isReady) return reasons.notReady;
   if (!isHealthy(member.machine, node))
     return ['NODE_NOT_READY', 'updated and Ready, but another condition is unhealthy, so it keeps its slot; see kubectl describe node'];
-  const taint = taintOfUpdate(node, state.marks, deployment.object, context.now);
+  const taint = awaitedTaint(context, member);
   if (taint !== undefined)
     return [
       'NODE_TAINTED',

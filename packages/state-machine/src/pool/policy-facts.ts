@@ -1,11 +1,18 @@
-import { startingTaint } from '../machine/taints.js';
+import type { Node } from '@gardener-inplace/api';
+import { isHealthy } from '../machine/health.js';
+import { removalTaints, startingTaint } from '../machine/taints.js';
+import { decodeNode, isRunOver } from '../node/decode.js';
+import { holdsSlot } from '../node/phase.js';
 import { lastUpdateTimes } from '../node/update-times.js';
 import { minute, timestamp } from '../policy/calendar.js';
-import type { GateNode, PolicyBlocker } from '../policy/gate-types.js';
-import { isLeaving } from './budget.js';
+import type { GateNode, PolicyBlocker, Removal } from '../policy/gate-types.js';
+import { isReady } from '../policy/health.js';
+import { isWrittenOff } from '../policy/set-aside.js';
+import { isLeaving, isWorking } from './budget.js';
 import { nameOf } from './decision.js';
+import { numberOf } from './number-of.js';
 import type { PoolPolicy } from './policy.js';
-import { hasSlot, type Member, type PoolView } from './view.js';
+import { hasSlot, type Member, nodeNameOf, type PoolView, setAsideOf } from './view.js';
 
 interface Facts {
   readonly view: PoolView;
@@ -20,17 +27,68 @@ const returnAllowance = 5 * minute;
 export function gateNodes(view: PoolView, members: readonly Member[], startable: ReadonlySet<Member> = new Set()): readonly GateNode[] {
   const running = new Set(view.record?.progress?.running.map(({ name }) => name));
   return members.flatMap((member): GateNode | [] => {
-    const { node, state, phase, isUpdated, isGoing, deployment } = member;
+    const { node, machine, state, phase, isUpdated, isGoing, deployment } = member;
     if (node === undefined || state === undefined || isGoing) return [];
-    if (phase === 'Failed') return { node, state: 'failed' };
-    if (hasSlot(view, member)) return { node, state: 'updating' };
-    if (!isUpdated) return isLeaving(deployment) ? [] : { node, state: 'waiting', isBlocked: !startable.has(member) };
-    if (!running.has(nameOf(node))) return { node, state: 'done' };
-    if (startingTaint(node) !== undefined) return { node, state: 'updating' };
+    const base = { node, isAway: !isWorking(view, member), wantedTaints: deployment.object.spec.template.spec.nodeTemplate?.spec?.taints };
+    if (phase === 'Failed') return { ...base, state: 'failed' };
+    // A node that has registered again does not inherit the slot of its namesake.
+    if (hasSlot(view, member) && view.slots.get(nameOf(node))?.uid === (node.metadata?.uid ?? ''))
+      return {
+        ...base,
+        state: 'updating',
+        isUntouched: isUntouched(member),
+        isReturning: phase === 'Succeeded' && !isHealthy(machine, node),
+      };
+    if (!isUpdated) return isLeaving(deployment) ? [] : { ...base, state: 'waiting', isBlocked: !startable.has(member) };
+    const done = {
+      ...base,
+      state: 'done',
+      hasSuccess: true,
+      isUpdated: state.marks.lastUpdate?.startsWith(`${deployment.hash}@`),
+    } as const;
+    if (!running.has(nameOf(node))) return done;
+    if (startingTaint(node) !== undefined) return { ...base, state: 'updating', isReturning: true };
     const times = lastUpdateTimes(state.marks);
     const isEndKnown = times !== undefined && times.ended > times.begun && times.ended < Date.UTC(9999, 0);
-    return { node, state: 'done', endedAt: isEndKnown ? timestamp(times.ended + returnAllowance) : undefined };
+    return { ...done, endedAt: isEndKnown ? timestamp(times.ended + returnAllowance) : undefined };
   });
+}
+
+/** Whether no update is at work on the node. A drain after an attempt is that of a retry. */
+const isUntouched = ({ phase, state }: Pick<Member, 'phase' | 'state'>): boolean =>
+  phase === 'Draining' ? !isRunOver(state!.marks) : !holdsSlot(phase);
+
+/** Why a watched node is leaving or gone, as far as the machines tell. */
+export function removalsOf(view: PoolView): (name: string) => Removal | undefined {
+  let members: ReadonlyMap<string, Member> | undefined;
+  return (name) => {
+    const member = (members ??= new Map(view.members.toSorted(goingFirst).map((each) => [nodeNameOf(each), each]))).get(name);
+    if (member === undefined) {
+      const orphan = view.orphanedNodes.find((node) => nameOf(node) === name);
+      if (orphan !== undefined) return isReady(orphan) && isUntouched(withState(orphan)) ? 'intended' : 'unexplained';
+      // A scale-down leaves the pool short of nothing.
+      return missingNodes(view) > 0 ? 'unseen' : undefined;
+    }
+    if (!member.deployment.isAuto) return 'elsewhere';
+    const isLeavingPool = member.isGoing || member.isScaledDown || isLeaving(member.deployment);
+    if (member.node === undefined) return isLeavingPool && missingNodes(view) === 0 ? undefined : 'unexplained';
+    if (!isLeavingPool && !member.node.spec?.taints?.some(({ key }) => removalTaints.includes(key))) return undefined;
+    return isReady(member.node) && isUntouched(member) ? 'intended' : 'unexplained';
+  };
+}
+
+const goingFirst = (a: Member, b: Member): number => Number(b.isGoing) - Number(a.isGoing);
+
+function withState(node: Node): Pick<Member, 'phase' | 'state'> {
+  const state = decodeNode(node);
+  return { phase: state.phase, state };
+}
+
+/** Replicas without a node, which the pool's limit counts as down. */
+export function missingNodes(view: PoolView): number {
+  const setAside = setAsideOf(view);
+  const isThere = (member: Member): boolean => !member.isGoing && (member.node !== undefined || isWrittenOff(setAside, nodeNameOf(member)));
+  return Math.max(0, view.replicas - numberOf(view.members, isThere));
 }
 
 /** With `waitMinReadySeconds`, an updated node takes pods at once, but counts as away until it has been ready for long enough. */

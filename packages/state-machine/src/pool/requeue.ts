@@ -15,7 +15,7 @@ const clockMilliseconds = 15_000;
  */
 export function requeueAfter(found: SnapshotInput, time: string | Date): number | undefined {
   const now = requireTimestamp(time, 'requeueAfter: now');
-  const { members, deployments, snapshot } = viewPool(found);
+  const { members, deployments, snapshot, record } = viewPool(found);
   const retries = (snapshot.pods ?? []).flatMap(({ metadata }) => {
     const wait = Date.parse(own(snapshot.evictions, metadata?.uid ?? '')?.retryAt ?? '') - Date.parse(now);
     // A time that has passed was acted on by the plan before.
@@ -26,6 +26,6 @@ export function requeueAfter(found: SnapshotInput, time: string | Date): number 
       phase !== 'Idle' || machinePhase === 'InPlaceUpdateSuccessful' || (node !== undefined && !isReady),
   );
   const isIncomplete = deployments.some(({ replicas, members: own }) => own.length !== replicas);
-  const waits = [...retries, ...(isMoving || isIncomplete ? [clockMilliseconds] : [])];
+  const waits = [...retries, ...(isMoving || isIncomplete || record?.progress !== undefined ? [clockMilliseconds] : [])];
   return waits.length === 0 ? undefined : Math.min(...waits);
 }

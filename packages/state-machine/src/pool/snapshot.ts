@@ -25,6 +25,8 @@ export interface PoolSnapshot {
   readonly pods?: readonly Pod[];
   /** For `waitForPods`: pods on other nodes or on none. Those of workloads that never ran in the pool may be left out. */
   readonly otherPods?: readonly Pod[];
+  /** For `waitForPods`: the desired replicas of the `awaitedWorkloads` that could be read, by UID. 0 for one that is gone. */
+  readonly replicas?: Readonly<Record<string, number>>;
   /** For `window: shoot`: the `data` of the ConfigMap `kube-system/shoot-info`. */
   readonly shootInfo?: Readonly<Record<string, string>>;
   readonly budgets?: readonly PodDisruptionBudget[];

@@ -12,6 +12,7 @@ import { isJustMoved } from '../machine/preserved.js';
 import { decodeNode, decodeUnclaimed, type NodeState } from '../node/decode.js';
 import { startingTaint } from '../machine/taints.js';
 import { holdsSlot, type Phase } from '../node/phase.js';
+import { isWrittenOff, type SetAsideNodes, setAsideNodes } from '../policy/set-aside.js';
 import { phaseBeside } from './budget-use.js';
 import { numberOf } from './number-of.js';
 import { type PoolRecord, poolRecordOf, recordHolder, type Slot, slotId } from './record.js';
@@ -95,6 +96,23 @@ export interface PoolView {
 /** Whether a member's slot counts: told by its marks or granted by the record. */
 export const hasSlot = ({ slots }: PoolView, { node }: Pick<Member, 'node'>): boolean =>
   slots.size > 0 && node !== undefined && slots.has(node.metadata?.name ?? '');
+
+/** The name of a member's node, even if that does not exist. */
+export const nodeNameOf = ({ machine }: Pick<Member, 'machine'>): string => machine.metadata?.labels?.[marks.machineNode] ?? '';
+
+/** The nodes that a person has set aside. */
+export const setAsideOf = ({ snapshot, record }: PoolView): SetAsideNodes =>
+  setAsideNodes(
+    snapshot.deployments.map(({ metadata }) => metadata),
+    snapshot.nodes,
+    record?.progress,
+  );
+
+/** The members that take no slot and do not count as down, because a person has set them aside. */
+export function writtenOff(view: PoolView): readonly Member[] {
+  const setAside = setAsideOf(view);
+  return setAside.size === 0 ? [] : view.members.filter((member) => !member.isGoing && isWrittenOff(setAside, nodeNameOf(member)));
+}
 
 const byAge = (a: MachineSet, b: MachineSet): number => {
   const [x, y] = [a, b].map(({ metadata }) => `${metadata?.creationTimestamp ?? ''}/${metadata?.name ?? ''}`) as [string, string];

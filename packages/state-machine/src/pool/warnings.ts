@@ -1,5 +1,6 @@
 import { type IntOrString, resolveIntOrPercent } from '@gardener-inplace/api';
 import { needsHistory, rulesOf } from '../policy/rules.js';
+import { type SetAsideNodes, setAsideText } from '../policy/set-aside.js';
 import { isBudgetRaised } from './budget.js';
 import { nameOf } from './decision.js';
 import { type BarrenNode, barrenNodes } from './nothing-starts.js';
@@ -9,7 +10,7 @@ import type { PoolView } from './view.js';
 
 /** A setting or state of a pool that needs attention. */
 export interface PoolWarning {
-  readonly code: 'BUDGET_RAISED' | 'LIMIT_UNREADABLE' | 'NOBODY_LEADS' | 'NOTHING_STARTS' | 'POLICY_UNKNOWN';
+  readonly code: 'BUDGET_RAISED' | 'LIMIT_UNREADABLE' | 'NOBODY_LEADS' | 'NOTHING_STARTS' | 'POLICY_UNKNOWN' | 'SET_ASIDE';
   readonly detail: string;
   readonly help: string;
 }
@@ -37,8 +38,15 @@ export const nothingStarts = ({ node, pods }: Pick<BarrenNode, 'node' | 'pods'>)
 });
 
 /** The controller stores progress that the given policy would not. */
-const isPolicyMissing = ({ record }: PoolView, policy: ResolvedPolicy): boolean =>
-  record?.progress !== undefined && record.progress.podHoldSince === undefined && !needsHistory(rulesOf(policy));
+export const isPolicyMissing = ({ record }: PoolView, policy: ResolvedPolicy): boolean =>
+  record?.progress?.expected !== undefined && record.progress.podHoldSince === undefined && !needsHistory(rulesOf(policy));
+
+/** Nodes that are set aside and no longer exist have no line of their own in a report. */
+export function setAsideWarnings(setAside: SetAsideNodes, shown: readonly string[]): readonly PoolWarning[] {
+  const absent = [...setAside].filter(([name]) => !shown.includes(name)).map(([name, entry]) => `${name}, ${setAsideText(entry)}`);
+  const help = 'to stop showing a node, run kubectl inplace set-aside NODE --undo';
+  return absent.length === 0 ? [] : [{ code: 'SET_ASIDE', detail: `set aside: ${absent.join('; ')}`, help }];
+}
 
 const policyUnknown: PoolWarning = {
   code: 'POLICY_UNKNOWN',

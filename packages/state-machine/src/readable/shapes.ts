@@ -12,7 +12,7 @@ export const metadata = object({
   finalizers: list(text),
   labels: map(text),
   annotations: map(text),
-  ownerReferences: list(object({ kind: text, name: text, uid: text, controller: flag })),
+  ownerReferences: list(object({ apiVersion: text, kind: text, name: text, uid: text, controller: flag })),
 });
 
 const conditions = list(
@@ -38,9 +38,10 @@ const selector = object({
 
 const containerStatuses = list(
   object({
-    state: object({ waiting: object({ reason: text }) }),
+    ready: flag,
+    state: object({ waiting: object({ reason: text }), terminated: object({ exitCode: integer }) }),
     restartCount: integer,
-    lastState: object({ terminated: object({ finishedAt: text }) }),
+    lastState: object({ terminated: object({ exitCode: integer, finishedAt: text }) }),
   }),
 );
 
@@ -115,6 +116,7 @@ export const shapes = {
     spec: object({ unschedulable: flag, taints: list(object({ key: text, value: text, effect: text, timeAdded: time })) }),
     status: object({
       conditions,
+      allocatable: map(limit),
       nodeInfo: object({ kubeletVersion: text }),
       volumesAttached: list(object({ name: text, devicePath: text }, ['name'])),
       volumesInUse: list(text),
@@ -126,11 +128,20 @@ export const shapes = {
     spec: object({
       nodeName: text,
       priority: integer,
+      restartPolicy: text,
       terminationGracePeriodSeconds: integer,
       tolerations: list(object({ key: text, operator: text, value: text, effect: text })),
       volumes: list(object({ persistentVolumeClaim: object({ claimName: text }, ['claimName']) })),
     }),
-    status: object({ phase: text, conditions, startTime: time, containerStatuses, initContainerStatuses: containerStatuses }),
+    status: object({
+      phase: text,
+      reason: text,
+      message: text,
+      conditions,
+      startTime: time,
+      containerStatuses,
+      initContainerStatuses: containerStatuses,
+    }),
   }),
   PodDisruptionBudget: object({
     metadata,

@@ -9,6 +9,7 @@ const facts = {
   attachedNames: map(text),
   shootInfo: map(text),
   blockers: map(text),
+  replicas: map(integer),
   expected: object({ checksum: text, kubeletVersion: text }),
   isMachineControllerRunning: flag,
   leader: text,

@@ -64,7 +64,7 @@ export function forecastPool(pool: NamedPool | NodePool, options: ForecastPoolOp
 function caveatsOf(view: PoolView, policy: PoolPolicy, options: ForecastPoolOptions): PoolForecast['caveats'] {
   const raised = view.isAuto && isBudgetRaised(view, resolvePolicy(policy)) ? ['BUDGET_RAISED' as const] : [];
   if (view.isAuto && view.snapshot.leader === 'machine-controller-manager') return ['POLICY_IGNORED', ...raised];
-  return view.record?.progress !== undefined && options.policy === undefined ? ['POLICY_UNKNOWN', ...raised] : raised;
+  return view.record?.progress?.expected !== undefined && options.policy === undefined ? ['POLICY_UNKNOWN', ...raised] : raised;
 }
 
 /** The machines tell which nodes are about to become candidates. */
@@ -76,13 +76,15 @@ const labelledNodes = (pool: string, { members }: PoolView): readonly Node[] =>
 
 function conducted(pool: string, objects: Required<NodeObjects>, options: ForecastPoolOptions): PoolForecast {
   const { lease, shootInfo, changes } = options;
-  const policy = options.policy === undefined ? runningPolicy(lease, changes) : { ...options.policy, ...changes };
+  const stored = readConductorRecord(lease);
+  const isReadable = stored.ok && (stored.value?.policyError === undefined || stored.value.endedAt !== undefined);
+  const policy = options.policy === undefined && isReadable ? runningPolicy(lease, changes) : { ...options.policy, ...changes };
   const { isDrainTimeoutStated, drainTimeoutMilliseconds } = resolvePolicy(policy);
   return {
     rollout: forecastConductor({ ...objects, pool, lease, shootInfo }, policy, options),
     isConducted: true,
     policy,
     drainTimeoutMilliseconds: isDrainTimeoutStated ? drainTimeoutMilliseconds : undefined,
-    caveats: readConductorRecord(lease).ok ? [] : ['RECORD_UNREADABLE'],
+    caveats: isReadable ? [] : ['RECORD_UNREADABLE'],
   };
 }

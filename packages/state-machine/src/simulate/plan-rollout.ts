@@ -2,6 +2,7 @@ import type { Input } from '@gardener-inplace/api';
 import { lastUpdateTimes } from '../node/update-times.js';
 import { day, timestamp } from '../policy/calendar.js';
 import { rulesOf } from '../policy/rules.js';
+import { verdictText } from '../policy/watch.js';
 import { maxUnavailableOf } from '../pool/budget.js';
 import { nameOf } from '../pool/decision.js';
 import { explain } from '../pool/explain.js';
@@ -34,8 +35,12 @@ export function planRollout(start: SnapshotInput, policy: PoolPolicy, assumption
   const final = viewPool(last);
   const known = new Set(view.snapshot.nodes.map(nameOf));
   const reasons = new Map(explain(last, resolved, now).nodes.map(({ node, detail }) => [node, detail]));
+  const verdicts = [...contextOf(last, resolved, now).gate().verdicts];
+  const nodes = gateNodes(final, final.members).filter(({ node }) => known.has(nameOf(node)));
+  const lost = verdicts.filter(([name]) => !nodes.some(({ node }) => nameOf(node) === name));
   const forecast = recorder.forecast({
-    nodes: gateNodes(final, final.members).filter(({ node }) => known.has(nameOf(node))),
+    nodes: [...nodes, ...lost.map(([name]) => ({ node: { metadata: { name } }, state: 'failed' as const }))],
+    failures: new Map(verdicts.map(([name, verdict]) => [name, verdictText(name, verdict)])),
     limit: maxUnavailableOf(view, resolved),
     shootInfo: view.snapshot.shootInfo,
     whyLeft: (node) => reasons.get(node),
@@ -45,14 +50,14 @@ export function planRollout(start: SnapshotInput, policy: PoolPolicy, assumption
 
 /** The default policy stores no measurements, but the nodes that this rollout has updated show their own. */
 const measuredDurations = ({ record, members }: PoolView): readonly number[] =>
-  record?.progress?.durations ??
+  (record?.progress?.expected === undefined ? undefined : record.progress.durations) ??
   members
     .flatMap(({ isUpdated, state }) => (isUpdated && state?.phase === 'Idle' ? (lastUpdateTimes(state.marks) ?? []) : []))
     .map(({ begun, ended }) => ended - begun)
     .filter((duration) => duration > 0 && duration < day);
 
 function play(start: PoolView, policy: PoolPolicy, assumed: Assumed, recorder: ForecastRecorder) {
-  const cluster = new SimulatedCluster(start, policy);
+  const cluster = new SimulatedCluster(contextOf(start.snapshot, policy, timestamp(assumed.begun)), policy);
   /** What agents and the provider are working on, by machine. */
   const pending = new Map<string, { readonly end: number; readonly finish: (now: string) => void }>();
   const underWay = new Map(

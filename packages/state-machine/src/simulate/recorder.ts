@@ -11,6 +11,8 @@ import type { Interval, NodeForecast, RolloutForecast, Wave } from './forecast.j
 /** The pool at the end of a simulation. */
 interface Outcome extends Pick<GateInput, 'nodes' | 'shootInfo'> {
   readonly limit: number;
+  /** Why nodes count as failed although their update did not fail, by name. */
+  readonly failures: ReadonlyMap<string, string>;
   readonly whyLeft: (node: string) => string | undefined;
 }
 
@@ -72,9 +74,10 @@ export class ForecastRecorder {
     };
   }
 
-  private nodeForecast({ node, state }: GateNode, { whyLeft }: Outcome): NodeForecast {
+  private nodeForecast({ node, state }: GateNode, { whyLeft, failures }: Outcome): NodeForecast {
     const name = nameOf(node);
     const facts = { name, zone: zoneOf(node), isCanary: this.canaries.has(name), phases: [] };
+    if (failures.has(name)) return { ...facts, outcome: 'failed', reason: failures.get(name)! };
     if (state === 'failed')
       return { ...facts, outcome: 'failed', reason: `its update failed; fix the cause, then run kubectl inplace retry ${name}` };
     if (state !== 'done') return { ...facts, outcome: 'left', reason: whyLeft(name) ?? 'the simulation ended before its turn' };

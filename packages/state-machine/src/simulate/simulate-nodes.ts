@@ -1,11 +1,14 @@
 import { type Input, type IntOrString, type Node, type PodDisruptionBudget, resolveIntOrPercent } from '@gardener-inplace/api';
 import { groupBy, isReady } from '../node-pool/node-objects.js';
 import { timestamp } from '../policy/calendar.js';
-import type { GateInput, GateNode, GateResult } from '../policy/gate-types.js';
-import { decideStarts, gateContext, markedPod } from '../policy/gate.js';
+import type { GateContext, GateInput, GateNode, GateResult } from '../policy/gate-types.js';
+import { decideStarts, gateContext } from '../policy/gate.js';
 import { holdBlocker } from '../policy/hold.js';
-import { type GateContext, observe, zoneOf } from '../policy/observe.js';
+import { observe, zoneOf } from '../policy/observe.js';
 import { orderCandidates } from '../policy/order.js';
+import { markedPod } from '../policy/pod-marks.js';
+import { isWrittenOff, setAsideBlocker } from '../policy/set-aside.js';
+import { verdictText } from '../policy/watch.js';
 import { nameOf } from '../pool/decision.js';
 import { assume, healthyNode, healthyPod, type RolloutAssumptions } from './assumptions.js';
 import { type BudgetModel, modelBudgets, recovered } from './budgets.js';
@@ -13,14 +16,14 @@ import type { RolloutForecast } from './forecast.js';
 import { ForecastRecorder, nextChance } from './recorder.js';
 
 /** A pool without Machine objects. A node with `isBlocked` stays blocked, so leave disruption budgets to `budgets`. */
-export interface NodeRollout extends Pick<GateInput, 'nodes' | 'pods' | 'policy' | 'progress' | 'shootInfo'> {
+export interface NodeRollout extends Omit<GateInput, 'freeSlots' | 'admit' | 'now'> {
   readonly budgets?: readonly PodDisruptionBudget[] | undefined;
 }
 
 /** Runs the policy on a simulated clock, with at most `policy.maxUnavailable` nodes away, 1 by default. Every update succeeds. */
 export function simulateNodes(input: NodeRollout, assumptions: Input<RolloutAssumptions> & { readonly now: string }): RolloutForecast {
-  const context = gateContext({ ...input, pods: input.pods?.map(healthyPod), freeSlots: 0, now: assumptions.now });
-  const progress = observe(context);
+  const { context, failures } = startingPoint(input, assumptions.now);
+  const { progress } = observe(context);
   const assumed = assume('simulate', assumptions, { rules: context.rules, durations: progress.durations, size: input.nodes.length });
   const recorder = new ForecastRecorder(assumed, context.rules);
   const pool = new SimulatedPool({ ...context, progress }, modelBudgets(input.pods ?? [], (input.budgets ?? []).map(recovered)));
@@ -34,7 +37,25 @@ export function simulateNodes(input: NodeRollout, assumptions: Input<RolloutAssu
     // After a start the gate is asked again at once, as it is in a cluster.
     if (decided.start.length === 0) time = Math.min(nextChance(decided, pool.ends.size > 0), ...pool.ends.values());
   }
-  return recorder.forecast({ nodes: [...pool.nodes.values()], limit: pool.limit, shootInfo: input.shootInfo, whyLeft: pool.whyLeft() });
+  const { shootInfo } = input;
+  return recorder.forecast({ nodes: [...pool.nodes.values()], limit: pool.limit, shootInfo, failures, whyLeft: pool.whyLeft() });
+}
+
+/** Pods and nodes that are worse than before are assumed to recover, unless their time is up. A lost node does not come back. */
+function startingPoint(input: NodeRollout, now: string): { readonly context: GateContext; readonly failures: ReadonlyMap<string, string> } {
+  const actual = gateContext({ ...input, freeSlots: 0, now });
+  const seen = observe(actual);
+  const lasting = [...seen.verdicts].filter(([name, { isFailed }]) => isFailed || actual.nodeNamed(name) === undefined);
+  const failures = new Map(lasting.map(([name, verdict]) => [name, verdictText(name, verdict)]));
+  const nodes = seen.context.nodes.map((each): GateNode => (failures.has(nameOf(each.node)) ? { ...each, state: 'failed' } : each));
+  const { watched, canaries } = seen.progress;
+  // The soak is judged on simulated pods. What is stored stays, so that it does not start again.
+  const soak = { soakingSince: seen.progress.soakingSince ?? (input.isNewRollout ? undefined : input.progress?.soakingSince) };
+  const progress = { ...seen.progress, ...soak, workloads: [], watched: watched?.filter(({ name }) => canaries.includes(name)) };
+  const policy = { ...input.policy, compareWithBaseline: false };
+  const { shootInfo, setAside } = input;
+  const pods = input.pods?.map(healthyPod);
+  return { context: gateContext({ nodes, pods, policy, progress, shootInfo, setAside, freeSlots: 0, now }), failures };
 }
 
 function countOf(share: IntOrString, size: number): number {
@@ -66,7 +87,10 @@ class SimulatedPool {
     const failureBudget = countOf(policy.failureBudget ?? '100%', nodes.length);
     this.context = { ...context, pods: [], policy: { ...policy, failureBudget }, nodeNamed: (name) => this.nodes.get(name) };
     this.limit = countOf(policy.maxUnavailable ?? 1, nodes.length);
-    this.down = nodes.filter(isOutOfService).map(({ node }) => nameOf(node));
+    this.down = nodes
+      .filter(isOutOfService)
+      .map(({ node }) => nameOf(node))
+      .filter((name) => !isWrittenOff(context.setAside, name));
     for (const each of nodes) {
       const obstacle = each.state === 'waiting' ? this.obstacleOf(each) : undefined;
       if (obstacle !== undefined) this.obstacles.set(nameOf(each.node), obstacle);
@@ -122,6 +146,7 @@ class SimulatedPool {
 
   private obstacleOf(waiting: GateNode): string | undefined {
     const name = nameOf(waiting.node);
+    if (isWrittenOff(this.context.setAside, name)) return setAsideBlocker(this.context.setAside, name)?.detail;
     if (isOutOfService(waiting)) return 'the node is cordoned or not ready; it is updated once it is back in service';
     const impossible = this.budgets.impossible(name, this.context.policy.drainDespiteImpossibleBudgets === true);
     return impossible ?? (waiting.isBlocked === true ? `the node cannot be selected; see kubectl inplace explain ${name}` : undefined);

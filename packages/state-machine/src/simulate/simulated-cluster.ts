@@ -1,12 +1,15 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { readiness, resultPatch } from '../node/agent.js';
 import { decodeNode } from '../node/decode.js';
+import { workloadOf } from '../policy/health.js';
 import { nameOf } from '../pool/decision.js';
+import { mergePatch } from '../pool/merge.js';
 import { planPool } from '../pool/plan.js';
 import type { PoolPolicy } from '../pool/policy.js';
+import { formatRecord } from '../pool/record.js';
 import { rehearse, type Rehearsal } from '../pool/rehearse.js';
 import type { PoolSnapshot } from '../pool/snapshot.js';
-import type { PoolView } from '../pool/view.js';
+import type { StepContext } from '../pool/steps/context.js';
 import { CheckedSnapshot } from '../readable/snapshot.js';
 import { healthyPod } from './assumptions.js';
 import { type BudgetModel, modelBudgets, recovered } from './budgets.js';
@@ -19,10 +22,10 @@ export class SimulatedCluster {
   private readonly budgets: BudgetModel;
 
   constructor(
-    view: PoolView,
+    context: StepContext,
     private readonly policy: PoolPolicy,
   ) {
-    const start = optimistic(view);
+    const start = optimistic(context);
     this.world = rehearse(start);
     this.budgets = modelBudgets(start.pods ?? [], start.budgets ?? []);
   }
@@ -76,16 +79,32 @@ export function awaitsAgent(node: Node): boolean {
 }
 
 /** Removes what would pass by itself in a cluster: restarts, terminating pods, attached volumes, budgets used up by this rollout. */
-function optimistic({ snapshot, members }: PoolView): PoolSnapshot {
+function optimistic({ view, gate }: StepContext): PoolSnapshot {
+  const { snapshot, members, record, holder } = view;
+  const hasFailed = (name = ''): boolean => record?.progress !== undefined && gate().verdicts.get(name)?.isFailed === true;
+  // Without a baseline, a node that is worse than before recovers.
+  const watched = record?.progress?.watched?.map((watch) => (hasFailed(watch.name) ? watch : { ...watch, baseline: undefined }));
+  const recorded = record?.progress && { [marks.poolRecord]: formatRecord({ ...record, progress: { ...record.progress, watched } }) };
+  const workloads = [
+    ...(snapshot.pods ?? []).flatMap((pod) => workloadOf(pod) ?? []),
+    ...(record?.progress?.workloads ?? []).map(([uid]) => uid),
+  ];
   const inFlight = new Set(members.filter(({ holdsSlot, phase }) => holdsSlot && phase !== 'Failed').map(({ node }) => node));
   const starting = new Set(members.filter(({ isUpdated, isReady }) => isUpdated && isReady).map(({ node }) => node));
   const hasBegun = inFlight.size + starting.size + (snapshot.awayElsewhere?.length ?? 0) > 0;
   return {
     ...snapshot,
+    deployments: snapshot.deployments.map((each) =>
+      each === holder && recorded ? (mergePatch(each, { metadata: { annotations: recorded } }) as typeof each) : each,
+    ),
     nodes: snapshot.nodes
-      .map((node) => (inFlight.has(node) || starting.has(node) ? backInService(node) : node))
+      .map((node) => ((inFlight.has(node) || starting.has(node)) && !hasFailed(nameOf(node)) ? backInService(node) : node))
       .map((node) => ({ ...node, status: { ...node.status, volumesAttached: [], volumesInUse: [] } })),
-    pods: (snapshot.pods ?? []).filter(({ metadata }) => metadata?.deletionTimestamp === undefined).map(healthyPod),
+    pods: (snapshot.pods ?? [])
+      .filter(({ metadata }) => metadata?.deletionTimestamp === undefined)
+      .map((pod) => (hasFailed(pod.spec?.nodeName) ? pod : healthyPod(pod))),
+    // Evicted pods are not created again here, so nobody waits for them.
+    replicas: Object.fromEntries(workloads.map((uid) => [uid, 0])),
     budgets: (snapshot.budgets ?? []).map((budget) => (hasBegun ? recovered(budget) : budget)),
     otherPods: [],
     awayElsewhere: [],

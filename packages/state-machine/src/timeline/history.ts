@@ -5,8 +5,9 @@ import { byName, type NodePool, type PoolNode, poolNodeOf } from '../node-pool/n
 import { holdsSlot } from '../node/phase.js';
 import { parseProgress, type RolloutProgress } from '../policy/progress.js';
 import { windowIntervals } from '../policy/windows.js';
-import { explain, type NodeReport } from '../pool/explain.js';
+import { explain } from '../pool/explain.js';
 import { isoTime } from '../pool/iso-time.js';
+import type { NodeReport } from '../pool/node-report.js';
 import type { NamedPool } from '../pool/pool-snapshots.js';
 import { type Member, viewPool } from '../pool/view.js';
 import type { Interval } from '../simulate/forecast.js';

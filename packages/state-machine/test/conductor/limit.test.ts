@@ -64,11 +64,11 @@ describe('a slot', () => {
     expect([selections(plan), plan.blocker?.code, plan.requeueAt]).toEqual([[], 'WINDOW_CLOSED', '2026-01-02T00:00:00Z']);
   });
 
-  it('is freed when its node is deleted', () => {
+  it('stays taken when its node is deleted', () => {
     const pool = new ManualPool(three);
     pool.run();
     pool.nodes.delete('a');
-    expect(selections(pool.run())).toEqual(['b']);
+    expect(selections(pool.run())).toEqual([]);
   });
 });
 

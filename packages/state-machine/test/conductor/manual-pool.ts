@@ -11,6 +11,7 @@ export interface NodeFacts {
   readonly notReady?: boolean;
   readonly tainted?: boolean;
   readonly held?: boolean;
+  readonly annotations?: Readonly<Record<string, string>>;
 }
 
 export const candidate = { candidate: true, reason: 'CandidateForUpdate' };
@@ -75,6 +76,8 @@ export class ManualPool {
       const node = this.nodes.get(object.name);
       if (metadata.resourceVersion !== (node?.version ?? this.lease?.metadata.resourceVersion)) return false;
       if (resource.kind === 'Lease') this.lease = { metadata: { ...metadata, resourceVersion: String(++this.version) } };
+      else if (metadata.labels === undefined)
+        this.set(object.name, { ...node, annotations: { ...node?.annotations, ...metadata.annotations } });
       else this.set(object.name, { ...node, selected: metadata.labels?.[marks.selected] === 'true' });
       return true;
     });
@@ -92,7 +95,7 @@ const nodeOf = (name: string, resourceVersion: string, facts: NodeFacts): Node =
       ...(facts.selected && { [marks.selected]: 'true' }),
       ...(facts.result && { [marks.updateResult]: facts.result }),
     },
-    annotations: facts.held ? { 'inplace.gardener.cloud/hold': '{"reason":"exam"}' } : {},
+    annotations: { ...facts.annotations, ...(facts.held && { 'inplace.gardener.cloud/hold': '{"reason":"exam"}' }) },
   },
   spec: {
     unschedulable: facts.cordoned ?? false,

@@ -169,10 +169,13 @@ describe('waitForPods', () => {
     ['a crash-looping replica', [owned('new', 'other', 'ReplicaSet'), owned('more', 'other', 'ReplicaSet', crashing)], false],
     ['a ready replacement beside a pending extra', [owned('new', 'other', 'ReplicaSet'), owned('more', '', 'ReplicaSet', unready)], true],
     ['a scale-down, and trouble in another workload', [owned('db', 'other', 'StatefulSet', crashing)], true],
-  ])('with %s', (_, otherPods, goesOn) => {
+  ])('with %s', (title, otherPods, goesOn) => {
     const first = rolling({ waitForPods: true }, { pods: [owned('web', 'node-01', 'ReplicaSet')] });
     first.after(0);
-    const pool = rolling({ waitForPods: true }, { ...first.world.snapshot(), otherPods });
+    const pool = rolling(
+      { waitForPods: true },
+      { ...first.world.snapshot(), otherPods, replicas: { ReplicaSet: title.startsWith('a scale-down') ? 0 : 1 } },
+    );
     expect([pool.after(10, 'node-01'), pool.why()]).toEqual([['node-02'], 'WAVE_UPDATING']);
     expect([pool.after(1, 'node-02'), pool.why()]).toEqual(goesOn ? [['node-03', 'node-04'], 'AGENT'] : [[], 'PODS_NOT_READY']);
   });

@@ -1,9 +1,8 @@
 import { isTakenUpElsewhere } from '../../node/decode.js';
 import { transitionFor } from '../../node/transitions.js';
-import { isPreserved } from '../../machine/preserved.js';
 import { isLeaving } from '../budget.js';
 import { type Decision, nameOf } from '../decision.js';
-import { isDrainedElsewhere, markNode, type StepContext } from './context.js';
+import { isDrainedElsewhere, markNode, staysProtected, type StepContext } from './context.js';
 import { decide, decideEach } from './decide.js';
 
 /**
@@ -14,7 +13,7 @@ import { decide, decideEach } from './decide.js';
  */
 export function planCandidates(context: StepContext): readonly Decision[] {
   return decideEach(context.view.members, (member) => {
-    const { node, state, phase, isUpdated, deployment, machine } = member;
+    const { node, state, phase, isUpdated, deployment } = member;
     if (node === undefined || state === undefined || deployment.newSet === undefined) return undefined;
     if (!isUpdated && phase === 'Idle' && deployment.object.spec.paused !== true && !isLeaving(deployment)) {
       const row = transitionFor('Idle', 'template-changed', 'orchestrator')!;
@@ -35,7 +34,7 @@ export function planCandidates(context: StepContext): readonly Decision[] {
       return decide('release', `Node/${nameOf(node)}`, row.why, markNode(context, member, row.then));
     }
     // machine-controller-manager protects nodes of every set; what it left behind goes with the rollout.
-    if (isUpdated && phase === 'Idle' && !isPreserved(machine, context.now)) {
+    if (isUpdated && phase === 'Idle' && !staysProtected(context, member)) {
       return decide(
         'release',
         `Node/${nameOf(node)}`,

@@ -1,8 +1,11 @@
+import { isPreserved } from '../../machine/preserved.js';
+import { taintOfUpdate } from '../../machine/taints.js';
 import { isDrainedByMachineController } from '../../node/decode.js';
 import { encodeEffects } from '../../node/encode.js';
 import type { Claim } from '../../node/marks.js';
 import type { Effect } from '../../node/transitions.js';
 import type { GateResult } from '../../policy/gate-types.js';
+import { noProgress, watchesOf } from '../../policy/progress.js';
 import { nodePatch } from '../decision.js';
 import type { Disruptions } from '../disruptions.js';
 import type { ResolvedPolicy } from '../policy.js';
@@ -40,6 +43,17 @@ export function markNode(
     ...facts,
   });
   return patch === undefined ? [] : [nodePatch(node, patch)];
+}
+
+/** Whether the autoscaler has to stay away although the update is over: a soaking canary is empty, so it would be removed first. */
+export const staysProtected = ({ view, now, gate }: StepContext, { machine, node }: Member): boolean =>
+  isPreserved(machine, now) || ((view.record?.progress?.canaries.length ?? 0) > 0 && gate().soaking.includes(node?.metadata?.name ?? ''));
+
+/** A taint that keeps a node cordoned after its update. One with a baseline is compared after the uncordon instead. */
+export function awaitedTaint({ view, now }: StepContext, { node, state, deployment }: Member): string | undefined {
+  if (node === undefined || state?.marks.claim === undefined) return undefined;
+  const watch = watchesOf(view.record?.progress ?? noProgress).find(({ name }) => name === node.metadata?.name);
+  return watch?.baseline?.node === undefined ? taintOfUpdate(node, state.marks, deployment.object, now) : undefined;
 }
 
 /** Whether the provider's machine controller empties the node: two that evict from it would hurt its pods twice. */

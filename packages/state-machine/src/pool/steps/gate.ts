@@ -1,45 +1,84 @@
 import type { Node } from '@gardener-inplace/api';
-import type { GateResult } from '../../policy/gate-types.js';
+import { timeoutOf } from '../../machine/health.js';
+import type { GateInput, GateResult } from '../../policy/gate-types.js';
 import { decideStarts, gateContext } from '../../policy/gate.js';
+import { noProgress, type RolloutProgress } from '../../policy/progress.js';
 import { needsHistory } from '../../policy/rules.js';
-import { budgetOf } from '../budget.js';
+import { own } from '../../readable/own.js';
+import { budgetOf, failureBudgetOf } from '../budget.js';
+import { nameOf } from '../decision.js';
 import { fitting } from '../disruptions.js';
 import { numberOf } from '../number-of.js';
-import { gateNodes, minReadyWaits } from '../policy-facts.js';
+import { gateNodes, minReadyWaits, missingNodes, removalsOf } from '../policy-facts.js';
 import { isUpToDate } from '../success.js';
-import { type DeploymentView, hasSlot, type Member, type PoolView } from '../view.js';
+import { type DeploymentView, hasSlot, type Member, type PoolView, setAsideOf } from '../view.js';
 import type { StepContext } from './context.js';
 import { selectable, stopBeforePolicy } from './selectable.js';
 
 /** Applies the rollout policy to the automatic deployments of a pool. Steps read the result from `context.gate()`. */
 export function gatePool(context: StepContext): GateResult {
   const { view, now } = context;
-  const { pods = [], otherPods = [], shootInfo } = view.snapshot;
-  // The failure budget is a share of the replicas here, and has a stop of its own.
-  const { failureBudget: _, ...policy } = context.policy;
+  const { pods = [], otherPods = [], shootInfo, replicas } = view.snapshot;
+  const failureBudget = failureBudgetOf(view, context.policy);
+  const policy = { ...context.policy, ...(failureBudget !== undefined && { failureBudget }) };
   const candidates = selectable(context);
   const waits = minReadyWaits(context);
   const free = stopBeforePolicy(context, candidates) === undefined ? budgetOf(view, policy).free : 0;
   const automatic = view.members.filter(({ deployment }) => deployment.isAuto);
+  const { targets, ...stored } = followTargets(view);
+  const updateTimeout = timeoutOf(automatic[0]?.machine.spec.inPlaceUpdateTimeout, policy.updateTimeoutMilliseconds);
   const input = gateContext({
+    ...stored,
     nodes: gateNodes(view, automatic, new Set(candidates)),
     pods: policy.waitForPods === true ? [...pods, ...otherPods] : pods,
     policy,
     freeSlots: free - waits.length,
-    progress: view.record?.progress,
     shootInfo,
+    replicas,
+    setAside: setAsideOf(view),
+    isTargetKnown: true,
+    removalOf: removalsOf(view),
+    countedMissing: missingNodes(view),
+    deadlineOf: (_, missingSince) => Date.parse(missingSince) + updateTimeout,
     admit: (nodes) => admit(context, candidates, nodes),
     now,
   });
   const result = decideStarts({ ...input, podsOn: view.podsOf });
-  // Under the default policy the record stays as small, and is written as rarely, as without one.
-  const isWorthStoring = needsHistory(input.rules) || result.progress?.podHoldSince !== undefined;
+  const progress = result.progress && (needsHistory(input.rules) ? result.progress : withoutHistory(result.progress));
   return {
     ...result,
     blocker: result.blocker ?? (free > 0 && free <= waits.length ? waits[0] : undefined),
-    progress: isWorthStoring ? result.progress : undefined,
+    progress: progress && { ...progress, targets },
   };
 }
+
+/** Under the default policy the record stays small: it holds the watched nodes, and nothing while there are none. */
+const withoutHistory = ({ watched, baselines, podHoldSince }: RolloutProgress): RolloutProgress | undefined =>
+  (watched ?? podHoldSince) === undefined ? undefined : { ...noProgress, watched, baselines, podHoldSince };
+
+/**
+ * Ties the stored progress to the templates that it is about. Gardener changes the deployments of a pool one after another, so one that
+ * changes before the soak has ended joins the rollout. Of one that changes later, the soak says nothing.
+ */
+function followTargets({ deployments, record }: PoolView): Pick<GateInput, 'progress' | 'isNewRollout'> & Pick<RolloutProgress, 'targets'> {
+  const { progress, templateHash } = record ?? {};
+  const stored = progress?.targets;
+  const storedOf = ({ object }: DeploymentView): string | undefined => own(stored, nameOf(object));
+  // A record of an earlier release names one template only.
+  const isNewRollout =
+    stored === undefined
+      ? deployments.every(({ hash }) => hash !== templateHash)
+      : deployments.some((each) => (storedOf(each) ?? each.hash) !== each.hash);
+  const rolling = deployments.filter((each) => each.isAuto && (storedOf(each) !== undefined || each.members.some(isInRollout)));
+  const targets = Object.fromEntries(
+    rolling.map(({ object, hash }) => [nameOf(object), hash] as const).sort(([a], [b]) => (a < b ? -1 : 1)),
+  );
+  const hasJoinedLate = stored !== undefined && progress?.soakedAt !== undefined && rolling.some((each) => storedOf(each) === undefined);
+  const withoutSoak = hasJoinedLate && { ...progress, canaries: [], soakingSince: undefined, soakedAt: undefined };
+  return { targets, isNewRollout, progress: withoutSoak || progress };
+}
+
+const isInRollout = ({ isUpdated, holdsSlot }: Member): boolean => !isUpdated || holdsSlot;
 
 function* admit(context: StepContext, candidates: readonly Member[], ordered: readonly Node[]): Iterable<Node> {
   const { view } = context;

@@ -1,15 +1,13 @@
 import { type MachineSet, marks } from '@gardener-inplace/api';
 import { isHealthy } from '../../machine/health.js';
-import { taintOfUpdate } from '../../machine/taints.js';
 import { transitionFor } from '../../node/transitions.js';
-import { isPreserved } from '../../machine/preserved.js';
 import type { ResolvedPolicy } from '../policy.js';
 import { type Decision, machinePatch, machineStatus, nameOf, setPatch, setSize } from '../decision.js';
 import { judgeSuccess } from '../success.js';
 import { hashOfSet } from '../template.js';
 import type { DeploymentView, Member } from '../view.js';
 import type { Write } from '../write.js';
-import { markNode, type StepContext } from './context.js';
+import { awaitedTaint, markNode, staysProtected, type StepContext } from './context.js';
 import { labelsAfterMove, ownerReference } from './machines.js';
 import { decide, decideEach } from './decide.js';
 import { isEmpty, numberOwned } from '../budget.js';
@@ -28,10 +26,8 @@ const setOf = ({ deployment }: Member, target: string | undefined): MachineSet |
   target === undefined ? undefined : deployment.sets.find((set) => hashOfSet(set) === target);
 
 /** Whether the node of a member is healthy and free of the taints that its update caused. */
-function isSettled({ node, machine, deployment, state }: Member, { now }: StepContext): boolean {
-  if (node === undefined || !isHealthy(machine, node)) return false;
-  return state?.marks.claim === undefined || taintOfUpdate(node, state.marks, deployment.object, now) === undefined;
-}
+const isSettled = (member: Member, context: StepContext): boolean =>
+  isHealthy(member.machine, member.node) && awaitedTaint(context, member) === undefined;
 
 /** Its success is written to the machine first; the others don't wait for that. */
 const isUntold = ({ machinePhase }: Member, { vocabulary }: ResolvedPolicy): boolean =>
@@ -111,8 +107,7 @@ export function planReleases(context: StepContext): readonly Decision[] {
     if (set === undefined ? target === member.deployment.hash : set !== member.set) return undefined;
     const row = transitionFor('Succeeded', 'move-seen', 'orchestrator')!;
     const isMarked = machine.status?.currentStatus?.phase?.startsWith('InPlaceUpdat') === true;
-    // What preserves a machine for a person also keeps the autoscaler off.
-    const effects = isPreserved(machine, context.now) ? row.then.filter((effect) => effect !== 'release autoscaler') : row.then;
+    const effects = staysProtected(context, member) ? row.then.filter((effect) => effect !== 'release autoscaler') : row.then;
     return decide('release', `Node/${nameOf(node)}`, row.why, [
       ...(isMarked ? [running(context, member)] : []),
       ...markNode(context, member, context.policy.taintAfterUpdate ? [...effects, 'taint'] : effects),

@@ -5,8 +5,10 @@ import { isMoment } from '../../node/marks.js';
 import { holdsSlot, type Phase } from '../../node/phase.js';
 import { type Effect, transitionFor } from '../../node/transitions.js';
 import { timeBlocker } from '../../policy/blockers.js';
+import type { GateResult } from '../../policy/gate-types.js';
 import { holdBlocker } from '../../policy/hold.js';
 import { rulesOf } from '../../policy/rules.js';
+import { verdictText } from '../../policy/watch.js';
 import { own } from '../../readable/own.js';
 import { type Decision, nameOf, recordPatch } from '../decision.js';
 import { fitting } from '../disruptions.js';
@@ -30,7 +32,8 @@ export function planSelection(context: StepContext): readonly Decision[] {
   const grants = former.length > 0 ? [] : [...pending.filter(({ member }) => !withdrawn.has(member)), ...newGrants(context)];
   const claims = claimsOf(context, grants);
   const { selected, before } = nextRecord(view, grants, withdrawn);
-  const progress = former.length === 0 && needsGate(context) ? context.gate().progress : view.record?.progress;
+  const gate = former.length === 0 && needsGate(context) ? context.gate() : undefined;
+  const progress = gate === undefined ? view.record?.progress : gate.progress;
   const text = formatRecord({ templateHash: view.deployments[0]?.hash ?? '', selected, ...(progress && { progress }) });
   // Compared as text, so that one that nobody can read is replaced too.
   const standing = view.holder.metadata?.annotations?.[marks.poolRecord];
@@ -41,25 +44,35 @@ export function planSelection(context: StepContext): readonly Decision[] {
     ...former.map((deployment) => recordPatch(deployment, null)),
   ];
   if (record.length === 0 && claims.length === 0) return [];
+  const failures = newFailures(view, gate);
   const names = grants.map(({ member }) => nameOf(member.node!));
   return [
     {
-      kind: names.length > 0 ? 'select' : 'record',
+      kind: names.length > 0 ? 'select' : failures.length > 0 ? 'judge' : 'record',
       subject: `MachineDeployment/${nameOf(view.holder)}`,
-      why: names.length > 0 ? `slots for ${names.join(', ')}` : 'the pool record is out of date',
+      why: [...(names.length > 0 ? [`slots for ${names.join(', ')}`] : []), ...failures].join('; ') || 'the pool record is out of date',
       writes: [...record, ...claims],
+      ...(gate !== undefined && gate.reliesOn.length > 0 && { reliesOn: gate.reliesOn }),
     },
   ];
+}
+
+/** Verdicts that become failures with this write. */
+function newFailures({ record }: PoolView, gate: GateResult | undefined): readonly string[] {
+  const known = new Set(record?.progress?.watched?.filter(({ hasFailed }) => hasFailed).map(({ name }) => name));
+  const failed = [...(gate?.verdicts ?? [])].filter(([name, { isFailed }]) => isFailed && !known.has(name));
+  return failed.slice(0, 3).map(([name, verdict]) => verdictText(name, verdict));
 }
 
 const newGrants = (context: StepContext): readonly Grant[] =>
   context.view.isPaused ? [] : [...grantsToPeople(context), ...grantsByPolicy(context)];
 
-/** A crash or a pause can leave a slot unused for hours. By then the node may be held, or the window closed. */
+/** A crash or a pause can leave a slot unused for hours. By then the node may be held, the window closed or a canary ill. */
 function isTooLate({ node, phase, deployment }: Member, { view, policy, now, gate }: StepContext): boolean {
   if (holdsSlot(phase)) return false;
   if (holdBlocker(node!, now) !== undefined) return true;
-  const progress = deployment.isAuto ? gate().progress : undefined;
+  const { progress, blocker } = deployment.isAuto ? gate() : {};
+  if (blocker?.code === 'CANARY_UNHEALTHY' || blocker?.code === 'CANARY_FAILED') return !progress?.canaries.includes(nameOf(node!));
   return (
     progress !== undefined &&
     timeBlocker({ policy, rules: rulesOf(policy), shootInfo: view.snapshot.shootInfo, now }, progress) !== undefined

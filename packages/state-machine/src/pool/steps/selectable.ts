@@ -1,11 +1,14 @@
+import { removalTaints } from '../../machine/taints.js';
 import { isUpdatedByGardenlet } from '../../node/gardenlet.js';
+import { isAboutHealth } from '../../policy/blockers.js';
 import { holdBlocker } from '../../policy/hold.js';
+import { setAsideBlocker } from '../../policy/set-aside.js';
 import { own } from '../../readable/own.js';
 import { budgetOf, isFailureBudgetSpent, isLeaving, isRolling, numberLiving, surgeOf, wantedMachines } from '../budget.js';
 import { heldByBudget, nextAsked } from '../budget-turns.js';
 import { nameOf } from '../decision.js';
 import { barrenNodes } from '../nothing-starts.js';
-import { type DeploymentView, hasSlot, type Member } from '../view.js';
+import { type DeploymentView, hasSlot, type Member, type PoolView, setAsideOf, writtenOff } from '../view.js';
 import type { StepContext } from './context.js';
 import type { PassedOver } from './passed-over.js';
 
@@ -50,9 +53,11 @@ export const memberToAsk = (context: StepContext): Member | undefined =>
 /** Why the pool selects no node right now. For `POLICY`, `context.gate().blocker` has the details. */
 export function selectionStop(context: StepContext): SelectionStop | undefined {
   const stop = stopBeforePolicy(context, selectable(context));
-  if (stop !== undefined && stop !== 'NO_FREE_SLOT') return stop;
+  if (stop !== undefined && stop !== 'NO_FREE_SLOT' && stop !== 'NOTHING_TO_SELECT') return stop;
   const { blocker, start, skipped } = context.gate();
-  if (blocker !== undefined) return 'POLICY';
+  // A node that is still coming up counts as away anyway.
+  if (stop === 'NO_FREE_SLOT' && blocker?.code === 'NODE_WORSE' && blocker.until !== undefined) return stop;
+  if (blocker !== undefined && (stop !== 'NOTHING_TO_SELECT' || isAboutHealth(blocker))) return 'POLICY';
   return stop ?? (start.length === 0 && skipped.size > 0 ? 'NOTHING_TO_SELECT' : undefined);
 }
 
@@ -62,18 +67,18 @@ export function stopBeforePolicy(context: StepContext, candidates: readonly Memb
   if (view.isPaused) return 'PAUSED';
   if (!view.isAuto) return 'MANUAL';
   if (isFailureBudgetSpent(view, policy)) return 'FAILURE_BUDGET_SPENT';
-  if (view.deployments.some(isWaitingForSurge)) return 'WAITING_FOR_SURGE';
+  if (view.deployments.some((deployment) => isWaitingForSurge(view, deployment))) return 'WAITING_FOR_SURGE';
   if (candidates.length === 0) return 'NOTHING_TO_SELECT';
   if (budgetOf(view, policy).free === 0) return 'NO_FREE_SLOT';
   return barrenNodes(view, context.now).some(({ waitsUntil }) => waitsUntil !== undefined) ? 'PODS_NOT_STARTING' : undefined;
 }
 
 /** Surge comes first: machines of the new template that were made for it must be up before an old one is taken. */
-function isWaitingForSurge(deployment: DeploymentView): boolean {
+function isWaitingForSurge(view: PoolView, deployment: DeploymentView): boolean {
   if (surgeOf(deployment) === 0 || !isRolling(deployment)) return false;
   return (
     numberLiving(deployment) < wantedMachines(deployment) ||
-    deployment.members.some(({ isUpdated, isAvailable, holdsSlot }) => isUpdated && !isAvailable && !holdsSlot)
+    deployment.members.some((member) => member.isUpdated && !member.isAvailable && !member.holdsSlot && !writtenOff(view).includes(member))
   );
 }
 
@@ -84,7 +89,7 @@ export const passedOver = (member: Member, context: StepContext): PassedOver | u
 function obstacleOf({ node, state, deployment, isScaledDown }: Member, { view, policy, now }: StepContext): PassedOver | undefined {
   if (node === undefined || state === undefined) return undefined;
   if (isScaledDown) return { code: 'SCALED_DOWN', detail: 'the cluster autoscaler chose its machine for deletion' };
-  const hold = holdBlocker(node, now);
+  const hold = setAsideBlocker(setAsideOf(view), nameOf(node)) ?? holdBlocker(node, now);
   if (hold !== undefined) return hold;
   const { cordoned, cordonOwner } = state.marks;
   const blocker = own(view.snapshot.blockers, nameOf(node));
@@ -100,6 +105,3 @@ function obstacleOf({ node, state, deployment, isScaledDown }: Member, { view, p
   }
   return undefined;
 }
-
-/** Set by autoscalers on nodes that they are about to delete. */
-const removalTaints: readonly string[] = ['ToBeDeletedByClusterAutoscaler', 'karpenter.sh/disrupted', 'karpenter.sh/disruption'];

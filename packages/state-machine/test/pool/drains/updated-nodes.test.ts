@@ -6,8 +6,10 @@ import { drive, type PoolDriver } from '../pool-driver.js';
 
 const reportOf = (pool: PoolDriver, policy: PoolPolicy = {}) => explain(pool.world.snapshot(), policy, pool.now());
 
+const uncompared = { compareWithBaseline: false };
+
 /** A pool of three whose first node reported success after ten minutes, with taints that it had before and has now. */
-const afterFirst = (before: readonly Taint[], now: readonly Taint[], policy: PoolPolicy = {}): PoolDriver => {
+const afterFirst = (before: readonly Taint[], now: readonly Taint[], policy: PoolPolicy = uncompared): PoolDriver => {
   const pool = drive(poolBeforeUpdate({ nodes: 3 }), policy);
   pool.patchNode('node-01', { spec: { taints: before } });
   pool.settle();
@@ -19,7 +21,7 @@ const afterFirst = (before: readonly Taint[], now: readonly Taint[], policy: Poo
 };
 const taint = (key: string, effect = 'NoSchedule'): Taint => ({ key, effect });
 
-describe('a node that is updated and takes no pods yet', () => {
+describe('a node without a baseline that is updated and takes no pods yet', () => {
   it.each<[string, readonly Taint[], readonly Taint[], string]>([
     ['keeps its slot: its network agent tainted it', [], [taint('node.cilium.io/agent-not-ready')], 'node-01'],
     ['keeps its slot: something else that came with the update did', [], [taint('example.com/driver-missing', 'NoExecute')], 'node-01'],
@@ -116,9 +118,9 @@ describe('a node that is updated and on which nothing starts', () => {
 describe("after a long update by Gardener's agent, which records no end", () => {
   /** The first node is claimed at 12:00 and reports at 13:30. */
   const afterLongUpdate = (taints: readonly Taint[], pods: readonly Pod[]): PoolDriver => {
-    const begun = drive(poolBeforeUpdate({ nodes: 3 }));
+    const begun = drive(poolBeforeUpdate({ nodes: 3 }), uncompared);
     begun.settle();
-    const pool = drive({ ...begun.world.snapshot(), pods, expected: { checksum: 'new' } });
+    const pool = drive({ ...begun.world.snapshot(), pods, expected: { checksum: 'new' } }, uncompared);
     pool.pass(90);
     const metadata = { labels: { [marks.updateResult]: 'successful' }, annotations: { [marks.appliedChecksum]: 'new' } };
     pool.patchNode('node-01', { metadata, spec: { taints } });

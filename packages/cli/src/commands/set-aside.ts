@@ -1,0 +1,89 @@
+import { isKubeError } from '@gardener-inplace/kube-runtime';
+import { type NodePool, type SetAside, setAsideWrite, type Write } from '@gardener-inplace/state-machine';
+import { type Cluster, withCluster } from '../cluster/cluster.js';
+import { ifVisible } from '../cluster/pool-facts.js';
+import { readVisiblePools } from '../cluster/read-pools.js';
+import type { Call } from '../command-line/command.js';
+import { isPoolName } from '../conductor/access.js';
+import { readLease } from '../conductor/pool-reader.js';
+import { tell } from '../output/harmless.js';
+import { knownPools, narrowPools } from '../pools/find-pool.js';
+import { Problem } from '../problem/problem.js';
+import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
+import { nodeNames } from '../steering/node-names.js';
+import { exitCodeFor } from '../steering/unchanged.js';
+
+const kinds: readonly SetAside['as'][] = ['gone', 'repair', 'accepted'];
+const maxReasonLength = 200;
+/** A rollout writes to the same object. */
+const maxAttempts = 10;
+
+const usage = (detail: string, help: string): Problem => new Problem('USAGE', { where: 'kubectl inplace set-aside', detail, help });
+
+/** Sets one node aside, or takes that back. */
+export async function execute(call: Call): Promise<number> {
+  const [[name = ''], decision, dryRun] = [nodeNames(call), decisionOf(call), dryRunOf(call)];
+  return withCluster(call, async (cluster) => {
+    for (let attempt = 1; ; attempt += 1) {
+      const write = await decide(call, cluster, name, decision);
+      try {
+        if (write !== undefined && dryRun !== 'client') await send(cluster, write, dryRun === 'server');
+      } catch (error) {
+        if (isKubeError(error) && error.code === 409 && attempt < maxAttempts) continue;
+        throw error;
+      }
+      const result = decision === undefined ? 'counts again' : `set aside as ${decision.as}`;
+      tell(call.stdout, `node/${name} ${write === undefined ? 'unchanged' : result + dryRunSuffix(dryRun)}`);
+      return exitCodeFor(call, write !== undefined);
+    }
+  });
+}
+
+function decisionOf({ flags: { because: given, reason, undo } }: Call): SetAside | undefined {
+  if (undo && (given ?? reason) !== undefined) throw usage('--undo cannot be combined with --because or --reason', 'leave them out');
+  if (undo) return undefined;
+  const as = kinds.find((kind) => kind === given);
+  const help = 'pass --because gone (for good), --because repair, or --because accepted (as it is)';
+  if (as === undefined)
+    throw usage(given === undefined ? '--because is required' : `${JSON.stringify(given)} is not a valid value for --because`, help);
+  if (reason !== undefined && reason.length > maxReasonLength)
+    throw usage(`the reason has ${reason.length} characters`, `use at most ${maxReasonLength}`);
+  return { as, reason };
+}
+
+const helps: Readonly<Record<string, string>> = {
+  NOT_IN_SERVICE: 'use --because repair or --because gone',
+  TOO_MANY_SET_ASIDE: 'run kubectl inplace set-aside NODE --undo for nodes that are gone',
+};
+
+async function decide(call: Call, cluster: Cluster, name: string, decision: SetAside | undefined): Promise<Write | undefined> {
+  const loaded = await readVisiblePools(cluster);
+  const visible = [...loaded.pools, ...loaded.nodePools];
+  const { pool: wanted } = call.flags;
+  // A pool that has lost its last node is known by its Lease alone.
+  const isEmpty = wanted !== undefined && isPoolName(wanted) && !visible.some((pool) => pool.name === wanted);
+  const empty: NodePool = { name: wanted ?? '', members: [], isRolling: false, cluster: { nodes: [], pods: [], budgets: [] } };
+  const { pools, nodePools } = isEmpty ? { pools: [], nodePools: [empty] } : narrowPools(loaded, wanted);
+  const results = await Promise.all(
+    [...pools, ...nodePools].map(async (pool) => {
+      const lease = await ifVisible(readLease(cluster, pool.name));
+      return setAsideWrite(pool, name, decision, { lease, now: cluster.now() });
+    }),
+  );
+  const [result, other] = results.filter((each) => each.ok || each.error.code !== 'NODE_UNKNOWN');
+  const where = `node/${name}`;
+  if (result === undefined) {
+    const help = `${knownPools(visible)}; if it was the last node of its pool, name the pool with --pool`;
+    throw new Problem('NODE_UNKNOWN', { where, detail: 'no pool has this node, or misses it', help });
+  }
+  if (other !== undefined) throw usage(`several pools know ${where}`, 'name one with --pool, and its namespace with -n');
+  if (!result.ok) throw new Problem(result.error.code, { where, detail: result.error.detail, help: helps[result.error.code] ?? '' });
+  return result.value;
+}
+
+async function send({ control, target, options }: Cluster, write: Write, dryRun: boolean): Promise<void> {
+  const client = write.store === 'control' ? control : target;
+  if (write.verb === 'create') await client.create(write.resource, write.body, { ...options, dryRun });
+  if (write.verb === 'patch')
+    await client.patch(write.resource, write.object, { type: write.type, body: write.body }, { ...options, dryRun });
+}

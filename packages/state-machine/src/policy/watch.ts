@@ -1,0 +1,150 @@
+import type { Pod } from '@gardener-inplace/api';
+import { nameOf } from '../pool/decision.js';
+import { baselineOf, differences } from './baseline.js';
+import { timestamp } from './calendar.js';
+import type { GateContext, GateNode, Verdict } from './gate-types.js';
+import { type Canary, illnessOf, isReady, lastingNameOf } from './health.js';
+import type { RolloutProgress, Watch } from './progress.js';
+import { hasSoaked } from './rules.js';
+
+/** What the watches may take of the 256 KiB that an object's annotations have. That is about 400 nodes. */
+const maximumCharacters = 60_000;
+/** Updated nodes that are not ready are watched too, but an outage must not fill the record. */
+const maximumIll = 100;
+
+export interface Watching {
+  readonly watches: ReadonlyMap<string, Watch>;
+  readonly verdicts: ReadonlyMap<string, Verdict>;
+}
+
+type Outcome = readonly [watch?: Watch, verdict?: Verdict];
+
+const uidOf = ({ node }: GateNode): string => node.metadata?.uid ?? '';
+
+/** Follows each node from its slot until it is back and no worse than before. A node without a watch is nobody's concern. */
+export function watchNodes(context: GateContext, progress: RolloutProgress, stored: readonly Watch[]): Watching {
+  const watches = new Map<string, Watch>();
+  const verdicts = new Map<string, Verdict>();
+  for (const before of [...stored, ...adopt(context, progress, stored)]) {
+    const [watch, verdict] = follow(context, progress, before);
+    if (watch !== undefined) watches.set(watch.name, watch);
+    if (verdict !== undefined) verdicts.set(before.name, verdict);
+  }
+  return { watches, verdicts };
+}
+
+/** The watch of a node that gets its slot. One that is still worse from an earlier update keeps the baseline from before that. */
+export function newWatch({ podsOn, rules, now }: GateContext, found: GateNode, earlier?: Watch): Watch {
+  const name = nameOf(found.node);
+  const baseline = earlier?.baseline ?? baselineOf(found.node, podsOn(name), rules);
+  return { name, uid: uidOf(found), startedAt: now, state: 'updating', baseline };
+}
+
+/** Returns a function that says whether one more watch fits into the record, and counts it. */
+export function createRoomCheck(watches: Iterable<Watch>): (watch: Watch) => boolean {
+  const baselines = new Set<string>();
+  let used = 0;
+  const fits = ({ baseline, ...watch }: Watch): boolean => {
+    const text = JSON.stringify(baseline) ?? '';
+    used += JSON.stringify(watch).length + (baselines.has(text) ? 0 : text.length);
+    baselines.add(text);
+    return used <= maximumCharacters;
+  };
+  for (const watch of watches) fits(watch);
+  return fits;
+}
+
+/** Watches for updates that something else started, or an earlier release, and for updated nodes that are no longer ready. */
+function adopt(context: GateContext, { canaries }: RolloutProgress, stored: readonly Watch[]): readonly Watch[] {
+  const known = new Set(stored.map(({ name }) => name));
+  const unknown = (nodes: readonly GateNode[]) => nodes.filter(({ node }) => !known.has(nameOf(node)) && known.add(nameOf(node)));
+  const watchOf = (found: GateNode, state: Watch['state']): Watch =>
+    found.isUntouched === true ? newWatch(context, found) : { name: nameOf(found.node), uid: uidOf(found), startedAt: context.now, state };
+  const back = canaries.flatMap((name) => context.nodeNamed(name) ?? []).filter(({ state }) => state === 'done');
+  const running = context.nodes.filter(({ state }) => state === 'updating' || state === 'failed');
+  const ill = context.nodes.filter(({ state, isUpdated, node }) => state === 'done' && isUpdated === true && !isReady(node));
+  const room = maximumIll - stored.filter(({ state }) => state === 'ill' || state === 'gone').length;
+  const adopted = [
+    ...unknown(back).map((found) => watchOf(found, 'back')),
+    ...unknown(running).map((found) => watchOf(found, 'updating')),
+    ...unknown(ill)
+      .slice(0, Math.max(0, room))
+      .map((found) => watchOf(found, 'ill')),
+  ];
+  return adopted.length === 0 ? [] : adopted.filter(createRoomCheck(stored));
+}
+
+function follow(context: GateContext, progress: RolloutProgress, watch: Watch): Outcome {
+  const { name, state, hasFailed } = watch;
+  const removal = context.removalOf?.(name);
+  const isWell = state === 'back' || state === 'waiting' || (state === 'updating' && hasFailed !== true);
+  if (context.setAside?.has(name) || removal === 'elsewhere' || (removal === 'intended' && isWell)) return [];
+  const found = context.nodeNamed(name);
+  if (found === undefined) return followAbsent(context, progress, watch);
+  const isSameNode = uidOf(found) === watch.uid;
+  if (!isSameNode && (found.state === 'waiting' || (found.state === 'done' && found.hasSuccess !== true)))
+    return followAbsent(context, progress, watch, found);
+  const present: Watch = { ...watch, uid: uidOf(found), since: undefined, hasFailed: found.state === 'failed' };
+  const worse = watch.baseline === undefined ? [] : differences(watch.baseline, found, context.podsOn(name), context.rules);
+
+  if (found.state === 'waiting') {
+    if (found.isPending === true) return [{ ...present, state: 'updating' }];
+    return worse.length > 0 ? [{ ...present, state: 'waiting' }] : [];
+  }
+  const isCompared = found.state === 'done' || (found.state === 'updating' && found.isReturning === true);
+  if (isCompared && worse.length > 0) {
+    const since = (state === 'worse' ? watch.since : undefined) ?? context.now;
+    const others = worse.length > 3 ? ` and ${worse.length - 3} more` : '';
+    const cause = `is worse than before its update: ${worse.slice(0, 3).join(', ')}${others}`;
+    const verdict = verdictAt(context, 'NODE_WORSE', cause, Date.parse(since) + context.rules.recovery);
+    // Never taken back while the node is worse, or conductors with different timeouts would overwrite each other.
+    return [{ ...present, state: 'worse', since, hasFailed: verdict.isFailed || (state === 'worse' && hasFailed) }, verdict];
+  }
+  if (found.state !== 'done') return [{ ...present, state: 'updating', ...(!isSameNode && { startedAt: context.now }) }];
+  const isCanary = progress.canaries.includes(name);
+  const isIll = isCanary ? illnessOf(canaryOf(context, progress, watch), context.time) !== undefined : !isReady(found.node);
+  return [{ ...present, state: isIll ? 'ill' : 'back' }];
+}
+
+/** The watched node does not exist. `successor` has its name, but nothing shows that it has the update. */
+function followAbsent(context: GateContext, progress: RolloutProgress, watch: Watch, successor?: GateNode): Outcome {
+  if (watch.state === 'waiting' || (watch.state === 'back' && !isMissed(context, progress, watch.name, successor))) return [];
+  const state = watch.state === 'updating' || watch.state === 'lost' ? 'lost' : 'gone';
+  const since = watch.since ?? context.now;
+  const deadline = state === 'lost' ? context.deadlineOf?.(watch.startedAt, since) : undefined;
+  const end = watch.hasFailed === true ? -Infinity : (deadline ?? Date.parse(since) + context.rules.recovery);
+  const when = state === 'lost' ? 'during its update' : 'after its update, and was not known to be healthy';
+  const cause = `disappeared ${when}${successor === undefined ? '' : ', and has registered again without proof of that update'}`;
+  const verdict = verdictAt(context, 'NODE_LOST', cause, end);
+  return [{ ...watch, state, since, hasFailed: verdict.isFailed }, verdict];
+}
+
+/** Whether a node that was healthy when it was last seen counts as lost all the same. */
+function isMissed({ removalOf, nodes, rules }: GateContext, progress: RolloutProgress, name: string, successor?: GateNode): boolean {
+  const removal = removalOf?.(name);
+  if (removal === 'unexplained') return true;
+  const isSoaking = progress.canaries.includes(name) && !hasSoaked(progress, rules) && nodes.some(({ state }) => state === 'waiting');
+  return isSoaking && (removal === 'unseen' || successor !== undefined);
+}
+
+const verdictAt = ({ time }: GateContext, code: Verdict['code'], cause: string, end: number): Verdict =>
+  time >= end ? { code, cause, isFailed: true } : { code, cause, isFailed: false, until: timestamp(end) };
+
+/** The pods on an updated node, without those that were broken before the update or that the policy lets change. */
+export function judgedPods({ podsOn, rules }: GateContext, { broken = [] }: RolloutProgress, name: string, watch?: Watch): readonly Pod[] {
+  const excused = new Set([...broken, ...(watch?.baseline?.unready ?? [])]);
+  return podsOn(name).filter((pod) => !excused.has(lastingNameOf(pod)) && !rules.mayChange(lastingNameOf(pod)));
+}
+
+export const canaryOf = (context: GateContext, progress: RolloutProgress, watch: Watch): Canary => ({
+  node: context.nodeNamed(watch.name)!.node,
+  pods: judgedPods(context, progress, watch.name, watch),
+  startedAt: Date.parse(watch.startedAt),
+});
+
+/** One sentence about a node: the cause, and what happens next or what to do. */
+export function verdictText(name: string, { code, cause, until }: Verdict): string {
+  if (until !== undefined) return `${name} ${cause}; it keeps its slot, and counts as failed from ${until}`;
+  const help = code === 'NODE_WORSE' ? 'repair it, name the change under mayChange in the policy' : 'bring it back';
+  return `${name} ${cause}; ${help}, or run kubectl inplace set-aside ${name}`;
+}

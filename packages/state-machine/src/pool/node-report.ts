@@ -1,0 +1,42 @@
+import type { AgentProblem } from '../node/agent-problems.js';
+import type { Finding } from '../node/lint.js';
+import type { Phase } from '../node/phase.js';
+import type { Reason } from './reasons.js';
+
+/** The state of one node and what it is waiting for. */
+export interface NodeReport {
+  readonly node: string;
+  /** The node that the machine names, if its Node object was not found; `node` is then empty. */
+  readonly missingNode?: string;
+  readonly machine: string;
+  readonly zone: string;
+  readonly phase: Phase;
+  readonly isUpdated: boolean;
+  /** Stable code of what it waits for. */
+  readonly waitsFor: string;
+  /** One sentence with the cause and what to do. */
+  readonly detail: string;
+  /** Only from `explainNodePool`: the agent has not reported within the policy's `updateTimeout`, so the update may be retried. */
+  readonly isTimedOut?: boolean;
+  /** Pods, as `namespace/name`, that their own controllers are still moving although the node is not being drained. */
+  readonly evacuations: readonly string[];
+  readonly findings: readonly Finding[];
+  /** What the node's agent reports as wrong. Absent if there is nothing. */
+  readonly agentProblems?: readonly AgentProblem[];
+  /** Warnings about pods that a drain would disrupt or wait for. `checkDrain` returns them as data. */
+  readonly notes: readonly string[];
+}
+
+/** The line of a node that no longer exists. */
+export const lostNodeReport = (node: string, [waitsFor, detail]: Reason): NodeReport => ({
+  node,
+  machine: '',
+  zone: '',
+  phase: 'Idle',
+  isUpdated: false,
+  waitsFor,
+  detail,
+  evacuations: [],
+  findings: [],
+  notes: [],
+});

@@ -1,0 +1,104 @@
+// Exported functions that serve both planners. They check the caller's objects, which the planners do not repeat.
+import { type Node, type ObjectMeta, requireOptions, requireTimestamp, type Result } from '@gardener-inplace/api';
+import { readConductorRecord } from '../conductor/record.js';
+import type { ConductorSnapshot } from '../conductor/types.js';
+import { leaseWrite } from '../conductor/writes.js';
+import { type NodePool, poolNodeOf } from '../node-pool/node-pool.js';
+import { timestamp } from '../policy/calendar.js';
+import { parseProgress, type RolloutProgress } from '../policy/progress.js';
+import * as aside from '../policy/set-aside.js';
+import { type AwaitedWorkload, workloadsToRead } from '../policy/workloads.js';
+import { deploymentPatch, nameOf } from '../pool/decision.js';
+import type { NamedPool } from '../pool/pool-snapshots.js';
+import { poolRecordOf } from '../pool/record.js';
+import { nodeNameOf, viewPool } from '../pool/view.js';
+import type { Write } from '../pool/write.js';
+import { readableMetadata, readablePod } from '../readable/objects.js';
+import { readSnapshot, type SnapshotInput } from '../readable/snapshot.js';
+
+function conductorProgress(lease: ConductorSnapshot['lease']): RolloutProgress | undefined {
+  const stored = readConductorRecord(lease);
+  return stored.ok ? parseProgress(stored.value?.progress) : undefined;
+}
+
+/**
+ * For `waitForPods`: the workloads that have fewer pods than before the last wave, at most 100. Read them, and put their `spec.replicas`
+ * into the snapshot's `replicas`. Otherwise the rollout cannot tell a scale-down from pods that are not created, and waits for an hour.
+ *
+ * @example planConductor({ ...snapshot, replicas: await readReplicas(client, awaitedWorkloads(snapshot)) }, policy, new Date())
+ */
+export function awaitedWorkloads(pool: SnapshotInput | Pick<ConductorSnapshot, 'lease' | 'pods'>): readonly AwaitedWorkload[] {
+  if ('lease' in pool) {
+    const progress = conductorProgress(pool.lease);
+    return progress?.workloadFacts === undefined ? [] : workloadsToRead(progress, pool.pods.map(readablePod));
+  }
+  const { deployments, pods = [], otherPods = [] } = readSnapshot(pool).snapshot;
+  const progress = poolRecordOf(deployments)?.progress;
+  return progress?.workloadFacts === undefined ? [] : workloadsToRead(progress, [...pods, ...otherPods]);
+}
+
+/** These keep the annotation small enough to share an object with a record. */
+const maximumSetAside = 50;
+const longestReason = 200;
+
+/** Where a pool's decisions are stored, and what they may be about. */
+interface Place {
+  readonly holders: readonly (ObjectMeta | undefined)[];
+  readonly nodes: readonly Node[];
+  /** Also the names of nodes that only a Machine knows. */
+  readonly names: readonly string[];
+  readonly progress: RolloutProgress | undefined;
+  readonly write: (annotations: Readonly<Record<string, string>>) => Write;
+}
+
+function placeOf(pool: NamedPool | NodePool, name: string, lease: ConductorSnapshot['lease']): Place {
+  const view = 'snapshot' in pool ? viewPool(pool.snapshot) : undefined;
+  const nodes = 'snapshot' in pool ? view!.snapshot.nodes : pool.members.map(({ node }) => node);
+  const known = { nodes, names: [...nodes.map(nameOf), ...(view?.members.map(nodeNameOf) ?? [])] };
+  if (view?.holder === undefined || !view.isAuto) {
+    const metadata = lease && readableMetadata(lease);
+    return { ...known, holders: [metadata], progress: conductorProgress(lease), write: (each) => leaseWrite(pool.name, metadata, each) };
+  }
+  const holder =
+    view.snapshot.deployments.find(({ metadata }) => aside.readSetAside(metadata).some(([each]) => each === name)) ?? view.holder;
+  const write: Place['write'] = (annotations) => deploymentPatch(holder, { metadata: { annotations } });
+  return { ...known, holders: [holder.metadata], progress: view.record?.progress, write };
+}
+
+const refused = (code: string, value: string, detail: string): Result<never> => ({ ok: false, error: { code, value, detail } });
+
+/**
+ * The write that sets a node aside, or takes that back if `decision` is undefined. Rollouts then go on without the node: it is not
+ * started, is no failure and no canary, and takes no slot. The node need not exist any more. The value is undefined if nothing changes.
+ *
+ * @param options.lease the conductor's Lease, for a manual pool; undefined if it does not exist
+ * @returns the error `NODE_UNKNOWN`, `NOT_IN_SERVICE` for a node that cannot be accepted, or `TOO_MANY_SET_ASIDE` beyond 50 nodes
+ * @example setAsideWrite(pool, 'gpu-3', { as: 'repair', reason: 'waiting for a mainboard' }, { now: new Date(), lease })
+ */
+export function setAsideWrite(
+  pool: NamedPool | NodePool,
+  name: string,
+  decision: aside.SetAside | undefined,
+  options: Partial<Pick<ConductorSnapshot, 'lease'>> & { readonly now: string | Date },
+): Result<Write | undefined> {
+  requireOptions('setAsideWrite', options, ['now']);
+  const at = timestamp(Math.floor(Date.parse(requireTimestamp(options.now, 'setAsideWrite: now')) / 1000) * 1000);
+  if (decision !== undefined && !Object.hasOwn(aside.setAsideKinds, decision.as))
+    throw new TypeError(`setAsideWrite: "as" must be one of ${Object.keys(aside.setAsideKinds).join(', ')}`);
+  const { holders, nodes, names, progress, write } = placeOf(pool, name, options.lease);
+  const entries = new Map(aside.setAsideNodes(holders, nodes, progress));
+  const before = entries.get(name);
+  const node = nodes.find((each) => nameOf(each) === name);
+  const uid = aside.knownUid(name, node, progress) ?? before?.uid;
+  if (before === undefined && uid === undefined && !names.includes(name)) return refused('NODE_UNKNOWN', name, 'the pool has no such node');
+  const reason = decision?.reason?.slice(0, longestReason) || undefined;
+  if (before?.as === decision?.as && before?.reason === reason) return { ok: true, value: undefined };
+  const found = node && poolNodeOf(node);
+  if (decision?.as === 'accepted' && (found?.phase !== 'Idle' || found.away !== undefined))
+    return refused('NOT_IN_SERVICE', name, 'only a node that is in service and needs no update can be accepted as it is');
+  if (decision === undefined) entries.delete(name);
+  else entries.set(name, { as: decision.as, reason, at, uid, updatedAt: decision.as === 'accepted' ? found?.updatedAt : undefined });
+  if (decision !== undefined && entries.size > maximumSetAside)
+    return refused('TOO_MANY_SET_ASIDE', name, `${maximumSetAside} nodes of the pool are set aside already`);
+  return { ok: true, value: write({ [aside.setAsideAnnotation]: JSON.stringify(Object.fromEntries(entries)) }) };
+}
