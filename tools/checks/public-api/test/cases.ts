@@ -171,6 +171,11 @@ export const harmless: readonly Omit<Case, 'told'>[] = [
     before: 'export declare function f(a: string): void;',
     after: 'export declare function f(a: string | number, b?: number): void;',
   },
+  {
+    title: 'a parameter is new beside one whose type depends on a type parameter',
+    before: 'interface Kinds { a: 1 }\nexport declare function f<K extends keyof Kinds>(found: Kinds[K] | undefined): void;',
+    after: 'interface Kinds { a: 1 }\nexport declare function f<K extends keyof Kinds>(found: Kinds[K] | undefined, b?: 1): void;',
+  },
   { title: 'an option is new', before: `${options}\n${act}`, after: `${options.replace(' }', '; readonly kind?: string }')}\n${act}` },
   {
     title: 'a list of codes grows',

@@ -11,6 +11,7 @@ import {
   isAnyObject,
   isAnything,
   isCode,
+  isDeferred,
   isNever,
   isObject,
   isOptional,
@@ -67,6 +68,7 @@ export function createComparison(trees: Trees): Comparison {
     for (const part of alternativesOf(source)) {
       if (targets.some((each) => each.id === part.id)) continue;
       if (isTypeParameter(part) && targets.some(isTypeParameter)) continue;
+      if (isDeferred(part) && targets.some((each) => textOf(checker, each) === textOf(checker, part))) continue;
       if (role === 'gives' && isCode(part) && targets.some(isCode)) continue;
       if (!isObject(part)) {
         if (!checker.isTypeAssignableTo(part, target)) tell(place, lost(part, target, role));

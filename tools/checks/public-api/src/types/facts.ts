@@ -9,6 +9,8 @@ const nonPrimitive = 131_072;
 const never = 262_144;
 const typeParameter = 524_288;
 const object = 1_048_576;
+const indexedAccess = 33_554_432;
+const conditional = 67_108_864;
 const intersection = 268_435_456;
 const optional = 16_777_216;
 const typeName = 32 | 64 | 384 | 524_288;
@@ -26,6 +28,8 @@ export const isObject = has(object | intersection);
 export const isAnyObject = has(nonPrimitive);
 export const isNever = has(never);
 export const isTypeParameter = has(typeParameter);
+/** Such as `Kinds[Kind]`: it depends on a type parameter, so the compiler cannot compare it with its counterpart. */
+export const isDeferred = has(indexedAccess | conditional);
 
 /** `NO_FREE_SLOT`: codes of reasons and problems are meant to grow, and come with a text that explains those that a program doesn't know. */
 export const isCode = (type: Type): boolean =>
