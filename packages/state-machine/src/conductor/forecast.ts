@@ -21,14 +21,14 @@ export function forecastConductor(
 ): RolloutForecast {
   const now = requireTimestamp(assumptions?.now, 'forecastConductor: now');
   const view = viewConductor('forecastConductor', snapshot, policy, now);
-  const { pods, budgets, maxUnavailable } = view;
+  const { pods, budgets, volumes, maxUnavailable } = view;
   // The simulation has its own model of disruption budgets, in which they recover.
   const { byNode } = findObstacles(view.nodes, { pods: [], budgets: [] }, policy);
   const started = new Map([...view.started].map(([name, slot]) => [name, { ...slot, isSuperseded: false }]));
   const nodes = gateNodes({ ...view, started }, (name) => byNode.has(name));
   const progress = gateProgress(view);
   return simulateNodes(
-    { nodes, pods, budgets, policy: { ...withPodHold(policy), maxUnavailable }, progress, shootInfo: snapshot.shootInfo },
+    { nodes, pods, budgets, volumes, policy: { ...withPodHold(policy), maxUnavailable }, progress, shootInfo: snapshot.shootInfo },
     { ...assumptions, now },
   );
 }

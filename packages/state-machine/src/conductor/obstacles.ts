@@ -1,8 +1,13 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { allowedBy, asksBudgets, blockerOf, budgetName, indexBudgets, lastingRefusal, passesUnready } from '../drain/budgets.js';
+import { causeOf, lastingRefusal } from '../drain/budgets.js';
+import { type Eviction, indexEvictions, Reservations, tooLittleRoom } from '../drain/evictions.js';
+import type { PersistentVolume } from '../drain/local-volumes.js';
+import { type Override, standingBlocker } from '../drain/override.js';
+import { groupBy } from '../node-pool/node-objects.js';
 import { isUpdatedByGardenlet } from '../node/gardenlet.js';
 import type { PoolPolicy } from '../pool/policy.js';
-import { isWaiting, type ObservedNode } from './observe.js';
+import { isWaiting, type ObservedNode, observeNode } from './observe.js';
+import type { ConductorRecord } from './record.js';
 import type { ConductorBlocker } from './types.js';
 
 /** What keeps waiting nodes from starting, apart from the limit and the rollout policy. */
@@ -15,12 +20,10 @@ export interface Obstacles {
 interface Workloads {
   readonly pods: readonly Pod[];
   readonly budgets: readonly PodDisruptionBudget[];
-}
-
-/** A pod that a drain evicts, with the budgets that have to allow it. */
-interface Eviction {
-  readonly pod: Pod;
-  readonly budgets: readonly PodDisruptionBudget[];
+  readonly volumes?: readonly PersistentVolume[];
+  /** The nodes of other pools. Their drains use the same budgets. */
+  readonly otherNodes?: readonly Node[];
+  readonly record?: ConductorRecord | undefined;
 }
 
 /**
@@ -28,46 +31,26 @@ interface Eviction {
  * timeout. So a node is selected only if its drain can begin right away.
  */
 export function findObstacles(nodes: readonly ObservedNode[], workloads: Workloads, policy: PoolPolicy): Obstacles {
-  const evictions = evictionsByNode(nodes, workloads);
-  const budgetsOn = (node: string): readonly PodDisruptionBudget[] => (evictions.get(node) ?? []).flatMap(({ budgets }) => budgets);
-  const reserve = (reserved: Map<PodDisruptionBudget, number>, node: string): void => {
-    for (const budget of budgetsOn(node)) reserved.set(budget, (reserved.get(budget) ?? 0) + 1);
-  };
-  const exhausted = (reserved: ReadonlyMap<PodDisruptionBudget, number>, node: string): PodDisruptionBudget | undefined =>
-    budgetsOn(node).find((budget) => (reserved.get(budget) ?? -1) >= (allowedBy(budget) ?? 1));
-
-  const draining = new Map<PodDisruptionBudget, number>();
-  for (const { name, step } of nodes) if (step === 'selected' || step === 'draining') reserve(draining, name);
+  const { pods, budgets, volumes, otherNodes = [], record } = workloads;
+  const all = [...nodes, ...(budgets.length === 0 ? [] : otherNodes.map(observeNode))];
+  const podsByNode = groupBy(pods, ({ spec }) => spec?.nodeName);
+  const evictions = indexEvictions({ nodes: all.map(({ node }) => node), podsOn: (name) => podsByNode.get(name) ?? [], budgets, volumes });
+  const draining = all.filter(({ step }) => step === 'selected' || step === 'draining').map(({ name }) => name);
+  const reservations = new Reservations(evictions.on, draining);
+  const override = { budgets: policy.drainDespiteImpossibleBudgets, rolloutStart: record && rolloutStart(record) };
 
   const byNode = new Map<string, ConductorBlocker>();
   for (const seen of nodes.filter(isWaiting)) {
-    const blocker = nodeObstacle(seen) ?? podObstacle(evictions.get(seen.name) ?? [], policy) ?? inUse(exhausted(draining, seen.name));
+    const blocker =
+      nodeObstacle(seen) ?? podObstacle(evictions.on(seen.name), override) ?? inUse(reservations.shortage(seen.name), draining);
     if (blocker !== undefined) byNode.set(seen.name, blocker);
   }
-  return {
-    byNode,
-    *admit(ordered) {
-      const reserved = new Map(draining);
-      for (const node of ordered) {
-        const name = node.metadata?.name ?? '';
-        if (exhausted(reserved, name) !== undefined) continue;
-        reserve(reserved, name);
-        yield node;
-      }
-    },
-  };
+  return { byNode, admit: (ordered) => new Reservations(evictions.on, draining).admit(ordered) };
 }
 
-function evictionsByNode(nodes: readonly ObservedNode[], { pods, budgets }: Workloads): ReadonlyMap<string, readonly Eviction[]> {
-  const budgetsOf = indexBudgets(budgets);
-  const byNode = new Map<string, Eviction[]>(nodes.filter(({ isCandidate }) => isCandidate).map(({ name }) => [name, []]));
-  for (const pod of pods) {
-    const onNode = byNode.get(pod.spec?.nodeName ?? '');
-    const covering = onNode !== undefined && asksBudgets(pod) ? budgetsOf(pod) : [];
-    if (covering.length > 1 || covering.some((budget) => !passesUnready(pod, budget))) onNode?.push({ pod, budgets: covering });
-  }
-  return byNode;
-}
+/** Updates that began before the pool was changed again count too. */
+const rolloutStart = (record: ConductorRecord): number =>
+  Math.min(...[record, ...record.slots].map(({ startedAt }) => Date.parse(startedAt)));
 
 /** machine-controller-manager uncordons every node that it has updated, and force-drains one that is not Ready. */
 function nodeObstacle({ node, outOfService }: ObservedNode): ConductorBlocker | undefined {
@@ -78,17 +61,18 @@ function nodeObstacle({ node, outOfService }: ObservedNode): ConductorBlocker | 
   return isScaledDown ? { code: 'MANAGED_ELSEWHERE', detail: 'the cluster autoscaler is removing this node' } : undefined;
 }
 
-function podObstacle(evictions: readonly Eviction[], policy: PoolPolicy): ConductorBlocker | undefined {
-  for (const { pod, budgets } of evictions) {
-    const blocker = blockerOf(pod, budgets);
-    if (blocker === undefined) continue;
-    const detail = `pod ${blocker.pod}: ${blocker.detail} (${blocker.budgets.join(', ')})`;
-    if (blocker.code === 'BUDGET_USED_UP')
-      return { code: 'BUDGET_IN_USE', detail: budgets.some(lastingRefusal) ? `${detail}; ${blocker.help}` : detail };
-    if (policy.drainDespiteImpossibleBudgets !== true) return { code: 'DRAIN_IMPOSSIBLE', detail: `${detail}; ${blocker.help}` };
+function podObstacle(evictions: readonly Eviction[], override: Override): ConductorBlocker | undefined {
+  for (const eviction of evictions) {
+    const standing = standingBlocker(eviction, override);
+    if (standing !== undefined) return { code: 'DRAIN_IMPOSSIBLE', detail: `${causeOf(standing)}; ${standing.help}` };
+    const { blocker, budgets } = eviction;
+    if (blocker?.code === 'BUDGET_USED_UP')
+      return { code: 'BUDGET_IN_USE', detail: budgets.some(lastingRefusal) ? `${causeOf(blocker)}; ${blocker.help}` : causeOf(blocker) };
   }
   return undefined;
 }
 
-const inUse = (budget: PodDisruptionBudget | undefined): ConductorBlocker | undefined =>
-  budget && { code: 'BUDGET_IN_USE', detail: `the disruption budget ${budgetName(budget)} is needed for nodes that are being drained` };
+function inUse(shortage: ReturnType<Reservations['shortage']>, draining: readonly string[]): ConductorBlocker | undefined {
+  const why = draining.length > 0 ? 'is needed for nodes that are being drained' : tooLittleRoom;
+  return shortage && { code: 'BUDGET_IN_USE', detail: `the disruption budget ${shortage.budget} ${why}` };
+}

@@ -9,12 +9,17 @@ export interface ConductorSnapshot {
   readonly pool: string;
   /** The Lease named by `conductorLease`, or `undefined` if it does not exist. */
   readonly lease: Input<ConductorLease> | undefined;
-  /** To apply a plan, list these from the API server after reading the Lease, not from a cache. Nodes of other pools are ignored. */
+  /**
+   * To apply a plan, list the pool's nodes from the API server after reading the Lease, not from a cache. Add those of other pools: their
+   * drains use the same disruption budgets.
+   */
   readonly nodes: readonly Input<Node>[];
   /** Pods of all nodes. May come from a cache. */
   readonly pods: readonly Input<Pod>[];
   /** May come from a cache. */
   readonly budgets: readonly Input<PodDisruptionBudget>[];
+  /** PersistentVolumes, to skip a node whose drain can only end by force. May come from a cache. Default: not checked. */
+  readonly volumes?: readonly object[] | undefined;
   /** The `data` of the ConfigMap `kube-system/shoot-info`. Needed for `window: shoot`. */
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
 }

@@ -1,4 +1,5 @@
-import { marks, type Pod, type PodDisruptionBudget, requireOptions, resolveIntOrPercent } from '@gardener-inplace/api';
+import { marks, type Node, type Pod, type PodDisruptionBudget, requireOptions, resolveIntOrPercent } from '@gardener-inplace/api';
+import type { PersistentVolume } from '../drain/local-volumes.js';
 import { readNodeObjects } from '../node-pool/node-objects.js';
 import { checkPolicy } from '../policy/check.js';
 import type { GateNode } from '../policy/gate-types.js';
@@ -15,6 +16,9 @@ export interface ConductorView {
   readonly nodes: readonly ObservedNode[];
   readonly pods: readonly Pod[];
   readonly budgets: readonly PodDisruptionBudget[];
+  readonly volumes: readonly PersistentVolume[];
+  /** The nodes of other pools. */
+  readonly otherNodes: readonly Node[];
   readonly maxUnavailable: number;
   readonly deadlineMilliseconds: number;
   readonly stored: ReturnType<typeof readConductorRecord>;
@@ -28,7 +32,8 @@ export interface ConductorView {
 export function viewConductor(caller: string, snapshot: ConductorSnapshot, policy: PoolPolicy, now: string): ConductorView {
   requireOptions(caller, snapshot, ['pool', 'nodes', 'pods', 'budgets'], ['lease']);
   requireValid(caller, policy);
-  const { nodes: all, pods, budgets } = readNodeObjects(caller, snapshot);
+  const { nodes: all, pods, budgets, volumes } = readNodeObjects(caller, snapshot);
+  const otherNodes = all.filter(({ metadata }) => metadata?.labels?.[marks.pool] !== snapshot.pool);
   const nodes = all
     .filter(({ metadata }) => metadata?.labels?.[marks.pool] === snapshot.pool)
     .map(observeNode)
@@ -44,7 +49,7 @@ export function viewConductor(caller: string, snapshot: ConductorSnapshot, polic
   const slots = record?.slots ?? [];
   const pending = new Set(slots.filter((slot) => isPending(slot, byName.get(slot.node))).map(({ node }) => node));
   const started = new Map(slots.filter(({ node }) => !pending.has(node)).map((slot) => [slot.node, slot]));
-  return { nodes, pods, budgets, ...limits, stored, record, started, pending };
+  return { nodes, pods, budgets, volumes, otherNodes, ...limits, stored, record, started, pending };
 }
 
 /** A misspelt key would drop a window or a soak without notice. `resolvePolicy` checks the timeouts, and its result is accepted too. */

@@ -1,9 +1,11 @@
 import { requireOptions, type Input, type Node, type Pod } from '@gardener-inplace/api';
 import { indexBudgets } from '../drain/budgets.js';
+import { indexEvictions } from '../drain/evictions.js';
+import { indexLocalClaims, readVolumes } from '../drain/local-volumes.js';
 import { podName, podsToDrain } from '../drain/pods.js';
 import { groupBy, isReady, type NodeObjects, readNodeObjects } from '../node-pool/node-objects.js';
+import type { NodePool } from '../node-pool/node-pool.js';
 import { isServing } from './budget-status.js';
-import { indexLocalClaims } from './local-volumes.js';
 import { checksFor, controllerOf, type DrainFacts, type DrainRisk } from './risks.js';
 
 export interface DrainCheckOptions {
@@ -13,7 +15,7 @@ export interface DrainCheckOptions {
   readonly drainTimeoutMilliseconds?: number | undefined;
   /** The declared features that a pod needs; see `requiredForScheduling` in `declared-features`. Default: features are not checked. */
   readonly requiredFeatures?: ((pod: Pod) => readonly string[]) | undefined;
-  /** The cluster's PersistentVolumes, to find pods that are tied to their node. Default: they are not checked. */
+  /** The cluster's PersistentVolumes, to find pods that are tied to their node. Default: the `volumes` of the objects. */
   readonly persistentVolumes?: readonly object[] | undefined;
 }
 
@@ -45,16 +47,22 @@ export const risksOf = (pods: readonly Pod[], facts: DrainFacts): readonly Drain
       .map((risk) => ({ node: nodeOf(pod), pod: podName(pod), ...risk })),
   );
 
-export const drainFacts = (
-  { nodes, pods, budgets }: Required<NodeObjects>,
-  { drainTimeoutMilliseconds, requiredFeatures = () => [], persistentVolumes = [] }: Omit<DrainCheckOptions, 'nodeNames'> = {},
-): DrainFacts => ({
-  drainTimeoutMilliseconds,
-  budgetsOf: indexBudgets(budgets),
-  replicasOf: indexReplicas(pods),
-  localClaims: indexLocalClaims(persistentVolumes, nodes),
-  missingFeatures: indexFeatures(nodes, requiredFeatures),
-});
+export function drainFacts(
+  { nodes, pods, budgets, volumes: given = [] }: NodePool['cluster'],
+  { drainTimeoutMilliseconds, requiredFeatures = () => [], persistentVolumes }: Omit<DrainCheckOptions, 'nodeNames'> = {},
+): DrainFacts {
+  const volumes = persistentVolumes === undefined ? given : readVolumes(persistentVolumes);
+  const podsByNode = groupBy(pods, nodeOf);
+  const evictions = indexEvictions({ nodes, podsOn: (name) => podsByNode.get(name) ?? [], budgets, volumes });
+  return {
+    drainTimeoutMilliseconds,
+    budgetsOf: indexBudgets(budgets),
+    deadlockOf: (pod) => (volumes.length === 0 ? undefined : evictions.on(nodeOf(pod)).find((each) => each.pod === pod)?.deadlock),
+    replicasOf: indexReplicas(pods),
+    localClaims: indexLocalClaims(volumes, nodes),
+    missingFeatures: indexFeatures(nodes, requiredFeatures),
+  };
+}
 
 const nodeOf = ({ spec }: Pod): string => spec?.nodeName ?? '';
 

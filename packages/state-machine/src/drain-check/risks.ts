@@ -1,5 +1,5 @@
 import type { OwnerReference, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { blockerOf, lastingRefusal } from '../drain/budgets.js';
+import { blockerOf, type DrainBlocker, lastingRefusal } from '../drain/budgets.js';
 import { graceOf } from '../drain/grace.js';
 import { doNotDisturbMark } from './do-not-disturb.js';
 
@@ -31,6 +31,8 @@ export interface DrainRisk {
 export interface DrainFacts {
   readonly drainTimeoutMilliseconds: number | undefined;
   readonly budgetsOf: (pod: Pod) => readonly PodDisruptionBudget[];
+  /** Set if more pods are tied to the pod's node than its budget ever allows to be away. */
+  readonly deadlockOf: (pod: Pod) => DrainBlocker | undefined;
   /** Where the ready pods of the pod's workload run. Undefined if not all pods of the cluster are known. */
   readonly replicasOf: (pod: Pod) => { readonly count: number; readonly nodes: ReadonlySet<string> } | undefined;
   /** The pod's claims whose volumes no other node can mount. */
@@ -44,7 +46,12 @@ type Check = (pod: Pod, facts: DrainFacts) => Omit<DrainRisk, 'node' | 'pod'> | 
 export const controllerOf = ({ metadata }: Pod): OwnerReference | undefined =>
   metadata?.ownerReferences?.find(({ controller }) => controller === true);
 
-const budget: Check = (pod, { budgetsOf }) => {
+const budget: Check = (pod, { budgetsOf, deadlockOf }) => {
+  const deadlock = deadlockOf(pod);
+  if (deadlock !== undefined) {
+    const detail = `can only leave by force: ${deadlock.detail} (${deadlock.budgets.join(', ')})`;
+    return { kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks', detail, help: deadlock.help };
+  }
   const budgets = budgetsOf(pod);
   const blocker = blockerOf(pod, budgets);
   if (blocker === undefined) return undefined;

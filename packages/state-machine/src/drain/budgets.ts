@@ -11,6 +11,8 @@ export interface DrainBlocker {
   readonly help: string;
 }
 
+export const causeOf = ({ pod, detail, budgets }: DrainBlocker): string => `pod ${pod}: ${detail} (${budgets.join(', ')})`;
+
 /**
  * Pods that the API will not evict however long one waits, unless somebody changes their budget. Pods that stay on the node, and those
  * that the API evicts without asking a budget, are none.

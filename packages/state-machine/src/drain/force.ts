@@ -64,11 +64,14 @@ export interface DrainLimits {
 export const evictionIntervalMilliseconds = 20_000;
 const forced: DrainLimits = { attemptMilliseconds: 60_000, evictions: 1 };
 
-/** The limits of a drain. A forced drain gets short ones, unless it was forced because the node is unhealthy. */
-export const drainLimits = (reason: ForceReason | undefined, timeoutMilliseconds: number, maxEvictRetries = 360): DrainLimits =>
+/**
+ * The limits of a drain. A forced drain gets short ones, unless it was forced because the node is unhealthy. Without `maxEvictRetries`
+ * the timeout alone counts.
+ */
+export const drainLimits = (reason: ForceReason | undefined, timeoutMilliseconds: number, maxEvictRetries = Infinity): DrainLimits =>
   reason === 'asked' || reason === 'deadline'
     ? forced
     : {
         attemptMilliseconds: timeoutMilliseconds,
-        evictions: Math.min(maxEvictRetries, Math.trunc(timeoutMilliseconds / evictionIntervalMilliseconds)),
+        evictions: Math.min(maxEvictRetries, Math.max(1, Math.trunc(timeoutMilliseconds / evictionIntervalMilliseconds))),
       };

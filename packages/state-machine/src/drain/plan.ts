@@ -1,7 +1,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import type { EvictionAnswer } from '../pool/snapshot.js';
 import { own } from '../readable/own.js';
-import type { DrainLimits, ForceReason } from './force.js';
+import { type DrainLimits, evictionIntervalMilliseconds, type ForceReason } from './force.js';
 import { type DrainTime, hasHadItsTime, isDeletedForGood, isEndOverdue, isTimeToEnd } from './grace.js';
 import { isMoving, podName, podsToDrain } from './pods.js';
 
@@ -23,7 +23,7 @@ export interface DrainInput {
   readonly time?: DrainTime;
   /** Set this if the caller does not keep eviction responses. Default: false. */
   readonly isForgetful?: boolean;
-  /** Pods that a disruption budget currently protects, by `namespace/name`. */
+  /** Pods that a disruption budget covers, by `namespace/name`. */
   readonly held?: ReadonlyMap<string, Hold>;
 }
 
@@ -102,24 +102,36 @@ function stepFor(pod: Pod, input: DrainInput, first: readonly Pod[]): Step {
   if (isDeletedForGood(pod)) return { why: whyLeaving(pod)!, answer: undefined };
   if (force !== undefined && (force !== 'deadline' || time === undefined)) return 'remove';
   const isOver = force !== undefined;
-  if (isTerminating(pod) ? !(isOver && hasHadItsTime(pod, now, time)) : isMoving(pod) && !isOver)
+  const isGuarded = held?.get(podName(pod))?.isGuarded === true || first.some((each) => held?.get(podName(each))?.isGuarded === true);
+  if (isTerminating(pod) ? !(isOver && hasHadItsTime(pod, now, time)) : isMoving(pod) && (!isOver || isGuarded))
     return { why: whyLeaving(pod)!, answer: undefined };
   if (isTerminating(pod) || isMoving(pod)) return 'remove';
 
-  const isGuarded = held?.get(podName(pod))?.isGuarded === true || first.some((each) => held?.get(podName(each))?.isGuarded === true);
-  if (isOver && !isGuarded) {
-    if (answer !== undefined) return 'remove';
-    if (!isEndOverdue(pod, now, time)) return 'end';
-    // Asked once, a pod is removed the next time; without a memory there is no next time.
-    return input.isForgetful === true ? 'remove' : 'evict';
+  if (!isGuarded && (isOver || isTimeToEnd(pod, now, time))) {
+    if (answer === undefined && isOwedEviction(pod, input)) return 'evict';
+    return isOver && (answer !== undefined || isEndOverdue(pod, now, time)) ? 'remove' : 'end';
   }
-  if (!isGuarded && isTimeToEnd(pod, now, time)) return 'end';
   if (first.length > 0 && !first.includes(pod)) return { why: `stays until pod ${podName(first[0]!)} may leave`, answer: undefined };
   if (answer === undefined) return 'evict';
   if (Date.parse(now) < Date.parse(answer.retryAt)) return { why: answer.detail, answer: answer.outcome };
   // A server that has too much to do, or fails, has not said no to the pod.
   const isAnswered = answer.outcome === 'blocked' || answer.outcome === 'accepted';
-  return isAnswered && (answer.attempts ?? 0) >= limits.evictions && !isGuarded ? 'remove' : 'evict';
+  // The count may include refusals from an earlier drain of the node.
+  const attempts = Math.min(answer.attempts ?? 0, intervalsPassed(input));
+  return isAnswered && attempts >= limits.evictions && !isGuarded ? 'remove' : 'evict';
+}
+
+/** How many eviction attempts fit into the drain so far. */
+const intervalsPassed = ({ now, time }: DrainInput): number =>
+  time === undefined ? Infinity : Math.floor((Date.parse(now) - Date.parse(time.since)) / evictionIntervalMilliseconds);
+
+/**
+ * However short the timeout, a pod is evicted once before it is deleted. A caller without a memory gets one interval to do that. Later,
+ * deleting a pod that has no budget with its grace period does what an eviction would.
+ */
+function isOwedEviction(pod: Pod, input: DrainInput): boolean {
+  const { isForgetful, held, now, time } = input;
+  return intervalsPassed(input) < 1 || (isForgetful !== true && (held?.has(podName(pod)) === true || isEndOverdue(pod, now, time)));
 }
 
 const isTerminating = ({ metadata }: Pod): boolean => metadata?.deletionTimestamp !== undefined;

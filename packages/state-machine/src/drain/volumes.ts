@@ -3,7 +3,7 @@ import { own } from '../readable/own.js';
 import { podName } from './pods.js';
 
 /** A pod may mount a claim under several names. */
-const claimsOf = (pod: Pod): readonly string[] => [
+export const claimsOf = (pod: Pod): readonly string[] => [
   ...new Set(
     (pod.spec?.volumes ?? []).flatMap(({ persistentVolumeClaim }) =>
       persistentVolumeClaim === undefined ? [] : [`${pod.metadata?.namespace ?? ''}/${persistentVolumeClaim.claimName}`],

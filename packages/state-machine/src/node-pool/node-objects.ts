@@ -1,5 +1,6 @@
 import { requireOptions, type Input, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
 import { withStatus } from '../drain-check/budget-status.js';
+import { readVolumes } from '../drain/local-volumes.js';
 import { readableBudget, readableNode, readablePod } from '../readable/objects.js';
 
 /** What the owner of a Shoot can read in its cluster. */
@@ -9,13 +10,15 @@ export interface NodeObjects {
   readonly pods?: readonly Pod[];
   /** PodDisruptionBudgets of all namespaces. Default: none. */
   readonly budgets?: readonly PodDisruptionBudget[];
+  /** PersistentVolumes, to find pods that are tied to their node. Default: none. */
+  readonly volumes?: readonly object[];
 }
 
 /** Checks a caller's objects. Malformed fields count as absent, and nodes without a name are left out. */
 export function readNodeObjects(caller: string, objects: Input<NodeObjects>): Required<NodeObjects> {
   requireOptions(caller, objects, ['nodes']);
-  const { nodes, pods = [], budgets = [] } = objects;
-  for (const [name, list] of Object.entries({ nodes, pods, budgets })) {
+  const { nodes, pods = [], budgets = [], volumes = [] } = objects;
+  for (const [name, list] of Object.entries({ nodes, pods, budgets, volumes })) {
     if (!Array.isArray(list)) throw new TypeError(`${caller}: "${name}" must be an array. For a Kubernetes list, pass its items.`);
   }
   const allPods = distinct(pods.map(readablePod));
@@ -23,6 +26,7 @@ export function readNodeObjects(caller: string, objects: Input<NodeObjects>): Re
     nodes: distinct(nodes.map(readableNode).filter(({ metadata }) => metadata?.name)),
     pods: allPods,
     budgets: distinct(budgets.map(readableBudget)).map((budget) => withStatus(budget, allPods)),
+    volumes: readVolumes(volumes),
   };
 }
 

@@ -39,7 +39,7 @@ export interface NodePool {
   /** At least one node is waiting for an in-place update or is in the middle of one. */
   readonly isRolling: boolean;
   /** Everything that was read, including other pools: workloads and disruption budgets span pools. */
-  readonly cluster: Required<NodeObjects>;
+  readonly cluster: NodeObjects & Required<Pick<NodeObjects, 'pods' | 'budgets'>>;
 }
 
 /**

@@ -91,7 +91,7 @@ const properties = {
   order: { ...oneOf('zone-balanced', 'zone-by-zone', 'oldest', 'fewest-pods'), description: 'Order of nodes. Default: zone-balanced.' },
   maxUnavailable: {
     ...share,
-    description: 'Nodes away at the same time. Default: what the MachineDeployments allow; 1 for the conductor.',
+    description: 'Nodes away at the same time. Default: what each MachineDeployment allows; 1 for the conductor.',
   },
   failureBudget: { ...share, description: 'No node starts while more than this many have failed. Default: no limit.' },
   manualMaximumParallel: { ...count, description: 'Nodes of a manual pool that the controller updates at once. Default: no limit.' },
@@ -104,8 +104,12 @@ const properties = {
   },
   skipForeignCordons: { ...flag, description: 'Skip nodes that someone else cordoned. Default: true.' },
   drainDespiteImpossibleBudgets: {
-    ...flag,
-    description: 'At the drain timeout, delete pods whose disruption budget never allows an eviction. Default: false.',
+    type: ['boolean', 'array'],
+    maxItems: 100,
+    items: { type: 'string', pattern: '^[a-z0-9-]{1,63}/[^/\\s]{1,253}$', title: 'a disruption budget as namespace/name' },
+    title: 'true, false or a list of at most 100 disruption budgets as namespace/name',
+    description:
+      'At the drain timeout, delete pods whose disruption budget never allows the drain. true leaves out budgets that closed during the rollout. Default: false.',
   },
   taintAfterUpdate: { ...flag, description: 'Give updated nodes the taint critical-components-not-ready. Default: false.' },
   replaceUnhealthy: { ...flag, description: 'Replace machines that are still unhealthy after the health timeout. Default: false.' },

@@ -1,6 +1,7 @@
 import { marks } from '@gardener-inplace/api';
+import { causeOf, type DrainBlocker } from '../drain/budgets.js';
+import { tooLittleRoom } from '../drain/evictions.js';
 import { nameOf } from './decision.js';
-import type { BlockedPod } from './disruptions.js';
 import { refusalOf, restsUntil } from './refusal.js';
 import type { StepContext } from './steps/context.js';
 import type { PassedOver } from './steps/passed-over.js';
@@ -15,6 +16,8 @@ import { isoTime } from './iso-time.js';
 export function heldByBudget(member: Member, context: StepContext): PassedOver | undefined {
   const { disruptions } = context;
   if (member.node === undefined || isForced(member)) return undefined;
+  const deadlock = deadlockOf(member, context);
+  if (deadlock !== undefined) return deadlock;
   const short = disruptions.short(nameOf(member.node));
   const updated = short === undefined ? [] : nodesInUpdate(context);
   if (short !== undefined && updated.length > 0) {
@@ -27,8 +30,32 @@ export function heldByBudget(member: Member, context: StepContext): PassedOver |
   const recovery = short && awaitedRecovery(nameOf(member.node), context);
   if (recovery !== undefined) return { code: 'BUDGET_IN_USE', detail: recovery };
   const blocked = blockedFor(member, context);
-  if (blocked === undefined || context.asked() === member) return undefined;
-  return { code: 'DRAIN_IMPOSSIBLE', detail: whyNotAsked(member, blocked, context) };
+  if (blocked === undefined) return heldAlthoughOpen(member, context);
+  return context.asked() === member ? undefined : { code: 'DRAIN_IMPOSSIBLE', detail: whyNotAsked(member, blocked, context) };
+}
+
+/** Such a node gets no turn: every attempt would take pods down for nothing. In a manual pool, the selection is a request to try. */
+function deadlockOf(member: Member, { disruptions }: StepContext): PassedOver | undefined {
+  if (!member.deployment.isAuto && member.phase === 'Selected') return undefined;
+  const blocker = disruptions
+    .on(nameOf(member.node!))
+    .map((eviction) => eviction.deadlock && disruptions.standing(eviction))
+    .find(Boolean);
+  return blocker && { code: 'DRAIN_IMPOSSIBLE', detail: `${causeOf(blocker)}; ${helpFor(member, blocker)}` };
+}
+
+/**
+ * A budget that the node's own drain used up opens again as soon as the node is given back. The node rests all the same, unless its
+ * budgets now let all its pods leave at once.
+ */
+function heldAlthoughOpen({ node }: Member, { disruptions, now }: StepContext): PassedOver | undefined {
+  const refusal = refusalOf(node);
+  if (refusal !== undefined && restsUntil(refusal) > Date.parse(now) && disruptions.exceedsBudget(nameOf(node!))) {
+    const detail = `${refusal.reason}; given back at ${refusal.at}, retried after ${isoTime(restsUntil(refusal))}`;
+    return { code: 'DRAIN_IMPOSSIBLE', detail: `${detail}; allow as many disruptions as the budget has pods on the node` };
+  }
+  const short = disruptions.short(nameOf(node!));
+  return short && { code: 'BUDGET_IN_USE', detail: `pod ${short.pod}: its disruption budget ${short.budget} ${tooLittleRoom}` };
 }
 
 function nodesInUpdate({ view }: StepContext): string[] {
@@ -54,16 +81,21 @@ function awaitedRecovery(node: string, { disruptions, now }: StepContext): strin
 const isForced = ({ machine }: Member): boolean => machine.metadata?.labels?.[marks.forceDrain]?.toLowerCase() === 'true';
 
 /** The pod for which a node has to wait for its turn to be asked. */
-function blockedFor({ node }: Member, { disruptions, policy }: StepContext): BlockedPod | undefined {
+function blockedFor({ node }: Member, { disruptions }: StepContext): DrainBlocker | undefined {
   return disruptions
-    .blockedOn(nameOf(node!))
-    .find(({ blocker }) => blocker.code === 'BUDGET_USED_UP' || !policy.drainDespiteImpossibleBudgets);
+    .on(nameOf(node!))
+    .map((eviction) =>
+      eviction.blocker?.code === 'BUDGET_USED_UP' ? eviction.blocker : eviction.blocker && disruptions.standing(eviction),
+    )
+    .find(Boolean);
 }
 
-function whyNotAsked({ node, machine }: Member, { blocker }: BlockedPod, { now }: StepContext): string {
-  const refusal = refusalOf(node);
-  const what = `pod ${blocker.pod}: ${blocker.detail} (${blocker.budgets.join(', ')})`;
-  const help = `${blocker.help}, or label machine ${nameOf(machine)} ${marks.forceDrain}=True`;
+const helpFor = ({ machine }: Member, { help }: DrainBlocker): string =>
+  `${help}, or label machine ${nameOf(machine)} ${marks.forceDrain}=True`;
+
+function whyNotAsked(member: Member, blocker: DrainBlocker, { now }: StepContext): string {
+  const refusal = refusalOf(member.node);
+  const [what, help] = [causeOf(blocker), helpFor(member, blocker)];
   if (refusal === undefined) return `${what}; the drain is tried last, in case an operator lifts the budget then; ${help}`;
   const next = restsUntil(refusal);
   const again = next > Date.parse(now) ? `retried after ${isoTime(next)}` : 'retried when no other node can be updated';
@@ -80,8 +112,11 @@ export function nextAsked(context: StepContext, waiting: readonly Member[]): Mem
   const { view, now } = context;
   if (view.members.some((member) => hasSlot(view, member) && member.phase !== 'Failed')) return undefined;
   const isBlocked = (member: Member): boolean => !isForced(member) && blockedFor(member, context) !== undefined;
-  if (!waiting.every(isBlocked)) return undefined;
-  const rested = waiting.flatMap((member) => {
+  const isOut = (member: Member): boolean =>
+    !isForced(member) && (deadlockOf(member, context) ?? (isBlocked(member) ? undefined : heldAlthoughOpen(member, context))) !== undefined;
+  const others = waiting.filter((member) => !isOut(member));
+  if (!others.every(isBlocked)) return undefined;
+  const rested = others.flatMap((member) => {
     const refusal = refusalOf(member.node);
     return refusal !== undefined && restsUntil(refusal) > Date.parse(now)
       ? []

@@ -1,18 +1,14 @@
-import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import {
-  allowedBy,
-  asksBudgets,
-  blockerOf,
-  budgetName,
-  type DrainBlocker,
-  exhaustedSince,
-  indexBudgets,
-  passesUnready,
-} from '../drain/budgets.js';
+import type { Pod } from '@gardener-inplace/api';
+import { allowedBy, budgetName, type DrainBlocker, exhaustedSince } from '../drain/budgets.js';
+import { type Eviction, type Evictions, indexEvictions, Reservations } from '../drain/evictions.js';
+import { type Override, standingBlocker } from '../drain/override.js';
 import { clocksDifferByMilliseconds, podName } from '../drain/pods.js';
+import { groupBy } from '../node-pool/node-objects.js';
 import { lastUpdateTimes } from '../node/update-times.js';
 import { nameOf } from './decision.js';
+import type { PoolPolicy } from './policy.js';
 import { hasSlot, type Member, type PoolView } from './view.js';
+import { wantedOf } from './wanted.js';
 
 /** A pod that the API does not evict now. */
 export interface BlockedPod {
@@ -22,69 +18,61 @@ export interface BlockedPod {
   readonly since: string | undefined;
 }
 
-/** Evictions that the pods of a node ask of each budget, by its name. */
-type Needs = ReadonlyMap<string, number>;
-
 /** What disruption budgets say about the pods of a pool; each node is looked at once for a plan. */
-export interface Disruptions {
+export interface Disruptions extends Evictions {
   readonly blockedOn: (node: string) => readonly BlockedPod[];
-  /** A pod of the node whose budget has no room left beside `taken` and what nodes that are being emptied ask of it. */
-  readonly short: (node: string, taken?: Needs) => { readonly pod: string; readonly budget: string } | undefined;
-  readonly needsOf: (node: string) => Needs;
+  /** Why waiting will not let a pod leave, unless the policy overrides that. */
+  readonly standing: (eviction: Eviction) => DrainBlocker | undefined;
+  /** A pod of the node whose budget has no room left beside what the nodes that are being drained, in any pool, ask of it. */
+  readonly short: Reservations['shortage'];
+  /** A fresh copy of those reservations, to add nodes to. */
+  readonly reservations: () => Reservations;
   /** The finished update that was under way at a time (RFC 3339); of several, the one that ended last. */
   readonly updateAt: (time: string) => { readonly node: string; readonly ended: number } | undefined;
 }
 
-interface Covered {
-  readonly pod: Pod;
-  readonly budgets: readonly PodDisruptionBudget[];
-  readonly blocker: DrainBlocker | undefined;
-}
-
-export function disruptionsOf(view: PoolView): Disruptions {
-  const { budgets = [] } = view.snapshot;
-  if (budgets.length === 0) return { blockedOn: () => [], short: () => undefined, needsOf: () => new Map(), updateAt: () => undefined };
-  const budgetsFor = indexBudgets(budgets);
-  const claims = new Map(view.members.map(({ node, state }) => [node === undefined ? '' : nameOf(node), state?.marks.claim?.since]));
-  const coveredOn = remember((node): readonly Covered[] =>
-    view.podsOf(node).flatMap((pod) => {
-      const own = asksBudgets(pod, claims.get(node)) ? budgetsFor(pod) : [];
-      return own.length === 0 || (own.length === 1 && passesUnready(pod, own[0]!))
-        ? []
-        : [{ pod, budgets: own, blocker: blockerOf(pod, own) }];
-    }),
-  );
-  const needsOf = remember((node) => {
-    const needs = new Map<string, number>();
-    for (const budget of coveredOn(node).flatMap((each) => each.budgets)) add(needs, [[budgetName(budget), 1]]);
-    return needs;
-  });
-  const beingEmptied = remember(() => {
-    const needs = new Map<string, number>();
-    for (const { node, phase } of view.members.filter((member) => hasSlot(view, member)))
-      if (phase === 'Draining' || phase === 'Candidate' || phase === 'Selected') add(needs, needsOf(nameOf(node!)));
-    return needs;
-  });
-  const updatesAt = remember((time) => finishedUpdatesAt(view, Date.parse(time)));
+export function disruptionsOf(view: PoolView, policy: PoolPolicy): Disruptions {
+  const { nodes, budgets = [], volumes, awayElsewhere = [], otherPods = [] } = view.snapshot;
+  const members = budgets.length === 0 ? [] : view.members;
+  const claims = new Map(members.map(({ node, state }) => [node?.metadata?.name, state?.marks.claim?.since]));
+  const elsewhere = groupBy(awayElsewhere.length === 0 ? [] : otherPods, ({ spec }) => spec?.nodeName);
+  const podsOn = (node: string): readonly Pod[] => elsewhere.get(node) ?? view.podsOf(node);
+  const evictions = indexEvictions({ nodes, podsOn, budgets, volumes, drainSince: (node) => claims.get(node) });
+  const override: Override = { budgets: policy.drainDespiteImpossibleBudgets, rolloutStart: rolloutStart(view) };
+  const draining = members
+    .filter((member) => hasSlot(view, member) && ['Draining', 'Candidate', 'Selected'].includes(member.phase))
+    .map(({ node }) => nameOf(node!));
+  const reservations = (): Reservations =>
+    new Reservations((node) => evictions.on(node).filter(takesRoom), [...draining, ...awayElsewhere]);
+  const reserved = reservations();
+  const updates = new Map<string, ReturnType<Disruptions['updateAt']>[]>();
   return {
-    needsOf,
-    updateAt: (time) => updatesAt(time)[0],
-    blockedOn: (node) =>
-      coveredOn(node).flatMap(({ pod, budgets: own, blocker }) =>
-        blocker === undefined ? [] : [{ pod, blocker, since: own.length === 1 ? exhaustedSince(own[0]!) : undefined }],
-      ),
-    short: (node, taken = new Map()) => {
-      for (const { pod, budgets: own, blocker } of coveredOn(node)) {
-        // Several budgets, or one that never allows anything, are no question of room.
-        if (blocker !== undefined && blocker.code !== 'BUDGET_USED_UP') continue;
-        const [budget] = own as [PodDisruptionBudget];
-        const name = budgetName(budget);
-        const left = (allowedBy(budget) ?? Infinity) - (beingEmptied('').get(name) ?? 0) - (taken.get(name) ?? 0);
-        if (left <= 0) return { pod: podName(pod), budget: name };
-      }
-      return undefined;
+    ...evictions,
+    reservations,
+    standing: (eviction) => standingBlocker(eviction, override),
+    updateAt: (time) => (updates.get(time) ?? updates.set(time, finishedUpdatesAt(view, Date.parse(time))).get(time))?.[0],
+    blockedOn: (node) => evictions.on(node).flatMap((eviction) => blockedPodOf(eviction) ?? []),
+    short(node) {
+      const usedUp = evictions.on(node).find(({ blocker }) => blocker?.code === 'BUDGET_USED_UP');
+      return usedUp === undefined ? reserved.shortage(node) : { pod: podName(usedUp.pod), budget: budgetName(usedUp.budgets[0]!) };
     },
   };
+}
+
+export const blockedPodOf = ({ pod, budgets, blocker }: Eviction): BlockedPod | undefined =>
+  blocker && { pod, blocker, since: budgets.length === 1 ? exhaustedSince(budgets[0]!) : undefined };
+
+/** Several budgets, one that never allows anything and one that has not been computed are no question of room. */
+const takesRoom = ({ blocker, budgets }: Eviction): boolean =>
+  (blocker === undefined || blocker.code === 'BUDGET_USED_UP') && allowedBy(budgets[0]!) !== undefined;
+
+/** When the first template that is still being rolled out became the desired one. A change in the middle continues the rollout. */
+function rolloutStart({ deployments }: PoolView): number {
+  const sets = deployments.flatMap(({ sets: all, newSet, owned }) => {
+    const outdated = all.filter((set) => set !== newSet && (owned.get(set) ?? 0) > 0);
+    return outdated.length === 0 || newSet === undefined ? [] : [newSet, ...outdated.slice(1)];
+  });
+  return Math.min(...sets.map((set) => Date.parse(wantedOf(set)?.since ?? set.metadata?.creationTimestamp ?? '') || Infinity));
 }
 
 const finishedUpdatesAt = ({ members }: PoolView, time: number) =>
@@ -96,27 +84,20 @@ const finishedUpdatesAt = ({ members }: PoolView, time: number) =>
     })
     .sort((a, b) => b.ended - a.ended);
 
-function add(sum: Map<string, number>, needs: Iterable<readonly [string, number]>): void {
-  for (const [name, count] of needs) sum.set(name, (sum.get(name) ?? 0) + count);
-}
-
-/** For the length of one plan: several steps ask the same of a node. */
-function remember<T>(find: (key: string) => T): (key: string) => T {
-  const found = new Map<string, T>();
-  return (key) => {
-    const value = found.get(key) ?? find(key);
-    found.set(key, value);
-    return value;
-  };
-}
-
-/** Those, in their order, whose pods find room in their budgets beside each other. */
-export function fitting({ disruptions }: { readonly disruptions: Disruptions }, members: readonly Member[]): readonly Member[] {
-  const taken = new Map<string, number>();
-  return members.filter(({ node }) => {
-    const name = node === undefined ? '' : nameOf(node);
-    if (taken.size > 0 && disruptions.short(name, taken) !== undefined) return false;
-    add(taken, disruptions.needsOf(name));
+/** Those, in their order, whose pods find room in their budgets beside each other. Only members that `take` accepts use up room. */
+export function fitting(
+  { disruptions }: { readonly disruptions: Disruptions },
+  members: readonly Member[],
+  take: (member: Member) => boolean = () => true,
+): readonly Member[] {
+  const reservations = disruptions.reservations();
+  let isFirst = true;
+  return members.filter((member) => {
+    const name = member.node?.metadata?.name ?? '';
+    // The first has been checked already, and may be one that is forced or has its turn to be asked.
+    if ((!isFirst && reservations.shortage(name) !== undefined) || !take(member)) return false;
+    reservations.reserve(name);
+    isFirst = false;
     return true;
   });
 }

@@ -11,6 +11,7 @@ import { readSnapshot, type SnapshotInput } from '../readable/snapshot.js';
 import { missingNodeOf, whatSurgeLacks, whoIsAway, whyNoNode } from './away.js';
 import { type Budget, budgetOf, isLeaving } from './budget.js';
 import { nameOf } from './decision.js';
+import { whyFull } from './deployment-limits.js';
 import { whoseAreNotStarting } from './nothing-starts.js';
 import { planPool } from './plan.js';
 import { drainReason } from './drain-reason.js';
@@ -171,7 +172,9 @@ function reason(member: Member, context: StepContext, stopped: Reason | undefine
     ];
   if (isWaiting) {
     if (over !== undefined) return [over.code, over.detail];
-    return (deployment.isAuto ? stopped : whyNotTaken(member, context, stopped)) ?? ['SLOT', 'gets a slot next'];
+    return (
+      (deployment.isAuto ? whyNoSlot(member, context, stopped) : whyNotTaken(member, context, stopped)) ?? ['SLOT', 'gets a slot next']
+    );
   }
   if (phase === 'Draining') return drainReason(member, context);
   if (phase === 'Ready' || phase === 'Updating') return agentReason(phase, state.marks);
@@ -193,6 +196,12 @@ const whyUnconfirmed = ({ expected }: PoolSnapshot): string =>
   expected === undefined
     ? `its success cannot be confirmed without the Secret that holds the pool's configuration; check that the Secret exists and is readable`
     : 'it reported success but does not look updated yet; if this lasts, check the log of the node agent';
+
+/** The deployment's own limit is named unless something else stops the whole pool. */
+function whyNoSlot({ deployment }: Member, context: StepContext, stopped: Reason | undefined): Reason | undefined {
+  const full = stopped === undefined || stopped[0] === 'NO_FREE_SLOT' ? whyFull(deployment, context) : undefined;
+  return full === undefined ? stopped : ['NO_FREE_SLOT', full];
+}
 
 /** In a deployment that leaves the choice to people; others of the same pool may leave it to the budget. */
 function whyNotTaken({ phase }: Member, { view, policy }: StepContext, stopped: Reason | undefined): Reason | undefined {

@@ -1,14 +1,19 @@
 import { type Node, requireTimestamp } from '@gardener-inplace/api';
-import { drainLimits, forceReason, isUnreachable } from '../drain/force.js';
+import { causeOf } from '../drain/budgets.js';
+import type { Eviction } from '../drain/evictions.js';
+import { drainLimits, evictionIntervalMilliseconds, forceReason, isUnreachable } from '../drain/force.js';
+import { lastingBlocker } from '../drain/override.js';
 import { type DrainPlan, type Hold, planDrain } from '../drain/plan.js';
 import { isMoving, podName } from '../drain/pods.js';
 import { leftAttached, leftInUse } from '../drain/volumes.js';
 import { isTimeoutStated, timeoutOf } from '../machine/health.js';
 import type { Attempt } from '../node/attempt.js';
+import { own } from '../readable/own.js';
 import type { SnapshotInput } from '../readable/snapshot.js';
 import { nameOf } from './decision.js';
-import type { BlockedPod } from './disruptions.js';
+import { type BlockedPod, blockedPodOf } from './disruptions.js';
 import type { PoolPolicy } from './policy.js';
+import type { EvictionAnswer } from './snapshot.js';
 import type { StepContext } from './steps/context.js';
 import { contextOf } from './steps/create-context.js';
 import type { Member } from './view.js';
@@ -31,12 +36,12 @@ export function drainOf(context: StepContext, { node, state, machine }: Member):
   const isStated = policy.isDrainTimeoutStated === true || isTimeoutStated(machine.spec.drainTimeout);
   const waitsForVolumes = !(Date.parse(now) - Date.parse(since) > timeoutMilliseconds + detachMilliseconds);
   const force = forceReason({ machine, node, since, now, timeoutMilliseconds, isMeltdown });
-  const blocked = force === 'asked' ? [] : disruptions.blockedOn(nameOf(node));
   // Whoever states how often a pod is asked wants it to go after that.
   const isLimitStated = isStated || machine.spec.maxEvictRetries !== undefined;
-  const holds = blocked.map(
-    (each) => [each, holdOf(each, since, { isStated: isLimitStated, isDespite: policy.drainDespiteImpossibleBudgets })] as const,
-  );
+  const holds = (force === 'asked' ? [] : disruptions.on(nameOf(node))).map((eviction) => {
+    const facts = { since, isLimitStated, isStanding: disruptions.standing(eviction) !== undefined };
+    return { eviction, hold: holdOf(eviction, facts) };
+  });
   const plan = planDrain({
     pods,
     evictions,
@@ -47,21 +52,42 @@ export function drainOf(context: StepContext, { node, state, machine }: Member):
     volumes: waitsForVolumes ? [...new Set([...leftAttached(node, pods, attachedNames), ...leftInUse(node, pods)])] : [],
     time: { since, timeoutMilliseconds },
     isForgetful: view.snapshot.evictions === undefined,
-    held: new Map(holds.map(([{ pod }, hold]) => [podName(pod), hold])),
+    held: new Map(holds.map(({ eviction, hold }) => [podName(eviction.pod), hold])),
   });
   // An update may have broken the kubelet. The agent can repair that, but only after a ready mark.
   const isRepairable = plan.isDrained && wasLostDuring(node, state?.marks.attempt);
   if (isUnreachable(node) && !isRepairable)
     return { ...plan, isDrained: false, evict: [], end: [], remove: force === 'asked' ? plan.remove : [], isUnreachable: true };
-  const waitMilliseconds = isStated ? timeoutMilliseconds : Math.min(askMilliseconds, timeoutMilliseconds);
+  // Even the shortest timeout leaves time to ask once.
+  const wait = Math.max(evictionIntervalMilliseconds, isStated ? timeoutMilliseconds : Math.min(askMilliseconds, timeoutMilliseconds));
+  const deadline = Date.parse(since) + timeoutMilliseconds;
   const [first] = holds
-    .filter(([{ pod }, { isGuarded }]) => isGuarded && !isMoving(pod))
-    .map(([each]) => ({ blocker: each.blocker, until: askedSince(each, since) + waitMilliseconds }))
+    .flatMap(({ eviction, hold }) => (hold.isGuarded ? (stallOf(eviction, { since, wait, deadline, evictions }) ?? []) : []))
     .sort((a, b) => a.until - b.until);
   if (first === undefined) return plan;
   if (Date.parse(now) <= first.until) return { ...plan, asksUntil: isoTime(first.until) };
-  const { pod, detail, budgets } = first.blocker;
-  return { ...plan, evict: [], end: [], remove: [], givenUp: `pod ${pod}: ${detail} (${budgets.join(', ')})` };
+  return { ...plan, evict: [], end: [], remove: [], givenUp: first.why };
+}
+
+interface Waiting {
+  /** Start of the drain, RFC 3339. */
+  readonly since: string;
+  /** How long a budget that allows nothing is asked, in milliseconds. */
+  readonly wait: number;
+  readonly deadline: number;
+  readonly evictions: Readonly<Record<string, EvictionAnswer>>;
+}
+
+/** Why a pod that must not be deleted does not leave, and when its node is given back for that. Undefined while it can leave. */
+function stallOf(eviction: Eviction, { since, wait, deadline, evictions }: Waiting): { why: string; until: number } | undefined {
+  const { pod } = eviction;
+  const blocked = blockedPodOf(eviction);
+  if (isMoving(pod)) return { why: `pod ${podName(pod)}: its own controller has not moved it in time`, until: deadline };
+  if (blocked !== undefined) return { why: causeOf(blocked.blocker), until: askedSince(blocked, since) + wait };
+  const answer = own(evictions, pod.metadata?.uid ?? '');
+  // A refusal by a budget that is open again is out of date.
+  if (answer === undefined || answer.outcome === 'blocked') return undefined;
+  return { why: `pod ${podName(pod)}: ${answer.detail}`, until: deadline + wait };
 }
 
 /** A node turns Unknown about a minute after its kubelet stops. The rest allows for clock skew. */
@@ -74,14 +100,17 @@ function wasLostDuring({ status }: Node, attempt: Attempt | undefined): boolean 
   return Date.parse(lostAt) <= Date.parse(attempt.ended) + noticeMilliseconds;
 }
 
-/** A budget that used to allow evictions gives way to a deadline that somebody stated; one that never can only where the policy says so. */
+/**
+ * A budget that can allow the drain gives way to a limit that a person stated; one that never can, only where the policy says so. A budget
+ * that is open at the deadline guards its pods too: deleting them could take more than it allows.
+ */
 function holdOf(
-  { blocker, since }: BlockedPod,
-  drainSince: string,
-  { isStated, isDespite }: { isStated: boolean; isDespite: boolean },
+  eviction: Eviction,
+  facts: { readonly since: string; readonly isLimitStated: boolean; readonly isStanding: boolean },
 ): Hold {
-  if (blocker.code !== 'BUDGET_USED_UP') return { isGuarded: !isDespite, isAskedFirst: !isDespite };
-  return { isGuarded: !isStated, isAskedFirst: Date.parse(since ?? '') < Date.parse(drainSince) };
+  const { since, isLimitStated, isStanding } = facts;
+  if (lastingBlocker(eviction) !== undefined) return { isGuarded: isStanding, isAskedFirst: isStanding };
+  return { isGuarded: !isLimitStated, isAskedFirst: Date.parse(blockedPodOf(eviction)?.since ?? '') < Date.parse(since) };
 }
 
 /** Since when a pod has been asked in vain, in milliseconds: a budget that allowed something in between starts anew. */

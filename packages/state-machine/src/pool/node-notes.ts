@@ -1,5 +1,7 @@
 import type { Node } from '@gardener-inplace/api';
 import { notesOf, risksOf } from '../drain-check/drain-check.js';
+import { causeOf } from '../drain/budgets.js';
+import { lastingBlocker } from '../drain/override.js';
 import { podName, podsToDrain, staysBecause } from '../drain/pods.js';
 import { timeoutOf } from '../machine/health.js';
 import { holdBlocker } from '../policy/hold.js';
@@ -17,6 +19,7 @@ export function notesOn({ node, machine, state, isUpdated }: Member, { view, pol
   const risks = risksOf(podsToDrain(pods, since), {
     drainTimeoutMilliseconds: timeoutOf(machine.spec.drainTimeout, policy.drainTimeoutMilliseconds),
     budgetsOf: () => [],
+    deadlockOf: () => undefined,
     replicasOf: () => undefined,
     localClaims: () => [],
     missingFeatures: () => [],
@@ -30,8 +33,8 @@ export function notesOn({ node, machine, state, isUpdated }: Member, { view, pol
 
 /** A disruption budget that blocks the node's drain however long it waits. */
 export function budgetReason(node: Node, { disruptions }: StepContext): Reason | undefined {
-  const found = disruptions.blockedOn(nameOf(node)).find(({ blocker }) => blocker.code !== 'BUDGET_USED_UP')?.blocker;
-  return found && [found.code, `pod ${found.pod}: ${found.detail} (${found.budgets.join(', ')}); ${found.help}`];
+  const found = disruptions.on(nameOf(node)).map(lastingBlocker).find(Boolean);
+  return found && [found.code, `${causeOf(found)}; ${found.help}`];
 }
 
 /** A node that is up to date, with whatever would get in the way of its next update. */

@@ -16,7 +16,10 @@ export interface PoolPolicy extends RolloutSchedule {
   readonly vocabulary?: 'gep' | 'shipped';
   /** Owner of cordons. Default `gardener-inplace`. */
   readonly owner?: string;
-  /** Maximum number of nodes that are away at once. Default: the sum over the pool's MachineDeployments, or 1 for the conductor. */
+  /**
+   * Maximum number of the pool's nodes that are away at once. Default: each MachineDeployment keeps its own limit, and the pool their sum;
+   * 1 for the conductor.
+   */
   readonly maxUnavailable?: IntOrString;
   /** No node starts while more than this many have failed. Default: no limit, but failed nodes keep their slots. */
   readonly failureBudget?: IntOrString;
@@ -30,10 +33,11 @@ export interface PoolPolicy extends RolloutSchedule {
   /** Whether nodes that someone else cordoned are left alone by automatic selection. Default true. */
   readonly skipForeignCordons?: boolean;
   /**
-   * Whether pods are deleted at the drain deadline although their disruption budget can never allow an eviction. Default false: such a
-   * node is cordoned and asked for a while, in case an operator lifts the budget then, and given back.
+   * Whether pods are deleted at the drain deadline although their disruption budget can never allow the drain. A list names such budgets
+   * as `namespace/name`; `true` means all but those that closed during this rollout. Default false: such a node is cordoned and asked for
+   * a while, in case an operator lifts the budget then, and given back.
    */
-  readonly drainDespiteImpossibleBudgets?: boolean;
+  readonly drainDespiteImpossibleBudgets?: boolean | readonly string[];
   /**
    * Whether an updated node gets the taint `critical-components-not-ready` in the patch that makes it schedulable. Default false:
    * without a component that removes the taint the node would keep it for ever. Gardener's shoots have one.
@@ -76,7 +80,7 @@ export interface ResolvedPolicy extends PoolPolicy {
   readonly owner: string;
   readonly order: NonNullable<PoolPolicy['order']>;
   readonly skipForeignCordons: boolean;
-  readonly drainDespiteImpossibleBudgets: boolean;
+  readonly drainDespiteImpossibleBudgets: boolean | readonly string[];
   readonly drainTimeoutMilliseconds: number;
   readonly updateTimeoutMilliseconds: number;
   readonly healthTimeoutMilliseconds: number;

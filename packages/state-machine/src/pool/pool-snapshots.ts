@@ -24,6 +24,8 @@ export interface PoolObjects {
   readonly nodes: readonly Node[];
   readonly pods?: readonly Pod[];
   readonly budgets?: readonly PodDisruptionBudget[];
+  /** PersistentVolumes, to skip a node whose drain can only end by force. Default: not checked. */
+  readonly volumes?: readonly object[];
   /** For `window: shoot`: the `data` of the ConfigMap `kube-system/shoot-info`. */
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
 }
@@ -57,6 +59,7 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
   const podsByNode = byKeys(pods, ({ node }) => node);
   const podsByWorkload = byKeys(pods, ({ workload }) => workload ?? []);
   const shootInfo = objects.shootInfo as PoolObjects['shootInfo'];
+  const volumes = objects.volumes as PoolObjects['volumes'];
   const named = new Set(machines.map(nodeNameOf));
   const machinesByNode = byKeys(machines, nodeNameOf);
   const away = nodes.filter((node) => isAwayForUpdate(node, machinesByNode.get(nameOf(node))?.[0])).map(nameOf);
@@ -79,10 +82,9 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
       const ownPods = ownNodes.flatMap((node) => podsByNode.get(nameOf(node)) ?? []);
       const evicted = poolRecordOf(own)?.progress?.workloads.map(([uid]) => uid) ?? [];
       const workloads = new Set([...evicted, ...ownPods.flatMap(({ workload }) => workload ?? [])]);
-      const otherPods = [...workloads]
-        .flatMap((uid) => podsByWorkload.get(uid) ?? [])
-        .filter(({ node }) => node === '' || !names.has(node));
       const awayElsewhere = away.filter((node) => !names.has(node));
+      const siblings = [...workloads].flatMap((uid) => podsByWorkload.get(uid) ?? []).filter(({ node }) => node === '' || !names.has(node));
+      const otherPods = [...new Set([...siblings, ...awayElsewhere.flatMap((node) => podsByNode.get(node) ?? [])])];
       return {
         namespace,
         name,
@@ -95,6 +97,7 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
           ...(otherPods.length > 0 && { otherPods: otherPods.map(({ pod }) => pod) }),
           ...(shootInfo && { shootInfo }),
           budgets,
+          ...(volumes !== undefined && volumes.length > 0 && { volumes }),
           ...(awayElsewhere.length === 0 ? {} : { awayElsewhere }),
         },
       };

@@ -23,11 +23,16 @@ export interface PoolSnapshot {
   readonly nodes: readonly Node[];
   /** Pods on the pool's nodes. */
   readonly pods?: readonly Pod[];
-  /** For `waitForPods`: pods on other nodes or on none. Those of workloads that never ran in the pool may be left out. */
+  /**
+   * Pods on other nodes or on none: those on the nodes of `awayElsewhere`, and for `waitForPods` those of workloads that have run in the
+   * pool.
+   */
   readonly otherPods?: readonly Pod[];
   /** For `window: shoot`: the `data` of the ConfigMap `kube-system/shoot-info`. */
   readonly shootInfo?: Readonly<Record<string, string>>;
   readonly budgets?: readonly PodDisruptionBudget[];
+  /** PersistentVolumes, to skip a node whose drain can only end by force. Default: not checked. */
+  readonly volumes?: readonly object[];
   /** Nodes of other pools that are being updated, without failed ones: a disruption budget may be used up by them. See `isAwayForUpdate`. */
   readonly awayElsewhere?: readonly string[];
   /** The last eviction responses, by pod UID. */

@@ -1,4 +1,5 @@
 import { requireOptions, type Input } from '@gardener-inplace/api';
+import { volumeList } from '../drain/local-volumes.js';
 import type { PoolSnapshot } from '../pool/snapshot.js';
 import { type ObjectInput, readList } from './objects.js';
 import { flag, integer, list, map, object, readAs, type Shape, text, type Unreadable } from './shape.js';
@@ -6,6 +7,7 @@ import { flag, integer, list, map, object, readAs, type Shape, text, type Unread
 const facts = {
   evictions: map(object({ outcome: text, retryAt: text, detail: text, attempts: integer }, ['outcome', 'retryAt', 'detail'])),
   awayElsewhere: list(text),
+  volumes: volumeList,
   attachedNames: map(text),
   shootInfo: map(text),
   blockers: map(text),

@@ -1,46 +1,49 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { allowedBy, asksBudgets, blockerOf, indexBudgets, lastingRefusal, passesUnready } from '../drain/budgets.js';
+import { causeOf, lastingRefusal } from '../drain/budgets.js';
+import { indexEvictions, Reservations } from '../drain/evictions.js';
+import type { PersistentVolume } from '../drain/local-volumes.js';
+import { lastingBlocker, type Override, standingBlocker } from '../drain/override.js';
 import { groupBy } from '../node-pool/node-objects.js';
 import { nameOf } from '../pool/decision.js';
 
 /** How disruption budgets limit a simulated rollout. */
 export interface BudgetModel {
   /** Why the node can never be drained. `drainDespiteImpossibleBudgets` does not overrule a budget that cannot be computed. */
-  readonly impossible: (node: string, isOverruled: boolean) => string | undefined;
+  readonly impossible: (node: string, chosen: Override['budgets']) => string | undefined;
+  /** The pods that leave only because of `drainDespiteImpossibleBudgets`. */
+  readonly overridden: (chosen: Override['budgets']) => readonly Pod[];
   /** Those of the nodes, in order, that can start together while the nodes `away` are being updated. */
   readonly admit: (nodes: Iterable<Node>, away: Iterable<string>) => Iterable<Node>;
 }
 
-/** A pod uses its budget for as long as its node is away. An exhausted budget is assumed to recover. */
-export function modelBudgets(pods: readonly Pod[], budgets: readonly PodDisruptionBudget[]): BudgetModel {
-  const budgetsOf = indexBudgets(budgets);
-  const evictions = pods
-    .filter((pod) => asksBudgets(pod))
-    .map((pod) => ({ pod, covering: budgetsOf(pod) }))
-    .filter(({ pod, covering }) => covering.length > 1 || covering.some((budget) => !passesUnready(pod, budget)));
-  const byNode = groupBy(evictions, ({ pod }) => pod.spec?.nodeName);
-  const needs = new Map([...byNode].map(([node, onNode]) => [node, onNode.flatMap(({ covering }) => covering)]));
+interface Surroundings {
+  readonly nodes?: readonly Node[];
+  readonly volumes?: readonly PersistentVolume[] | undefined;
+}
+
+/** A pod uses its budget for as long as its node is away. A budget that is exhausted, or closed by the rollout, is assumed to recover. */
+export function modelBudgets(
+  pods: readonly Pod[],
+  budgets: readonly PodDisruptionBudget[],
+  { nodes = [], volumes }: Surroundings = {},
+): BudgetModel {
+  const podsByNode = groupBy(pods, ({ spec }) => spec?.nodeName);
+  const evictions = indexEvictions({ nodes, podsOn: (name) => podsByNode.get(name) ?? [], budgets, volumes });
   return {
-    impossible(node, isOverruled) {
-      const blocker = (byNode.get(node) ?? [])
-        .filter(({ covering }) => covering.length > 1 || covering.some(lastingRefusal))
-        .flatMap(({ pod, covering }) => blockerOf(pod, covering) ?? [])
-        .find(({ code }) => !isOverruled || code === 'BUDGET_USED_UP');
-      return blocker && `pod ${blocker.pod}: ${blocker.detail} (${blocker.budgets.join(', ')}); ${blocker.help}`;
-    },
-    *admit(nodes, away) {
-      const used = new Map<PodDisruptionBudget, number>();
-      const use = (node: string): void => {
-        for (const budget of needs.get(node) ?? []) used.set(budget, (used.get(budget) ?? 0) + 1);
-      };
-      const isExhausted = (budget: PodDisruptionBudget): boolean => (used.get(budget) ?? -1) >= (allowedBy(budget) ?? 1);
-      for (const node of away) use(node);
-      for (const node of nodes) {
-        if (needs.get(nameOf(node))?.some(isExhausted) === true) continue;
-        use(nameOf(node));
-        yield node;
+    impossible(node, chosen) {
+      for (const eviction of evictions.on(node)) {
+        const isStuck = eviction.blocker?.code === 'BUDGET_USED_UP' && eviction.budgets.some(lastingRefusal);
+        const blocker = isStuck ? eviction.blocker : standingBlocker(eviction, { budgets: chosen });
+        if (blocker !== undefined) return `${causeOf(blocker)}; ${blocker.help}`;
       }
+      return undefined;
     },
+    overridden: (chosen) =>
+      nodes
+        .flatMap((node) => evictions.on(nameOf(node)))
+        .filter((eviction) => lastingBlocker(eviction) !== undefined && standingBlocker(eviction, { budgets: chosen }) === undefined)
+        .map(({ pod }) => pod),
+    admit: (candidates, away) => new Reservations(evictions.on, away).admit(candidates),
   };
 }
 

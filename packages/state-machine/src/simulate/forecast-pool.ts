@@ -53,7 +53,11 @@ export function forecastPool(pool: NamedPool | NodePool, options: ForecastPoolOp
     timeoutOf(view.members[0]?.machine.spec.drainTimeout, resolvePolicy(policy).drainTimeoutMilliseconds);
 
   if ((options.assumeConductor || options.lease !== undefined) && !view.isAuto && !view.isPaused && !view.isUnclear) {
-    const forecast = conducted(pool.name, { nodes: labelledNodes(pool.name, view), pods, budgets }, options);
+    const forecast = conducted(
+      pool.name,
+      { nodes: labelledNodes(pool.name, view), pods, budgets, volumes: view.snapshot.volumes ?? [] },
+      options,
+    );
     return { ...forecast, drainTimeoutMilliseconds: drainTimeout(forecast.policy) };
   }
   const policy = { ...options.policy, ...options.changes };
@@ -74,7 +78,7 @@ const labelledNodes = (pool: string, { members }: PoolView): readonly Node[] =>
     return node === undefined ? [] : [{ ...node, metadata: { ...node.metadata, labels } }];
   });
 
-function conducted(pool: string, objects: Required<NodeObjects>, options: ForecastPoolOptions): PoolForecast {
+function conducted(pool: string, objects: NodePool['cluster'], options: ForecastPoolOptions): PoolForecast {
   const { lease, shootInfo, changes } = options;
   const policy = options.policy === undefined ? runningPolicy(lease, changes) : { ...options.policy, ...changes };
   const { isDrainTimeoutStated, drainTimeoutMilliseconds } = resolvePolicy(policy);

@@ -1,4 +1,5 @@
 import { type Input, type IntOrString, type Node, type PodDisruptionBudget, resolveIntOrPercent } from '@gardener-inplace/api';
+import type { PersistentVolume } from '../drain/local-volumes.js';
 import { groupBy, isReady } from '../node-pool/node-objects.js';
 import { timestamp } from '../policy/calendar.js';
 import type { GateInput, GateNode, GateResult } from '../policy/gate-types.js';
@@ -15,6 +16,7 @@ import { ForecastRecorder, nextChance } from './recorder.js';
 /** A pool without Machine objects. A node with `isBlocked` stays blocked, so leave disruption budgets to `budgets`. */
 export interface NodeRollout extends Pick<GateInput, 'nodes' | 'pods' | 'policy' | 'progress' | 'shootInfo'> {
   readonly budgets?: readonly PodDisruptionBudget[] | undefined;
+  readonly volumes?: readonly PersistentVolume[] | undefined;
 }
 
 /** Runs the policy on a simulated clock, with at most `policy.maxUnavailable` nodes away, 1 by default. Every update succeeds. */
@@ -23,7 +25,11 @@ export function simulateNodes(input: NodeRollout, assumptions: Input<RolloutAssu
   const progress = observe(context);
   const assumed = assume('simulate', assumptions, { rules: context.rules, durations: progress.durations, size: input.nodes.length });
   const recorder = new ForecastRecorder(assumed, context.rules);
-  const pool = new SimulatedPool({ ...context, progress }, modelBudgets(input.pods ?? [], (input.budgets ?? []).map(recovered)));
+  const surroundings = { nodes: input.nodes.map(({ node }) => node), volumes: input.volumes };
+  const pool = new SimulatedPool(
+    { ...context, progress },
+    modelBudgets(input.pods ?? [], (input.budgets ?? []).map(recovered), surroundings),
+  );
   for (const { name, since } of progress.running)
     if (context.nodeNamed(name)?.state === 'updating') pool.start(name, recorder.resume(name, since));
 
@@ -123,7 +129,7 @@ class SimulatedPool {
   private obstacleOf(waiting: GateNode): string | undefined {
     const name = nameOf(waiting.node);
     if (isOutOfService(waiting)) return 'the node is cordoned or not ready; it is updated once it is back in service';
-    const impossible = this.budgets.impossible(name, this.context.policy.drainDespiteImpossibleBudgets === true);
+    const impossible = this.budgets.impossible(name, this.context.policy.drainDespiteImpossibleBudgets);
     return impossible ?? (waiting.isBlocked === true ? `the node cannot be selected; see kubectl inplace explain ${name}` : undefined);
   }
 }

@@ -23,8 +23,10 @@ export class SimulatedCluster {
     private readonly policy: PoolPolicy,
   ) {
     const start = optimistic(view);
-    this.world = rehearse(start);
-    this.budgets = modelBudgets(start.pods ?? [], start.budgets ?? []);
+    this.budgets = modelBudgets(start.pods ?? [], start.budgets ?? [], start);
+    // Their operator is assumed to move them as soon as the node is cordoned.
+    const overridden = new Set(this.budgets.overridden(policy.drainDespiteImpossibleBudgets));
+    this.world = rehearse({ ...start, pods: start.pods?.filter((pod) => !overridden.has(pod)) });
   }
 
   snapshot(): CheckedSnapshot {
@@ -32,7 +34,7 @@ export class SimulatedCluster {
     if (snapshot.budgets?.length === 0) return new CheckedSnapshot(snapshot);
     // Nothing updates the status of budgets here, so nodes that would have to wait for one are blocked instead.
     const away = snapshot.nodes.filter((node) => inProgress.has(decodeNode(node).phase)).map(nameOf);
-    const short = snapshot.nodes.filter((node) => [...this.budgets.admit([node], away)].length === 0);
+    const short = snapshot.nodes.filter((node) => away.length > 0 && [...this.budgets.admit([node], away)].length === 0);
     const blockers = Object.fromEntries(short.map((node) => [nameOf(node), 'a disruption budget of its pods is in use']));
     return new CheckedSnapshot({ ...snapshot, blockers: { ...blockers, ...snapshot.blockers } });
   }

@@ -4,9 +4,10 @@ import type { Claim } from '../../node/marks.js';
 import type { Effect } from '../../node/transitions.js';
 import type { GateResult } from '../../policy/gate-types.js';
 import { nodePatch } from '../decision.js';
+import type { DeploymentLimit } from '../deployment-limits.js';
 import type { Disruptions } from '../disruptions.js';
 import type { ResolvedPolicy } from '../policy.js';
-import type { Member, PoolView } from '../view.js';
+import type { DeploymentView, Member, PoolView } from '../view.js';
 import type { Write } from '../write.js';
 
 /** What every step decides on. */
@@ -20,6 +21,8 @@ export interface StepContext {
   readonly disruptions: Disruptions;
   /** The one node that is emptied although a disruption budget allows nothing; see `nextAsked`. */
   readonly asked: () => Member | undefined;
+  /** The limits that deployments keep beside the pool's. */
+  readonly deploymentLimits: () => ReadonlyMap<DeploymentView, DeploymentLimit>;
   /** What the rollout policy allows now. */
   readonly gate: () => GateResult;
 }

@@ -1,7 +1,9 @@
 import type { GateResult } from '../../policy/gate-types.js';
 import type { SnapshotInput } from '../../readable/snapshot.js';
+import { deploymentLimits } from '../deployment-limits.js';
 import { disruptionsOf } from '../disruptions.js';
 import { isMeltdown } from '../meltdown.js';
+import { minReadyWait } from '../policy-facts.js';
 import { type PoolPolicy, resolvePolicy } from '../policy.js';
 import { type Member, viewPool } from '../view.js';
 import { gatePool } from './gate.js';
@@ -11,9 +13,17 @@ import type { StepContext } from './context.js';
 export function contextOf(snapshot: SnapshotInput, policy: PoolPolicy, now: string): StepContext {
   const view = viewPool(snapshot);
   const resolved = resolvePolicy(policy);
-  const facts = { view, policy: resolved, now, isMeltdown: isMeltdown(view, resolved), disruptions: disruptionsOf(view) };
+  const facts = { view, policy: resolved, now, isMeltdown: isMeltdown(view, resolved), disruptions: disruptionsOf(view, resolved) };
   let asked: readonly [Member | undefined] | undefined;
   let gate: GateResult | undefined;
-  const context: StepContext = { ...facts, asked: () => (asked ??= [memberToAsk(context)])[0], gate: () => (gate ??= gatePool(context)) };
+  let limits: ReturnType<typeof deploymentLimits> | undefined;
+  const notYetBack = (): ReadonlySet<string> =>
+    new Set(view.members.flatMap((member) => (minReadyWait(member, facts) && member.node?.metadata?.name) ?? []));
+  const context: StepContext = {
+    ...facts,
+    asked: () => (asked ??= [memberToAsk(context)])[0],
+    deploymentLimits: () => (limits ??= deploymentLimits(view, resolved, { away: notYetBack() })),
+    gate: () => (gate ??= gatePool(context)),
+  };
   return context;
 }

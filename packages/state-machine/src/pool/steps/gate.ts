@@ -3,6 +3,7 @@ import type { GateResult } from '../../policy/gate-types.js';
 import { decideStarts, gateContext } from '../../policy/gate.js';
 import { needsHistory } from '../../policy/rules.js';
 import { budgetOf } from '../budget.js';
+import { freeIn } from '../deployment-limits.js';
 import { fitting } from '../disruptions.js';
 import { numberOf } from '../number-of.js';
 import { gateNodes, minReadyWaits } from '../policy-facts.js';
@@ -21,8 +22,9 @@ export function gatePool(context: StepContext): GateResult {
   const waits = minReadyWaits(context);
   const free = stopBeforePolicy(context, candidates) === undefined ? budgetOf(view, policy).free : 0;
   const automatic = view.members.filter(({ deployment }) => deployment.isAuto);
+  const startable = candidates.filter(({ deployment }) => freeIn(deployment, context) > 0);
   const input = gateContext({
-    nodes: gateNodes(view, automatic, new Set(candidates)),
+    nodes: gateNodes(view, automatic, new Set(startable)),
     pods: policy.waitForPods === true ? [...pods, ...otherPods] : pods,
     policy,
     freeSlots: free - waits.length,
@@ -36,7 +38,8 @@ export function gatePool(context: StepContext): GateResult {
   const isWorthStoring = needsHistory(input.rules) || result.progress?.podHoldSince !== undefined;
   return {
     ...result,
-    blocker: result.blocker ?? (free > 0 && free <= waits.length ? waits[0] : undefined),
+    blocker:
+      result.blocker ?? ((free > 0 && free <= waits.length) || (candidates.length > 0 && startable.length === 0) ? waits[0] : undefined),
     progress: isWorthStoring ? result.progress : undefined,
   };
 }
@@ -45,14 +48,17 @@ function* admit(context: StepContext, candidates: readonly Member[], ordered: re
   const { view } = context;
   const byNode = new Map(candidates.map((member) => [member.node, member]));
   const members = ordered.map((node) => byNode.get(node)!);
-  const rooms = new Map(view.deployments.map((deployment) => [deployment, machinesToUpdate(view, deployment)]));
+  const rooms = new Map(
+    view.deployments.map((deployment) => [deployment, Math.min(machinesToUpdate(view, deployment), freeIn(deployment, context))]),
+  );
   // Nodes that already run the current configuration go last: the new one may not have been written yet.
   const outdatedFirst = [false, true].flatMap((isLast) => members.filter((member) => isUpToDate(member, view.snapshot) === isLast));
-  for (const { node, deployment } of fitting(context, outdatedFirst)) {
+  const takeRoom = ({ deployment }: Member): boolean => {
     const room = rooms.get(deployment) ?? 0;
     rooms.set(deployment, room - 1);
-    if (room > 0) yield node!;
-  }
+    return room > 0;
+  };
+  for (const { node } of fitting(context, outdatedFirst, takeRoom)) yield node!;
 }
 
 /** With surge the last old machines are surplus: they are deleted, not updated. */

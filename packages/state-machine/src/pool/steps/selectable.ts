@@ -4,6 +4,7 @@ import { own } from '../../readable/own.js';
 import { budgetOf, isFailureBudgetSpent, isLeaving, isRolling, numberLiving, surgeOf, wantedMachines } from '../budget.js';
 import { heldByBudget, nextAsked } from '../budget-turns.js';
 import { nameOf } from '../decision.js';
+import { freeIn } from '../deployment-limits.js';
 import { barrenNodes } from '../nothing-starts.js';
 import { type DeploymentView, hasSlot, type Member } from '../view.js';
 import type { StepContext } from './context.js';
@@ -42,6 +43,7 @@ export const memberToAsk = (context: StepContext): Member | undefined =>
       (member) =>
         (member.phase === 'Selected' || (member.phase === 'Candidate' && member.deployment.isAuto)) &&
         isWaiting(member, context) &&
+        freeIn(member.deployment, context) > 0 &&
         member.zone === (context.view.record?.progress?.zone ?? member.zone) &&
         obstacleOf(member, context) === undefined,
     ),
@@ -64,7 +66,7 @@ export function stopBeforePolicy(context: StepContext, candidates: readonly Memb
   if (isFailureBudgetSpent(view, policy)) return 'FAILURE_BUDGET_SPENT';
   if (view.deployments.some(isWaitingForSurge)) return 'WAITING_FOR_SURGE';
   if (candidates.length === 0) return 'NOTHING_TO_SELECT';
-  if (budgetOf(view, policy).free === 0) return 'NO_FREE_SLOT';
+  if (budgetOf(view, policy).free === 0 || candidates.every(({ deployment }) => freeIn(deployment, context) === 0)) return 'NO_FREE_SLOT';
   return barrenNodes(view, context.now).some(({ waitsUntil }) => waitsUntil !== undefined) ? 'PODS_NOT_STARTING' : undefined;
 }
 

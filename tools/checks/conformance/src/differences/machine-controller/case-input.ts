@@ -47,6 +47,8 @@ export interface Nodes {
 type Limit = number | string;
 
 export interface Fields {
+  readonly drainTimeoutSeconds?: number;
+  readonly maxEvictRetries?: number;
   readonly replicas?: number;
   readonly maxSurge?: Limit;
   readonly maxUnavailable?: Limit;

@@ -20,7 +20,18 @@ const asked = (test: CaseInput): object => ({
     .map(({ name }) => name),
 });
 
+/** The evictions that fit into the drain's timeout, one every 20 seconds, if nothing else limits them. */
+function evictionsInTime(test: CaseInput): number {
+  const { drainTimeoutSeconds = 0, maxEvictRetries } = test.area === 'drain-run' ? fieldsOf(test) : {};
+  return maxEvictRetries === undefined ? drainTimeoutSeconds / 20 : 0;
+}
+
 export const podDifferences: readonly Difference[] = [
   { mark: 'finished-pods-stay', when: (test) => podsIn(test).some(isFinished), expected: asked },
   { mark: 'terminating-pods-are-waited-for', when: (test) => podsIn(test).some(isTerminating), expected: asked },
+  {
+    mark: 'a-drain-timeout-holds',
+    when: (test) => evictionsInTime(test) > 360,
+    expected: (test) => ({ evictAttempts: evictionsInTime(test), deleteCalls: 1 }),
+  },
 ];

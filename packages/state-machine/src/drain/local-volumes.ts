@@ -1,0 +1,78 @@
+import type { LabelSelector, Node, Pod } from '@gardener-inplace/api';
+import { list, object, readAs, text } from '../readable/shape.js';
+import { matches } from './budgets.js';
+
+type Requirements = NonNullable<LabelSelector['matchExpressions']>;
+
+interface NodeSelectorTerm {
+  readonly matchExpressions?: Requirements;
+  readonly matchFields?: Requirements;
+}
+
+/** The fields of a PersistentVolume that say whose it is and where it can be mounted. */
+export interface PersistentVolume {
+  readonly spec?: {
+    readonly claimRef?: { readonly namespace?: string; readonly name?: string };
+    readonly hostPath?: object;
+    readonly nodeAffinity?: { readonly required?: { readonly nodeSelectorTerms?: readonly NodeSelectorTerm[] } };
+  };
+}
+
+const requirements = list(object({ key: text, operator: text, values: list(text) }, ['key', 'operator']));
+const terms = list(object({ matchExpressions: requirements, matchFields: requirements }));
+
+export const volumeList = list(
+  object({
+    spec: object({
+      claimRef: object({ namespace: text, name: text }),
+      hostPath: object({}),
+      nodeAffinity: object({ required: object({ nodeSelectorTerms: terms }) }),
+    }),
+  }),
+);
+
+/** Checks a caller's volumes. What is malformed is left out. */
+export const readVolumes = (found: unknown): readonly PersistentVolume[] => readAs<PersistentVolume[]>(found, volumeList).value ?? [];
+
+/**
+ * The claims of a pod whose volumes no other node can mount. Going by node affinity covers local volumes, CSI drivers for local disks,
+ * and a zonal disk on the only node of its zone.
+ */
+export function indexLocalClaims(volumes: readonly PersistentVolume[], nodes: readonly Node[]): (pod: Pod) => readonly string[] {
+  const specs = volumes.flatMap(({ spec }) => spec ?? []);
+  const byClaim = new Map(specs.map((spec) => [`${spec.claimRef?.namespace}/${spec.claimRef?.name}`, spec]));
+  const isLocal = (claim: string, pod: Pod): boolean => {
+    const spec = byClaim.get(`${pod.metadata?.namespace}/${claim}`);
+    const allowed = spec?.nodeAffinity?.required?.nodeSelectorTerms;
+    if (allowed === undefined) return spec?.hostPath !== undefined;
+    return !nodes.some((node) => node.metadata?.name !== pod.spec?.nodeName && allowed.some((term) => selects(term, node)));
+  };
+  return (pod) =>
+    (pod.spec?.volumes ?? []).flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? []).filter((claim) => isLocal(claim, pod));
+}
+
+const selects = ({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm, { metadata }: Node): boolean =>
+  matchExpressions.length + matchFields.length > 0 &&
+  matches({ matchExpressions }, metadata?.labels ?? {}) &&
+  matches({ matchExpressions: matchFields }, { 'metadata.name': metadata?.name ?? '' });
+
+/**
+ * The claims, as `namespace/name`, whose volumes name this node and no other. Their pods cannot run until the node is back. A zonal disk
+ * is not among them even on the only node of its zone: an autoscaler can add a second one.
+ */
+export function indexTiedClaims(volumes: readonly PersistentVolume[]): (node: Node) => ReadonlySet<string> {
+  const byHost = new Map<string, string[]>();
+  for (const { spec } of volumes) {
+    const [first = [], ...others] = (spec?.nodeAffinity?.required?.nodeSelectorTerms ?? []).map(onlyValues);
+    const claim = `${spec?.claimRef?.namespace}/${spec?.claimRef?.name}`;
+    for (const host of spec?.claimRef === undefined ? [] : first.filter((value) => others.every((values) => values.includes(value))))
+      byHost.set(host, [...(byHost.get(host) ?? []), claim]);
+  }
+  return ({ metadata }) => new Set([metadata?.name, metadata?.labels?.[hostnameLabel]].flatMap((host = '') => byHost.get(host) ?? []));
+}
+
+const hostnameLabel = 'kubernetes.io/hostname';
+
+/** CSI drivers for local disks each have a label of their own, whose value is the node's name. */
+const onlyValues = ({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm): readonly string[] =>
+  [...matchExpressions, ...matchFields].flatMap(({ operator, values = [] }) => (operator === 'In' && values.length === 1 ? values : []));

@@ -1,0 +1,38 @@
+import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import { budgetName, type DrainBlocker, exhaustedSince } from './budgets.js';
+import type { Eviction } from './evictions.js';
+
+/** Which disruption budgets that never allow a drain a person has chosen to override. */
+export interface Override {
+  /** The policy's `drainDespiteImpossibleBudgets`. */
+  readonly budgets: boolean | readonly string[] | undefined;
+  /** When the rollout began, in milliseconds. Without it no budget counts as closed during the rollout. */
+  readonly rolloutStart?: number | undefined;
+}
+
+/** Why waiting will not let the pod leave, whatever the policy says. */
+export const lastingBlocker = ({ blocker, deadlock }: Eviction): DrainBlocker | undefined =>
+  blocker === undefined || blocker.code === 'BUDGET_USED_UP' ? deadlock : blocker;
+
+/** The same, unless the policy overrides it. */
+export function standingBlocker(eviction: Eviction, { budgets: chosen, rolloutStart = Infinity }: Override): DrainBlocker | undefined {
+  const blocker = lastingBlocker(eviction);
+  if (blocker === undefined || !chosen) return blocker;
+  if (chosen !== true) return blocker.budgets.every((name) => chosen.includes(name)) ? undefined : blocker;
+  // A budget that is too small for the pods of one node is not closed: it allows evictions until that node's drain uses it up.
+  if (blocker === eviction.deadlock || isDatabasePrimary(eviction.pod)) return undefined;
+  const closed = eviction.budgets.find((budget) => closedAt(budget) > rolloutStart);
+  if (closed === undefined) return undefined;
+  return {
+    ...blocker,
+    help: `it closed during this rollout, so wait until it opens again, or list ${budgetName(closed)} in drainDespiteImpossibleBudgets`,
+  };
+}
+
+/** Rook creates budgets that allow nothing while Ceph recovers from the last drain (rook/rook#16506). */
+const closedAt = (budget: PodDisruptionBudget): number =>
+  Math.max(...[budget.metadata?.creationTimestamp, exhaustedSince(budget)].map((time) => Date.parse(time ?? '') || 0));
+
+/** The budget of a CloudNativePG primary never opens. It follows the primary, which moves only when its node is cordoned. */
+const isDatabasePrimary = ({ metadata }: Pod): boolean =>
+  metadata?.ownerReferences?.some(({ apiVersion }) => String(apiVersion).startsWith('postgresql.cnpg.io/')) === true;
