@@ -43,8 +43,14 @@ export const agentSecretAccess = (pools: readonly string[]): readonly AccessRule
 /** Optional permissions to record Events, in the namespace of the machines and in `default` of the cluster with the nodes. */
 export const eventAccess: readonly AccessRule[] = [{ apiGroups: ['events.k8s.io'], resources: ['events'], verbs: ['create', 'patch'] }];
 
-/** Optional permission to set the condition `DisruptionTarget` on a pod before deleting it. */
-export const disruptionAccess: readonly AccessRule[] = [{ apiGroups: [''], resources: ['pods/status'], verbs: ['patch'] }];
+/**
+ * Optional permissions for drains: to set the condition `DisruptionTarget` on a pod before deleting it, and to see which pods are tied to
+ * their node by a volume.
+ */
+export const disruptionAccess: readonly AccessRule[] = [
+  { apiGroups: [''], resources: ['pods/status'], verbs: ['patch'] },
+  { apiGroups: [''], resources: ['persistentvolumes'], verbs: ['list', 'watch'] },
+];
 
 /** Permissions for the policy `window: shoot`, in `kube-system` of the cluster with the nodes. */
 export const shootInfoAccess: readonly AccessRule[] = [

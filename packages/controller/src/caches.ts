@@ -11,6 +11,7 @@ import {
 import { createInformer, type Informer, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
 import { type CheckedObject, poolNameOf, readObject } from '@gardener-inplace/state-machine';
 import { createPodReader, readNode } from './cached-objects.js';
+import { type CachedVolume, createVolumeCache } from './volume-cache.js';
 
 /** An unreadable deployment must still be found in its pool, where it stops all decisions. */
 export interface CachedDeployment extends CheckedObject<MachineDeployment> {
@@ -27,6 +28,7 @@ export interface Caches {
   readonly nodes: Informer<CheckedObject<Node>>;
   readonly pods: Informer<CheckedObject<Pod>>;
   readonly budgets: Informer<CheckedObject<PodDisruptionBudget>>;
+  readonly volumes: Informer<CachedVolume>;
 }
 
 export const index = {
@@ -64,6 +66,8 @@ export interface CacheOptions {
   /** If given, pods keep the fields from which their required features are inferred. */
   readonly schedulerVersion?: string | undefined;
   readonly onFailure?: ((error: unknown) => void) | undefined;
+  /** Called once if PersistentVolumes may not be read. The other caches work without them. */
+  readonly onVolumesRefused?: ((error: unknown) => void) | undefined;
 }
 
 const readDeployment = (deployment: MachineDeployment): CachedDeployment => ({
@@ -74,7 +78,7 @@ const readDeployment = (deployment: MachineDeployment): CachedDeployment => ({
 });
 
 /** Creates the caches; `start` fills them. */
-export function createCaches({ control, target, namespace, schedulerVersion, onFailure }: CacheOptions): Caches {
+export function createCaches({ control, target, namespace, schedulerVersion, onFailure, onVolumesRefused }: CacheOptions): Caches {
   const inControl = { namespace, onFailure };
   // An informer has one type for what arrives and what it stores: `transform` receives the raw object.
   return {
@@ -111,6 +115,7 @@ export function createCaches({ control, target, namespace, schedulerVersion, onF
       onFailure,
       transform: (raw) => readObject('PodDisruptionBudget', raw),
     }),
+    volumes: createVolumeCache(target, { onFailure, onVolumesRefused }),
   };
 }
 

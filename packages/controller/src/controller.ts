@@ -100,6 +100,7 @@ export async function runPoolController(options: ControllerOptions, signal: Abor
     namespace,
     schedulerVersion: options.holdStrandedPods?.kubernetesVersion,
     onFailure: (error) => reportFailure(log, error, caches),
+    onVolumesRefused: (error) => log.warn({ err: error }, 'Cannot list PersistentVolumes; pods that are tied to a node are not noticed'),
   });
   const queue = createWorkQueue({ clock, observer: metrics?.queue('pool') });
   const now = (): Date => new Date(clock.now());

@@ -12,6 +12,8 @@ export interface EvictionMemory {
 const slowRetrySeconds = 30;
 const acceptedRetrySeconds = 5;
 const forgottenAfterMilliseconds = 60 * 60 * 1000;
+/** A drain retries within seconds. After this long it has ended, and the next one counts its own attempts. */
+const drainOverAfterMilliseconds = 5 * 60 * 1000;
 
 /**
  * Creates the memory that paces evictions. Pass it to `applyDecision`, and put its `answers()` in the next snapshot as `evictions`.
@@ -27,7 +29,11 @@ export function createEvictionMemory(clock: () => Date = () => new Date()): Evic
       else known.set(uid, remembered(answer, clock().getTime(), known.get(uid)));
     },
     answers: (now = clock()) => {
-      for (const [uid, { retryAt }] of known) if (Date.parse(retryAt) + forgottenAfterMilliseconds <= now.getTime()) known.delete(uid);
+      for (const [uid, answer] of known) {
+        const idle = now.getTime() - Date.parse(answer.retryAt);
+        if (idle >= forgottenAfterMilliseconds) known.delete(uid);
+        else if (idle >= drainOverAfterMilliseconds) known.set(uid, { ...answer, attempts: 0 });
+      }
       return Object.fromEntries(known);
     },
   };

@@ -11,6 +11,7 @@ import {
   recordedNodes,
 } from '@gardener-inplace/state-machine';
 import { type Caches, index } from './caches.js';
+import { volumesOn } from './volume-cache.js';
 
 export interface SnapshotFacts {
   readonly evictions: Readonly<Record<string, EvictionAnswer>>;
@@ -39,15 +40,18 @@ export function snapshotOf(
   const podsOf = (node: string): readonly CheckedObject<Pod>[] => caches.pods.byIndex(index.node, node);
   const pods = nodes.flatMap(({ metadata }) => podsOf(metadata.name ?? ''));
   const isRolling = nodes.some(({ metadata }) => metadata.labels?.[marks.candidate] !== undefined);
+  const awayElsewhere = nodesAway(caches).filter((name) => !names.has(name));
+  const siblings = needsOtherPods && isRolling ? siblingsOf(caches, pods, deployments) : [];
   return {
     deployments,
     machineSets,
     machines,
     nodes,
     pods,
-    otherPods: needsOtherPods && isRolling ? siblingsOf(caches, pods, deployments) : undefined,
+    otherPods: [...new Set([...siblings, ...awayElsewhere.flatMap(podsOf)])],
     budgets: caches.budgets.list(),
-    awayElsewhere: nodesAway(caches).filter((name) => !names.has(name)),
+    volumes: volumesOn(caches.volumes, nodes),
+    awayElsewhere,
     evictions,
     isMachineControllerRunning,
     ...(kubernetesVersion === undefined

@@ -28,6 +28,18 @@ describe('what is remembered of evictions', () => {
     expect(memory.answers(new Date(start))['a']).toMatchObject({ outcome, attempts: 0, retryAt });
   });
 
+  it('no attempts of a drain that has ended', () => {
+    let now = start;
+    const memory = createEvictionMemory(() => new Date(now));
+    const attempts = [0, 1, 31].map((minutes) => {
+      now = start + minutes * 60_000;
+      const before = memory.answers()['a']?.attempts;
+      memory.remember('a', blocked);
+      return before;
+    });
+    expect([attempts, memory.answers()['a']?.attempts]).toEqual([[undefined, 1, 0], 1]);
+  });
+
   it('nothing of a pod that left, or that nobody asked for an hour', () => {
     let now = start;
     const memory = createEvictionMemory(() => new Date(now));

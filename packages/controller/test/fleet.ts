@@ -20,6 +20,8 @@ export interface FleetOptions {
   readonly nodes: number;
   readonly maxUnavailable?: number;
   readonly drainTimeout?: string;
+  /** A resource that the server refuses to serve. */
+  readonly forbidden?: string;
 }
 
 /** A pool with everything that acts in a cluster: kubelets, agents that reboot for five minutes, scheduler, workloads and the controller. */
@@ -33,15 +35,20 @@ export interface Fleet {
   /** Wants another template, and lets time pass until the condition holds or so many minutes are over. */
   readonly update: (isDone: () => boolean, mostMinutes: number) => Promise<void>;
   readonly run: (isDone: () => boolean, mostMinutes: number) => Promise<void>;
+  /** What the controller's readiness probe says. */
+  readonly whyNotReady: () => string | undefined;
   readonly numberUpdated: () => number;
   /** Runs one pod on each of these nodes, and nowhere else. */
   readonly pin: (nodes: readonly string[], app: string, spec?: object) => Promise<void>;
   readonly stop: () => Promise<void>;
 }
 
-export async function startFleet({ nodes, maxUnavailable = 1, drainTimeout }: FleetOptions): Promise<Fleet> {
+export async function startFleet({ nodes, maxUnavailable = 1, drainTimeout, forbidden }: FleetOptions): Promise<Fleet> {
   const time = createVirtualTime({ now: Date.parse('2026-12-01T08:00:00Z') });
   const cluster = await startTestCluster({ now: () => new Date(time.clock.now()) });
+  if (forbidden !== undefined) cluster.faults.add({ match: { resource: forbidden }, effect: { type: 'error', code: 403 } });
+  let check = (): string | undefined => 'not started';
+  const onWatching = (given: typeof check): void => void (check = given);
   const connection = await createKubeClient({ server: { url: cluster.url }, userAgent: 'fleet', maximumRequestsInFlight: 50 });
   const client = time.observe(connection);
   const surroundings = { client, log: silentLogger, clock: time.clock };
@@ -63,7 +70,10 @@ export async function startFleet({ nodes, maxUnavailable = 1, drainTimeout }: Fl
     startAgents({ ...surroundings, hosts: (name) => hosts.get(name), update, rebootMilliseconds: 5 * 60_000 }, signal).stopped,
     startScheduler({ ...surroundings, features: { version: '1.36.2' } }, signal).stopped,
     startWorkloads(surroundings, signal).stopped,
-    runPoolController({ control: client, namespace, log: silentLogger, clock: time.clock, rivalCheckMilliseconds: 60_000 }, signal),
+    runPoolController(
+      { control: client, namespace, log: silentLogger, clock: time.clock, rivalCheckMilliseconds: 60_000, onWatching },
+      signal,
+    ),
   ];
   const list = <T>(resource: (typeof resources)[keyof typeof resources]) => cluster.store.list(resource) as unknown as readonly T[];
   const run = (isDone: () => boolean, mostMinutes: number): Promise<void> => {
@@ -85,6 +95,7 @@ export async function startFleet({ nodes, maxUnavailable = 1, drainTimeout }: Fl
     pods,
     node: (name) => list<Node>(resources.nodes).find(({ metadata }) => metadata?.name === name)!,
     run,
+    whyNotReady: () => check(),
     update: async (isDone, mostMinutes) => {
       const body = { spec: { template: { spec: { class: { name: 'metal-v2' } } } } };
       await client.patch(resources.machineDeployments, { namespace, name: 'pool-z1' }, { type: 'merge', body });

@@ -1,0 +1,71 @@
+import { type Node, resources } from '@gardener-inplace/api';
+import { createInformer, type Informer, isKubeError, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
+
+interface Term {
+  readonly matchExpressions?: readonly { readonly values?: readonly string[] }[];
+  readonly matchFields?: Term['matchExpressions'];
+}
+
+/** What is kept of a PersistentVolume. The planner checks it. */
+export interface CachedVolume extends KubeObject {
+  readonly spec?: {
+    readonly claimRef?: { readonly namespace?: string; readonly name?: string };
+    readonly nodeAffinity?: { readonly required?: { readonly nodeSelectorTerms?: readonly Term[] } };
+  };
+}
+
+interface Handlers {
+  readonly onFailure?: ((error: unknown) => void) | undefined;
+  /** Called once if the volumes may not be read. */
+  readonly onVolumesRefused?: ((error: unknown) => void) | undefined;
+}
+
+const byAffinity = 'affinity';
+
+const trim = ({
+  metadata: { name = '', uid = '', resourceVersion = '' } = {},
+  spec: { claimRef, nodeAffinity } = {},
+}: CachedVolume): CachedVolume => ({
+  metadata: { name, uid, resourceVersion },
+  ...(claimRef && nodeAffinity && { spec: { claimRef, nodeAffinity } }),
+});
+
+const affinityValues = ({ spec }: CachedVolume): readonly string[] =>
+  (spec?.nodeAffinity?.required?.nodeSelectorTerms ?? [])
+    .flatMap(({ matchExpressions = [], matchFields = [] }) => [...matchExpressions, ...matchFields])
+    .flatMap(({ values = [] }) => values);
+
+/**
+ * The PersistentVolumes. Older installations lack the right to read them, so a refused cache counts as synced and healthy. It keeps trying,
+ * and fills once the right is granted.
+ */
+export function createVolumeCache(target: KubeClient, { onFailure, onVolumesRefused }: Handlers): Informer<CachedVolume> {
+  let isRefused = false;
+  let giveUpWaiting = (): void => undefined;
+  const refused = new Promise<boolean>((resolve) => (giveUpWaiting = () => resolve(true)));
+  const informer = createInformer<CachedVolume>(target, resources.persistentVolumes, {
+    transform: trim,
+    indexers: { [byAffinity]: affinityValues },
+    onFailure(error) {
+      if (!isKubeError(error) || (error.code !== 403 && error.code !== 404)) return onFailure?.(error);
+      if (!isRefused) onVolumesRefused?.(error);
+      isRefused = true;
+      giveUpWaiting();
+    },
+  });
+  return {
+    ...informer,
+    synced: Promise.race([informer.synced, refused]),
+    hasSynced: () => isRefused || informer.hasSynced(),
+    health: () => ({ ...informer.health(), ...(isRefused && { hasSynced: true, refusedMilliseconds: 0 }) }),
+  };
+}
+
+/** The volumes whose node affinity names one of these nodes. */
+export const volumesOn = (volumes: Informer<CachedVolume>, nodes: readonly Pick<Node, 'metadata'>[]): readonly CachedVolume[] => [
+  ...new Set(
+    nodes
+      .flatMap(({ metadata }) => [metadata?.name ?? '', metadata?.labels?.['kubernetes.io/hostname'] ?? ''])
+      .flatMap((host) => volumes.byIndex(byAffinity, host)),
+  ),
+];
