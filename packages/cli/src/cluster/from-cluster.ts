@@ -4,16 +4,12 @@ import type { Call } from '../command-line/command.js';
 import type { LoadedPools } from '../pools/find-pool.js';
 import { withCluster } from './cluster.js';
 import { readLeaders } from './pool-facts.js';
-import { listNodes, listPods, listVolumes, readPools, readVisiblePools } from './read-pools.js';
+import { listNodes, listPods, readPools, readVisiblePools } from './read-pools.js';
 
 /** The pools of the cluster that the flags name. */
 export const poolsFromCluster = (call: Call): Promise<readonly NamedPool[]> => withCluster(call, readPools);
 
-export const visiblePoolsFromCluster = (call: Call, withVolumes: boolean): Promise<LoadedPools> =>
-  withCluster(call, async (cluster) => {
-    const loaded = await readVisiblePools(cluster);
-    return withVolumes ? { ...loaded, objects: { ...loaded.objects, persistentVolumes: await listVolumes(cluster) } } : loaded;
-  });
+export const visiblePoolsFromCluster = (call: Call): Promise<LoadedPools> => withCluster(call, readVisiblePools);
 
 /** Who works on the pools of the namespace that the flags name. */
 export const leadersFromCluster = (call: Call): Promise<ReturnType<typeof leadersOf>> =>

@@ -9,7 +9,7 @@ import {
 } from '@gardener-inplace/api';
 import { isKubeError, type KubeClient, type KubeObject, listAll, type Resource } from '@gardener-inplace/kube-runtime';
 import type { NamedPool, NodeObjects } from '@gardener-inplace/state-machine';
-import { type LoadedPools, poolsIn } from '../pools/find-pool.js';
+import { hasClaims, type LoadedPools, poolsIn } from '../pools/find-pool.js';
 import { Problem } from '../problem/problem.js';
 import type { Cluster } from './cluster.js';
 import { ifVisible, isHidden, withFacts } from './pool-facts.js';
@@ -26,17 +26,18 @@ export const listNodes = (cluster: Cluster, list = fromServer(cluster)): Promise
 
 export const listPods = (cluster: Cluster, list = fromServer(cluster)): Promise<readonly Pod[]> => list(cluster.target, resources.pods);
 
-/** Undefined if the user may not list them. */
-export const listVolumes = (cluster: Cluster): Promise<readonly KubeObject[] | undefined> =>
-  ifVisible(fromServer(cluster)(cluster.target, resources.persistentVolumes));
+/** None if no pod has a claim, or the user may not list them. */
+async function listVolumes({ target }: Cluster, list: Lister, pods: readonly Pod[] = []): Promise<readonly KubeObject[]> {
+  return hasClaims(pods) ? ((await ifVisible(list(target, resources.persistentVolumes))) ?? []) : [];
+}
 
 const listBudgets = ({ target }: Cluster, list: Lister): Promise<readonly PodDisruptionBudget[]> =>
   list(target, resources.podDisruptionBudgets);
 
-/** Nodes, pods and disruption budgets: what the owner of a Shoot can read. */
+/** Nodes, pods, disruption budgets and volumes: what the owner of a Shoot can read. */
 export async function listNodeObjects(cluster: Cluster, list = fromServer(cluster)): Promise<Required<NodeObjects>> {
   const [nodes, pods, budgets] = await Promise.all([listNodes(cluster, list), listPods(cluster, list), listBudgets(cluster, list)]);
-  return { nodes, pods, budgets };
+  return { nodes, pods, budgets, volumes: await listVolumes(cluster, list, pods) };
 }
 
 /** The in-place pools, for commands that cannot work without machines. */
@@ -88,8 +89,9 @@ async function readNodesAlone(cluster: Cluster, list: Lister): Promise<LoadedPoo
     ifVisible(listPods(cluster, list)),
     ifVisible(listBudgets(cluster, list)),
   ]);
+  const volumes = await listVolumes(cluster, list, pods);
   return withFacts(
     cluster,
-    poolsIn({ deployments: [], machineSets: [], machines: [], nodes, ...(pods && { pods }), ...(budgets && { budgets }) }),
+    poolsIn({ deployments: [], machineSets: [], machines: [], nodes, volumes, ...(pods && { pods }), ...(budgets && { budgets }) }),
   );
 }

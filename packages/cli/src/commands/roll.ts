@@ -12,6 +12,7 @@ import {
 import { type Cluster, withCluster } from '../cluster/cluster.js';
 import type { Call } from '../command-line/command.js';
 import { clusterRules, isPoolName, systemRules } from '../conductor/access.js';
+import { requireManual } from '../conductor/beyond-pool.js';
 import { conduct, type Conductor, send } from '../conductor/conductor.js';
 import { readLease, withPoolReader } from '../conductor/pool-reader.js';
 import { type OnPass, withProbes } from '../conductor/probes.js';
@@ -55,6 +56,8 @@ async function roll(call: Call, conductor: Conductor, dryRun: DryRun): Promise<n
   const { cluster, reader, policy, reporter } = conductor;
   const snapshot = await reader.snapshot('live');
   const plan = planConductor(snapshot, policy, cluster.now());
+  const names = plan.nodes.map(({ name }) => name);
+  await requireManual(cluster, snapshot.pool, names);
   // A pool that is scaled to zero may get nodes later.
   if (plan.nodes.length === 0 && call.flags.follow) reporter.warn(`pool ${snapshot.pool} has no nodes`);
   else if (plan.nodes.length === 0) onlyPool(nodePools(reader.objects()), snapshot.pool);

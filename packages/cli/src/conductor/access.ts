@@ -10,6 +10,9 @@ export const clusterRules: readonly AccessRule[] = [
   { apiGroups: ['policy'], resources: ['poddisruptionbudgets'], verbs: ['list', 'watch'] },
 ];
 
+/** The manifests grant this too. Without it, `roll` does not notice pods that are tied to their node. */
+export const optionalRules: readonly AccessRule[] = [{ apiGroups: [''], resources: ['persistentvolumes'], verbs: ['list', 'watch'] }];
+
 /** What it needs in kube-system. RBAC cannot limit `create` to one name, so the manifests contain the Lease instead of that right. */
 export const systemRules = (pool: string, needsShootInfo: boolean): readonly AccessRule[] => [
   { apiGroups: ['coordination.k8s.io'], resources: ['leases'], resourceNames: [conductorLease(pool).name], verbs: ['get', 'patch'] },

@@ -12,6 +12,7 @@ import {
 import { conductorLease, type ConductorSnapshot, type NodeObjects } from '@gardener-inplace/state-machine';
 import type { Cluster } from '../cluster/cluster.js';
 import { shootInfoReference } from './access.js';
+import { otherNodes, watchVolumes } from './beyond-pool.js';
 
 /** Reads what a conductor decides on. */
 export interface PoolReader {
@@ -43,10 +44,16 @@ export async function withPoolReader<T>(
   const nodes = createInformer<Node>(target, resources.nodes, { onFailure, transform: trimNode });
   const pods = createInformer<Pod>(target, resources.pods, { onFailure, transform: withoutCommands });
   const budgets = createInformer<PodDisruptionBudget>(target, resources.podDisruptionBudgets, { onFailure });
+  const volumes = watchVolumes(cluster, onFailure);
   const informers = [nodes, pods, budgets] as const;
   for (const informer of informers) informer.onChange({ added: wake, updated: wake, deleted: wake });
 
-  const objects: PoolReader['objects'] = () => ({ nodes: nodes.list(), pods: pods.list(), budgets: budgets.list() });
+  const objects: PoolReader['objects'] = () => ({
+    nodes: nodes.list(),
+    pods: pods.list(),
+    budgets: budgets.list(),
+    volumes: volumes.list(),
+  });
   const snapshot: PoolReader['snapshot'] = async (source) => {
     changed = new AbortController();
     // One broken watch is routine. If it cannot be reopened, the cache would hide a canary whose pods crash.
@@ -56,14 +63,15 @@ export async function withPoolReader<T>(
     const lease = await readLease(cluster, pool);
     if (source === 'cached') return { pool, lease, shootInfo, ...objects() };
     const live = await listAll<Node>(target, resources.nodes, { ...options, labelSelector: `${marks.pool}=${pool}`, transform: trimNode });
-    return { pool, lease, shootInfo, ...objects(), nodes: live.items };
+    const others = await otherNodes(cluster, pool, nodes.list());
+    return { pool, lease, shootInfo, ...objects(), nodes: [...others, ...live.items] };
   };
 
   options.signal?.throwIfAborted();
   options.signal?.addEventListener('abort', end);
-  const running = Promise.all(informers.map((informer) => informer.start(ending.signal)));
+  const running = Promise.all([...informers, volumes].map((informer) => informer.start(ending.signal)));
   try {
-    await Promise.race([Promise.all(informers.map(({ synced }) => synced)), failed]);
+    await Promise.race([Promise.all([...informers, volumes].map(({ synced }) => synced)), failed]);
     options.signal?.throwIfAborted();
     return await work({ snapshot, objects, waitForChange: (milliseconds) => sleep(systemClock, milliseconds, changed.signal) });
   } finally {

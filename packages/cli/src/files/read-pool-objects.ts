@@ -57,7 +57,7 @@ export async function readPoolObjects(call: Pick<Call, 'stdin' | 'stderr'>, path
     pods: found.Pod as readonly Pod[],
     budgets: found.PodDisruptionBudget as readonly PodDisruptionBudget[],
     leases: objects.map(({ value }) => value).filter(({ kind }) => kind === 'Lease'),
-    persistentVolumes: objects.map(({ value }) => value).filter(({ kind }) => kind === 'PersistentVolume'),
+    volumes: objects.map(({ value }) => value).filter(({ kind }) => kind === 'PersistentVolume'),
     ...shootInfoIn(objects),
   };
 }

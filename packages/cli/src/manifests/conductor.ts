@@ -2,7 +2,7 @@ import { accessManifests, configTypes, defineConfig, type Manifest, programManif
 import { conductorLease, type PoolPolicy } from '@gardener-inplace/state-machine';
 import { stringify } from 'yaml';
 import type { Call } from '../command-line/command.js';
-import { clusterRules, systemRules } from '../conductor/access.js';
+import { clusterRules, optionalRules, systemRules } from '../conductor/access.js';
 import { readPolicy } from '../files/read-policy.js';
 import { locatingProblems, mebibytesOf } from './programs.js';
 
@@ -64,7 +64,7 @@ function poolManifests(pool: string, policy: PoolPolicy, { image, namespace, mem
   return [
     // It has no annotations here, so applying it again keeps the record of a running rollout.
     { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { ...lease, labels: { 'app.kubernetes.io/name': name } } },
-    ...accessManifests({ program: name, rules: clusterRules, subject }),
+    ...accessManifests({ program: name, rules: [...clusterRules, ...optionalRules], subject }),
     ...accessManifests({ program: name, namespace: lease.namespace, rules: systemRules(pool, policy.window === 'shoot'), subject }),
     // The conductor may be evicted at any moment, by a drain of its own as well.
     ...program.filter(({ kind }) => kind !== 'PodDisruptionBudget'),

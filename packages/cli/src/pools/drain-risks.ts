@@ -1,6 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
 import { requiredForScheduling } from '@gardener-inplace/declared-features';
-import { checkDrain, type DrainCheckOptions, type DrainRisk, type NodeObjects } from '@gardener-inplace/state-machine';
+import { checkDrain, type DrainRisk, type NodeObjects } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { newestKubelet } from '../features/groups.js';
 import type { Block } from '../output/block.js';
@@ -10,7 +10,7 @@ import { counted, grouped } from '../output/summarize.js';
 /** The drain check for some nodes, with declared features judged as the cluster's scheduler judges them. */
 export function drainRisks(
   call: Pick<Call, 'flags' | 'stderr'>,
-  { nodes, pods = [], budgets = [], persistentVolumes }: NodeObjects & Pick<DrainCheckOptions, 'persistentVolumes'>,
+  { nodes, pods = [], budgets = [], volumes = [] }: NodeObjects,
   nodeNames: readonly string[],
   drainTimeoutMilliseconds?: number,
 ): readonly DrainRisk[] {
@@ -24,8 +24,8 @@ export function drainRisks(
     return required.ok ? required.value : [];
   };
   const risks = checkDrain(
-    { nodes, pods, budgets },
-    { nodeNames, drainTimeoutMilliseconds, persistentVolumes, ...(isDeclaring && { requiredFeatures }) },
+    { nodes, pods, budgets, volumes },
+    { nodeNames, drainTimeoutMilliseconds, ...(isDeclaring && { requiredFeatures }) },
   );
   if (errors.length > 0)
     tell(call.stderr, `warning: declared features were not checked for ${counted(errors.length, 'pod')}: ${errors[0]}`);

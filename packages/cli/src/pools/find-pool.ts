@@ -1,3 +1,4 @@
+import type { Pod } from '@gardener-inplace/api';
 import {
   conductorLease,
   type ConductorSnapshot,
@@ -14,12 +15,13 @@ export const shootInfoName = { namespace: 'kube-system', name: 'shoot-info' } as
 
 /** Everything that was read from a cluster or from files. */
 export interface ClusterObjects extends PoolObjects {
-  /** Absent unless they were asked for and could be read. */
-  readonly persistentVolumes?: readonly object[] | undefined;
   readonly leases?: readonly NonNullable<ConductorSnapshot['lease']>[];
   /** The `data` of the ConfigMap `kube-system/shoot-info`. */
   readonly shootInfo?: Readonly<Record<string, string>>;
 }
+
+export const hasClaims = (pods: readonly Pod[]): boolean =>
+  pods.some(({ spec }) => spec?.volumes?.some((volume) => volume.persistentVolumeClaim));
 
 /** What a conductor of the pool reads besides nodes, pods and budgets. */
 export function conductorFacts({ leases = [], shootInfo }: ClusterObjects, pool: string): Pick<ConductorSnapshot, 'lease' | 'shootInfo'> {

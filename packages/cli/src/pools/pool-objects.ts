@@ -4,7 +4,7 @@ import type { Call } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
 import { tell } from '../output/harmless.js';
 import { counted, someOf } from '../output/summarize.js';
-import { type LoadedPools, poolsIn } from './find-pool.js';
+import { hasClaims, type LoadedPools, poolsIn } from './find-pool.js';
 
 /** The client is loaded only where a cluster is asked. */
 const cluster = () => import('../cluster/from-cluster.js');
@@ -27,9 +27,7 @@ export async function poolsOf(call: Call): Promise<readonly NamedPool[]> {
 /** Like `poolsOf`, but falls back to the nodes alone when no machines are visible. */
 export async function loadPools(call: Call, { withVolumes = false } = {}): Promise<LoadedPools> {
   const { filename } = call.flags;
-  const loaded = filename
-    ? poolsIn(await readPoolObjects(call, filename))
-    : await (await cluster()).visiblePoolsFromCluster(call, withVolumes);
+  const loaded = filename ? poolsIn(await readPoolObjects(call, filename)) : await (await cluster()).visiblePoolsFromCluster(call);
   if (withVolumes) noteMissingVolumes(call, loaded);
   const unlabelled = loaded.objects.nodes.length - loaded.nodePools.reduce((sum, { members }) => sum + members.length, 0);
   if (filename && loaded.objects.deployments.length === 0 && unlabelled > 0)
@@ -42,9 +40,8 @@ export async function loadPools(call: Call, { withVolumes = false } = {}): Promi
   return loaded;
 }
 
-function noteMissingVolumes({ stderr }: Call, { objects: { pods = [], persistentVolumes = [] } }: LoadedPools): void {
-  if (persistentVolumes.length === 0 && pods.some(({ spec }) => spec?.volumes?.some((volume) => volume.persistentVolumeClaim)))
-    tell(stderr, 'note: no PersistentVolumes are visible, so local volumes were not checked');
+function noteMissingVolumes({ stderr }: Call, { objects: { pods = [], volumes = [] } }: LoadedPools): void {
+  if (volumes.length === 0 && hasClaims(pods)) tell(stderr, 'note: no PersistentVolumes are visible, so local volumes were not checked');
 }
 
 /** False for pods from manifests, which have no `spec.nodeName`, and for those of another cluster. */

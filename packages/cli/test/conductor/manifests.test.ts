@@ -15,6 +15,7 @@ it('grants one Lease and one ConfigMap by name, and no write but patches', async
     'list watch patch nodes',
     'list watch pods',
     'list watch poddisruptionbudgets',
+    'list watch persistentvolumes',
     'get patch leases inplace-conductor-gpu',
     'get configmaps shoot-info',
   ]);
