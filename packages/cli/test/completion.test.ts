@@ -7,7 +7,7 @@ describe('completion', () => {
   it('is a script that bash accepts, with every command in it', async () => {
     const { stdout } = await runCommand(['completion', 'bash']);
     expect(spawnSync('bash', ['-n'], { input: stdout, encoding: 'utf8' })).toMatchObject({ status: 0, stderr: '' });
-    const asked = `${stdout}\nCOMP_WORDS=(kubectl-inplace se); COMP_CWORD=1; _kubectl_inplace; echo "\${COMPREPLY[@]}"\nCOMP_WORDS=(kubectl-inplace select --dr); COMP_CWORD=2; _kubectl_inplace; echo "\${COMPREPLY[@]}"\n`;
+    const asked = `${stdout}\nCOMP_WORDS=(kubectl-inplace sel); COMP_CWORD=1; _kubectl_inplace; echo "\${COMPREPLY[@]}"\nCOMP_WORDS=(kubectl-inplace select --dr); COMP_CWORD=2; _kubectl_inplace; echo "\${COMPREPLY[@]}"\n`;
     expect(spawnSync('bash', ['-s'], { input: asked, encoding: 'utf8' }).stdout).toBe(lines('select', '--dry-run'));
   });
 

@@ -112,3 +112,13 @@ export const minReadyWaits = (facts: Facts): readonly PolicyBlocker[] =>
   facts.policy.waitMinReadySeconds === true
     ? facts.view.members.flatMap((member) => minReadyWait(member, facts) ?? []).sort((a, b) => Date.parse(a.until) - Date.parse(b.until))
     : [];
+
+/** Updated nodes that take pods but still count as away: the record has not found them well yet, or they wait for `minReadySeconds`. */
+export function notBack(facts: Facts): ReadonlySet<string> {
+  const { members, record } = facts.view;
+  const unproven = new Set(
+    record?.progress?.watched?.filter(({ state }) => state === 'updating' || state === 'worse').map(({ name }) => name),
+  );
+  const isAway = (member: Member): boolean => unproven.has(nodeNameOf(member)) || minReadyWait(member, facts) !== undefined;
+  return new Set(members.filter((member) => member.isUpdated && member.node !== undefined && isAway(member)).map(nodeNameOf));
+}

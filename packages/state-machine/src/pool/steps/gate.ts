@@ -7,6 +7,7 @@ import { needsHistory } from '../../policy/rules.js';
 import { own } from '../../readable/own.js';
 import { budgetOf, failureBudgetOf } from '../budget.js';
 import { nameOf } from '../decision.js';
+import { freeIn } from '../deployment-limits.js';
 import { fitting } from '../disruptions.js';
 import { numberOf } from '../number-of.js';
 import { gateNodes, minReadyWaits, missingNodes, removalsOf } from '../policy-facts.js';
@@ -25,11 +26,12 @@ export function gatePool(context: StepContext): GateResult {
   const waits = minReadyWaits(context);
   const free = stopBeforePolicy(context, candidates) === undefined ? budgetOf(view, policy).free : 0;
   const automatic = view.members.filter(({ deployment }) => deployment.isAuto);
+  const startable = candidates.filter(({ deployment }) => freeIn(deployment, context) > 0);
   const { targets, ...stored } = followTargets(view);
   const updateTimeout = timeoutOf(automatic[0]?.machine.spec.inPlaceUpdateTimeout, policy.updateTimeoutMilliseconds);
   const input = gateContext({
     ...stored,
-    nodes: gateNodes(view, automatic, new Set(candidates)),
+    nodes: gateNodes(view, automatic, new Set(startable)),
     pods: policy.waitForPods === true ? [...pods, ...otherPods] : pods,
     policy,
     freeSlots: free - waits.length,
@@ -47,7 +49,8 @@ export function gatePool(context: StepContext): GateResult {
   const progress = result.progress && (needsHistory(input.rules) ? result.progress : withoutHistory(result.progress));
   return {
     ...result,
-    blocker: result.blocker ?? (free > 0 && free <= waits.length ? waits[0] : undefined),
+    blocker:
+      result.blocker ?? ((free > 0 && free <= waits.length) || (candidates.length > 0 && startable.length === 0) ? waits[0] : undefined),
     progress: progress && { ...progress, targets },
   };
 }
@@ -84,14 +87,17 @@ function* admit(context: StepContext, candidates: readonly Member[], ordered: re
   const { view } = context;
   const byNode = new Map(candidates.map((member) => [member.node, member]));
   const members = ordered.map((node) => byNode.get(node)!);
-  const rooms = new Map(view.deployments.map((deployment) => [deployment, machinesToUpdate(view, deployment)]));
+  const rooms = new Map(
+    view.deployments.map((deployment) => [deployment, Math.min(machinesToUpdate(view, deployment), freeIn(deployment, context))]),
+  );
   // Nodes that already run the current configuration go last: the new one may not have been written yet.
   const outdatedFirst = [false, true].flatMap((isLast) => members.filter((member) => isUpToDate(member, view.snapshot) === isLast));
-  for (const { node, deployment } of fitting(context, outdatedFirst)) {
+  const takeRoom = ({ deployment }: Member): boolean => {
     const room = rooms.get(deployment) ?? 0;
     rooms.set(deployment, room - 1);
-    if (room > 0) yield node!;
-  }
+    return room > 0;
+  };
+  for (const { node } of fitting(context, outdatedFirst, takeRoom)) yield node!;
 }
 
 /** With surge the last old machines are surplus: they are deleted, not updated. */
