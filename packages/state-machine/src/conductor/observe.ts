@@ -21,7 +21,7 @@ export interface ObservedNode {
   /** Identifies the last success. The condition stays for ever, so only a change of this value shows a new one. */
   readonly success: string | undefined;
   readonly succeededAt: string | undefined;
-  /** An autoscaler or machine-controller-manager is removing the node, which works and is not being updated. */
+  /** An autoscaler or machine-controller-manager is removing the node. */
   readonly isLeaving: boolean;
 }
 
@@ -43,7 +43,7 @@ const outages: Readonly<Partial<Record<AwayReason, string>>> = {
 };
 
 export function observeNode(node: Node): ObservedNode {
-  const { name, zone, phase, away, isReady, isFailed, hasStraySelection, marks } = poolNodeOf(node);
+  const { name, zone, phase, away, isFailed, hasStraySelection, marks } = poolNodeOf(node);
   const succeededAt = marks.reason === 'UpdateSuccessful' ? marks.reasonSince : undefined;
   return {
     node,
@@ -57,7 +57,7 @@ export function observeNode(node: Node): ObservedNode {
     outOfService: node.metadata?.deletionTimestamp === undefined ? away && outages[away] : 'being deleted',
     success: succeededAt ?? marks.lastUpdate,
     succeededAt,
-    isLeaving: isReady && steps[phase] !== 'updating' && isMarkedForRemoval(node),
+    isLeaving: isMarkedForRemoval(node),
   };
 }
 

@@ -1,6 +1,6 @@
 import { marks, type Node, type Pod, type PodDisruptionBudget, requireOptions, resolveIntOrPercent } from '@gardener-inplace/api';
 import type { PersistentVolume } from '../drain/local-volumes.js';
-import { readNodeObjects } from '../node-pool/node-objects.js';
+import { isReady, readNodeObjects } from '../node-pool/node-objects.js';
 import { checkPolicy } from '../policy/check.js';
 import type { GateInput, GateNode } from '../policy/gate-types.js';
 import { parseProgress, type RolloutProgress } from '../policy/progress.js';
@@ -83,10 +83,12 @@ export function gateFacts(view: ConductorView, snapshot: ConductorSnapshot, isBl
     shootInfo: snapshot.shootInfo,
     replicas: snapshot.replicas,
     setAside,
-    removalOf: (name) => (byName.has(name) ? (byName.get(name)!.isLeaving ? 'intended' : undefined) : absence),
+    removalOf: (name) => (byName.has(name) ? (isRemovedOnPurpose(byName.get(name)!) ? 'intended' : undefined) : absence),
     deadlineOf: (startedAt) => Date.parse(startedAt) + deadlineMilliseconds,
   } satisfies Partial<GateInput>;
 }
+
+const isRemovedOnPurpose = ({ isLeaving, step, node }: ObservedNode): boolean => isLeaving && step !== 'updating' && isReady(node);
 
 /** The policy's state without the nodes that gave up their slot unfinished. It would take them for updated, and soak them as canaries. */
 function gateProgress(before: ConductorRecord, { record, byName }: ConductorView): RolloutProgress | undefined {
@@ -130,7 +132,13 @@ function gateNodes(view: ConductorView, isBlocked: (name: string) => boolean): r
     if (slot !== undefined)
       return { ...base, state: 'updating', isReturning: hasSucceeded(slot, seen) && node.spec?.unschedulable !== true };
     if (seen.isCandidate) return { ...base, state: 'waiting', isBlocked: isBlocked(name), isPending: view.pending.has(name) };
-    return { ...base, state: 'done', endedAt: ends.get(name), hasSuccess: seen.success !== undefined, isUpdated: ends.has(name) };
+    return {
+      ...base,
+      state: 'done',
+      endedAt: ends.get(name),
+      hasSuccess: seen.success !== undefined,
+      isUpdated: ends.has(name) && !seen.isLeaving,
+    };
   });
 }
 

@@ -2,9 +2,10 @@ import { resolveIntOrPercent } from '@gardener-inplace/api';
 import { nameOf } from '../pool/decision.js';
 import { minute, timestamp } from './calendar.js';
 import type { GateContext, PolicyBlocker } from './gate-types.js';
-import { type Observation, unhealthyCanary } from './observe.js';
+import type { Observation } from './observe.js';
 import type { RolloutProgress } from './progress.js';
 import { hasSoaked } from './rules.js';
+import { unhealthyCanary } from './soak.js';
 import { verdictText } from './watch.js';
 import { windowBlocker } from './windows.js';
 

@@ -2,7 +2,6 @@ import type { Node, Pod } from '@gardener-inplace/api';
 import { groupBy } from '../node-pool/node-objects.js';
 import { nameOf } from '../pool/decision.js';
 import { poolBlocker, proofBlocker, timeBlocker, verdictBlocker } from './blockers.js';
-import { timestamp } from './calendar.js';
 import type { GateContext, GateInput, GateNode, GateResult, PolicyBlocker } from './gate-types.js';
 import { holdBlocker } from './hold.js';
 import { type Observation, observe, zoneOf } from './observe.js';

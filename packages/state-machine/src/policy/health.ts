@@ -87,16 +87,23 @@ function rejectionProblem(canary: Canary, time: number): string | undefined {
   return time - arrivalOf(last) < startupAllowance ? rejectionOf(last) : undefined;
 }
 
-/** What went wrong on a canary, and when. The objects keep these traces even while no controller is watching. */
-export function troublesOf(canary: Canary): readonly { readonly time: number; readonly cause: string }[] {
+export interface Trouble {
+  /** Milliseconds by the node's clock; 0 if unknown. */
+  readonly time: number;
+  readonly cause: string;
+}
+
+/** When a canary last became ready, and what else went wrong on it. The objects keep these traces even while no controller is watching. */
+export function troublesOf(canary: Canary): { readonly outage: Trouble; readonly others: readonly Trouble[] } {
   const crashes = canary.pods
     .filter(isActive)
     .flatMap((pod) =>
-      containersOf(pod).map((status) => ({ time: Date.parse(lastCrashOf(status) ?? ''), cause: `pod ${podName(pod)} crashed` })),
+      containersOf(pod).map((status) => ({ time: Date.parse(lastCrashOf(status) ?? '') || 0, cause: `pod ${podName(pod)} crashed` })),
     );
-  return [
-    { time: Date.parse(readyCondition(canary.node)?.lastTransitionTime ?? ''), cause: 'the node was not ready' },
-    ...crashes,
-    ...rejectedPods(canary).map((pod) => ({ time: arrivalOf(pod), cause: rejectionOf(pod) })),
-  ].filter(({ time }) => !Number.isNaN(time));
+  return {
+    outage: { time: Date.parse(readyCondition(canary.node)?.lastTransitionTime ?? '') || 0, cause: 'the node was not ready' },
+    others: [...crashes, ...rejectedPods(canary).map((pod) => ({ time: arrivalOf(pod), cause: rejectionOf(pod) }))].filter(
+      ({ time }) => time > 0,
+    ),
+  };
 }

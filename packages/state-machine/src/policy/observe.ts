@@ -2,11 +2,10 @@ import { marks, type Node } from '@gardener-inplace/api';
 import { nameOf } from '../pool/decision.js';
 import { timestamp } from './calendar.js';
 import type { GateContext, GateNode } from './gate-types.js';
-import { illnessOf, troublesOf } from './health.js';
 import { noProgress, packWatches, type RolloutProgress, type Watch, watchesOf } from './progress.js';
-import { hasSoaked } from './rules.js';
 import { isWrittenOff } from './set-aside.js';
-import { canaryOf, judgedPods, type Watching, watchNodes } from './watch.js';
+import { observeCanaries } from './soak.js';
+import { judgedPods, type Watching, watchNodes } from './watch.js';
 import { type RecoveryProblem, recoveryProblem } from './workloads.js';
 
 /** What the objects prove about a rollout. */
@@ -20,7 +19,6 @@ export interface Observation extends Watching {
 
 const measuredNodes = 5;
 const rememberedNodes = 100;
-const longestCause = 500;
 
 export const zoneOf = (node: Node): string => node.metadata?.labels?.[marks.zone] ?? '';
 
@@ -93,48 +91,4 @@ function observeNodes({ nodes, nodeNamed, time }: GateContext, progress: Rollout
     lastEndedAt: timestamp(Math.max(Date.parse(progress.lastEndedAt ?? '') || 0, ...finished.map(({ ended }) => ended))),
     durations: [...progress.durations, ...measured.toSorted((a, b) => a - b)].slice(-measuredNodes),
   };
-}
-
-function observeCanaries(context: GateContext, progress: RolloutProgress, watching: Watching): RolloutProgress {
-  const { rules, nodes, nodeNamed, time, now } = context;
-  // A canary that was removed or given back has proved nothing. A node that someone else started serves as well as one of ours.
-  const serves = (name: string): boolean => watching.watches.has(name) && nodeNamed(name)?.state !== 'waiting';
-  const kept = progress.canaries.filter(serves);
-  if (hasSoaked(progress, rules) && (context.isTargetKnown === true || kept.length > 0)) return { ...progress, canaries: kept };
-  const canaries = [...new Set([...kept, ...progress.running.map(({ name }) => name).filter(serves)])].slice(0, rules.canary);
-  const areAll = canaries.length === rules.canary || !nodes.some(({ state }) => state === 'waiting');
-  const areBack = canaries.length > 0 && areAll && canaries.every((name) => nodeNamed(name)?.state === 'done');
-  const problem = unhealthyCanary(context, { ...progress, canaries }, watching);
-  if (!areBack || problem !== undefined) {
-    const left = progress.canaries.find((name) => !canaries.includes(name));
-    const cause = problem ?? (left === undefined ? 'another canary was added' : `${left} is no longer a canary`);
-    const restartedBy = progress.soakingSince === undefined ? progress.restartedBy : cause.slice(0, longestCause);
-    return { ...progress, canaries, soakingSince: undefined, soakedAt: undefined, restartedBy };
-  }
-  const since = progress.soakingSince ?? now;
-  // A time from a clock that runs ahead counts once it has passed. Taken as now, it would cause a write in every pass.
-  const [missed] = canaries
-    .flatMap((name) => troublesOf(canaryOf(context, progress, watching.watches.get(name)!)).map((trouble) => ({ ...trouble, name })))
-    .filter((trouble) => trouble.time > Date.parse(since) && trouble.time <= time)
-    .sort((a, b) => b.time - a.time);
-  const restart = missed && {
-    soakingSince: timestamp(missed.time),
-    soakedAt: undefined,
-    restartedBy: `on ${missed.name}, ${missed.cause}`.slice(0, longestCause),
-  };
-  const soaking = { ...progress, canaries, soakingSince: since, ...restart };
-  return time >= Date.parse(soaking.soakingSince) + rules.soak ? { ...soaking, soakedAt: now } : soaking;
-}
-
-/** Names the first updated canary that is not healthy, and why. */
-export function unhealthyCanary(context: GateContext, progress: RolloutProgress, { watches, verdicts }: Watching): string | undefined {
-  for (const name of progress.canaries) {
-    const [found, watch, verdict] = [context.nodeNamed(name), watches.get(name), verdicts.get(name)];
-    if (verdict !== undefined) return `canary ${name} ${verdict.cause}`;
-    if (found?.state !== 'done' || watch === undefined) continue;
-    const cordon = found.node.spec?.unschedulable === true ? 'the node is cordoned' : undefined;
-    const problem = illnessOf(canaryOf(context, progress, watch), context.time) ?? cordon;
-    if (problem !== undefined) return `canary ${name} is unhealthy: ${problem}`;
-  }
-  return undefined;
 }

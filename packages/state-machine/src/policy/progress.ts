@@ -60,6 +60,8 @@ export interface RolloutProgress {
   readonly soakingSince?: string | undefined;
   /** Until when they are known to have stayed so. Set when a soak ends; a policy with a longer soak goes on from there. */
   readonly soakedAt?: string | undefined;
+  /** For each soaking canary: when it became ready, and its latest other trouble, in milliseconds by its own clock. */
+  readonly traces?: readonly (readonly number[])[] | undefined;
   /** What last made the soak start again. */
   readonly restartedBy?: string | undefined;
   /** The zone whose turn it is. */
@@ -152,6 +154,7 @@ const fields: Readonly<Record<keyof RolloutProgress, Check>> = {
   canaries: listOf(isText),
   soakingSince: optional(isTime),
   soakedAt: optional(isTime),
+  traces: optional(listOf(listOf((value) => typeof value === 'number'))),
   restartedBy: optional(isText),
   zone: optional(isText),
   podHoldSince: optional(isTime),

@@ -123,8 +123,10 @@ function followAbsent(context: GateContext, progress: RolloutProgress, watch: Wa
 function isMissed({ removalOf, nodes, rules }: GateContext, progress: RolloutProgress, name: string, successor?: GateNode): boolean {
   const removal = removalOf?.(name);
   if (removal === 'unexplained') return true;
-  const isSoaking = progress.canaries.includes(name) && !hasSoaked(progress, rules) && nodes.some(({ state }) => state === 'waiting');
-  return isSoaking && (removal === 'unseen' || successor !== undefined);
+  if (!progress.canaries.includes(name) || hasSoaked(progress, rules) || (removal !== 'unseen' && successor === undefined)) return false;
+  // After a hibernation the pool has other nodes, and none of them needs the update.
+  const others = nodes.filter((each) => each !== successor);
+  return others.length === 0 || others.some(({ state }) => state !== 'done');
 }
 
 const verdictAt = ({ time }: GateContext, code: Verdict['code'], cause: string, end: number): Verdict =>
@@ -145,6 +147,6 @@ export const canaryOf = (context: GateContext, progress: RolloutProgress, watch:
 /** One sentence about a node: the cause, and what happens next or what to do. */
 export function verdictText(name: string, { code, cause, until }: Verdict): string {
   if (until !== undefined) return `${name} ${cause}; it keeps its slot, and counts as failed from ${until}`;
-  const help = code === 'NODE_WORSE' ? 'repair it, name the change under mayChange in the policy' : 'bring it back';
-  return `${name} ${cause}; ${help}, or run kubectl inplace set-aside ${name}`;
+  const help = code === 'NODE_WORSE' ? 'repair it, name the change under mayChange in the policy, or' : 'to go on all the same,';
+  return `${name} ${cause}; ${help} run kubectl inplace set-aside ${name}`;
 }

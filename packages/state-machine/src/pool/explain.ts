@@ -63,20 +63,23 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
   const { view } = context;
   const isManaged = view.snapshot.leader === 'machine-controller-manager';
   const gate = isManaged || view.record?.progress === undefined ? undefined : context.gate();
+  const aside = writtenOff(view);
   const verdicts: GateResult['verdicts'] = gate?.verdicts ?? new Map();
   const updated = numberOf(view.members, (member) => member.isUpdated && !member.holdsSlot && !verdicts.has(nodeNameOf(member)));
   const isProven =
     gate === undefined || (gate.progress === undefined && !isAboutHealth(gate.blocker) && !isPolicyMissing(view, context.policy));
+  // The machine of a node that is gone for good may stay.
+  const members = view.members.filter((member) => member.node !== undefined || !aside.includes(member));
+  const isEachUpdated = members.every(({ phase, isUpdated }) => isUpdated && phase === 'Idle');
   const shown = view.members.map(nodeNameOf);
-  const failed = view.members.filter((member) => member.phase === 'Failed' && !writtenOff(view).includes(member)).map(nodeNameOf);
+  const failed = view.members.filter((member) => member.phase === 'Failed' && !aside.includes(member)).map(nodeNameOf);
   const stop = isManaged ? managerStop(view) : selectionStop(context);
   const stopped = stop === undefined || isManaged ? undefined : stopReason(stop, context);
   return {
     budget: budgetWith(verdicts, context),
     updated,
     failed: new Set([...failed, ...[...verdicts].filter(([, { isFailed }]) => isFailed).map(([name]) => name)]).size,
-    isComplete:
-      isProven && updated === view.replicas && view.members.length === view.replicas && view.members.every(({ phase }) => phase === 'Idle'),
+    isComplete: isProven && isEachUpdated && view.members.length === view.replicas,
     selection: stop,
     warnings: [
       ...warningsOf(view, context.policy, now),

@@ -66,8 +66,8 @@ describe('a MachineDeployment of an automatic pool', () => {
 });
 
 describe('the free slots of the first deployment', () => {
-  const freeIn = (snapshot: PoolSnapshot, away: string[], setAside: string[]) =>
-    [...deploymentLimits(viewPool(snapshot), resolvePolicy({}), { away: new Set(away), setAside: new Set(setAside) }).values()][0]?.free;
+  const freeIn = (snapshot: PoolSnapshot, away: string[]) =>
+    [...deploymentLimits(viewPool(snapshot), resolvePolicy({}), new Set(away)).values()][0]?.free;
 
   it.each<[string, string[], string[], number]>([
     ['leave out a node that is down', [], [], 1],
@@ -78,6 +78,8 @@ describe('the free slots of the first deployment', () => {
   ])('%s', (_, away, setAside, free) => {
     const pool = firstZoneChanged({ maxUnavailable: 2 });
     pool.patchNode('node-04', notReady);
-    expect(freeIn(pool.world.snapshot(), away, setAside)).toBe(free);
+    const entries = Object.fromEntries(setAside.map((name) => [name, { as: 'repair', at: pool.now() }]));
+    pool.patchDeployment({ metadata: { annotations: { 'inplace.gardener.cloud/set-aside': JSON.stringify(entries) } } });
+    expect(freeIn(pool.world.snapshot(), away)).toBe(free);
   });
 });

@@ -1,11 +1,12 @@
 import type { Node } from '@gardener-inplace/api';
 import { timeoutOf } from '../../machine/health.js';
+import { isUpdatedByGardenlet } from '../../node/gardenlet.js';
 import type { GateInput, GateResult } from '../../policy/gate-types.js';
 import { decideStarts, gateContext } from '../../policy/gate.js';
 import { noProgress, type RolloutProgress } from '../../policy/progress.js';
 import { needsHistory } from '../../policy/rules.js';
 import { own } from '../../readable/own.js';
-import { budgetOf, failureBudgetOf } from '../budget.js';
+import { budgetOf, failureBudgetOf, isLeaving } from '../budget.js';
 import { nameOf } from '../decision.js';
 import { freeIn } from '../deployment-limits.js';
 import { fitting } from '../disruptions.js';
@@ -24,7 +25,7 @@ export function gatePool(context: StepContext): GateResult {
   const policy = { ...context.policy, ...(failureBudget !== undefined && { failureBudget }) };
   const candidates = selectable(context);
   const waits = minReadyWaits(context);
-  const free = stopBeforePolicy(context, candidates) === undefined ? budgetOf(view, policy).free : 0;
+  const free = stopBeforePolicy(context, candidates) === undefined && !isWorseNodeDue(view) ? budgetOf(view, policy).free : 0;
   const automatic = view.members.filter(({ deployment }) => deployment.isAuto);
   const startable = candidates.filter(({ deployment }) => freeIn(deployment, context) > 0);
   const { targets, ...stored } = followTargets(view);
@@ -53,6 +54,20 @@ export function gatePool(context: StepContext): GateResult {
       result.blocker ?? ((free > 0 && free <= waits.length) || (candidates.length > 0 && startable.length === 0) ? waits[0] : undefined),
     progress: progress && { ...progress, targets },
   };
+}
+
+/** A node that the last version left worse goes first, but becomes a candidate one plan later than those that were waiting. */
+function isWorseNodeDue({ members, record }: PoolView): boolean {
+  const watched = new Set(record?.progress?.watched?.map(({ name }) => name));
+  const isDue = ({ node, phase, isUpdated, isGoing, deployment }: Member): boolean =>
+    node !== undefined &&
+    watched.has(nameOf(node)) &&
+    !isUpdatedByGardenlet(node) &&
+    phase === 'Idle' &&
+    !isUpdated &&
+    !isGoing &&
+    !isLeaving(deployment);
+  return watched.size > 0 && members.some(isDue);
 }
 
 /** Under the default policy the record stays small: it holds the watched nodes, and nothing while there are none. */

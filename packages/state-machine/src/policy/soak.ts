@@ -1,0 +1,71 @@
+import { timestamp } from './calendar.js';
+import type { GateContext } from './gate-types.js';
+import { illnessOf, type Trouble, troublesOf } from './health.js';
+import type { RolloutProgress } from './progress.js';
+import { hasSoaked } from './rules.js';
+import { canaryOf, type Watching } from './watch.js';
+
+const longestCause = 500;
+
+/** Brings the canaries and their soak up to date. */
+export function observeCanaries(context: GateContext, progress: RolloutProgress, watching: Watching): RolloutProgress {
+  const { rules, nodes, nodeNamed, time, now } = context;
+  // A canary that was removed or given back has proved nothing. A node that someone else started serves as well as one of ours.
+  const serves = (name: string): boolean => watching.watches.has(name) && nodeNamed(name)?.state !== 'waiting';
+  const kept = progress.canaries.filter(serves);
+  if (hasSoaked(progress, rules) && (context.isTargetKnown === true || kept.length > 0)) return { ...progress, canaries: kept };
+  const canaries = [...new Set([...kept, ...progress.running.map(({ name }) => name).filter(serves)])].slice(0, rules.canary);
+  const areAll = canaries.length === rules.canary || !nodes.some(({ state }) => state === 'waiting');
+  const areBack = canaries.length > 0 && areAll && canaries.every((name) => nodeNamed(name)?.state === 'done');
+  const problem = unhealthyCanary(context, { ...progress, canaries }, watching);
+  if (!areBack || problem !== undefined) {
+    const left = progress.canaries.find((name) => !canaries.includes(name));
+    const cause = problem ?? (left === undefined ? 'another canary was added' : `${left} is no longer a canary`);
+    const restartedBy = progress.soakingSince === undefined ? progress.restartedBy : cause.slice(0, longestCause);
+    return { ...progress, canaries, soakingSince: undefined, soakedAt: undefined, traces: undefined, restartedBy };
+  }
+  const traces = progress.soakingSince !== undefined && canaries.join() === progress.canaries.join() ? progress.traces : undefined;
+  const soaking = { ...progress, canaries, ...followTroubles(context, { ...progress, canaries, traces }, watching) };
+  return time >= Date.parse(soaking.soakingSince) + rules.soak ? { ...soaking, soakedAt: now } : soaking;
+}
+
+/**
+ * Moves the start of the soak past any trouble that nobody saw. Its time comes from the node's clock, so trouble that is new but lies
+ * outside the soak counts from now.
+ */
+function followTroubles(context: GateContext, progress: RolloutProgress, { watches }: Watching) {
+  const { time, now } = context;
+  const { canaries, soakingSince = now, traces: before } = progress;
+  const isWithin = ({ time: at }: Trouble): boolean => at > Date.parse(soakingSince) && at <= time;
+  const found = canaries.map((name) => ({ name, ...troublesOf(canaryOf(context, progress, watches.get(name)!)) }));
+  const [missed] = found
+    .flatMap(({ name, outage, others }, index) => {
+      const [readyAt = outage.time, latest = Infinity] = before?.[index] ?? [];
+      const unknown = [...(outage.time === readyAt ? [] : [outage]), ...others.filter((each) => each.time > latest)];
+      const dated = [
+        ...[outage, ...others].filter(isWithin),
+        ...unknown.filter((each) => !isWithin(each)).map((each) => ({ ...each, time })),
+      ];
+      return dated.map((each) => ({ time: each.time, cause: `on ${name}, ${each.cause}` }));
+    })
+    .sort((a, b) => b.time - a.time);
+  const traces = found.map(({ outage, others }, index) => [
+    outage.time,
+    Math.max(before?.[index]?.[1] ?? 0, ...others.map((each) => each.time)),
+  ]);
+  if (missed === undefined) return { soakingSince, traces };
+  return { soakingSince: timestamp(missed.time), traces, soakedAt: undefined, restartedBy: missed.cause.slice(0, longestCause) };
+}
+
+/** Names the first updated canary that is not healthy, and why. */
+export function unhealthyCanary(context: GateContext, progress: RolloutProgress, { watches, verdicts }: Watching): string | undefined {
+  for (const name of progress.canaries) {
+    const [found, watch, verdict] = [context.nodeNamed(name), watches.get(name), verdicts.get(name)];
+    if (verdict !== undefined) return `canary ${name} ${verdict.cause}`;
+    if (found?.state !== 'done' || watch === undefined) continue;
+    const cordon = found.node.spec?.unschedulable === true ? 'the node is cordoned' : undefined;
+    const problem = illnessOf(canaryOf(context, progress, watch), context.time) ?? cordon;
+    if (problem !== undefined) return `canary ${name} is unhealthy: ${problem}`;
+  }
+  return undefined;
+}

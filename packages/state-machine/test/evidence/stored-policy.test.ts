@@ -1,0 +1,40 @@
+import { expect, it } from '@jest/globals';
+import { type PoolPolicy, readConductorRecord, resolvePolicy, runningPolicy } from '../../src/index.js';
+import { Conducted } from './rollouts.js';
+
+const known = { soak: '1h', window: { start: '12:00', end: '18:00' } };
+
+function stored(policy: PoolPolicy) {
+  const pool = new Conducted(policy);
+  pool.after(0);
+  return { lease: pool.lease, record: JSON.parse(pool.record()) as Record<string, unknown> };
+}
+
+const leaseWith = (record: object) => ({
+  metadata: { annotations: { 'inplace.gardener.cloud/conductor-record': JSON.stringify(record) } },
+});
+
+it.each<PoolPolicy>([
+  { mayChange: ['nvidia.com/gpu'], recoveryTimeout: '1h', compareWithBaseline: true },
+  { drainDespiteImpossibleBudgets: ['db/primary'] },
+])('%j is stored beside the policy that the first conductors read', (later) => {
+  const { lease, record } = stored({ ...known, ...later });
+  expect([record['policy'], record['morePolicy']]).toEqual([known, later]);
+  expect(runningPolicy(lease)).toEqual({ ...known, ...later });
+});
+
+it('a resolved policy can be read back', () => {
+  expect(runningPolicy(stored(resolvePolicy({ ...known, drainTimeout: '1h' })).lease)).toMatchObject({ ...known, drainTimeout: '1h' });
+});
+
+it.each([
+  [{ policy: { ...known, checks: [] } }, 'checks is not a known key'],
+  [{ morePolicy: { checks: [] } }, 'checks is not a known key'],
+  [{ policy: { soak: 60 } }, 'soak must be a duration'],
+  [{ morePolicy: 'soak' }, 'it must be an object'],
+])('a running rollout with %j is not continued without its policy', (damage, error) => {
+  const record = { ...stored(known).record, ...damage };
+  expect(readConductorRecord(leaseWith(record))).toMatchObject({ value: { policyError: expect.stringContaining(error) } });
+  expect(() => runningPolicy(leaseWith(record))).toThrow(error);
+  expect(runningPolicy(leaseWith({ ...record, endedAt: '2026-11-30T13:00:00Z' }))).toEqual({});
+});
