@@ -9,7 +9,7 @@ import { isUpdatedByGardenlet } from '../node/gardenlet.js';
 import { durationText } from '../policy/calendar.js';
 import { holdBlocker } from '../policy/hold.js';
 import { setAsideBlocker, type SetAsideNodes } from '../policy/set-aside.js';
-import { agentReason, failureReason, type Reason, reasons, withRemedy } from '../pool/reasons.js';
+import { agentReason, failureReason, type Reason, reasons, waitReason, withRemedy } from '../pool/reasons.js';
 import type { PoolNode } from './node-pool.js';
 
 export interface ReasonContext {
@@ -99,7 +99,7 @@ function candidateReason({ name, node }: PoolNode, { conducted, blocker, now }: 
   const planned = conducted.get(name);
   const found = holdBlocker(node, now) ?? planned?.blocker ?? blocker;
   if (found === undefined) return ['SELECTION', 'waiting to be selected; in a manual pool, use kubectl inplace roll or select'];
-  return [found.code, found.detail];
+  return waitReason(found);
 }
 
 function drainingReason({ pods, marks: found }: PoolNode, { facts }: ReasonContext): Reason {

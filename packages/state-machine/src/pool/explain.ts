@@ -17,7 +17,7 @@ import { budgetWith, recordedReason, verdictReason } from './explain-verdicts.js
 import { lostNodeReport, type NodeReport } from './node-report.js';
 import { planPool } from './plan.js';
 import { drainReason } from './drain-reason.js';
-import { agentReason, failureReason, type Reason, reasons, withRemedy } from './reasons.js';
+import { agentReason, failureReason, type Reason, reasons, waitReason, withRemedy } from './reasons.js';
 import type { PoolPolicy } from './policy.js';
 import type { PoolSnapshot } from './snapshot.js';
 import { judgeSuccess } from './success.js';
@@ -131,7 +131,7 @@ const evacuationsOf = (pods: readonly Pod[]): readonly string[] => pods.filter(i
 
 function stopReason(stop: SelectionStop, context: StepContext): Reason {
   const blocker = stop === 'POLICY' ? context.gate().blocker : undefined;
-  return blocker === undefined ? [stop, whyStopped(stop, context)] : [blocker.code, blocker.detail];
+  return blocker === undefined ? [stop, whyStopped(stop, context)] : waitReason(blocker);
 }
 
 function whyStopped(stop: SelectionStop, { view, policy, now }: StepContext): string {

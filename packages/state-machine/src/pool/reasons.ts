@@ -27,6 +27,12 @@ export const failureReason = (message = 'the update did not finish in time'): Re
   `${message}; fix the cause, then run kubectl inplace retry`,
 ];
 
+/** Why the pool starts no node, as the reason of one that waits. It is not the waiting node that is worse or lost. */
+export const waitReason = ({ code, detail }: { readonly code: string; readonly detail: string }): Reason => [
+  code === 'NODE_WORSE' || code === 'NODE_LOST' ? 'NO_FREE_SLOT' : code,
+  detail,
+];
+
 const wait = 'no action needed';
 
 /** What to do, for causes that are also shown without advice, in events and progress lines. */

@@ -1,5 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { expect, it } from '@jest/globals';
-import { type PoolPolicy, readConductorRecord, resolvePolicy, runningPolicy } from '../../src/index.js';
+import { splitPolicy } from '../../src/conductor/stored-policy.js';
+import { policySchema, type PoolPolicy, readConductorRecord, resolvePolicy, runningPolicy } from '../../src/index.js';
 import { Conducted } from './rollouts.js';
 
 const known = { soak: '1h', window: { start: '12:00', end: '18:00' } };
@@ -21,6 +23,17 @@ it.each<PoolPolicy>([
   const { lease, record } = stored({ ...known, ...later });
   expect([record['policy'], record['morePolicy']]).toEqual([known, later]);
   expect(runningPolicy(lease)).toEqual({ ...known, ...later });
+});
+
+it('the stored policy has every key that 1330c7a declares, and no other', () => {
+  const declared = readFileSync(
+    new URL('../../../../tools/checks/public-api/baselines/1330c7a/declarations.golden.txt', import.meta.url),
+    'utf8',
+  );
+  const bodies = [...declared.matchAll(/^export interface (?:RolloutSchedule|PoolPolicy) [^]*?^}/gm)].join();
+  const accepted = [...bodies.matchAll(/readonly (\w+)\?:/g)].map(([, key]) => key);
+  const firstOf = (key: string) => Object.keys(splitPolicy({ [key]: true }).policy ?? {});
+  expect(new Set(Object.keys(policySchema.properties).flatMap(firstOf))).toEqual(new Set(accepted));
 });
 
 it('a resolved policy can be read back', () => {
