@@ -1,15 +1,17 @@
 import { createHash } from 'node:crypto';
 import type { Finding, Outcome } from '../search/finding.js';
 import type { Subject } from '../subject.js';
+import { isClean } from './invariants.js';
 import { createSteps } from './steps.js';
 import { type ConductorConfiguration, type Disturbance, initialWorld, type World } from './world.js';
 
-type Size = Pick<ConductorConfiguration, 'nodes' | 'maxUnavailable' | 'canary' | 'faults'>;
+type Size = Pick<ConductorConfiguration, 'conductors' | 'nodes' | 'maxUnavailable' | 'canary' | 'soak' | 'faults'>;
 
 export function conducted(size: Partial<Size>, ...disturbances: readonly Disturbance[]): ConductorConfiguration {
-  const { nodes = 2, maxUnavailable = 1, canary = 0, faults = disturbances.length } = size;
-  const name = `2 conductors, ${nodes} nodes, limit ${maxUnavailable}, canary ${canary}, at most ${faults} of ${disturbances.join('/')}`;
-  return { name, conductors: 2, nodes, maxUnavailable, canary, faults, disturbances, cap: Infinity };
+  const { conductors = 2, nodes = 2, maxUnavailable = 1, soak = false, canary = soak ? 1 : 0, faults = disturbances.length } = size;
+  const pool = `${nodes} nodes, limit ${maxUnavailable}, canary ${canary}${soak ? ' with a soak' : ''}`;
+  const name = `${conductors === 1 ? '1 conductor' : `${conductors} conductors`}, ${pool}, at most ${faults} of ${disturbances.join('/')}`;
+  return { name, conductors, nodes, maxUnavailable, canary, soak, faults, disturbances, cap: Infinity };
 }
 
 /** The largest first. */
@@ -18,6 +20,11 @@ export const conductorConfigurations = (isDeep: boolean): readonly ConductorConf
   conducted({ faults: isDeep ? 4 : 3 }, 'crash', 'hold', 'window'),
   conducted({ faults: isDeep ? 3 : 2 }, 'crash', 'cordon', 'unlabel', 'failure', 'heartbeat', 'revert', 'change'),
   conducted({ nodes: 3, maxUnavailable: 2, canary: 1, faults: isDeep ? 3 : 2 }, 'crash', 'hold', 'failure'),
+  conducted({ conductors: 1, soak: true, faults: isDeep ? 3 : 2 }, 'pod crash', 'outage', 'deletion', 'gap'),
+  conducted({ conductors: 1, faults: isDeep ? 3 : 2 }, 'crash', 'deletion', 'outage'),
+  conducted({ soak: true, faults: isDeep ? 2 : 1 }, 'crash', 'pod crash', 'deletion'),
+  conducted({ conductors: 1, nodes: 3, maxUnavailable: 2, faults: isDeep ? 2 : 1 }, 'deletion'),
+  conducted({ conductors: 1, nodes: 3, soak: true, faults: isDeep ? 2 : 1 }, 'pod crash', 'deletion'),
 ];
 
 interface Visit {
@@ -59,15 +66,15 @@ export function exploreConductors(subject: Subject, configuration: ConductorConf
     if (visits.size - queue.size >= configuration.cap) return { ...outcome(), end: 'capped', states: configuration.cap };
     queue.delete(entry);
     const { world, visit } = entry;
-    if (world.nodes.every(({ stage, isSelected }) => stage === 'done' && !isSelected)) canFinish.add(visit);
-    for (const { words, next, problem, disturbance } of stepsOf(world)) {
+    for (const { words, next, problem, disturbance, isOptional, isFinal } of stepsOf(world)) {
       transitions += 1;
       if (problem !== undefined) return outcome({ problem, trace: [...traceOf(visit), words] });
+      if (isFinal === true && disturbance === undefined && world.nodes.every(isClean)) canFinish.add(visit);
       const key = keyOf(next);
       const reached = visits.get(key) ?? { from: visit, words, sources: [] };
       if (!visits.has(key)) queue.add({ world: next, visit: reached });
       visits.set(key, reached);
-      if (disturbance === undefined) reached.sources.push(visit);
+      if (disturbance === undefined && isOptional !== true) reached.sources.push(visit);
     }
   }
   for (const { sources } of canFinish) for (const source of sources) canFinish.add(source);

@@ -1,12 +1,12 @@
-import { marks, type Node } from '@gardener-inplace/api';
-
-/** A manual pool under machine-controller-manager, with two conductors. */
+/** A manual pool under machine-controller-manager, with its conductors. */
 export interface ConductorConfiguration {
   readonly name: string;
-  readonly conductors: 2;
+  readonly conductors: number;
   readonly nodes: number;
   readonly maxUnavailable: number;
   readonly canary: number;
+  /** Whether the canary soaks. Only a pool with one canary does. */
+  readonly soak: boolean;
   /** How many disturbances may happen in one run, and which. */
   readonly faults: number;
   readonly disturbances: readonly Disturbance[];
@@ -14,15 +14,54 @@ export interface ConductorConfiguration {
   readonly cap: number;
 }
 
-export type Disturbance = 'crash' | 'hold' | 'window' | 'cordon' | 'unlabel' | 'failure' | 'heartbeat' | 'revert' | 'change';
+export type Disturbance =
+  | 'crash'
+  | 'hold'
+  | 'window'
+  | 'cordon'
+  | 'unlabel'
+  | 'failure'
+  | 'heartbeat'
+  | 'revert'
+  | 'change'
+  | 'deletion'
+  | 'pod crash'
+  | 'outage'
+  | 'gap';
 
 export interface ModelNode {
-  readonly stage: 'candidate' | 'draining' | 'failed' | 'returning' | 'done';
-  readonly isSelected: boolean;
-  readonly isHeld: boolean;
-  readonly isCordoned: boolean;
+  /** `done` without a success is a node that shows no sign of an update. */
+  readonly stage: 'candidate' | 'draining' | 'failed' | 'returning' | 'done' | 'gone';
   readonly successes: number;
+  readonly isSelected?: boolean;
+  readonly isHeld?: boolean;
+  readonly isCordoned?: boolean;
+  /** What conductors have written on it. */
+  readonly annotations?: Readonly<Record<string, string>> | undefined;
+  /** How often it has registered again. */
+  readonly generation?: number | undefined;
+  /** It was deleted before its update ended, so it becomes a candidate if it registers again. */
+  readonly isDue?: boolean;
+  readonly isDown?: boolean;
+  readonly isCrashing?: boolean;
+  /** The conductors' cache does not show yet that its pod is crashing. */
+  readonly isCacheStale?: boolean;
+  /** The days on which it last became ready, and on which its pod last crashed. */
+  readonly readyOn?: number | undefined;
+  readonly crashedOn?: number | undefined;
+
+  // The rest is what the checker remembers. No conductor sees it.
+  /** Its part in the running rollout, if the pool soaks or loses nodes. */
+  readonly role?: 'canary' | 'follower' | undefined;
+  /** It has been updated and healthy for a whole soak. */
+  readonly hasSoaked?: boolean;
+  /** Its health when the stored record was decided, if that is still its health. */
+  readonly seen?: Health | undefined;
+  /** `lost` must keep its slot, `lost after a gap` must if no conductor was running, and `excused` must not. */
+  readonly loss?: 'lost' | 'lost after a gap' | 'excused' | undefined;
 }
+
+export type Health = 'well' | 'ill';
 
 /** A request that has been decided but has not reached the API server. */
 export interface Request {
@@ -30,8 +69,13 @@ export interface Request {
   readonly object: string;
   /** Its precondition, if it has one. */
   readonly version: string | undefined;
-  readonly annotations?: Readonly<Record<string, string>> | undefined;
-  readonly selects?: boolean;
+  readonly annotations?: Readonly<Record<string, string | null>> | undefined;
+  /** Sets or removes the label. */
+  readonly selects?: boolean | undefined;
+  /** For the checker: the part that a node was chosen for. */
+  readonly role?: ModelNode['role'];
+  /** For the checker: the health of each updated node when a record was decided. */
+  readonly saw?: readonly (Health | null)[] | undefined;
 }
 
 export interface ModelConductor {
@@ -48,18 +92,26 @@ export interface World {
   /** Requests of crashed conductors. They arrive at any later time, or never. */
   readonly orphans: readonly Request[];
   readonly window: keyof typeof times;
+  /** A day outlasts the soak and every timeout. It passes only while the record waits for one of them. */
+  readonly day: number;
   readonly faults: number;
 }
 
 export const times = { open: '2026-01-01T09:50:00Z', closed: '2026-01-01T10:06:00Z', reopened: '2026-01-01T10:10:00Z' } as const;
 export const window = { start: '10:10', end: '10:05' } as const;
 
+export const timeOn = (day: number, time: string = times.open): string => time.replace('-01T', `-${String(day + 1).padStart(2, '0')}T`);
+
+/** Whether days pass. Such a pool has no window: an update that lasts overnight would never fit it again. */
+export const hasDays = ({ soak, disturbances }: ConductorConfiguration): boolean => soak || disturbances.includes('deletion');
+
 export const initialWorld = ({ nodes, conductors, faults }: ConductorConfiguration): World => ({
-  nodes: Array.from({ length: nodes }, () => ({ stage: 'candidate', isSelected: false, isHeld: false, isCordoned: false, successes: 0 })),
+  nodes: Array.from({ length: nodes }, () => ({ stage: 'candidate', successes: 0 })),
   lease: null,
   conductors: Array.from({ length: conductors }, () => ({ requests: [] })),
   orphans: [],
   window: 'open',
+  day: 0,
   faults,
 });
 
@@ -82,34 +134,35 @@ export function dropRefused(world: World): World {
   return { ...world, conductors, orphans: world.orphans.filter(({ version }) => version !== outdated) };
 }
 
+/** Equal nodes must give equal JSON, so keys are sorted and what is false is left out. */
+export function changed(node: ModelNode, change: Partial<ModelNode>): ModelNode {
+  const entries = Object.entries({ ...node, ...change }).filter(([, value]) => value !== undefined && value !== false);
+  return Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1))) as unknown as ModelNode;
+}
+
+export const withNode = (world: World, index: number, change: Partial<ModelNode>): World => ({
+  ...world,
+  nodes: world.nodes.with(index, changed(world.nodes[index]!, change)),
+});
+
+/** A change that the Node object shows. */
 export const changeNode = (world: World, index: number, change: Partial<ModelNode>): World =>
-  touch({ ...world, nodes: world.nodes.map((node, at) => (at === index ? { ...node, ...change } : node)) }, nodeName(index));
+  touch(withNode(world, index, change), nodeName(index));
 
-const reasons = { candidate: 'CandidateForUpdate', draining: 'SelectedForUpdate', failed: 'UpdateFailed' } as const;
+/** Applies a merge patch. Undefined if no annotation is left. */
+export function annotated(before: ModelNode['annotations'] | null, patch: Request['annotations']): ModelNode['annotations'] {
+  const entries = Object.entries({ ...before, ...patch }).filter((entry): entry is [string, string] => entry[1] !== null);
+  return entries.length === 0 ? undefined : Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)));
+}
 
-export function nodeObject({ stage, isSelected, isHeld, isCordoned, successes }: ModelNode, index: number): Node {
-  const name = nodeName(index);
-  const isUpdated = stage === 'returning' || stage === 'done';
-  const reason = isUpdated ? (successes > 0 ? 'UpdateSuccessful' : reasons.candidate) : reasons[stage];
-  const labels = {
-    [marks.pool]: 'pool',
-    ...(!isUpdated && { [marks.candidate]: 'true' }),
-    ...(isSelected && { [marks.selected]: 'true' }),
-    ...(stage === 'failed' && { [marks.updateResult]: 'failed' }),
-  };
-  const annotations = isHeld ? { 'inplace.gardener.cloud/hold': '{}' } : {};
-  return {
-    metadata: { name, uid: name, resourceVersion: currentVersion(name), labels, annotations },
-    spec: {
-      unschedulable: isCordoned,
-      taints: stage === 'returning' ? [{ key: marks.criticalComponentsTaint, effect: 'NoSchedule' }] : [],
-    },
-    status: {
-      conditions: [
-        { type: 'Ready', status: 'True' },
-        // The clock of machine-controller-manager is a year behind that of the conductors.
-        { type: marks.inPlaceCondition, status: 'True', reason, lastTransitionTime: `2025-01-01T00:00:0${successes}Z` },
-      ],
-    },
-  };
+export interface Step {
+  readonly words: string;
+  readonly next: World;
+  readonly disturbance?: Disturbance | undefined;
+  /** The rollout must be able to finish without this step. */
+  readonly isOptional?: boolean;
+  /** A conductor reports `done`, and has nothing left to write. */
+  readonly isFinal?: boolean;
+  /** The invariant that this step breaks. */
+  readonly problem?: string | undefined;
 }

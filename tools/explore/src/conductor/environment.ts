@@ -1,0 +1,116 @@
+import type { ObjectMeta } from '@gardener-inplace/api';
+import type { NodePool } from '@gardener-inplace/state-machine';
+import type { Subject } from '../subject.js';
+import { leaseObject, leaseOf, nodeObjects } from './decide.js';
+import { healthOf, lossOf, recordIn } from './invariants.js';
+import {
+  annotated,
+  changed,
+  changeNode,
+  type ConductorConfiguration,
+  type Disturbance,
+  type ModelNode,
+  nodeName,
+  type Step,
+  timeOn,
+  touch,
+  withNode,
+  type World,
+} from './world.js';
+
+type Change = Partial<ModelNode> | ((node: ModelNode, day: number) => Partial<ModelNode>);
+type NodeEvent = readonly [words: string, when: (node: ModelNode) => boolean | undefined, change: Change, disturbance?: Disturbance];
+
+const updated: Change = ({ successes }) => ({ stage: 'returning', isSelected: false, isCordoned: false, successes: successes + 1 });
+
+const nodeEvents: readonly NodeEvent[] = [
+  ['is drained', ({ stage, isSelected }) => stage === 'candidate' && isSelected, { stage: 'draining' }],
+  ['is updated', ({ stage }) => stage === 'draining' || stage === 'failed', updated],
+  ['takes pods again', ({ stage }) => stage === 'returning', { stage: 'done' }],
+  ['is released', ({ isHeld }) => isHeld, { isHeld: false }],
+  ['is uncordoned', ({ isCordoned }) => isCordoned, { isCordoned: false }],
+  ['is ready again', ({ isDown }) => isDown, (_, day) => ({ isDown: false, readyOn: day, seen: undefined })],
+  ['is labelled as a candidate', ({ stage, isDue }) => stage === 'done' && isDue, { stage: 'candidate', isDue: false }],
+  ['is held', ({ stage, isHeld }) => stage === 'candidate' && !isHeld, { isHeld: true }, 'hold'],
+  ['is cordoned', ({ stage, isCordoned }) => stage !== 'gone' && !isCordoned, { isCordoned: true }, 'cordon'],
+  ['loses its label', ({ isSelected }) => isSelected, { isSelected: false }, 'unlabel'],
+  ['fails', ({ stage }) => stage === 'draining', { stage: 'failed' }, 'failure'],
+  ['reports its status', ({ stage }) => stage === 'candidate', {}, 'heartbeat'],
+  ['stops being a candidate', ({ stage }) => stage === 'candidate', { stage: 'done' }, 'revert'],
+  ['becomes a candidate again', ({ stage }) => stage === 'done', { stage: 'candidate' }, 'change'],
+  ['stops being ready', (node) => healthOf(node) === 'well', { isDown: true, seen: undefined }, 'outage'],
+];
+
+const isWellCanary = (node: ModelNode): boolean => node.role === 'canary' && healthOf(node) === 'well';
+const recovered: Change = (_, day) => ({ isCrashing: false, isCacheStale: false, crashedOn: day, seen: undefined });
+
+/** These leave the Node object as it is. */
+const podEvents: readonly NodeEvent[] = [
+  ['has a pod that starts to crash', isWellCanary, { isCrashing: true, isCacheStale: true, seen: undefined }, 'pod crash'],
+  ['shows its crashing pod in the cache', ({ isCacheStale }) => isCacheStale, { isCacheStale: false }],
+  ['has a pod that stops crashing', ({ isCrashing }) => isCrashing, recovered],
+];
+
+export function* nodeSteps(
+  world: World,
+  may: (disturbance: Disturbance) => boolean,
+  configuration: ConductorConfiguration,
+): Iterable<Step> {
+  for (const [index, node] of world.nodes.entries()) {
+    const name = nodeName(index);
+    for (const [events, apply] of [
+      [nodeEvents, changeNode],
+      [podEvents, withNode],
+    ] as const) {
+      for (const [words, when, change, disturbance] of events) {
+        if (!when(node) || (disturbance !== undefined && !may(disturbance))) continue;
+        const next = apply(world, index, typeof change === 'function' ? change(node, world.day) : change);
+        yield { words: `${name} ${words}`, next, disturbance };
+      }
+    }
+    const { stage, generation = 0, loss } = node;
+    if (stage === 'gone') {
+      const next = changeNode(world, index, { stage: 'done', generation: generation + 1, loss: loss === 'lost' ? loss : undefined });
+      yield { words: `${name} registers again`, next, isOptional: true };
+    } else if (may('deletion')) {
+      const isDue = node.isDue === true || (stage !== 'returning' && stage !== 'done');
+      const gone = changed({ stage: 'gone', successes: 0 }, { generation, isDue, loss: lossOf(node, configuration) });
+      yield { words: `${name} is deleted`, next: touch({ ...world, nodes: world.nodes.with(index, gone) }, name), disturbance: 'deletion' };
+    }
+  }
+}
+
+const missedIn = ({ lease }: World) => recordIn(lease).watched?.filter(({ state }) => state === 'lost' || state === 'gone') ?? [];
+
+/** A person sets a node aside once the record misses it: as gone for good, or as it is if it has registered again. */
+export function* personSteps(world: World, { setAsideWrite }: Subject): Iterable<Step> {
+  for (const { name } of missedIn(world)) {
+    const index = world.nodes.findIndex((_, at) => nodeName(at) === name);
+    const { stage, successes, isDue } = world.nodes[index]!;
+    // An accepted node that became a candidate would look like a new target, which ends every loss.
+    if (stage !== 'gone' && (stage !== 'done' || successes > 0 || isDue)) continue;
+    const as = stage === 'gone' ? 'gone' : 'accepted';
+    const pool = { name: 'pool', members: nodeObjects(world).map((node) => ({ node })) } as unknown as NodePool;
+    const lease = leaseObject(leaseOf(world));
+    const write = setAsideWrite(pool, name, { as }, { now: timeOn(0), lease });
+    if (!write.ok || write.value?.verb !== 'patch') continue;
+    const { annotations } = (write.value.body as { readonly metadata: ObjectMeta }).metadata;
+    const next = { ...withNode(world, index, { loss: undefined }), lease: annotated(world.lease, annotations) ?? {} };
+    yield { words: `a person sets ${name} aside as ${as}`, next: touch(next, 'lease') };
+  }
+}
+
+/** A soak or a timeout begins only with the rollout or after a disturbance, so the days are few. */
+export function* daySteps(world: World): Iterable<Step> {
+  const { soakingSince, soakedAt } = recordIn(world.lease);
+  const today = timeOn(world.day);
+  const isSoaking = soakingSince === today && soakedAt === undefined;
+  if (!isSoaking && !missedIn(world).some(({ since, hasFailed }) => since === today && hasFailed !== true)) return;
+  const nodes = world.nodes.map((node) => (isWellCanary(node) ? changed(node, { hasSoaked: true }) : node));
+  yield { words: 'a day passes', next: { ...world, nodes, day: world.day + 1 } };
+}
+
+export function* windowSteps(world: World): Iterable<Step> {
+  if (world.window === 'open') yield { words: 'the window closes', next: { ...world, window: 'closed' }, disturbance: 'window' };
+  if (world.window === 'closed') yield { words: 'the window opens', next: { ...world, window: 'reopened' } };
+}

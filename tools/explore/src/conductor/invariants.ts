@@ -1,0 +1,101 @@
+import type { Decided } from './decide.js';
+import { changed, type ConductorConfiguration, type Health, type ModelNode, nodeName, type Request, type World } from './world.js';
+
+/** The checker's own reading of the Lease: it shares no code with the subject. */
+interface StoredRecord {
+  readonly isEnded: boolean;
+  readonly canaries?: readonly string[];
+  readonly soakingSince?: string;
+  readonly soakedAt?: string;
+  readonly watched?: readonly { readonly name: string; readonly state: string; readonly since?: string; readonly hasFailed?: boolean }[];
+}
+
+export function recordIn(lease: World['lease']): StoredRecord {
+  const text = lease?.['inplace.gardener.cloud/conductor-record'] ?? '{}';
+  const { endedAt, progress = '{}' } = JSON.parse(text) as { readonly endedAt?: string; readonly progress?: string };
+  return { ...(JSON.parse(progress) as object), isEnded: endedAt !== undefined };
+}
+
+export const isInUpdate = ({ stage, isSelected = false }: ModelNode): boolean =>
+  isSelected || stage === 'draining' || stage === 'failed' || stage === 'returning';
+
+/** Nothing is left to do on the node, and nothing that a conductor wrote is left on it. */
+export const isClean = (node: ModelNode): boolean => !isInUpdate(node) && node.stage !== 'candidate' && node.annotations === undefined;
+
+/** Of a node that this rollout has updated. Only a canary's pods crash. */
+export const healthOf = ({ stage, role, isDown, isCrashing }: ModelNode): Health | null =>
+  stage !== 'done' || role === undefined ? null : isDown || isCrashing ? 'ill' : 'well';
+
+/** What a deletion means. A node that falls ill and disappears between two reads cannot be told from a healthy one. */
+export function lossOf(node: ModelNode, { disturbances }: ConductorConfiguration): ModelNode['loss'] {
+  if (isInUpdate(node) || node.seen === 'ill' || node.loss === 'lost') return 'lost';
+  if (node.role === 'canary' && disturbances.includes('gap')) return node.hasSoaked ? undefined : 'lost after a gap';
+  return node.seen === 'well' ? 'excused' : undefined;
+}
+
+/** A node is the canary if the rollout has touched no other that still exists. Otherwise the checker cannot know which one is. */
+export const roleOf = ({ nodes }: World, name: string, { soak }: ConductorConfiguration): ModelNode['role'] =>
+  soak && nodes.every((node, at) => nodeName(at) === name || (node.role === undefined && !isInUpdate(node))) ? 'canary' : 'follower';
+
+/** What the checker remembers once a record has been stored. */
+export function noteRecord(world: World, { saw }: Request): World {
+  if (saw === undefined) return world;
+  const { isEnded } = recordIn(world.lease);
+  const note = (node: ModelNode, index: number): Partial<ModelNode> =>
+    isEnded
+      ? { role: undefined, seen: undefined, loss: undefined, hasSoaked: false }
+      : { seen: (saw[index] === healthOf(node) && saw[index]) || undefined };
+  return { ...world, nodes: world.nodes.map((node, index) => changed(node, note(node, index))) };
+}
+
+const chosenBy = ({ requests }: Decided): readonly string[] => requests.filter(({ selects }) => selects).map(({ object }) => object);
+
+/** A window that closes, or a cordon on another node, cannot stop a request that is on its way. They count when it is decided. */
+export function judgeDecision(world: World, decided: Decided, { maxUnavailable }: ConductorConfiguration): string | undefined {
+  const selected = chosenBy(decided).length;
+  if (selected === 0) return undefined;
+  if (world.window === 'closed') return 'window: a node is chosen while the window is closed';
+  const away = world.nodes.filter(isAway).length;
+  return away + selected > maxUnavailable ? `limit: ${selected} chosen with ${away} already away` : undefined;
+}
+
+const isAway = (node: ModelNode): boolean => isInUpdate(node) || node.isCordoned === true || node.isDown === true;
+
+/** Judges a decision against what was true at its live read. */
+export function judgeEvidence(
+  world: World,
+  decided: Decided,
+  isAfterGap: boolean,
+  { maxUnavailable }: ConductorConfiguration,
+): string | undefined {
+  const nodes = world.nodes.map((node, index) => ({ ...node, name: nodeName(index) }));
+  const chosen = chosenBy(decided);
+  const isMissed = (name: string): boolean =>
+    isAfterGap && nodes.some(({ stage }) => stage === 'candidate') && recordIn(world.lease).canaries?.includes(name) === true;
+  const lost = nodes.filter(
+    ({ name, loss }) => (loss === 'lost' || (loss === 'lost after a gap' && isMissed(name))) && !chosen.includes(name),
+  );
+  const taken = nodes.filter((node) => isAway(node) || lost.includes(node)).length + chosen.length;
+  const isNewStart = nodes.some(({ name, loss }) => chosen.includes(name) && loss !== 'lost');
+  if (lost.length > 0 && isNewStart && taken > maxUnavailable) return `lost: ${chosen.join(', ')} takes the slot of ${lost[0]!.name}`;
+  const excused = nodes.find(({ name, loss }) => loss === 'excused' && decided.away.includes(name));
+  if (excused !== undefined) return `excused: ${excused.name} was healthy when it was deleted, but keeps a slot`;
+
+  const canary = nodes.find(({ role, name }) => role === 'canary' && !chosen.includes(name));
+  const doubt = canary && (healthOf(canary) === 'ill' ? 'is ill' : canary.hasSoaked ? undefined : 'has not soaked');
+  if (doubt !== undefined && chosen.length > 0) return `canary: ${chosen.join(', ')} is chosen although the canary ${doubt}`;
+  if (!decided.isDone) return undefined;
+  const open = nodes.find((node) => isInUpdate(node) || node.stage === 'candidate');
+  if (open !== undefined) return `done: ${open.name} is not updated`;
+  if (lost.length > 0) return `done: ${lost[0]!.name} is lost, and has not been set aside`;
+  return doubt && `done: the canary ${doubt}`;
+}
+
+export function judgeSelection({ nodes }: World, index: number, { maxUnavailable, canary }: ConductorConfiguration): string | undefined {
+  const updating = nodes.filter(isInUpdate).length;
+  if (nodes[index]?.isHeld) return 'consent: a held node is selected';
+  if (nodes[index]?.stage !== 'candidate') return 'consent: a node is selected that is not waiting for an update';
+  if (updating > maxUnavailable) return `limit: ${updating} nodes are being updated`;
+  const proven = nodes.filter(({ stage, successes }) => successes > (stage === 'returning' ? 1 : 0)).length;
+  return proven < canary && updating + proven > canary ? 'canary: another node starts before the canaries are back' : undefined;
+}
