@@ -48,6 +48,7 @@ const named = (configuration: Omit<Configuration, 'name'>): string => {
     ...(configuration.rarities === true ? ['scaling, switching modes, late pods'] : []),
     ...(configuration.evictions === undefined ? [] : [`evictions ${configuration.evictions}`]),
     ...(configuration.deadlines === true ? ['deadlines'] : []),
+    ...(configuration.soak === true ? ['a canary with a soak'] : []),
     ...(agent === 'silent' ? ['an agent that records nothing'] : []),
     ...(walks === undefined ? [] : [counted(walks.count, 'walk')]),
   ].join(', ');
@@ -80,8 +81,12 @@ const surgingWalksOf = (count: number): Size => ({ ...base, nodes: 4, deployment
 const inEveryKind = (sizes: readonly Size[]): readonly Configuration[] =>
   sizes.flatMap((size) => kinds.map((kind) => configurationOf(size, kind)));
 
+/** Only an automatic pool has the controller's canaries. The lag is that of the pod cache. */
+const soaking = configurationOf({ ...base, nodes: 2, faults: 1, lag: 1, soak: true }, { vocabulary: 'shipped', mode: 'Auto', maxSurge: 0 });
+
 /** Every size in both vocabularies, both modes, without and with surge; the last walks only where there is any. */
 export const configurationsFor = (isDeep: boolean): readonly Configuration[] => [
+  soaking,
   ...inEveryKind([...(isDeep ? deep : everyDay), walksOf(isDeep ? 2000 : 18)]),
   ...inEveryKind([surgingWalksOf(isDeep ? 2000 : 100)]).filter(({ mode, maxSurge }) => mode === 'Auto' && maxSurge > 0),
 ];

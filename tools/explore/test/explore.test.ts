@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import * as stateMachine from '@gardener-inplace/state-machine';
+import { conducted, exploreConductors } from '../src/conductor/conductor.js';
 import { explore } from '../src/search/explore.js';
 import { walk } from '../src/search/walk.js';
 import type { Subject } from '../src/subject.js';
@@ -80,11 +81,34 @@ describe('exploration', () => {
     expect(explore(patient, refused).findings[0]?.problem).toMatch(/^9 progress/);
   });
 
+  it('finds a pool that waits for a lost node and cannot set it aside', () => {
+    const deaf: Subject = {
+      ...stateMachine,
+      setAsideWrite: (found, name, _, options) => stateMachine.setAsideWrite(found, name, undefined, options),
+    };
+    const losing = { ...pool, nodes: 1, lag: 0, faults: 1, decisions: 'in order' } as const;
+    expect(explore(stateMachine, losing)).toMatchObject({ end: 'exhausted', findings: [] });
+    expect(explore(deaf, losing).findings[0]?.problem).toMatch(/^9 progress/);
+  });
+
   it('takes the same walks for the same seed', () => {
     const walks = { count: 2, length: 30 };
     const [first, again, other] = [1, 1, 2].map((seed) => walk(stateMachine, { ...pool, faults: 2, walks }, seed));
     expect(again?.transitions).toBe(first?.transitions);
     expect(again?.states).toBe(first?.states);
     expect([other?.states, other?.transitions]).not.toEqual([first?.states, first?.transitions]);
+  });
+});
+
+describe('conductors', () => {
+  const soaking = conducted({ conductors: 1, soak: true, faults: 1 }, 'pod crash', 'deletion');
+
+  it('finish after a crashing pod or a deleted node, and break nothing', () => {
+    expect(exploreConductors(stateMachine, soaking)).toMatchObject({ end: 'exhausted', findings: [] });
+  });
+
+  it('are found out if they judge a canary by their cache', () => {
+    const trusting: Subject = { ...stateMachine, planConductor: (...given) => ({ ...stateMachine.planConductor(...given), reliesOn: [] }) };
+    expect(exploreConductors(trusting, soaking).findings[0]?.problem).toBe('canary: node-1 is chosen although the canary is ill');
   });
 });

@@ -1,5 +1,7 @@
-import type { Write } from '@gardener-inplace/state-machine';
+import type { Decision, Write } from '@gardener-inplace/state-machine';
 import { isManual } from '../model/owners.js';
+import type { State } from '../model/state.js';
+import type { Step } from '../model/step.js';
 import { isAvailable, machinesOf, poolFacts, recordIn, slotsOf } from './facts.js';
 import { type Invariant, isOurs } from './invariant.js';
 
@@ -8,13 +10,13 @@ import { type Invariant, isOurs } from './invariant.js';
  * covers for a node is not spent a second time, neither for another slot nor by another deployment. Judged where a plan is begun.
  */
 export const availability: Invariant = (before, step) => {
-  const { next, seen, write } = step;
-  if (!isOurs(step) || seen === undefined || before.pending.length > 0) return [];
-  const writes = [...(write === undefined ? [] : [write]), ...next.pending.flatMap((order) => order.writes)];
+  const { seen } = step;
+  if (seen === undefined) return [];
+  const writes = begunPlan(before, step).flatMap((decision) => decision.writes);
   const deleted = writes.filter(({ verb, resource }) => verb === 'delete' && resource.kind === 'Machine').map(({ object }) => object.name);
   // Where a person chooses the person is the budget.
   if (deleted.length === 0 || [...seen.control.contents.values()].some(({ object }) => isManual(object))) return [];
-  const slots = new Set([...slotsOf(seen), ...writes.flatMap(granted)]);
+  const slots = new Set([...slotsOf(seen), ...writes.flatMap(grantedBy)]);
   const working = machinesOf(seen).filter((machine) => isAvailable(seen, machine, slots));
   const left = working.filter(({ metadata }) => !deleted.includes(metadata.name ?? '')).length;
   const { replicas, maxUnavailable } = poolFacts(seen);
@@ -23,7 +25,14 @@ export const availability: Invariant = (before, step) => {
     : [`1 budget: with ${deleted.join(', ')} deleted only ${left} others work where ${replicas - maxUnavailable} must`];
 };
 
-const granted = (write: Write): readonly string[] => {
+/** The plan that the leader begins with this step; empty for any other step. */
+export function begunPlan(before: State, step: Step): readonly Pick<Decision, 'kind' | 'writes'>[] {
+  const { next, seen, write, kind } = step;
+  if (!isOurs(step) || seen === undefined || before.pending.length > 0) return [];
+  return [...(write === undefined || kind === undefined ? [] : [{ kind, writes: [write] }]), ...next.pending];
+}
+
+export const grantedBy = (write: Write): readonly string[] => {
   const metadata = write.verb === 'patch' ? (write.body as { metadata?: object }).metadata : undefined;
   return metadata === undefined ? [] : Object.keys(recordIn(metadata));
 };

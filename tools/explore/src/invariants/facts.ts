@@ -66,6 +66,23 @@ export interface PoolFacts {
   readonly recorded: readonly string[];
   /** `target@since` of each record entry. */
   readonly slots: Readonly<Record<string, string>>;
+  /** Nodes that got a slot, and that the record has not seen back yet. */
+  readonly watched: readonly Watched[];
+  /** The template hash of each deployment that those slots were for. */
+  readonly targets: Readonly<Record<string, string>>;
+  readonly canaries: readonly string[];
+  /** Since when they soak, unless that is over. */
+  readonly soakingSince: string | undefined;
+}
+
+interface Progress extends Partial<PoolFacts> {
+  readonly soakedAt?: string;
+}
+
+interface Watched {
+  readonly name: string;
+  readonly uid: string;
+  readonly since?: string;
 }
 
 interface DeploymentSpec {
@@ -92,7 +109,19 @@ const poolIn = once((control: Version): PoolFacts => {
   const maxSurge = sum(surgeOf);
   const maxUnavailable = sum(({ strategy }) => strategy.inPlaceUpdate.maxUnavailable);
   const selected = recordIn(deployments[0]?.metadata ?? {});
+  const record = deployments[0]?.metadata.annotations?.[`${ours}/pool-record`] ?? '{}';
+  const {
+    watched = [],
+    targets = {},
+    canaries = [],
+    soakingSince,
+    soakedAt,
+  } = (JSON.parse(record) as { progress?: Progress }).progress ?? {};
   return {
+    watched,
+    targets,
+    canaries,
+    soakingSince: soakedAt === undefined ? soakingSince : undefined,
     replicas,
     maxUnavailable: Math.min(maxUnavailable === 0 && maxSurge === 0 ? 1 : maxUnavailable, replicas),
     maxSurge,
@@ -106,6 +135,10 @@ const poolIn = once((control: Version): PoolFacts => {
 
 /** Of all deployments together; the record is on the one whose name sorts first. */
 export const poolFacts = ({ control }: Pick<Stores, 'control'>): PoolFacts => poolIn(control);
+
+/** Watched nodes that no longer exist. One that has registered again under the same name is another node. */
+export const missedNodes = (stores: Stores): readonly Watched[] =>
+  poolFacts(stores).watched.filter(({ name, uid }) => stores.target.contents.get(`Node/${name}`)?.object.metadata.uid !== uid);
 
 export const machinesOf = ({ control }: Pick<Stores, 'control'>): readonly Stored[] =>
   [...control.contents.values()].map(({ object }) => object).filter(({ kind }) => kind === 'Machine');

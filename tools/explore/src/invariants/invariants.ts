@@ -1,4 +1,5 @@
 import { availability } from './availability.js';
+import { canaryHealth } from './canary.js';
 import type { Invariant } from './invariant.js';
 import { conservation, tieToTarget } from './machines.js';
 import { cordonOwnership, foreignMarks, labels, order } from './node.js';
@@ -16,4 +17,5 @@ export const invariants: readonly Invariant[] = [
   halt,
   consent,
   foreignMarks,
+  canaryHealth,
 ];

@@ -1,21 +1,35 @@
-import type { NodeReport } from '@gardener-inplace/state-machine';
-import { isLiving, machinesOf, nodeNamed, nodesOf, poolFacts } from '../invariants/facts.js';
+import type { NodeReport, PoolReport } from '@gardener-inplace/state-machine';
+import { isLiving, machinesOf, missedNodes, nodeNamed, nodesOf, poolFacts } from '../invariants/facts.js';
 import { wantedClass } from '../model/agents.js';
 import { policyOf } from '../model/configuration.js';
+import { ofKind } from '../model/edit.js';
 import { autoscalerAnnotation } from '../model/initial.js';
 import type { Model } from '../model/model.js';
 import { snapshotOf } from '../model/plan.js';
 import type { State } from '../model/state.js';
 import { timeOf } from '../store/time.js';
 
-/** What is wrong with a state in which nobody has anything to do any more; empty where nothing. */
-export function judge(model: Model, state: State): readonly string[] {
+/** What is wrong with a state in which nobody has anything to do any more; empty where nothing. `isHelped`: a node is set aside next. */
+export function judge(model: Model, state: State, isHelped: boolean): readonly string[] {
   const report = model.subject.explain(snapshotOf(state, state.refusals), policyOf(model.configuration), timeOf(state.clock));
-  const problems = report.nodes.flatMap((node) => (node.waitsFor === 'DONE' ? unclean(state, node.node) : unjustified(model, state, node)));
+  const problems = [
+    ...forgotten(model, state, report),
+    ...(isHelped ? [] : absent(state).map((name) => `9 progress: ${name} is lost, and cannot be set aside`)),
+    ...report.nodes.flatMap((node) => (node.waitsFor === 'DONE' ? unclean(state, node.node) : unjustified(model, state, node))),
+  ];
   const count = machinesOf(state).filter(isLiving).length;
   const { replicas, isPaused } = poolFacts(state);
   const isHeldUp = isPaused || report.nodes.some(({ waitsFor }) => waitsFor !== 'DONE');
   return count === replicas || isHeldUp ? problems : [...problems, `9 progress: the pool rests with ${count} machines of ${replicas}`];
+}
+
+/** 10. A lost node is reported, and counts as failed once its time is up. */
+function forgotten({ configuration }: Model, state: State, { nodes, isComplete, failed }: PoolReport): readonly string[] {
+  const isReported = (name: string): boolean => nodes.some(({ node, waitsFor }) => node === name && waitsFor === 'NODE_LOST');
+  return state.lost.flatMap((name) => {
+    if (isComplete || !isReported(name)) return [`10 lost: ${name} was deleted during its update, and is not reported as lost`];
+    return configuration.deadlines === true && failed === 0 ? [`10 lost: the time of ${name} is up, but it does not count as failed`] : [];
+  });
 }
 
 /** What is left of ours on a node whose update is over. */
@@ -25,13 +39,15 @@ function unclean(state: State, name: string): readonly string[] {
   if (node === undefined || content === undefined) return [];
   const { uid, annotations } = content.object.metadata;
   const annotation = annotations?.[autoscalerAnnotation];
+  // A canary that someone cordoned cannot end its soak, and stays protected until it does.
+  const isProtected = node.isCordoned && poolFacts(state).canaries.includes(name) && annotation === 'true';
   const left = [
     ...(node.isCandidate ? ['the candidate label'] : []),
     ...(node.claim === undefined ? [] : ['a claim']),
     ...(node.isReadyMarked ? ['a ready mark'] : []),
     ...(node.cordonOwner === undefined ? [] : ['a cordon owner']),
     ...(node.isCordoned && state.hosts.byNode[name]?.isForeignCordon !== true ? ['a cordon'] : []),
-    ...(annotation === (uid === 'uid-n1' ? 'false' : undefined) ? [] : [`the autoscaler annotation ${annotation}`]),
+    ...(isProtected || annotation === (uid === 'uid-n1' ? 'false' : undefined) ? [] : [`the autoscaler annotation ${annotation}`]),
     ...(poolFacts(state).recorded.includes(name) ? ['an entry in the pool record'] : []),
   ];
   return left.map((what) => `9 progress: ${name} is updated but ${what} stays`);
@@ -44,6 +60,12 @@ const reasons: Readonly<Record<string, (state: State, node: NodeReport, model: M
   FOREIGN_CORDON: (state, { node }) => nodeNamed(state, node)?.isCordoned === true && nodeNamed(state, node)?.cordonOwner === undefined,
   FAILED: (state, { node, machine }) => nodeNamed(state, node)?.result === 'failed' || isOverdue(state, machine),
   NODE_MISSING: (state, { node }) => !state.target.contents.has(`Node/${node}`),
+  NODE_LOST: (state, { detail }) => awaited(state).some((name) => detail.startsWith(`${name} `)),
+  TOO_MANY_FAILURES: (state, _, { configuration }) => configuration.failureBudget !== undefined && awaited(state).length > 0,
+  CANARY_UNHEALTHY: (state) =>
+    poolFacts(state).canaries.some((name) => nodeNamed(state, name)?.isCordoned === true || awaited(state).includes(name)),
+  CANARY_FAILED: (state) =>
+    poolFacts(state).canaries.some((name) => nodeNamed(state, name)?.result === 'failed' || awaited(state).includes(name)),
   NO_FREE_SLOT: (state, { node }) => nodesOf(state).some((other) => other.name !== node && (other.isCordoned || other.result === 'failed')),
   FAILURE_BUDGET_SPENT: (state) => nodesOf(state).some(({ result }) => result === 'failed'),
   WAITING_FOR_SURGE: (state) => nodesOf(state).some(({ isCordoned, result }) => isCordoned || result === 'failed'),
@@ -51,6 +73,16 @@ const reasons: Readonly<Record<string, (state: State, node: NodeReport, model: M
   AGENT: (state, { node }, { configuration }) => configuration.deadlines !== true && state.hosts.byNode[node]?.hasSeenReady === true,
   UNCONFIRMED: (state, { node }) => state.hosts.byNode[node]?.system !== wantedClass(state, node),
 };
+
+/** Missed nodes that nobody has set aside. Setting one aside must end the wait for it. */
+function awaited(state: State): readonly string[] {
+  const decisions = ofKind(state.control, 'MachineDeployment').map(({ object }) => object.metadata.annotations?.[setAside] ?? '');
+  return missedNodes(state).flatMap(({ name, uid }) => (decisions.some((text) => text.includes(`"${uid}"`)) ? [] : name));
+}
+
+const absent = (state: State): readonly string[] => awaited(state).filter((name) => nodeNamed(state, name) === undefined);
+
+const setAside = 'inplace.gardener.cloud/set-aside';
 
 const isOverdue = (state: State, machine: string): boolean => {
   const status = state.control.contents.get(`Machine/${machine}`)?.object.status as { currentStatus?: { phase?: string } } | undefined;

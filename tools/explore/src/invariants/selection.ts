@@ -8,7 +8,10 @@ const granted = (before: Stores, after: Stores): readonly string[] => {
   return [...slotsOf(after)].filter((name) => !had.has(name));
 };
 
-/** 1. Selected nodes never outnumber the budget, whoever leads; a selection needs room in what its orchestrator had seen. */
+/**
+ * 1. Selected nodes never outnumber the budget, whoever leads; a selection needs room in what its orchestrator had seen.
+ * 10. A node that was deleted during its update counts as selected.
+ */
 export const budget: Invariant = (before, step) => {
   const { next, seen } = step;
   // A record that is rebuilt from what was seen on nodes grants nothing.
@@ -29,6 +32,9 @@ export const budget: Invariant = (before, step) => {
   const selected = slotsOf(next).size;
   const problems =
     selected > pool.maxUnavailable + surge ? [`1 budget: ${selected} nodes are selected where ${pool.maxUnavailable + surge} may be`] : [];
+  const kept = new Set([...slotsOf(next), ...next.lost]).size;
+  if (kept > selected && kept > pool.maxUnavailable + surge && grants.some((name) => !next.lost.includes(name)))
+    problems.push(`10 lost: ${grants.join(', ')} got the slot that ${next.lost.join(', ')} must keep`);
   if (seen === undefined) return problems;
   const slots = new Set([...slotsOf(seen), ...grants]);
   const left = machinesOf(seen).filter((machine) => isAvailable(seen, machine, slots)).length;

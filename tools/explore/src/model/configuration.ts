@@ -16,6 +16,8 @@ export interface Configuration {
   readonly deployments?: number;
   /** What the server answers to evictions; default `accepted`. */
   readonly evictions?: 'accepted' | 'may be refused' | 'are always refused';
+  /** One canary soaks, and the pod of a DaemonSet on it may crash. */
+  readonly soak?: boolean;
   /** Deadlines may pass. */
   readonly deadlines?: boolean;
   /** How the decisions of one plan are carried out; default `in order`, as the controller does. */
@@ -35,10 +37,11 @@ export interface Configuration {
 /** Deadlines pass only where the explorer lets them. */
 const day = 24 * 60 * 60 * 1000;
 
-export const policyOf = ({ vocabulary, failureBudget, taintAfterUpdate = false }: Configuration): PoolPolicy => ({
+export const policyOf = ({ vocabulary, failureBudget, soak, taintAfterUpdate = false }: Configuration): PoolPolicy => ({
   vocabulary,
   taintAfterUpdate,
   drainTimeoutMilliseconds: day,
   updateTimeoutMilliseconds: day,
+  ...(soak === true && { canary: 1, soak: '24h' }),
   ...(failureBudget === undefined ? {} : { failureBudget }),
 });

@@ -2,6 +2,7 @@ import type { MachineDeployment } from '@gardener-inplace/api';
 import { intern, type Stored } from '../store/content.js';
 import { versionOf } from '../store/version.js';
 import type { Subject } from '../subject.js';
+import { driver } from './canary.js';
 import type { Configuration } from './configuration.js';
 import { hostsOf } from './hosts.js';
 import { versionOfClass, withClass } from './model.js';
@@ -32,7 +33,8 @@ export function initialState(subject: Subject, configuration: Configuration): St
     ...sets,
     ...numbers.map((number) => machine(number, sets[(number - 1) % sets.length]!)),
   ];
-  const target = [...numbers.map(node), ...(nodes > 2 ? [] : [pod('web', 'n1')])];
+  const pods = configuration.soak === true ? numbers.map((number) => driver(`n${number}`)) : nodes > 2 ? [] : [pod('web', 'n1')];
+  const target = [...numbers.map(node), ...pods];
   const hosts = Object.fromEntries(numbers.map((number) => [`n${number}`, { system: 'v1' }]));
   return {
     control: versionOf(control.map(intern)),
@@ -45,6 +47,7 @@ export function initialState(subject: Subject, configuration: Configuration): St
     ghost: [],
     hosts: hostsOf(hosts),
     refusals: noRefusals,
+    lost: [],
     clock: 0,
     wanted: { least: nodes, most: nodes + (configuration.mode === 'Auto' ? maxSurge * deployments.length : 0) },
     seen: undefined,

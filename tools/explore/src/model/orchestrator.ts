@@ -2,7 +2,7 @@ import type { Write } from '@gardener-inplace/state-machine';
 import { isCheck, perform, type Stores } from '../store/perform.js';
 import type { Model } from './model.js';
 import { type Order, rest } from './order.js';
-import { ordersFor } from './plan.js';
+import { ordersFor, withLiveNodes } from './plan.js';
 import { noRefusals, refused } from './refusals.js';
 import type { Change, State } from './state.js';
 import type { Deed } from './step.js';
@@ -37,7 +37,7 @@ function possiblePlans(model: Model, state: State): readonly Plan[] {
   const found = new Map<string, Plan>();
   for (const seenControl of staleControl === undefined ? [control, ...state.pastControl] : [staleControl]) {
     for (const seenTarget of staleTarget === undefined ? [target, ...state.pastTarget] : [staleTarget]) {
-      const seen = { control: seenControl, target: seenTarget };
+      const seen = withLiveNodes(model, state, { control: seenControl, target: seenTarget });
       const all = ordersFor(model, state, seen);
       for (const orders of model.configuration.decisions === 'in any order' ? all.map((order) => [order]) : [all]) {
         const key = orders.map(({ id }) => id).join();

@@ -2,6 +2,7 @@ import type { Stored } from '../store/content.js';
 import type { Configuration } from './configuration.js';
 import { edited, ofKind, removed } from './edit.js';
 import { type Host, withHost } from './hosts.js';
+import { lostWith } from './losses.js';
 import { classes, classNameOf, type Model } from './model.js';
 import { deploymentOfNode, isManual } from './owners.js';
 import type { Change, State, Wanted } from './state.js';
@@ -37,7 +38,7 @@ export function choices(state: State): readonly Deed[] {
 const has = (row: Readonly<Record<string, string>> | undefined, key: string): boolean => row?.[key] !== undefined;
 
 /** What people should not do just now, each a fault: to nodes. */
-export function nodeEdits(state: State): readonly Deed[] {
+export function nodeEdits(model: Model, state: State): readonly Deed[] {
   return ofKind(state.target, 'Node').flatMap(({ key, object }) => {
     const name = object.metadata.name!;
     const host = state.hosts.byNode[name];
@@ -58,7 +59,12 @@ export function nodeEdits(state: State): readonly Deed[] {
         : []),
       [
         `deletes node ${name}`,
-        { target: removed(state.target, key), hosts: withHost(state.hosts, name, withoutCordon(host)), wanted: fewer(state) },
+        {
+          target: removed(state.target, key),
+          hosts: withHost(state.hosts, name, withoutCordon(host)),
+          wanted: fewer(state),
+          lost: lostWith(model, state, name, 'node'),
+        },
       ],
     ]);
   });
@@ -81,16 +87,17 @@ const withoutCordon = ({ isForeignCordon: _, ...host }: Host): Host => host;
 const fewer = ({ wanted: { least, most } }: State): Wanted => ({ least: Math.max(0, least - 1), most });
 
 /** To machines. */
-export const machineDeletions = (state: State): readonly Deed[] =>
+export const machineDeletions = (model: Model, state: State): readonly Deed[] =>
   asDeeds(
     1,
     ofKind(state.control, 'Machine')
       .filter(({ object }) => object.metadata.deletionTimestamp === undefined)
-      .map(({ key }) => [
+      .map(({ key, object }) => [
         `deletes ${key}`,
         {
           control: edited(state.control, key, { metadata: { deletionTimestamp: '2026-01-01T00:00:00.000Z' } }),
           wanted: fewer(state),
+          lost: lostWith(model, state, object.metadata.labels?.['node'] ?? '', 'machine'),
         },
       ]),
   );
@@ -100,7 +107,8 @@ export const deploymentEdits = ({ configuration }: Model, state: State): readonl
   ofKind(state.control, 'MachineDeployment').flatMap(({ key, object }) => {
     const edit = (words: string, spec: object, wanted = state.wanted): Edit => [
       `${words} ${key}`,
-      { control: edited(state.control, key, { spec }), wanted },
+      // A new target ends a loss, and in a manual pool it is the conductor's concern.
+      { control: edited(state.control, key, { spec }), wanted, lost: 'template' in spec || 'strategy' in spec ? [] : state.lost },
     ];
     return asDeeds(1, [
       object.spec?.['paused'] === true ? edit('resumes', { paused: false }) : edit('pauses', { paused: true }),

@@ -1,9 +1,9 @@
 import type { Decision, PoolSnapshot } from '@gardener-inplace/state-machine';
-import type { Stored } from '../store/content.js';
+import type { Content, Stored } from '../store/content.js';
 import { once } from '../store/once.js';
 import type { Stores } from '../store/perform.js';
 import { longAgo, timeOf } from '../store/time.js';
-import type { Version } from '../store/version.js';
+import { type Version, versionOf } from '../store/version.js';
 import { policyOf } from './configuration.js';
 import { classNameOf, type Model, versionOfClass } from './model.js';
 import { liveCount, type Order, orderOf } from './order.js';
@@ -17,7 +17,7 @@ const later = '2026-12-31T00:00:00.000Z';
 export const decisionsFor = (model: Model, seen: Stores, refusals: Refusals, clock: number): readonly Decision[] =>
   model.subject.planPool(snapshotOf(seen, refusals), policyOf(model.configuration), timeOf(clock)).filter(({ kind }) => kind !== 'status');
 
-type Decisions = readonly Pick<Decision, 'kind' | 'writes'>[];
+type Decisions = readonly Pick<Decision, 'kind' | 'writes' | 'reliesOn'>[];
 
 /** By views, answers and time; the older half is forgotten from time to time. */
 interface Plans {
@@ -32,12 +32,23 @@ const rememberedPlans = 100_000;
 export const ordersFor = (model: Model, state: State, seen: Stores): readonly Order[] =>
   liveOrders(planFor(model, seen, state.refusals, state.clock), state);
 
+/** The views with the nodes that a plan on them relies on, and their pods, read from the server: the controller then plans again. */
+export function withLiveNodes(model: Model, state: State, cached: Stores): Stores {
+  if (cached.target === state.target) return cached;
+  const names = planFor(model, cached, state.refusals, state.clock).flatMap(({ reliesOn = [] }) => reliesOn);
+  if (names.length === 0) return cached;
+  const isLive = ({ object: { kind, metadata, spec } }: Content): boolean =>
+    names.includes(String(kind === 'Node' ? metadata.name : spec?.['nodeName']));
+  const kept = [...cached.target.contents.values()].filter((content) => !isLive(content));
+  return { ...cached, target: versionOf([...kept, ...[...state.target.contents.values()].filter(isLive)]) };
+}
+
 function planFor(model: Model, seen: Stores, refusals: Refusals, clock: number): Decisions {
   const cache = plansOf(model);
   const key = `${seen.control.id},${seen.target.id},${clock},${refusals.id}`;
   const known = cache.recent.get(key) ?? cache.earlier.get(key);
   if (known !== undefined) return known;
-  const plan = decisionsFor(model, seen, refusals, clock).map(({ kind, writes }) => ({ kind, writes }));
+  const plan = decisionsFor(model, seen, refusals, clock).map(({ kind, writes, reliesOn = [] }) => ({ kind, writes, reliesOn }));
   if (cache.recent.size >= rememberedPlans) {
     cache.earlier = cache.recent;
     cache.recent = new Map();

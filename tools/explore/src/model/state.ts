@@ -21,6 +21,8 @@ export interface State extends Stores {
   readonly ghost: readonly Order[];
   readonly hosts: Hosts;
   readonly refusals: Refusals;
+  /** Nodes that a person deleted during their update, and that must keep their slots; for the checker. */
+  readonly lost: readonly string[];
   /** The moment that the next decision takes for now. */
   readonly clock: number;
   /** What the checker remembers; it makes no state distinct, as no decision reads it. */
@@ -39,7 +41,7 @@ export interface Wanted {
 export function stateKey(state: State): string {
   const { control, target, staleControl, staleTarget, hosts, refusals } = state;
   const views = `${control.id},${ids(state.pastControl)}<${staleControl?.id ?? ''}|${target.id},${ids(state.pastTarget)}<${staleTarget?.id ?? ''}`;
-  return `${views}|${ids(state.pending)}|${ids(state.ghost)}|${hosts.id}|${refusals.id}`;
+  return `${views}|${ids(state.pending)}|${ids(state.ghost)}|${hosts.id}|${refusals.id}|${state.lost.join()}`;
 }
 
 const ids = (items: readonly { readonly id: number }[]): string => items.map(({ id }) => id).join();

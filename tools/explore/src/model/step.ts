@@ -11,6 +11,8 @@ export interface Deed {
   readonly change: Change;
   /** So much time passes that every deadline is over that ran. */
   readonly isOver?: boolean;
+  /** A person helps a pool that has come to rest. */
+  readonly isRemedy?: boolean;
   /** How many faults it is; by default none. */
   readonly faults?: number;
   /** What an orchestrator wrote, for which decision, and what it had seen. */

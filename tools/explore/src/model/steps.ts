@@ -1,5 +1,7 @@
 import { agentDeeds } from './agents.js';
+import { driverDeeds } from './canary.js';
 import { environmentDeeds } from './environment.js';
+import { setAsideDeeds, withoutReturned } from './losses.js';
 import type { Model } from './model.js';
 import { orchestratorDeeds } from './orchestrator.js';
 import { choices, deploymentEdits, machineDeletions, nodeEdits } from './people.js';
@@ -18,8 +20,9 @@ export function stepsFrom(model: Model, state: State, faultsLeft: number): reado
       ? [
           ...agentDeeds(model, state, faultsLeft),
           ...environmentDeeds(model, state, faultsLeft),
+          ...driverDeeds(model, state, faultsLeft),
           ...choices(state),
-          ...(faultsLeft > 0 ? [...nodeEdits(state), ...machineDeletions(state)] : []),
+          ...(faultsLeft > 0 ? [...nodeEdits(model, state), ...machineDeletions(model, state)] : []),
           ...timeDeeds(model, state),
         ]
       : []),
@@ -27,8 +30,9 @@ export function stepsFrom(model: Model, state: State, faultsLeft: number): reado
       ? deploymentEdits(model, state)
       : []),
   ];
+  if (deeds.every(({ faults = 0 }) => faults > 0)) deeds.push(...setAsideDeeds(model, state));
   return deeds.flatMap((deed) => {
-    const step = (each: Deed): Step => ({ ...each, next: after(state, each.change, lag, each.isOver) });
+    const step = (each: Deed): Step => ({ ...each, next: withoutReturned(after(state, each.change, lag, each.isOver)) });
     return [step(deed), ...staleViews(deed, state, faultsLeft).map(step)];
   });
 }

@@ -1,3 +1,4 @@
+import { poolFacts } from '../invariants/facts.js';
 import type { Model } from './model.js';
 import { askable } from './refusals.js';
 import type { State } from './state.js';
@@ -9,11 +10,16 @@ export function timeDeeds({ configuration: { deadlines } }: Model, state: State)
   const change = { refusals: askable(state.refusals) };
   return [
     ...(isWaiting ? [{ actor: 'time', words: () => 'passes until evictions may be asked for again', change } as const] : []),
-    ...(deadlines === true && isRunning(state)
+    ...((deadlines === true && (isRunning(state) || isMissing(state))) || isSoaking(state)
       ? [{ actor: 'time', words: () => 'passes until every deadline is over', change, isOver: true } as const]
       : []),
   ];
 }
+
+const isSoaking = (state: State): boolean => poolFacts(state).soakingSince?.startsWith('2026') === true;
+
+/** A lost node's deadline counts from when it was missed. */
+const isMissing = (state: State): boolean => poolFacts(state).watched.some(({ since }) => since?.startsWith('2026') === true);
 
 /** A drain's deadline counts from the claim, an update's from the ready mark. */
 const isRunning = ({ target }: State): boolean =>

@@ -73,6 +73,7 @@ export function explore(subject: Subject, configuration: Configuration): Outcome
       const number = first + position;
       examined += 1;
       let isAtRest = true;
+      let isHelped = false;
       for (const [ordinal, step] of stepsFrom(model, state, configuration.faults - used).entries()) {
         transitions += 1;
         const problems = brokenBy(model, state, step);
@@ -81,7 +82,8 @@ export function explore(subject: Subject, configuration: Configuration): Outcome
         const known = numbers.get(key);
         const faults = step.faults ?? 0;
         if (faults === 0) {
-          isAtRest = false;
+          if (step.isRemedy === true) isHelped = true;
+          else isAtRest = false;
           paths.from.push(number);
           paths.to.push(known ?? note(key, { state: step.next, parent: number, ordinal }));
         } else if (known === undefined && layers[used + faults]?.has(key) === false) {
@@ -90,9 +92,9 @@ export function explore(subject: Subject, configuration: Configuration): Outcome
         }
       }
       if (isAtRest) {
-        const problems = judge(model, state);
+        const problems = judge(model, state, isHelped);
         if (problems.length > 0) return broken(problems, number);
-        paths.rests.push(number);
+        if (!isHelped) paths.rests.push(number);
       }
       if (examined >= configuration.cap) return outcome('capped');
     }

@@ -50,11 +50,9 @@ export function walkToRest(model: Model, start: State, random: () => number, kno
     path.push(key);
     const steps = stepsFrom(model, state, 0);
     const step = steps[Math.floor(random() * steps.length)];
-    if (step === undefined) {
-      const problems = judge(model, state);
-      if (problems.length > 0) return problems;
-      break;
-    }
+    const problems = step === undefined || step.isRemedy === true ? judge(model, state, step !== undefined) : [];
+    if (problems.length > 0) return problems;
+    if (step === undefined) break;
     state = step.next;
   }
   if (path.length === patience) return [neverRests];

@@ -79,5 +79,6 @@ function plainStatus({ kind, status = {} }: Stored): Row {
     const operation = type === 'InPlaceUpdate' && state === 'Processing' ? { lastOperation: { type, state } } : {};
     return { currentStatus: { phase: (status['currentStatus'] as Row | undefined)?.['phase'] }, ...operation };
   }
-  return kind === 'Pod' ? { phase: status['phase'] } : {};
+  const { phase, conditions, containerStatuses } = status;
+  return kind === 'Pod' ? { phase, conditions, containerStatuses } : {};
 }
