@@ -1,6 +1,8 @@
 import { conducted } from '../conductor/conductor.js';
 import type { Mutation } from './mutations.js';
 
+const alone: typeof conducted = (size, ...disturbances) => conducted({ ...size, conductors: 1 }, ...disturbances);
+
 export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor overwrites the Lease unconditionally',
@@ -29,7 +31,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor counts only its own slots',
     breaks: 'limit',
-    file: 'conductor/conductor.ts',
+    file: 'conductor/view.ts',
     find: 'isAway(seen) || started',
     replace: 'started',
     shownBy: conducted({}, 'cordon'),
@@ -49,5 +51,85 @@ export const conductorMutations: readonly Mutation[] = [
     find: '    policy: withPodHold(policy),\n    freeSlots',
     replace: '    policy: { ...policy, window: undefined },\n    freeSlots',
     shownBy: conducted({}, 'window'),
+  },
+  {
+    name: 'a conductor gives the slot of a lost node to another',
+    breaks: 'lost',
+    file: 'policy/gate.ts',
+    find: 'given.freeSlots - slotsOfVerdicts(given, seen)',
+    replace: 'given.freeSlots',
+    shownBy: alone({}, 'deletion'),
+  },
+  {
+    name: 'a conductor forgets a node that was not ready when it was deleted',
+    breaks: 'lost',
+    file: 'policy/watch.ts',
+    find: "state: isIll ? 'ill' : 'back'",
+    replace: "state: isIll && !isCanary ? 'ill' : 'back'",
+    shownBy: alone({ soak: true }, 'outage', 'deletion'),
+  },
+  {
+    name: 'a conductor trusts a canary that disappeared during an outage',
+    breaks: 'lost',
+    file: 'conductor/view.ts',
+    find: "snapshot.isAfterGap === true ? 'unseen' : undefined",
+    replace: 'undefined',
+    shownBy: alone({ soak: true }, 'deletion', 'gap'),
+  },
+  {
+    name: 'a conductor takes a node that registers again for updated',
+    breaks: 'lost',
+    file: 'policy/watch.ts',
+    find: "(found.state === 'done' && found.hasSuccess !== true)",
+    replace: 'false',
+    shownBy: alone({}, 'deletion'),
+  },
+  {
+    name: 'a conductor holds a healthy canary that was removed against the rollout',
+    breaks: 'excused',
+    file: 'conductor/view.ts',
+    find: "snapshot.isAfterGap === true ? 'unseen' : undefined",
+    replace: "'unseen'",
+    shownBy: alone({ soak: true }, 'deletion'),
+  },
+  {
+    name: 'a conductor judges a canary by its cache',
+    breaks: 'canary',
+    file: 'conductor/conductor.ts',
+    find: 'reliesOn: gate.reliesOn',
+    replace: 'reliesOn: []',
+    shownBy: alone({ soak: true }, 'pod crash'),
+  },
+  {
+    name: 'a conductor overlooks a crash that was over before it looked',
+    breaks: 'canary',
+    file: 'policy/health.ts',
+    find: 'others: [...crashes, ...',
+    replace: 'others: [...',
+    shownBy: alone({ soak: true }, 'pod crash'),
+  },
+  {
+    name: 'a conductor is done without the last checks',
+    breaks: 'done',
+    file: 'policy/gate.ts',
+    find: 'poolBlocker(seen) : lastWaveBlocker(seen)',
+    replace: 'poolBlocker(seen) : undefined',
+    shownBy: alone({ nodes: 1, soak: true, faults: 0 }),
+  },
+  {
+    name: 'a conductor waits for a node that was set aside',
+    breaks: 'progress',
+    file: 'policy/watch.ts',
+    find: 'context.setAside?.has(name) || ',
+    replace: '',
+    shownBy: alone({}, 'deletion'),
+  },
+  {
+    name: 'a conductor leaves its canary protected from the autoscaler',
+    breaks: 'progress',
+    file: 'conductor/writes.ts',
+    find: 'replaced === undefined) return []',
+    replace: 'true) return []',
+    shownBy: alone({ soak: true, faults: 0 }),
   },
 ];

@@ -39,6 +39,8 @@ const mutation = (
 const anyTwo: Partial<Configuration> = { nodes: 2, lag: 1, decisions: 'in any order' };
 
 const select = 'pool/steps/select.ts';
+const gate = 'policy/gate.ts';
+const watch = 'policy/watch.ts';
 const encode = 'node/encode.ts';
 
 export const mutations: readonly Mutation[] = [
@@ -124,12 +126,18 @@ export const mutations: readonly Mutation[] = [
     ["'Failed',\n    ['close gate']", "'Failed',\n    ['close gate', 'drop claim']"],
     { faults: 1 },
   ),
-  mutation('select on although too many failed', '6 halt', 'pool/budget.ts', ['return failed > resolve(', 'return failed > 1 + resolve('], {
-    nodes: 3,
-    maxUnavailable: 2,
-    failureBudget: 0,
-    faults: 1,
-  }),
+  mutation(
+    'select on although too many failed',
+    '6 halt',
+    'pool/budget.ts',
+    ['undefined : resolve(failureBudget', 'undefined : 1 + resolve(failureBudget'],
+    {
+      nodes: 3,
+      maxUnavailable: 2,
+      failureBudget: 0,
+      faults: 1,
+    },
+  ),
   mutation('select in a paused pool', '7 pause', select, ['context.view.isPaused ? [] : [', 'context.view.replicas < 0 ? [] : ['], {
     mode: 'Manual',
     faults: 1,
@@ -166,4 +174,32 @@ export const mutations: readonly Mutation[] = [
     { agent: 'silent', deadlines: true, faults: 2 },
   ),
   mutation('take up no slot that a dead process recorded', '9 progress', select, ['grantsPending(context);', '[];'], { faults: 1 }),
+  mutation('wait for a node that was set aside', '9 progress', watch, ['context.setAside?.has(name) || ', ''], { faults: 1 }),
+  mutation(
+    'give the slot of a lost node to another',
+    '10 lost',
+    gate,
+    ['given.freeSlots - slotsOfVerdicts(given, seen)', 'given.freeSlots'],
+    { nodes: 2, faults: 1 },
+  ),
+  mutation(
+    'forget a node that disappears',
+    '10 lost',
+    watch,
+    ['if (found === undefined) return followAbsent(context, progress, watch);', 'if (found === undefined) return [];'],
+    { faults: 1 },
+  ),
+  mutation(
+    'never count a lost node as failed',
+    '10 lost: the time',
+    'pool/steps/gate.ts',
+    ['Date.parse(missingSince) + updateTimeout', 'Date.UTC(2030, 0)'],
+    { faults: 1, deadlines: true },
+  ),
+  mutation('judge a canary by the cache', '11 canary', select, ['gate.reliesOn.length > 0', 'false'], {
+    nodes: 2,
+    faults: 1,
+    lag: 1,
+    soak: true,
+  }),
 ];
