@@ -88,6 +88,8 @@ export function judgeEvidence(
   const open = nodes.find((node) => isInUpdate(node) || node.stage === 'candidate');
   if (open !== undefined) return `done: ${open.name} is not updated`;
   if (lost.length > 0) return `done: ${lost[0]!.name} is lost, and has not been set aside`;
+  const down = nodes.find((node) => node.role === 'follower' && healthOf(node) === 'ill');
+  if (down !== undefined) return `done: ${down.name} is updated, but not ready`;
   return doubt && `done: the canary ${doubt}`;
 }
 

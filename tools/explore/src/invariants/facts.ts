@@ -82,6 +82,7 @@ interface Progress extends Partial<PoolFacts> {
 interface Watched {
   readonly name: string;
   readonly uid: string;
+  readonly state: string;
   readonly since?: string;
 }
 
@@ -136,9 +137,12 @@ const poolIn = once((control: Version): PoolFacts => {
 /** Of all deployments together; the record is on the one whose name sorts first. */
 export const poolFacts = ({ control }: Pick<Stores, 'control'>): PoolFacts => poolIn(control);
 
-/** Watched nodes that no longer exist. One that has registered again under the same name is another node. */
+/** Watched nodes that no longer exist, and those that have registered again and are still held to be lost. */
 export const missedNodes = (stores: Stores): readonly Watched[] =>
-  poolFacts(stores).watched.filter(({ name, uid }) => stores.target.contents.get(`Node/${name}`)?.object.metadata.uid !== uid);
+  poolFacts(stores).watched.filter(({ name, uid, state }) => {
+    const isFirstRegistration = uid === `uid-${name}`;
+    return stores.target.contents.get(`Node/${name}`)?.object.metadata.uid !== uid || (state === 'lost' && !isFirstRegistration);
+  });
 
 export const machinesOf = ({ control }: Pick<Stores, 'control'>): readonly Stored[] =>
   [...control.contents.values()].map(({ object }) => object).filter(({ kind }) => kind === 'Machine');

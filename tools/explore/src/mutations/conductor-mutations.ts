@@ -117,6 +117,14 @@ export const conductorMutations: readonly Mutation[] = [
     shownBy: alone({ nodes: 1, soak: true, faults: 0 }),
   },
   {
+    name: 'a conductor is done while an updated node is not ready',
+    breaks: 'done',
+    file: 'policy/watch.ts',
+    find: 'return isDown && ',
+    replace: 'return false && ',
+    shownBy: alone({}, 'outage', 'deletion'),
+  },
+  {
     name: 'a conductor waits for a node that was set aside',
     breaks: 'progress',
     file: 'policy/watch.ts',
