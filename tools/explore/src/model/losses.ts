@@ -1,5 +1,6 @@
 import { isLiving, machinesOf, missedNodes, nodeNamed, poolFacts } from '../invariants/facts.js';
 import { perform } from '../store/perform.js';
+import type { Version } from '../store/version.js';
 import { wantedClass } from './agents.js';
 import { classNameOf, type Model } from './model.js';
 import { deploymentOfNode, isManual } from './owners.js';
@@ -8,35 +9,36 @@ import type { State } from './state.js';
 import type { Deed } from './step.js';
 
 /** The lost nodes once a person has deleted this node, or its machine. */
-export function lostWith(model: Model, state: State, name: string, deleted: 'node' | 'machine'): readonly string[] {
-  const node = nodeNamed(state, name);
-  if (node?.claim === undefined || state.lost.includes(name) || isManual(deploymentOfNode(state, name))) return state.lost;
-  // A machine that is deleted before its update has begun is removed on purpose. A view that lags may still show its node that way.
-  const views = [state.target, ...state.pastTarget, ...(state.staleTarget === undefined ? [] : [state.staleTarget])];
-  const hasBegun = views.map((target) => nodeNamed({ target }, name)).every((each) => each?.isReadyMarked || each?.result !== undefined);
-  const isUnexplained = machineOf(state, name) !== undefined && (deleted === 'node' || hasBegun);
+export function lostWith(model: Model, state: State, name: string): readonly string[] {
+  const machine = machineOf(state, name);
+  if (nodeNamed(state, name)?.claim === undefined || machine === undefined || !isLiving(machine)) return state.lost;
   // A new target ends what is held against the old one, also if it is not on record yet.
   const isCurrent = Object.entries(poolFacts(state).targets).every(
     ([deployment, hash]) => model.classOf(hash) === classNameOf(state.control.contents.get(`MachineDeployment/${deployment}`)?.object),
   );
-  return isUnexplained && isCurrent ? [...state.lost, name].sort() : state.lost;
+  return isCurrent && !isManual(deploymentOfNode(state, name)) ? [...new Set([...state.lost, name])].sort() : state.lost;
 }
 
-const machineOf = (state: State, node: string) =>
-  machinesOf(state).find((machine) => isLiving(machine) && machine.metadata.labels?.['node'] === node);
+const machineOf = (state: State, node: string) => machinesOf(state).find(({ metadata }) => metadata.labels?.['node'] === node);
 
-/** A node is no longer lost once it has ended its update after all, or has registered again and got a new slot. */
-export function withoutReturned(state: State): State {
-  if (state.lost.length === 0) return state;
-  const hasReturned = (name: string): boolean => {
-    const node = nodeNamed(state, name);
-    const machine = machinesOf(state).find(({ metadata }) => metadata.labels?.['node'] === name);
-    if (node === undefined || machine === undefined) return false;
-    if (node.claim === undefined && classNameOf(machine) === wantedClass(state, name)) return true;
-    const isWatched = poolFacts(state).watched.some((each) => each.name === name && !missedNodes(state).includes(each));
-    return isLiving(machine) && isWatched;
-  };
-  return { ...state, lost: state.lost.filter((name) => !hasReturned(name)) };
+/** Drops the nodes that turn out not to be lost. */
+export const withoutAccounted = (state: State): State =>
+  state.lost.length === 0 ? state : { ...state, lost: state.lost.filter((name) => !isAccountedFor(state, name)) };
+
+function isAccountedFor(state: State, name: string): boolean {
+  const [node, machine] = [nodeNamed(state, name), machineOf(state, name)];
+  if (machine === undefined) return false;
+  // Its update has ended after all.
+  if (node !== undefined && node.claim === undefined && classNameOf(machine) === wantedClass(state, name)) return true;
+  const isWatchedIn = (target: Version): boolean =>
+    poolFacts(state).watched.some((each) => each.name === name && !missedNodes({ ...state, target }).includes(each));
+  // It has registered again and got a new slot.
+  if (isLiving(machine)) return isWatchedIn(state.target);
+  // A machine that is deleted while no update shows on its node is removed on purpose. A view that lags may show it that way.
+  return [state.target, ...state.pastTarget, state.staleTarget ?? state.target].some((target) => {
+    const seen = nodeNamed({ target }, name);
+    return seen !== undefined && !seen.isReadyMarked && seen.result === undefined && isWatchedIn(target);
+  });
 }
 
 /** Not a tick: no decision compares it. */

@@ -63,7 +63,7 @@ export function nodeEdits(model: Model, state: State): readonly Deed[] {
           target: removed(state.target, key),
           hosts: withHost(state.hosts, name, withoutCordon(host)),
           wanted: fewer(state),
-          lost: lostWith(model, state, name, 'node'),
+          lost: lostWith(model, state, name),
         },
       ],
     ]);
@@ -97,7 +97,7 @@ export const machineDeletions = (model: Model, state: State): readonly Deed[] =>
         {
           control: edited(state.control, key, { metadata: { deletionTimestamp: '2026-01-01T00:00:00.000Z' } }),
           wanted: fewer(state),
-          lost: lostWith(model, state, object.metadata.labels?.['node'] ?? '', 'machine'),
+          lost: lostWith(model, state, object.metadata.labels?.['node'] ?? ''),
         },
       ]),
   );

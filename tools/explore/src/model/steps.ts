@@ -1,7 +1,7 @@
 import { agentDeeds } from './agents.js';
 import { driverDeeds } from './canary.js';
 import { environmentDeeds } from './environment.js';
-import { setAsideDeeds, withoutReturned } from './losses.js';
+import { setAsideDeeds, withoutAccounted } from './losses.js';
 import type { Model } from './model.js';
 import { orchestratorDeeds } from './orchestrator.js';
 import { choices, deploymentEdits, machineDeletions, nodeEdits } from './people.js';
@@ -32,7 +32,7 @@ export function stepsFrom(model: Model, state: State, faultsLeft: number): reado
   ];
   if (deeds.every(({ faults = 0 }) => faults > 0)) deeds.push(...setAsideDeeds(model, state));
   return deeds.flatMap((deed) => {
-    const step = (each: Deed): Step => ({ ...each, next: withoutReturned(after(state, each.change, lag, each.isOver)) });
+    const step = (each: Deed): Step => ({ ...each, next: withoutAccounted(after(state, each.change, lag, each.isOver)) });
     return [step(deed), ...staleViews(deed, state, faultsLeft).map(step)];
   });
 }
