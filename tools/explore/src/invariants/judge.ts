@@ -53,6 +53,8 @@ function unclean(state: State, name: string): readonly string[] {
   return left.map((what) => `9 progress: ${name} is updated but ${what} stays`);
 }
 
+const namesLostNode = (state: State, { detail }: NodeReport): boolean => awaited(state).some((name) => detail.startsWith(`${name} `));
+
 /** Reasons must be true: at rest nothing may "come next". */
 const reasons: Readonly<Record<string, (state: State, node: NodeReport, model: Model) => boolean>> = {
   PAUSED: (state) => poolFacts(state).isPaused,
@@ -60,13 +62,15 @@ const reasons: Readonly<Record<string, (state: State, node: NodeReport, model: M
   FOREIGN_CORDON: (state, { node }) => nodeNamed(state, node)?.isCordoned === true && nodeNamed(state, node)?.cordonOwner === undefined,
   FAILED: (state, { node, machine }) => nodeNamed(state, node)?.result === 'failed' || isOverdue(state, machine),
   NODE_MISSING: (state, { node }) => !state.target.contents.has(`Node/${node}`),
-  NODE_LOST: (state, { detail }) => awaited(state).some((name) => detail.startsWith(`${name} `)),
+  NODE_LOST: namesLostNode,
   TOO_MANY_FAILURES: (state, _, { configuration }) => configuration.failureBudget !== undefined && awaited(state).length > 0,
   CANARY_UNHEALTHY: (state) =>
     poolFacts(state).canaries.some((name) => nodeNamed(state, name)?.isCordoned === true || awaited(state).includes(name)),
   CANARY_FAILED: (state) =>
     poolFacts(state).canaries.some((name) => nodeNamed(state, name)?.result === 'failed' || awaited(state).includes(name)),
-  NO_FREE_SLOT: (state, { node }) => nodesOf(state).some((other) => other.name !== node && (other.isCordoned || other.result === 'failed')),
+  NO_FREE_SLOT: (state, report) =>
+    namesLostNode(state, report) ||
+    nodesOf(state).some((other) => other.name !== report.node && (other.isCordoned || other.result === 'failed')),
   FAILURE_BUDGET_SPENT: (state) => nodesOf(state).some(({ result }) => result === 'failed'),
   WAITING_FOR_SURGE: (state) => nodesOf(state).some(({ isCordoned, result }) => isCordoned || result === 'failed'),
   // An agent that records nothing does not act twice on one ready mark; the deadline, where it passes, ends the wait.

@@ -34,10 +34,12 @@ function isAccountedFor(state: State, name: string): boolean {
     poolFacts(state).watched.some((each) => each.name === name && !missedNodes({ ...state, target }).includes(each));
   // It has registered again and got a new slot.
   if (isLiving(machine)) return isWatchedIn(state.target);
+  // The result on a node that has registered again may be that of its predecessor's update.
+  const isSuccessor = (state.hosts.byNode[name]?.registrations ?? 0) > 0;
   // A machine that is deleted while no update shows on its node is removed on purpose. A view that lags may show it that way.
   return [state.target, ...state.pastTarget, state.staleTarget ?? state.target].some((target) => {
     const seen = nodeNamed({ target }, name);
-    return seen !== undefined && !seen.isReadyMarked && seen.result === undefined && isWatchedIn(target);
+    return seen !== undefined && !seen.isReadyMarked && (seen.result === undefined || isSuccessor) && isWatchedIn(target);
   });
 }
 
