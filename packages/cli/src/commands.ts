@@ -107,7 +107,7 @@ export const commands: readonly Command[] = [
       'Needs access to the nodes only. No node starts while --max-unavailable nodes are away for any reason. After Ctrl-C, running updates finish, and the next call continues with the same policy.',
     flags: [...cluster, 'policy', ...policyFlags, 'wait', 'follow', 'probe-port', 'yes', 'dry-run'],
     example: 'kubectl inplace roll gpu --max-unavailable 2 --order zone-by-zone --dry-run=client',
-    exitCodes: { 1: 'the rollout stopped and needs attention', 3: 'only held nodes are left' },
+    exitCodes: { 1: 'the rollout stopped and needs attention', 3: 'only nodes that are held or set aside are left' },
     load: () => import('./commands/roll.js'),
   },
   {

@@ -99,7 +99,10 @@ export async function reconcilePool(key: string, reconciler: PoolReconciler, sig
     const refusal = await performWrites(decision, reconciler, signal);
     if (refusal === undefined) {
       statusPace.written(decision);
-      log[quiet.has(kind) ? 'debug' : 'info']({ pool: key, decision: kind, subject, why }, 'Decision carried out');
+      log[quiet.has(kind) ? 'debug' : kind === 'judge' ? 'warn' : 'info'](
+        { pool: key, decision: kind, subject, why },
+        'Decision carried out',
+      );
       onDecision(key, decision, pool.snapshot);
     } else {
       refusals.push(refusal);

@@ -30,9 +30,14 @@ export async function readLeaders(cluster: Cluster, namespace: string): Promise<
 export async function withFacts(cluster: Cluster, { pools, nodePools, objects }: LoadedPools): Promise<LoadedPools> {
   const { target, options } = cluster;
   const names = [...new Set([...pools, ...nodePools].map(({ name }) => name))];
+  let areLeasesHidden = false;
+  const noteRefusal = (error: unknown): never => {
+    areLeasesHidden ||= isKubeError(error) && error.code === 403;
+    throw error;
+  };
   const [led, leases, configMap] = await Promise.all([
     withLeaders(cluster, pools),
-    Promise.all(names.map((name) => ifVisible(target.get(resources.leases, conductorLease(name), options)))),
+    Promise.all(names.map((name) => ifVisible(target.get(resources.leases, conductorLease(name), options).catch(noteRefusal)))),
     ifVisible(target.get<KubeObject & { readonly data?: Record<string, string> }>(resources.configMaps, shootInfoName, options)),
   ]);
   const shootInfo = configMap?.data && { shootInfo: configMap.data };
@@ -41,7 +46,7 @@ export async function withFacts(cluster: Cluster, { pools, nodePools, objects }:
   return {
     pools: led.map((pool) => ({ ...pool, snapshot: { ...pool.snapshot, ...shootInfo, replicas } })),
     nodePools,
-    objects: { ...objects, ...shootInfo, replicas, leases: leases.filter((lease) => lease !== undefined) },
+    objects: { ...objects, ...shootInfo, replicas, areLeasesHidden, leases: leases.filter((lease) => lease !== undefined) },
   };
 }
 

@@ -44,7 +44,7 @@ function answerOf(subject: string, pools: readonly ReportedPool[]): Answer | und
   if (named !== undefined)
     return { data: named, blocks: ({ isWide }) => [poolText(named, isWide ? Infinity : 20)], names: [`pool/${subject}`] };
   for (const pool of pools) {
-    const report = pool.report.nodes.find(({ node }) => node === subject);
+    const report = pool.report.nodes.find(({ node, missingNode = node }) => missingNode === subject);
     if (report === undefined) continue;
     const next = possibleTransitions(report.phase);
     return {
@@ -96,9 +96,9 @@ function nextSteps({ next, leader }: PoolReport): readonly string[] {
 }
 
 function nodeText({ pool, orchestration }: ReportedPool, report: NodeReport, next: readonly Transition[]): readonly string[] {
-  const { node, machine, phase, isUpdated, waitsFor, detail, evacuations, findings, notes, agentProblems = [] } = report;
+  const { machine, phase, isUpdated, waitsFor, detail, evacuations, findings, notes, agentProblems = [] } = report;
   return [
-    `node/${node} of pool ${pool}: ${phase}`,
+    `node/${report.missingNode ?? report.node} of pool ${pool}: ${phase}`,
     `  ${waitsFor}: ${detail}`,
     ...agentProblems.map((problem) => `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`),
     ...(orchestration === 'Unknown' ? [] : [`  machine: ${machine}, ${isUpdated ? 'up to date' : 'outdated'}`]),

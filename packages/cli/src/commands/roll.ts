@@ -140,7 +140,8 @@ function throwIfStopped(pool: string, { state, blocker }: ConductorPlan): void {
 function conclude({ stdout }: Call, pool: string, plan: ConductorPlan): number {
   throwIfStopped(pool, plan);
   const held = plan.nodes.filter((node) => node.state === 'waiting').map(({ name }) => name);
-  tell(stdout, held.length === 0 ? `No node of pool ${pool} is waiting for an update.` : `Only held nodes are left: ${someOf(held)}.`);
+  const which = plan.nodes.some(({ blocker }) => blocker?.code === 'SET_ASIDE') ? 'nodes that are set aside or held' : 'held nodes';
+  tell(stdout, held.length === 0 ? `No node of pool ${pool} is waiting for an update.` : `Only ${which} are left: ${someOf(held)}.`);
   return held.length === 0 ? 0 : onlyHeldNodesLeft;
 }
 

@@ -1,5 +1,5 @@
 import { isKubeError } from '@gardener-inplace/kube-runtime';
-import { type NodePool, type SetAside, setAsideWrite, type Write } from '@gardener-inplace/state-machine';
+import { type NodePool, type SetAside, setAsideWrite, viewPool, type Write } from '@gardener-inplace/state-machine';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
 import { ifVisible } from '../cluster/pool-facts.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
@@ -53,8 +53,12 @@ function decisionOf({ flags: { because: given, reason, undo } }: Call): SetAside
 
 const helps: Readonly<Record<string, string>> = {
   NOT_IN_SERVICE: 'use --because repair or --because gone',
+  UPDATE_RUNNING: 'try again when it has ended or failed',
   TOO_MANY_SET_ASIDE: 'run kubectl inplace set-aside NODE --undo for nodes that are gone',
 };
+
+const forRollOnly =
+  'warning: no machines are visible, so only kubectl inplace roll will see this; for an automatic pool, pass the namespace of its machines with -n';
 
 async function decide(call: Call, cluster: Cluster, name: string, decision: SetAside | undefined): Promise<Write | undefined> {
   const loaded = await readVisiblePools(cluster);
@@ -67,16 +71,20 @@ async function decide(call: Call, cluster: Cluster, name: string, decision: SetA
   const results = await Promise.all(
     [...pools, ...nodePools].map(async (pool) => {
       const lease = await ifVisible(readLease(cluster, pool.name));
-      return setAsideWrite(pool, name, decision, { lease, now: cluster.now() });
+      return { pool, lease, result: setAsideWrite(pool, name, decision, { lease, now: cluster.now() }) };
     }),
   );
-  const [result, other] = results.filter((each) => each.ok || each.error.code !== 'NODE_UNKNOWN');
+  const [found, other] = results.filter(({ result }) => result.ok || result.error.code !== 'NODE_UNKNOWN');
   const where = `node/${name}`;
-  if (result === undefined) {
-    const help = `${knownPools(visible)}; if it was the last node of its pool, name the pool with --pool`;
-    throw new Problem('NODE_UNKNOWN', { where, detail: 'no pool has this node, or misses it', help });
+  if (found === undefined) {
+    const help = knownPools(visible) + (wanted === undefined ? '; if it was the last node of its pool, name the pool with --pool' : '');
+    throw new Problem('NODE_UNKNOWN', { where, detail: 'the node is in no pool, and no rollout has lost it', help });
   }
   if (other !== undefined) throw usage(`several pools know ${where}`, 'name one with --pool, and its namespace with -n');
+  const { pool, lease, result } = found;
+  // A Lease that the user may not read must not pass for one that does not exist.
+  if (lease === undefined && !('snapshot' in pool && viewPool(pool.snapshot).isAuto)) await readLease(cluster, pool.name);
+  if (lease === undefined && decision !== undefined && !('snapshot' in pool)) tell(call.stderr, forRollOnly);
   if (!result.ok) throw new Problem(result.error.code, { where, detail: result.error.detail, help: helps[result.error.code] ?? '' });
   return result.value;
 }

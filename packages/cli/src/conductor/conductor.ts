@@ -8,7 +8,7 @@ import {
   runningPolicyWrites,
 } from '@gardener-inplace/state-machine';
 import type { Cluster } from '../cluster/cluster.js';
-import type { PoolReader } from './pool-reader.js';
+import { type PoolReader, readLease } from './pool-reader.js';
 import type { OnPass } from './probes.js';
 import type { Reporter } from './reporter.js';
 
@@ -81,7 +81,13 @@ async function reconcile(conductor: Conductor, isFirst: boolean, isAfterGap: boo
     reporter.written(write);
   }
   reporter.show(decided.plan, decided.snapshot);
-  return { ...decided, isFinal: isLive && isFinal(decided.plan) };
+  return { ...decided, isFinal: isLive && isFinal(decided.plan) && (await isOnCurrentLease(cluster, decided)) };
+}
+
+/** A plan that writes no record has no precondition. Another conductor may have started a node, and lost it, between the two reads. */
+async function isOnCurrentLease(cluster: Cluster, { snapshot, plan }: Awaited<ReturnType<typeof decide>>): Promise<boolean> {
+  if (plan.writes.some(({ purpose }) => purpose === 'record')) return true;
+  return (await readLease(cluster, snapshot.pool))?.metadata?.resourceVersion === snapshot.lease?.metadata?.resourceVersion;
 }
 
 export async function send({ target, options }: Cluster, write: ConductorWrite, dryRun = false): Promise<void> {

@@ -14,6 +14,7 @@ import { awaitedWorkloads, conductorLease, type ConductorSnapshot, type NodeObje
 import type { Cluster } from '../cluster/cluster.js';
 import { shootInfoReference } from './access.js';
 import { otherNodes, watchVolumes } from './beyond-pool.js';
+import { createWatchCheck } from './watch-check.js';
 
 /** Reads what a conductor decides on. */
 export interface PoolReader {
@@ -51,6 +52,8 @@ export async function withPoolReader<T>(
   const informers = [nodes, pods, budgets] as const;
   for (const informer of informers) informer.onChange({ added: wake, updated: wake, deleted: wake });
 
+  const checks = informers.map(createWatchCheck);
+
   const objects: PoolReader['objects'] = () => ({
     nodes: nodes.list(),
     pods: pods.list(),
@@ -59,9 +62,7 @@ export async function withPoolReader<T>(
   });
   const snapshot: PoolReader['snapshot'] = async (source) => {
     changed = new AbortController();
-    // One broken watch is routine. If it cannot be reopened, the cache would hide a canary whose pods crash.
-    const broken = informers.map((informer) => informer.health()).find(({ consecutiveFailures }) => consecutiveFailures > 1);
-    if (broken !== undefined) throw broken.lastFailure;
+    for (const check of checks) check();
     const shootInfo = needsShootInfo ? (await find<ConfigMap>(cluster, resources.configMaps, shootInfoReference))?.data : undefined;
     const lease = await readLease(cluster, pool);
     if (source === 'cached') return { pool, lease, shootInfo, ...objects() };

@@ -25,12 +25,13 @@ export function durationOf(milliseconds: number): string {
 /** @example '3 of 12 nodes up to date, 2 away (limit 2), 1 failed' */
 export function countsOf({ nodes, maxUnavailable }: ConductorPlan): string {
   const failed = nodes.filter(({ state }) => state === 'failed').length;
-  const held = nodes.filter(({ blocker }) => blocker?.code === 'HELD' || blocker?.code === 'SET_ASIDE').length;
+  const [held = 0, aside = 0] = ['HELD', 'SET_ASIDE'].map((code) => nodes.filter(({ blocker }) => blocker?.code === code).length);
   return [
     `${doneOf(nodes)} of ${counted(nodes.length, 'node')} up to date`,
     `${nodes.filter(({ isAway }) => isAway).length} away (limit ${maxUnavailable})`,
     ...(failed > 0 ? [`${failed} failed`] : []),
     ...(held > 0 ? [`${held} held`] : []),
+    ...(aside > 0 ? [`${aside} set aside`] : []),
   ].join(', ');
 }
 

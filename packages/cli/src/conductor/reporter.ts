@@ -75,7 +75,8 @@ export class Reporter {
   }
 
   interrupted(): void {
-    const rest = this.running.size === 0 ? '' : ` ${counted(this.running.size, 'update')} will still finish: ${someOf([...this.running])}.`;
+    const names = [...this.running].filter((name) => !this.printed.has(`verdict/${name}`));
+    const rest = names.length === 0 ? '' : ` ${counted(names.length, 'update')} will still finish: ${someOf(names)}.`;
     tell(this.call.stderr, `Interrupted.${rest} Run the same command again to continue.`);
   }
 

@@ -23,9 +23,11 @@ export function drainRisks(
     if (!required.ok) errors.push(required.error.detail);
     return required.ok ? required.value : [];
   };
+  // A rollout also names nodes that it has lost.
+  const present = new Set(nodes.map(({ metadata }) => metadata?.name));
   const risks = checkDrain(
     { nodes, pods, budgets, volumes },
-    { nodeNames, drainTimeoutMilliseconds, ...(isDeclaring && { requiredFeatures }) },
+    { nodeNames: nodeNames.filter((name) => present.has(name)), drainTimeoutMilliseconds, ...(isDeclaring && { requiredFeatures }) },
   );
   if (errors.length > 0)
     tell(call.stderr, `warning: declared features were not checked for ${counted(errors.length, 'pod')}: ${errors[0]}`);

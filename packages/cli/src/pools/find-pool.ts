@@ -16,6 +16,8 @@ export const shootInfoName = { namespace: 'kube-system', name: 'shoot-info' } as
 /** Everything that was read from a cluster or from files. */
 export interface ClusterObjects extends PoolObjects {
   readonly leases?: readonly NonNullable<ConductorSnapshot['lease']>[];
+  /** The user may not read some of the conductors' Leases. */
+  readonly areLeasesHidden?: boolean;
   /** The `data` of the ConfigMap `kube-system/shoot-info`. */
   readonly shootInfo?: Readonly<Record<string, string>>;
   /** The desired replicas of workloads that a rollout waits for, by UID. */

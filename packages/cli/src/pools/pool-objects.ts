@@ -57,6 +57,8 @@ export function tellUnknowns({ stderr, flags }: Call, { nodePools, objects }: Lo
   const { pods, budgets } = objects;
   if (nodePools.length === 0) return;
   tell(stderr, "note: no machines are visible, and nodes do not show a pool's strategy, limit, target version or timeouts");
+  if (objects.areLeasesHidden === true)
+    tell(stderr, "note: you may not read the conductor's Lease, so soaks and nodes that are worse, lost or set aside are not shown");
   if (pods === undefined || budgets === undefined)
     tell(stderr, `note: you may not list ${pods === undefined ? 'pods' : 'disruption budgets'}, so they were not checked`);
   else if (flags.filename !== undefined && !hasPlacedPods(objects))

@@ -17,7 +17,7 @@ export function retryPatch({ name, pool, node, phase, marks, machine }: PoolMemb
     const isWaitingForAgent = machine === undefined && (phase === 'Ready' || phase === 'Updating');
     throw new Problem('NOT_FAILED', {
       where: `node/${name} of pool ${pool}`,
-      detail: `the node did not fail: it is ${phase}`,
+      detail: `its update did not fail: it is ${phase}`,
       help: isWaitingForAgent
         ? "wait for the node agent; you can retry after 20 minutes, or after the updateTimeout of the conductor's policy"
         : `see kubectl inplace explain ${name}`,

@@ -1,5 +1,7 @@
 import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
-import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import type { InformerHealth } from '@gardener-inplace/kube-runtime';
+import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { createWatchCheck } from '../../src/conductor/watch-check.js';
 import { startLandscape } from '../landscape/landscape.js';
 import { namespace, poolFixture } from '../landscape/pools.js';
 import { type Given, runCommand } from '../run-command.js';
@@ -58,6 +60,22 @@ describe('roll', () => {
     shoot.cluster.store.remove(resources.nodes, { name: 'a' });
     await shoot.run('roll gpu --yes', interruptAt('pool gpu:'));
     expect([(await shoot.run('roll gpu --yes', at('14:00'))).code, shoot.selections]).toEqual([1, ['a']]);
+    expect(await shoot.run('simulate gpu')).toMatchObject({ code: 0, stderr: expect.stringContaining('set-aside a --because gone') });
+  });
+
+  it('is not done on a Lease that has changed since it was read', async () => {
+    await shoot.run('roll gpu --yes --soak 1h', interruptAt('lasts until'));
+    const [lease = {}] = shoot.cluster.store.list(resources.leases);
+    shoot.cluster.store.remove(resources.leases, { namespace: 'kube-system', name: 'inplace-conductor-gpu' });
+    shoot.put('b', {}, 'UpdateSuccessful');
+    let [lists, last] = [0, 0];
+    shoot.cluster.onRequest(({ verb, resource }) => {
+      if (verb === 'list' && resource === 'nodes' && ++lists === last) shoot.cluster.store.put(resources.leases, lease);
+    });
+    // The first run counts the lists of nodes up to the final one.
+    await shoot.run('roll gpu --yes');
+    last = 2 * lists;
+    expect((await shoot.run('roll gpu --yes --soak 1h', interruptAt('lasts until'))).code).toBe(130);
   });
 
   it.each([
@@ -83,8 +101,28 @@ describe('roll', () => {
       code: 1,
       stderr: expect.stringContaining('cannot be read: checks is not a known key'),
     });
+    expect((await shoot.run('status')).stdout).toContain('the running rollout cannot be read');
     expect([(await shoot.run('roll gpu --yes --policy -', { stdin: '{}' })).code, shoot.selections]).toEqual([0, ['a', 'b']]);
   });
+});
+
+it('a watch counts as open again soon after it was reopened, without waiting for a bookmark', () => {
+  const totals = { lists: 1, watches: 3, failures: 3, missed: 0 };
+  const health = { consecutiveFailures: 3, lastFailure: new Error('down'), totals } as InformerHealth;
+  const check = createWatchCheck({ health: () => health });
+  const now = jest.spyOn(performance, 'now');
+  const passesAt = (time: number, watches: number, failures: number): boolean => {
+    now.mockReturnValue(time);
+    Object.assign(totals, { watches, failures });
+    try {
+      return check() === undefined;
+    } catch {
+      return false;
+    }
+  };
+  const passes = [passesAt(0, 3, 3), passesAt(9000, 3, 3), passesAt(9500, 4, 3), passesAt(12_000, 4, 3), passesAt(12_500, 4, 4)];
+  now.mockRestore();
+  expect(passes).toEqual([false, false, false, true, false]);
 });
 
 describe('set-aside', () => {
@@ -108,6 +146,13 @@ describe('set-aside', () => {
     expect([codes, (await shoot.run('roll gpu --yes')).code, shoot.selections]).toEqual([[0, 3], 3, ['b']]);
     await shoot.run('set-aside a --undo');
     expect([(await shoot.run('roll gpu --yes')).code, shoot.selections]).toEqual([0, ['b', 'a']]);
+  });
+
+  it('does not take a Lease that it may not read for a missing one', async () => {
+    expect((await shoot.run('set-aside a --because repair')).stderr).toContain('only kubectl inplace roll will see this');
+    shoot.cluster.faults.add({ match: { resource: 'leases' }, effect: { type: 'error', code: 403 } });
+    expect(await shoot.run('set-aside a --undo')).toMatchObject({ code: 1, stdout: '' });
+    expect((await shoot.run('status')).stderr).toContain("you may not read the conductor's Lease");
   });
 
   it('writes to the MachineDeployment of an automatic pool, also after a conflict', async () => {

@@ -3,7 +3,7 @@ import { timestamp } from '../policy/calendar.js';
 import type { GateResult } from '../policy/gate-types.js';
 import { gateRollout } from '../policy/gate.js';
 import { formatProgress } from '../policy/progress.js';
-import { withPodHold } from '../policy/rules.js';
+import { hasSoaked, withPodHold } from '../policy/rules.js';
 import type { PoolPolicy } from '../pool/policy.js';
 import { readableMetadata } from '../readable/objects.js';
 import { isWaiting, type ObservedNode } from './observe.js';
@@ -38,7 +38,7 @@ export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, t
   const gate = gateRollout({
     ...gateFacts(view, snapshot, isBlocked),
     policy: withPodHold(policy),
-    freeSlots: stop === undefined ? maxUnavailable - away.length : 0,
+    freeSlots: stop === undefined ? maxUnavailable - away.length : -1,
     admit: obstacles.admit,
     now,
   });
@@ -46,12 +46,15 @@ export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, t
   const starting = view.nodes.filter(({ name }) => gate.start.includes(name));
   const record = nextRecord(view, starting, gate, policy, now);
   const isChanged = record !== undefined && stored.ok && record !== stored.value;
+  // By the stored soak, so that conductors with different ones don't undo each other's writes.
+  const isSoaking = gate.progress !== undefined && !hasSoaked(gate.progress, { soak: record?.canary?.soakMilliseconds ?? 0 });
+  const soaking = isSoaking ? gate.progress.canaries : [];
   const writes = [
     ...view.nodes.filter((seen) => seen.hasStraySelection).map((seen) => labelWrite('remove-stray-selection', seen)),
     ...(isChanged ? [recordWrite(snapshot.pool, snapshot.lease ? readableMetadata(snapshot.lease) : undefined, record)] : []),
     ...starting.map((seen) => labelWrite('select', seen)),
     // A write to a waiting node would make its selection fail.
-    ...view.nodes.flatMap((seen) => (stored.ok && !isWaiting(seen) ? autoscalerWrite(seen, gate.soaking.includes(seen.name)) : [])),
+    ...view.nodes.flatMap((seen) => (stored.ok && !isWaiting(seen) ? autoscalerWrite(seen, soaking.includes(seen.name)) : [])),
   ];
   const nodes = nodeStatuses(view, gate, obstacles.byNode);
   const status = stop === undefined ? poolStatus(nodes, maxUnavailable, gate.blocker) : { state: 'stopped' as const, blocker: stop };

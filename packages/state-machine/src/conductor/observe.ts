@@ -36,7 +36,7 @@ const steps: Readonly<Record<Phase, ObservedNode['step']>> = {
   Failed: 'updating',
 };
 
-const outages: Readonly<Partial<Record<AwayReason, string>>> = {
+export const outages: Readonly<Partial<Record<AwayReason, string>>> = {
   'not-ready': 'not Ready',
   cordoned: 'cordoned',
   starting: 'waiting for its critical components',

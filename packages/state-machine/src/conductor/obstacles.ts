@@ -6,7 +6,7 @@ import { type Override, standingBlocker } from '../drain/override.js';
 import { groupBy } from '../node-pool/node-objects.js';
 import { isUpdatedByGardenlet } from '../node/gardenlet.js';
 import type { PoolPolicy } from '../pool/policy.js';
-import { isWaiting, type ObservedNode, observeNode } from './observe.js';
+import { isWaiting, type ObservedNode, observeNode, outages } from './observe.js';
 import type { ConductorRecord } from './record.js';
 import type { ConductorBlocker } from './types.js';
 
@@ -24,6 +24,7 @@ interface Workloads {
   /** The nodes of other pools. Their drains use the same budgets. */
   readonly otherNodes?: readonly Node[];
   readonly record?: ConductorRecord | undefined;
+  readonly watched: ReadonlySet<string>;
 }
 
 /**
@@ -31,7 +32,7 @@ interface Workloads {
  * timeout. So a node is selected only if its drain can begin right away.
  */
 export function findObstacles(nodes: readonly ObservedNode[], workloads: Workloads, policy: PoolPolicy): Obstacles {
-  const { pods, budgets, volumes, otherNodes = [], record } = workloads;
+  const { pods, budgets, volumes, otherNodes = [], record, watched } = workloads;
   const all = [...nodes, ...(budgets.length === 0 ? [] : otherNodes.map(observeNode))];
   const podsByNode = groupBy(pods, ({ spec }) => spec?.nodeName);
   const evictions = indexEvictions({ nodes: all.map(({ node }) => node), podsOn: (name) => podsByNode.get(name) ?? [], budgets, volumes });
@@ -42,7 +43,7 @@ export function findObstacles(nodes: readonly ObservedNode[], workloads: Workloa
   const byNode = new Map<string, ConductorBlocker>();
   for (const seen of nodes.filter(isWaiting)) {
     const blocker =
-      nodeObstacle(seen) ?? podObstacle(evictions.on(seen.name), override) ?? inUse(reservations.shortage(seen.name), draining);
+      nodeObstacle(seen, watched) ?? podObstacle(evictions.on(seen.name), override) ?? inUse(reservations.shortage(seen.name), draining);
     if (blocker !== undefined) byNode.set(seen.name, blocker);
   }
   return { byNode, admit: (ordered) => new Reservations(evictions.on, draining).admit(ordered) };
@@ -50,11 +51,12 @@ export function findObstacles(nodes: readonly ObservedNode[], workloads: Workloa
 
 /** Updates that began before the pool was changed again count too. */
 const rolloutStart = (record: ConductorRecord): number =>
-  Math.min(...[record, ...record.slots].map(({ startedAt }) => Date.parse(startedAt)));
+  Math.min(Date.parse(record.firstStartedAt ?? record.startedAt), ...record.slots.map(({ startedAt }) => Date.parse(startedAt)));
 
 /** machine-controller-manager uncordons every node that it has updated, and force-drains one that is not Ready. */
-function nodeObstacle({ node, outOfService }: ObservedNode): ConductorBlocker | undefined {
-  if (outOfService !== undefined)
+function nodeObstacle({ name, node, outOfService }: ObservedNode, watched: ReadonlySet<string>): ConductorBlocker | undefined {
+  // If the last update keeps its critical components from starting, only the next one helps.
+  if (outOfService !== undefined && !(outOfService === outages.starting && watched.has(name)))
     return { code: 'OUT_OF_SERVICE', detail: `the node is ${outOfService}; it is updated once it is back in service` };
   if (isUpdatedByGardenlet(node)) return { code: 'MANAGED_ELSEWHERE', detail: 'gardenlet updates this node itself' };
   const isScaledDown = node.spec?.taints?.some(({ key }) => key === 'ToBeDeletedByClusterAutoscaler');

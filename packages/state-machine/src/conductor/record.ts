@@ -1,6 +1,6 @@
 import type { Input, ObjectMeta, Result } from '@gardener-inplace/api';
 import type { PoolPolicy } from '../pool/policy.js';
-import { joinPolicy, splitPolicy } from './stored-policy.js';
+import { joinPolicy, joinProgress, splitPolicy, splitProgress } from './record-additions.js';
 
 /** The update of one node, as a conductor saw it. Times are RFC 3339. */
 export interface ConductedUpdate {
@@ -39,6 +39,8 @@ export interface ConductorSlot extends ConductedUpdate {
 export interface ConductorRecord {
   readonly version: 1;
   readonly startedAt: string;
+  /** If the pool was changed before a rollout had ended: when the first of these rollouts began. */
+  readonly firstStartedAt?: string | undefined;
   readonly endedAt?: string | undefined;
   /** The limit of the conductor that wrote last, in nodes. */
   readonly maxUnavailable: number;
@@ -123,7 +125,7 @@ const isConductorRecord = objectWith(
     finished: areUpdates,
     finishedCount: isCount,
   },
-  { endedAt: isTime, canary: objectWith({ nodes: isCount, soakMilliseconds: isCount }), progress: isString },
+  { firstStartedAt: isTime, endedAt: isTime, canary: objectWith({ nodes: isCount, soakMilliseconds: isCount }), progress: isString },
 );
 
 /**
@@ -136,15 +138,15 @@ export function readConductorRecord(lease: Input<ConductorLease> | undefined): R
   if (text === undefined) return { ok: true, value: undefined };
   const value = typeof text === 'string' ? parseJson(text) : undefined;
   if (isConductorRecord(value)) {
-    const { morePolicy, ...record } = value as ConductorRecord & { readonly morePolicy?: unknown };
-    return { ok: true, value: { ...record, ...joinPolicy(record.policy, morePolicy) } };
+    const { morePolicy, moreProgress, ...record } = value as ConductorRecord & Readonly<Record<'morePolicy' | 'moreProgress', unknown>>;
+    return { ok: true, value: { ...record, ...joinPolicy(record.policy, morePolicy), ...joinProgress(record.progress, moreProgress) } };
   }
   const detail = `the annotation ${recordAnnotation} is damaged or was written by a newer version`;
   return { ok: false, error: { code: 'RECORD_UNREADABLE', value: text, detail } };
 }
 
 export const formatRecord = ({ policyError: _, ...record }: ConductorRecord): string =>
-  JSON.stringify({ ...record, ...splitPolicy(record.policy) });
+  JSON.stringify({ ...record, ...splitPolicy(record.policy), ...splitProgress(record.progress) });
 
 function parseJson(text: string): unknown {
   try {

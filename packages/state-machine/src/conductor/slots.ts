@@ -51,7 +51,16 @@ function currentRollout(stored: ConductorRecord | undefined, nodes: NodesByName,
   const isNew = isRunning ? stored.finished.some(({ node }) => nodes.get(node)?.isCandidate) : hasWork(nodes);
   if (!isNew) return stored;
   const slots = (stored?.slots ?? []).map((slot) => ({ ...slot, isCanary: undefined, isSuperseded: true }));
-  return { version: 1, startedAt: settings.now, maxUnavailable: settings.maxUnavailable, slots, finished: [], finishedCount: 0 };
+  const earlier = isRunning && { firstStartedAt: stored.firstStartedAt ?? stored.startedAt };
+  return {
+    version: 1,
+    startedAt: settings.now,
+    ...earlier,
+    maxUnavailable: settings.maxUnavailable,
+    slots,
+    finished: [],
+    finishedCount: 0,
+  };
 }
 
 /**

@@ -1,7 +1,6 @@
 import { byName } from '../node-pool/node-pool.js';
 import { isAboutHealth } from '../policy/blockers.js';
 import type { GateResult } from '../policy/gate-types.js';
-import { isWrittenOff, setAsideBlocker } from '../policy/set-aside.js';
 import { verdictText } from '../policy/watch.js';
 import type { ObservedNode } from './observe.js';
 import { failureOf } from './slots.js';
@@ -40,8 +39,7 @@ function nodeStatus(view: ConductorView, seen: ObservedNode, blocker: ConductorB
   const { name, zone, step, isCandidate, outOfService } = seen;
   const slot = view.started.get(name);
   const base = { name, zone, isAway: takesSlot(view, seen) };
-  if (isWrittenOff(view.setAside, name) && (isCandidate || step !== undefined))
-    return { ...base, state: 'waiting', blocker: setAsideBlocker(view.setAside, name) };
+  if (blocker?.code === 'SET_ASIDE') return { ...base, state: 'waiting', blocker };
   const failure = failureOf(slot, seen);
   if (failure !== undefined) return { ...base, state: 'failed', detail: failure };
   if (step !== undefined) return { ...base, state: step };

@@ -18,6 +18,8 @@ export interface ConductorView {
   readonly nodes: readonly ObservedNode[];
   readonly byName: ReadonlyMap<string, ObservedNode>;
   readonly setAside: SetAsideNodes;
+  /** The nodes whose last update the stored progress still follows. */
+  readonly watched: ReadonlySet<string>;
   readonly pods: readonly Pod[];
   readonly budgets: readonly PodDisruptionBudget[];
   readonly volumes: readonly PersistentVolume[];
@@ -50,16 +52,18 @@ export function viewConductor(caller: string, snapshot: ConductorSnapshot, polic
   };
   const stored = readConductorRecord(snapshot.lease);
   const before = stored.ok ? stored.value : undefined;
+  const progress = parseProgress(before?.progress);
+  const watched = new Set(progress?.watched?.map(({ name }) => name));
   const setAside = setAsideNodes(
     [readableMetadata(snapshot.lease)],
     nodes.map(({ node }) => node),
-    parseProgress(before?.progress),
+    progress,
   );
   const record = syncRecord(before, byName, { ...limits, setAside, now });
   const slots = record?.slots ?? [];
   const pending = new Set(slots.filter((slot) => isPending(slot, byName.get(slot.node))).map(({ node }) => node));
   const started = new Map(slots.filter(({ node }) => !pending.has(node)).map((slot) => [slot.node, slot]));
-  return { nodes, byName, setAside, pods, budgets, volumes, otherNodes, ...limits, stored, record, started, pending };
+  return { nodes, byName, setAside, watched, pods, budgets, volumes, otherNodes, ...limits, stored, record, started, pending };
 }
 
 /** A misspelt key would drop a window or a soak without notice. `resolvePolicy` checks the timeouts, and its result is accepted too. */
@@ -83,12 +87,13 @@ export function gateFacts(view: ConductorView, snapshot: ConductorSnapshot, isBl
     shootInfo: snapshot.shootInfo,
     replicas: snapshot.replicas,
     setAside,
-    removalOf: (name) => (byName.has(name) ? (isRemovedOnPurpose(byName.get(name)!) ? 'intended' : undefined) : absence),
+    removalOf: (name, uid) => (byName.has(name) ? (isRemovedOnPurpose(byName.get(name)!, uid) ? 'intended' : undefined) : absence),
     deadlineOf: (startedAt) => Date.parse(startedAt) + deadlineMilliseconds,
   } satisfies Partial<GateInput>;
 }
 
-const isRemovedOnPurpose = ({ isLeaving, step, node }: ObservedNode): boolean => isLeaving && step !== 'updating' && isReady(node);
+const isRemovedOnPurpose = ({ isLeaving, step, node }: ObservedNode, uid: string): boolean =>
+  isLeaving && (node.metadata?.uid ?? '') === uid && step !== 'updating' && isReady(node);
 
 /** The policy's state without the nodes that gave up their slot unfinished. It would take them for updated, and soak them as canaries. */
 function gateProgress(before: ConductorRecord, { record, byName }: ConductorView): RolloutProgress | undefined {
@@ -125,12 +130,12 @@ function gateNodes(view: ConductorView, isBlocked: (name: string) => boolean): r
     const { node, name, step } = seen;
     const slot = view.started.get(name);
     const base = { node, isAway: takesSlot(view, seen) };
-    if (failureOf(slot, seen) !== undefined) return { ...base, state: 'failed' };
+    const isReturning = slot !== undefined && step === undefined && hasSucceeded(slot, seen) && node.spec?.unschedulable !== true;
+    if (failureOf(slot, seen) !== undefined) return { ...base, state: 'failed', isReturning };
     // It may end on the previous version, so it must not pass for a canary.
     if (slot?.isSuperseded === true) return { ...base, state: 'waiting', isBlocked: true, isPending: true };
     if (step !== undefined) return { ...base, state: 'updating', isUntouched: step !== 'updating' };
-    if (slot !== undefined)
-      return { ...base, state: 'updating', isReturning: hasSucceeded(slot, seen) && node.spec?.unschedulable !== true };
+    if (slot !== undefined) return { ...base, state: 'updating', isReturning };
     if (seen.isCandidate) return { ...base, state: 'waiting', isBlocked: isBlocked(name), isPending: view.pending.has(name) };
     return {
       ...base,

@@ -5,12 +5,14 @@ import { isPreserved } from './preserved.js';
 /** Conditions that make a machine unhealthy where it names none itself. @source machine-controller-manager, machine_util.go */
 const listedByDefault = 'KernelDeadlock,ReadonlyFilesystem,DiskPressure,NetworkUnavailable';
 
+export const problemConditionsOf = ({ spec }: Machine): readonly string[] =>
+  (spec.nodeConditions ?? listedByDefault).split(',').map((type) => type.trim());
+
 /** Whether a node is ready and shows none of the conditions that its machine lists as trouble. */
 export function isHealthy(machine: Machine, node: Node | undefined): boolean {
   if (node === undefined || node.metadata?.deletionTimestamp !== undefined) return false;
   const status = (type: string): string | undefined => node.status?.conditions?.find((condition) => condition.type === type)?.status;
-  const listed = (machine.spec.nodeConditions ?? listedByDefault).split(',').map((type) => type.trim());
-  return status('Ready') === 'True' && listed.every((type) => (status(type) ?? 'False') === 'False');
+  return status('Ready') === 'True' && problemConditionsOf(machine).every((type) => (status(type) ?? 'False') === 'False');
 }
 
 export interface HealthInput {

@@ -13,7 +13,7 @@ import { isWrittenOff, setAsideNodes } from '../policy/set-aside.js';
 import { lostNodeReport, type NodeReport } from '../pool/node-report.js';
 import { failingPods, startMilliseconds } from '../pool/nothing-starts.js';
 import { type PoolPolicy, resolvePolicy } from '../pool/policy.js';
-import { nothingStarts, type PoolWarning, setAsideWarnings } from '../pool/warnings.js';
+import { nothingStarts, type PoolWarning, setAsideWarnings, storedPolicyUnreadable } from '../pool/warnings.js';
 import { readableMetadata } from '../readable/objects.js';
 import type { NodePool, PoolNode } from './node-pool.js';
 import { hasVerdict, isOutdated, isTimedOut, type ReasonContext, reasonOf } from './node-reasons.js';
@@ -58,7 +58,8 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
   const { lease, shootInfo, replicas } = options;
   const plan =
     pool.isRolling || record ? planConductor({ ...cluster, pool: pool.name, lease, shootInfo, replicas }, policy, now) : undefined;
-  const isRolling = pool.isRolling || (plan !== undefined && plan.state !== 'done');
+  const policyError = options.policy === undefined ? record?.policyError : undefined;
+  const isRolling = pool.isRolling || policyError !== undefined || (plan !== undefined && plan.state !== 'done');
   const setAside = setAsideNodes([readableMetadata(lease)], cluster.nodes, parseProgress(record?.progress));
   const limit = policy.maxUnavailable === undefined ? undefined : plan?.maxUnavailable;
   const { isDrainTimeoutStated, drainTimeoutMilliseconds, updateTimeoutMilliseconds } = resolvePolicy(policy);
@@ -91,7 +92,11 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
     isComplete: !isRolling && nodes.every(({ isUpdated }) => isUpdated),
     limit,
     unknown: ['strategy', ...(limit === undefined ? ['limit' as const] : []), 'targetVersion', 'timeouts'],
-    warnings: [...members.flatMap((member) => warningsOn(member, pool, now)), ...setAsideWarnings(setAside, names)],
+    warnings: [
+      ...members.flatMap((member) => warningsOn(member, pool, now)),
+      ...setAsideWarnings(setAside, names),
+      ...(policyError === undefined ? [] : [storedPolicyUnreadable(policyError)]),
+    ],
     nodes,
   };
 }

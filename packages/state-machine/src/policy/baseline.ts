@@ -2,7 +2,8 @@ import { compareQuantities, type Node, type Pod, type Taint } from '@gardener-in
 import { podName } from '../drain/pods.js';
 import { removalTaints } from '../machine/taints.js';
 import { own } from '../readable/own.js';
-import { isOfDaemonSet, isReady, isUnready, lastingNameOf } from './health.js';
+import type { GateNode } from './gate-types.js';
+import { isOfDaemonSet, isReady, lastingNameOf } from './health.js';
 import type { Baseline } from './progress.js';
 import type { Rules } from './rules.js';
 
@@ -47,7 +48,7 @@ const conditionsOf = ({ status }: Node): readonly (readonly [type: string, isTru
 
 /** A failed pod counts: the DaemonSet controller replaces it only after a backoff. */
 const unreadyDaemons = (pods: readonly Pod[]): readonly Pod[] =>
-  pods.filter((pod) => isOfDaemonSet(pod) && pod.metadata?.deletionTimestamp === undefined && isUnready(pod));
+  pods.filter((pod) => isOfDaemonSet(pod) && pod.metadata?.deletionTimestamp === undefined && !isReady(pod));
 
 export const baselineOf = (node: Node, pods: readonly Pod[], { isCompared }: Rules): Baseline => ({
   ...(isCompared && {
@@ -66,7 +67,8 @@ const isGoodNews = (type: string): boolean => /(?<!Not)(Ready|Healthy|Available)
 const isBadNews = (type: string): boolean =>
   /Pressure|Unavailable|Unhealthy|Unresponsive|NotReady|Problem|Error|Fail|Deadlock|Read[Oo]nly|Corrupt|Frequent/.test(type);
 
-function hasTurnedBad(type: string, isTrue: boolean, wasTrue: boolean | undefined): boolean {
+function hasTurnedBad(type: string, isTrue: boolean, wasTrue: boolean | undefined, problems: readonly string[] = []): boolean {
+  if (problems.includes(type)) return isTrue && wasTrue !== true;
   if (isGoodNews(type)) return wasTrue === true && !isTrue;
   return isTrue && (wasTrue === undefined ? isBadNews(type) : !wasTrue);
 }
@@ -84,19 +86,17 @@ function taintsOfPool({ metadata }: Node): unknown {
 const keysOf = (taints: unknown): readonly unknown[] =>
   Array.isArray(taints) ? taints.map((taint: Partial<Taint> | null) => taint?.key) : [];
 
-/**
- * In what an updated node is worse than its baseline. Empty if it is not, or is not compared.
- *
- * @param wantedTaints the taints of the node's template, unchecked
- */
+export const notReady = 'the node is not ready';
+
+/** In what an updated node is worse than its baseline. Empty if it is not, or is not compared. */
 export function differences(
   { node: before, unready }: Baseline,
-  { node, wantedTaints }: { readonly node: Node; readonly wantedTaints?: unknown },
+  { node, wantedTaints, problemConditions }: GateNode,
   pods: readonly Pod[],
   { isCompared, mayChange }: Rules,
 ): readonly string[] {
   if (before === undefined || !isCompared) return [];
-  if (!isReady(node)) return ['the node is not ready'];
+  if (!isReady(node)) return [notReady];
   const amountOf = (name: string): string => String(own(node.status?.allocatable, name) ?? '0');
   const newTaints = hardTaints(node).filter((taint) => !before.taints.includes(taintName(taint)) && !mayChange(taint.key));
   const wanted = newTaints.length === 0 ? [] : [wantedTaints, taintsOfPool(node)].flatMap(keysOf);
@@ -105,7 +105,7 @@ export function differences(
       .filter(([name, amount]) => isLess(amountOf(name), amount) && !mayChange(name))
       .map(([name, amount]) => `allocatable ${name} fell from ${amount} to ${amountOf(name)}`),
     ...conditionsOf(node)
-      .filter(([type, isTrue]) => hasTurnedBad(type, isTrue, own(before.conditions, type)) && !mayChange(type))
+      .filter(([type, isTrue]) => hasTurnedBad(type, isTrue, own(before.conditions, type), problemConditions) && !mayChange(type))
       .map(([type, isTrue]) => `condition ${type} is ${isTrue}`),
     ...newTaints.filter(({ key }) => !wanted.includes(key)).map((taint) => `taint ${taintName(taint)} is new`),
     ...unreadyDaemons(pods)

@@ -5,7 +5,7 @@ import type { GateContext, PolicyBlocker } from './gate-types.js';
 import type { Observation } from './observe.js';
 import type { RolloutProgress } from './progress.js';
 import { hasSoaked } from './rules.js';
-import { unhealthyCanary } from './soak.js';
+import { areMoreDue, startingDaemon, unhealthyCanary } from './soak.js';
 import { verdictText } from './watch.js';
 import { windowBlocker } from './windows.js';
 
@@ -48,7 +48,7 @@ export function timeBlocker(
 const listed = (names: readonly string[]): string =>
   names.length > 3 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ');
 
-function failureBlocker({ context: { nodes, policy }, verdicts }: Observation): PolicyBlocker | undefined {
+export function failureBlocker({ context: { nodes, policy }, verdicts }: Observation): PolicyBlocker | undefined {
   const { stopAfterFailures = Infinity, failureBudget } = policy;
   const failed = nodes.filter(({ state }) => state === 'failed').map(({ node }) => nameOf(node));
   const budget = failureBudget === undefined ? undefined : resolveIntOrPercent(failureBudget, nodes.length, 'down');
@@ -62,7 +62,7 @@ function failureBlocker({ context: { nodes, policy }, verdicts }: Observation): 
 
 function canaryBlocker(seen: Observation): PolicyBlocker | undefined {
   const { context, progress, verdicts } = seen;
-  const { rules, nodes, nodeNamed } = context;
+  const { rules, nodeNamed } = context;
   const { canaries, soakingSince, restartedBy } = progress;
   if (rules.canary === 0) return undefined;
   const failed = canaries.find((name) => nodeNamed(name)?.state === 'failed');
@@ -77,8 +77,9 @@ function canaryBlocker(seen: Observation): PolicyBlocker | undefined {
   const problem = unhealthyCanary(context, progress, seen);
   const next = isOver ? 'the rollout goes on' : 'the soak starts again';
   if (problem !== undefined) return { code: 'CANARY_UNHEALTHY', detail: `${problem}; ${next} once that is fixed` };
-  const areMoreDue = canaries.length < rules.canary && nodes.some(({ state }) => state === 'waiting');
-  if (isOver || areMoreDue || canaries.length === 0) return undefined;
+  const starting = startingDaemon(context, progress, seen);
+  if (starting !== undefined) return { code: 'CANARY_UNHEALTHY', detail: `${starting}; no node starts before it is` };
+  if (isOver || areMoreDue(context, canaries) || canaries.length === 0) return undefined;
   if (soakingSince === undefined) return { code: 'CANARY_UPDATING', detail: `waiting for the canary update of ${listed(canaries)}` };
   const until = timestamp(Date.parse(soakingSince) + rules.soak);
   const restart = restartedBy === undefined ? '' : ` (it started again: ${restartedBy})`;
@@ -96,7 +97,8 @@ function waveBlocker({ context: { rules, nodeNamed }, progress, verdicts }: Obse
 function podsBlocker({ context, progress: { unseenSince }, recovery }: Observation): PolicyBlocker | undefined {
   if (recovery === undefined) return undefined;
   const code = 'PODS_NOT_READY';
-  if (unseenSince === undefined) return { code, detail: `${recovery.cause}; the rollout goes on once the workload has recovered` };
+  if (recovery.missing !== 'unseen' || unseenSince === undefined)
+    return { code, detail: `${recovery.cause}; the rollout goes on once the workload has recovered` };
   const until = timestamp(Date.parse(unseenSince) + unseenWait);
   const detail = `${recovery.cause}, and cannot be read to see if it was scaled down; the rollout waits until ${until} at most`;
   return context.time < Date.parse(until) ? { code, detail, until } : undefined;

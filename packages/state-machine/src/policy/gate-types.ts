@@ -22,7 +22,7 @@ export interface GateNode {
   readonly isPending?: boolean | undefined;
   /** An updating node that still runs the old version, so that a baseline can be taken. */
   readonly isUntouched?: boolean | undefined;
-  /** An updating node that has the new version, and only has to become well. */
+  /** An updating or overdue node that has the new version, and only has to become well. */
   readonly isReturning?: boolean | undefined;
   /** A node that is done shows that it had an update. */
   readonly hasSuccess?: boolean | undefined;
@@ -30,6 +30,8 @@ export interface GateNode {
   readonly isUpdated?: boolean | undefined;
   /** The taints that its template asks for, unchecked. */
   readonly wantedTaints?: unknown;
+  /** The conditions that its machine lists as problems. */
+  readonly problemConditions?: readonly string[] | undefined;
 }
 
 /**
@@ -44,6 +46,8 @@ export interface Verdict {
   /** A phrase that follows the node's name. */
   readonly cause: string;
   readonly isFailed: boolean;
+  /** No node has this name. */
+  readonly isAbsent?: boolean;
   /** From when it counts as failed, RFC 3339. */
   readonly until?: string;
 }
@@ -54,7 +58,7 @@ export interface GateInput {
   /** Pods of the pool's nodes. With `waitForPods`, also the other pods of their workloads, wherever they run. */
   readonly pods?: readonly Pod[] | undefined;
   readonly policy: PoolPolicy;
-  /** How many more nodes the caller's limit allows to be away. */
+  /** How many more nodes the caller's limit allows to be away. If negative, not even a node that is away already may start. */
   readonly freeSlots: number;
   /** What the previous call returned. */
   readonly progress?: RolloutProgress | undefined;
@@ -70,7 +74,7 @@ export interface GateInput {
   /** The caller reports every new target, so a soak that has passed outlives its canaries. */
   readonly isTargetKnown?: boolean | undefined;
   /** Default: a node that was healthy when it was last seen was removed on purpose. */
-  readonly removalOf?: ((name: string) => Removal | undefined) | undefined;
+  readonly removalOf?: ((name: string, uid: string) => Removal | undefined) | undefined;
   /** How many missing nodes the caller counts against the limit already. Default: 0. */
   readonly countedMissing?: number | undefined;
   /** When a node that disappeared during its update counts as failed, in milliseconds. Default: as for a node that is worse. */
@@ -97,6 +101,7 @@ export interface PolicyBlocker {
     | 'CANARY_UNHEALTHY'
     | 'SOAKING'
     | 'MIN_READY'
+    | 'POOL_CHANGING'
     | 'WAVE_UPDATING'
     | 'PODS_NOT_READY'
     | 'PAUSE_BETWEEN_WAVES'

@@ -1,10 +1,11 @@
 import type { Node, Pod } from '@gardener-inplace/api';
 import { groupBy } from '../node-pool/node-objects.js';
 import { nameOf } from '../pool/decision.js';
-import { poolBlocker, proofBlocker, timeBlocker, verdictBlocker } from './blockers.js';
+import { failureBlocker, poolBlocker, proofBlocker, timeBlocker, verdictBlocker } from './blockers.js';
 import type { GateContext, GateInput, GateNode, GateResult, PolicyBlocker } from './gate-types.js';
+import { isReady } from './health.js';
 import { holdBlocker } from './hold.js';
-import { type Observation, observe, zoneOf } from './observe.js';
+import { type Observation, observe, rememberedNodes, zoneOf } from './observe.js';
 import { orderCandidates } from './order.js';
 import { markedPod, podBlocker, podHoldStart } from './pod-marks.js';
 import { noProgress, packWatches, type RolloutProgress, type Watch } from './progress.js';
@@ -45,7 +46,7 @@ export function decideStarts(given: GateContext): GateResult {
   const byPolicy = waiting.length > 0 ? poolBlocker(seen) : lastWaveBlocker(seen);
   const blocker = byPolicy ?? (waiting.length === 0 || free <= 0 ? verdictBlocker(seen) : undefined);
   if (blocker === undefined && context.nodes.every(isDone)) return { ...nothing, reliesOn, progress: undefined };
-  const room = blocker === undefined ? Math.min(free, missingCanaries(context, observed) ?? Infinity) : 0;
+  const room = blocker === undefined ? Math.min(free, roomOfPolicy(seen)) : 0;
 
   const holds = sift(waiting, (node) => setAsideBlocker(context.setAside, nameOf(node)) ?? holdBlocker(node, context.now));
   const zone = currentZone(context, observed, holds.passed);
@@ -54,8 +55,8 @@ export function decideStarts(given: GateContext): GateResult {
   const podMarks = sift(zones.passed, (node) => podBlocker(context, node, podHoldSince));
 
   const again = free < 0 ? [] : restarts(given, seen);
-  const picked = again.length > 0 ? [] : pick(seen, podMarks.passed, room);
-  const progress = recordStarts(seen, { ...observed, zone, podHoldSince }, picked);
+  const picked = again.length > 0 ? [] : room > 0 ? pick(seen, podMarks.passed, room) : repairs(seen, podMarks.passed, free);
+  const progress = recordStarts(seen, { ...observed, zone, podHoldSince }, picked, blocker?.code === 'PODS_NOT_READY');
   const skipped = new Map([...holds.skipped, ...zones.skipped, ...podMarks.skipped]);
   const ends = [blocker, ...skipped.values(), ...verdicts.values()].flatMap((each) => each?.until ?? []);
   const [requeueAt] = ends.sort((a, b) => Date.parse(a) - Date.parse(b));
@@ -82,13 +83,25 @@ function slotsOfVerdicts({ nodeNamed, countedMissing = 0 }: GateContext, { verdi
 }
 
 /** Lost nodes that have registered again and need the update. They use the slot that they have kept. */
-function restarts(given: GateContext, { verdicts, progress }: Observation): readonly string[] {
+function restarts(given: GateContext, seen: Observation): readonly string[] {
+  const { verdicts, progress } = seen;
   const nodes = [...verdicts.keys()]
     .flatMap((name) => given.nodeNamed(name) ?? [])
     .filter(({ node, state, isBlocked }) => state === 'waiting' && isBlocked !== true && holdBlocker(node, given.now) === undefined)
     .map(({ node }) => node);
-  if (nodes.length === 0 || timeBlocker(given, progress) !== undefined) return [];
+  if (nodes.length === 0 || (failureBlocker(seen) ?? timeBlocker(given, progress)) !== undefined) return [];
   return [...(given.admit?.(nodes) ?? nodes)].map(nameOf);
+}
+
+/** Whether the node still has a version that the pool has left in the middle of its rollout. */
+const isLeftBehind = ({ watches }: Observation, node: Node): boolean => watches.get(nameOf(node))?.state === 'waiting';
+
+/** Only another update helps a node that the last version broke. So it waits neither for the pods that it lost nor for its own slot. */
+function repairs(seen: Observation, candidates: readonly GateNode[], free: number): readonly Watch[] {
+  const hasSlot = ({ node, isAway }: GateNode): boolean => isAway === true && isReady(node) && node.spec?.unschedulable !== true;
+  const nodes = free < 0 ? [] : candidates.filter((each) => isLeftBehind(seen, each.node) && (free > 0 || hasSlot(each)));
+  if (nodes.length === 0 || poolBlocker({ ...seen, recovery: undefined }) !== undefined) return [];
+  return pick(seen, nodes, Math.min(free || nodes.length, roomOfPolicy(seen)));
 }
 
 function sift(nodes: readonly GateNode[], blockerOf: (node: Node) => PolicyBlocker | undefined) {
@@ -106,6 +119,12 @@ function sift(nodes: readonly GateNode[], blockerOf: (node: Node) => PolicyBlock
 const missingCanaries = ({ rules }: GateContext, progress: RolloutProgress): number | undefined =>
   rules.canary === 0 || hasSoaked(progress, rules) ? undefined : rules.canary - progress.canaries.length;
 
+const roomOfPolicy = ({ context, progress }: Observation): number =>
+  Math.min(
+    missingCanaries(context, progress) ?? Infinity,
+    context.policy.waitForPods === true ? Math.max(1, rememberedNodes - progress.running.length) : Infinity,
+  );
+
 /** A zone keeps its turn until all its nodes are done, failed or held. */
 function currentZone({ policy, nodes }: GateContext, { zone }: RolloutProgress, waiting: readonly GateNode[]): string | undefined {
   if (policy.order !== 'zone-by-zone') return undefined;
@@ -119,7 +138,7 @@ function zoneBlocker(node: Node, zone: string | undefined): PolicyBlocker | unde
   return { code: 'OTHER_ZONE_FIRST', detail: `the nodes ${zone === '' ? 'without a zone' : `in zone ${zone}`} are updated first` };
 }
 
-/** Nodes that an earlier version left worse go first: nothing is lost on them, and they show whether this one is the fix. */
+/** Nodes that were left behind go first: little is lost on them, and they show whether this version is the fix. */
 function pick({ context, watches }: Observation, candidates: readonly GateNode[], room: number): readonly Watch[] {
   if (room <= 0) return [];
   const ordered = orderCandidates(
@@ -138,7 +157,8 @@ function pick({ context, watches }: Observation, candidates: readonly GateNode[]
   return picked;
 }
 
-function recordStarts({ context, watches }: Observation, progress: RolloutProgress, picked: readonly Watch[]): RolloutProgress {
+function recordStarts(seen: Observation, progress: RolloutProgress, picked: readonly Watch[], arePodsMissed: boolean): RolloutProgress {
+  const { context, watches } = seen;
   const { rules, policy, podsOn, pods = [], now } = context;
   const start = picked.map(({ name }) => name);
   // Sorted, so that the order of a list from the server causes no write.
@@ -147,15 +167,16 @@ function recordStarts({ context, watches }: Observation, progress: RolloutProgre
   const canaries = missingCanaries(context, progress) === undefined ? progress.canaries : [...progress.canaries, ...start];
   const kept = [...watches.values()].filter(({ name, state }) => !start.includes(name) && (state !== 'back' || canaries.includes(name)));
   const isWaitedFor = policy.waitForPods === true;
+  const old = context.nodes.filter(({ state, node }) => state === 'waiting' && !isLeftBehind(seen, node)).map(({ node }) => nameOf(node));
   return {
     ...progress,
     running,
     canaries,
     // Without waves, one finished node is kept to recognise a new rollout by.
     lastWave: rules.hasWaves ? [] : progress.lastWave.slice(-1),
-    ...workloadsOf(isWaitedFor ? start.flatMap(podsOn) : [], isWaitedFor ? pods : []),
+    ...(!arePodsMissed && workloadsOf(isWaitedFor ? start.flatMap(podsOn) : [], isWaitedFor ? pods : [])),
     unseenSince: undefined,
-    broken: isWaitedFor || rules.canary > 0 ? brokenBefore(context, start, progress.broken) : undefined,
+    broken: isWaitedFor || rules.canary > 0 ? brokenBefore(context, old, start, progress.broken) : undefined,
     ...packWatches([...kept, ...picked]),
   };
 }

@@ -18,7 +18,8 @@ export interface Observation extends Watching {
 }
 
 const measuredNodes = 5;
-const rememberedNodes = 100;
+/** Also the largest wave with `waitForPods`. */
+export const rememberedNodes = 100;
 
 export const zoneOf = (node: Node): string => node.metadata?.labels?.[marks.zone] ?? '';
 
@@ -27,7 +28,13 @@ export function observe(given: GateContext): Observation {
   const { progress: stored = noProgress, rules, policy, now } = given;
   const isNew = given.isNewRollout === true || wasChangedAgain(given, stored);
   const durations = stored.expected === rules.expected ? stored.durations : [];
-  const base = { ...(isNew ? noProgress : stored), durations, expected: rules.expected };
+  // The pods that the last version took down are still missed, and excuse nothing.
+  const { broken, workloads, workloadFacts, unseenSince: since } = stored;
+  const base = {
+    ...(isNew ? { ...noProgress, broken, workloads, workloadFacts, unseenSince: since } : stored),
+    durations,
+    expected: rules.expected,
+  };
   const watching = watchNodes(given, base, isNew ? withoutVerdicts(given, stored) : watchesOf(stored));
   const context = withVerdicts(given, watching, base.zone);
   const progress = observeCanaries(context, observeNodes(context, base), watching);
@@ -39,7 +46,8 @@ export function observe(given: GateContext): Observation {
   const onWave = () =>
     wave.filter((name) => !given.setAside?.has(name)).flatMap((name) => judgedPods(context, progress, name, watches.get(name)));
   const recovery = isWaveOver ? recoveryProblem(context, progress, onWave()) : undefined;
-  const unseenSince = recovery?.isUnseen === true ? (progress.unseenSince ?? now) : undefined;
+  // Kept by a conductor that can read the workload, or it and one that cannot would overwrite each other.
+  const unseenSince = recovery?.missing && (since ?? (recovery.missing === 'unseen' ? now : undefined));
   return { ...watching, watches, context, recovery, progress: { ...progress, unseenSince, ...packWatches([...watches.values()]) } };
 }
 
@@ -55,12 +63,13 @@ const withoutVerdicts = ({ nodeNamed }: GateContext, progress: RolloutProgress):
     return found === undefined ? [] : [{ ...watch, uid, state: 'waiting' as const, since: undefined, hasFailed: false }];
   });
 
-function withVerdicts(context: GateContext, { verdicts }: Watching, zone: string | undefined): GateContext {
+function withVerdicts(context: GateContext, { watches, verdicts }: Watching, zone: string | undefined): GateContext {
   if (verdicts.size === 0 && (context.setAside?.size ?? 0) === 0) return context;
   const changed = new Map<string, GateNode>();
   for (const name of context.setAside?.keys() ?? []) {
     const found = context.nodeNamed(name);
-    if (found !== undefined && found.state !== 'done' && isWrittenOff(context.setAside, name))
+    const isOpen = found?.state !== 'done' || (watches.get(name)?.state ?? 'back') !== 'back';
+    if (found !== undefined && isOpen && isWrittenOff(context.setAside, name))
       changed.set(name, { node: found.node, state: 'waiting', isBlocked: true });
   }
   for (const [name, { isFailed }] of verdicts) {

@@ -24,7 +24,7 @@ export interface WatchedNode<BaselineType = number> {
   readonly startedAt: string;
   /**
    * How it was last seen. `worse`: updated, but worse than its baseline. `ill`: back, but not ready or an unhealthy canary. `lost`:
-   * disappeared during its update. `gone`: disappeared afterwards. `waiting`: needs another update, and is still worse.
+   * disappeared during its update. `gone`: disappeared afterwards. `waiting`: had a version that the pool has left, and needs another update.
    */
   readonly state: (typeof watchStates)[number];
   /** Since when it has been worse, lost or gone. */
@@ -81,6 +81,8 @@ export interface RolloutProgress {
   readonly baselines?: readonly Baseline[] | undefined;
   /** The template hash of each MachineDeployment that takes part. A conductor knows none. */
   readonly targets?: Readonly<Record<string, string>> | undefined;
+  /** Since when some of these have had another template, and others not. */
+  readonly changingSince?: string | undefined;
 }
 
 export const noProgress: RolloutProgress = { running: [], lastWave: [], durations: [], canaries: [], workloads: [] };
@@ -165,6 +167,7 @@ const fields: Readonly<Record<keyof RolloutProgress, Check>> = {
   watched: optional(listOf(isWatchedNode)),
   baselines: optional(listOf(isBaseline)),
   targets: optional(mapOf(isText)),
+  changingSince: optional(isTime),
 };
 
 /** The same progress always gives the same text. */

@@ -49,7 +49,7 @@ export function rulesOf(policy: PoolPolicy): Rules {
 }
 
 /** Each policy measures its own soak from the stored start. */
-export const hasSoaked = ({ soakingSince = '', soakedAt = '' }: RolloutProgress, { soak }: Rules): boolean =>
+export const hasSoaked = ({ soakingSince = '', soakedAt = '' }: RolloutProgress, { soak }: Pick<Rules, 'soak'>): boolean =>
   Date.parse(soakedAt) - Date.parse(soakingSince) >= soak;
 
 /** Whether the policy depends on what happened earlier in the rollout. */

@@ -115,7 +115,7 @@ const properties = {
   drainDespiteImpossibleBudgets: {
     type: ['boolean', 'array'],
     maxItems: 100,
-    items: { type: 'string', pattern: '^[a-z0-9-]{1,63}/[^/\\s]{1,253}$', title: 'a disruption budget as namespace/name' },
+    items: { type: 'string', pattern: '^[a-z0-9-]{1,63}/[^/\\s*]{1,253}$', title: 'a disruption budget as namespace/name' },
     title: 'true, false or a list of at most 100 disruption budgets as namespace/name',
     description:
       'At the drain timeout, delete pods whose disruption budget never allows the drain. true leaves out budgets that closed during the rollout. Default: false.',

@@ -31,14 +31,17 @@ const isStored = (value: unknown): value is StoredSetAside =>
   typeof value['at'] === 'string' &&
   ['reason', 'uid', 'updatedAt'].every((key) => typeof (value[key] ?? '') === 'string');
 
-/** What cannot be read sets nothing aside, so the node counts again. */
+const damaged: StoredSetAside = { as: 'repair', at: 'an unknown time', reason: 'its entry is damaged' };
+
+/** A node whose entry cannot be read stays set aside: someone wanted it left alone. */
 export function readSetAside(metadata: ObjectMeta | undefined): readonly (readonly [name: string, entry: StoredSetAside])[] {
   const text = metadata?.annotations?.[setAsideAnnotation];
   if (text === undefined) return [];
   try {
-    return Object.entries(JSON.parse(text) as object).filter(([, entry]) => isStored(entry));
+    const parsed: unknown = JSON.parse(text);
+    return Object.entries(isRecord(parsed) ? parsed : {}).map(([name, entry]) => [name, isStored(entry) ? entry : damaged] as const);
   } catch {
-    return [];
+    return [...text.matchAll(/"([\w.-]{1,253})": ?\{/g)].map(([, name = '']) => [name, damaged] as const);
   }
 }
 

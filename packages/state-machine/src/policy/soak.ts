@@ -1,22 +1,24 @@
+import { nameOf } from '../pool/decision.js';
 import { timestamp } from './calendar.js';
 import type { GateContext } from './gate-types.js';
-import { illnessOf, type Trouble, troublesOf } from './health.js';
+import { illnessOf, isActive, isOfDaemonSet, isUnready, problemOf, type Trouble, troublesOf } from './health.js';
+import { holdBlocker } from './hold.js';
 import type { RolloutProgress } from './progress.js';
 import { hasSoaked } from './rules.js';
-import { canaryOf, type Watching } from './watch.js';
+import { canaryOf, judgedPods, type Watching } from './watch.js';
 
 const longestCause = 500;
 
 /** Brings the canaries and their soak up to date. */
 export function observeCanaries(context: GateContext, progress: RolloutProgress, watching: Watching): RolloutProgress {
-  const { rules, nodes, nodeNamed, time, now } = context;
+  const { rules, nodeNamed, time, now } = context;
   // A canary that was removed or given back has proved nothing. A node that someone else started serves as well as one of ours.
-  const serves = (name: string): boolean => watching.watches.has(name) && nodeNamed(name)?.state !== 'waiting';
+  const serves = (name: string): boolean =>
+    watching.watches.has(name) && !context.setAside?.has(name) && nodeNamed(name)?.state !== 'waiting';
   const kept = progress.canaries.filter(serves);
   if (hasSoaked(progress, rules) && (context.isTargetKnown === true || kept.length > 0)) return { ...progress, canaries: kept };
   const canaries = [...new Set([...kept, ...progress.running.map(({ name }) => name).filter(serves)])].slice(0, rules.canary);
-  const areAll = canaries.length === rules.canary || !nodes.some(({ state }) => state === 'waiting');
-  const areBack = canaries.length > 0 && areAll && canaries.every((name) => nodeNamed(name)?.state === 'done');
+  const areBack = canaries.length > 0 && !areMoreDue(context, canaries) && canaries.every((name) => nodeNamed(name)?.state === 'done');
   const problem = unhealthyCanary(context, { ...progress, canaries }, watching);
   if (!areBack || problem !== undefined) {
     const left = progress.canaries.find((name) => !canaries.includes(name));
@@ -26,7 +28,23 @@ export function observeCanaries(context: GateContext, progress: RolloutProgress,
   }
   const traces = progress.soakingSince !== undefined && canaries.join() === progress.canaries.join() ? progress.traces : undefined;
   const soaking = { ...progress, canaries, ...followTroubles(context, { ...progress, canaries, traces }, watching) };
-  return time >= Date.parse(soaking.soakingSince) + rules.soak ? { ...soaking, soakedAt: now } : soaking;
+  const isOver = time >= Date.parse(soaking.soakingSince) + rules.soak && startingDaemon(context, soaking, watching) === undefined;
+  return isOver ? { ...soaking, soakedAt: now } : soaking;
+}
+
+/** Whether the policy asks for more canaries, and a node is left that could be one. */
+export const areMoreDue = ({ rules, nodes, setAside, now }: GateContext, canaries: readonly string[]): boolean =>
+  canaries.length < rules.canary &&
+  nodes.some(({ state, node }) => state === 'waiting' && !setAside?.has(nameOf(node)) && holdBlocker(node, now) === undefined);
+
+/** Names a DaemonSet pod that is starting on a canary. That does not restart the soak, but its outcome is waited for. */
+export function startingDaemon(context: GateContext, progress: RolloutProgress, { watches }: Watching): string | undefined {
+  const compared = progress.canaries.filter((name) => watches.get(name)?.baseline?.node !== undefined && context.rules.isCompared);
+  const pod = compared
+    .filter((name) => context.nodeNamed(name)?.state === 'done')
+    .flatMap((name) => judgedPods(context, progress, name, watches.get(name)))
+    .find((each) => isOfDaemonSet(each) && isActive(each) && isUnready(each));
+  return pod && `on canary ${pod.spec?.nodeName}, ${problemOf(pod)}`;
 }
 
 /**

@@ -1,9 +1,9 @@
 import type { Pod } from '@gardener-inplace/api';
 import { nameOf } from '../pool/decision.js';
-import { baselineOf, differences } from './baseline.js';
+import { baselineOf, differences, notReady } from './baseline.js';
 import { timestamp } from './calendar.js';
 import type { GateContext, GateNode, Verdict } from './gate-types.js';
-import { type Canary, illnessOf, isReady, lastingNameOf } from './health.js';
+import { type Canary, illnessOf, isActive, isBroken, isReady, lastingNameOf } from './health.js';
 import type { RolloutProgress, Watch } from './progress.js';
 import { hasSoaked } from './rules.js';
 
@@ -76,52 +76,70 @@ function adopt(context: GateContext, { canaries }: RolloutProgress, stored: read
 
 function follow(context: GateContext, progress: RolloutProgress, watch: Watch): Outcome {
   const { name, state, hasFailed } = watch;
-  const removal = context.removalOf?.(name);
+  const removal = context.removalOf?.(name, watch.uid);
   const isWell = state === 'back' || state === 'waiting' || (state === 'updating' && hasFailed !== true);
+  // What was held against a node counts again when its repair is declared over.
+  if (context.setAside?.get(name)?.as === 'repair') return [watch];
   if (context.setAside?.has(name) || removal === 'elsewhere' || (removal === 'intended' && isWell)) return [];
   const found = context.nodeNamed(name);
   if (found === undefined) return followAbsent(context, progress, watch);
-  const isSameNode = uidOf(found) === watch.uid;
-  if (!isSameNode && (found.state === 'waiting' || (found.state === 'done' && found.hasSuccess !== true)))
+  const isSuccessor = uidOf(found) !== watch.uid || state === 'lost' || state === 'gone';
+  if (isSuccessor && (found.state === 'waiting' || (found.state === 'done' && found.hasSuccess !== true)))
     return followAbsent(context, progress, watch, found);
   const present: Watch = { ...watch, uid: uidOf(found), since: undefined, hasFailed: found.state === 'failed' };
-  const worse = watch.baseline === undefined ? [] : differences(watch.baseline, found, context.podsOn(name), context.rules);
+  const worse = worseIn(context, watch, found);
 
   if (found.state === 'waiting') {
     if (found.isPending === true) return [{ ...present, state: 'updating' }];
-    return worse.length > 0 ? [{ ...present, state: 'waiting' }] : [];
+    return state === 'waiting' || worse.length > 0 ? [{ ...present, state: 'waiting' }] : [];
   }
-  const isCompared = found.state === 'done' || (found.state === 'updating' && found.isReturning === true);
+  const isCompared = found.state === 'done' || found.isReturning === true;
   if (isCompared && worse.length > 0) {
     const since = (state === 'worse' ? watch.since : undefined) ?? context.now;
     const others = worse.length > 3 ? ` and ${worse.length - 3} more` : '';
     const cause = `is worse than before its update: ${worse.slice(0, 3).join(', ')}${others}`;
-    const verdict = verdictAt(context, 'NODE_WORSE', cause, Date.parse(since) + context.rules.recovery);
-    // Never taken back while the node is worse, or conductors with different timeouts would overwrite each other.
-    return [{ ...present, state: 'worse', since, hasFailed: verdict.isFailed || (state === 'worse' && hasFailed) }, verdict];
+    // A failure is never taken back while the node is worse, so that readers and conductors with other timeouts agree.
+    const end =
+      found.state === 'failed' || (state === 'worse' && hasFailed === true) ? -Infinity : Date.parse(since) + context.rules.recovery;
+    const verdict = verdictAt(context, 'NODE_WORSE', cause, end);
+    return [{ ...present, state: 'worse', since, hasFailed: verdict.isFailed }, verdict];
   }
-  if (found.state !== 'done') return [{ ...present, state: 'updating', ...(!isSameNode && { startedAt: context.now }) }];
+  if (found.state !== 'done') return [{ ...present, state: 'updating', ...(isSuccessor && { startedAt: context.now }) }];
   const isCanary = progress.canaries.includes(name);
   const isIll = isCanary ? illnessOf(canaryOf(context, progress, watch), context.time) !== undefined : !isReady(found.node);
   return [{ ...present, state: isIll ? 'ill' : 'back' }];
 }
 
+/** An updated node that goes down later counts as away, which holds up further starts. With none left, it holds up the end instead. */
+function worseIn({ podsOn, rules, nodes, time }: GateContext, { name, state, baseline }: Watch, found: GateNode): readonly string[] {
+  // Once the node has been well, a pod may be starting because its DaemonSet was changed.
+  const counts = (pod: Pod): boolean => (state !== 'back' && state !== 'ill') || !isActive(pod) || isBroken(pod, time);
+  if (baseline !== undefined) return differences(baseline, found, podsOn(name).filter(counts), rules);
+  const isDown = rules.isCompared && found.state === 'done' && !isReady(found.node);
+  return isDown && nodes.every(({ state }) => state !== 'waiting') ? [notReady] : [];
+}
+
 /** The watched node does not exist. `successor` has its name, but nothing shows that it has the update. */
 function followAbsent(context: GateContext, progress: RolloutProgress, watch: Watch, successor?: GateNode): Outcome {
-  if (watch.state === 'waiting' || (watch.state === 'back' && !isMissed(context, progress, watch.name, successor))) return [];
+  if (watch.state === 'waiting' || (watch.state === 'back' && !isMissed(context, progress, watch, successor))) return [];
   const state = watch.state === 'updating' || watch.state === 'lost' ? 'lost' : 'gone';
   const since = watch.since ?? context.now;
   const deadline = state === 'lost' ? context.deadlineOf?.(watch.startedAt, since) : undefined;
   const end = watch.hasFailed === true ? -Infinity : (deadline ?? Date.parse(since) + context.rules.recovery);
   const when = state === 'lost' ? 'during its update' : 'after its update, and was not known to be healthy';
   const cause = `disappeared ${when}${successor === undefined ? '' : ', and has registered again without proof of that update'}`;
-  const verdict = verdictAt(context, 'NODE_LOST', cause, end);
-  return [{ ...watch, state, since, hasFailed: verdict.isFailed }, verdict];
+  const verdict = { ...verdictAt(context, 'NODE_LOST', cause, end), isAbsent: successor === undefined };
+  return [{ ...watch, uid: successor === undefined ? watch.uid : uidOf(successor), state, since, hasFailed: verdict.isFailed }, verdict];
 }
 
 /** Whether a node that was healthy when it was last seen counts as lost all the same. */
-function isMissed({ removalOf, nodes, rules }: GateContext, progress: RolloutProgress, name: string, successor?: GateNode): boolean {
-  const removal = removalOf?.(name);
+function isMissed(
+  { removalOf, nodes, rules }: GateContext,
+  progress: RolloutProgress,
+  { name, uid }: Watch,
+  successor?: GateNode,
+): boolean {
+  const removal = removalOf?.(name, uid);
   if (removal === 'unexplained') return true;
   if (!progress.canaries.includes(name) || hasSoaked(progress, rules) || (removal !== 'unseen' && successor === undefined)) return false;
   // After a hibernation the pool has other nodes, and none of them needs the update.
@@ -145,8 +163,11 @@ export const canaryOf = (context: GateContext, progress: RolloutProgress, watch:
 });
 
 /** One sentence about a node: the cause, and what happens next or what to do. */
-export function verdictText(name: string, { code, cause, until }: Verdict): string {
+export function verdictText(name: string, { code, cause, until, isAbsent }: Verdict): string {
   if (until !== undefined) return `${name} ${cause}; it keeps its slot, and counts as failed from ${until}`;
-  const help = code === 'NODE_WORSE' ? 'repair it, name the change under mayChange in the policy, or' : 'to go on all the same,';
-  return `${name} ${cause}; ${help} run kubectl inplace set-aside ${name}`;
+  const help =
+    code === 'NODE_WORSE'
+      ? 'repair it, give the pool another version, name the change under mayChange in the policy, or'
+      : 'to go on all the same,';
+  return `${name} ${cause}; ${help} run kubectl inplace set-aside ${name} --because ${isAbsent === true ? 'gone' : 'accepted'}`;
 }

@@ -1,7 +1,6 @@
 import { type Pod, resources, type ResourceType } from '@gardener-inplace/api';
 import { staysBecause } from '../drain/pods.js';
 import { groupBy } from '../node-pool/node-objects.js';
-import { nameOf } from '../pool/decision.js';
 import { own } from '../readable/own.js';
 import { bounded } from './baseline.js';
 import type { GateContext } from './gate-types.js';
@@ -53,9 +52,15 @@ export function workloadsOf(onNodes: readonly Pod[], all: readonly Pod[]): Pick<
 /**
  * What is broken on the old version proves nothing about the new one, wherever it lands. On nodes that do not start, only workloads
  * without a ready pod count: one broken replica must not excuse the others.
+ *
+ * @param waiting the nodes that have the old version
  */
-export function brokenBefore({ nodes, podsOn, pods = [], time }: GateContext, start: readonly string[], known: readonly string[] = []) {
-  const waiting = nodes.filter(({ state }) => state === 'waiting').map(({ node }) => nameOf(node));
+export function brokenBefore(
+  { podsOn, pods = [], time }: GateContext,
+  waiting: readonly string[],
+  start: readonly string[],
+  known: readonly string[] = [],
+) {
   const broken = waiting.flatMap(podsOn).filter((pod) => !health.isOfDaemonSet(pod) && health.isBroken(pod, time));
   const serving = new Set(broken.length === 0 ? [] : pods.filter(isServing).map(lastingNameOf));
   const added = broken.filter((pod) => start.includes(pod.spec?.nodeName ?? '') || !serving.has(lastingNameOf(pod))).map(lastingNameOf);
@@ -89,8 +94,8 @@ export const workloadsToRead = (progress: RolloutProgress, all: readonly Pod[]):
 /** Why the pods of the last wave do not count as ready again. */
 export interface RecoveryProblem {
   readonly cause: string;
-  /** Pods are missing, and nothing tells whether that is intended. */
-  readonly isUnseen?: boolean;
+  /** Pods do not exist. `wanted`: their workload asks for them. `unseen`: it cannot be read. */
+  readonly missing?: 'wanted' | 'unseen';
 }
 
 /** A workload has recovered when it has as many ready pods as before, or as it wants now, and no more crash loops than before. */
@@ -104,13 +109,14 @@ export function recoveryProblem(
     const crashes = pods.filter(isCrashLooping);
     if (crashes.length > crashing) return { cause: problemOf(crashes[0]!) };
     const desired = own(replicas, uid);
-    const [ready, wanted] = [countOf(pods, (pod) => !isUnready(pod)), Math.min(before, desired ?? before)];
+    const isUp = (pod: Pod): boolean => (isFinite === true ? !isUnready(pod) : isReady(pod));
+    const [ready, wanted] = [countOf(pods, isUp), Math.min(before, desired ?? before)];
     if (ready >= wanted) continue;
-    const unready = pods.find(isUnready);
+    const unready = pods.find((pod) => !isUp(pod));
     if (unready !== undefined) return { cause: problemOf(unready) };
     const cause = `${owner?.replace('/', ' ') ?? `the workload with UID ${uid}`} has ${ready} of ${wanted} pods`;
-    if (desired !== undefined) return { cause };
-    if (isFinite !== true) unseen ??= { cause, isUnseen: true };
+    if (desired !== undefined) return { cause, missing: 'wanted' };
+    if (isFinite !== true) unseen ??= { cause, missing: 'unseen' };
   }
   const evicted = new Set<string | undefined>(progress.workloads.map(([uid]) => uid));
   const others = onNodes.filter((pod) => !evicted.has(workloadOf(pod)));

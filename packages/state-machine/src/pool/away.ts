@@ -25,7 +25,7 @@ export function whoIsAway(view: PoolView, policy: ResolvedPolicy): string {
     ...down.map((member) => `${nameOf(member.node ?? member.machine)} (${whyDown(member)})`),
   ];
   const rest = named.length > namedAtMost ? ` and ${named.length - namedAtMost} more` : '';
-  const help = down.length === 0 ? '' : '; repair the nodes that are down, delete their machines, or raise maxUnavailable';
+  const help = down.length === 0 ? '' : '; repair the nodes that are down, set them aside, delete their machines, or raise maxUnavailable';
   return `the budget of ${maxUnavailable + surge} is used up by ${named.slice(0, namedAtMost).join(', ')}${rest}${help}`;
 }
 

@@ -4,7 +4,6 @@ import { isUpdatedByGardenlet } from '../node/gardenlet.js';
 import { lint } from '../node/lint.js';
 import type { Unreadable } from '../readable/shape.js';
 import { isMoving, podName } from '../drain/pods.js';
-import { isHealthy } from '../machine/health.js';
 import { isAboutHealth } from '../policy/blockers.js';
 import type { GateResult } from '../policy/gate-types.js';
 import { readSnapshot, type SnapshotInput } from '../readable/snapshot.js';
@@ -24,7 +23,7 @@ import { judgeSuccess } from './success.js';
 import { doneReason, notesOn } from './node-notes.js';
 import { passedOver, selectionStop, type SelectionStop } from './steps/selectable.js';
 import { healthOf } from './steps/health.js';
-import { minReadyWait } from './policy-facts.js';
+import { isFitForRelease, minReadyWait } from './policy-facts.js';
 import { awaitedTaint, type StepContext } from './steps/context.js';
 import { contextOf } from './steps/create-context.js';
 import { type Member, nodeNameOf, setAsideOf, writtenOff } from './view.js';
@@ -117,7 +116,7 @@ function report(member: Member, context: StepContext, gate: GateResult | undefin
     machine: nameOf(member.machine),
     zone: member.zone,
     phase: member.phase,
-    isUpdated: member.isUpdated,
+    isUpdated: member.isUpdated && gate?.verdicts.has(nodeNameOf(member)) !== true,
     waitsFor,
     detail,
     evacuations: member.node === undefined || member.holdsSlot ? [] : evacuationsOf(context.view.podsOf(nameOf(member.node))),
@@ -180,7 +179,7 @@ function reason(member: Member, context: StepContext, stopped: Reason | undefine
   if (phase === 'Failed') return failureReason(state.marks.failureMessage);
   if (judgeSuccess(member, view.snapshot, context.now).is !== 'confirmed') return ['UNCONFIRMED', whyUnconfirmed(view.snapshot)];
   if (!member.isReady) return reasons.notReady;
-  if (!isHealthy(member.machine, node))
+  if (!isFitForRelease(view, member))
     return ['NODE_NOT_READY', 'updated and Ready, but another condition is unhealthy, so it keeps its slot; see kubectl describe node'];
   const taint = awaitedTaint(context, member);
   if (taint !== undefined)

@@ -1,5 +1,5 @@
 import type { Node } from '@gardener-inplace/api';
-import { isHealthy } from '../machine/health.js';
+import { isHealthy, problemConditionsOf } from '../machine/health.js';
 import { removalTaints, startingTaint } from '../machine/taints.js';
 import { decodeNode, isRunOver } from '../node/decode.js';
 import { holdsSlot } from '../node/phase.js';
@@ -7,6 +7,7 @@ import { lastUpdateTimes } from '../node/update-times.js';
 import { minute, timestamp } from '../policy/calendar.js';
 import type { GateNode, PolicyBlocker, Removal } from '../policy/gate-types.js';
 import { isReady } from '../policy/health.js';
+import { noProgress, watchesOf } from '../policy/progress.js';
 import { isWrittenOff } from '../policy/set-aside.js';
 import { isLeaving, isWorking } from './budget.js';
 import { nameOf } from './decision.js';
@@ -29,7 +30,8 @@ export function gateNodes(view: PoolView, members: readonly Member[], startable:
   return members.flatMap((member): GateNode | [] => {
     const { node, machine, state, phase, isUpdated, isGoing, deployment } = member;
     if (node === undefined || state === undefined || isGoing) return [];
-    const base = { node, isAway: !isWorking(view, member), wantedTaints: deployment.object.spec.template.spec.nodeTemplate?.spec?.taints };
+    const wantedTaints = deployment.object.spec.template.spec.nodeTemplate?.spec?.taints;
+    const base = { node, isAway: !isWorking(view, member), wantedTaints, problemConditions: problemConditionsOf(machine) };
     if (phase === 'Failed') return { ...base, state: 'failed' };
     // A node that has registered again does not inherit the slot of its namesake.
     if (hasSlot(view, member) && view.slots.get(nameOf(node))?.uid === (node.metadata?.uid ?? ''))
@@ -37,7 +39,7 @@ export function gateNodes(view: PoolView, members: readonly Member[], startable:
         ...base,
         state: 'updating',
         isUntouched: isUntouched(member),
-        isReturning: phase === 'Succeeded' && !isHealthy(machine, node),
+        isReturning: phase === 'Succeeded' && !isFitForRelease(view, member),
       };
     if (!isUpdated) return isLeaving(deployment) ? [] : { ...base, state: 'waiting', isBlocked: !startable.has(member) };
     const done = {
@@ -54,18 +56,26 @@ export function gateNodes(view: PoolView, members: readonly Member[], startable:
   });
 }
 
+/** Whether the node is compared with a baseline after its uncordon. */
+export const isCompared = ({ record }: PoolView, member: Member): boolean =>
+  watchesOf(record?.progress ?? noProgress).find(({ name }) => name === nodeNameOf(member))?.baseline?.node !== undefined;
+
+/** Whether an updated node may be uncordoned. Only the comparison can tell whether a problem is new, and a new version could not reach it. */
+export const isFitForRelease = (view: PoolView, member: Member): boolean =>
+  isHealthy(member.machine, member.node) || (member.isReady && isCompared(view, member));
+
 /** Whether no update is at work on the node. A drain after an attempt is that of a retry. */
 const isUntouched = ({ phase, state }: Pick<Member, 'phase' | 'state'>): boolean =>
   phase === 'Draining' ? !isRunOver(state!.marks) : !holdsSlot(phase);
 
 /** Why a watched node is leaving or gone, as far as the machines tell. */
-export function removalsOf(view: PoolView): (name: string) => Removal | undefined {
+export function removalsOf(view: PoolView): (name: string, uid: string) => Removal | undefined {
   let members: ReadonlyMap<string, Member> | undefined;
-  return (name) => {
+  return (name, uid) => {
     const member = (members ??= new Map(view.members.toSorted(goingFirst).map((each) => [nodeNameOf(each), each]))).get(name);
     if (member === undefined) {
       const orphan = view.orphanedNodes.find((node) => nameOf(node) === name);
-      if (orphan !== undefined) return isReady(orphan) && isUntouched(withState(orphan)) ? 'intended' : 'unexplained';
+      if (orphan !== undefined) return isWorkingAs(uid, orphan) && isUntouched(withState(orphan)) ? 'intended' : 'unexplained';
       // A scale-down leaves the pool short of nothing.
       return missingNodes(view) > 0 ? 'unseen' : undefined;
     }
@@ -73,9 +83,11 @@ export function removalsOf(view: PoolView): (name: string) => Removal | undefine
     const isLeavingPool = member.isGoing || member.isScaledDown || isLeaving(member.deployment);
     if (member.node === undefined) return isLeavingPool && missingNodes(view) === 0 ? undefined : 'unexplained';
     if (!isLeavingPool && !member.node.spec?.taints?.some(({ key }) => removalTaints.includes(key))) return undefined;
-    return isReady(member.node) && isUntouched(member) ? 'intended' : 'unexplained';
+    return isWorkingAs(uid, member.node) && isUntouched(member) ? 'intended' : 'unexplained';
   };
 }
+
+const isWorkingAs = (uid: string, node: Node): boolean => (node.metadata?.uid ?? '') === uid && isReady(node);
 
 const goingFirst = (a: Member, b: Member): number => Number(b.isGoing) - Number(a.isGoing);
 

@@ -48,6 +48,12 @@ export function setAsideWarnings(setAside: SetAsideNodes, shown: readonly string
   return absent.length === 0 ? [] : [{ code: 'SET_ASIDE', detail: `set aside: ${absent.join('; ')}`, help }];
 }
 
+export const storedPolicyUnreadable = (error: string): PoolWarning => ({
+  code: 'POLICY_UNKNOWN',
+  detail: `the policy of the running rollout cannot be read: ${error}`,
+  help: 'upgrade kubectl-inplace, or pass a policy with --policy',
+});
+
 const policyUnknown: PoolWarning = {
   code: 'POLICY_UNKNOWN',
   detail: 'the controller follows a rollout policy, so nodes may wait for reasons that are not shown here',

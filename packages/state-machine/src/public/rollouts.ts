@@ -5,6 +5,7 @@ import type { ConductorSnapshot } from '../conductor/types.js';
 import { leaseWrite } from '../conductor/writes.js';
 import { type NodePool, poolNodeOf } from '../node-pool/node-pool.js';
 import { timestamp } from '../policy/calendar.js';
+import { isReady } from '../policy/health.js';
 import { parseProgress, type RolloutProgress } from '../policy/progress.js';
 import * as aside from '../policy/set-aside.js';
 import { type AwaitedWorkload, workloadsToRead } from '../policy/workloads.js';
@@ -72,7 +73,8 @@ const refused = (code: string, value: string, detail: string): Result<never> => 
  * started, is no failure and no canary, and takes no slot. The node need not exist any more. The value is undefined if nothing changes.
  *
  * @param options.lease the conductor's Lease, for a manual pool; undefined if it does not exist
- * @returns the error `NODE_UNKNOWN`, `NOT_IN_SERVICE` for a node that cannot be accepted, or `TOO_MANY_SET_ASIDE` beyond 50 nodes
+ * @returns the error `NODE_UNKNOWN`, `NOT_IN_SERVICE` for a node that cannot be accepted, `UPDATE_RUNNING` while a Ready node
+ * is being updated, or `TOO_MANY_SET_ASIDE` beyond 50 nodes
  * @example setAsideWrite(pool, 'gpu-3', { as: 'repair', reason: 'waiting for a mainboard' }, { now: new Date(), lease })
  */
 export function setAsideWrite(
@@ -96,6 +98,10 @@ export function setAsideWrite(
   const found = node && poolNodeOf(node);
   if (decision?.as === 'accepted' && (found?.phase !== 'Idle' || found.away !== undefined))
     return refused('NOT_IN_SERVICE', name, 'only a node that is in service and needs no update can be accepted as it is');
+  const watch = progress?.watched?.find((each) => each.name === name);
+  const isAtWork = found !== undefined && isReady(found.node) && ['Selected', 'Draining', 'Ready', 'Updating'].includes(found.phase);
+  if (decision !== undefined && isAtWork && watch?.state === 'updating' && watch.hasFailed !== true)
+    return refused('UPDATE_RUNNING', name, 'its update would go on without a slot');
   if (decision === undefined) entries.delete(name);
   else entries.set(name, { as: decision.as, reason, at, uid, updatedAt: decision.as === 'accepted' ? found?.updatedAt : undefined });
   if (decision !== undefined && entries.size > maximumSetAside)

@@ -44,7 +44,7 @@ export function simulateNodes(input: NodeRollout, assumptions: Input<RolloutAssu
     if (decided.start.length === 0) time = Math.min(nextChance(decided, pool.ends.size > 0), ...pool.ends.values());
   }
   const { shootInfo } = input;
-  return recorder.forecast({ nodes: [...pool.nodes.values()], limit: pool.limit, shootInfo, failures, whyLeft: pool.whyLeft() });
+  return recorder.forecast({ nodes: [...pool.nodes.values()], limit: pool.limit, shootInfo, failures, whyLeft: pool.whyLeft(failures) });
 }
 
 /** Pods and nodes that are worse than before are assumed to recover, unless their time is up. A lost node does not come back. */
@@ -133,13 +133,16 @@ class SimulatedPool {
     return decided;
   }
 
-  whyLeft(): (name: string) => string | undefined {
+  whyLeft(failures: ReadonlyMap<string, string>): (name: string) => string | undefined {
     const { blocker, skipped } = decideStarts({ ...this.context, nodes: [...this.nodes.values()] });
     const usedUp = this.down.length < this.limit ? undefined : `unavailable nodes use up the limit: ${this.down.slice(0, 5).join(', ')}`;
     const noSlot = this.limit === 0 ? 'the limit is 0; raise maxUnavailable' : usedUp;
+    // The simulation knows these nodes only as failed, and would advise a retry.
+    const isAboutFailure = blocker?.code === 'CANARY_FAILED' || blocker?.code === 'TOO_MANY_FAILURES';
+    const [judged] = isAboutFailure ? failures.values() : [];
     return (name) => {
       const own = skipped.get(name);
-      return own?.code === 'HELD' ? own.detail : (this.obstacles.get(name) ?? blocker?.detail ?? noSlot ?? own?.detail);
+      return own?.code === 'HELD' ? own.detail : (this.obstacles.get(name) ?? judged ?? blocker?.detail ?? noSlot ?? own?.detail);
     };
   }
 

@@ -28,6 +28,7 @@ const worse: readonly [difference: string, name: string, Change][] = [
   ['condition MemoryPressure is true', 'MemoryPressure', { after: condition('MemoryPressure', 'True') }],
   ['condition KernelReady is false', 'KernelReady', { before: condition('KernelReady', 'True'), after: condition('KernelReady', 'False') }],
   ['of DaemonSet apps/driver is not ready', 'apps/driver', { podsBefore: daemon('driver'), podsAfter: daemon('driver', unready) }],
+  ['of DaemonSet apps/cni is not ready', 'apps/cni', { podsBefore: daemon('cni'), podsAfter: daemon('cni', backedOff(0)) }],
   ['of DaemonSet apps/proxy-v2 is not ready', 'apps/proxy-*', { podsBefore: daemon('proxy-v1'), podsAfter: daemon('proxy-v2', unready) }],
 ];
 
@@ -41,11 +42,12 @@ const harmless: readonly [string, Change][] = [
   ['a taint that its pool asks for', { after: { ...tainted('dedicated'), metadata: { annotations: poolTaints } } }],
   ['a taint that keeps no pod off', { after: tainted('old', 'PreferNoSchedule') }],
   ['a problem that it had before', { before: condition('MemoryPressure', 'True') }],
+  ['a problem that its machine lists, and that it had before', { before: condition('DiskPressure', 'True') }],
   ['a component that has become ready', { before: condition('StorageReady', 'False'), after: condition('StorageReady', 'True') }],
   ['a new condition that names no problem', { after: condition('EtcdIsVoter', 'True') }],
   ['a DaemonSet that is gone', { podsBefore: daemon('proxy-v1'), podsAfter: [] }],
   ['a DaemonSet that was broken before', { podsBefore: daemon('logs', backedOff(1)), podsAfter: daemon('logs', backedOff(1)) }],
-  ['a DaemonSet that exits with 0', { podsBefore: daemon('runner'), podsAfter: daemon('runner', backedOff(0)) }],
+  ['a DaemonSet that exited with 0 before too', { podsBefore: daemon('runner', backedOff(0)), podsAfter: daemon('runner', backedOff(0)) }],
 ];
 
 describe.each(planners)('under %s', (_, Rollout) => {

@@ -49,6 +49,25 @@ describe.each(planners)('under %s', (_, Rollout) => {
     expect([pool.update(second), pool.report().isComplete]).toEqual([2, true]);
   });
 
+  it('a node that was gone for good does not excuse its successor', () => {
+    const pool = new Rollout();
+    pool.after(0);
+    pool.removeNode(first).after(1);
+    pool.setAside(first, { as: 'gone' });
+    pool.register(first);
+    if (pool instanceof Conducted) pool.newVersion();
+    pool.after(0);
+    pool.removeNode(first).after(600);
+    expect(pool.said()).toContain('NODE_LOST: node-01');
+  });
+
+  it('a pool is not complete while a node that it has updated is down', () => {
+    const pool = new Rollout({}, 2);
+    pool.update(first);
+    pool.change(first, notReady).update(second);
+    expect([pool.report().isComplete, pool.after(30), pool.report().failed]).toEqual([false, 2, 1]);
+  });
+
   it('a pool whose only node is lost is not complete', () => {
     const pool = new Rollout({}, 1);
     pool.after(0);
@@ -111,6 +130,40 @@ describe.each(planners)('under %s', (_, Rollout) => {
     expect([pool.newVersion().update(first, gpus('6')), pool.report().isComplete]).toEqual([2, false]);
   });
 
+  it('a worse node is compared again when its repair is declared over', () => {
+    const pool = new Rollout({}, 2);
+    pool.update(first, gpus('0'));
+    pool.setAside(first, { as: 'repair' });
+    expect([pool.update(second), pool.report().isComplete]).toEqual([2, false]);
+    pool.setAside(first, undefined);
+    expect([pool.after(0), pool.said()]).toEqual([2, expect.stringContaining('node-01 NODE_WORSE')]);
+    expect([pool.change(first, gpus('8')).after(0), pool.report().isComplete]).toEqual([2, true]);
+  });
+
+  it('a node cannot be set aside while its update runs, unless it is down', () => {
+    const pool = new Rollout();
+    pool.after(0);
+    expect(pool.setAside(first, { as: 'repair' })).toBe('UPDATE_RUNNING');
+    expect(pool.change(first, notReady).setAside(first, { as: 'repair' })).toBeUndefined();
+  });
+
+  it('a lost node that has stopped the rollout is not updated again by itself', () => {
+    const pool = new Rollout({ stopAfterFailures: 1 });
+    pool.after(0);
+    pool.removeNode(first).after(1);
+    pool.after(600);
+    pool.register(first);
+    if (pool instanceof Conducted) pool.newVersion();
+    expect(pool.after(1)).toBe(1);
+  });
+
+  it('the soak does not wait for a second canary that cannot start', () => {
+    const pool = new Rollout({ canary: 2, soak: '1h' }, 2);
+    pool.setAside(second, { as: 'repair' });
+    pool.update(first);
+    expect([pool.after(59), pool.isProtected(first), pool.after(1), pool.isProtected(first)]).toEqual([1, true, 1, false]);
+  });
+
   it('a node that was gone for good counts again when it registers', () => {
     const pool = new Rollout({}, 2);
     pool.after(0);
@@ -121,6 +174,12 @@ describe.each(planners)('under %s', (_, Rollout) => {
     expect(pool.said()).not.toContain('gone for good');
     expect(pool.setAside('stranger', { as: 'gone' })).toBe('NODE_UNKNOWN');
   });
+});
+
+it.each(['{"node-01":{"as":"repiar"}}', '{"node-01":{"as":"rep'])('a node stays set aside if its entry is damaged: %s', (text) => {
+  const pool = new Conducted();
+  pool.lease = { metadata: { annotations: { 'inplace.gardener.cloud/set-aside': text } } };
+  expect([pool.after(0), pool.started, pool.said()]).toEqual([1, [second], expect.stringContaining('its entry is damaged')]);
 });
 
 it('a new target clears the failure of a lost node', () => {

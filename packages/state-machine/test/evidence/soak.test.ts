@@ -74,6 +74,17 @@ describe.each(planners)('under %s', (_, Rollout) => {
     expect([pool.change(first, readySince(60)).after(60), pool.after(59)]).toEqual([1, 1]);
   });
 
+  it('a DaemonSet pod that is replaced delays the end of the soak, and does not restart it', () => {
+    const pool = new Rollout(policy);
+    const agent = (status?: object) => [podOf('DaemonSet', 'agent', first, status)];
+    pool.pods = agent();
+    pool.update(first);
+    pool.pods = agent({ conditions: [{ type: 'Ready', status: 'False', lastTransitionTime: pool.time(69) }] });
+    expect([pool.after(59), pool.after(2)]).toEqual([1, 1]);
+    pool.pods = agent();
+    expect(pool.after(0)).toBe(3);
+  });
+
   it('a longer soak is measured from the stored start, although a shorter one has passed', () => {
     const pool = new Rollout({ soak: '1m' });
     pool.update(first);
@@ -122,6 +133,21 @@ it.each([
   pool.newVersion(1).patchDeployments({ spec: { paused: false } }, 0);
   pool.after(0);
   expect(pool.after(30)).toBe(started);
+});
+
+it.each<[string, (pool: Conducted, isFirst: boolean) => unknown]>([
+  ['soaks', (pool, isFirst) => (pool.policy = { ...pool.policy, soak: isFirst ? '1h' : '1s' })],
+  ['rights', (pool, isFirst) => (pool.replicas = isFirst ? { app: 1 } : {})],
+])("conductors with different %s do not undo each other's writes", (_, become) => {
+  const pool = new Conducted({ ...policy, waitForPods: true });
+  pool.pods = [app({})];
+  pool.update(first);
+  const writes = [true, false, true, false, true].map((isFirst) => {
+    become(pool, isFirst);
+    const { length } = pool.plan().writes;
+    return pool.after(1) && length;
+  });
+  expect(writes.slice(3)).toEqual([0, 0]);
 });
 
 it('the end of a soak names the canary, so that the caller reads it from the server', () => {

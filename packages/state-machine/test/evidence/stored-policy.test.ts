@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from '@jest/globals';
-import { splitPolicy } from '../../src/conductor/stored-policy.js';
+import { splitPolicy } from '../../src/conductor/record-additions.js';
 import { policySchema, type PoolPolicy, readConductorRecord, resolvePolicy, runningPolicy } from '../../src/index.js';
 import { Conducted } from './rollouts.js';
 
@@ -34,6 +34,16 @@ it('the stored policy has every key that 1330c7a declares, and no other', () => 
   const accepted = [...bodies.matchAll(/readonly (\w+)\?:/g)].map(([, key]) => key);
   const firstOf = (key: string) => Object.keys(splitPolicy({ [key]: true }).policy ?? {});
   expect(new Set(Object.keys(policySchema.properties).flatMap(firstOf))).toEqual(new Set(accepted));
+});
+
+it('what the first conductors would drop from the progress is stored beside it, and outlives their writes', () => {
+  const { lease, record } = stored(known);
+  expect([record['progress'], Object.keys(record['moreProgress'] ?? {})]).toEqual([
+    expect.not.stringContaining('watched'),
+    ['watched', 'baselines'],
+  ]);
+  expect(readConductorRecord(lease)).toMatchObject({ value: { progress: expect.stringContaining('nvidia.com/gpu') } });
+  expect(readConductorRecord(leaseWith({ ...record, moreProgress: { watched: 1 } }))).toMatchObject({ value: { progress: undefined } });
 });
 
 it('a resolved policy can be read back', () => {

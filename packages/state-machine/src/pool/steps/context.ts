@@ -5,10 +5,10 @@ import { encodeEffects } from '../../node/encode.js';
 import type { Claim } from '../../node/marks.js';
 import type { Effect } from '../../node/transitions.js';
 import type { GateResult } from '../../policy/gate-types.js';
-import { noProgress, watchesOf } from '../../policy/progress.js';
 import { nodePatch } from '../decision.js';
 import type { DeploymentLimit } from '../deployment-limits.js';
 import type { Disruptions } from '../disruptions.js';
+import { isCompared } from '../policy-facts.js';
 import type { ResolvedPolicy } from '../policy.js';
 import type { DeploymentView, Member, PoolView } from '../view.js';
 import type { Write } from '../write.js';
@@ -53,10 +53,10 @@ export const staysProtected = ({ view, now, gate }: StepContext, { machine, node
   isPreserved(machine, now) || ((view.record?.progress?.canaries.length ?? 0) > 0 && gate().soaking.includes(node?.metadata?.name ?? ''));
 
 /** A taint that keeps a node cordoned after its update. One with a baseline is compared after the uncordon instead. */
-export function awaitedTaint({ view, now }: StepContext, { node, state, deployment }: Member): string | undefined {
+export function awaitedTaint({ view, now }: StepContext, member: Member): string | undefined {
+  const { node, state, deployment } = member;
   if (node === undefined || state?.marks.claim === undefined) return undefined;
-  const watch = watchesOf(view.record?.progress ?? noProgress).find(({ name }) => name === node.metadata?.name);
-  return watch?.baseline?.node === undefined ? taintOfUpdate(node, state.marks, deployment.object, now) : undefined;
+  return isCompared(view, member) ? undefined : taintOfUpdate(node, state.marks, deployment.object, now);
 }
 
 /** Whether the provider's machine controller empties the node: two that evict from it would hurt its pods twice. */

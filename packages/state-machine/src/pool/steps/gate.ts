@@ -1,11 +1,10 @@
 import type { Node } from '@gardener-inplace/api';
 import { timeoutOf } from '../../machine/health.js';
 import { isUpdatedByGardenlet } from '../../node/gardenlet.js';
-import type { GateInput, GateResult } from '../../policy/gate-types.js';
+import type { GateResult } from '../../policy/gate-types.js';
 import { decideStarts, gateContext } from '../../policy/gate.js';
 import { noProgress, type RolloutProgress } from '../../policy/progress.js';
 import { needsHistory } from '../../policy/rules.js';
-import { own } from '../../readable/own.js';
 import { budgetOf, failureBudgetOf, isLeaving } from '../budget.js';
 import { nameOf } from '../decision.js';
 import { freeIn } from '../deployment-limits.js';
@@ -13,7 +12,8 @@ import { fitting } from '../disruptions.js';
 import { numberOf } from '../number-of.js';
 import { gateNodes, minReadyWaits, missingNodes, removalsOf } from '../policy-facts.js';
 import { isUpToDate } from '../success.js';
-import { type DeploymentView, hasSlot, type Member, type PoolView, setAsideOf } from '../view.js';
+import { type DeploymentView, hasSlot, type Member, nodeNameOf, type PoolView, setAsideOf } from '../view.js';
+import { followTargets } from '../targets.js';
 import type { StepContext } from './context.js';
 import { selectable, stopBeforePolicy } from './selectable.js';
 
@@ -25,10 +25,12 @@ export function gatePool(context: StepContext): GateResult {
   const policy = { ...context.policy, ...(failureBudget !== undefined && { failureBudget }) };
   const candidates = selectable(context);
   const waits = minReadyWaits(context);
-  const free = stopBeforePolicy(context, candidates) === undefined && !isWorseNodeDue(view) ? budgetOf(view, policy).free : 0;
+  const { targets, changing, ...stored } = followTargets(view, now);
+  const stop = stopBeforePolicy(context, candidates);
+  const isHalted = (stop !== undefined && stop !== 'NO_FREE_SLOT') || changing !== undefined || isWorseNodeDue(view);
+  const free = isHalted ? -1 : stop === undefined ? budgetOf(view, policy).free : 0;
   const automatic = view.members.filter(({ deployment }) => deployment.isAuto);
-  const startable = candidates.filter(({ deployment }) => freeIn(deployment, context) > 0);
-  const { targets, ...stored } = followTargets(view);
+  const startable = candidates.filter((member) => freeIn(member.deployment, context) > 0 || isDownSinceUpdate(view, member));
   const updateTimeout = timeoutOf(automatic[0]?.machine.spec.inPlaceUpdateTimeout, policy.updateTimeoutMilliseconds);
   const input = gateContext({
     ...stored,
@@ -48,13 +50,18 @@ export function gatePool(context: StepContext): GateResult {
   });
   const result = decideStarts({ ...input, podsOn: view.podsOf });
   const progress = result.progress && (needsHistory(input.rules) ? result.progress : withoutHistory(result.progress));
+  const isMinReadyWait = (free > 0 && free <= waits.length) || (candidates.length > 0 && startable.length === 0);
   return {
     ...result,
-    blocker:
-      result.blocker ?? ((free > 0 && free <= waits.length) || (candidates.length > 0 && startable.length === 0) ? waits[0] : undefined),
-    progress: progress && { ...progress, targets },
+    blocker: changing?.blocker ?? result.blocker ?? (isMinReadyWait ? waits[0] : undefined),
+    requeueAt: changing?.blocker.until ?? result.requeueAt,
+    progress: progress && { ...progress, targets, changingSince: changing?.since },
   };
 }
+
+/** Such a node counts against its deployment's limit already, and only its next update can bring it back. */
+const isDownSinceUpdate = ({ record }: PoolView, member: Member): boolean =>
+  !member.isAvailable && record?.progress?.watched?.some(({ name }) => name === nodeNameOf(member)) === true;
 
 /** A node that the last version left worse goes first, but becomes a candidate one plan later than those that were waiting. */
 function isWorseNodeDue({ members, record }: PoolView): boolean {
@@ -74,36 +81,18 @@ function isWorseNodeDue({ members, record }: PoolView): boolean {
 const withoutHistory = ({ watched, baselines, podHoldSince }: RolloutProgress): RolloutProgress | undefined =>
   (watched ?? podHoldSince) === undefined ? undefined : { ...noProgress, watched, baselines, podHoldSince };
 
-/**
- * Ties the stored progress to the templates that it is about. Gardener changes the deployments of a pool one after another, so one that
- * changes before the soak has ended joins the rollout. Of one that changes later, the soak says nothing.
- */
-function followTargets({ deployments, record }: PoolView): Pick<GateInput, 'progress' | 'isNewRollout'> & Pick<RolloutProgress, 'targets'> {
-  const { progress, templateHash } = record ?? {};
-  const stored = progress?.targets;
-  const storedOf = ({ object }: DeploymentView): string | undefined => own(stored, nameOf(object));
-  // A record of an earlier release names one template only.
-  const isNewRollout =
-    stored === undefined
-      ? deployments.every(({ hash }) => hash !== templateHash)
-      : deployments.some((each) => (storedOf(each) ?? each.hash) !== each.hash);
-  const rolling = deployments.filter((each) => each.isAuto && (storedOf(each) !== undefined || each.members.some(isInRollout)));
-  const targets = Object.fromEntries(
-    rolling.map(({ object, hash }) => [nameOf(object), hash] as const).sort(([a], [b]) => (a < b ? -1 : 1)),
-  );
-  const hasJoinedLate = stored !== undefined && progress?.soakedAt !== undefined && rolling.some((each) => storedOf(each) === undefined);
-  const withoutSoak = hasJoinedLate && { ...progress, canaries: [], soakingSince: undefined, soakedAt: undefined };
-  return { targets, isNewRollout, progress: withoutSoak || progress };
-}
-
-const isInRollout = ({ isUpdated, holdsSlot }: Member): boolean => !isUpdated || holdsSlot;
-
 function* admit(context: StepContext, candidates: readonly Member[], ordered: readonly Node[]): Iterable<Node> {
   const { view } = context;
   const byNode = new Map(candidates.map((member) => [member.node, member]));
   const members = ordered.map((node) => byNode.get(node)!);
   const rooms = new Map(
-    view.deployments.map((deployment) => [deployment, Math.min(machinesToUpdate(view, deployment), freeIn(deployment, context))]),
+    view.deployments.map((deployment) => [
+      deployment,
+      Math.min(
+        machinesToUpdate(view, deployment),
+        freeIn(deployment, context) + numberOf(deployment.members, (member) => members.includes(member) && isDownSinceUpdate(view, member)),
+      ),
+    ]),
   );
   // Nodes that already run the current configuration go last: the new one may not have been written yet.
   const outdatedFirst = [false, true].flatMap((isLast) => members.filter((member) => isUpToDate(member, view.snapshot) === isLast));

@@ -1,6 +1,6 @@
 import { type MachineSet, marks } from '@gardener-inplace/api';
-import { isHealthy } from '../../machine/health.js';
 import { transitionFor } from '../../node/transitions.js';
+import { isFitForRelease } from '../policy-facts.js';
 import type { ResolvedPolicy } from '../policy.js';
 import { type Decision, machinePatch, machineStatus, nameOf, setPatch, setSize } from '../decision.js';
 import { judgeSuccess } from '../success.js';
@@ -27,7 +27,7 @@ const setOf = ({ deployment }: Member, target: string | undefined): MachineSet |
 
 /** Whether the node of a member is healthy and free of the taints that its update caused. */
 const isSettled = (member: Member, context: StepContext): boolean =>
-  isHealthy(member.machine, member.node) && awaitedTaint(context, member) === undefined;
+  isFitForRelease(context.view, member) && awaitedTaint(context, member) === undefined;
 
 /** Its success is written to the machine first; the others don't wait for that. */
 const isUntold = ({ machinePhase }: Member, { vocabulary }: ResolvedPolicy): boolean =>

@@ -39,8 +39,8 @@ describe('machines', () => {
     expect(pool.selected()).toEqual(['node-01']);
   });
 
-  it('success on a node that is ready and shows trouble keeps its slot, and is told', () => {
-    const pool = drive(poolBeforeUpdate({ nodes: 1 }));
+  it('success on a node that is ready and shows trouble keeps its slot, and is told, if it has no baseline', () => {
+    const pool = drive(poolBeforeUpdate({ nodes: 1 }), { compareWithBaseline: false });
     pool.settle();
     pool.report('node-01', 'successful');
     show(pool, true, 'DiskPressure');

@@ -1,5 +1,7 @@
+// What later releases have added to the Lease's record is stored where the first conductors leave it alone.
 import { isRecord } from '@gardener-inplace/api';
 import { checkPolicy } from '../policy/check.js';
+import { formatProgress, parseProgress, readProgress } from '../policy/progress.js';
 import type { PoolPolicy } from '../pool/policy.js';
 
 /**
@@ -38,4 +40,21 @@ export function joinPolicy(policy: unknown, more: unknown): { readonly policy?: 
   if (checked.ok) return { policy: checked.value };
   const [{ field, detail } = { field: '', detail: '' }] = checked.errors;
   return { policy: undefined, policyError: `${field || 'it'} ${detail.split('; ')[0]}` };
+}
+
+/** The first conductors drop these from `progress` with each write, and would be answered with another write for ever. */
+export function splitProgress(text: string | undefined): { readonly progress?: string; readonly moreProgress?: object } {
+  const progress = parseProgress(text);
+  if (progress === undefined) return {};
+  const { watched, baselines, traces, unseenSince, broken, ...first } = progress;
+  const more = { watched, baselines, traces, unseenSince, broken };
+  return Object.values(more).some((value) => value !== undefined) ? { progress: formatProgress(first), moreProgress: more } : {};
+}
+
+/** If one part is damaged, both count as that: a soak must not go on without its baselines. */
+export function joinProgress(text: string | undefined, more: unknown): { readonly progress?: string | undefined } {
+  const first = more === undefined ? undefined : parseProgress(text);
+  if (first === undefined) return {};
+  const whole = isRecord(more) ? readProgress({ ...first, ...more }) : undefined;
+  return { progress: whole && formatProgress(whole) };
 }
