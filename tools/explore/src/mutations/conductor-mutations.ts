@@ -64,9 +64,9 @@ export const conductorMutations: readonly Mutation[] = [
     name: 'a conductor forgets a node that was not ready when it was deleted',
     breaks: 'lost',
     file: 'policy/watch.ts',
-    find: "state: isIll ? 'ill' : 'back'",
-    replace: "state: isIll && !isCanary ? 'ill' : 'back'",
-    shownBy: alone({ soak: true }, 'outage', 'deletion'),
+    find: "if (watch.state === 'waiting' ||",
+    replace: "if (watch.state === 'ill' || watch.state === 'worse' || watch.state === 'waiting' ||",
+    shownBy: alone({}, 'outage', 'deletion'),
   },
   {
     name: 'a conductor trusts a canary that disappeared during an outage',
