@@ -54,7 +54,7 @@ export async function applyDecision(decision: Decision, options: ApplyDecisionOp
   const remember: EvictionMemory['remember'] = (uid, outcome) => {
     options.evictions?.remember(uid, outcome);
     const answer = answerOf(outcome);
-    if (answer === undefined || answer.outcome === 'accepted') return;
+    if (answer.outcome === 'accepted') return;
     refusedEviction ??= {
       applied: false,
       reason: `eviction refused: ${answer.detail}`,

@@ -23,11 +23,7 @@ const drainOverAfterMilliseconds = 5 * 60 * 1000;
 export function createEvictionMemory(clock: () => Date = () => new Date()): EvictionMemory {
   const known = new Map<string, Remembered>();
   return {
-    remember: (uid, outcome) => {
-      const answer = answerOf(outcome);
-      if (answer === undefined) known.delete(uid);
-      else known.set(uid, remembered(answer, clock().getTime(), known.get(uid)));
-    },
+    remember: (uid, outcome) => void known.set(uid, remembered(answerOf(outcome), clock().getTime(), known.get(uid))),
     answers: (now = clock()) => {
       for (const [uid, answer] of known) {
         const idle = now.getTime() - Date.parse(answer.retryAt);
@@ -59,11 +55,12 @@ interface Answer {
   readonly seconds: number;
 }
 
-export function answerOf(result: EvictionOutcome): Answer | undefined {
+export function answerOf(result: EvictionOutcome): Answer {
   switch (result.outcome) {
     case 'gone':
     case 'replaced':
-      return undefined;
+      // A stale cache still shows the pod. Without an answer, the eviction would be repeated without a pause.
+      return { outcome: 'accepted', detail: 'it is gone already', seconds: acceptedRetrySeconds };
     case 'accepted':
       return { outcome: 'accepted', detail: 'eviction accepted', seconds: acceptedRetrySeconds };
     case 'blocked':

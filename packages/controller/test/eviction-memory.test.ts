@@ -40,13 +40,13 @@ describe('what is remembered of evictions', () => {
     expect([attempts, memory.answers()['a']?.attempts]).toEqual([[undefined, 1, 0], 1]);
   });
 
-  it('nothing of a pod that left, or that nobody asked for an hour', () => {
+  it('that a pod has left, which a stale cache does not show, and nothing after an hour', () => {
     let now = start;
     const memory = createEvictionMemory(() => new Date(now));
     memory.remember('a', blocked);
     memory.remember('b', blocked);
     memory.remember('a', { outcome: 'gone' });
-    expect(Object.keys(memory.answers(new Date(now)))).toEqual(['b']);
+    expect(memory.answers(new Date(now))).toMatchObject({ a: { detail: 'it is gone already' }, b: { outcome: 'blocked' } });
     now += 3_700_000;
     expect(memory.answers(new Date(now))).toEqual({});
   });
