@@ -25,7 +25,7 @@ export interface TestClusterOptions {
   readonly compactAfter?: number;
   /** Interval between watch bookmarks. Default: 60,000. */
   readonly bookmarkIntervalMilliseconds?: number;
-  /** Source of timestamps. Default: the system clock. */
+  /** Source of timestamps and of the `Date` header. Default: the system clock. */
   readonly now?: () => Date;
 }
 

@@ -7,6 +7,15 @@ import { cluster, configMap, configMaps, node, nodes, patch, pod, pods, send, wa
 const run = promisify(execFile);
 const packageFolder = new URL('..', import.meta.url);
 
+describe('the Date header', () => {
+  it.each([nodes, `${nodes}/missing`, `${nodes}?watch=true`])('follows the option now in the response to %s', async (path) => {
+    const server = await cluster({ now: () => new Date('2026-03-01T10:00:00.900Z') });
+    const response = await fetch(`${server.url}${path}`);
+    await response.body?.cancel();
+    expect(response.headers.get('date')).toBe('Sun, 01 Mar 2026 10:00:00 GMT');
+  });
+});
+
 describe('the audit hook', () => {
   it('tells every stored write with what was and what is', async () => {
     const server = await cluster({ now: () => new Date('2026-03-01T10:00:00Z') });

@@ -30,6 +30,7 @@ export interface HandlerParts {
 export async function handle(parts: HandlerParts, message: IncomingMessage, response: ServerResponse): Promise<void> {
   let answer: Answer | undefined;
   try {
+    response.setHeader('Date', parts.context.now().toUTCString());
     answer = await answerTo(parts, message, response);
   } catch (error) {
     if (parts.stopped.aborted) return;
