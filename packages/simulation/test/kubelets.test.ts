@@ -81,7 +81,7 @@ describe('a simulated kubelet', () => {
       status: { conditions: [{ type: 'Ready', status: status as 'True', lastTransitionTime }] },
     });
     const timeOf = (before: Node): unknown =>
-      nodeStatus(before, {}, facts, { now: '12:00', tellsDown: true }).status?.conditions?.[0]?.lastTransitionTime;
+      nodeStatus(before, {}, facts, { now: '12:00', tellsDown: true })?.conditions?.[0]?.lastTransitionTime;
     expect([timeOf({}), timeOf(ready('Unknown', '11:00')), timeOf(ready('True', '11:00'))]).toEqual(['12:00', '12:00', '11:00']);
   });
 
@@ -93,7 +93,7 @@ describe('a simulated kubelet', () => {
       featureGates: { NodeDeclaredFeatures: true },
     }).facts();
     const stale: Node = { status: { declaredFeatures: ['RestartAllContainersOnContainerExits'] } };
-    expect(nodeStatus(stale, {}, facts, { now: '12:00', tellsDown: true }).status?.declaredFeatures).toEqual([
+    expect(nodeStatus(stale, {}, facts, { now: '12:00', tellsDown: true })?.declaredFeatures).toEqual([
       'RestartAllContainersOnContainerExits',
     ]);
   });

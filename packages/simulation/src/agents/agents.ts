@@ -2,14 +2,17 @@ import { type Node, resources } from '@gardener-inplace/api';
 import { createInformer, type ReconcileResult, systemClock } from '@gardener-inplace/kube-runtime';
 import { attemptPatch, readiness, resultPatch } from '@gardener-inplace/state-machine';
 import { asInformers, startActor, type SimulationOptions, unlessGone, waking } from '../actor/actor.js';
-import type { HostFacts, MemoryHost } from '../kubelets/host.js';
+import type { HostFacts, MemoryHost, Reboot } from '../kubelets/host.js';
 import { demandGiven, isClient, isFunction, isLog } from '../actor/demand-given.js';
 
 export interface AgentsOptions extends SimulationOptions {
   /** Returns the host of a node. A node without one has no agent. */
   readonly hosts: (node: string) => MemoryHost | undefined;
-  /** Returns the host's state after the update, or the reason why the update fails. */
-  readonly update: (node: Node) => Partial<Omit<HostFacts, 'isUp' | 'bootID'>> | { readonly failure: string };
+  /**
+   * Returns the host's state after the update, or the reason why the update fails. `later` is for a fault that takes time to show.
+   * A host that is down reports nothing.
+   */
+  readonly update: (node: Node) => (Partial<Omit<HostFacts, 'bootID'>> & Pick<Reboot, 'later'>) | { readonly failure: string };
   /** Duration of the reboot. Default: 60,000. */
   readonly rebootMilliseconds?: number;
   /** Maximum number of nodes processed at the same time. Default: 8. */
@@ -34,7 +37,8 @@ export function startAgents(options: AgentsOptions, signal: AbortSignal): { read
     const { ready, result, vocabulary, target, claim = '', attempt } = readiness(node);
     if (!ready || result !== undefined) return;
     const wanted = update(node);
-    const { bootID } = await host.facts();
+    const { bootID, isUp } = await host.facts();
+    if (!isUp) return;
     const isBegun = attempt !== undefined && attempt.ended === undefined && attempt.target === target;
     if (!isBegun) {
       const begun = { ...(target === undefined ? {} : { target }), bootID, started: time() };
@@ -48,7 +52,8 @@ export function startAgents(options: AgentsOptions, signal: AbortSignal): { read
     }
     if (attempt.bootID !== bootID) return patch(name, resultPatch(node, vocabulary, { result: 'successful', attempt: ended }), abort);
     away.set(name, claim);
-    void host.reboot({ milliseconds: rebootMilliseconds, facts: wanted, clock, signal }).then(() => {
+    const { later, ...facts } = wanted;
+    void host.reboot({ milliseconds: rebootMilliseconds, facts, ...(later && { later }), clock, signal }).then(() => {
       away.delete(name);
       actor.wake(name);
     });

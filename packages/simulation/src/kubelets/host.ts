@@ -1,8 +1,9 @@
+import type { Pod, Taint } from '@gardener-inplace/api';
 import { type Clock, sleep, systemClock } from '@gardener-inplace/kube-runtime';
 
 /** The state of the machine that a kubelet runs on. */
 export interface HostFacts {
-  /** False while the machine reboots. */
+  /** False while the machine reboots, or after it has died. */
   readonly isUp: boolean;
   readonly bootID: string;
   /** `PRETTY_NAME` of the os-release file. */
@@ -12,6 +13,18 @@ export interface HostFacts {
   readonly featureGates?: Readonly<Record<string, boolean>>;
   readonly runtimeFeatures?: Readonly<Record<string, boolean>>;
   readonly cpuManagerPolicy?: string;
+  /** Entries of the Node's `status.allocatable`, as in `{ 'nvidia.com/gpu': '0' }`. They override those given to `join`. */
+  readonly allocatable?: Readonly<Record<string, string>>;
+  /** Node conditions besides `Ready`, as in `{ KernelDeadlock: true }`. One that is no longer listed keeps its last status. */
+  readonly conditions?: Readonly<Record<string, boolean>>;
+  /** Taints that a health monitor keeps on the Node while they are listed. They evict no pods. */
+  readonly taints?: readonly Taint[];
+  /**
+   * How a pod runs on this host. `rejected` fails it with UnexpectedAdmissionError. `unready` fails its readiness probe. With
+   * `crash-looping` its containers exit with 1 every five minutes. With `completing` they exit with 0 every ten, and the pod stays
+   * ready. Default: `healthy`.
+   */
+  readonly podBehavior?: (pod: Pod) => 'healthy' | 'rejected' | 'unready' | 'crash-looping' | 'completing';
 }
 
 /** The machine that a simulated kubelet runs on. */
@@ -25,8 +38,10 @@ export interface Host {
 export interface Reboot {
   /** Duration of the reboot. Default: 60,000. */
   readonly milliseconds?: number;
-  /** What has changed after the reboot. */
-  readonly facts?: Partial<Omit<HostFacts, 'isUp' | 'bootID'>>;
+  /** What has changed after the reboot. With `isUp: false` the host does not come back. */
+  readonly facts?: Partial<Omit<HostFacts, 'bootID'>>;
+  /** What changes so many milliseconds after the reboot, unless the host reboots again first. Default: nothing. */
+  readonly later?: { readonly milliseconds: number; readonly facts: Partial<Omit<HostFacts, 'bootID'>> };
   /** Default: the system clock. */
   readonly clock?: Clock;
   readonly signal?: AbortSignal;
@@ -35,7 +50,7 @@ export interface Reboot {
 /** An in-memory host, for tests and large simulations. */
 export interface MemoryHost extends Host {
   change(facts: Partial<HostFacts>): void;
-  /** Resolves when the host is up again. If the signal aborts, the host stays down. */
+  /** Resolves when the reboot is over. If the signal aborts, the host stays down. */
   reboot(reboot?: Reboot): Promise<void>;
 }
 
@@ -46,6 +61,7 @@ export interface MemoryHost extends Host {
 export function memoryHost(start: Partial<HostFacts> & Pick<HostFacts, 'osImage' | 'kubeletVersion'>): MemoryHost {
   let current: HostFacts = { isUp: true, bootID: 'boot-1', ...start };
   let boots = 1;
+  let reboots = 0;
   const listeners = new Set<() => void>();
   const change = (facts: Partial<HostFacts>): void => {
     current = { ...current, ...facts };
@@ -58,12 +74,17 @@ export function memoryHost(start: Partial<HostFacts> & Pick<HostFacts, 'osImage'
       return () => void listeners.delete(listener);
     },
     change,
-    reboot: async ({ milliseconds = 60_000, facts, clock = systemClock, signal } = {}) => {
+    reboot: async ({ milliseconds = 60_000, facts, later, clock = systemClock, signal } = {}) => {
+      const reboot = (reboots += 1);
       change({ isUp: false });
       await sleep(clock, milliseconds, signal);
       if (signal?.aborted) return;
       boots += 1;
-      change({ ...facts, isUp: true, bootID: `boot-${boots}` });
+      change({ ...facts, isUp: facts?.isUp ?? true, bootID: `boot-${boots}` });
+      if (later === undefined) return;
+      void sleep(clock, later.milliseconds, signal).then(() => {
+        if (reboot === reboots && !signal?.aborted) change(later.facts);
+      });
     },
   };
 }

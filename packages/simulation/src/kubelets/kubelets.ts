@@ -1,9 +1,9 @@
-import { type Node, type Pod, resources } from '@gardener-inplace/api';
+import { type Node, type Pod, resources, type Taint } from '@gardener-inplace/api';
 import { createInformer, type ReconcileResult, systemClock } from '@gardener-inplace/kube-runtime';
 import { type Actor, asInformers, startActor, type SimulationOptions, unlessGone, unlessThere, waking } from '../actor/actor.js';
 import type { Host, HostFacts } from './host.js';
 import { type LeaseTimes, renewLeases, usualLeaseTimes } from './leases.js';
-import { nodeStatus, registration } from './node-status.js';
+import { nodeStatus, nodeTaints, registration } from './node-status.js';
 import { createSightings, runPods, type Sightings } from './run-pods.js';
 import { demandGiven, isClient, isLog } from '../actor/demand-given.js';
 
@@ -39,10 +39,13 @@ interface Seat {
   readonly host: Host;
   readonly sightings: Sightings;
   readonly unhook: (() => void) | undefined;
+  hasRegistered: boolean;
+  /** The host's taints as last seen on the Node, so that they can be removed again. */
+  taints: readonly Taint[];
 }
 
 /**
- * Starts the simulated kubelets. Add nodes with `join`.
+ * Starts the simulated kubelets. Add nodes with `join`. A Node that is deleted registers again once its host is up.
  * @example startKubelets({ client, log }, signal).join(node, memoryHost({ osImage: 'Garden Linux 1592.1.0', kubeletVersion: '1.35.4' }));
  */
 export function startKubelets(options: KubeletsOptions, signal: AbortSignal): Kubelets {
@@ -59,25 +62,24 @@ export function startKubelets(options: KubeletsOptions, signal: AbortSignal): Ku
     const hasLeft = (): boolean => seats.get(name) !== seat;
     const facts = await seat.host.facts();
     if (hasLeft()) return;
+    if (seat.hasRegistered && !facts.isUp && nodes.get(name) === undefined) return;
     const node = nodes.get(name) ?? (await register(seat, facts, abort));
     if (hasLeft()) return;
     if (node === undefined) return { againAfterMilliseconds: 50 };
-    const change = nodeStatus(node, seat.manifest, facts, { now: new Date(clock.now()).toISOString(), tellsDown });
-    if (change.status !== undefined) {
-      await client.patch(
-        resources.nodes,
-        { name },
-        { type: 'strategic', body: { status: change.status } },
-        { signal: abort, subresource: 'status' },
-      );
+    seat.hasRegistered = true;
+    const status = nodeStatus(node, seat.manifest, facts, { now: new Date(clock.now()).toISOString(), tellsDown });
+    const taints = facts.isUp ? nodeTaints(node, facts.taints ?? [], seat.taints) : undefined;
+    if (status !== undefined) {
+      await client.patch(resources.nodes, { name }, { type: 'strategic', body: { status } }, { signal: abort, subresource: 'status' });
     }
     if (hasLeft()) return;
-    if (change.taints !== undefined) {
-      const body = { metadata: { resourceVersion: node.metadata?.resourceVersion }, spec: { taints: change.taints } };
-      if (change.status === undefined) await client.patch(resources.nodes, { name }, { type: 'merge', body }, { signal: abort });
+    if (taints !== undefined) {
+      const body = { metadata: { resourceVersion: node.metadata?.resourceVersion }, spec: { taints } };
+      if (status === undefined) await client.patch(resources.nodes, { name }, { type: 'merge', body }, { signal: abort });
       else return { againAfterMilliseconds: 10 };
     }
     if (!facts.isUp || hasLeft()) return;
+    seat.taints = facts.taints ?? [];
     const { sightings } = seat;
     return runPods(
       { client, pods: pods.byIndex('node', name), facts, podStartMilliseconds, podStopMilliseconds, now: clock.now(), sightings },
@@ -108,7 +110,8 @@ export function startKubelets(options: KubeletsOptions, signal: AbortSignal): Ku
     join: (manifest, host) => {
       const name = manifest.metadata?.name ?? '';
       seats.get(name)?.unhook?.();
-      seats.set(name, { manifest, host, sightings: createSightings(), unhook: host.onChange?.(() => actor.wake(name)) });
+      const unhook = host.onChange?.(() => actor.wake(name));
+      seats.set(name, { manifest, host, sightings: createSightings(), unhook, hasRegistered: false, taints: [] });
       actor.wake(name);
     },
     restart: actor.wake,

@@ -10,10 +10,13 @@ export interface NodeLifecycleOptions extends SimulationOptions {
 }
 
 const unreachable = 'node.kubernetes.io/unreachable';
+/** @source Kubernetes, `quarantineTime` of the pod garbage collector */
+const quarantineMilliseconds = 40_000;
 
 /**
  * Simulates the node lifecycle controller. When a node's Lease expires, its readiness becomes Unknown, it is tainted as unreachable,
- * and its pods become not ready. Nodes without a Lease are ignored. Not needed if kube-controller-manager runs.
+ * and its pods become not ready. Nodes without a Lease are ignored. The pods of a deleted Node are removed unless it is back within
+ * 40 s. Not needed if kube-controller-manager runs.
  * @source Kubernetes, `--node-monitor-grace-period`
  */
 export function startNodeLifecycle(options: NodeLifecycleOptions, signal: AbortSignal): { readonly stopped: Promise<void> } {
@@ -24,6 +27,7 @@ export function startNodeLifecycle(options: NodeLifecycleOptions, signal: AbortS
   const pods = createInformer<Pod>(client, resources.pods, { indexers: { node: (pod) => [pod.spec?.nodeName ?? ''] } });
   /** When a kubelet was last seen to write, by our own clock: those of other machines are not to be trusted. */
   const seen = new Map<string, { readonly renewTime: string | undefined; readonly readySince: string | undefined; readonly at: number }>();
+  const deletedAt = new Map<string, number>();
 
   /** Since the lease was renewed, or the kubelet said that it is ready. Undefined without a lease. */
   const quietMilliseconds = (name: string): number | undefined => {
@@ -40,12 +44,26 @@ export function startNodeLifecycle(options: NodeLifecycleOptions, signal: AbortS
   const reconcile = async (name: string, abort: AbortSignal): Promise<ReconcileResult> => {
     const node = nodes.get(name);
     const quiet = quietMilliseconds(name);
-    if (node === undefined) return void seen.delete(name);
+    if (node === undefined) return collectPods(name, abort);
+    deletedAt.delete(name);
     if (quiet === undefined) return;
     const rest = graceSeconds * 1000 - quiet;
     if (rest <= 0) return declareLost(node, abort);
     if (readinessOf(node) === 'True') await setTaint(node, false, abort);
     return { againAfterMilliseconds: rest };
+  };
+
+  const collectPods = async (name: string, abort: AbortSignal): Promise<ReconcileResult> => {
+    seen.delete(name);
+    const since = deletedAt.get(name);
+    if (since === undefined) return;
+    const rest = since + quarantineMilliseconds - clock.monotonic();
+    if (rest > 0) return { againAfterMilliseconds: rest };
+    for (const { metadata: { namespace, name: pod = '', uid } = {} } of pods.byIndex('node', name)) {
+      const options = { signal: abort, preconditions: { uid }, gracePeriodSeconds: 0 };
+      await unlessGone(client.delete(resources.pods, { namespace, name: pod }, options));
+    }
+    deletedAt.delete(name);
   };
 
   const declareLost = async (node: Node, abort: AbortSignal): Promise<void> => {
@@ -75,7 +93,11 @@ export function startNodeLifecycle(options: NodeLifecycleOptions, signal: AbortS
 
   const actor = startActor({ name: 'node-lifecycle', informers: asInformers(nodes, leases, pods), reconcile, log, clock }, signal);
   const wake = ({ metadata }: Node | NodeLease): void => actor.wake(metadata?.name ?? '');
-  nodes.onChange({ added: wake, updated: wake, deleted: wake });
+  const deleted = (node: Node): void => {
+    deletedAt.set(node.metadata?.name ?? '', clock.monotonic());
+    wake(node);
+  };
+  nodes.onChange({ added: wake, updated: wake, deleted });
   leases.onChange({ added: wake, updated: wake });
   return { stopped: actor.stopped };
 }

@@ -1,4 +1,4 @@
-import type { Condition, Node, NodeStatus, Taint } from '@gardener-inplace/api';
+import { compareQuantities, type Condition, type Node, type NodeStatus, type Taint } from '@gardener-inplace/api';
 import { defaultGates, discover, isMechanismOn, releaseOf, reportedFeatures } from '@gardener-inplace/declared-features';
 import type { HostFacts } from './host.js';
 
@@ -13,12 +13,6 @@ export const registration = ({ metadata, spec }: Node, facts: HostFacts): Node =
   status: { nodeInfo: nodeInfoOf(facts) },
 });
 
-export interface NodeChange {
-  /** Undefined where the node says it already. */
-  readonly status: NodeStatus | undefined;
-  readonly taints: readonly Taint[] | undefined;
-}
-
 export interface Moment {
   /** RFC 3339. */
   readonly now: string;
@@ -26,35 +20,39 @@ export interface Moment {
   readonly tellsDown: boolean;
 }
 
-/**
- * What a kubelet, and the node life cycle controller for it, would change on the node now.
- */
-export function nodeStatus(node: Node, manifest: Node, facts: HostFacts, { now, tellsDown }: Moment): NodeChange {
-  if (!facts.isUp && !tellsDown) return { status: undefined, taints: undefined };
+/** The patch that a kubelet, or the node lifecycle controller for it, would send now. Undefined if the status is up to date. */
+export function nodeStatus(node: Node, manifest: Node, facts: HostFacts, { now, tellsDown }: Moment): NodeStatus | undefined {
+  if (!facts.isUp && !tellsDown) return undefined;
   const before = node.status ?? {};
+  const present = ({ type }: Condition) => before.conditions?.find((condition) => condition.type === type);
+  const isPresent = (condition: Condition): boolean => present(condition)?.status === condition.status;
+  const conditions = [readyCondition(facts), ...(facts.isUp ? problemConditions(facts) : [])].map((condition) => ({
+    ...condition,
+    lastTransitionTime: (isPresent(condition) ? present(condition)?.lastTransitionTime : undefined) ?? now,
+  }));
   const declared = facts.isUp ? declaredBy(facts, before.declaredFeatures) : before.declaredFeatures;
   const info = nodeInfoOf(facts);
-  const present = before.conditions?.find(({ type }) => type === 'Ready');
-  const wantedReady = readyCondition(facts);
-  const lastTransitionTime = present?.status === wantedReady.status ? (present.lastTransitionTime ?? now) : now;
-  const ready: Condition = { ...wantedReady, lastTransitionTime };
-  const isSame =
-    present?.status === ready.status && (!facts.isUp || (sameText(before.nodeInfo, info) && sameList(before.declaredFeatures, declared)));
-  const taints = node.spec?.taints ?? [];
-  const wanted = facts.isUp ? taints.filter(({ key }) => key !== notReadyTaint) : taints;
-  const { capacity, allocatable, addresses } = manifest.status ?? {};
+  const { capacity, addresses } = manifest.status ?? {};
+  const allocatable = facts.allocatable ? { ...manifest.status?.allocatable, ...facts.allocatable } : manifest.status?.allocatable;
+  const isReported =
+    sameText(before.nodeInfo, info) && sameList(before.declaredFeatures, declared) && sameQuantities(before.allocatable, facts.allocatable);
+  if (conditions.every(isPresent) && (!facts.isUp || isReported)) return undefined;
   return {
-    status: isSame
-      ? undefined
-      : {
-          conditions: [ready],
-          ...(facts.isUp ? { nodeInfo: info, ...(declared === undefined ? {} : { declaredFeatures: declared }) } : {}),
-          ...(addresses === undefined ? {} : { addresses }),
-          ...(capacity === undefined ? {} : { capacity }),
-          ...(allocatable === undefined ? {} : { allocatable }),
-        },
-    taints: wanted.length === taints.length ? undefined : wanted,
+    conditions,
+    ...(facts.isUp ? { nodeInfo: info, ...(declared === undefined ? {} : { declaredFeatures: declared }) } : {}),
+    ...(addresses === undefined ? {} : { addresses }),
+    ...(capacity === undefined ? {} : { capacity }),
+    ...(allocatable === undefined ? {} : { allocatable }),
   };
+}
+
+/** The taints of a node whose host is up and has gone from the taints `earlier` to `wanted`. Undefined if the node has them. */
+export function nodeTaints(node: Node, wanted: readonly Taint[], earlier: readonly Taint[]): readonly Taint[] | undefined {
+  const isIn = (list: readonly Taint[], { key, effect }: Taint): boolean => list.some((each) => each.key === key && each.effect === effect);
+  const present = node.spec?.taints ?? [];
+  const kept = present.filter((taint) => isIn(wanted, taint) || !(taint.key === notReadyTaint || isIn(earlier, taint)));
+  const added = wanted.filter((taint) => !isIn(present, taint));
+  return kept.length === present.length && added.length === 0 ? undefined : [...kept, ...added];
 }
 
 /** Gates that decide what the kubelet declares: those of its release, then its own settings. */
@@ -78,6 +76,9 @@ const readyCondition = ({ isUp }: HostFacts) =>
     ? ({ type: 'Ready', status: 'True', reason: 'KubeletReady', message: 'the kubelet says that it is ready' } as const)
     : ({ type: 'Ready', status: 'Unknown', reason: 'NodeStatusUnknown', message: 'the kubelet has stopped reporting' } as const);
 
+const problemConditions = ({ conditions = {} }: HostFacts): readonly Condition[] =>
+  Object.entries(conditions).map(([type, isTrue]) => ({ type, status: isTrue ? 'True' : 'False', reason: isTrue ? type : `No${type}` }));
+
 const nodeInfoOf = ({ bootID, osImage, kubeletVersion }: HostFacts) => ({
   bootID,
   osImage,
@@ -89,3 +90,10 @@ const sameText = (a: object | undefined, b: object): boolean =>
 
 const sameList = (a: readonly string[] | undefined, b: readonly string[] | undefined): boolean =>
   (a ?? []).join('\n') === (b ?? []).join('\n');
+
+/** A real API server rewrites `1024Mi` as `1Gi`. */
+const sameQuantities = (present: NodeStatus['allocatable'], wanted: NodeStatus['allocatable'] = {}): boolean =>
+  Object.entries(wanted).every(([name, quantity]) => {
+    const order = compareQuantities(present?.[name] ?? '', quantity);
+    return order.ok ? order.value === 0 : present?.[name] === quantity;
+  });

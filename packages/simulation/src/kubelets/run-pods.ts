@@ -4,6 +4,7 @@ import type { KubeClient, ReconcileResult } from '@gardener-inplace/kube-runtime
 import { unlessGone } from '../actor/actor.js';
 import type { HostFacts } from './host.js';
 import { declaredBy } from './node-status.js';
+import { rejectedStatus, runningStatus } from './pod-status.js';
 
 export interface RunPods {
   readonly client: KubeClient;
@@ -74,31 +75,15 @@ async function runPod(
     ...(facts.featureGates === undefined ? {} : { featureGates: facts.featureGates }),
     declaredFeatures: declaredBy(facts),
   });
-  if (!admission.admit) {
-    await unlessGone(
-      client.patch(resources.pods, at, { type: 'merge', body: { status: admission.status } }, { signal, subresource: 'status' }),
-    );
-    return undefined;
-  }
-  const isReady = pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
-  if (phase === 'Running' && isReady) return undefined;
+  const behavior = facts.podBehavior?.(pod) ?? 'healthy';
+  const report = (type: 'merge' | 'strategic', status: object) =>
+    unlessGone(client.patch(resources.pods, at, { type, body: { status } }, { signal, subresource: 'status' }));
+  if (!admission.admit) return void (await report('merge', admission.status));
+  if (behavior === 'rejected') return void (await report('strategic', rejectedStatus(pod, now)));
+  const { status, dueMilliseconds } = runningStatus(pod, behavior, now);
+  if (status === undefined) return dueMilliseconds;
   const rest = podStartMilliseconds - (now - sightings.firstSeen(uid, 'arriving', now));
   if (rest > 0) return rest;
-  const startTime = pod.status?.startTime ?? new Date(now).toISOString();
-  const conditions = ['Ready', 'ContainersReady', 'Initialized', 'PodScheduled'].map((type) => ({
-    type,
-    status: 'True',
-    reason: null,
-    message: null,
-    lastTransitionTime: new Date(now).toISOString(),
-  }));
-  await unlessGone(
-    client.patch(
-      resources.pods,
-      at,
-      { type: 'strategic', body: { status: { phase: 'Running', startTime, conditions } } },
-      { signal, subresource: 'status' },
-    ),
-  );
+  await report('strategic', status);
   return undefined;
 }

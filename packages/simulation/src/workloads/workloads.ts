@@ -1,6 +1,7 @@
 import { type LabelSelector, type Node, type ObjectMeta, type Pod, type PodSpec, resources } from '@gardener-inplace/api';
-import { createInformer, keyOf, type ReconcileResult } from '@gardener-inplace/kube-runtime';
+import { createInformer, keyOf, type ReconcileResult, systemClock } from '@gardener-inplace/kube-runtime';
 import { asInformers, startActor, type SimulationOptions, unlessGone, waking } from '../actor/actor.js';
+import { createFailedPodBackoff } from './failed-pods.js';
 import { createUnseenPods } from './unseen-pods.js';
 import { demandGiven, isClient, isLog } from '../actor/demand-given.js';
 
@@ -18,10 +19,10 @@ export interface Workload {
 
 export type WorkloadsOptions = SimulationOptions;
 
-/** Creates and replaces the pods of Deployments (without ReplicaSets) and DaemonSets. */
+/** Creates and replaces the pods of Deployments (without ReplicaSets) and DaemonSets. Repeated failures are backed off. */
 export function startWorkloads(options: WorkloadsOptions, signal: AbortSignal): { readonly stopped: Promise<void> } {
   demandGiven('startWorkloads', options, { client: isClient, log: isLog }, signal);
-  const { client, log, clock } = options;
+  const { client, log, clock = systemClock } = options;
   const deployments = createInformer<Workload>(client, resources.deployments);
   const daemonSets = createInformer<Workload>(client, resources.daemonSets);
   const nodes = createInformer<Node>(client, resources.nodes);
@@ -29,12 +30,15 @@ export function startWorkloads(options: WorkloadsOptions, signal: AbortSignal): 
     indexers: { owner: (pod) => (pod.metadata?.ownerReferences ?? []).map(({ uid }) => uid) },
   });
   const unseen = createUnseenPods(client, (key) => pods.get(key));
+  const backoff = createFailedPodBackoff(clock);
 
-  const podsOf = (workload: Workload): readonly Pod[] =>
-    pods
-      .byIndex('owner', workload.metadata?.uid ?? '')
-      .filter(({ metadata, status }) => metadata?.deletionTimestamp === undefined && status?.phase !== 'Failed');
+  const ownedBy = (workload: Workload): readonly Pod[] =>
+    pods.byIndex('owner', workload.metadata?.uid ?? '').filter(({ metadata }) => metadata?.deletionTimestamp === undefined);
+  const isSpent = (pod: Pod): boolean => pod.status?.phase === 'Failed' && backoff.remaining(pod) === 0;
+  const podsOf = (workload: Workload): readonly Pod[] => ownedBy(workload).filter((pod) => !isSpent(pod));
 
+  const remove = ({ metadata: { namespace, name = '', uid } = {} }: Pod, abort: AbortSignal): Promise<unknown> =>
+    unlessGone(client.delete(resources.pods, { namespace, name }, { signal: abort, preconditions: { uid } }));
   const create = (workload: Workload, nodeName: string | undefined, abort: AbortSignal): Promise<void> =>
     unseen.track(workload.metadata?.uid ?? '', client.create<Pod>(resources.pods, podFrom(workload, nodeName), { signal: abort }));
 
@@ -42,19 +46,11 @@ export function startWorkloads(options: WorkloadsOptions, signal: AbortSignal): 
     const missing = (deployment.spec?.replicas ?? 1) - podsOf(deployment).length;
     await Promise.all(Array.from({ length: Math.max(0, missing) }, () => create(deployment, undefined, abort)));
     const surplus = podsOf(deployment).slice(0, Math.max(0, -missing));
-    await Promise.all(
-      surplus.map(({ metadata }) =>
-        unlessGone(
-          client.delete(
-            resources.pods,
-            { namespace: metadata?.namespace, name: metadata?.name ?? '' },
-            { signal: abort, preconditions: { uid: metadata?.uid } },
-          ),
-        ),
-      ),
-    );
+    await Promise.all(surplus.map((pod) => remove(pod, abort)));
   };
   const reconcileDaemonSet = async (daemonSet: Workload, abort: AbortSignal): Promise<void> => {
+    const spent = ownedBy(daemonSet).filter(isSpent);
+    await Promise.all(spent.map((pod) => remove(pod, abort)));
     const served = new Set(podsOf(daemonSet).map(({ spec }) => spec?.nodeName));
     const lacking = nodes.list().filter((node) => isReady(node) && !served.has(node.metadata?.name));
     await Promise.all(lacking.map((node) => create(daemonSet, node.metadata?.name, abort)));
@@ -65,7 +61,9 @@ export function startWorkloads(options: WorkloadsOptions, signal: AbortSignal): 
     const workload = (kind === 'Deployment' ? deployments : daemonSets).get(rest.join('|'));
     if (workload === undefined || workload.metadata?.deletionTimestamp !== undefined) return;
     if (await unseen.hasAny(workload.metadata?.uid ?? '', abort)) return { againAfterMilliseconds: 20 };
+    const wait = ownedBy(workload).reduce((least, pod) => Math.min(least, backoff.remaining(pod) || Infinity), Infinity);
     await (kind === 'Deployment' ? reconcileDeployment(workload, abort) : reconcileDaemonSet(workload, abort));
+    return wait === Infinity ? undefined : { againAfterMilliseconds: wait };
   };
 
   const actor = startActor(
@@ -83,6 +81,7 @@ export function startWorkloads(options: WorkloadsOptions, signal: AbortSignal): 
     updated: wakeOwners,
     deleted: (pod) => {
       unseen.forget(pod.metadata?.uid ?? '');
+      backoff.forget(pod.metadata?.uid ?? '');
       wakeOwners(pod);
     },
   });
