@@ -246,6 +246,12 @@ status:
     cpu: '128'
     memory: 2Ti
     pods: '110'
+    nvidia.com/gpu: '8'
+  allocatable:
+    cpu: '128'
+    memory: 2Ti
+    pods: '110'
+    nvidia.com/gpu: '8'
 ---
 apiVersion: v1
 kind: Node
@@ -265,6 +271,12 @@ status:
     cpu: '128'
     memory: 2Ti
     pods: '110'
+    nvidia.com/gpu: '8'
+  allocatable:
+    cpu: '128'
+    memory: 2Ti
+    pods: '110'
+    nvidia.com/gpu: '8'
 ---
 apiVersion: v1
 kind: Node
@@ -284,3 +296,9 @@ status:
     cpu: '128'
     memory: 2Ti
     pods: '110'
+    nvidia.com/gpu: '8'
+  allocatable:
+    cpu: '128'
+    memory: 2Ti
+    pods: '110'
+    nvidia.com/gpu: '8'

@@ -52,7 +52,7 @@ function showLive(screen: Screen, lines: readonly string[]): string {
   return lines.join('\n');
 }
 
-const expect = (holds: boolean, where: string, detail: string): void => {
+export const expect = (holds: boolean, where: string, detail: string): void => {
   if (!holds)
     throw new QuickstartProblem('NOT_OBSERVED', {
       where,

@@ -48,6 +48,7 @@ export interface LandscapeOptions {
   readonly keep: boolean;
   /** Gets a copy of the logs at the end. */
   readonly logs?: string | undefined;
+  readonly imageWithoutGPUs?: MachineOptions['imageWithoutGPUs'];
   readonly undo: Undo;
 }
 
@@ -81,7 +82,7 @@ export async function startLandscape(options: LandscapeOptions): Promise<Landsca
   }
 }
 
-async function startAll({ ground, manifests, machinePrograms, keep, logs, undo }: LandscapeOptions): Promise<Landscape> {
+async function startAll({ ground, manifests, machinePrograms, keep, logs, imageWithoutGPUs, undo }: LandscapeOptions): Promise<Landscape> {
   // Made at once: an interruption finds either no directory, or one that is undone.
   const directory = mkdtempSync(join(tmpdir(), 'gardener-inplace-'));
   await undo.add(() => (keep ? undefined : rm(directory, { recursive: true, force: true, maxRetries: 5 })));
@@ -104,7 +105,7 @@ async function startAll({ ground, manifests, machinePrograms, keep, logs, undo }
   const stopping = new AbortController();
   const kubelets = startKubelets({ client: actors, log }, stopping.signal);
   const agent = ownAgent({ ground, healthURL: health.url, systemctl: join(machinePrograms, 'systemctl') });
-  const fixed = { kubelets, programs, agent };
+  const fixed = { kubelets, programs, agent, imageWithoutGPUs };
   for (const machine of machinesOf(manifests, directory, { ...fixed, onFailure: (error) => log.error({ err: error }, 'Machine failed') }))
     machines.set(machine.node.metadata?.name ?? '', machine);
   const standIns: { readonly stopped: Promise<void> }[] = [kubelets];

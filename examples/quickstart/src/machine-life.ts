@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Node } from '@gardener-inplace/api';
 import type { Host, HostFacts } from '@gardener-inplace/simulation';
 import type { MachineOptions } from './machine-options.js';
+import { gpuResource, gpusOf } from './manifests/pools.js';
 import type { Program } from './programs.js';
 
 export interface LifeOptions extends MachineOptions {
@@ -58,12 +59,14 @@ export function startLife(options: LifeOptions): Life {
     const paths = ['opt/bin/kubelet', 'run/boot-id', 'etc/os-release', 'var/lib/kubelet/config/kubelet'];
     const [kubelet = '', bootID = '', release = '', config = ''] = await Promise.all(paths.map(text));
     if (isOver || kubelet.trim() === '') return;
+    const losesGPUs = gpusOf(node) > 0 && release.split('\n').some((line) => line === `VERSION_ID=${options.imageWithoutGPUs}`);
     facts = {
       isUp: true,
       bootID: bootID.trim(),
       osImage: /^PRETTY_NAME="(.*)"$/m.exec(release)?.[1] ?? '',
       kubeletVersion: kubelet.trim(),
       featureGates: gatesIn(config),
+      ...(losesGPUs && { allocatable: { [gpuResource]: '0' } }),
     };
     if (hasJoined) kubelets.restart(name);
     else kubelets.join(node, host);

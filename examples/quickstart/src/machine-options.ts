@@ -9,6 +9,8 @@ export interface MachineOptions {
   readonly root: string;
   /** Version of the operating system it comes with. */
   readonly osVersion: string;
+  /** A version of the operating system under which the machine offers no GPUs. Default: none. */
+  readonly imageWithoutGPUs?: string | undefined;
   readonly kubelets: Kubelets;
   readonly programs: Programs;
   readonly agent: MachineAgent;

@@ -5,6 +5,7 @@ import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { createObserver } from '@gardener-inplace/simulation';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { admit, comeToRest, comeUp, refuse, rollAutomatic, selectByHand, showPath, type Stage } from './acts.js';
+import { stopBadImage } from './bad-image.js';
 import { close } from './closing.js';
 import { interruption } from './interruption.js';
 import { startLandscape } from './landscape.js';
@@ -14,12 +15,13 @@ import { describeProblem, QuickstartProblem } from './problem.js';
 import { createScreen } from './screen.js';
 import { createPhaseLog, writeTimeline } from './timeline.js';
 import { createUndo, type Undo } from './undo.js';
+import { badImage } from './versions.js';
 import { createViews } from './views.js';
 
 const usage = `usage: npm start -- [--manifests DIRECTORY] [--timeline FILE] [--keep]
        gardener-inplace [the same options]
 
-Changes a Shoot and updates its nodes in place, on an in-memory API server.
+Changes a Shoot and updates its nodes in place, on an in-memory API server. Then it tries a bad image, which is stopped.
   --manifests  directory with cloudprofile.yaml, shoot.yaml, nodes.yaml and workloads.yaml
   --timeline   HTML file for the rollout's timeline (default: ~/.cache/gardener-inplace/timeline.html)
   --keep       keep the machines' files and the logs`;
@@ -48,7 +50,8 @@ async function run({ directory, keep, timeline }: Options, undo: Undo): Promise<
   const ground = { server: cluster.url, kubeconfig: () => cluster.kubeconfig() };
   // CI names a folder, and keeps it if the run fails.
   const logs = process.env['GARDENER_INPLACE_LOGS'] || undefined;
-  const landscape = await startLandscape({ ground, manifests, machinePrograms: join(home, 'machine'), keep, logs, undo });
+  const machinePrograms = join(home, 'machine');
+  const landscape = await startLandscape({ ground, manifests, machinePrograms, keep, logs, imageWithoutGPUs: badImage, undo });
   const views = createViews((resource) => cluster.store.list(resource));
   const stage: Stage = { cluster, observer, landscape, manifests, screen, views };
   if (keep) screen.line(`files and logs are in ${landscape.directory}`);
@@ -62,6 +65,7 @@ async function run({ directory, keep, timeline }: Options, undo: Undo): Promise<
   close(stage);
   const timelines = [phases.timeline(automatic, views.report(automatic).budget.maxUnavailable), phases.timeline(manual, undefined)];
   screen.line(`open the timeline in a browser: ${await writeTimeline(timelines, timeline)}`);
+  await stopBadImage(stage);
   screen.line(`done after ${((Date.now() - started) / 1000).toFixed(1)} s`);
 }
 

@@ -11,6 +11,9 @@ export const wanted: Versions = { kubernetes: '1.36.2', image: '1592.4.0' };
 /** A Kubernetes version that can't be reached in one step. */
 export const skipping = '1.37.0';
 
+/** The image of the last act. It lacks the GPU driver. */
+export const badImage = '1877.2.0';
+
 /** The same Shoot with other versions, the image in every pool. */
 export const withVersions = (shoot: Shoot, { kubernetes, image }: Versions): Shoot => ({
   ...shoot,

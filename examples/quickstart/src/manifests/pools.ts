@@ -1,10 +1,15 @@
-import type { Shoot, ShootWorker } from '@gardener-inplace/api';
+import type { Node, Shoot, ShootWorker } from '@gardener-inplace/api';
 import { QuickstartProblem } from '../problem.js';
 
 export const automatic = 'workers';
 export const manual = 'gpu';
 /** The controller is killed once this many nodes of the automatic pool are updated. */
 export const restartAfter = 4;
+
+export const gpuResource = 'nvidia.com/gpu';
+
+/** How many GPUs a node offers to pods. */
+export const gpusOf = ({ status }: Node): number => Number(status?.allocatable?.[gpuResource] ?? 0);
 
 /** The pools of the example's Shoot. */
 export const poolsOf = ({ shoot }: { readonly shoot: Shoot }): readonly ShootWorker[] => shoot.spec.provider.workers ?? [];
