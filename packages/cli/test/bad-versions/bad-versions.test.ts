@@ -1,0 +1,22 @@
+import { describe, it } from '@jest/globals';
+import { play } from './play.js';
+import { storyOf, versions } from './story.js';
+
+const first = Number(process.env['ROLLOUT_SEED'] ?? 0);
+const count = Number(process.env['ROLLOUT_SEEDS'] ?? (process.env['ROLLOUT_SEED'] === undefined ? versions.length : 1));
+
+const cases = Array.from({ length: count }, (_, index) => {
+  const { isBad, name } = storyOf(first + index).version;
+  return [isBad ? 'stops at the canary' : 'finishes', name, first + index] as const;
+});
+
+describe.each(['controller', 'conductor'] as const)('despite kills, outages, deleted nodes and wrong clocks, the %s', (planner) => {
+  it.each(cases)('%s if the new version %s (seed %i)', async (_outcome, _name, seed) => {
+    const story = storyOf(seed);
+    const { violation, log } = await play(planner, story);
+    if (violation === undefined) return;
+    const replay = `ROLLOUT_SEED=${seed} npm run jest -- cli/test/bad-versions -t 'the ${planner}'`;
+    const given = JSON.stringify({ ...story, version: story.version.name });
+    throw new Error([violation, `Replay: ${replay}`, `Story: ${given}`, 'Minute  Event', ...log].join('\n'));
+  });
+});

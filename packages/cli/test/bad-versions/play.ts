@@ -1,0 +1,190 @@
+import { type Machine, type MachineDeployment, marks, type Node, resources } from '@gardener-inplace/api';
+import { isKubeError } from '@gardener-inplace/kube-runtime';
+import { explain, nodePools, type PoolPolicy, poolSnapshots, setAsideWrite } from '@gardener-inplace/state-machine';
+import { createJudge, type Judge } from './judge.js';
+import { deployment, namespace, type Pool, poolName, startPool } from './pool.js';
+import { conductor, controller, readLease, send, supervise, type Troubles } from './programs.js';
+import { type Disturbance, minute, newImage, soakMinutes, type Story } from './story.js';
+
+export type Planner = 'controller' | 'conductor';
+
+interface Run {
+  readonly planner: Planner;
+  readonly pool: Pool;
+  readonly judge: Judge;
+  readonly troubles: Troubles;
+  /** Nodes that were deleted after their update, or with their Machine. */
+  readonly replaced: Set<string>;
+}
+
+const recoveryMinutes = 5;
+
+const objectsOf = ({ list }: Pool) => ({
+  deployments: list<MachineDeployment>(resources.machineDeployments),
+  machineSets: list<never>(resources.machineSets),
+  machines: list<Machine>(resources.machines),
+  nodes: list<Node>(resources.nodes),
+  pods: list<never>(resources.pods),
+  budgets: [],
+});
+
+const hasNode = ({ cluster }: Pool, name: string): boolean => cluster.store.get(resources.nodes, { name }) !== undefined;
+
+const machineOf = (pool: Pool, node: string | undefined): string | undefined =>
+  pool.list<Machine>(resources.machines).find(({ metadata }) => node && metadata?.labels?.[marks.machineNode] === node)?.metadata?.name;
+
+/** As the cluster autoscaler does it, which leaves the last node alone. */
+async function scaleDown({ pool, judge }: Run, node: string | undefined): Promise<boolean> {
+  const machine = machineOf(pool, node);
+  const { metadata, spec } = objectsOf(pool).deployments[0]!;
+  const { replicas = 0 } = spec;
+  if (machine === undefined || replicas < 2 || metadata?.annotations?.[marks.triggerDeletion]) return false;
+  const annotations = { [marks.triggerDeletion]: `${machine}~${new Date(pool.time.clock.now()).toISOString()}` };
+  const body = { metadata: { annotations }, spec: { replicas: replicas - 1 } };
+  judge.excuse(node!);
+  await pool.client.patch(resources.machineDeployments, deployment, { type: 'merge', body });
+  return true;
+}
+
+/** Resolves with false if there was nothing to apply it to. */
+async function disturb(run: Run, disturbance: Disturbance): Promise<boolean> {
+  const { pool, judge, troubles } = run;
+  const last = judge.started.at(-1) ?? '';
+  // Nothing deletes a node in the instant in which it turns unhealthy, and no planner could tell that from a scale-down.
+  const isUnhealthy = (judge.unhealthyFor(last) ?? 0) >= 1;
+  const machine = machineOf(pool, last);
+  switch (disturbance.kind) {
+    case 'kill':
+      troubles.kill(disturbance.afterWrites, disturbance.minutes);
+      return true;
+    case 'outage':
+      troubles.cutOff(disturbance.minutes, disturbance.watchLag);
+      return true;
+    case 'set the clock':
+      troubles.setClock(disturbance.minutesAhead);
+      return true;
+    case 'scale down a waiting node':
+      return scaleDown(
+        run,
+        pool.names.findLast((node) => !judge.started.includes(node)),
+      );
+    case 'scale down a healthy node':
+      return judge.unhealthyFor(last) === undefined && scaleDown(run, last);
+    case 'delete a healthy Node': {
+      const name = pool.names[disturbance.index] ?? '';
+      if (judge.unhealthyFor(name) !== undefined || !hasNode(pool, name)) return false;
+      pool.cluster.store.remove(resources.nodes, { name });
+      if (judge.started.includes(name)) run.replaced.add(name);
+      return true;
+    }
+    case 'delete an unhealthy Node':
+      return isUnhealthy && pool.cluster.store.remove(resources.nodes, { name: last }) !== undefined;
+    case 'replace an unhealthy Machine':
+      if (!isUnhealthy || machine === undefined) return false;
+      pool.cluster.store.remove(resources.machines, { namespace, name: machine });
+      run.replaced.add(last);
+      return true;
+    case 'lose a rebooting host':
+      if (isUnhealthy) pool.lose(last);
+      return isUnhealthy;
+  }
+}
+
+/** What an operator does. A conductor sees no Machines, so it cannot vouch for a new Node that has the name of an updated one. */
+async function setLostNodesAside({ planner, pool, judge, replaced }: Run): Promise<void> {
+  for (const node of pool.names) {
+    const isUnproven = planner === 'conductor' && replaced.has(node) && judge.started.includes(node);
+    if (pool.hasHost(node) && !isUnproven) continue;
+    const as = pool.hasHost(node) ? 'accepted' : 'gone';
+    const lease = await readLease(pool.client);
+    const objects = objectsOf(pool);
+    const empty = { name: poolName, members: [], isRolling: false, cluster: objects };
+    const [seen = empty] = planner === 'controller' ? poolSnapshots(objects) : nodePools(objects);
+    const write = setAsideWrite(seen, node, { as, reason: 'lost' }, { now: new Date(pool.time.clock.now()), lease });
+    if (!write.ok || write.value === undefined) continue;
+    judge.excuse(node);
+    judge.note(`${node} is set aside as ${as}`);
+    await send(pool.client, write.value).catch((error: unknown) => {
+      if (!isKubeError(error, 'Conflict')) throw error;
+    });
+  }
+}
+
+/** Plays a story. Resolves with the property that was broken, if any, and with what happened. */
+export async function play(planner: Planner, story: Story): Promise<Pick<Judge, 'violation' | 'log'>> {
+  let changedAt = 0;
+  const elapsed = (): number => pool.time.clock.monotonic() - changedAt;
+  const judge = createJudge(story, elapsed);
+  const pool = await startPool(story, planner === 'controller' ? 'Auto' : 'Manual', judge.seeHost);
+  const policy: PoolPolicy = {
+    canary: 1,
+    soak: `${soakMinutes}m`,
+    maxUnavailable: story.maxUnavailable,
+    waitForPods: story.waitForPods,
+    // Short, so that a story also covers the time after a node has failed.
+    recoveryTimeout: `${recoveryMinutes}m`,
+    drainTimeout: '5m',
+    updateTimeout: '10m',
+  };
+  let status = '';
+  let isSuccess = false;
+  const report = (text: string, isDone: boolean): void => {
+    if (text !== status) judge.note(`${planner}: ${text}`);
+    [status, isSuccess] = [text, isDone];
+    if (isDone) judge.seeSuccess();
+  };
+  let explained = '';
+  const explainPool = (): void => {
+    const state = `${pool.cluster.store.resourceVersion}/${Math.floor(elapsed() / minute)}`;
+    if (planner === 'conductor' || state === explained) return;
+    explained = state;
+    const { isComplete, selection, failed } = explain(objectsOf(pool), policy, new Date(pool.time.clock.now()).toISOString());
+    report(isComplete ? 'complete' : `${selection ?? 'in progress'}; ${failed} failed`, isComplete);
+  };
+  const runTo = async (minutes: number, isOver = () => false): Promise<void> => {
+    const timer = pool.time.clock.startTimer(minutes * minute - elapsed(), () => undefined);
+    await pool.time.runUntil(() => (explainPool(), judge.violation !== undefined || elapsed() >= minutes * minute || isOver()));
+    timer.cancel();
+  };
+
+  try {
+    // In a manual pool the controller stands in for machine-controller-manager, and has no troubles.
+    let troubles = supervise(pool, controller(planner === 'controller' ? policy : {}), planner === 'controller' ? story.minutesAhead : 0);
+    await pool.time.runUntil(pool.isServing);
+    changedAt = pool.time.clock.monotonic();
+    pool.cluster.onWrite(judge.seeWrite);
+    pool.cluster.onRequest((request) => {
+      judge.seeRequest(request);
+      if (judge.violation !== undefined) pool.abort();
+    });
+    await pool.change();
+    if (planner === 'conductor') {
+      await pool.time.runUntil(() => objectsOf(pool).nodes.every(({ metadata }) => metadata?.labels?.[marks.candidate]));
+      const program = conductor(policy, ({ state, blocker }) => report(`${state}; ${blocker?.detail ?? ''}`, state === 'done'));
+      troubles = supervise(pool, program, story.minutesAhead);
+    }
+    const run: Run = { planner, pool, judge, troubles, replaced: new Set() };
+    let calm = story.rebootMinutes + story.showsAfter;
+    for (const { at, ...disturbance } of story.disturbances) {
+      await runTo(at);
+      if (judge.violation === undefined && (await disturb(run, disturbance))) judge.note(JSON.stringify(disturbance));
+      calm = Math.max(calm, at + ('minutes' in disturbance ? disturbance.minutes + 3 : 0));
+    }
+    if (story.version.isBad) {
+      await runTo(calm + story.rebootMinutes + 2 * soakMinutes + recoveryMinutes);
+      // A planner that never starts anything would pass too.
+      return { log: judge.log, violation: judge.violation ?? (judge.started.length > 0 ? undefined : 'no node was started') };
+    }
+    await runTo(calm);
+    // In a pool that has lost all its nodes, `waitForPods` is right to wait.
+    const isFinished = (): boolean =>
+      (isSuccess || (story.waitForPods && pool.images().length === 0)) && pool.images().every((image) => image === newImage);
+    for (let minutes = calm; minutes < calm + 180 && !isFinished() && judge.violation === undefined; minutes += 10) {
+      await setLostNodesAside(run);
+      await runTo(minutes + 10, isFinished);
+    }
+    return { log: judge.log, violation: judge.violation ?? (isFinished() ? undefined : 'a good version did not finish') };
+  } finally {
+    await pool.stop();
+  }
+}

@@ -1,0 +1,159 @@
+import { type Node, type Pod, resources } from '@gardener-inplace/api';
+import { runPoolController } from '@gardener-inplace/controller';
+import {
+  type Clock,
+  createInformer,
+  createKubeClient,
+  createServerClock,
+  isKubeError,
+  type KubeClient,
+  KubeError,
+  type KubeObject,
+  silentLogger,
+  sleep,
+} from '@gardener-inplace/kube-runtime';
+import { conductorLease, type ConductorPlan, planConductor, type PoolPolicy, type Write } from '@gardener-inplace/state-machine';
+import { ahead, namespace, type Pool, poolName } from './pool.js';
+import { minute } from './story.js';
+
+/** One process of a program. It ends when the signal aborts, or with a KubeError. */
+export type Program = (client: KubeClient, clock: Clock, signal: AbortSignal) => Promise<void>;
+
+/** What can happen to a running program. Times are in minutes. */
+export interface Troubles {
+  kill(afterWrites: number, minutes: number): void;
+  cutOff(minutes: number, watchLag: number): void;
+  setClock(minutesAhead: number): void;
+}
+
+/** Keeps a program running on a machine with its own clock and its own connection to the API server. */
+export function supervise(pool: Pool, program: Program, firstMinutesAhead: number): Troubles {
+  const { clock } = pool.time;
+  let minutesAhead = firstMinutesAhead;
+  let [offlineUntil, silentUntil, writesLeft, downMinutes] = [0, 0, Infinity, 0];
+  let life = new AbortController();
+  pool.signal.addEventListener('abort', () => life.abort());
+
+  const troubled = (client: KubeClient, own: AbortController): KubeClient => {
+    const read = async <T>(call: () => Promise<T>): Promise<T> => {
+      if (!own.signal.aborted && clock.monotonic() >= offlineUntil) return call();
+      throw new KubeError({ code: 0, reason: 'ClientNetwork', message: 'the API server cannot be reached' });
+    };
+    const write = <T>(call: () => Promise<T>): Promise<T> => read(() => call().finally(() => (writesLeft -= 1) <= 0 && own.abort()));
+    return {
+      get: <T extends KubeObject>(...call: Parameters<KubeClient['get']>) => read(() => client.get<T>(...call)),
+      list: <T extends KubeObject>(...call: Parameters<KubeClient['list']>) => read(() => client.list<T>(...call)),
+      // Informers back off in real time, so a watch that broke would stay broken for an arbitrary stretch of virtual time.
+      async *watch<T extends KubeObject>(...call: Parameters<KubeClient['watch']>) {
+        for await (const event of client.watch<T>(...call)) {
+          while (clock.monotonic() < silentUntil && !own.signal.aborted) await sleep(clock, silentUntil - clock.monotonic(), own.signal);
+          yield event;
+        }
+      },
+      create: (...call) => write(() => client.create(...call)),
+      replace: (...call) => write(() => client.replace(...call)),
+      patch: <T extends KubeObject>(...call: Parameters<KubeClient['patch']>) => write(() => client.patch<T>(...call)),
+      delete: (...call) => write(() => client.delete(...call)),
+      evict: (...call) => write(() => client.evict(...call)),
+      bind: (...call) => write(() => client.bind(...call)),
+    };
+  };
+
+  const run = async (): Promise<void> => {
+    while (!pool.signal.aborted) {
+      const serverClock = createServerClock(ahead(clock, () => minutesAhead));
+      const connection = await createKubeClient({
+        server: { url: pool.cluster.url },
+        userAgent: 'program',
+        onRequest: serverClock.observe,
+      });
+      try {
+        await program(pool.time.observe(troubled(connection, life)), serverClock, life.signal);
+      } catch (error) {
+        if (!isKubeError(error)) throw error;
+      } finally {
+        await connection.close();
+      }
+      const pause = life.signal.aborted ? downMinutes * minute : minute;
+      [life, writesLeft] = [new AbortController(), Infinity];
+      await sleep(clock, pause + 1000, pool.signal);
+    }
+  };
+  pool.waitFor(run());
+  return {
+    kill: (afterWrites, minutes) => {
+      [writesLeft, downMinutes] = [afterWrites, minutes];
+      if (afterWrites === 0) life.abort();
+    },
+    cutOff: (minutes, watchLag) => {
+      offlineUntil = Math.max(offlineUntil, clock.monotonic() + minutes * minute);
+      silentUntil = Math.max(silentUntil, offlineUntil + watchLag * minute);
+    },
+    setClock: (minutes) => void (minutesAhead = minutes),
+  };
+}
+
+export const controller =
+  (policy: PoolPolicy): Program =>
+  (control, clock, signal) =>
+    runPoolController({ control, namespace, log: silentLogger, clock, policy, rivalCheckMilliseconds: 10 * minute }, signal, signal);
+
+export async function send(client: KubeClient, write: Write): Promise<void> {
+  if (write.verb === 'create') await client.create(write.resource, write.body);
+  else if (write.verb === 'patch') await client.patch(write.resource, write.object, { type: write.type, body: write.body });
+  else throw new TypeError(`unexpected write: ${write.verb}`);
+}
+
+export const readLease = (client: KubeClient): Promise<KubeObject | undefined> =>
+  client.get(resources.leases, conductorLease(poolName)).catch((error: unknown) => {
+    if (isKubeError(error, 'NotFound')) return undefined;
+    throw error;
+  });
+
+/** The loop that `planConductor` asks of its callers, like that of `roll --follow`: pods come from a cache unless a plan relies on them. */
+export const conductor =
+  (policy: PoolPolicy, onPlan: (plan: ConductorPlan) => void): Program =>
+  async (client, clock, signal) => {
+    const liveNodes = async () => (await client.list<Node>(resources.nodes)).items;
+    // Like `roll`, give up at once if the API server is away at the start.
+    await readLease(client);
+    const [nodes, pods] = [createInformer<Node>(client, resources.nodes), createInformer<Pod>(client, resources.pods)];
+    let changed = new AbortController();
+    const wake = (): void => changed.abort();
+    signal.addEventListener('abort', wake);
+    for (const informer of [nodes, pods]) informer.onChange({ added: wake, updated: wake, deleted: wake });
+    const watching = Promise.all([nodes.start(signal), pods.start(signal)]);
+    await Promise.all([nodes.synced, pods.synced]);
+
+    const pass = async (isAfterGap: boolean): Promise<ConductorPlan> => {
+      const lease = await readLease(client);
+      const snapshot = { pool: poolName, lease, nodes: await liveNodes(), budgets: [], ...(isAfterGap && { isAfterGap }) };
+      const decide = (known: readonly Pod[]) => planConductor({ ...snapshot, pods: known }, policy, new Date(clock.now()));
+      let plan = decide(pods.list());
+      const { reliesOn = [] } = plan;
+      if (reliesOn.length > 0) {
+        const isLive = ({ spec }: Pod): boolean => reliesOn.includes(spec?.nodeName ?? '');
+        const live = await client.list<Pod>(resources.pods);
+        plan = decide([...pods.list().filter((pod) => !isLive(pod)), ...live.items.filter(isLive)]);
+      }
+      for (const write of plan.writes) await send(client, write);
+      return plan;
+    };
+    for (let isAfterGap = true; !signal.aborted;) {
+      changed = new AbortController();
+      let wait = minute;
+      try {
+        const plan = await pass(isAfterGap);
+        isAfterGap = false;
+        onPlan(plan);
+        wait = plan.writes.length > 0 ? 0 : Math.min(wait, Date.parse(plan.requeueAt ?? '') - clock.now() || wait);
+      } catch (error) {
+        if (!isKubeError(error)) throw error;
+        if (error.code === 0) isAfterGap = true;
+        else wait = 0;
+      }
+      await sleep(clock, wait, changed.signal);
+      await sleep(clock, 250, signal);
+    }
+    await watching;
+  };

@@ -1,0 +1,142 @@
+import type { Pod } from '@gardener-inplace/api';
+import type { HostFacts } from '@gardener-inplace/simulation';
+
+export const minute = 60_000;
+export const soakMinutes = 12;
+
+export interface Version {
+  readonly name: string;
+  readonly isBad: boolean;
+  /** What it changes on a host. */
+  readonly facts: Partial<HostFacts>;
+  /** A host that has died boots again, only to die once more. */
+  readonly bootsAgain?: true;
+}
+
+/** What every host has before its update. The taint and the true condition were there before, and must not count. */
+export const oldFacts = {
+  osImage: 'Garden Linux 1443.8.0',
+  kubeletVersion: '1.36.2',
+  allocatable: { memory: '512Gi', 'hugepages-1Gi': '16Gi', 'nvidia.com/gpu': '8' },
+  conditions: { DiskPressure: false, KernelDeadlock: false, FrequentKubeletRestart: true },
+  taints: [{ key: 'dedicated', effect: 'NoSchedule' }],
+} as const;
+export const newImage = 'Garden Linux 1592.4.0';
+
+const offering = (name: string, quantity: string) => ({ allocatable: { ...oldFacts.allocatable, [name]: quantity } });
+const tainted = (effect: 'NoSchedule' | 'NoExecute' | 'PreferNoSchedule') => ({
+  taints: [...oldFacts.taints, { key: 'example.com/unhealthy', effect }],
+});
+const reporting = (type: string) => ({ conditions: { ...oldFacts.conditions, [type]: true } });
+const daemon = (behavior: 'unready' | 'crash-looping' | 'completing') => ({
+  podBehavior: ({ metadata }: Pod) => (metadata?.labels?.['app'] === 'device-plugin' ? behavior : 'healthy'),
+});
+
+const bad = (name: string, facts: Version['facts']): Version => ({ name, isBad: true, facts });
+const good = (name: string, facts: Version['facts']): Version => ({ name, isBad: false, facts });
+
+/** Consecutive seeds go through this list. */
+export const versions: readonly Version[] = [
+  good('changes nothing', {}),
+  bad('loses a GPU', offering('nvidia.com/gpu', '7')),
+  bad('loses its huge pages', offering('hugepages-1Gi', '0')),
+  bad('gets a NoSchedule taint', tainted('NoSchedule')),
+  bad('gets a NoExecute taint', tainted('NoExecute')),
+  good('has less memory', { ...offering('memory', '500Gi'), ...tainted('PreferNoSchedule') }),
+  bad('deadlocks its kernel', reporting('KernelDeadlock')),
+  bad('leaves a DaemonSet pod unready', daemon('unready')),
+  bad('crashes a DaemonSet pod', daemon('crash-looping')),
+  bad('rejects every pod', { podBehavior: () => 'rejected' }),
+  good('has a container that exits with 0', daemon('completing')),
+  bad('dies', { isUp: false }),
+  { ...bad('dies again and again', { isUp: false }), bootsAgain: true },
+];
+
+/** The last four apply to the node that was started last, and do nothing unless it is in the state that they name. */
+export type Disturbance =
+  /** The program dies after so many further writes, and is started again `minutes` later. */
+  | { readonly kind: 'kill'; readonly afterWrites: number; readonly minutes: number }
+  /** The program's requests fail for `minutes`. Its watches are silent for that long, and `watchLag` minutes more. */
+  | { readonly kind: 'outage'; readonly minutes: number; readonly watchLag: number }
+  | { readonly kind: 'set the clock'; readonly minutesAhead: number }
+  /** Its kubelet registers it again at once. */
+  | { readonly kind: 'delete a healthy Node'; readonly index: number }
+  | { readonly kind: 'scale down a waiting node' }
+  | { readonly kind: 'scale down a healthy node' }
+  | { readonly kind: 'delete an unhealthy Node' }
+  | { readonly kind: 'replace an unhealthy Machine' }
+  | { readonly kind: 'lose a rebooting host' };
+
+export interface Story {
+  readonly nodes: number;
+  readonly maxUnavailable: number;
+  readonly waitForPods: boolean;
+  readonly rebootMinutes: number;
+  readonly version: Version;
+  /** Minutes from the boot until the version shows what it does. Always less than the soak. */
+  readonly showsAfter: number;
+  /** Of the program under test, at its first start. */
+  readonly minutesAhead: number;
+  /** Of kubelets and agents. */
+  readonly hostMinutesAhead: number;
+  /** In order; `at` is in minutes from the change of the pool. */
+  readonly disturbances: readonly (Disturbance & { readonly at: number })[];
+}
+
+/** mulberry32 */
+function randomFrom(seed: number): () => number {
+  let state = Math.imul(seed, 0x9e3779b1);
+  return () => {
+    state = (state + 0x6d2b79f5) | 0;
+    let mixed = Math.imul(state ^ (state >>> 15), state | 1);
+    mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61);
+    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
+  };
+}
+
+export function storyOf(seed: number): Story {
+  const random = randomFrom(seed);
+  const between = (least: number, most: number): number => least + Math.floor(random() * (most - least + 1));
+  const oneOf = <T>(...choices: readonly T[]): T => choices[between(0, choices.length - 1)]!;
+  const version = versions[seed % versions.length]!;
+  const rebootMinutes = between(2, 4);
+  const showsAfter = version.bootsAgain || random() < 0.7 ? between(1, soakMinutes - 1) : 0;
+  const shows = rebootMinutes + showsAfter;
+  // Most of the trouble is aimed at the moments that matter: the reboot, the fault, and the end of the soak.
+  const moment = (): number =>
+    Math.max(0, oneOf(1, shows, rebootMinutes + soakMinutes, between(0, 2 * soakMinutes)) + between(-8, 8) / 4) + 0.05;
+  const whileDown = (): number => between(5, 4 * rebootMinutes - 1) / 4;
+  const whileUnhealthy = (): number => (version.isBad ? oneOf(whileDown(), shows + between(2, 5), shows + between(2, 40)) : whileDown());
+  const skew = (): number => oneOf(-120, -20, 20, 120);
+  const draws: readonly (() => Story['disturbances'][number])[] = [
+    () => ({ at: oneOf(0, moment(), moment()), kind: 'kill', afterWrites: oneOf(0, 0, 1, 2, 3, 4), minutes: oneOf(0, 3, 20) }),
+    () => ({ at: moment(), kind: 'outage', minutes: oneOf(1, 5, 20), watchLag: oneOf(0, 3) }),
+    () => ({ at: moment(), kind: 'set the clock', minutesAhead: skew() }),
+    () => ({ at: moment(), kind: oneOf('scale down a waiting node', 'scale down a healthy node') }),
+    () => ({ at: whileUnhealthy(), kind: oneOf('delete an unhealthy Node', 'delete an unhealthy Node', 'replace an unhealthy Machine') }),
+    () => ({ at: whileDown(), kind: 'lose a rebooting host' }),
+    () => ({ at: moment(), kind: 'delete a healthy Node', index: oneOf(0, 0, 1, 2) }),
+  ];
+  const drawn = Array.from({ length: between(1, 4) }, () => draws[oneOf(0, 0, 1, 1, 2, 3, 4, 4, version.isBad ? 1 : 5, 6)]!());
+  // The hardest case is a planner that saw the canary healthy, and next looks when its clock says that the soak is over.
+  const at = shows - 0.5;
+  const blindSpot = oneOf<Story['disturbances']>(
+    [],
+    [{ at, kind: 'outage', minutes: soakMinutes + 1, watchLag: 3 }],
+    [{ at, kind: 'outage', minutes: soakMinutes + 1, watchLag: 3 }],
+    [{ at, kind: 'kill', afterWrites: 0, minutes: soakMinutes + 1 }],
+    [{ at, kind: 'set the clock', minutesAhead: 240 }],
+  );
+  const cleanUp = version.facts.isUp === false ? [{ at: shows + between(2, 4), kind: 'delete an unhealthy Node' as const }] : [];
+  return {
+    nodes: oneOf(1, 2, 3, 3, 3, 4),
+    maxUnavailable: between(1, 3),
+    waitForPods: oneOf(true, false),
+    rebootMinutes,
+    version,
+    showsAfter,
+    minutesAhead: oneOf(0, skew()),
+    hostMinutesAhead: oneOf(0, 0, skew()),
+    disturbances: [...drawn, ...blindSpot, ...cleanUp].toSorted((a, b) => a.at - b.at),
+  };
+}
