@@ -1,0 +1,59 @@
+import { isLiving, machinesOf, missedNodes, nodeNamed, poolFacts } from '../invariants/facts.js';
+import { perform } from '../store/perform.js';
+import type { Version } from '../store/version.js';
+import { wantedClass } from './agents.js';
+import { classNameOf, type Model } from './model.js';
+import { deploymentOfNode, isManual } from './owners.js';
+import { snapshotOf } from './plan.js';
+import type { State } from './state.js';
+import type { Deed } from './step.js';
+
+/** The lost nodes once a person has deleted this node, or its machine. */
+export function lostWith(model: Model, state: State, name: string): readonly string[] {
+  const machine = machineOf(state, name);
+  if (nodeNamed(state, name)?.claim === undefined || machine === undefined || !isLiving(machine)) return state.lost;
+  // A new target ends what is held against the old one, also if it is not on record yet.
+  const isCurrent = Object.entries(poolFacts(state).targets).every(
+    ([deployment, hash]) => model.classOf(hash) === classNameOf(state.control.contents.get(`MachineDeployment/${deployment}`)?.object),
+  );
+  return isCurrent && !isManual(deploymentOfNode(state, name)) ? [...new Set([...state.lost, name])].sort() : state.lost;
+}
+
+const machineOf = (state: State, node: string) => machinesOf(state).find(({ metadata }) => metadata.labels?.['node'] === node);
+
+/** Drops the nodes that turn out not to be lost. */
+export const withoutAccounted = (state: State): State =>
+  state.lost.length === 0 ? state : { ...state, lost: state.lost.filter((name) => !isAccountedFor(state, name)) };
+
+function isAccountedFor(state: State, name: string): boolean {
+  const [node, machine] = [nodeNamed(state, name), machineOf(state, name)];
+  if (machine === undefined) return false;
+  // Its update has ended after all.
+  if (node !== undefined && node.claim === undefined && classNameOf(machine) === wantedClass(state, name)) return true;
+  const isWatchedIn = (target: Version): boolean =>
+    poolFacts(state).watched.some((each) => each.name === name && !missedNodes({ ...state, target }).includes(each));
+  // It has registered again and got a new slot.
+  if (isLiving(machine)) return isWatchedIn(state.target);
+  // The result on a node that has registered again may be that of its predecessor's update.
+  const isSuccessor = (state.hosts.byNode[name]?.registrations ?? 0) > 0;
+  // A machine that is deleted while no update shows on its node is removed on purpose. A view that lags may show it that way.
+  return [state.target, ...state.pastTarget, state.staleTarget ?? state.target].some((target) => {
+    const seen = nodeNamed({ target }, name);
+    return seen !== undefined && !seen.isReadyMarked && (seen.result === undefined || isSuccessor) && isWatchedIn(target);
+  });
+}
+
+/** Not a tick: no decision compares it. */
+const decidedAt = '2026-06-01T00:00:00Z';
+
+/** What a person does about a pool that has come to rest and misses a node. */
+export const setAsideDeeds = ({ subject }: Model, state: State): readonly Deed[] =>
+  missedNodes(state).flatMap(({ name }): Deed | [] => {
+    if (nodeNamed(state, name) !== undefined) return [];
+    const pool = { namespace: 'shoot', name: 'pool', snapshot: snapshotOf(state, state.refusals) };
+    const write = subject.setAsideWrite(pool, name, { as: 'gone' }, { now: decidedAt });
+    const stores = write.ok && write.value !== undefined ? perform(state, write.value) : undefined;
+    if (stores === undefined) return [];
+    const change = { control: stores.control, lost: state.lost.filter((each) => each !== name) };
+    return { actor: 'person', words: () => `sets ${name} aside as gone for good`, change, isRemedy: true };
+  });
