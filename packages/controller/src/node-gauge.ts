@@ -10,7 +10,7 @@ export function createNodeGauge(metrics: Metrics): NodeGauge {
     const view = snapshot && viewPool(snapshot);
     const byNode = new Map(view?.members.flatMap(({ node, phase }) => (node === undefined ? [] : [[node.metadata?.name, phase] as const])));
     // Only the record knows that a node has failed by being worse than before, or lost.
-    for (const { name, hasFailed } of view?.record?.progress?.watched ?? []) if (hasFailed === true) byNode.set(name, 'Failed');
+    for (const { name, hasFailed } of view?.record?.progress?.tracked ?? []) if (hasFailed === true) byNode.set(name, 'Failed');
     for (const phase of phases) gauge.set([...byNode.values()].filter((each) => each === phase).length, { pool, phase });
   };
 }

@@ -52,7 +52,7 @@ export async function withPoolReader<T>(
   const informers = [nodes, pods, budgets] as const;
   for (const informer of informers) informer.onChange({ added: wake, updated: wake, deleted: wake });
 
-  const checks = informers.map(createWatchCheck);
+  const checks = informers.map((informer) => createWatchCheck(informer));
 
   const objects: PoolReader['objects'] = () => ({
     nodes: nodes.list(),

@@ -54,7 +54,12 @@ describe.each([403, 404])('in a cluster that answers %d for machines', (code) =>
         'gpu-3   gpu    Candidate   false     SELECTION   waiting to be selected; in a manual pool, use kubectl inplace roll or select',
         'gpu-4   gpu    Candidate   false     HELD        held until it is released (exam); to end the hold, run kubectl inplace release gpu-4',
       ),
-      stderr: lines("note: no machines are visible, and nodes do not show a pool's strategy, limit, target version or timeouts"),
+      stderr: lines(
+        "note: no machines are visible, and nodes do not show a pool's strategy, limit, target version or timeouts",
+        ...(code === 403
+          ? ["note: you may not read the conductor's Lease, so soaks and nodes that are worse, lost or set aside are not shown"]
+          : []),
+      ),
     });
   });
 

@@ -43,7 +43,7 @@ describe('retry', () => {
     fail('hand-1');
     expect((await landscape.inplace('retry', 'hand-1', 'hand-2', '--yes')).stderr).toBe(
       lines(
-        'error: the node did not fail: it is Candidate (NOT_FAILED)',
+        'error: its update did not fail: it is Candidate (NOT_FAILED)',
         '  where: node/hand-2 of pool hand',
         '  help: see kubectl inplace explain hand-2',
       ),

@@ -1,6 +1,6 @@
 import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import type { InformerHealth } from '@gardener-inplace/kube-runtime';
-import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { createWatchCheck } from '../../src/conductor/watch-check.js';
 import { startLandscape } from '../landscape/landscape.js';
 import { namespace, poolFixture } from '../landscape/pools.js';
@@ -109,10 +109,10 @@ describe('roll', () => {
 it('a watch counts as open again soon after it was reopened, without waiting for a bookmark', () => {
   const totals = { lists: 1, watches: 3, failures: 3, missed: 0 };
   const health = { consecutiveFailures: 3, lastFailure: new Error('down'), totals } as InformerHealth;
-  const check = createWatchCheck({ health: () => health });
-  const now = jest.spyOn(performance, 'now');
+  let now = 0;
+  const check = createWatchCheck({ health: () => health }, () => now);
   const passesAt = (time: number, watches: number, failures: number): boolean => {
-    now.mockReturnValue(time);
+    now = time;
     Object.assign(totals, { watches, failures });
     try {
       return check() === undefined;
@@ -121,7 +121,6 @@ it('a watch counts as open again soon after it was reopened, without waiting for
     }
   };
   const passes = [passesAt(0, 3, 3), passesAt(9000, 3, 3), passesAt(9500, 4, 3), passesAt(12_000, 4, 3), passesAt(12_500, 4, 4)];
-  now.mockRestore();
   expect(passes).toEqual([false, false, false, true, false]);
 });
 

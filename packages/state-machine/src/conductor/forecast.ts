@@ -23,7 +23,7 @@ export function forecastConductor(
   const view = viewConductor('forecastConductor', snapshot, policy, now);
   const { budgets, volumes, maxUnavailable } = view;
   // The simulation has its own model of disruption budgets, in which they recover.
-  const { byNode } = findObstacles(view.nodes, { pods: [], budgets: [], watched: view.watched }, policy);
+  const { byNode } = findObstacles(view.nodes, { pods: [], budgets: [], tracked: view.tracked }, policy);
   const started = new Map([...view.started].map(([name, slot]) => [name, { ...slot, isSuperseded: false }]));
   const facts = gateFacts({ ...view, started }, snapshot, (name) => byNode.has(name));
   return simulateNodes({ ...facts, budgets, volumes, policy: { ...withPodHold(policy), maxUnavailable } }, { ...assumptions, now });

@@ -24,7 +24,7 @@ interface Workloads {
   /** The nodes of other pools. Their drains use the same budgets. */
   readonly otherNodes?: readonly Node[];
   readonly record?: ConductorRecord | undefined;
-  readonly watched: ReadonlySet<string>;
+  readonly tracked: ReadonlySet<string>;
 }
 
 /**
@@ -32,7 +32,7 @@ interface Workloads {
  * timeout. So a node is selected only if its drain can begin right away.
  */
 export function findObstacles(nodes: readonly ObservedNode[], workloads: Workloads, policy: PoolPolicy): Obstacles {
-  const { pods, budgets, volumes, otherNodes = [], record, watched } = workloads;
+  const { pods, budgets, volumes, otherNodes = [], record, tracked } = workloads;
   const all = [...nodes, ...(budgets.length === 0 ? [] : otherNodes.map(observeNode))];
   const podsByNode = groupBy(pods, ({ spec }) => spec?.nodeName);
   const evictions = indexEvictions({ nodes: all.map(({ node }) => node), podsOn: (name) => podsByNode.get(name) ?? [], budgets, volumes });
@@ -43,7 +43,7 @@ export function findObstacles(nodes: readonly ObservedNode[], workloads: Workloa
   const byNode = new Map<string, ConductorBlocker>();
   for (const seen of nodes.filter(isWaiting)) {
     const blocker =
-      nodeObstacle(seen, watched) ?? podObstacle(evictions.on(seen.name), override) ?? inUse(reservations.shortage(seen.name), draining);
+      nodeObstacle(seen, tracked) ?? podObstacle(evictions.on(seen.name), override) ?? inUse(reservations.shortage(seen.name), draining);
     if (blocker !== undefined) byNode.set(seen.name, blocker);
   }
   return { byNode, admit: (ordered) => new Reservations(evictions.on, draining).admit(ordered) };
@@ -54,9 +54,9 @@ const rolloutStart = (record: ConductorRecord): number =>
   Math.min(Date.parse(record.firstStartedAt ?? record.startedAt), ...record.slots.map(({ startedAt }) => Date.parse(startedAt)));
 
 /** machine-controller-manager uncordons every node that it has updated, and force-drains one that is not Ready. */
-function nodeObstacle({ name, node, outOfService }: ObservedNode, watched: ReadonlySet<string>): ConductorBlocker | undefined {
+function nodeObstacle({ name, node, outOfService }: ObservedNode, tracked: ReadonlySet<string>): ConductorBlocker | undefined {
   // If the last update keeps its critical components from starting, only the next one helps.
-  if (outOfService !== undefined && !(outOfService === outages.starting && watched.has(name)))
+  if (outOfService !== undefined && !(outOfService === outages.starting && tracked.has(name)))
     return { code: 'OUT_OF_SERVICE', detail: `the node is ${outOfService}; it is updated once it is back in service` };
   if (isUpdatedByGardenlet(node)) return { code: 'MANAGED_ELSEWHERE', detail: 'gardenlet updates this node itself' };
   const isScaledDown = node.spec?.taints?.some(({ key }) => key === 'ToBeDeletedByClusterAutoscaler');

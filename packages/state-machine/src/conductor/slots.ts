@@ -1,5 +1,5 @@
 import { timestamp } from '../policy/calendar.js';
-import { isWrittenOff, type SetAsideNodes } from '../policy/set-aside.js';
+import { isLeftOut, type SetAsideNodes } from '../policy/set-aside.js';
 import { isAway, isWaiting, type ObservedNode } from './observe.js';
 import { type ConductedUpdate, type ConductorRecord, type ConductorSlot, maxSlots } from './record.js';
 
@@ -33,7 +33,7 @@ export function syncRecord(stored: ConductorRecord | undefined, nodes: NodesByNa
   for (const slot of record.slots) {
     const seen = nodes.get(slot.node);
     // The policy's progress keeps the slot of a node that has disappeared.
-    if (seen === undefined || seen.node.metadata?.uid !== slot.uid || isWrittenOff(settings.setAside, slot.node)) continue;
+    if (seen === undefined || seen.node.metadata?.uid !== slot.uid || isLeftOut(settings.setAside, slot.node)) continue;
     if (isPending(slot, seen)) slots.push(slot);
     else if (isWaiting(seen)) continue;
     else if (isAway(seen)) slots.push(withFailure(slot, seen, settings));
@@ -126,7 +126,7 @@ function foreignSlots({ slots, finished }: ConductorRecord, nodes: NodesByName, 
   const justEnded = [...finished.slice(-2 * settings.maxUnavailable), ...slots.filter(({ node }) => nodes.get(node)?.step === undefined)];
   const foreignRound = 1 + Math.max(0, ...justEnded.map((update) => update.foreignRound ?? 0));
   return [...nodes.values()]
-    .filter(({ name, step }) => step !== undefined && !known.has(name) && !isWrittenOff(settings.setAside, name))
+    .filter(({ name, step }) => step !== undefined && !known.has(name) && !isLeftOut(settings.setAside, name))
     .slice(0, Math.max(0, maxSlots - slots.length))
     .map((seen) => {
       const earlierSuccess = seen.step === 'updating' ? undefined : seen.success;

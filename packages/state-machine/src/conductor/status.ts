@@ -1,7 +1,7 @@
 import { byName } from '../node-pool/node-pool.js';
 import { isAboutHealth } from '../policy/blockers.js';
 import type { GateResult } from '../policy/gate-types.js';
-import { verdictText } from '../policy/watch.js';
+import { verdictText } from '../policy/tracks.js';
 import type { ObservedNode } from './observe.js';
 import { failureOf } from './slots.js';
 import type { ConductorBlocker, ConductorNode, ConductorPlan } from './types.js';

@@ -4,7 +4,7 @@ import { isReady, readNodeObjects } from '../node-pool/node-objects.js';
 import { checkPolicy } from '../policy/check.js';
 import type { GateInput, GateNode } from '../policy/gate-types.js';
 import { parseProgress, type RolloutProgress } from '../policy/progress.js';
-import { isWrittenOff, type SetAsideNodes, setAsideNodes } from '../policy/set-aside.js';
+import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../policy/set-aside.js';
 import { type PoolPolicy, type ResolvedPolicy, resolvePolicy } from '../pool/policy.js';
 import { readableMetadata } from '../readable/objects.js';
 import { isAway, type ObservedNode, observeNode } from './observe.js';
@@ -19,7 +19,7 @@ export interface ConductorView {
   readonly byName: ReadonlyMap<string, ObservedNode>;
   readonly setAside: SetAsideNodes;
   /** The nodes whose last update the stored progress still follows. */
-  readonly watched: ReadonlySet<string>;
+  readonly tracked: ReadonlySet<string>;
   readonly pods: readonly Pod[];
   readonly budgets: readonly PodDisruptionBudget[];
   readonly volumes: readonly PersistentVolume[];
@@ -53,7 +53,7 @@ export function viewConductor(caller: string, snapshot: ConductorSnapshot, polic
   const stored = readConductorRecord(snapshot.lease);
   const before = stored.ok ? stored.value : undefined;
   const progress = parseProgress(before?.progress);
-  const watched = new Set(progress?.watched?.map(({ name }) => name));
+  const tracked = new Set(progress?.tracked?.map(({ name }) => name));
   const setAside = setAsideNodes(
     [readableMetadata(snapshot.lease)],
     nodes.map(({ node }) => node),
@@ -63,7 +63,7 @@ export function viewConductor(caller: string, snapshot: ConductorSnapshot, polic
   const slots = record?.slots ?? [];
   const pending = new Set(slots.filter((slot) => isPending(slot, byName.get(slot.node))).map(({ node }) => node));
   const started = new Map(slots.filter(({ node }) => !pending.has(node)).map((slot) => [slot.node, slot]));
-  return { nodes, byName, setAside, watched, pods, budgets, volumes, otherNodes, ...limits, stored, record, started, pending };
+  return { nodes, byName, setAside, tracked, pods, budgets, volumes, otherNodes, ...limits, stored, record, started, pending };
 }
 
 /** A misspelt key would drop a window or a soak without notice. `resolvePolicy` checks the timeouts, and its result is accepted too. */
@@ -121,7 +121,7 @@ function limitOf(caller: string, { manualMaximumParallel, maxUnavailable = 1 }: 
 
 /** Whether the node counts against the limit by its marks or its slot. */
 export const takesSlot = ({ started, setAside }: ConductorView, seen: ObservedNode): boolean =>
-  (isAway(seen) || started.has(seen.name)) && !isWrittenOff(setAside, seen.name);
+  (isAway(seen) || started.has(seen.name)) && !isLeftOut(setAside, seen.name);
 
 /** The nodes as the rollout policy sees them. */
 function gateNodes(view: ConductorView, isBlocked: (name: string) => boolean): readonly GateNode[] {

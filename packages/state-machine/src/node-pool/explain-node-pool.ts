@@ -9,7 +9,7 @@ import { lint } from '../node/lint.js';
 import { holdsSlot } from '../node/phase.js';
 import { isAboutHealth } from '../policy/blockers.js';
 import { parseProgress } from '../policy/progress.js';
-import { isWrittenOff, setAsideNodes } from '../policy/set-aside.js';
+import { isLeftOut, setAsideNodes } from '../policy/set-aside.js';
 import { lostNodeReport, type NodeReport } from '../pool/node-report.js';
 import { failingPods, startMilliseconds } from '../pool/nothing-starts.js';
 import { type PoolPolicy, resolvePolicy } from '../pool/policy.js';
@@ -82,7 +82,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
       .filter(({ name }) => !names.includes(name))
       .map(({ name, blocker }) => lostNodeReport(name, [blocker!.code, blocker!.detail])),
   ];
-  const counted = (found: readonly string[]): number => new Set(found.filter((name) => !isWrittenOff(setAside, name))).size;
+  const counted = (found: readonly string[]): number => new Set(found.filter((name) => !isLeftOut(setAside, name))).size;
   const failed = nodes.filter(({ phase, waitsFor }) => phase === 'Failed' || waitsFor === 'OVERDUE').map(({ node }) => node);
   return {
     updated: nodes.filter(({ isUpdated }) => isUpdated).length,

@@ -62,15 +62,15 @@ export const baselineOf = (node: Node, pods: readonly Pod[], { isCompared }: Rul
 });
 
 /** By convention a condition reports a problem when it is true. These report that something works. */
-const isGoodNews = (type: string): boolean => /(?<!Not)(Ready|Healthy|Available)$/.test(type);
+const reportsHealth = (type: string): boolean => /(?<!Not)(Ready|Healthy|Available)$/.test(type);
 /** Monitors may add a condition only when there is trouble. A condition that is new counts if its name says so. */
-const isBadNews = (type: string): boolean =>
+const namesProblem = (type: string): boolean =>
   /Pressure|Unavailable|Unhealthy|Unresponsive|NotReady|Problem|Error|Fail|Deadlock|Read[Oo]nly|Corrupt|Frequent/.test(type);
 
 function hasTurnedBad(type: string, isTrue: boolean, wasTrue: boolean | undefined, problems: readonly string[] = []): boolean {
   if (problems.includes(type)) return isTrue && wasTrue !== true;
-  if (isGoodNews(type)) return wasTrue === true && !isTrue;
-  return isTrue && (wasTrue === undefined ? isBadNews(type) : !wasTrue);
+  if (reportsHealth(type)) return wasTrue === true && !isTrue;
+  return isTrue && (wasTrue === undefined ? namesProblem(type) : !wasTrue);
 }
 
 /** machine-controller-manager notes on a node which taints its pool asks for. */

@@ -6,7 +6,7 @@ import type { Observation } from './observe.js';
 import type { RolloutProgress } from './progress.js';
 import { hasSoaked } from './rules.js';
 import { areMoreDue, startingDaemon, unhealthyCanary } from './soak.js';
-import { verdictText } from './watch.js';
+import { verdictText } from './tracks.js';
 import { windowBlocker } from './windows.js';
 
 /** How long missing pods are waited for if their workload cannot be read. */

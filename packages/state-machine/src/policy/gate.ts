@@ -8,10 +8,10 @@ import { holdBlocker } from './hold.js';
 import { type Observation, observe, rememberedNodes, zoneOf } from './observe.js';
 import { orderCandidates } from './order.js';
 import { markedPod, podBlocker, podHoldStart } from './pod-marks.js';
-import { noProgress, packWatches, type RolloutProgress, type Watch } from './progress.js';
+import { noProgress, packTracks, type RolloutProgress, type Track } from './progress.js';
 import { hasSoaked, rulesOf } from './rules.js';
 import { setAsideBlocker } from './set-aside.js';
-import { createRoomCheck, newWatch } from './watch.js';
+import { createRoomCheck, newTrack } from './tracks.js';
 import { brokenBefore, workloadsOf } from './workloads.js';
 
 /**
@@ -66,8 +66,8 @@ export function decideStarts(given: GateContext): GateResult {
 
 /** The updated nodes whose health is looked at. */
 function judgedNodes({ progress = noProgress, policy, nodeNamed }: GateContext): readonly string[] {
-  const { watched = [], running, canaries, lastWave } = progress;
-  const names = [...[...watched, ...running].map(({ name }) => name), ...canaries, ...(policy.waitForPods === true ? lastWave : [])];
+  const { tracked = [], running, canaries, lastWave } = progress;
+  const names = [...[...tracked, ...running].map(({ name }) => name), ...canaries, ...(policy.waitForPods === true ? lastWave : [])];
   return [...new Set(names)].filter((name) => nodeNamed(name)?.state === 'done');
 }
 
@@ -94,10 +94,10 @@ function restarts(given: GateContext, seen: Observation): readonly string[] {
 }
 
 /** Whether the node still has a version that the pool has left in the middle of its rollout. */
-const isLeftBehind = ({ watches }: Observation, node: Node): boolean => watches.get(nameOf(node))?.state === 'waiting';
+const isLeftBehind = ({ tracks }: Observation, node: Node): boolean => tracks.get(nameOf(node))?.state === 'waiting';
 
 /** Only another update helps a node that the last version broke. So it waits neither for the pods that it lost nor for its own slot. */
-function repairs(seen: Observation, candidates: readonly GateNode[], free: number): readonly Watch[] {
+function repairs(seen: Observation, candidates: readonly GateNode[], free: number): readonly Track[] {
   const hasSlot = ({ node, isAway }: GateNode): boolean => isAway === true && isReady(node) && node.spec?.unschedulable !== true;
   const nodes = free < 0 ? [] : candidates.filter((each) => isLeftBehind(seen, each.node) && (free > 0 || hasSlot(each)));
   if (nodes.length === 0 || poolBlocker({ ...seen, recovery: undefined }) !== undefined) return [];
@@ -139,33 +139,33 @@ function zoneBlocker(node: Node, zone: string | undefined): PolicyBlocker | unde
 }
 
 /** Nodes that were left behind go first: little is lost on them, and they show whether this version is the fix. */
-function pick({ context, watches }: Observation, candidates: readonly GateNode[], room: number): readonly Watch[] {
+function pick({ context, tracks }: Observation, candidates: readonly GateNode[], room: number): readonly Track[] {
   if (room <= 0) return [];
   const ordered = orderCandidates(
     candidates.filter(({ isBlocked }) => isBlocked !== true).map(({ node }) => node),
     context,
   );
-  const rankOf = (node: Node): number => (markedPod(context, node) === undefined ? (watches.has(nameOf(node)) ? 0 : 1) : 2);
+  const rankOf = (node: Node): number => (markedPod(context, node) === undefined ? (tracks.has(nameOf(node)) ? 0 : 1) : 2);
   const ranked = [0, 1, 2].flatMap((rank) => ordered.filter((node) => rankOf(node) === rank));
-  const hasRoom = createRoomCheck(watches.values());
-  const picked: Watch[] = [];
+  const hasRoom = createRoomCheck(tracks.values());
+  const picked: Track[] = [];
   for (const node of context.admit?.(ranked) ?? ranked) {
-    const watch = newWatch(context, context.nodeNamed(nameOf(node))!, watches.get(nameOf(node)));
-    if (!hasRoom(watch) && (picked.length > 0 || context.nodes.some(({ state }) => state === 'updating'))) break;
-    if (picked.push(watch) >= room) break;
+    const track = newTrack(context, context.nodeNamed(nameOf(node))!, tracks.get(nameOf(node)));
+    if (!hasRoom(track) && (picked.length > 0 || context.nodes.some(({ state }) => state === 'updating'))) break;
+    if (picked.push(track) >= room) break;
   }
   return picked;
 }
 
-function recordStarts(seen: Observation, progress: RolloutProgress, picked: readonly Watch[], arePodsMissed: boolean): RolloutProgress {
-  const { context, watches } = seen;
+function recordStarts(seen: Observation, progress: RolloutProgress, picked: readonly Track[], arePodsMissed: boolean): RolloutProgress {
+  const { context, tracks } = seen;
   const { rules, policy, podsOn, pods = [], now } = context;
   const start = picked.map(({ name }) => name);
   // Sorted, so that the order of a list from the server causes no write.
   const running = [...progress.running, ...start.map((name) => ({ name, since: now }))].sort((a, b) => (a.name < b.name ? -1 : 1));
   if (start.length === 0) return { ...progress, running };
   const canaries = missingCanaries(context, progress) === undefined ? progress.canaries : [...progress.canaries, ...start];
-  const kept = [...watches.values()].filter(({ name, state }) => !start.includes(name) && (state !== 'back' || canaries.includes(name)));
+  const kept = [...tracks.values()].filter(({ name, state }) => !start.includes(name) && (state !== 'back' || canaries.includes(name)));
   const isWaitedFor = policy.waitForPods === true;
   const old = context.nodes.filter(({ state, node }) => state === 'waiting' && !isLeftBehind(seen, node)).map(({ node }) => nameOf(node));
   return {
@@ -177,6 +177,6 @@ function recordStarts(seen: Observation, progress: RolloutProgress, picked: read
     ...(!arePodsMissed && workloadsOf(isWaitedFor ? start.flatMap(podsOn) : [], isWaitedFor ? pods : [])),
     unseenSince: undefined,
     broken: isWaitedFor || rules.canary > 0 ? brokenBefore(context, old, start, progress.broken) : undefined,
-    ...packWatches([...kept, ...picked]),
+    ...packTracks([...kept, ...picked]),
   };
 }

@@ -60,8 +60,8 @@ export interface Canary {
   readonly startedAt: number;
 }
 
-/** Why a canary is ill. A cordon is no illness. */
-export function illnessOf(canary: Canary, time: number): string | undefined {
+/** Why a canary is unhealthy, apart from a cordon. */
+export function canaryProblem(canary: Canary, time: number): string | undefined {
   if (!isReady(canary.node)) return 'the node is not ready';
   const broken = canary.pods.find(isCrashLooping) ?? canary.pods.find((pod) => isBroken(pod, time));
   return broken === undefined ? rejectionProblem(canary, time) : problemOf(broken);
@@ -93,7 +93,7 @@ export interface Trouble {
   readonly cause: string;
 }
 
-/** When a canary last became ready, and what else went wrong on it. The objects keep these traces even while no controller is watching. */
+/** When a canary last became ready, and what else went wrong on it. The objects keep these traces even while no controller is running. */
 export function troublesOf(canary: Canary): { readonly outage: Trouble; readonly others: readonly Trouble[] } {
   const crashes = canary.pods
     .filter(isActive)

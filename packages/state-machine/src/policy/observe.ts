@@ -2,14 +2,14 @@ import { marks, type Node } from '@gardener-inplace/api';
 import { nameOf } from '../pool/decision.js';
 import { timestamp } from './calendar.js';
 import type { GateContext, GateNode } from './gate-types.js';
-import { noProgress, packWatches, type RolloutProgress, type Watch, watchesOf } from './progress.js';
-import { isWrittenOff } from './set-aside.js';
+import { noProgress, packTracks, type RolloutProgress, type Track, tracksOf } from './progress.js';
+import { isLeftOut } from './set-aside.js';
 import { observeCanaries } from './soak.js';
-import { judgedPods, type Watching, watchNodes } from './watch.js';
+import { judgedPods, type Tracking, trackNodes } from './tracks.js';
 import { type RecoveryProblem, recoveryProblem } from './workloads.js';
 
 /** What the objects prove about a rollout. */
-export interface Observation extends Watching {
+export interface Observation extends Tracking {
   /** With every node that has a verdict as `updating` or `failed`, even if it no longer exists. */
   readonly context: GateContext;
   readonly progress: RolloutProgress;
@@ -35,20 +35,20 @@ export function observe(given: GateContext): Observation {
     durations,
     expected: rules.expected,
   };
-  const watching = watchNodes(given, base, isNew ? withoutVerdicts(given, stored) : watchesOf(stored));
-  const context = withVerdicts(given, watching, base.zone);
-  const progress = observeCanaries(context, observeNodes(context, base), watching);
+  const tracking = trackNodes(given, base, isNew ? withoutVerdicts(given, stored) : tracksOf(stored));
+  const context = withVerdicts(given, tracking, base.zone);
+  const progress = observeCanaries(context, observeNodes(context, base), tracking);
 
   const wave = policy.waitForPods === true ? progress.lastWave : [];
-  const isKept = ({ name, state }: Watch): boolean => state !== 'back' || progress.canaries.includes(name) || wave.includes(name);
-  const watches = new Map([...watching.watches].filter(([, watch]) => isKept(watch)));
+  const isKept = ({ name, state }: Track): boolean => state !== 'back' || progress.canaries.includes(name) || wave.includes(name);
+  const tracks = new Map([...tracking.tracks].filter(([, track]) => isKept(track)));
   const isWaveOver = policy.waitForPods === true && !context.nodes.some(({ state }) => state === 'updating');
   const onWave = () =>
-    wave.filter((name) => !given.setAside?.has(name)).flatMap((name) => judgedPods(context, progress, name, watches.get(name)));
+    wave.filter((name) => !given.setAside?.has(name)).flatMap((name) => judgedPods(context, progress, name, tracks.get(name)));
   const recovery = isWaveOver ? recoveryProblem(context, progress, onWave()) : undefined;
   // Kept by a conductor that can read the workload, or it and one that cannot would overwrite each other.
   const unseenSince = recovery?.missing && (since ?? (recovery.missing === 'unseen' ? now : undefined));
-  return { ...watching, watches, context, recovery, progress: { ...progress, unseenSince, ...packWatches([...watches.values()]) } };
+  return { ...tracking, tracks, context, recovery, progress: { ...progress, unseenSince, ...packTracks([...tracks.values()]) } };
 }
 
 /** A node that had finished needs an update again, so the pool was changed once more. */
@@ -56,20 +56,20 @@ const wasChangedAgain = ({ nodeNamed }: GateContext, { lastWave, canaries, runni
   [...lastWave, ...canaries].some((name) => nodeNamed(name)?.state === 'waiting' && !running.some((each) => each.name === name));
 
 /** A new target ends what was held against the old one. Baselines stay: the next version must undo the damage, not match it. */
-const withoutVerdicts = ({ nodeNamed }: GateContext, progress: RolloutProgress): readonly Watch[] =>
-  watchesOf(progress).flatMap((watch) => {
-    const found = nodeNamed(watch.name);
+const withoutVerdicts = ({ nodeNamed }: GateContext, progress: RolloutProgress): readonly Track[] =>
+  tracksOf(progress).flatMap((track) => {
+    const found = nodeNamed(track.name);
     const uid = found?.node.metadata?.uid ?? '';
-    return found === undefined ? [] : [{ ...watch, uid, state: 'waiting' as const, since: undefined, hasFailed: false }];
+    return found === undefined ? [] : [{ ...track, uid, state: 'waiting' as const, since: undefined, hasFailed: false }];
   });
 
-function withVerdicts(context: GateContext, { watches, verdicts }: Watching, zone: string | undefined): GateContext {
+function withVerdicts(context: GateContext, { tracks, verdicts }: Tracking, zone: string | undefined): GateContext {
   if (verdicts.size === 0 && (context.setAside?.size ?? 0) === 0) return context;
   const changed = new Map<string, GateNode>();
   for (const name of context.setAside?.keys() ?? []) {
     const found = context.nodeNamed(name);
-    const isOpen = found?.state !== 'done' || (watches.get(name)?.state ?? 'back') !== 'back';
-    if (found !== undefined && isOpen && isWrittenOff(context.setAside, name))
+    const isOpen = found?.state !== 'done' || (tracks.get(name)?.state ?? 'back') !== 'back';
+    if (found !== undefined && isOpen && isLeftOut(context.setAside, name))
       changed.set(name, { node: found.node, state: 'waiting', isBlocked: true });
   }
   for (const [name, { isFailed }] of verdicts) {

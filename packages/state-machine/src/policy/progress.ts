@@ -15,19 +15,19 @@ export interface Baseline {
   readonly unready: readonly string[];
 }
 
-const watchStates = ['updating', 'worse', 'back', 'ill', 'lost', 'gone', 'waiting'] as const;
+const trackStates = ['updating', 'worse', 'back', 'unhealthy', 'lost', 'lost-later', 'waiting'] as const;
 
 /** A node whose update the rollout has to account for, even if the node disappears. */
-export interface WatchedNode<BaselineType = number> {
+export interface TrackedNode<BaselineType = number> {
   readonly name: string;
   readonly uid: string;
   readonly startedAt: string;
   /**
-   * How it was last seen. `worse`: updated, but worse than its baseline. `ill`: back, but not ready or an unhealthy canary. `lost`:
-   * disappeared during its update. `gone`: disappeared afterwards. `waiting`: had a version that the pool has left, and needs another update.
+   * How it was last seen. `worse`: updated, but worse than its baseline. `unhealthy`: back, but not ready or an unhealthy canary. `lost`:
+   * disappeared during its update. `lost-later`: disappeared afterwards. `waiting`: had a version that the pool has left, and needs another update.
    */
-  readonly state: (typeof watchStates)[number];
-  /** Since when it has been worse, lost or gone. */
+  readonly state: (typeof trackStates)[number];
+  /** Since when it has been worse or lost. */
   readonly since?: string | undefined;
   readonly hasFailed?: boolean | undefined;
   /** An index into `baselines`. Absent if the update was first seen after its drain. */
@@ -76,7 +76,7 @@ export interface RolloutProgress {
   readonly unseenSince?: string | undefined;
   /** Workloads and pods that were broken on nodes of the old version, as `namespace/name`. */
   readonly broken?: readonly string[] | undefined;
-  readonly watched?: readonly WatchedNode[] | undefined;
+  readonly tracked?: readonly TrackedNode[] | undefined;
   /** Nodes of one pool are mostly alike, so equal baselines are stored once. */
   readonly baselines?: readonly Baseline[] | undefined;
   /** The template hash of each MachineDeployment that takes part. A conductor knows none. */
@@ -87,13 +87,13 @@ export interface RolloutProgress {
 
 export const noProgress: RolloutProgress = { running: [], lastWave: [], durations: [], canaries: [], workloads: [] };
 
-export type Watch = WatchedNode<Baseline>;
+export type Track = TrackedNode<Baseline>;
 
-export const watchesOf = ({ watched = [], baselines = [] }: RolloutProgress): readonly Watch[] =>
-  watched.map((each) => ({ ...each, baseline: baselines[each.baseline ?? -1] }));
+export const tracksOf = ({ tracked = [], baselines = [] }: RolloutProgress): readonly Track[] =>
+  tracked.map((each) => ({ ...each, baseline: baselines[each.baseline ?? -1] }));
 
-/** The inverse of `watchesOf`. Equal watches give equal JSON. */
-export function packWatches(watches: readonly Watch[]): Pick<RolloutProgress, 'watched' | 'baselines'> {
+/** The inverse of `tracksOf`. Equal tracks give equal JSON. */
+export function packTracks(tracks: readonly Track[]): Pick<RolloutProgress, 'tracked' | 'baselines'> {
   const indexes = new Map<string, number>();
   const baselines: Baseline[] = [];
   const indexOf = (baseline: Baseline): number => {
@@ -101,12 +101,12 @@ export function packWatches(watches: readonly Watch[]): Pick<RolloutProgress, 'w
     if (!indexes.has(text)) indexes.set(text, baselines.push(baseline) - 1);
     return indexes.get(text)!;
   };
-  const watched = watches
+  const tracked = tracks
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))
     .map(({ name, uid, startedAt, state, since, hasFailed, baseline }) => {
       return { name, uid, startedAt, state, since, hasFailed: hasFailed || undefined, baseline: baseline && indexOf(baseline) };
     });
-  return { watched: watched.length > 0 ? watched : undefined, baselines: baselines.length > 0 ? baselines : undefined };
+  return { tracked: tracked.length > 0 ? tracked : undefined, baselines: baselines.length > 0 ? baselines : undefined };
 }
 
 type Check = (value: unknown) => boolean;
@@ -132,11 +132,11 @@ const objectOf =
   (value) =>
     isRecord(value) && Object.entries(checks).every(([key, check]) => check(value[key]));
 
-const isWatchedNode = objectOf({
+const isTrackedNode = objectOf({
   name: isText,
   uid: isText,
   startedAt: isTime,
-  state: (value) => watchStates.some((state) => state === value),
+  state: (value) => trackStates.some((state) => state === value),
   since: optional(isTime),
   hasFailed: optional(isFlag),
   baseline: optional(isCount),
@@ -164,7 +164,7 @@ const fields: Readonly<Record<keyof RolloutProgress, Check>> = {
   workloadFacts: optional(listOf(objectOf({ owner: optional(isText), crashing: optional(isCount), isFinite: optional(isFlag) }))),
   unseenSince: optional(isTime),
   broken: optional(listOf(isText)),
-  watched: optional(listOf(isWatchedNode)),
+  tracked: optional(listOf(isTrackedNode)),
   baselines: optional(listOf(isBaseline)),
   targets: optional(mapOf(isText)),
   changingSince: optional(isTime),

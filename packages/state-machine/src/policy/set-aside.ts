@@ -47,7 +47,7 @@ export function readSetAside(metadata: ObjectMeta | undefined): readonly (readon
 
 /** The UID of the node with this name, or of the one that the rollout misses. */
 export const knownUid = (name: string, node: Node | undefined, progress: RolloutProgress | undefined): string | undefined =>
-  node?.metadata?.uid ?? progress?.watched?.find((watch) => watch.name === name)?.uid;
+  node?.metadata?.uid ?? progress?.tracked?.find((track) => track.name === name)?.uid;
 
 /** The decisions on these objects that still apply. */
 export function setAsideNodes(
@@ -67,7 +67,7 @@ export function setAsideNodes(
 }
 
 /** Whether the node takes no slot, whatever its state. An accepted node is in service, so it counts if it goes down. */
-export const isWrittenOff = (setAside: SetAsideNodes | undefined, name: string): boolean =>
+export const isLeftOut = (setAside: SetAsideNodes | undefined, name: string): boolean =>
   (setAside?.get(name)?.as ?? 'accepted') !== 'accepted';
 
 export const setAsideText = ({ as, reason, at }: StoredSetAside): string =>

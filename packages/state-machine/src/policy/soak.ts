@@ -1,25 +1,25 @@
 import { nameOf } from '../pool/decision.js';
 import { timestamp } from './calendar.js';
 import type { GateContext } from './gate-types.js';
-import { illnessOf, isActive, isOfDaemonSet, isUnready, problemOf, type Trouble, troublesOf } from './health.js';
+import { canaryProblem, isActive, isOfDaemonSet, isUnready, problemOf, type Trouble, troublesOf } from './health.js';
 import { holdBlocker } from './hold.js';
 import type { RolloutProgress } from './progress.js';
 import { hasSoaked } from './rules.js';
-import { canaryOf, judgedPods, type Watching } from './watch.js';
+import { canaryOf, judgedPods, type Tracking } from './tracks.js';
 
 const longestCause = 500;
 
 /** Brings the canaries and their soak up to date. */
-export function observeCanaries(context: GateContext, progress: RolloutProgress, watching: Watching): RolloutProgress {
+export function observeCanaries(context: GateContext, progress: RolloutProgress, tracking: Tracking): RolloutProgress {
   const { rules, nodeNamed, time, now } = context;
   // A canary that was removed or given back has proved nothing. A node that someone else started serves as well as one of ours.
   const serves = (name: string): boolean =>
-    watching.watches.has(name) && !context.setAside?.has(name) && nodeNamed(name)?.state !== 'waiting';
+    tracking.tracks.has(name) && !context.setAside?.has(name) && nodeNamed(name)?.state !== 'waiting';
   const kept = progress.canaries.filter(serves);
   if (hasSoaked(progress, rules) && (context.isTargetKnown === true || kept.length > 0)) return { ...progress, canaries: kept };
   const canaries = [...new Set([...kept, ...progress.running.map(({ name }) => name).filter(serves)])].slice(0, rules.canary);
   const areBack = canaries.length > 0 && !areMoreDue(context, canaries) && canaries.every((name) => nodeNamed(name)?.state === 'done');
-  const problem = unhealthyCanary(context, { ...progress, canaries }, watching);
+  const problem = unhealthyCanary(context, { ...progress, canaries }, tracking);
   if (!areBack || problem !== undefined) {
     const left = progress.canaries.find((name) => !canaries.includes(name));
     const cause = problem ?? (left === undefined ? 'another canary was added' : `${left} is no longer a canary`);
@@ -27,8 +27,8 @@ export function observeCanaries(context: GateContext, progress: RolloutProgress,
     return { ...progress, canaries, soakingSince: undefined, soakedAt: undefined, traces: undefined, restartedBy };
   }
   const traces = progress.soakingSince !== undefined && canaries.join() === progress.canaries.join() ? progress.traces : undefined;
-  const soaking = { ...progress, canaries, ...followTroubles(context, { ...progress, canaries, traces }, watching) };
-  const isOver = time >= Date.parse(soaking.soakingSince) + rules.soak && startingDaemon(context, soaking, watching) === undefined;
+  const soaking = { ...progress, canaries, ...followTroubles(context, { ...progress, canaries, traces }, tracking) };
+  const isOver = time >= Date.parse(soaking.soakingSince) + rules.soak && startingDaemon(context, soaking, tracking) === undefined;
   return isOver ? { ...soaking, soakedAt: now } : soaking;
 }
 
@@ -38,11 +38,11 @@ export const areMoreDue = ({ rules, nodes, setAside, now }: GateContext, canarie
   nodes.some(({ state, node }) => state === 'waiting' && !setAside?.has(nameOf(node)) && holdBlocker(node, now) === undefined);
 
 /** Names a DaemonSet pod that is starting on a canary. That does not restart the soak, but its outcome is waited for. */
-export function startingDaemon(context: GateContext, progress: RolloutProgress, { watches }: Watching): string | undefined {
-  const compared = progress.canaries.filter((name) => watches.get(name)?.baseline?.node !== undefined && context.rules.isCompared);
+export function startingDaemon(context: GateContext, progress: RolloutProgress, { tracks }: Tracking): string | undefined {
+  const compared = progress.canaries.filter((name) => tracks.get(name)?.baseline?.node !== undefined && context.rules.isCompared);
   const pod = compared
     .filter((name) => context.nodeNamed(name)?.state === 'done')
-    .flatMap((name) => judgedPods(context, progress, name, watches.get(name)))
+    .flatMap((name) => judgedPods(context, progress, name, tracks.get(name)))
     .find((each) => isOfDaemonSet(each) && isActive(each) && isUnready(each));
   return pod && `on canary ${pod.spec?.nodeName}, ${problemOf(pod)}`;
 }
@@ -51,11 +51,11 @@ export function startingDaemon(context: GateContext, progress: RolloutProgress, 
  * Moves the start of the soak past any trouble that nobody saw. Its time comes from the node's clock, so trouble that is new but lies
  * outside the soak counts from now.
  */
-function followTroubles(context: GateContext, progress: RolloutProgress, { watches }: Watching) {
+function followTroubles(context: GateContext, progress: RolloutProgress, { tracks }: Tracking) {
   const { time, now } = context;
   const { canaries, soakingSince = now, traces: before } = progress;
   const isWithin = ({ time: at }: Trouble): boolean => at > Date.parse(soakingSince) && at <= time;
-  const found = canaries.map((name) => ({ name, ...troublesOf(canaryOf(context, progress, watches.get(name)!)) }));
+  const found = canaries.map((name) => ({ name, ...troublesOf(canaryOf(context, progress, tracks.get(name)!)) }));
   const [missed] = found
     .flatMap(({ name, outage, others }, index) => {
       const [readyAt = outage.time, latest = Infinity] = before?.[index] ?? [];
@@ -76,13 +76,13 @@ function followTroubles(context: GateContext, progress: RolloutProgress, { watch
 }
 
 /** Names the first updated canary that is not healthy, and why. */
-export function unhealthyCanary(context: GateContext, progress: RolloutProgress, { watches, verdicts }: Watching): string | undefined {
+export function unhealthyCanary(context: GateContext, progress: RolloutProgress, { tracks, verdicts }: Tracking): string | undefined {
   for (const name of progress.canaries) {
-    const [found, watch, verdict] = [context.nodeNamed(name), watches.get(name), verdicts.get(name)];
+    const [found, track, verdict] = [context.nodeNamed(name), tracks.get(name), verdicts.get(name)];
     if (verdict !== undefined) return `canary ${name} ${verdict.cause}`;
-    if (found?.state !== 'done' || watch === undefined) continue;
+    if (found?.state !== 'done' || track === undefined) continue;
     const cordon = found.node.spec?.unschedulable === true ? 'the node is cordoned' : undefined;
-    const problem = illnessOf(canaryOf(context, progress, watch), context.time) ?? cordon;
+    const problem = canaryProblem(canaryOf(context, progress, track), context.time) ?? cordon;
     if (problem !== undefined) return `canary ${name} is unhealthy: ${problem}`;
   }
   return undefined;

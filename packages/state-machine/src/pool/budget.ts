@@ -1,7 +1,7 @@
 import { resolveIntOrPercent, type IntOrString, type MachineSet } from '@gardener-inplace/api';
 import { atLeastOne, type Fenceposts, limitsOf } from './fenceposts.js';
 import type { ResolvedPolicy } from './policy.js';
-import { type DeploymentView, hasSlot, type Member, type PoolView, writtenOff } from './view.js';
+import { type DeploymentView, hasSlot, type Member, type PoolView, leftOut } from './view.js';
 import { numberOf } from './number-of.js';
 
 /** How many nodes may be away, and how many are. */
@@ -85,7 +85,7 @@ function limitsOfPool(view: PoolView, policy: ResolvedPolicy): Fenceposts | unde
 /** The budget of a pool. Nodes that are down or being updated use it up, and available surge machines add to it. */
 export function budgetOf(view: PoolView, policy: ResolvedPolicy): Budget {
   const maxUnavailable = maxUnavailableOf(view, policy);
-  const aside = writtenOff(view);
+  const aside = leftOut(view);
   const available = numberOf(view.members, (member) => isWorking(view, member) || aside.includes(member));
   const selected = view.slots.size - numberOf(aside, (member) => hasSlot(view, member));
   // Machines that a smaller number of replicas leaves over are no surge: they are about to go.
@@ -103,7 +103,7 @@ export function budgetOf(view: PoolView, policy: ResolvedPolicy): Budget {
 /** Whether so many nodes failed that no more may be selected. */
 export function isFailureBudgetSpent(view: PoolView, policy: ResolvedPolicy): boolean {
   if (policy.failureBudget === undefined) return false;
-  const aside = writtenOff(view);
+  const aside = leftOut(view);
   return numberOf(view.members, (member) => member.phase === 'Failed' && !aside.includes(member)) > failureBudgetOf(view, policy)!;
 }
 

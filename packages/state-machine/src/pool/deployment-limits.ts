@@ -2,7 +2,7 @@ import { budgetOf, isWorking } from './budget.js';
 import { nameOf } from './decision.js';
 import type { ResolvedPolicy } from './policy.js';
 import type { Slot } from './record.js';
-import { type DeploymentView, hasSlot, type Member, nodeNameOf, type PoolView, writtenOff } from './view.js';
+import { type DeploymentView, hasSlot, type Member, nodeNameOf, type PoolView, leftOut } from './view.js';
 
 /** How much of a MachineDeployment's own limit is in use. */
 export interface DeploymentLimit {
@@ -28,7 +28,7 @@ export function deploymentLimits(
   notBack: ReadonlySet<string>,
 ): ReadonlyMap<DeploymentView, DeploymentLimit> {
   if (policy.maxUnavailable !== undefined || policy.order === 'zone-by-zone' || view.deployments.length < 2) return new Map();
-  const aside = writtenOff(view);
+  const aside = leftOut(view);
   return new Map(
     view.deployments
       .filter(({ isAuto }) => isAuto)

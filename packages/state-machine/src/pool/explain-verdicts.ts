@@ -1,7 +1,7 @@
 import { isAboutHealth } from '../policy/blockers.js';
 import type { GateResult, Verdict } from '../policy/gate-types.js';
 import { setAsideBlocker } from '../policy/set-aside.js';
-import { verdictText } from '../policy/watch.js';
+import { verdictText } from '../policy/tracks.js';
 import { type Budget, budgetOf, isWorking } from './budget.js';
 import { numberOf } from './number-of.js';
 import { missingNodes } from './policy-facts.js';

@@ -26,7 +26,7 @@ import { healthOf } from './steps/health.js';
 import { isFitForRelease, minReadyWait } from './policy-facts.js';
 import { awaitedTaint, type StepContext } from './steps/context.js';
 import { contextOf } from './steps/create-context.js';
-import { type Member, nodeNameOf, setAsideOf, writtenOff } from './view.js';
+import { type Member, nodeNameOf, setAsideOf, leftOut } from './view.js';
 import { managerReason, managerStop } from './explain-manager.js';
 import type { Leader } from './leader.js';
 import { numberOf } from './number-of.js';
@@ -62,7 +62,7 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
   const { view } = context;
   const isManaged = view.snapshot.leader === 'machine-controller-manager';
   const gate = isManaged || view.record?.progress === undefined ? undefined : context.gate();
-  const aside = writtenOff(view);
+  const aside = leftOut(view);
   const verdicts: GateResult['verdicts'] = gate?.verdicts ?? new Map();
   const updated = numberOf(view.members, (member) => member.isUpdated && !member.holdsSlot && !verdicts.has(nodeNameOf(member)));
   const isProven =

@@ -7,8 +7,8 @@ import { lastUpdateTimes } from '../node/update-times.js';
 import { minute, timestamp } from '../policy/calendar.js';
 import type { GateNode, PolicyBlocker, Removal } from '../policy/gate-types.js';
 import { isReady } from '../policy/health.js';
-import { noProgress, watchesOf } from '../policy/progress.js';
-import { isWrittenOff } from '../policy/set-aside.js';
+import { noProgress, tracksOf } from '../policy/progress.js';
+import { isLeftOut } from '../policy/set-aside.js';
 import { isLeaving, isWorking } from './budget.js';
 import { nameOf } from './decision.js';
 import { numberOf } from './number-of.js';
@@ -58,7 +58,7 @@ export function gateNodes(view: PoolView, members: readonly Member[], startable:
 
 /** Whether the node is compared with a baseline after its uncordon. */
 export const isCompared = ({ record }: PoolView, member: Member): boolean =>
-  watchesOf(record?.progress ?? noProgress).find(({ name }) => name === nodeNameOf(member))?.baseline?.node !== undefined;
+  tracksOf(record?.progress ?? noProgress).find(({ name }) => name === nodeNameOf(member))?.baseline?.node !== undefined;
 
 /** Whether an updated node may be uncordoned. Only the comparison can tell whether a problem is new, and a new version could not reach it. */
 export const isFitForRelease = (view: PoolView, member: Member): boolean =>
@@ -68,7 +68,7 @@ export const isFitForRelease = (view: PoolView, member: Member): boolean =>
 const isUntouched = ({ phase, state }: Pick<Member, 'phase' | 'state'>): boolean =>
   phase === 'Draining' ? !isRunOver(state!.marks) : !holdsSlot(phase);
 
-/** Why a watched node is leaving or gone, as far as the machines tell. */
+/** Why a tracked node is leaving or gone, as far as the machines tell. */
 export function removalsOf(view: PoolView): (name: string, uid: string) => Removal | undefined {
   let members: ReadonlyMap<string, Member> | undefined;
   return (name, uid) => {
@@ -99,7 +99,7 @@ function withState(node: Node): Pick<Member, 'phase' | 'state'> {
 /** Replicas without a node, which the pool's limit counts as down. */
 export function missingNodes(view: PoolView): number {
   const setAside = setAsideOf(view);
-  const isThere = (member: Member): boolean => !member.isGoing && (member.node !== undefined || isWrittenOff(setAside, nodeNameOf(member)));
+  const isThere = (member: Member): boolean => !member.isGoing && (member.node !== undefined || isLeftOut(setAside, nodeNameOf(member)));
   return Math.max(0, view.replicas - numberOf(view.members, isThere));
 }
 
@@ -129,7 +129,7 @@ export const minReadyWaits = (facts: Facts): readonly PolicyBlocker[] =>
 export function notBack(facts: Facts): ReadonlySet<string> {
   const { members, record } = facts.view;
   const unproven = new Set(
-    record?.progress?.watched?.filter(({ state }) => state === 'updating' || state === 'worse').map(({ name }) => name),
+    record?.progress?.tracked?.filter(({ state }) => state === 'updating' || state === 'worse').map(({ name }) => name),
   );
   const isAway = (member: Member): boolean => unproven.has(nodeNameOf(member)) || minReadyWait(member, facts) !== undefined;
   return new Set(members.filter((member) => member.isUpdated && member.node !== undefined && isAway(member)).map(nodeNameOf));

@@ -12,7 +12,7 @@ import { isJustMoved } from '../machine/preserved.js';
 import { decodeNode, decodeUnclaimed, type NodeState } from '../node/decode.js';
 import { startingTaint } from '../machine/taints.js';
 import { holdsSlot, type Phase } from '../node/phase.js';
-import { isWrittenOff, type SetAsideNodes, setAsideNodes } from '../policy/set-aside.js';
+import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../policy/set-aside.js';
 import { phaseBeside } from './budget-use.js';
 import { numberOf } from './number-of.js';
 import { type PoolRecord, poolRecordOf, recordHolder, type Slot, slotId } from './record.js';
@@ -109,9 +109,9 @@ export const setAsideOf = ({ snapshot, record }: PoolView): SetAsideNodes =>
   );
 
 /** The members that take no slot and do not count as down, because a person has set them aside. */
-export function writtenOff(view: PoolView): readonly Member[] {
+export function leftOut(view: PoolView): readonly Member[] {
   const setAside = setAsideOf(view);
-  return setAside.size === 0 ? [] : view.members.filter((member) => !member.isGoing && isWrittenOff(setAside, nodeNameOf(member)));
+  return setAside.size === 0 ? [] : view.members.filter((member) => !member.isGoing && isLeftOut(setAside, nodeNameOf(member)));
 }
 
 const byAge = (a: MachineSet, b: MachineSet): number => {

@@ -70,7 +70,7 @@ const refused = (code: string, value: string, detail: string): Result<never> => 
 
 /**
  * The write that sets a node aside, or takes that back if `decision` is undefined. Rollouts then go on without the node: it is not
- * started, is no failure and no canary, and takes no slot. The node need not exist any more. The value is undefined if nothing changes.
+ * started, counts neither as failed nor as a canary, and takes no slot. The node need not exist any more. The value is undefined if nothing changes.
  *
  * @param options.lease the conductor's Lease, for a manual pool; undefined if it does not exist
  * @returns the error `NODE_UNKNOWN`, `NOT_IN_SERVICE` for a node that cannot be accepted, `UPDATE_RUNNING` while a Ready node
@@ -98,9 +98,9 @@ export function setAsideWrite(
   const found = node && poolNodeOf(node);
   if (decision?.as === 'accepted' && (found?.phase !== 'Idle' || found.away !== undefined))
     return refused('NOT_IN_SERVICE', name, 'only a node that is in service and needs no update can be accepted as it is');
-  const watch = progress?.watched?.find((each) => each.name === name);
+  const track = progress?.tracked?.find((each) => each.name === name);
   const isAtWork = found !== undefined && isReady(found.node) && ['Selected', 'Draining', 'Ready', 'Updating'].includes(found.phase);
-  if (decision !== undefined && isAtWork && watch?.state === 'updating' && watch.hasFailed !== true)
+  if (decision !== undefined && isAtWork && track?.state === 'updating' && track.hasFailed !== true)
     return refused('UPDATE_RUNNING', name, 'its update would go on without a slot');
   if (decision === undefined) entries.delete(name);
   else entries.set(name, { as: decision.as, reason, at, uid, updatedAt: decision.as === 'accepted' ? found?.updatedAt : undefined });

@@ -2,7 +2,7 @@ import type { Input } from '@gardener-inplace/api';
 import { lastUpdateTimes } from '../node/update-times.js';
 import { day, timestamp } from '../policy/calendar.js';
 import { rulesOf } from '../policy/rules.js';
-import { verdictText } from '../policy/watch.js';
+import { verdictText } from '../policy/tracks.js';
 import { maxUnavailableOf } from '../pool/budget.js';
 import { nameOf } from '../pool/decision.js';
 import { explain } from '../pool/explain.js';

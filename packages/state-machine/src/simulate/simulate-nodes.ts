@@ -8,8 +8,8 @@ import { holdBlocker } from '../policy/hold.js';
 import { observe, zoneOf } from '../policy/observe.js';
 import { orderCandidates } from '../policy/order.js';
 import { markedPod } from '../policy/pod-marks.js';
-import { isWrittenOff, setAsideBlocker } from '../policy/set-aside.js';
-import { verdictText } from '../policy/watch.js';
+import { isLeftOut, setAsideBlocker } from '../policy/set-aside.js';
+import { verdictText } from '../policy/tracks.js';
 import { nameOf } from '../pool/decision.js';
 import { assume, healthyNode, healthyPod, type RolloutAssumptions } from './assumptions.js';
 import { type BudgetModel, modelBudgets, recovered } from './budgets.js';
@@ -54,10 +54,10 @@ function startingPoint(input: NodeRollout, now: string): { readonly context: Gat
   const lasting = [...seen.verdicts].filter(([name, { isFailed }]) => isFailed || actual.nodeNamed(name) === undefined);
   const failures = new Map(lasting.map(([name, verdict]) => [name, verdictText(name, verdict)]));
   const nodes = seen.context.nodes.map((each): GateNode => (failures.has(nameOf(each.node)) ? { ...each, state: 'failed' } : each));
-  const { watched, canaries } = seen.progress;
+  const { tracked, canaries } = seen.progress;
   // The soak is judged on simulated pods. What is stored stays, so that it does not start again.
   const soak = { soakingSince: seen.progress.soakingSince ?? (input.isNewRollout ? undefined : input.progress?.soakingSince) };
-  const progress = { ...seen.progress, ...soak, workloads: [], watched: watched?.filter(({ name }) => canaries.includes(name)) };
+  const progress = { ...seen.progress, ...soak, workloads: [], tracked: tracked?.filter(({ name }) => canaries.includes(name)) };
   const policy = { ...input.policy, compareWithBaseline: false };
   const { shootInfo, setAside } = input;
   const pods = input.pods?.map(healthyPod);
@@ -96,7 +96,7 @@ class SimulatedPool {
     this.down = nodes
       .filter(isOutOfService)
       .map(({ node }) => nameOf(node))
-      .filter((name) => !isWrittenOff(context.setAside, name));
+      .filter((name) => !isLeftOut(context.setAside, name));
     for (const each of nodes) {
       const obstacle = each.state === 'waiting' ? this.obstacleOf(each) : undefined;
       if (obstacle !== undefined) this.obstacles.set(nameOf(each.node), obstacle);
@@ -155,7 +155,7 @@ class SimulatedPool {
 
   private obstacleOf(waiting: GateNode): string | undefined {
     const name = nameOf(waiting.node);
-    if (isWrittenOff(this.context.setAside, name)) return setAsideBlocker(this.context.setAside, name)?.detail;
+    if (isLeftOut(this.context.setAside, name)) return setAsideBlocker(this.context.setAside, name)?.detail;
     if (isOutOfService(waiting)) return 'the node is cordoned or not ready; it is updated once it is back in service';
     const impossible = this.budgets.impossible(name, this.context.policy.drainDespiteImpossibleBudgets);
     return impossible ?? (waiting.isBlocked === true ? `the node cannot be selected; see kubectl inplace explain ${name}` : undefined);

@@ -85,8 +85,8 @@ function optimistic({ view, gate }: StepContext): PoolSnapshot {
   const { snapshot, members, record, holder } = view;
   const hasFailed = (name = ''): boolean => record?.progress !== undefined && gate().verdicts.get(name)?.isFailed === true;
   // Without a baseline, a node that is worse than before recovers.
-  const watched = record?.progress?.watched?.map((watch) => (hasFailed(watch.name) ? watch : { ...watch, baseline: undefined }));
-  const recorded = record?.progress && { [marks.poolRecord]: formatRecord({ ...record, progress: { ...record.progress, watched } }) };
+  const tracked = record?.progress?.tracked?.map((track) => (hasFailed(track.name) ? track : { ...track, baseline: undefined }));
+  const recorded = record?.progress && { [marks.poolRecord]: formatRecord({ ...record, progress: { ...record.progress, tracked } }) };
   const workloads = [
     ...(snapshot.pods ?? []).flatMap((pod) => workloadOf(pod) ?? []),
     ...(record?.progress?.workloads ?? []).map(([uid]) => uid),

@@ -39,11 +39,11 @@ it('the stored policy has every key that 1330c7a declares, and no other', () => 
 it('what the first conductors would drop from the progress is stored beside it, and outlives their writes', () => {
   const { lease, record } = stored(known);
   expect([record['progress'], Object.keys(record['moreProgress'] ?? {})]).toEqual([
-    expect.not.stringContaining('watched'),
-    ['watched', 'baselines'],
+    expect.not.stringContaining('tracked'),
+    ['tracked', 'baselines'],
   ]);
   expect(readConductorRecord(lease)).toMatchObject({ value: { progress: expect.stringContaining('nvidia.com/gpu') } });
-  expect(readConductorRecord(leaseWith({ ...record, moreProgress: { watched: 1 } }))).toMatchObject({ value: { progress: undefined } });
+  expect(readConductorRecord(leaseWith({ ...record, moreProgress: { tracked: 1 } }))).toMatchObject({ value: { progress: undefined } });
 });
 
 it('a resolved policy can be read back', () => {

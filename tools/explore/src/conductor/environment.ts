@@ -80,7 +80,7 @@ export function* nodeSteps(
   }
 }
 
-const missedIn = ({ lease }: World) => recordIn(lease).watched?.filter(({ state }) => state === 'lost' || state === 'gone') ?? [];
+const missedIn = ({ lease }: World) => recordIn(lease).tracked?.filter(({ state }) => state === 'lost' || state === 'lost-later') ?? [];
 
 /** A person sets a node aside once the record misses it: as gone for good, or as it is if it has registered again. */
 export function* personSteps(world: World, { setAsideWrite }: Subject): Iterable<Step> {

@@ -7,7 +7,7 @@ interface StoredRecord {
   readonly canaries?: readonly string[];
   readonly soakingSince?: string;
   readonly soakedAt?: string;
-  readonly watched?: readonly { readonly name: string; readonly state: string; readonly since?: string; readonly hasFailed?: boolean }[];
+  readonly tracked?: readonly { readonly name: string; readonly state: string; readonly since?: string; readonly hasFailed?: boolean }[];
 }
 
 export function recordIn(lease: World['lease']): StoredRecord {

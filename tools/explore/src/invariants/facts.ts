@@ -67,7 +67,7 @@ export interface PoolFacts {
   /** `target@since` of each record entry. */
   readonly slots: Readonly<Record<string, string>>;
   /** Nodes that got a slot, and that the record has not seen back yet. */
-  readonly watched: readonly Watched[];
+  readonly tracked: readonly Tracked[];
   /** The template hash of each deployment that those slots were for. */
   readonly targets: Readonly<Record<string, string>>;
   readonly canaries: readonly string[];
@@ -79,7 +79,7 @@ interface Progress extends Partial<PoolFacts> {
   readonly soakedAt?: string;
 }
 
-interface Watched {
+interface Tracked {
   readonly name: string;
   readonly uid: string;
   readonly state: string;
@@ -112,14 +112,14 @@ const poolIn = once((control: Version): PoolFacts => {
   const selected = recordIn(deployments[0]?.metadata ?? {});
   const record = deployments[0]?.metadata.annotations?.[`${ours}/pool-record`] ?? '{}';
   const {
-    watched = [],
+    tracked = [],
     targets = {},
     canaries = [],
     soakingSince,
     soakedAt,
   } = (JSON.parse(record) as { progress?: Progress }).progress ?? {};
   return {
-    watched,
+    tracked,
     targets,
     canaries,
     soakingSince: soakedAt === undefined ? soakingSince : undefined,
@@ -137,9 +137,9 @@ const poolIn = once((control: Version): PoolFacts => {
 /** Of all deployments together; the record is on the one whose name sorts first. */
 export const poolFacts = ({ control }: Pick<Stores, 'control'>): PoolFacts => poolIn(control);
 
-/** Watched nodes that no longer exist, and those that have registered again and are still held to be lost. */
-export const missedNodes = (stores: Stores): readonly Watched[] =>
-  poolFacts(stores).watched.filter(({ name, uid, state }) => {
+/** Tracked nodes that no longer exist, and those that have registered again and are still held to be lost. */
+export const missedNodes = (stores: Stores): readonly Tracked[] =>
+  poolFacts(stores).tracked.filter(({ name, uid, state }) => {
     const isFirstRegistration = uid === `uid-${name}`;
     return stores.target.contents.get(`Node/${name}`)?.object.metadata.uid !== uid || (state === 'lost' && !isFirstRegistration);
   });

@@ -30,16 +30,16 @@ function isAccountedFor(state: State, name: string): boolean {
   if (machine === undefined) return false;
   // Its update has ended after all.
   if (node !== undefined && node.claim === undefined && classNameOf(machine) === wantedClass(state, name)) return true;
-  const isWatchedIn = (target: Version): boolean =>
-    poolFacts(state).watched.some((each) => each.name === name && !missedNodes({ ...state, target }).includes(each));
+  const isTrackedIn = (target: Version): boolean =>
+    poolFacts(state).tracked.some((each) => each.name === name && !missedNodes({ ...state, target }).includes(each));
   // It has registered again and got a new slot.
-  if (isLiving(machine)) return isWatchedIn(state.target);
+  if (isLiving(machine)) return isTrackedIn(state.target);
   // The result on a node that has registered again may be that of its predecessor's update.
   const isSuccessor = (state.hosts.byNode[name]?.registrations ?? 0) > 0;
   // A machine that is deleted while no update shows on its node is removed on purpose. A view that lags may show it that way.
   return [state.target, ...state.pastTarget, state.staleTarget ?? state.target].some((target) => {
     const seen = nodeNamed({ target }, name);
-    return seen !== undefined && !seen.isReadyMarked && (seen.result === undefined || isSuccessor) && isWatchedIn(target);
+    return seen !== undefined && !seen.isReadyMarked && (seen.result === undefined || isSuccessor) && isTrackedIn(target);
   });
 }
 

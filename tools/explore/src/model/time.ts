@@ -19,7 +19,7 @@ export function timeDeeds({ configuration: { deadlines } }: Model, state: State)
 const isSoaking = (state: State): boolean => poolFacts(state).soakingSince?.startsWith('2026') === true;
 
 /** A lost node's deadline counts from when it was missed. */
-const isMissing = (state: State): boolean => poolFacts(state).watched.some(({ since }) => since?.startsWith('2026') === true);
+const isMissing = (state: State): boolean => poolFacts(state).tracked.some(({ since }) => since?.startsWith('2026') === true);
 
 /** A drain's deadline counts from the claim, an update's from the ready mark. */
 const isRunning = ({ target }: State): boolean =>

@@ -63,9 +63,9 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor forgets a node that was not ready when it was deleted',
     breaks: 'lost',
-    file: 'policy/watch.ts',
-    find: "if (watch.state === 'waiting' ||",
-    replace: "if (watch.state === 'ill' || watch.state === 'worse' || watch.state === 'waiting' ||",
+    file: 'policy/tracks.ts',
+    find: "if (track.state === 'waiting' ||",
+    replace: "if (track.state === 'unhealthy' || track.state === 'worse' || track.state === 'waiting' ||",
     shownBy: alone({}, 'outage', 'deletion'),
   },
   {
@@ -79,7 +79,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor takes a node that registers again for updated',
     breaks: 'lost',
-    file: 'policy/watch.ts',
+    file: 'policy/tracks.ts',
     find: "(found.state === 'done' && found.hasSuccess !== true)",
     replace: 'false',
     shownBy: alone({}, 'deletion'),
@@ -119,7 +119,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor is done while an updated node is not ready',
     breaks: 'done',
-    file: 'policy/watch.ts',
+    file: 'policy/tracks.ts',
     find: 'return isDown && ',
     replace: 'return false && ',
     shownBy: alone({}, 'outage', 'deletion'),
@@ -127,7 +127,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor waits for a node that was set aside',
     breaks: 'progress',
-    file: 'policy/watch.ts',
+    file: 'policy/tracks.ts',
     find: 'context.setAside?.has(name) || ',
     replace: '',
     shownBy: alone({}, 'deletion'),

@@ -40,7 +40,7 @@ const anyTwo: Partial<Configuration> = { nodes: 2, lag: 1, decisions: 'in any or
 
 const select = 'pool/steps/select.ts';
 const gate = 'policy/gate.ts';
-const watch = 'policy/watch.ts';
+const track = 'policy/tracks.ts';
 const encode = 'node/encode.ts';
 
 export const mutations: readonly Mutation[] = [
@@ -174,7 +174,7 @@ export const mutations: readonly Mutation[] = [
     { agent: 'silent', deadlines: true, faults: 2 },
   ),
   mutation('take up no slot that a dead process recorded', '9 progress', select, ['grantsPending(context);', '[];'], { faults: 1 }),
-  mutation('wait for a node that was set aside', '9 progress', watch, ['context.setAside?.has(name) || ', ''], { faults: 1 }),
+  mutation('wait for a node that was set aside', '9 progress', track, ['context.setAside?.has(name) || ', ''], { faults: 1 }),
   mutation(
     'give the slot of a lost node to another',
     '10 lost',
@@ -185,8 +185,8 @@ export const mutations: readonly Mutation[] = [
   mutation(
     'forget a node that disappears',
     '10 lost',
-    watch,
-    ['if (found === undefined) return followAbsent(context, progress, watch);', 'if (found === undefined) return [];'],
+    track,
+    ['if (found === undefined) return followAbsent(context, progress, track);', 'if (found === undefined) return [];'],
     { faults: 1 },
   ),
   mutation(

@@ -61,25 +61,25 @@ export function gatePool(context: StepContext): GateResult {
 
 /** Such a node counts against its deployment's limit already, and only its next update can bring it back. */
 const isDownSinceUpdate = ({ record }: PoolView, member: Member): boolean =>
-  !member.isAvailable && record?.progress?.watched?.some(({ name }) => name === nodeNameOf(member)) === true;
+  !member.isAvailable && record?.progress?.tracked?.some(({ name }) => name === nodeNameOf(member)) === true;
 
 /** A node that the last version left worse goes first, but becomes a candidate one plan later than those that were waiting. */
 function isWorseNodeDue({ members, record }: PoolView): boolean {
-  const watched = new Set(record?.progress?.watched?.map(({ name }) => name));
+  const tracked = new Set(record?.progress?.tracked?.map(({ name }) => name));
   const isDue = ({ node, phase, isUpdated, isGoing, deployment }: Member): boolean =>
     node !== undefined &&
-    watched.has(nameOf(node)) &&
+    tracked.has(nameOf(node)) &&
     !isUpdatedByGardenlet(node) &&
     phase === 'Idle' &&
     !isUpdated &&
     !isGoing &&
     !isLeaving(deployment);
-  return watched.size > 0 && members.some(isDue);
+  return tracked.size > 0 && members.some(isDue);
 }
 
-/** Under the default policy the record stays small: it holds the watched nodes, and nothing while there are none. */
-const withoutHistory = ({ watched, baselines, podHoldSince }: RolloutProgress): RolloutProgress | undefined =>
-  (watched ?? podHoldSince) === undefined ? undefined : { ...noProgress, watched, baselines, podHoldSince };
+/** Under the default policy the record stays small: it holds the tracked nodes, and nothing while there are none. */
+const withoutHistory = ({ tracked, baselines, podHoldSince }: RolloutProgress): RolloutProgress | undefined =>
+  (tracked ?? podHoldSince) === undefined ? undefined : { ...noProgress, tracked, baselines, podHoldSince };
 
 function* admit(context: StepContext, candidates: readonly Member[], ordered: readonly Node[]): Iterable<Node> {
   const { view } = context;

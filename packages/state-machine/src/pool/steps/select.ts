@@ -8,7 +8,7 @@ import { timeBlocker } from '../../policy/blockers.js';
 import type { GateResult } from '../../policy/gate-types.js';
 import { holdBlocker } from '../../policy/hold.js';
 import { rulesOf } from '../../policy/rules.js';
-import { verdictText } from '../../policy/watch.js';
+import { verdictText } from '../../policy/tracks.js';
 import { own } from '../../readable/own.js';
 import { type Decision, nameOf, recordPatch } from '../decision.js';
 import { fitting } from '../disruptions.js';
@@ -59,7 +59,7 @@ export function planSelection(context: StepContext): readonly Decision[] {
 
 /** Verdicts that become failures with this write. */
 function newFailures({ record }: PoolView, gate: GateResult | undefined): readonly string[] {
-  const known = new Set(record?.progress?.watched?.filter(({ hasFailed }) => hasFailed).map(({ name }) => name));
+  const known = new Set(record?.progress?.tracked?.filter(({ hasFailed }) => hasFailed).map(({ name }) => name));
   const failed = [...(gate?.verdicts ?? [])].filter(([name, { isFailed }]) => isFailed && !known.has(name));
   return failed.slice(0, 3).map(([name, verdict]) => verdictText(name, verdict));
 }
@@ -67,7 +67,7 @@ function newFailures({ record }: PoolView, gate: GateResult | undefined): readon
 const newGrants = (context: StepContext): readonly Grant[] =>
   context.view.isPaused ? [] : [...grantsToPeople(context), ...grantsByPolicy(context)];
 
-/** A crash or a pause can leave a slot unused for hours. By then the node may be held, the window closed or a canary ill. */
+/** A crash or a pause can leave a slot unused for hours. By then the node may be held, the window closed or a canary unhealthy. */
 function isTooLate({ node, phase, deployment }: Member, { view, policy, now, gate }: StepContext): boolean {
   if (holdsSlot(phase)) return false;
   if (holdBlocker(node!, now) !== undefined) return true;

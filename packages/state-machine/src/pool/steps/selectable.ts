@@ -9,7 +9,7 @@ import { heldByBudget, nextAsked } from '../budget-turns.js';
 import { nameOf } from '../decision.js';
 import { freeIn } from '../deployment-limits.js';
 import { barrenNodes } from '../nothing-starts.js';
-import { type DeploymentView, hasSlot, type Member, type PoolView, setAsideOf, writtenOff } from '../view.js';
+import { type DeploymentView, hasSlot, type Member, type PoolView, setAsideOf, leftOut } from '../view.js';
 import type { StepContext } from './context.js';
 import type { PassedOver } from './passed-over.js';
 
@@ -80,7 +80,7 @@ function isWaitingForSurge(view: PoolView, deployment: DeploymentView): boolean 
   if (surgeOf(deployment) === 0 || !isRolling(deployment)) return false;
   return (
     numberLiving(deployment) < wantedMachines(deployment) ||
-    deployment.members.some((member) => member.isUpdated && !member.isAvailable && !member.holdsSlot && !writtenOff(view).includes(member))
+    deployment.members.some((member) => member.isUpdated && !member.isAvailable && !member.holdsSlot && !leftOut(view).includes(member))
   );
 }
 
