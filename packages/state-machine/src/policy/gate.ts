@@ -46,16 +46,19 @@ export function decideStarts(given: GateContext): GateResult {
   const byPolicy = waiting.length > 0 ? poolBlocker(seen) : lastWaveBlocker(seen);
   const blocker = byPolicy ?? (waiting.length === 0 || free <= 0 ? verdictBlocker(seen) : undefined);
   if (blocker === undefined && context.nodes.every(isDone)) return { ...nothing, reliesOn, progress: undefined };
-  const room = blocker === undefined ? Math.min(free, roomOfPolicy(seen)) : 0;
 
   const holds = sift(waiting, (node) => setAsideBlocker(context.setAside, nameOf(node)) ?? holdBlocker(node, context.now));
-  const zone = currentZone(context, observed, holds.passed);
+  const usualRoom = blocker === undefined ? Math.min(free, roomOfPolicy(seen)) : 0;
+  const repairs = usualRoom > 0 ? [] : repairsAmong(holds.passed, seen, free);
+  const room = repairs.length === 0 ? usualRoom : Math.min(free || repairs.length, roomOfPolicy(seen));
+  const eligible = (nodes: readonly GateNode[]) => (repairs.length === 0 ? nodes : nodes.filter((each) => repairs.includes(each)));
+  const zone = currentZone(context, observed, eligible(holds.passed));
   const zones = sift(holds.passed, (node) => zoneBlocker(node, zone));
-  const podHoldSince = podHoldStart(context, zones.passed, zone === observed.zone ? observed.podHoldSince : undefined, room);
+  const podHoldSince = podHoldStart(context, eligible(zones.passed), zone === observed.zone ? observed.podHoldSince : undefined, room);
   const podMarks = sift(zones.passed, (node) => podBlocker(context, node, podHoldSince));
 
   const again = free < 0 ? [] : restarts(given, seen);
-  const picked = again.length > 0 ? [] : room > 0 ? pick(seen, podMarks.passed, room) : repairs(seen, podMarks.passed, free);
+  const picked = again.length > 0 ? [] : pick(seen, eligible(podMarks.passed), room);
   const progress = recordStarts(seen, { ...observed, zone, podHoldSince }, picked, blocker?.code === 'PODS_NOT_READY');
   const skipped = new Map([...holds.skipped, ...zones.skipped, ...podMarks.skipped]);
   const ends = [blocker, ...skipped.values(), ...verdicts.values()].flatMap((each) => each?.until ?? []);
@@ -97,11 +100,10 @@ function restarts(given: GateContext, seen: Observation): readonly string[] {
 const isLeftBehind = ({ tracks }: Observation, node: Node): boolean => tracks.get(nameOf(node))?.state === 'waiting';
 
 /** Only another update helps a node that the last version broke. So it waits neither for the pods that it lost nor for its own slot. */
-function repairs(seen: Observation, candidates: readonly GateNode[], free: number): readonly Track[] {
+function repairsAmong(candidates: readonly GateNode[], seen: Observation, free: number): readonly GateNode[] {
   const hasSlot = ({ node, isAway }: GateNode): boolean => isAway === true && isReady(node) && node.spec?.unschedulable !== true;
   const nodes = free < 0 ? [] : candidates.filter((each) => isLeftBehind(seen, each.node) && (free > 0 || hasSlot(each)));
-  if (nodes.length === 0 || poolBlocker({ ...seen, recovery: undefined }) !== undefined) return [];
-  return pick(seen, nodes, Math.min(free || nodes.length, roomOfPolicy(seen)));
+  return nodes.length > 0 && poolBlocker({ ...seen, recovery: undefined }) === undefined ? nodes : [];
 }
 
 function sift(nodes: readonly GateNode[], blockerOf: (node: Node) => PolicyBlocker | undefined) {
@@ -174,7 +176,7 @@ function recordStarts(seen: Observation, progress: RolloutProgress, picked: read
     canaries,
     // Without waves, one finished node is kept to recognise a new rollout by.
     lastWave: rules.hasWaves ? [] : progress.lastWave.slice(-1),
-    ...(!arePodsMissed && workloadsOf(isWaitedFor ? start.flatMap(podsOn) : [], isWaitedFor ? pods : [])),
+    ...workloadsOf(isWaitedFor ? start.flatMap(podsOn) : [], isWaitedFor ? pods : [], arePodsMissed ? progress : noProgress),
     unseenSince: undefined,
     broken: isWaitedFor || rules.canary > 0 ? brokenBefore(context, old, start, progress.broken) : undefined,
     ...packTracks([...kept, ...picked]),

@@ -2,7 +2,6 @@ import { nameOf } from '../pool/decision.js';
 import { timestamp } from './calendar.js';
 import type { GateContext } from './gate-types.js';
 import { canaryProblem, isActive, isOfDaemonSet, isUnready, problemOf, type Trouble, troublesOf } from './health.js';
-import { holdBlocker } from './hold.js';
 import type { RolloutProgress } from './progress.js';
 import { hasSoaked } from './rules.js';
 import { canaryOf, judgedPods, type Tracking } from './tracks.js';
@@ -33,9 +32,8 @@ export function observeCanaries(context: GateContext, progress: RolloutProgress,
 }
 
 /** Whether the policy asks for more canaries, and a node is left that could be one. */
-export const areMoreDue = ({ rules, nodes, setAside, now }: GateContext, canaries: readonly string[]): boolean =>
-  canaries.length < rules.canary &&
-  nodes.some(({ state, node }) => state === 'waiting' && !setAside?.has(nameOf(node)) && holdBlocker(node, now) === undefined);
+export const areMoreDue = ({ rules, nodes, setAside }: GateContext, canaries: readonly string[]): boolean =>
+  canaries.length < rules.canary && nodes.some(({ state, node }) => state === 'waiting' && !setAside?.has(nameOf(node)));
 
 /** Names a DaemonSet pod that is starting on a canary. That does not restart the soak, but its outcome is waited for. */
 export function startingDaemon(context: GateContext, progress: RolloutProgress, { tracks }: Tracking): string | undefined {

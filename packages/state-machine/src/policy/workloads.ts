@@ -32,16 +32,20 @@ function ownerOf(pod: Pod): string {
   return `${kind}${group}/${pod.metadata?.namespace ?? ''}/${name}`;
 }
 
-/** The workloads that lose a pod when nodes with the pods `onNodes` are drained. */
-export function workloadsOf(onNodes: readonly Pod[], all: readonly Pod[]): Pick<RolloutProgress, 'workloads' | 'workloadFacts'> {
-  const evicted = onNodes.filter((pod) => shouldBeReady(pod) && staysBecause(pod) === undefined);
+type Workloads = Pick<RolloutProgress, 'workloads' | 'workloadFacts'>;
+
+/** The workloads that lose a pod when nodes with the pods `onNodes` are drained, after those that are still waited for. */
+export function workloadsOf(onNodes: readonly Pod[], all: readonly Pod[], earlier: Workloads): Workloads {
+  const known = new Set<string | undefined>(earlier.workloads.map(([uid]) => uid));
+  const evicted = onNodes.filter((pod) => shouldBeReady(pod) && staysBecause(pod) === undefined && !known.has(workloadOf(pod)));
   const byWorkload = groupBy(all, workloadOf);
-  const found = [...groupBy(evicted, workloadOf)].slice(0, maximumWorkloads).map(([uid, [pod]]) => {
+  const added = [...groupBy(evicted, workloadOf)].slice(0, maximumWorkloads - known.size).map(([uid, [pod]]) => {
     const pods = byWorkload.get(uid) ?? [];
     const isFinite = (pod!.spec?.restartPolicy ?? 'Always') !== 'Always' || undefined;
     const facts: WorkloadFacts = { owner: ownerOf(pod!), crashing: countOf(pods, isCrashLooping) || undefined, isFinite };
     return { counted: [uid, countOf(pods, isServing)] as const, facts };
   });
+  const found = [...earlier.workloads.map((counted, index) => ({ counted, facts: earlier.workloadFacts?.[index] ?? {} })), ...added];
   const facts = bounded(
     found.map((each) => each.facts),
     maximumFactCharacters,

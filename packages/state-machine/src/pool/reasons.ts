@@ -52,7 +52,6 @@ const remedies: ReadonlyMap<string, string> = new Map(
     NOTHING_TO_SELECT: 'if this lasts, check that the controller is running',
     OTHER_ZONE_FIRST: wait,
     PAUSE_BETWEEN_WAVES: wait,
-    POOL_CHANGING: wait,
     PODS_LEAVING: 'if this lasts, check the pod',
     POOL_SEEMS_AUTOMATIC: "check the pool's updateStrategy in the Shoot",
     RECORD_UNREADABLE: "upgrade kubectl inplace, or stop all conductors and remove the annotation from the pool's Lease",

@@ -1,6 +1,7 @@
 import { minute, timestamp } from '../policy/calendar.js';
 import type { GateInput, PolicyBlocker } from '../policy/gate-types.js';
 import type { RolloutProgress } from '../policy/progress.js';
+import type { Rules } from '../policy/rules.js';
 import { own } from '../readable/own.js';
 import { nameOf } from './decision.js';
 import type { DeploymentView, Member, PoolView } from './view.js';
@@ -10,14 +11,14 @@ const changeAllowance = 2 * minute;
 
 interface Targets extends Pick<GateInput, 'progress' | 'isNewRollout'>, Pick<RolloutProgress, 'targets'> {
   /** Set while no node may start, because it could get the version that the pool is leaving. */
-  readonly changing?: { readonly since: string; readonly blocker: Required<PolicyBlocker> };
+  readonly changing?: { readonly since: string; readonly blocker: PolicyBlocker };
 }
 
 /**
  * Ties the stored progress to the templates that it is about. Gardener changes the deployments of a pool one after another, so one that
  * changes before the soak has ended joins the rollout. Of one that changes later, the soak says nothing.
  */
-export function followTargets({ deployments, record }: PoolView, now: string): Targets {
+export function followTargets({ deployments, record }: PoolView, { canary }: Rules, now: string): Targets {
   const { progress, templateHash } = record ?? {};
   const stored = progress?.targets;
   const storedOf = ({ object }: DeploymentView): string | undefined => own(stored, nameOf(object));
@@ -26,13 +27,15 @@ export function followTargets({ deployments, record }: PoolView, now: string): T
     stored === undefined
       ? deployments.every(({ hash }) => hash !== templateHash)
       : deployments.some((each) => (storedOf(each) ?? each.hash) !== each.hash);
-  const behind = deployments.find((each) => storedOf(each) === each.hash);
+  const behind = isNewRollout ? deployments.filter((each) => storedOf(each) === each.hash) : [];
+  // The canary of the new template would vouch for the old one.
+  const unproven = behind.find(({ members }) => canary > 0 && (progress?.soakedAt === undefined || members.some(isInRollout)));
   const since = progress?.changingSince ?? now;
-  const end = Date.parse(since) + changeAllowance;
-  if (isNewRollout && behind !== undefined && Date.parse(now) < end) {
-    const until = timestamp(end);
-    const detail = `the pool has a new target, but MachineDeployment ${nameOf(behind.object)} does not yet; it has until ${until}`;
-    return { targets: stored, progress, changing: { since, blocker: { code: 'POOL_CHANGING', detail, until } } };
+  const until = unproven === undefined ? timestamp(Date.parse(since) + changeAllowance) : undefined;
+  if (behind[0] !== undefined && (until === undefined || Date.parse(now) < Date.parse(until))) {
+    const cause = `the pool has a new target, but MachineDeployment ${nameOf((unproven ?? behind[0]).object)} still has its old template`;
+    const detail = `${cause}; ${until === undefined ? 'if this lasts, change it too' : `the rollout waits until ${until} at most`}`;
+    return { targets: stored, progress, changing: { since, blocker: { code: 'POOL_CHANGING', detail, ...(until && { until }) } } };
   }
   const rolling = deployments.filter((each) => each.isAuto && (storedOf(each) !== undefined || each.members.some(isInRollout)));
   const targets = Object.fromEntries(

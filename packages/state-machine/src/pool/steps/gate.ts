@@ -4,7 +4,7 @@ import { isUpdatedByGardenlet } from '../../node/gardenlet.js';
 import type { GateResult } from '../../policy/gate-types.js';
 import { decideStarts, gateContext } from '../../policy/gate.js';
 import { noProgress, type RolloutProgress } from '../../policy/progress.js';
-import { needsHistory } from '../../policy/rules.js';
+import { needsHistory, rulesOf } from '../../policy/rules.js';
 import { budgetOf, failureBudgetOf, isLeaving } from '../budget.js';
 import { nameOf } from '../decision.js';
 import { freeIn } from '../deployment-limits.js';
@@ -25,7 +25,7 @@ export function gatePool(context: StepContext): GateResult {
   const policy = { ...context.policy, ...(failureBudget !== undefined && { failureBudget }) };
   const candidates = selectable(context);
   const waits = minReadyWaits(context);
-  const { targets, changing, ...stored } = followTargets(view, now);
+  const { targets, changing, ...stored } = followTargets(view, rulesOf(policy), now);
   const stop = stopBeforePolicy(context, candidates);
   const isHalted = (stop !== undefined && stop !== 'NO_FREE_SLOT') || changing !== undefined || isWorseNodeDue(view);
   const free = isHalted ? -1 : stop === undefined ? budgetOf(view, policy).free : 0;
@@ -88,18 +88,17 @@ function* admit(context: StepContext, candidates: readonly Member[], ordered: re
   const rooms = new Map(
     view.deployments.map((deployment) => [
       deployment,
-      Math.min(
-        machinesToUpdate(view, deployment),
-        freeIn(deployment, context) + numberOf(deployment.members, (member) => members.includes(member) && isDownSinceUpdate(view, member)),
-      ),
+      { machines: machinesToUpdate(view, deployment), slots: freeIn(deployment, context) },
     ]),
   );
   // Nodes that already run the current configuration go last: the new one may not have been written yet.
   const outdatedFirst = [false, true].flatMap((isLast) => members.filter((member) => isUpToDate(member, view.snapshot) === isLast));
-  const takeRoom = ({ deployment }: Member): boolean => {
-    const room = rooms.get(deployment) ?? 0;
-    rooms.set(deployment, room - 1);
-    return room > 0;
+  const takeRoom = (member: Member): boolean => {
+    const { machines, slots } = rooms.get(member.deployment)!;
+    const left = { machines: machines - 1, slots: slots - (isDownSinceUpdate(view, member) ? 0 : 1) };
+    const fits = left.machines >= 0 && left.slots >= 0;
+    if (fits) rooms.set(member.deployment, left);
+    return fits;
   };
   for (const { node } of fitting(context, outdatedFirst, takeRoom)) yield node!;
 }
