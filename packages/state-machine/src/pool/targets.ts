@@ -3,6 +3,7 @@ import type { GateInput, PolicyBlocker } from '../policy/gate-types.js';
 import type { RolloutProgress } from '../policy/progress.js';
 import type { Rules } from '../policy/rules.js';
 import { own } from '../readable/own.js';
+import { isLeaving } from './budget.js';
 import { nameOf } from './decision.js';
 import type { DeploymentView, Member, PoolView } from './view.js';
 
@@ -27,7 +28,7 @@ export function followTargets({ deployments, record }: PoolView, { canary }: Rul
     stored === undefined
       ? deployments.every(({ hash }) => hash !== templateHash)
       : deployments.some((each) => (storedOf(each) ?? each.hash) !== each.hash);
-  const behind = isNewRollout ? deployments.filter((each) => storedOf(each) === each.hash) : [];
+  const behind = isNewRollout ? deployments.filter((each) => storedOf(each) === each.hash && !isLeaving(each)) : [];
   // The canary of the new template would vouch for the old one.
   const unproven = behind.find(({ members }) => canary > 0 && (progress?.soakedAt === undefined || members.some(isInRollout)));
   const since = progress?.changingSince ?? now;
