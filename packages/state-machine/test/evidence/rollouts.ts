@@ -1,4 +1,4 @@
-import { marks, type Node, type Pod } from '@gardener-inplace/api';
+import { marks, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
 import * as library from '../../src/index.js';
 import type { ConductorSnapshot, NodeReport, PoolPolicy, PoolSnapshot, SetAside, Write } from '../../src/index.js';
 import { mergePatch } from '../../src/pool/merge.js';
@@ -216,6 +216,7 @@ export class Conducted extends Rollout {
 
 export class Controlled extends Rollout {
   control: Pick<PoolSnapshot, 'deployments' | 'machineSets' | 'machines'>;
+  budgets: readonly PodDisruptionBudget[] = [];
   private version = 2;
 
   constructor(policy?: PoolPolicy, size = 4, zones = 1) {
@@ -228,8 +229,8 @@ export class Controlled extends Rollout {
   snapshot(): PoolSnapshot {
     const isHere = ({ spec }: Pod): boolean => this.nodes.some(({ metadata }) => metadata?.name === spec?.nodeName);
     const pods = this.pods.map(library.trimPod);
-    const { nodes, replicas } = this;
-    return { ...this.control, nodes, pods: pods.filter(isHere), otherPods: pods.filter((pod) => !isHere(pod)), replicas };
+    const { nodes, replicas, budgets } = this;
+    return { ...this.control, nodes, budgets, pods: pods.filter(isHere), otherPods: pods.filter((pod) => !isHere(pod)), replicas };
   }
 
   report(): Outcome {
