@@ -43,8 +43,12 @@ export async function withPoolReader<T>(
   let changed = new AbortController();
   const wake = (): void => changed.abort();
   const end = (): void => [ending, changed].forEach((each) => each.abort());
-  let onFailure: (error: unknown) => void = () => undefined;
-  const failed = new Promise<never>((_, reject) => (onFailure = reject));
+  let fail: (error: unknown) => void = () => undefined;
+  const failed = new Promise<never>((_, reject) => (fail = reject));
+  const onFailure = (error: unknown): void => {
+    for (const check of checks) check();
+    fail(error);
+  };
   const nodes = createInformer<Node>(target, resources.nodes, { onFailure, transform: trimNode });
   const pods = createInformer<Pod>(target, resources.pods, { onFailure, transform: withoutCommands });
   const budgets = createInformer<PodDisruptionBudget>(target, resources.podDisruptionBudgets, { onFailure });
@@ -52,7 +56,7 @@ export async function withPoolReader<T>(
   const informers = [nodes, pods, budgets] as const;
   for (const informer of informers) informer.onChange({ added: wake, updated: wake, deleted: wake });
 
-  const checks = informers.map((informer) => createWatchCheck(informer));
+  const checks = informers.map(createWatchCheck);
 
   const objects: PoolReader['objects'] = () => ({
     nodes: nodes.list(),
@@ -62,7 +66,9 @@ export async function withPoolReader<T>(
   });
   const snapshot: PoolReader['snapshot'] = async (source) => {
     changed = new AbortController();
-    for (const check of checks) check();
+    // The cache of a watch that stays broken would hide a canary whose pods crash.
+    const broken = checks.map((check) => check()).find((failure) => failure !== undefined);
+    if (broken !== undefined) throw broken;
     const shootInfo = needsShootInfo ? (await find<ConfigMap>(cluster, resources.configMaps, shootInfoReference))?.data : undefined;
     const lease = await readLease(cluster, pool);
     if (source === 'cached') return { pool, lease, shootInfo, ...objects() };

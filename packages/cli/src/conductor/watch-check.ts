@@ -4,16 +4,16 @@ import type { Informer, KubeObject } from '@gardener-inplace/kube-runtime';
 const settledMilliseconds = 2000;
 
 /**
- * Returns a function that throws the informer's last failure while its watch cannot be reopened: the cache would hide a canary whose pods
- * crash. One broken watch is routine.
+ * Returns a function that gives the informer's last failure while its watch cannot be reopened. One broken watch is routine. Call the
+ * function after each failure too, so that it can tell when the next attempt has begun.
  */
-export function createWatchCheck(informer: Pick<Informer<KubeObject>, 'health'>, now = () => performance.now()): () => void {
-  let last = { failures: -1, watches: 0, since: Infinity };
+export function createWatchCheck(informer: Pick<Informer<KubeObject>, 'health'>): () => unknown {
+  let last = { failures: 0, watches: 0, since: Infinity };
   return () => {
     const { consecutiveFailures, lastFailure, totals } = informer.health();
     const { failures, watches } = totals;
     if (failures !== last.failures) last = { failures, watches, since: Infinity };
-    else if (watches > last.watches) last = { failures, watches, since: Math.min(last.since, now()) };
-    if (consecutiveFailures > 1 && now() - last.since < settledMilliseconds) throw lastFailure;
+    else if (watches > last.watches) last = { failures, watches, since: Math.min(last.since, performance.now()) };
+    return consecutiveFailures > 1 && performance.now() - last.since < settledMilliseconds ? lastFailure : undefined;
   };
 }

@@ -1,7 +1,5 @@
 import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
-import type { InformerHealth } from '@gardener-inplace/kube-runtime';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { createWatchCheck } from '../../src/conductor/watch-check.js';
 import { startLandscape } from '../landscape/landscape.js';
 import { namespace, poolFixture } from '../landscape/pools.js';
 import { type Given, runCommand } from '../run-command.js';
@@ -55,6 +53,17 @@ describe('roll', () => {
     expect(shoot.selections).toEqual(['a']);
   });
 
+  it('goes on once a broken watch is open again, although it stays silent', async () => {
+    let attempts = 0;
+    shoot.cluster.faults.add({ match: { verb: 'watch', resource: 'pods' }, effect: { type: 'error', code: 503 }, times: 2 });
+    // The canary is back only after both failures.
+    shoot.onSelected = (name) => void ((name === 'b' || attempts > 2) && shoot.finish(name));
+    shoot.cluster.onRequest(({ verb, resource }) => {
+      if (verb === 'watch' && resource === 'pods' && ++attempts === 3 && shoot.selections.includes('a')) shoot.finish('a');
+    });
+    expect([(await shoot.run('roll gpu --yes')).code, shoot.selections, attempts]).toEqual([0, ['a', 'b'], 3]);
+  });
+
   it('counts a soaking canary as lost if it disappeared while no conductor ran', async () => {
     await shoot.run('roll gpu --yes --soak 1h', interruptAt('lasts until'));
     shoot.cluster.store.remove(resources.nodes, { name: 'a' });
@@ -104,24 +113,6 @@ describe('roll', () => {
     expect((await shoot.run('status')).stdout).toContain('the running rollout cannot be read');
     expect([(await shoot.run('roll gpu --yes --policy -', { stdin: '{}' })).code, shoot.selections]).toEqual([0, ['a', 'b']]);
   });
-});
-
-it('a watch counts as open again soon after it was reopened, without waiting for a bookmark', () => {
-  const totals = { lists: 1, watches: 3, failures: 3, missed: 0 };
-  const health = { consecutiveFailures: 3, lastFailure: new Error('down'), totals } as InformerHealth;
-  let now = 0;
-  const check = createWatchCheck({ health: () => health }, () => now);
-  const passesAt = (time: number, watches: number, failures: number): boolean => {
-    now = time;
-    Object.assign(totals, { watches, failures });
-    try {
-      return check() === undefined;
-    } catch {
-      return false;
-    }
-  };
-  const passes = [passesAt(0, 3, 3), passesAt(9000, 3, 3), passesAt(9500, 4, 3), passesAt(12_000, 4, 3), passesAt(12_500, 4, 4)];
-  expect(passes).toEqual([false, false, false, true, false]);
 });
 
 describe('set-aside', () => {

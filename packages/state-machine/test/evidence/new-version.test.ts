@@ -83,7 +83,7 @@ it('a budget that closed before the pool was changed again still counts as close
 });
 
 it('a healthy node does not take the slot of one that is down and has to wait', () => {
-  const pool = new Controlled({}, 8, 2).patchDeployments({ spec: { strategy: { inPlaceUpdate: { maxUnavailable: 2 } } } });
+  const pool = new Controlled({}, 8, 2).patchDeployments({ spec: { strategy: { inPlaceUpdate: { maxUnavailable: 3 } } } });
   const hold = (value: string | null) => ({ metadata: { annotations: { 'inplace.gardener.cloud/hold': value } } });
   for (const number of [3, 4, 5, 6, 7, 8]) pool.change(`node-0${number}`, hold('{}'));
   for (const node of [first, second]) pool.update(node, starting);
@@ -92,5 +92,5 @@ it('a healthy node does not take the slot of one that is down and has to wait', 
   const status = { disruptionsAllowed: 1, currentHealthy: 2, desiredHealthy: 1, expectedPods: 2 };
   pool.budgets = [{ metadata: { name: 'web', namespace: 'apps' }, spec: { maxUnavailable: 1, selector: {} }, status }];
   pool.newVersion().after(0);
-  expect(pool.started.slice(2).filter((node) => node !== first && node !== second)).toEqual([fourth]);
+  expect(pool.started.slice(2).filter((node) => node !== first && node !== second)).toEqual([fourth, 'node-06']);
 });
