@@ -1,3 +1,4 @@
+import { setTimeout } from 'node:timers/promises';
 import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { startLandscape } from '../landscape/landscape.js';
@@ -54,14 +55,17 @@ describe('roll', () => {
   });
 
   it('goes on once a broken watch is open again, although it stays silent', async () => {
+    const { cluster } = shoot;
+    shoot.onSelected = () => undefined;
+    const rolling = shoot.run('roll gpu --yes');
+    // Nodes, pods, budgets and volumes.
+    while (shoot.selections.length === 0 || cluster.watches.count < 4) await setTimeout(10);
     let attempts = 0;
-    shoot.cluster.faults.add({ match: { verb: 'watch', resource: 'pods' }, effect: { type: 'error', code: 503 }, times: 2 });
-    // The canary is back only after both failures.
-    shoot.onSelected = (name) => void ((name === 'b' || attempts > 2) && shoot.finish(name));
-    shoot.cluster.onRequest(({ verb, resource }) => {
-      if (verb === 'watch' && resource === 'pods' && ++attempts === 3 && shoot.selections.includes('a')) shoot.finish('a');
-    });
-    expect([(await shoot.run('roll gpu --yes')).code, shoot.selections, attempts]).toEqual([0, ['a', 'b'], 3]);
+    shoot.onSelected = shoot.finish;
+    cluster.faults.add({ match: { verb: 'watch', resource: 'pods' }, effect: { type: 'error', code: 503 }, times: 2 });
+    cluster.onRequest(({ verb, resource }) => void (verb === 'watch' && resource === 'pods' && ++attempts === 3 && shoot.finish('a')));
+    cluster.watches.drop('close', 'pods');
+    expect([(await rolling).code, shoot.selections, attempts]).toEqual([0, ['a', 'b'], 3]);
   });
 
   it('counts a soaking canary as lost if it disappeared while no conductor ran', async () => {

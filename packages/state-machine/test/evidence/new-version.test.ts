@@ -89,8 +89,8 @@ it('a healthy node does not take the slot of one that is down and has to wait', 
   for (const node of [first, second]) pool.update(node, starting);
   for (const number of [4, 6, 8]) pool.change(`node-0${number}`, hold(null));
   pool.pods = [first, second].map((node) => web(node));
-  const status = { disruptionsAllowed: 1, currentHealthy: 2, desiredHealthy: 1, expectedPods: 2 };
-  pool.budgets = [{ metadata: { name: 'web', namespace: 'apps' }, spec: { maxUnavailable: 1, selector: {} }, status }];
+  const status = { observedGeneration: 1, disruptionsAllowed: 1, currentHealthy: 2, desiredHealthy: 1, expectedPods: 2 };
+  pool.budgets = [{ metadata: { name: 'web', namespace: 'apps', generation: 1 }, spec: { maxUnavailable: 1, selector: {} }, status }];
   pool.newVersion().after(0);
   expect(pool.started.slice(2).filter((node) => node !== first && node !== second)).toEqual([fourth, 'node-06']);
 });
