@@ -26,7 +26,7 @@ export interface ConductorSnapshot {
   readonly replicas?: Readonly<Record<string, number>> | undefined;
   /**
    * Set it after a start or an outage, until a plan has been applied. A canary that disappeared during its soak then counts as lost,
-   * because nobody saw whether it was healthy. Default: false.
+   * because its health was not observed. Default: false.
    */
   readonly isAfterGap?: boolean | undefined;
 }

@@ -46,7 +46,7 @@ export function startingDaemon(context: GateContext, progress: RolloutProgress, 
 }
 
 /**
- * Moves the start of the soak past any trouble that nobody saw. Its time comes from the node's clock, so trouble that is new but lies
+ * Moves the start of the soak past any trouble that was missed. Its time comes from the node's clock, so trouble that is new but lies
  * outside the soak counts from now.
  */
 function followTroubles(context: GateContext, progress: RolloutProgress, { tracks }: Tracking) {

@@ -105,7 +105,7 @@ function optimistic({ view, gate }: StepContext): PoolSnapshot {
     pods: (snapshot.pods ?? [])
       .filter(({ metadata }) => metadata?.deletionTimestamp === undefined)
       .map((pod) => (hasFailed(pod.spec?.nodeName) ? pod : healthyPod(pod))),
-    // Evicted pods are not created again here, so nobody waits for them.
+    // Evicted pods are not created again here, so they are not waited for.
     replicas: Object.fromEntries(workloads.map((uid) => [uid, 0])),
     budgets: (snapshot.budgets ?? []).map((budget) => (hasBegun ? recovered(budget) : budget)),
     otherPods: [],
