@@ -9,7 +9,7 @@ import { snapshotOf } from '../model/plan.js';
 import type { State } from '../model/state.js';
 import { timeOf } from '../store/time.js';
 
-/** What is wrong with a state in which nobody has anything to do any more; empty where nothing. `isHelped`: a node is set aside next. */
+/** What is wrong with a state that has no further steps; empty if it is fine. `isHelped`: a node is set aside next. */
 export function judge(model: Model, state: State, isHelped: boolean): readonly string[] {
   const report = model.subject.explain(snapshotOf(state, state.refusals), policyOf(model.configuration), timeOf(state.clock));
   const problems = [
@@ -78,7 +78,7 @@ const reasons: Readonly<Record<string, (state: State, node: NodeReport, model: M
   UNCONFIRMED: (state, { node }) => state.hosts.byNode[node]?.system !== wantedClass(state, node),
 };
 
-/** Missed nodes that nobody has set aside. Setting one aside must end the wait for it. */
+/** Missing nodes that have not been set aside. Setting one aside must end the wait for it. */
 function awaited(state: State): readonly string[] {
   const decisions = ofKind(state.control, 'MachineDeployment').map(({ object }) => object.metadata.annotations?.[setAside] ?? '');
   return missedNodes(state).flatMap(({ name, uid }) => (decisions.some((text) => text.includes(`"${uid}"`)) ? [] : name));

@@ -9,7 +9,7 @@ const granted = (before: Stores, after: Stores): readonly string[] => {
 };
 
 /**
- * 1. Selected nodes never outnumber the budget, whoever leads; a selection needs room in what its orchestrator had seen.
+ * 1. Selected nodes never outnumber the budget, under any leader; a selection needs room in what its orchestrator had seen.
  * 10. A node that was deleted during its update counts as selected.
  */
 export const budget: Invariant = (before, step) => {

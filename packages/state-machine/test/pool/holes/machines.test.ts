@@ -39,7 +39,7 @@ describe('machines', () => {
     expect(pool.selected()).toEqual(['node-01']);
   });
 
-  it('success on a node that is ready and shows trouble keeps its slot, and is told, if it has no baseline', () => {
+  it('without a baseline, an updated node with a problem condition keeps its slot, and explain says so', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }), { compareWithBaseline: false });
     pool.settle();
     pool.report('node-01', 'successful');
