@@ -36,6 +36,8 @@ export const marks = {
   freeze: 'freeze',
   /** Machine label, value `True`: the next drain deletes pods instead of evicting them. */
   forceDrain: 'force-drain',
+  /** Machine or node annotation: `now`, `when-failed` or `auto-preserved` keep a machine for inspection; `false` forbids that. */
+  preserve: 'node.machine.sapcloud.io/preserve',
   /** Machine annotation, default 3: lower goes first when a set shrinks. */
   machinePriority: 'machinepriority.machine.sapcloud.io',
   /** MachineDeployment annotation of the cluster autoscaler: machines to delete, `<machine>~<time>`, separated by commas; `replicas` leaves them out. */

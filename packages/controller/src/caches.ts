@@ -18,6 +18,8 @@ export interface CachedDeployment extends CheckedObject<MachineDeployment> {
   readonly poolName: string;
   readonly poolKey: string;
   readonly isInPlace: boolean;
+  /** Updated in place, or being deleted: a deletion is the same under every strategy. */
+  readonly isManaged: boolean;
 }
 
 /** Everything the controller reads, checked once on arrival. Nothing is decided before all of it has synced. */
@@ -40,7 +42,14 @@ export const index = {
   claimed: 'claimed',
 } as const;
 
-const byOwner = (object: KubeObject): readonly string[] => (object.metadata?.ownerReferences ?? []).map(({ uid }) => uid);
+/** The key in the owner index of objects that have no controller. */
+export const unowned = '';
+
+function byOwner({ metadata }: CheckedObject<unknown>): readonly string[] {
+  const owners = metadata.ownerReferences ?? [];
+  return [...owners.map(({ uid }) => uid), ...(owners.some(({ controller }) => controller) ? [] : [unowned])];
+}
+
 const byUid = (object: KubeObject): readonly string[] => (object.metadata?.uid === undefined ? [] : [object.metadata.uid]);
 
 /** The pool that a node's label names, as a list of one or none. */
@@ -56,6 +65,9 @@ const claimedOf = ({ metadata }: KubeObject): readonly string[] =>
 /** Key of a pool in the work queue. */
 export const poolKey = (deployment: MachineDeployment): string => `${deployment.metadata?.namespace ?? ''}/${poolNameOf(deployment)}`;
 
+/** Key in the work queue of the deleted sets whose deployment is gone. No pool can have it. */
+export const orphanedSetsKey = 'orphaned MachineSets';
+
 export interface CacheOptions {
   /** Holds MachineDeployments, MachineSets and Machines. */
   readonly control: KubeClient;
@@ -70,12 +82,16 @@ export interface CacheOptions {
   readonly onVolumesRefused?: ((error: unknown) => void) | undefined;
 }
 
-const readDeployment = (deployment: MachineDeployment): CachedDeployment => ({
-  ...readObject('MachineDeployment', deployment),
-  poolName: poolNameOf(deployment),
-  poolKey: poolKey(deployment),
-  isInPlace: deployment.spec?.strategy?.type === 'InPlaceUpdate',
-});
+function readDeployment(deployment: MachineDeployment): CachedDeployment {
+  const isInPlace = deployment.spec?.strategy?.type === 'InPlaceUpdate';
+  return {
+    ...readObject('MachineDeployment', deployment),
+    poolName: poolNameOf(deployment),
+    poolKey: poolKey(deployment),
+    isInPlace,
+    isManaged: isInPlace || deployment.metadata?.deletionTimestamp !== undefined,
+  };
+}
 
 /** Creates the caches; `start` fills them. */
 export function createCaches({ control, target, namespace, schedulerVersion, onFailure, onVolumesRefused }: CacheOptions): Caches {

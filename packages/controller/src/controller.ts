@@ -15,7 +15,7 @@ import {
 } from '@gardener-inplace/kube-runtime';
 import type { Decision, PoolPolicy } from '@gardener-inplace/state-machine';
 import { createAgentSecrets } from './agent-secrets.js';
-import { type Caches, createCaches, informersOf } from './caches.js';
+import { type Caches, createCaches, informersOf, orphanedSetsKey } from './caches.js';
 import { enqueueOnChange } from './enqueue.js';
 import { recordEvents } from './events.js';
 import { createEvictionMemory } from './eviction-memory.js';
@@ -26,6 +26,7 @@ import { type PoolReconciler, reconcilePool } from './reconcile-pool.js';
 import { createRivalGuard, type RivalGuard } from './rival-guard.js';
 import { createShootInfoReader } from './shoot-info.js';
 import { createStatusPace, type StatusPace } from './status-pace.js';
+import { createUnmanagedReporter } from './unmanaged-pools.js';
 
 export interface ControllerOptions {
   /** API server that holds MachineDeployments, MachineSets and Machines. */
@@ -120,7 +121,7 @@ export async function runPoolController(options: ControllerOptions, signal: Abor
     evictions,
     agentSecrets,
     readShootInfo,
-    countNodes,
+    countNodes: key === orphanedSetsKey ? undefined : countNodes,
     isMachineControllerRunning: guard.isMachineControllerRunning,
     clock: now,
     log,
@@ -136,11 +137,13 @@ export async function runPoolController(options: ControllerOptions, signal: Abor
   });
 
   const activePools = new Set<string>();
+  const reportUnmanaged = createUnmanagedReporter(caches, { log, clock, recorder, metrics });
   const reconcile = async (key: string, context: { readonly signal: AbortSignal }): Promise<ReconcileResult> => {
     activePools.add(key);
+    const reportAgain = reportUnmanaged(key);
     const result = await reconcilePool(key, reconcilerFor(key), context.signal);
     if (result === undefined) activePools.delete(key);
-    return result;
+    return result ?? (reportAgain === undefined ? undefined : { againAfterMilliseconds: reportAgain });
   };
 
   await refuseRivals(guard, options, stopping.signal);

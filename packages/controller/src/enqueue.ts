@@ -2,8 +2,8 @@ import type { Pod } from '@gardener-inplace/api';
 import type { Informer, KubeObject, WorkQueue } from '@gardener-inplace/kube-runtime';
 import { type CheckedObject, hasRelevantChange } from '@gardener-inplace/state-machine';
 import { hasPodChanged } from './cached-objects.js';
-import { type Caches, index, poolNamesOf } from './caches.js';
-import { isOrphaned } from './snapshot.js';
+import { type Caches, index, orphanedSetsKey, poolNamesOf } from './caches.js';
+import { isOrphaned, isOrphanedSet } from './snapshot.js';
 
 /** Pods and budgets change all the time. Planning after each change would keep the watches of a large cluster from being read. */
 const gatherMilliseconds = 500;
@@ -17,9 +17,11 @@ const ownersOf = ({ metadata }: KubeObject): readonly string[] => (metadata?.own
  */
 export function enqueueOnChange(caches: Caches, queue: WorkQueue, activePools: ReadonlySet<string>): void {
   const poolsOfSet = (set: KubeObject): readonly string[] =>
-    ownersOf(set)
-      .flatMap((uid) => caches.deployments.byIndex(index.uid, uid))
-      .map(({ poolKey }) => poolKey);
+    isOrphanedSet(caches, set)
+      ? [orphanedSetsKey]
+      : ownersOf(set)
+          .flatMap((uid) => caches.deployments.byIndex(index.uid, uid))
+          .map(({ poolKey }) => poolKey);
   const poolsOfMachine = (machine: KubeObject): readonly string[] =>
     ownersOf(machine)
       .flatMap((uid) => caches.machineSets.byIndex(index.uid, uid))
@@ -39,9 +41,16 @@ export function enqueueOnChange(caches: Caches, queue: WorkQueue, activePools: R
     cache.onChange({ added: add, deleted: add, updated: (object, before) => (matters?.(before, object) ?? true) && add(object) });
   };
 
-  follow(caches.deployments, ({ poolKey }) => [poolKey]);
-  follow(caches.machineSets, poolsOfSet);
-  follow(caches.machines, poolsOfMachine);
+  // Any pool may adopt an object without an owner.
+  const adopters = (object: KubeObject): readonly string[] =>
+    ownersOf(object).length > 0 ? [] : caches.deployments.list().map(({ poolKey }) => poolKey);
+
+  follow(caches.deployments, ({ poolKey, metadata }) => [
+    poolKey,
+    ...caches.machineSets.byIndex(index.owner, metadata.uid ?? '').flatMap(poolsOfSet),
+  ]);
+  follow(caches.machineSets, (set) => [...poolsOfSet(set), ...adopters(set)]);
+  follow(caches.machines, (machine) => [...poolsOfMachine(machine), ...adopters(machine)]);
   follow(caches.nodes, ({ metadata }) => poolsOfNode(metadata.name), hasRelevantChange);
   const onPod = ({ value }: CheckedObject<Pod>): void => {
     const name = value?.spec?.nodeName ?? '';

@@ -20,6 +20,7 @@ const wordings: Partial<Readonly<Record<DecisionKind, Wording>>> = {
   move: { reason: 'MachinesMoved', action: 'Moving' },
   release: { reason: 'NodeReleased', action: 'Releasing' },
   'create-machine': { reason: 'MachineCreated', action: 'Scaling' },
+  replace: { reason: 'FailedMachineDeleted', action: 'Repairing', type: 'Warning' },
   'delete-surplus': { reason: 'MachineDeleted', action: 'Scaling' },
 };
 

@@ -1,5 +1,6 @@
-import { type Machine, marks, type Pod } from '@gardener-inplace/api';
+import { type Machine, type MachineDeployment, type MachineSet, marks, type Pod } from '@gardener-inplace/api';
 import { strandedPods } from '@gardener-inplace/declared-features';
+import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import {
   type CheckedObject,
   type CheckedSnapshot,
@@ -8,9 +9,10 @@ import {
   isAwayForUpdate,
   podsToDrain,
   poolRecordOf,
+  poolSnapshots,
   recordedNodes,
 } from '@gardener-inplace/state-machine';
-import { type Caches, index } from './caches.js';
+import { type Caches, index, orphanedSetsKey, unowned } from './caches.js';
 import { volumesOn } from './volume-cache.js';
 
 export interface SnapshotFacts {
@@ -24,16 +26,23 @@ export interface SnapshotFacts {
 
 export type PoolObjects = Exclude<SnapshotInput, CheckedSnapshot>;
 
-/** One pool as the caches show it; undefined where no deployment of that pool is updated in place. */
+/** One pool as the caches show it; undefined if the controller manages no deployment of that pool. */
 export function snapshotOf(
   caches: Caches,
   key: string,
   { evictions, kubernetesVersion, isMachineControllerRunning, needsOtherPods }: SnapshotFacts,
 ): PoolObjects | undefined {
-  const deployments = caches.deployments.byIndex(index.pool, key).filter(({ isInPlace }) => isInPlace);
+  const machinesOf = (sets: readonly CheckedObject<MachineSet>[]): readonly CheckedObject<Machine>[] =>
+    sets.flatMap(({ metadata }) => caches.machines.byIndex(index.owner, metadata.uid ?? ''));
+  if (key === orphanedSetsKey) {
+    const machineSets = caches.machineSets.list().filter((set) => isOrphanedSet(caches, set));
+    return { deployments: [], machineSets, machines: machinesOf(machineSets), nodes: [] };
+  }
+  const deployments = caches.deployments.byIndex(index.pool, key).filter(({ isManaged }) => isManaged);
   if (deployments.length === 0) return undefined;
   const machineSets = deployments.flatMap(({ metadata }) => caches.machineSets.byIndex(index.owner, metadata.uid ?? ''));
-  const machines = machineSets.flatMap(({ metadata }) => caches.machines.byIndex(index.owner, metadata.uid ?? ''));
+  const machines = machinesOf(machineSets);
+  const adoptable = adoptableBy(caches, valuesOf(deployments), valuesOf(machineSets));
   // A node whose machine left the pool is known by the record, or by its label.
   const names = new Set([...machines.map(nodeOf), ...recordedNodes(deployments), ...orphanedNodesOf(caches, key)]);
   const nodes = [...names].flatMap((name) => caches.nodes.get(name) ?? []);
@@ -45,8 +54,8 @@ export function snapshotOf(
   const siblings = needsOtherPods && isRolling() ? siblingsOf(caches, pods, deployments) : [];
   return {
     deployments,
-    machineSets,
-    machines,
+    machineSets: [...machineSets, ...adoptable.machineSets],
+    machines: [...machines, ...adoptable.machines],
     nodes,
     pods,
     otherPods: [...new Set([...siblings, ...awayElsewhere.flatMap(podsOf)])],
@@ -55,6 +64,7 @@ export function snapshotOf(
     awayElsewhere,
     evictions,
     isMachineControllerRunning,
+    leader: 'gardener-inplace-controller',
     ...(kubernetesVersion === undefined
       ? {}
       : {
@@ -66,6 +76,19 @@ export function snapshotOf(
           }),
         }),
   };
+}
+
+/** A deleted set whose deployment is gone. Its finalizer would keep it and its machines for ever. */
+export const isOrphanedSet = (caches: Caches, { metadata }: KubeObject): boolean =>
+  metadata?.deletionTimestamp !== undefined &&
+  !metadata.ownerReferences?.some(({ uid }) => caches.deployments.byIndex(index.uid, uid).length > 0);
+
+/** Sets and machines without an owner that belong to the pool by their labels. */
+function adoptableBy(caches: Caches, deployments: readonly MachineDeployment[], ownSets: readonly MachineSet[]) {
+  const machineSets = [...ownSets, ...valuesOf(caches.machineSets.byIndex(index.owner, unowned))];
+  const machines = valuesOf(caches.machines.byIndex(index.owner, unowned));
+  const found = poolSnapshots({ deployments, machineSets, machines, nodes: [] })[0]?.snapshot;
+  return { machineSets: found?.machineSets.filter((set) => !ownSets.includes(set)) ?? [], machines: found?.machines ?? [] };
 }
 
 /** Other pods of the same or of evicted workloads. A scan, because an index would cost memory under every policy. */

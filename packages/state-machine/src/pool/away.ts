@@ -46,9 +46,10 @@ export function whyNoNode(member: Member): Reason {
   return ['NODE_MISSING', name === undefined ? 'the machine has no node yet' : `the Node object ${name} was not found`];
 }
 
-function whyDown({ node, machine, isReady }: Member): string {
+function whyDown({ node, machine, isReady, machinePhase }: Member): string {
   if (node === undefined) return 'no node yet';
   if (machine.metadata?.deletionTimestamp !== undefined) return 'being deleted';
   if (!isReady) return 'not ready';
+  if (machinePhase === 'Failed') return 'machine failed';
   return node.spec?.unschedulable ? 'cordoned' : `tainted ${startingTaint(node) ?? ''}`;
 }

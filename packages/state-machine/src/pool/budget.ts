@@ -3,6 +3,7 @@ import { atLeastOne, type Fenceposts, limitsOf } from './fenceposts.js';
 import type { ResolvedPolicy } from './policy.js';
 import { type DeploymentView, hasSlot, type Member, type PoolView, leftOut } from './view.js';
 import { numberOf } from './number-of.js';
+import { isDeleted } from './ownership.js';
 
 /** How many nodes may be away, and how many are. */
 export interface Budget {
@@ -43,8 +44,9 @@ export const numberUpdated = (deployment: DeploymentView): number => numberOwned
 /** Whether a deployment is being deleted: what has begun in it may finish, and nothing else begins. */
 export const isLeaving = ({ object: deployment }: DeploymentView): boolean => deployment.metadata?.deletionTimestamp !== undefined;
 
-/** Whether a machine is available and stays so: a slot that is only recorded yet is taken up at once, and what was scaled down goes. */
-export const isWorking = (view: PoolView, member: Member): boolean => member.isAvailable && !member.isScaledDown && !hasSlot(view, member);
+/** Whether a machine is available and stays so: a slot that is only recorded yet is taken up at once, and what was scaled down or deleted goes. */
+export const isWorking = (view: PoolView, member: Member): boolean =>
+  member.isAvailable && !member.isScaledDown && !isDeleted(member.deployment.object) && !hasSlot(view, member);
 
 /** Whether a deployment has machines to update: old ones, and fewer new ones than are wanted. */
 export const isRolling = (deployment: DeploymentView): boolean =>

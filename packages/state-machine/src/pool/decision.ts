@@ -57,6 +57,14 @@ export const unchanged = (
   object: MachineSet | MachineDeployment,
 ): Write => ({ ...control(resource, object), verb: 'check-unchanged', resourceVersion: object.metadata?.resourceVersion ?? '' });
 
+/** Deletes the object only if it is still what was decided on. */
+export const deletion = (resource: typeof resources.machineSets | typeof resources.machines, object: MachineSet | Machine): Write => ({
+  ...control(resource, object),
+  verb: 'delete',
+  uid: object.metadata?.uid ?? '',
+  ...versioned(object),
+});
+
 const versioned = (object: Machine | MachineSet | MachineDeployment, metadata: object = {}): object => ({
   ...(object.metadata?.resourceVersion === undefined ? {} : { resourceVersion: object.metadata.resourceVersion }),
   ...metadata,

@@ -1,5 +1,5 @@
 import { marks, type Machine, type MachineDeployment } from '@gardener-inplace/api';
-import { isJustMoved, preservedUntil } from '../machine/preserved.js';
+import { isAutoPreserved, isJustMoved, isPreserved, preservedUntil } from '../machine/preserved.js';
 import { scaledDownMachines } from './scaled-down.js';
 
 const deletionMark = 'machine.sapcloud.io/marked-for-deletion-time';
@@ -8,7 +8,7 @@ const phaseRank = ['Terminating', 'Failed', 'CrashLoopBackOff', 'Unknown', 'Pend
 type Key = (machine: Machine) => number | string;
 
 /**
- * Machines in the order in which they go when there are too many: not preserved or not for much longer, chosen by the cluster
+ * Machines in the order in which they go when there are too many: not preserved, preserved automatically or not for much longer, chosen by the cluster
  * autoscaler, lowest priority, marked for deletion earliest, working least, oldest. Machines that are updated in place go last, and those
  * that were just moved not at all.
  *
@@ -18,7 +18,16 @@ type Key = (machine: Machine) => number | string;
 export function deletionOrder(machines: readonly Machine[], now: string, deployment?: MachineDeployment): readonly Machine[] {
   const chosen = deployment === undefined ? new Set<string>() : scaledDownMachines(deployment);
   const isChosen: Key = ({ metadata }) => (chosen.has(metadata?.name ?? '') ? 0 : 1);
-  const keys: readonly Key[] = [(machine) => preservedUntil(machine, now) ?? 0, isChosen, priorityOf, markedAt, rankOf, ageOf];
+  const preservation: Key = (machine) => (isPreserved(machine, now) ? (isAutoPreserved(machine) ? 1 : 2) : 0);
+  const keys: readonly Key[] = [
+    preservation,
+    (machine) => preservedUntil(machine, now) ?? 0,
+    isChosen,
+    priorityOf,
+    markedAt,
+    rankOf,
+    ageOf,
+  ];
   const keyed = machines
     .filter((machine) => !isJustMoved(machine))
     .map((machine) => ({ machine, values: keys.map((key) => key(machine)) }));

@@ -24,7 +24,8 @@ import { doneReason, notesOn } from './node-notes.js';
 import { passedOver, selectionStop, type SelectionStop } from './steps/selectable.js';
 import { healthOf } from './steps/health.js';
 import { isFitForRelease, minReadyWait } from './policy-facts.js';
-import { awaitedTaint, type StepContext } from './steps/context.js';
+import { awaitedTaint, isFailedAndKept, type StepContext } from './steps/context.js';
+import { whyPreserved } from './steps/preservation.js';
 import { contextOf } from './steps/create-context.js';
 import { type Member, nodeNameOf, setAsideOf, leftOut } from './view.js';
 import { managerReason, managerStop } from './explain-manager.js';
@@ -153,6 +154,7 @@ function reason(member: Member, context: StepContext, stopped: Reason | undefine
   const { node, state, phase, isUpdated, deployment } = member;
   const blocked = healthOf(context, member)?.blocked;
   if (blocked !== undefined) return ['REPLACEMENT_BLOCKED', blocked];
+  if (isFailedAndKept(context, member) && !member.holdsSlot) return ['PRESERVED', whyPreserved(member)];
   if (node === undefined || state === undefined) return whyNoNode(member);
   if (member.isGoing) return reasons.deleted;
   if (isUpdatedByGardenlet(node)) return reasons.gardenlet;

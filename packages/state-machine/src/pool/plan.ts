@@ -7,16 +7,19 @@ import { planCandidates } from './steps/candidates.js';
 import { planConfiguration } from './steps/configure.js';
 import type { StepContext } from './steps/context.js';
 import { contextOf } from './steps/create-context.js';
+import { planDeletion, planFinalizers } from './steps/deletion.js';
 import { planGivenUp } from './steps/give-up.js';
 import { planHealth } from './steps/health.js';
 import { planMachines } from './steps/machines.js';
 import { planMoves, planReleases } from './steps/move.js';
+import { planPreservation } from './steps/preservation.js';
 import { planProgress } from './steps/progress.js';
 import { planRepairs } from './steps/repair.js';
 import { planRollbacks } from './steps/rollback.js';
 import { planSelection } from './steps/select.js';
 import { planSets, planSizes } from './steps/sets.js';
 import { planStatus } from './steps/status.js';
+import { planAdoption, planUnfreezing } from './steps/take-over.js';
 import { planOrphanedNodes } from './steps/orphaned-nodes.js';
 import type { Write } from './write.js';
 
@@ -24,6 +27,7 @@ type Step = (context: StepContext) => readonly Decision[];
 
 /** In order of urgency: what protects nodes first, what reports last. */
 const steps: readonly Step[] = [
+  planDeletion,
   planRollbacks,
   planRepairs,
   planOrphanedNodes,
@@ -35,9 +39,12 @@ const steps: readonly Step[] = [
   planCandidates,
   planSelection,
   planHealth,
+  planPreservation,
   planMachines,
   planSizes,
   planConfiguration,
+  planUnfreezing,
+  planFinalizers,
   planStatus,
 ];
 
@@ -53,6 +60,9 @@ export function planPool(snapshot: SnapshotInput, policy: PoolPolicy, time: stri
   const now = requireTimestamp(time, 'planPool: now');
   const context = contextOf(snapshot, policy, now);
   if (context.view.isUnclear || context.view.snapshot.leader === 'machine-controller-manager') return [];
+  // Until they are adopted, the pool seems to lack these machines.
+  const adoptions = planAdoption(context.view);
+  if (adoptions.length > 0) return oneWritePerObject(adoptions);
   const leftAlone = new Set(context.view.snapshot.nodes.filter(isUpdatedByGardenlet).map((node) => `Node/${nameOf(node)}`));
   return oneWritePerObject(steps.flatMap((step) => step(context)).filter(({ subject }) => !leftAlone.has(subject)));
 }

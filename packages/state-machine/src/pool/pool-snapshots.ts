@@ -12,8 +12,9 @@ import {
 import { poolNameOf, poolRecordOf, recordedNodes } from '../public/machines.js';
 import { isAwayForUpdate } from '../public/nodes.js';
 import { workloadOf } from '../policy/health.js';
-import { plainList, readableMetadata, readablePod } from '../readable/objects.js';
+import { plainList, readableDeployment, readableMachine, readableMetadata, readablePod, readableSet } from '../readable/objects.js';
 import { requireLists } from '../readable/snapshot.js';
+import { controllerOf, mayAdopt } from './ownership.js';
 import type { PoolSnapshot } from './snapshot.js';
 
 /** The objects of any number of pools. */
@@ -38,8 +39,9 @@ export interface NamedPool {
 }
 
 /**
- * Groups objects into in-place pools, by namespace and name. Sets and machines are assigned by owner, and nodes by their machine's
- * label. A node without a machine is assigned by the pool record or its own label, so that it can be cleaned up.
+ * Groups objects into in-place pools, by namespace and name. Sets and machines are assigned by owner, or by selector if they have
+ * none, and nodes by their machine's label.
+ * A node without a machine is assigned by the pool record or its own label, so that it can be cleaned up.
  *
  * @example poolSnapshots(objects).map(({ name, snapshot }) => [name, explain(snapshot, {}, now)])
  */
@@ -49,7 +51,9 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
   const machines = plainList<Machine>('Machine', objects.machines);
   const nodes = plainList<Node>('Node', objects.nodes);
   const budgets = plainList<PodDisruptionBudget>('PodDisruptionBudget', objects.budgets);
-  const setsByOwner = byKeys(plainList<MachineSet>('MachineSet', objects.machineSets), ownersOf);
+  const machineSets = plainList<MachineSet>('MachineSet', objects.machineSets);
+  const setsByOwner = byKeys(machineSets, ownersOf);
+  const [unownedSets, unownedMachines] = [machineSets.filter(isUnowned), machines.filter(isUnowned)];
   const machinesByOwner = byKeys(machines, ownersOf);
   const nodesByName = byKeys(nodes, (node) => [nameOf(node)]);
   const pods = plainList<Pod>('Pod', objects.pods).map((pod) => {
@@ -90,8 +94,18 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
         name,
         snapshot: {
           deployments: own,
-          machineSets: ownSets,
-          machines: ownMachines,
+          machineSets: [
+            ...new Set([
+              ...ownSets,
+              ...unownedSets.filter((set) => own.some((deployment) => mayAdopt(readableDeployment(deployment), readableSet(set)))),
+            ]),
+          ],
+          machines: [
+            ...new Set([
+              ...ownMachines,
+              ...unownedMachines.filter((machine) => ownSets.some((set) => mayAdopt(readableSet(set), readableMachine(machine)))),
+            ]),
+          ],
           nodes: ownNodes,
           pods: ownPods.map(({ pod }) => pod),
           ...(otherPods.length > 0 && { otherPods: otherPods.map(({ pod }) => pod) }),
@@ -106,6 +120,8 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
 
 const ownersOf = (object: Machine | MachineSet): readonly string[] =>
   (readableMetadata(object).ownerReferences ?? []).flatMap(({ uid }) => uid ?? []);
+
+const isUnowned = (object: Machine | MachineSet): boolean => controllerOf({ metadata: readableMetadata(object) }) === undefined;
 
 const nameOf = (object: { readonly metadata?: ObjectMeta }): string => readableMetadata(object).name ?? '';
 

@@ -14,6 +14,7 @@ import { podsToDrain } from '../drain/pods.js';
 import { readableMetadata } from '../readable/objects.js';
 import { readSnapshot } from '../readable/snapshot.js';
 import { mergePatch, strategicPatch } from './merge.js';
+import { isTerminating } from './ownership.js';
 import type { PoolSnapshot } from './snapshot.js';
 import type { Write } from './write.js';
 
@@ -97,7 +98,9 @@ export function rehearse(found: Input<PoolSnapshot>): Rehearsal {
     }
     const expected = (write.body as Stored).metadata?.resourceVersion;
     if (expected !== undefined && expected !== found.metadata?.resourceVersion) return false;
-    store(plural, (write.type === 'strategic' ? strategicPatch(found, write.body) : mergePatch(found, write.body)) as Stored);
+    const patched = (write.type === 'strategic' ? strategicPatch(found, write.body) : mergePatch(found, write.body)) as Stored;
+    if (isTerminating(patched) && patched.metadata?.finalizers?.length === 0) return rows.delete(keyOf(plural, found.metadata ?? {}));
+    store(plural, patched);
     return true;
   };
   const change = (plural: string, name: string, patch: object): void => {

@@ -23,7 +23,7 @@ export function requeueAfter(found: SnapshotInput, time: string | Date): number 
   });
   const isMoving = members.some(
     ({ phase, machinePhase, node, isReady }) =>
-      phase !== 'Idle' || machinePhase === 'InPlaceUpdateSuccessful' || (node !== undefined && !isReady),
+      phase !== 'Idle' || machinePhase === 'InPlaceUpdateSuccessful' || machinePhase === 'Failed' || (node !== undefined && !isReady),
   );
   const isIncomplete = deployments.some(({ replicas, members: own }) => own.length !== replicas);
   const waits = [...retries, ...(isMoving || isIncomplete || record?.progress !== undefined ? [clockMilliseconds] : [])];

@@ -15,6 +15,7 @@ import { holdsSlot, type Phase } from '../node/phase.js';
 import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../policy/set-aside.js';
 import { phaseBeside } from './budget-use.js';
 import { numberOf } from './number-of.js';
+import { controllerOf, isDeleted } from './ownership.js';
 import { type PoolRecord, poolRecordOf, recordHolder, type Slot, slotId } from './record.js';
 import type { Unreadable } from '../readable/shape.js';
 import { readSnapshot, type SnapshotInput } from '../readable/snapshot.js';
@@ -37,7 +38,7 @@ export interface Member {
   readonly isUpdated: boolean;
   /** The node is ready, and not being deleted. */
   readonly isReady: boolean;
-  /** Node ready, schedulable, past its startup taints and not selected by us. */
+  /** Node ready, schedulable, past its startup taints and not selected by us, and the machine has not failed. */
   readonly isAvailable: boolean;
   /** The machine is being deleted. */
   readonly isGoing: boolean;
@@ -119,9 +120,6 @@ const byAge = (a: MachineSet, b: MachineSet): number => {
   return x < y ? -1 : 1;
 };
 
-const controllerOf = (object: Machine | MachineSet): string | undefined =>
-  object.metadata?.ownerReferences?.find(({ controller }) => controller)?.uid;
-
 /** Joins a pool's deployments, sets, machines and nodes. Machines of unknown sets and malformed fields are ignored. */
 export function viewPool(found: SnapshotInput): PoolView {
   const { snapshot, unreadable, isUnclear } = readSnapshot(found);
@@ -173,7 +171,7 @@ function viewDeployment(
     deployment: object,
     hash: newSet === undefined ? templateHashOf(object) : hashOfSet(newSet),
     isAuto: orchestrationTypeOf(object).value !== 'Manual',
-    replicas: Math.max(0, object.spec.replicas ?? 0),
+    replicas: isDeleted(object) ? 0 : Math.max(0, object.spec.replicas ?? 0),
     scaledDown: scaledDownMachines(object),
     newSet,
     oldSets: sets.filter((set) => set !== newSet),
@@ -207,6 +205,7 @@ function viewMember(
   const phase = phaseBeside(machine, marked);
   const isGoing = machine.metadata?.deletionTimestamp !== undefined;
   const isReady = node !== undefined && isNodeReady(node);
+  const isInService = isReady && !node.spec?.unschedulable && startingTaint(node) === undefined;
   return {
     machine,
     set,
@@ -217,7 +216,7 @@ function viewMember(
     phase,
     isUpdated: set === deployment.newSet,
     isReady,
-    isAvailable: isReady && !node.spec?.unschedulable && !holdsSlot(phase) && !isGoing && startingTaint(node) === undefined,
+    isAvailable: isInService && !holdsSlot(phase) && !isGoing && machinePhase !== 'Failed',
     isGoing,
     isJustMoved: isJustMoved(machine),
     isScaledDown: deployment.scaledDown.has(machine.metadata?.name ?? ''),

@@ -62,7 +62,7 @@ const machineSpec = {
 };
 
 export const template = objectOfData(
-  { metadata: object({ labels: map(text), annotations: map(text) }), spec: object(machineSpec, ['class']) },
+  { metadata: object({ labels: map(text), annotations: map(text), finalizers: list(text) }), spec: object(machineSpec, ['class']) },
   ['spec'],
 );
 const limits = object({ maxSurge: limit, maxUnavailable: limit, orchestrationType: text });
@@ -81,6 +81,7 @@ export const shapes = {
           strategy: object({ type: text, inPlaceUpdate: limits, rollingUpdate: limits }),
           minReadySeconds: integer,
           revisionHistoryLimit: integer,
+          autoPreserveFailedMachineMax: integer,
           paused: flag,
           rollbackTo: object({ revision: integer }),
           progressDeadlineSeconds: integer,
@@ -97,7 +98,18 @@ export const shapes = {
     ['spec'],
   ),
   MachineSet: object(
-    { metadata, spec: object({ replicas: integer, selector, template, machineClass, minReadySeconds: integer }), status: object({}) },
+    {
+      metadata,
+      spec: object({
+        replicas: integer,
+        selector,
+        template,
+        machineClass,
+        minReadySeconds: integer,
+        autoPreserveFailedMachineMax: integer,
+      }),
+      status: object({ machineSetCondition: conditions }),
+    },
     ['spec'],
   ),
   Machine: object(

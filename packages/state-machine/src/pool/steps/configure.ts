@@ -17,13 +17,15 @@ export function planConfiguration({ view }: StepContext): readonly Decision[] {
 
 function configureSet({ object: deployment, newSet }: DeploymentView): readonly Decision[] {
   const spec = newSet?.spec.template && inheritedChange(newSet.spec.template.spec, deployment.spec.template.spec);
-  if (newSet === undefined || spec === undefined) return [];
+  const { autoPreserveFailedMachineMax = 0 } = deployment.spec;
+  const isLimitSame = (newSet?.spec.autoPreserveFailedMachineMax ?? 0) === autoPreserveFailedMachineMax;
+  if (newSet === undefined || (spec === undefined && isLimitSame)) return [];
   return [
     {
       kind: 'configure',
       subject: `MachineSet/${nameOf(newSet)}`,
       why: 'the configuration of the deployment changed',
-      writes: [setPatch(newSet, { spec: { template: { spec } } })],
+      writes: [setPatch(newSet, { spec: { ...(spec && { template: { spec } }), ...(!isLimitSame && { autoPreserveFailedMachineMax }) } })],
     },
   ];
 }

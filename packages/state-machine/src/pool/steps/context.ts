@@ -1,4 +1,3 @@
-import { isPreserved } from '../../machine/preserved.js';
 import { taintOfUpdate } from '../../machine/taints.js';
 import { isDrainedByMachineController } from '../../node/decode.js';
 import { encodeEffects } from '../../node/encode.js';
@@ -12,6 +11,7 @@ import { isCompared } from '../policy-facts.js';
 import type { ResolvedPolicy } from '../policy.js';
 import type { DeploymentView, Member, PoolView } from '../view.js';
 import type { Write } from '../write.js';
+import type { Preservation } from './preservation.js';
 
 /** What every step decides on. */
 export interface StepContext {
@@ -22,6 +22,7 @@ export interface StepContext {
   /** More nodes are down than a rollout accounts for: nothing is done to a node because it is down. */
   readonly isMeltdown: boolean;
   readonly disruptions: Disruptions;
+  readonly preservation: Preservation;
   /** The one node that is emptied although a disruption budget allows nothing; see `nextAsked`. */
   readonly asked: () => Member | undefined;
   /** The limits that deployments keep beside the pool's. */
@@ -49,8 +50,13 @@ export function markNode(
 }
 
 /** Whether the autoscaler has to stay away although the update is over: a soaking canary is empty, so it would be removed first. */
-export const staysProtected = ({ view, now, gate }: StepContext, { machine, node }: Member): boolean =>
-  isPreserved(machine, now) || ((view.record?.progress?.canaries.length ?? 0) > 0 && gate().soaking.includes(node?.metadata?.name ?? ''));
+export const staysProtected = ({ view, preservation, gate }: StepContext, member: Member): boolean =>
+  preservation.kept.has(member) ||
+  ((view.record?.progress?.canaries.length ?? 0) > 0 && gate().soaking.includes(member.node?.metadata?.name ?? ''));
+
+/** Whether a machine has failed and is kept for inspection. It is down, but the pool is not expected to replace it. */
+export const isFailedAndKept = ({ preservation }: StepContext, member: Member): boolean =>
+  member.machinePhase === 'Failed' && preservation.kept.has(member);
 
 /** A taint that keeps a node cordoned after its update. One with a baseline is compared after the uncordon instead. */
 export function awaitedTaint({ view, now }: StepContext, member: Member): string | undefined {

@@ -7,6 +7,7 @@ import { notBack } from '../policy-facts.js';
 import { type PoolPolicy, resolvePolicy } from '../policy.js';
 import { type Member, viewPool } from '../view.js';
 import { gatePool } from './gate.js';
+import { preservationOf } from './preservation.js';
 import { memberToAsk } from './selectable.js';
 import type { StepContext } from './context.js';
 
@@ -19,6 +20,7 @@ export function contextOf(snapshot: SnapshotInput, policy: PoolPolicy, now: stri
   let limits: ReturnType<typeof deploymentLimits> | undefined;
   const context: StepContext = {
     ...facts,
+    preservation: preservationOf(view, now),
     asked: () => (asked ??= [memberToAsk(context)])[0],
     deploymentLimits: () => (limits ??= deploymentLimits(view, resolved, notBack(facts))),
     gate: () => (gate ??= gatePool(context)),

@@ -1,14 +1,14 @@
 import { type Machine, type MachineSet, marks, resources } from '@gardener-inplace/api';
-import { isPreserved } from '../../machine/preserved.js';
-import { isLeaving, isWorking, maxUnavailableOf, numberLiving, numberOwned, wantedMachines } from '../budget.js';
-import { type Decision, nameOf, setSize, unchanged } from '../decision.js';
+import { isLeaving, maxUnavailableOf, numberLiving, numberOwned, wantedMachines } from '../budget.js';
+import { type Decision, deletion, nameOf, setSize, unchanged } from '../decision.js';
 import { numberOf } from '../number-of.js';
+import { ownerReference } from '../ownership.js';
 import { forgetDeleted } from '../scaled-down.js';
 import { machineNameOf } from '../template.js';
-import type { DeploymentView, Member } from '../view.js';
+import { type DeploymentView, type Member, nodeNameOf } from '../view.js';
 import type { Write } from '../write.js';
 import type { StepContext } from './context.js';
-import { mayBeDeleted, surplusOf } from './surplus.js';
+import { countsAsUp, mayBeDeleted, surplusOf } from './surplus.js';
 
 /**
  * Creates machines that are missing and deletes those that failed for good, were scaled down or are too many. Nothing is created or deleted while the
@@ -18,9 +18,9 @@ import { mayBeDeleted, surplusOf } from './surplus.js';
  * @source machine-controller-manager, deployment_inplace.go
  */
 export function planMachines(context: StepContext): readonly Decision[] {
-  const { view, policy, now } = context;
+  const { view, policy } = context;
   // Of the pool, not of each deployment: what one of them gives up, another can't give up too.
-  const working = (members: readonly Member[]): number => numberOf(members, (member) => isWorking(view, member));
+  const working = (members: readonly Member[]): number => numberOf(members, (member) => countsAsUp(member, context));
   let spare = working(view.members) - (view.replicas - maxUnavailableOf(view, policy));
   const given = (
     deployment: DeploymentView,
@@ -34,9 +34,10 @@ export function planMachines(context: StepContext): readonly Decision[] {
   const decideOn = (deployment: DeploymentView): readonly Decision[] => {
     const growing = growingSet(deployment);
     if ((growing ?? deployment.newSet) === undefined || isLeaving(deployment) || hasMoveInFlight(deployment)) return [];
-    const failed = deployment.members.filter((member) => !member.isGoing && isLost(member, now));
-    if (failed.length > 0) return given(deployment, 'replace', failed, 'failed permanently');
-    const scaledDown = distinct(deployment.members.filter((member) => member.isScaledDown && mayBeDeleted(member, now)));
+    const failed = deployment.members.filter((member) => !member.isGoing && isLost(member, context));
+    if (failed.length > 0)
+      return given(deployment, 'replace', failed, 'failed permanently').map((decision) => ({ ...decision, reliesOn: nodesOf(failed) }));
+    const scaledDown = distinct(deployment.members.filter((member) => member.isScaledDown && mayBeDeleted(member, context)));
     if (scaledDown.length > 0) return given(deployment, 'delete-surplus', scaledDown, 'chosen by the cluster autoscaler');
     const wanted = isAtRest(deployment) ? deployment.replicas : wantedMachines(deployment);
     // However large the surge, a template never has more machines than are wanted.
@@ -62,8 +63,11 @@ const distinct = (members: readonly Member[]): readonly Member[] => [
 ];
 
 /** Failed for good, and neither kept for a person, nor just moved, nor in the hands of the agent. */
-const isLost = ({ machine, machinePhase, phase, isJustMoved }: Member, now: string): boolean =>
-  machinePhase === 'Failed' && phase !== 'Updating' && !isPreserved(machine, now) && !isJustMoved;
+const isLost = (member: Member, { preservation }: StepContext): boolean =>
+  member.machinePhase === 'Failed' && member.phase !== 'Updating' && !preservation.kept.has(member) && !member.isJustMoved;
+
+/** A cached node may not show yet that its owner asked to preserve it. */
+const nodesOf = (members: readonly Member[]): readonly string[] => members.map(nodeNameOf).filter(Boolean);
 
 /** A pause stops rollouts, and no deployment whose machines all have one template, even a former one, from following its number. */
 const isAtRest = ({ object: deployment, members }: DeploymentView): boolean =>
@@ -96,7 +100,7 @@ function create(deployment: DeploymentView, set: MachineSet, count: number): rea
     verb: 'create',
     resource: resources.machines,
     object: { namespace: set.metadata?.namespace, name },
-    body: machineOf(set, name),
+    body: machineOf(deployment, set, name),
   }));
   return [
     {
@@ -108,26 +112,27 @@ function create(deployment: DeploymentView, set: MachineSet, count: number): rea
   ];
 }
 
-const machineOf = (set: MachineSet, name: string): Machine => ({
-  apiVersion: 'machine.sapcloud.io/v1alpha1',
-  kind: 'Machine',
-  metadata: {
-    name,
-    ...(set.metadata?.namespace === undefined ? {} : { namespace: set.metadata.namespace }),
-    labels: { ...set.spec.template?.metadata?.labels },
-    ownerReferences: [ownerReference(set)],
-  },
-  spec: set.spec.template?.spec ?? { class: set.spec.machineClass ?? {} },
-});
+/** On a deployment, it overrides `creationTimeout` for new machines. The provider reads it from the Machine. */
+const creationTimeout = 'node.machine.sapcloud.io/effective-creation-timeout';
 
-export const ownerReference = (set: MachineSet) => ({
-  apiVersion: 'machine.sapcloud.io/v1alpha1',
-  kind: 'MachineSet',
-  name: nameOf(set),
-  uid: set.metadata?.uid ?? '',
-  controller: true,
-  blockOwnerDeletion: true,
-});
+function machineOf({ object }: DeploymentView, set: MachineSet, name: string): Machine {
+  const { labels, annotations: stated, finalizers } = set.spec.template?.metadata ?? {};
+  const timeout = object.metadata?.annotations?.[creationTimeout];
+  const annotations = timeout === undefined ? stated : { ...stated, [creationTimeout]: timeout };
+  return {
+    apiVersion: 'machine.sapcloud.io/v1alpha1',
+    kind: 'Machine',
+    metadata: {
+      name,
+      ...(set.metadata?.namespace === undefined ? {} : { namespace: set.metadata.namespace }),
+      labels: { ...labels },
+      ...(annotations && { annotations }),
+      ...(finalizers && { finalizers }),
+      ownerReferences: [ownerReference('MachineSet', set)],
+    },
+    spec: set.spec.template?.spec ?? { class: set.spec.machineClass ?? {} },
+  };
+}
 
 /**
  * The own size first, then a live look at the other sets: of two orchestrators that count on different versions, whichever set each
@@ -143,14 +148,7 @@ function deleteFrom(deployment: DeploymentView, kind: 'delete-surplus' | 'replac
     writes: [
       setSize(set, (set.spec.replicas ?? 0) - chosen.length, deployment.replicas),
       ...othersUnchanged(deployment, set),
-      ...chosen.map(({ machine }): Write => ({
-        store: 'control',
-        verb: 'delete',
-        resource: resources.machines,
-        object: { namespace: machine.metadata?.namespace, name: nameOf(machine) },
-        uid: machine.metadata?.uid ?? '',
-        ...(machine.metadata?.resourceVersion === undefined ? {} : { resourceVersion: machine.metadata.resourceVersion }),
-      })),
+      ...chosen.map(({ machine }) => deletion(resources.machines, machine)),
     ],
   };
 }

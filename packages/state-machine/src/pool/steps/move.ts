@@ -8,7 +8,8 @@ import { hashOfSet } from '../template.js';
 import type { DeploymentView, Member } from '../view.js';
 import type { Write } from '../write.js';
 import { awaitedTaint, markNode, staysProtected, type StepContext } from './context.js';
-import { labelsAfterMove, ownerReference } from './machines.js';
+import { ownerReference } from '../ownership.js';
+import { labelsAfterMove } from './machines.js';
 import { decide, decideEach } from './decide.js';
 import { isEmpty, numberOwned } from '../budget.js';
 
@@ -66,7 +67,7 @@ function move(deployment: DeploymentView, to: MachineSet, members: readonly Memb
         machinePatch(machine, {
           metadata: {
             labels: { ...labelsAfterMove(from, to), [marks.updateResult]: 'successful' },
-            ownerReferences: [ownerReference(to)],
+            ownerReferences: [ownerReference('MachineSet', to)],
           },
           spec: { class: template?.class ?? to.spec.machineClass },
         }),

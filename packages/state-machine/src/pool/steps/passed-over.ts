@@ -9,6 +9,7 @@ export interface PassedOver {
     | 'BUDGET_IN_USE'
     | 'BLOCKED'
     | 'SCALED_DOWN'
+    | 'PRESERVED'
     | 'GARDENLET'
     | PolicyBlocker['code'];
   readonly detail: string;

@@ -10,8 +10,9 @@ import { nameOf } from '../decision.js';
 import { freeIn } from '../deployment-limits.js';
 import { barrenNodes } from '../nothing-starts.js';
 import { type DeploymentView, hasSlot, type Member, type PoolView, setAsideOf, leftOut } from '../view.js';
-import type { StepContext } from './context.js';
+import { isFailedAndKept, type StepContext } from './context.js';
 import type { PassedOver } from './passed-over.js';
+import { whyPreserved } from './preservation.js';
 
 /** Why no further node of the pool is selected at the moment. */
 export type SelectionStop =
@@ -88,9 +89,12 @@ function isWaitingForSurge(view: PoolView, deployment: DeploymentView): boolean 
 export const passedOver = (member: Member, context: StepContext): PassedOver | undefined =>
   obstacleOf(member, context) ?? heldByBudget(member, context) ?? (member.node && context.gate().skipped.get(nameOf(member.node)));
 
-function obstacleOf({ node, state, deployment, isScaledDown }: Member, { view, policy, now }: StepContext): PassedOver | undefined {
+function obstacleOf(member: Member, context: StepContext): PassedOver | undefined {
+  const { node, state, deployment, isScaledDown } = member;
+  const { view, policy, now } = context;
   if (node === undefined || state === undefined) return undefined;
   if (isScaledDown) return { code: 'SCALED_DOWN', detail: 'the cluster autoscaler chose its machine for deletion' };
+  if (deployment.isAuto && isFailedAndKept(context, member)) return { code: 'PRESERVED', detail: whyPreserved(member) };
   const hold = setAsideBlocker(setAsideOf(view), nameOf(node)) ?? holdBlocker(node, now);
   if (hold !== undefined) return hold;
   const { cordoned, cordonOwner } = state.marks;

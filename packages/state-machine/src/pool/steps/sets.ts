@@ -1,5 +1,6 @@
 import { type MachineSet, marks, resources } from '@gardener-inplace/api';
-import { type Decision, isNotedOtherwise, nameOf, setPatch, setSize } from '../decision.js';
+import { type Decision, deletion, isNotedOtherwise, nameOf, setPatch, setSize } from '../decision.js';
+import { isTerminating, ownerReference } from '../ownership.js';
 import { hashOfSet, setNameOf, templateHashOf } from '../template.js';
 import type { DeploymentView } from '../view.js';
 import { isGrowthOff, revisionOf, wantedNote, wantedOf } from '../wanted.js';
@@ -16,12 +17,16 @@ export function planSets({ view, now }: StepContext): readonly Decision[] {
   const checksum = view.snapshot.expected?.checksum;
   const note = (revision: string): Readonly<Record<string, string>> => wantedNote(revision, now, checksum);
   return view.deployments.flatMap((deployment) => [
-    ...start(deployment, note),
+    ...(isNameTaken(deployment, view.snapshot.machineSets) ? [] : start(deployment, note)),
     ...regrow(deployment, note),
     ...(checksum === undefined ? [] : noteUnnoted(deployment, note)),
     ...removeEmpty(deployment),
   ]);
 }
+
+/** A deleted set keeps its name until its last machine is gone. */
+const isNameTaken = ({ object, newSet }: DeploymentView, sets: readonly MachineSet[]): boolean =>
+  newSet === undefined && sets.some((set) => isTerminating(set) && nameOf(set) === setNameOf(object));
 
 /** What is noted on a set of this revision that is wanted from now on. */
 type Note = (revision: string) => Readonly<Record<string, string>>;
@@ -58,7 +63,7 @@ function start(deployment: DeploymentView, note: Note): readonly Decision[] {
 function newSetOf({ object: deployment, oldSets }: DeploymentView, note: Note): object {
   const revision = String(1 + highestRevision(oldSets));
   const hash = templateHashOf(deployment);
-  const { template, selector, minReadySeconds } = deployment.spec;
+  const { template, selector, minReadySeconds, autoPreserveFailedMachineMax } = deployment.spec;
   const labels = { ...template.metadata?.labels, [marks.templateHash]: hash };
   return {
     apiVersion: 'machine.sapcloud.io/v1alpha1',
@@ -68,16 +73,7 @@ function newSetOf({ object: deployment, oldSets }: DeploymentView, note: Note): 
       namespace: deployment.metadata?.namespace,
       labels,
       annotations: { [marks.revision]: revision, ...note(revision) },
-      ownerReferences: [
-        {
-          apiVersion: 'machine.sapcloud.io/v1alpha1',
-          kind: 'MachineDeployment',
-          name: nameOf(deployment),
-          uid: deployment.metadata?.uid,
-          controller: true,
-          blockOwnerDeletion: true,
-        },
-      ],
+      ownerReferences: [ownerReference('MachineDeployment', deployment)],
     },
     spec: {
       // Sizes follow the machines: a set is born empty and grows as its machines are made or moved in.
@@ -86,6 +82,7 @@ function newSetOf({ object: deployment, oldSets }: DeploymentView, note: Note): 
       template: { ...template, metadata: { ...template.metadata, labels } },
       machineClass: template.spec.class,
       ...(minReadySeconds === undefined ? {} : { minReadySeconds }),
+      ...(autoPreserveFailedMachineMax === undefined ? {} : { autoPreserveFailedMachineMax }),
     },
   };
 }
@@ -135,16 +132,7 @@ function removeEmpty(deployment: DeploymentView): readonly Decision[] {
     kind: 'delete-set' as const,
     subject: `MachineSet/${nameOf(set)}`,
     why: 'it is empty and exceeds revisionHistoryLimit',
-    writes: [
-      {
-        store: 'control' as const,
-        verb: 'delete' as const,
-        resource: resources.machineSets,
-        object: { namespace: set.metadata?.namespace, name: nameOf(set) },
-        uid: set.metadata?.uid ?? '',
-        ...(set.metadata?.resourceVersion === undefined ? {} : { resourceVersion: set.metadata.resourceVersion }),
-      },
-    ],
+    writes: [deletion(resources.machineSets, set)],
   }));
 }
 

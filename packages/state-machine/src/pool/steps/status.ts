@@ -1,15 +1,15 @@
-import type { Condition, FailedMachine, MachineDeployment, MachineSet } from '@gardener-inplace/api';
-import { isPreserved } from '../../machine/preserved.js';
+import type { Condition, FailedMachine, MachineSet } from '@gardener-inplace/api';
+import { isAutoPreserved } from '../../machine/preserved.js';
 import { maxUnavailableOf, numberLiving, numberOwned, numberUpdated } from '../budget.js';
 import { type Decision, deploymentStatus, nameOf, setStatus } from '../decision.js';
 import type { DeploymentView, Member } from '../view.js';
-import type { StepContext } from './context.js';
+import { isFailedAndKept, type StepContext } from './context.js';
 import { numberOf } from '../number-of.js';
 
 /** Counts and conditions as readers of machine-controller-manager's objects expect them; written only where they differ. */
 export function planStatus(context: StepContext): readonly Decision[] {
   return context.view.deployments.flatMap((deployment) => [
-    ...deployment.sets.flatMap((set) => setDecision(deployment, set)),
+    ...deployment.sets.flatMap((set) => setDecision(context, deployment, set)),
     ...deploymentDecision(context, deployment),
   ]);
 }
@@ -25,28 +25,44 @@ interface Counts {
 
 const countsOf = (replicas: number, running: number): Counts => ({ replicas, readyReplicas: running, availableReplicas: running });
 
-function setDecision(deployment: DeploymentView, set: MachineSet): readonly Decision[] {
+/** Counts that are usually 0, and then are left out unless they replace another number. */
+const rareCounts = (counts: Readonly<Record<string, number>>, status: object | undefined): Readonly<Record<string, number>> =>
+  Object.fromEntries(Object.entries(counts).filter(([key, count]) => count > 0 || (status !== undefined && key in status)));
+
+function setDecision(context: StepContext, deployment: DeploymentView, set: MachineSet): readonly Decision[] {
   const running = numberOf(deployment.members, (member) => member.set === set && !member.isGoing && isRunning(member));
   const own = countsOf(numberOwned(deployment, set), running);
-  const wanted = { ...own, fullyLabeledReplicas: own.replicas, observedGeneration: set.metadata?.generation ?? 0 };
+  const kept = [...context.preservation.kept].filter((member) => member.set === set);
+  const preserved = {
+    preservedFailedReplicas: numberOf(kept, (member) => isFailedAndKept(context, member)),
+    autoPreserveFailedMachineCount: numberOf(kept, ({ machine }) => isAutoPreserved(machine)),
+  };
+  const wanted = {
+    ...own,
+    ...rareCounts(preserved, set.status),
+    fullyLabeledReplicas: own.replicas,
+    observedGeneration: set.metadata?.generation ?? 0,
+  };
   if (isSubset(wanted, set.status)) return [];
   return [{ kind: 'status', subject: `MachineSet/${nameOf(set)}`, why: 'its machines changed', writes: [setStatus(set, wanted)] }];
 }
 
-function deploymentDecision({ view, policy, now }: StepContext, deployment: DeploymentView): readonly Decision[] {
+function deploymentDecision(context: StepContext, deployment: DeploymentView): readonly Decision[] {
+  const { view, policy, now } = context;
   const { object, members, newSet, sets, replicas } = deployment;
   const own = countsOf(
     numberLiving(deployment),
     numberOf(members, (member) => !member.isGoing && isRunning(member)),
   );
   const updatedReplicas = numberUpdated(deployment);
-  const preservedFailed = numberOf(members, ({ machine, machinePhase }) => machinePhase === 'Failed' && isPreserved(machine, now));
+  const preservedFailed = numberOf(members, (member) => isFailedAndKept(context, member));
   const share = view.replicas === 0 ? 0 : Math.ceil((maxUnavailableOf(view, policy) * replicas) / view.replicas);
   const isComplete =
     newSet !== undefined && updatedReplicas === replicas && own.replicas === replicas && own.availableReplicas === replicas;
   const sized = sets.reduce((sum, { spec }) => sum + (spec.replicas ?? 0), 0);
   const numbers = {
     ...own,
+    ...rareCounts({ preservedFailedReplicas: preservedFailed }, object.status),
     updatedReplicas,
     unavailableReplicas: Math.max(0, sized - own.availableReplicas),
     observedGeneration: object.metadata?.generation ?? 0,
@@ -63,8 +79,8 @@ function deploymentDecision({ view, policy, now }: StepContext, deployment: Depl
           ? condition('Progressing', 'False', 'ProgressDeadlineExceeded', 'No machine was updated within the progress deadline.')
           : condition('Progressing', 'True', 'MachineSetUpdated', 'Machines are being updated.'),
   ];
-  const merged = mergeConditions(object, conditions, now, object.status?.updatedReplicas !== updatedReplicas);
-  const failed = failedMachines(deployment);
+  const merged = mergeConditions(deployment, conditions, now, object.status?.updatedReplicas !== updatedReplicas);
+  const failed = failedMachines(members.filter((member) => !isFailedAndKept(context, member)));
   const isTold = textOf(failed) === textOf(object.status?.failedMachines ?? []);
   if (isSubset(numbers, object.status) && merged === undefined && isTold) return [];
   const status = {
@@ -82,8 +98,8 @@ function deploymentDecision({ view, policy, now }: StepContext, deployment: Depl
   ];
 }
 
-/** Whoever waits for a rollout ends at a machine that failed, in an update or otherwise. @source machine-controller-manager, deployment_sync.go */
-function failedMachines({ members }: DeploymentView): readonly FailedMachine[] {
+/** Gardener's reconciliation fails if a machine is listed here, so preserved ones are not. @source machine-controller-manager, deployment_sync.go */
+function failedMachines(members: readonly Member[]): readonly FailedMachine[] {
   const failed: FailedMachine[] = [];
   for (const { machine, set } of members) {
     const { lastOperation } = machine.status ?? {};
@@ -126,12 +142,14 @@ const condition = (type: string, status: Condition['status'], reason: string, me
 
 /** The whole list where something differs, undefined otherwise. Conditions of others stay. Progress restarts the clock of its deadline. */
 function mergeConditions(
-  { status }: MachineDeployment,
+  deployment: DeploymentView,
   wanted: readonly Condition[],
   now: string,
   hasProgressed: boolean,
 ): readonly Condition[] | undefined {
-  const present = status?.conditions ?? [];
+  const found = deployment.object.status?.conditions ?? [];
+  // machine-controller-manager could not create or delete a machine. Gardener takes the pool for unhealthy while the condition stays.
+  const present = found.filter(({ type }) => type !== 'ReplicaFailure' || numberLiving(deployment) !== deployment.replicas);
   const standing = (type: string): Condition | undefined => present.find((each) => each.type === type);
   const stays = (condition: Condition): boolean => {
     const before = standing(condition.type);
@@ -139,7 +157,7 @@ function mergeConditions(
       before?.status === condition.status && before.reason === condition.reason && !(hasProgressed && condition.type === 'Progressing')
     );
   };
-  if (wanted.every(stays)) return undefined;
+  if (wanted.every(stays) && present.length === found.length) return undefined;
   const others = present.filter(({ type }) => !wanted.some((condition) => condition.type === type));
   return [
     ...others,

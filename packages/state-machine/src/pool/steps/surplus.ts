@@ -1,16 +1,19 @@
-import { isPreserved } from '../../machine/preserved.js';
 import { isWorking, numberUpdated, surgeOf } from '../budget.js';
 import { deletionOrder, isMarkedToGo } from '../deletion-order.js';
 import { numberOf } from '../number-of.js';
 import { type DeploymentView, hasSlot, type Member } from '../view.js';
-import type { StepContext } from './context.js';
+import { isFailedAndKept, type StepContext } from './context.js';
 
 /** Whether a machine that the autoscaler chose can go now: the agent is not at work on it, no move is in flight, nobody keeps it to look at it. */
-export const mayBeDeleted = ({ machine, phase, isGoing, isJustMoved }: Member, now: string): boolean =>
-  !isGoing && !isJustMoved && phase !== 'Ready' && phase !== 'Updating' && phase !== 'Succeeded' && !isPreserved(machine, now);
+export const mayBeDeleted = (member: Member, { preservation }: StepContext): boolean =>
+  !member.isGoing && !member.isJustMoved && !['Ready', 'Updating', 'Succeeded'].includes(member.phase) && !preservation.kept.has(member);
+
+/** A preserved machine that is down does not count against a scale-down, or it would be the only one that the pool can spare. */
+export const countsAsUp = (member: Member, context: StepContext): boolean =>
+  isWorking(context.view, member) || isFailedAndKept(context, member);
 
 /**
- * What is marked to go first does, then what failed, old machines that nothing has begun on, and those that work least. A machine that is
+ * What is marked to go first does, then what failed, old machines that nothing has begun on, and those that work least; preserved ones go last. A machine that is
  * being updated is never taken, and of the available ones that nobody marked only as many as the pool can spare.
  */
 export function surplusOf(
@@ -20,9 +23,10 @@ export function surplusOf(
   count: number,
   spareInPool: number,
 ): readonly Member[] {
-  const { view, now } = context;
+  const { view, now, preservation } = context;
+  const isKept = (member: Member): boolean => preservation.kept.has(member);
   let available = spareInPool;
-  const hasFailed = ({ phase, machine }: Member): boolean => phase === 'Failed' && !isPreserved(machine, now);
+  const hasFailed = (member: Member): boolean => member.phase === 'Failed' && !isKept(member);
   const isTaken = (member: Member): boolean => member.holdsSlot || hasSlot(view, member);
   const idle = living.filter((member) => !member.isScaledDown && (!isTaken(member) || hasFailed(member)));
   const chosen: Member[] = [];
@@ -30,8 +34,8 @@ export function surplusOf(
   // A new machine goes only where there are more of them than are wanted: in an old one's stead it would be made again.
   let spare = numberOf(living, ({ isUpdated }) => isUpdated) - deployment.replicas;
   // With surge only: without, nothing is made in its stead, and the choice counts during a rollout too.
-  const isMarked = ({ machine, isUpdated }: Member): boolean =>
-    isMarkedToGo(machine) && !isPreserved(machine, now) && (!isUpdated || spare > 0 || surgeOf(deployment) === 0);
+  const isMarked = (member: Member): boolean =>
+    isMarkedToGo(member.machine) && !isKept(member) && (!member.isUpdated || spare > 0 || surgeOf(deployment) === 0);
   const marked = idle.filter(isMarked);
   const removable = new Map([...(old.length > 0 ? old : idle), ...marked].map((member) => [member.machine, member]));
   const inOrder = deletionOrder([...removable.keys()], now).map((machine) => removable.get(machine)!);
@@ -39,16 +43,17 @@ export function surplusOf(
   const ordered = [
     ...inOrder.filter((member) => marked.includes(member)),
     ...rest.filter(hasFailed),
-    ...rest.filter((each) => !hasFailed(each)),
+    ...rest.filter((each) => !hasFailed(each) && !isKept(each)),
+    ...rest.filter(isKept),
   ];
   for (const member of ordered) {
     if (chosen.length === count) break;
     const isChosen = marked.includes(member);
-    if (isWorking(view, member) && available <= 0 && !isChosen) continue;
+    if (countsAsUp(member, context) && available <= 0 && !isChosen) continue;
     if (!isChosen && isKeptByPolicy(member, context)) continue;
     if (member.isUpdated && spare <= 0 && !isChosen) continue;
     if (member.isUpdated) spare -= 1;
-    if (isWorking(view, member)) available -= 1;
+    if (countsAsUp(member, context)) available -= 1;
     chosen.push(member);
   }
   return chosen;
