@@ -35,8 +35,10 @@ export async function withFacts(cluster: Cluster, { pools, nodePools, objects }:
     areLeasesHidden ||= isKubeError(error) && error.code === 403;
     throw error;
   };
+  const namespaces = [...new Set(objects.deployments.map(({ metadata }) => metadata?.namespace ?? ''))];
+  const leaders = new Map(await Promise.all(namespaces.map(async (each) => [each, await readLeaders(cluster, each)] as const)));
   const [led, leases, configMap] = await Promise.all([
-    withLeaders(cluster, pools),
+    withLeaders(cluster, pools, leaders),
     Promise.all(names.map((name) => ifVisible(target.get(resources.leases, conductorLease(name), options).catch(noteRefusal)))),
     ifVisible(target.get<KubeObject & { readonly data?: Record<string, string> }>(resources.configMaps, shootInfoName, options)),
   ]);
@@ -46,13 +48,16 @@ export async function withFacts(cluster: Cluster, { pools, nodePools, objects }:
   return {
     pools: led.map((pool) => ({ ...pool, snapshot: { ...pool.snapshot, ...shootInfo, replicas } })),
     nodePools,
+    leaders: new Map([...leaders].map(([namespace, { leader }]) => [namespace, leader])),
     objects: { ...objects, ...shootInfo, replicas, areLeasesHidden, leases: leases.filter((lease) => lease !== undefined) },
   };
 }
 
-async function withLeaders(cluster: Cluster, pools: readonly NamedPool[]): Promise<readonly NamedPool[]> {
-  const namespaces = [...new Set(pools.map(({ namespace }) => namespace))];
-  const leaders = new Map(await Promise.all(namespaces.map(async (each) => [each, await readLeaders(cluster, each)] as const)));
+function withLeaders(
+  cluster: Cluster,
+  pools: readonly NamedPool[],
+  leaders: ReadonlyMap<string, ReturnType<typeof leadersOf>>,
+): Promise<readonly NamedPool[]> {
   return Promise.all(
     pools.map(async (pool) => {
       const checksum = await checksumOf(cluster, pool);

@@ -9,6 +9,7 @@ import { summaryBlocks } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
 import { textOf } from '../output/text.js';
 import { type LoadedPools, narrowPools } from '../pools/find-pool.js';
+import { otherPoolLines, otherPools } from '../pools/other-pools.js';
 import { loadPools, noPools, tellUnknowns } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
@@ -26,12 +27,16 @@ export async function execute(call: Call): Promise<void> {
 }
 
 function answerOf(call: Call, all: LoadedPools, policy: PoolPolicy): Answer {
-  const loaded = narrowPools(all, call.positionals[0]);
+  const [name] = call.positionals;
+  const others = otherPools(all).filter(({ pool }) => name === undefined || pool === name);
+  const isOnlyOther = name !== undefined && others.length > 0 && !all.pools.some((pool) => pool.name === name);
+  const loaded = isOnlyOther ? { ...all, pools: [] } : narrowPools(all, name);
   const pools = reportPools(loaded, policy, nowOf(call));
+  const withOthers = (blocks: readonly Block[]): readonly Block[] => (others.length === 0 ? blocks : [otherPoolLines(others), ...blocks]);
   return {
-    data: { pools },
-    blocks: ({ isWide }) => (isWide ? statusBlocks(pools, true) : fittingBlocks(call, pools)),
-    html: () => historyPage(loaded, policy, nowOf(call), statusBlocks(pools, true)),
+    data: { pools, ...(others.length > 0 && { otherPools: others }) },
+    blocks: ({ isWide }) => withOthers(isWide ? statusBlocks(pools, true) : fittingBlocks(call, pools)),
+    html: () => historyPage(loaded, policy, nowOf(call), withOthers(statusBlocks(pools, true))),
     names: pools.flatMap(({ report }) => report.nodes.map(({ node }) => `node/${node}`)),
   };
 }

@@ -2,6 +2,7 @@ import type { Pod } from '@gardener-inplace/api';
 import {
   conductorLease,
   type ConductorSnapshot,
+  type Leader,
   type NamedPool,
   type NodePool,
   nodePools,
@@ -43,6 +44,8 @@ export interface LoadedPools {
   /** Pools read from their nodes alone, when no MachineDeployment is visible. */
   readonly nodePools: readonly NodePool[];
   readonly objects: ClusterObjects;
+  /** Which controller runs in each namespace, as far as its Leases show. */
+  readonly leaders?: ReadonlyMap<string, Leader | undefined>;
 }
 
 export const poolsIn = (objects: ClusterObjects): LoadedPools =>

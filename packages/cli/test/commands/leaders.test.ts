@@ -78,3 +78,38 @@ it('status names no leader where only machine-controller-manager is known to be 
   lease('machine-controller-manager', '2026-11-30T11:00:00Z');
   expect((await landscape.inplace('status')).stdout).not.toContain('is led by');
 });
+
+describe('a pool with the strategy RollingUpdate', () => {
+  beforeEach(() => {
+    const template = { metadata: { labels: { 'worker.gardener.cloud/pool': 'general' } }, spec: { class: { name: 'general' } } };
+    for (const name of ['general-z1', 'general-z2'])
+      landscape.cluster.store.put(resources.machineDeployments, {
+        metadata: { name, namespace },
+        spec: { replicas: 1, strategy: { type: 'RollingUpdate' }, template },
+      } as never);
+  });
+
+  it.each([
+    [
+      'gardener-inplace-controller',
+      ['warning: nothing scales, repairs or updates general (RollingUpdate); remove such pools, or go back to machine-controller-manager'],
+    ],
+    [
+      'another-lease',
+      ['note: only machine-controller-manager scales, repairs or updates general (RollingUpdate); check that it is running'],
+    ],
+    ['machine-controller-manager', []],
+  ])('is named by status beside the Lease %s', async (name, wanted) => {
+    lease(name, '2026-11-30T11:59:58Z');
+    const { stdout } = await landscape.inplace('status');
+    expect(stdout.split('\n').filter((line) => line.includes('general'))).toEqual(wanted);
+  });
+
+  it('can be asked for by name, and is in the JSON', async () => {
+    lease('gardener-inplace-controller', '2026-11-30T11:59:58Z');
+    expect(JSON.parse((await landscape.inplace('status', 'general', '-o', 'json')).stdout)).toEqual({
+      pools: [],
+      otherPools: [{ namespace, pool: 'general', strategy: 'RollingUpdate', leader: 'gardener-inplace-controller' }],
+    });
+  });
+});

@@ -1,0 +1,36 @@
+import { type Leader, poolNameOf } from '@gardener-inplace/state-machine';
+import { someOf } from '../output/summarize.js';
+import type { LoadedPools } from './find-pool.js';
+
+/** A pool with another strategy than `InPlaceUpdate`, which only machine-controller-manager looks after. */
+export interface OtherPool {
+  readonly namespace: string;
+  readonly pool: string;
+  readonly strategy: string;
+  /** Undefined if unknown. */
+  readonly leader: Leader | undefined;
+}
+
+/** Leaves out the namespaces in which machine-controller-manager is known to run. */
+export function otherPools({ objects, leaders }: LoadedPools): readonly OtherPool[] {
+  const found = new Map<string, OtherPool>();
+  for (const deployment of objects.deployments) {
+    const { namespace = '', deletionTimestamp } = deployment.metadata ?? {};
+    const [pool, strategy, leader] = [poolNameOf(deployment), deployment.spec?.strategy?.type ?? 'RollingUpdate', leaders?.get(namespace)];
+    if (strategy !== 'InPlaceUpdate' && !deletionTimestamp && leader !== 'machine-controller-manager')
+      found.set(`${namespace}/${pool}`, { namespace, pool, strategy, leader });
+  }
+  return [...found.keys()].sort().map((key) => found.get(key)!);
+}
+
+export function otherPoolLines(pools: readonly OtherPool[]): readonly string[] {
+  const names = (isKnown: boolean): readonly string[] =>
+    pools.filter(({ leader }) => (leader !== undefined) === isKnown).map(({ pool, strategy }) => `${pool} (${strategy})`);
+  const [unmanaged, unknown] = [names(true), names(false)];
+  return [
+    unmanaged.length > 0 &&
+      `warning: nothing scales, repairs or updates ${someOf(unmanaged, 10)}; remove such pools, or go back to machine-controller-manager`,
+    unknown.length > 0 &&
+      `note: only machine-controller-manager scales, repairs or updates ${someOf(unknown, 10)}; check that it is running`,
+  ].filter((line) => line !== false);
+}
