@@ -50,6 +50,20 @@ export const minimum = (machines: number): Change => ({
   of: (shoot) => withPools(shoot, (pool) => ({ ...pool, minimum: machines })),
 });
 
+/** Settings that are copied to the machines and start no update. */
+export const machineSettings = (settings: ShootWorker['machineControllerManager']): Change => ({
+  title: 'other machine settings',
+  of: (shoot) => withPools(shoot, (pool) => ({ ...pool, machineControllerManager: { ...pool.machineControllerManager, ...settings } })),
+});
+
+export const withoutPool = (name: string): Change => ({
+  title: `no pool ${name}`,
+  of: ({ spec, ...shoot }) => ({
+    ...shoot,
+    spec: { ...spec, provider: { ...spec.provider, workers: (spec.provider.workers ?? []).filter((pool) => pool.name !== name) } },
+  }),
+});
+
 export const all = (...changes: readonly Change[]): Change => ({
   title: changes.map(({ title }) => title).join(', '),
   of: (shoot) => changes.reduce((changed, change) => change.of(changed), shoot),

@@ -8,6 +8,7 @@ import { scaleDown } from './autoscaler.js';
 import { all, image, kubernetes, reserved } from './changes.js';
 import { exchangeBetweenUpdates, exchangeWithinRollouts, twoNodes } from './exchange.js';
 import { compareWrites } from './figures.js';
+import { deletePoolAfterTakeOver, preserveMachines } from './machines.js';
 import { moments } from './moments.js';
 import { overtake } from './newer-image.js';
 import { failAndRetry } from './retry.js';
@@ -191,6 +192,22 @@ export const scenes: readonly Scene[] = [
   underOurController('scale-down-in-rollout', 'the cluster autoscaler chooses a machine during a rollout', (stage) =>
     scaleDown(stage, newSystem),
   ),
+  {
+    name: 'preservation',
+    title: 'our controller takes over, and keeps failed machines as machine-controller-manager does',
+    leader: 'original',
+    agents: 'ours',
+    isDefault: false,
+    play: preserveMachines,
+  },
+  {
+    name: 'delete-pool',
+    title: 'our controller takes over, and a pool is removed from the Shoot',
+    leader: 'original',
+    agents: 'ours',
+    isDefault: false,
+    play: deletePoolAfterTakeOver,
+  },
   ...exchanges,
   ...singleNodes,
   ...handOvers,
