@@ -15,7 +15,10 @@ export type { PoolEffect, PoolFate, ProviderData } from './impact/pool-effect.js
 export { reviewShoot, type ReviewShootOptions, type ShootReview } from './impact/review-shoot.js';
 export { shootImpact, type PoolImpact, type ShootImpact, type ShootImpactOptions } from './impact/shoot-impact.js';
 export type { Trigger } from './impact/trigger.js';
+export { checkNodeConfig, type NodeConfigFindings } from './node-config/check-config.js';
 export { kubeletConfigPath, renderKubeletConfig } from './node-config/kubelet-files.js';
+export { reviewNodeConfig } from './node-config/review-config.js';
+export type { NodeConfigProblem } from './node-config/shape.js';
 export { normalizeOperations, operationsIn } from './operations.js';
 export { shareOf, shareOfBudget } from './zones.js';
 

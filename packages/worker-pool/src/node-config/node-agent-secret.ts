@@ -11,6 +11,11 @@ import {
 import { base64, stableJson } from '../encoding.js';
 import { sha256Hex } from '../hash/sha256.js';
 import { given, shown } from '../values.js';
+import { fileModeWarnings } from './file-modes.js';
+import type { NodeConfigProblem } from './shape.js';
+
+/** Node.js and browsers both have it, but this package is compiled without the types of either. */
+declare const console: { warn(message: string): void };
 
 export interface NodeAgentSecret {
   /** Default: the configuration's name without `-original`. */
@@ -23,7 +28,12 @@ export interface NodeAgentSecret {
   readonly text?: string | undefined;
   /** Default `shipped`. */
   readonly vocabulary?: Vocabulary | undefined;
+  /** Called for each file mode that was probably meant as octal, such as 755. The mode is kept as given. Default: `console.warn`. */
+  readonly onWarning?: ((warning: NodeConfigProblem) => void) | undefined;
 }
+
+const printWarning = ({ code, field, detail, help }: NodeConfigProblem): void =>
+  console.warn(`nodeAgentSecretOf: ${field}: ${detail}; ${help} (${code})`);
 
 /**
  * The part of an OperatingSystemConfig that a node agent sees: the desired units, files, container runtime and in-place section, and the OS
@@ -56,6 +66,8 @@ export function reducedOperatingSystemConfig(
  * The Secret from which a pool's node agents read their config. The checksum annotation is the SHA-256 of the bytes under `osc.yaml`; a
  * node reports it once it has applied them.
  *
+ * It warns about file modes, and checks nothing else: see `reviewNodeConfig`. Most YAML parsers read `0755` as decimal, unlike Gardener.
+ *
  * ```ts
  * const secret = nodeAgentSecretOf(osc);
  * secret.metadata?.annotations?.['checksum/data-script']; // 64 hexadecimal digits
@@ -63,7 +75,8 @@ export function reducedOperatingSystemConfig(
  * @source Gardener, `OperatingSystemConfigSecret`
  */
 export function nodeAgentSecretOf(osc: Input<OperatingSystemConfig>, options: NodeAgentSecret = {}): Secret {
-  const { name, pool, namespace, text, vocabulary }: NodeAgentSecret = options ?? {};
+  const { name, pool, namespace, text, vocabulary, onWarning }: NodeAgentSecret = options ?? {};
+  for (const warning of fileModeWarnings(toPlain<OperatingSystemConfig>(osc))) (onWarning ?? printWarning)(warning);
   const written = text ?? stableJson(reducedOperatingSystemConfig(osc, vocabulary));
   return {
     apiVersion: 'v1',

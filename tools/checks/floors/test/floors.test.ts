@@ -140,6 +140,15 @@ describe('the plan of the house', () => {
     expect(complaints(housed('node-agent', text))).toEqual([]);
   });
 
+  it.each([
+    ['node-config/node-agent-secret.ts', 'console.warn(1);', 0],
+    ['node-config/node-agent-secret.ts', 'console.log(1);', 1],
+    ['node-config/file-modes.ts', 'console.warn(1);', 1],
+  ])('lets one file of a pure package print a warning: %s with %s has %i complaints', (file, text, count) => {
+    const sources = [readSource(`packages/worker-pool/src/${file}`, text)];
+    expect(complaints({ ...housed('worker-pool', ''), sources })).toHaveLength(count);
+  });
+
   it('warns of a file that is too long for one idea', () => {
     expect(findingsOf([housed('api', '\n'.repeat(301))])).toEqual([
       { severity: 'warning', where: 'packages/api/src/a.ts', what: 'has 301 lines; one idea needs at most 300' },
