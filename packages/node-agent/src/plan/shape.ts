@@ -20,11 +20,6 @@ export const optional =
   (value, path) =>
     value === undefined || value === null ? undefined : check(value, path);
 
-export const needed =
-  (check: Check): Check =>
-  (value, path) =>
-    value === undefined || value === null ? `${path} is missing` : check(value, path);
-
 export const fits =
   (is: (value: unknown) => boolean, what: string): Check =>
   (value, path) =>

@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import type { File } from '@gardener-inplace/api';
-import { isKubeError } from '@gardener-inplace/kube-runtime';
-import { collectFiles } from '@gardener-inplace/worker-pool';
+import { isKubeError, type Logger } from '@gardener-inplace/kube-runtime';
+import { checkNodeConfig, collectFiles } from '@gardener-inplace/worker-pool';
 import { gardenerSettingsText } from '../plan/gardener-agent.js';
 import { removerFor } from '../plan/wanted-paths.js';
 import { errorDetail } from '../problems/error-detail.js';
@@ -15,12 +15,26 @@ export const writeFiles: Step = {
   name: 'write-files',
   isNeeded: ({ plan }) => plan.files.changed.length > 0,
   carryOut: async (context) => {
+    warnAboutModes(context);
     const problems = await writeChanged(context);
     // The node gets its units first; then the steps after a boot try again.
     if (problems.length > 0) await context.record({ writtenOn: await context.ports.host.bootID() });
     return done;
   },
 };
+
+/** The checksum of the config that each log was last warned about. A step that fails is repeated, but its warnings are not. */
+const warned = new WeakMap<object, string>();
+
+/** Modes are written as given, as gardener-node-agent does. */
+function warnAboutModes({ ports, config, run }: StepContext): void {
+  const logger: Pick<Logger, 'info'> & Partial<Logger> = ports.logger;
+  const { checksum } = run();
+  if (warned.get(logger) === checksum) return;
+  warned.set(logger, checksum);
+  for (const warning of checkNodeConfig(config).warnings)
+    logger[logger.warn ? 'warn' : 'info']?.({ checksum, ...warning }, 'a file mode was probably meant as octal');
+}
 
 /**
  * Inline files come first, since a pull may be slow or fail. When lost files are restored, one failure must not block the units, so

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
+import { paths } from '../../src/paths.js';
 import { checkConfig } from '../../src/plan/check-config.js';
 import { annotationsOf, config, runUntilIdle, secretOf, settledNode, textFile } from '../fixture.js';
 
@@ -45,6 +46,10 @@ describe('a config', () => {
     [unit({ command: 'explode' }), 'spec.units[0].command must be start, restart or stop'],
   ])('is refused: %j', (value, problem) => {
     expect(checkConfig(value)).toBe(problem);
+  });
+
+  it('cannot overwrite the journal', () => {
+    expect(checkConfig(file({ path: paths.journal }))).toMatch(/must be an absolute path of a file outside of/);
   });
 
   it('that is refused is said on the Node, and nothing is applied or removed', async () => {

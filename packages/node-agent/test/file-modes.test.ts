@@ -1,0 +1,34 @@
+import { describe, expect, it } from '@jest/globals';
+import { type File, marks } from '@gardener-inplace/api';
+import { nodeAgentSecretOf } from '@gardener-inplace/worker-pool';
+import { annotationsOf, config, runUntilIdle, settledNode, textFile } from './fixture.js';
+
+const secretWith = (...files: readonly File[]) => nodeAgentSecretOf(config({ files }), { onWarning: () => undefined });
+const warningsIn = (log: readonly string[]) => log.filter((line) => line.startsWith('a file mode was probably meant as octal'));
+
+describe('a file mode that was probably meant as octal', () => {
+  it('is written as given, with a warning for each config', async () => {
+    const memory = await settledNode(config());
+    expect(warningsIn(memory.log)).toEqual([]);
+    for (const content of ['first', 'second']) {
+      memory.setSecret(secretWith(textFile('/opt/a', content, 755)));
+      await runUntilIdle(memory);
+    }
+    expect(memory.files.get('/opt/a')).toMatchObject({ content: 'second', mode: 0o1363 });
+    expect(annotationsOf(memory)[marks.heldBack]).toBeUndefined();
+    const warning = expect.stringContaining('"field":"spec.files[2].permissions"');
+    expect(warningsIn(memory.log)).toEqual([warning, warning]);
+  });
+
+  it('is not logged again when writing is retried', async () => {
+    const memory = await settledNode(config());
+    memory.setSecret(secretWith(textFile('/opt/a', 'a', 755)));
+    const { files } = memory.ports;
+    let failures = 2;
+    const write: typeof files.write = (path, ...rest) =>
+      path === '/opt/a' && failures-- > 0 ? Promise.reject(new Error('disk full')) : files.write(path, ...rest);
+    await runUntilIdle({ ...memory, ports: { ...memory.ports, files: { ...files, write } } });
+    expect(memory.files.get('/opt/a')?.content).toBe('a');
+    expect(warningsIn(memory.log)).toHaveLength(1);
+  });
+});
