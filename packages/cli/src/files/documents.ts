@@ -1,6 +1,6 @@
 import { type Document, isScalar, LineCounter, parseAllDocuments, type YAMLError } from 'yaml';
 import { Problem } from '../problem/problem.js';
-import { parseJson } from './json-text.js';
+import { parseJson, repeatedKey } from './json-text.js';
 import { kubectlYaml } from './kubectl-yaml.js';
 import { offsetOf } from './locate.js';
 import type { TextFile } from './read-text.js';
@@ -23,10 +23,23 @@ const longestFlow = 1_000_000;
 
 /** @throws Problem `NOT_YAML` with the place. */
 export function documentsOf(file: TextFile): readonly FileDocument[] {
-  return (/^\s*[{[]/.test(file.text) ? fromJson(file) : undefined) ?? fromYaml(file);
+  return fromJson(file) ?? fromYaml(file);
 }
 
+/**
+ * Reading YAML finds repeated keys. In JSON that takes another pass, which is not worth it for a dump of a cluster.
+ *
+ * @throws Problem `NOT_YAML` with the place.
+ */
+export function refuseRepeatedJsonKeys(file: TextFile): void {
+  const found = fromJson(file) && repeatedKey(file.text);
+  if (found) throw notYaml(`${file.name}:${countLines(file.text)().linePos(found.at).line}`, `${givenTwice(found.key)}: remove one`);
+}
+
+const givenTwice = (key: string): string => `the key ${key.slice(0, 80)} is given twice`;
+
 function fromJson({ name, text }: TextFile): readonly FileDocument[] | undefined {
+  if (!/^\s*[{[]/.test(text)) return undefined;
   const lines = countLines(text);
   try {
     return parseJson(text).map(({ value, offset }) => ({ value, line: (field) => lines().linePos(offset(field)).line }));
@@ -34,7 +47,7 @@ function fromJson({ name, text }: TextFile): readonly FileDocument[] | undefined
     if (text.length <= longestFlow) return undefined;
     const { message } = error as Error;
     const [, position = '0'] = /position (\d+)/.exec(message) ?? [];
-    throw notYaml(`${name}:${lines().linePos(Number(position)).line}`, message);
+    throw notYaml(`${name}:${lines().linePos(Number(position)).line}`, withoutQuote(message));
   }
 }
 
@@ -62,11 +75,22 @@ const slips = [
 
 const tooDeep = 'the YAML is nested too deeply: convert it to JSON';
 
-function messageOf({ code, message }: YAMLError, line: string): string {
-  if (code === 'DUPLICATE_KEY')
-    return `the key ${line.split(':')[0]?.trim().slice(0, 80)} is given twice: remove one, or put --- between two objects`;
-  return message.includes('call stack') ? tooDeep : message;
+/** After a key without a value, the parser places a repeated key at the end of that line. */
+function placeOf({ code, pos: [start] }: YAMLError, text: string): number {
+  if (code !== 'DUPLICATE_KEY') return start;
+  const gap = /(?:\s|#.*)*/y;
+  gap.lastIndex = start;
+  return start + (gap.exec(text)?.[0].length ?? 0);
 }
+
+/** @param rest The line, from the place of the error. */
+function messageOf({ code, message }: YAMLError, rest: string): string {
+  if (code === 'DUPLICATE_KEY') return `${givenTwice(rest.split(':')[0]?.trim() ?? '')}: remove one, or put --- between two objects`;
+  return message.includes('call stack') ? tooDeep : withoutQuote(message);
+}
+
+/** Parsers end some messages with a piece of the text, which may be a password. */
+const withoutQuote = (message: string): string => message.replace(/(?:: |, (?:\.\.\.)?").*/s, '');
 
 /** The library reports a stack overflow as an error of the document while it builds values, but throws one while it parses. */
 function parseYaml(name: string, text: string, lineCounter: LineCounter): readonly Document.Parsed[] {
@@ -91,9 +115,9 @@ function fromYaml({ name, text: saved }: TextFile): readonly FileDocument[] {
     if (problem !== undefined) {
       // A title is read as the whole document, and the parser then blames what follows it.
       const title = isScalar(document.contents) && document.contents.value !== null ? document.contents.range[0] : undefined;
-      const { line, col } = lineCounter.linePos(title ?? problem.pos[0]);
+      const { line, col } = lineCounter.linePos(title ?? placeOf(problem, text));
       const source = text.slice(lineCounter.lineStarts[line - 1], lineCounter.lineStarts[line]);
-      throw notYaml(`${name}:${line}:${col}`, slips.find(([form]) => form.test(source))?.[1] ?? messageOf(problem, source));
+      throw notYaml(`${name}:${line}:${col}`, slips.find(([form]) => form.test(source))?.[1] ?? messageOf(problem, source.slice(col - 1)));
     }
     const line = (field: string): number => lineCounter.linePos(offsetOf(document, field)).line;
     return { value: plain(document, `${name}:${line('')}`), line };
@@ -104,7 +128,7 @@ function plain(document: Document, where: string): unknown {
   try {
     return document.toJS({ maxAliasCount });
   } catch (error) {
-    throw notYaml(where, (error as Error).message);
+    throw notYaml(where, withoutQuote((error as Error).message));
   }
 }
 

@@ -111,3 +111,22 @@ export function parseJson(text: string): readonly JsonValue[] {
   }
   return values;
 }
+
+/** The first key that an object of well-formed JSON has twice, and its offset. `JSON.parse` keeps the last value without a word. */
+export function repeatedKey(text: string): { readonly key: string; readonly at: number } | undefined {
+  const open: Set<string>[] = [];
+  for (let at = 0; at < text.length; at += 1) {
+    if (text[at] === '{') open.push(new Set());
+    else if (text[at] === '}') open.pop();
+    else if (text[at] === '"') {
+      const end = afterString(text, at);
+      if (text[after(space, text, end)] === ':') {
+        const key = JSON.parse(text.slice(at, end)) as string;
+        if (open.at(-1)?.has(key)) return { key, at };
+        open.at(-1)?.add(key);
+      }
+      at = end - 1;
+    }
+  }
+  return undefined;
+}

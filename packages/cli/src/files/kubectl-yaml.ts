@@ -44,7 +44,7 @@ const explicit = (name: string, fits: (value: unknown) => boolean): ScalarTag =>
   tag: yamlTag(name),
   resolve: (text, onError) => {
     const value = plainValue(text, onError);
-    if (!fits(value)) onError(`${JSON.stringify(text)} is not of type ${name}`);
+    if (!fits(value)) onError(`the value is not of type ${name}`);
     return value;
   },
 });
