@@ -230,6 +230,22 @@ export const commands: readonly Command[] = [
     load: () => import('./commands/manifests.js'),
   },
   {
+    name: 'config-secret',
+    positionals: '[FILE]',
+    summary: 'check a node config and print the Secret that node agents read',
+    about:
+      'For clusters without gardenlet. Pipe the output to kubectl apply. The file holds one OperatingSystemConfig, and the Secret gets its name. As in Gardener, the file mode 0755 is octal and 755 is decimal. Needs no cluster.',
+    flags: ['filename', 'pool', 'output'],
+    flagHelp: {
+      filename: 'YAML or JSON file, or - for stdin',
+      pool: 'worker pool, for the label of the Secret, and for its name if the config has none',
+      output: 'yaml or json (default: yaml)',
+    },
+    example: 'kubectl inplace config-secret -f workers.yaml --pool workers',
+    exitCodes: { 1: 'the config is not valid' },
+    load: () => import('./commands/config-secret.js'),
+  },
+  {
     name: 'diagram',
     summary: 'print the phases of a node update as a diagram',
     flags: ['format'],

@@ -20,7 +20,7 @@ describe('starting', () => {
     expect([...loaded].filter((name) => !name.startsWith('/'))).toEqual(['node:util']);
   });
 
-  it.each(['path', 'validate', 'impact', 'next', 'status', 'simulate', 'lint', 'diagram'])(
+  it.each(['path', 'validate', 'impact', 'next', 'status', 'simulate', 'lint', 'config-secret', 'diagram'])(
     '%s loads no client before a cluster is asked',
     async (name) => {
       const loaded = await loadedBy(join(import.meta.dirname, `../src/commands/${name}.ts`));

@@ -1,7 +1,6 @@
-import { stringify } from 'yaml';
 import type { Call } from '../command-line/command.js';
 import { components } from '../manifests/components.js';
-import { jsonOf } from '../output/data.js';
+import { documentOf, jsonOf } from '../output/data.js';
 import { Problem } from '../problem/problem.js';
 
 const usage = (detail: string, help: string): Problem => new Problem('USAGE', { where: 'kubectl inplace manifests', detail, help });
@@ -22,7 +21,3 @@ export async function execute(call: Call): Promise<void> {
   const items = await component.manifests(call);
   call.stdout.write(output === 'json' ? jsonOf({ apiVersion: 'v1', kind: 'List', items }) : items.map(documentOf).join(''));
 }
-
-/** kubectl reads YAML 1.1, in which a namespace called `no` or `on` needs quotes. */
-const documentOf = (object: object): string =>
-  `---\n${stringify(object, { compat: 'yaml-1.1', aliasDuplicateObjects: false, lineWidth: 0 })}`;

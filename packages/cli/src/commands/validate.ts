@@ -9,6 +9,7 @@ import { readProfiles } from '../shoots/profiles.js';
 import { ruleOptions } from '../validation/rule-options.js';
 import { checkObject, type Checked } from '../validation/check-object.js';
 import { findObject, identityOf, nameOf } from '../validation/identity.js';
+import { reviewConfigFile, warnAbout } from '../validation/node-config.js';
 
 interface Line {
   readonly where: string;
@@ -32,6 +33,7 @@ export async function execute(call: Call): Promise<number> {
     const { errors, depth, note } = checkObject(object.value, old?.value, profiles, options);
     if (depth !== 'nothing' && !object.value['apiVersion']) tell(call.stderr, `warning: ${object.where()}: kubectl needs an apiVersion`);
     if (note !== undefined) tell(call.stderr, `note: ${object.where()}: ${nameOf(object.value)}: ${note}`);
+    if (errors.length === 0 && kindOf(object.value) === 'OperatingSystemConfig') warnAboutNodeConfig(call, object);
     return {
       where: object.where(),
       object: nameOf(object.value),
@@ -54,6 +56,12 @@ export async function execute(call: Call): Promise<number> {
 
 const limits =
   "note: not checked: a Shoot's metadata, networking, DNS, control plane, schedules, extensions and provider configs; run impact -f FILE to check these on the server";
+
+/** Gardener accepts these mistakes, so they are warnings here. Its OS extension adds the update command later. */
+function warnAboutNodeConfig(call: Call, object: FileObject): void {
+  const { errors, warnings } = reviewConfigFile(object);
+  warnAbout(call, object, [...errors, ...warnings.filter(({ code }) => code !== 'OS_COMMAND_MISSING')]);
+}
 
 /** The old object of the same name. Its own mistakes only cause a warning: the new file may be what mends them. */
 function earlierForm(call: Call, before: readonly FileObject[], { value, where }: FileObject): FileObject | undefined {

@@ -1,4 +1,4 @@
-import { Document, Scalar, visit } from 'yaml';
+import { Document, Scalar, stringify, visit } from 'yaml';
 import { escapedInQuotes, isHarmful } from './harmless.js';
 
 /** JSON that a terminal can show; parsed it is the same value. */
@@ -15,3 +15,7 @@ export function yamlOf(data: unknown): string {
   });
   return escapedInQuotes(document.toString());
 }
+
+/** A manifest to apply. kubectl reads YAML 1.1, in which a namespace called `no` or `on` needs quotes. */
+export const documentOf = (object: object): string =>
+  `---\n${stringify(object, { compat: 'yaml-1.1', aliasDuplicateObjects: false, lineWidth: 0 })}`;
