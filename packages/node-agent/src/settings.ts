@@ -28,6 +28,8 @@ export interface Settings {
   readonly unmanagedUnits?: readonly string[];
   /** Files of a config that are never written or removed, in addition to `/opt/bin/gardener-node-agent`. */
   readonly unmanagedFiles?: readonly string[];
+  /** The only field of /etc/os-release that gives the OS version. Default: `PRETTY_NAME` and `VERSION_ID`. */
+  readonly osVersionField?: string;
   /** The agent's kubeconfig; renewed with a certificate authority rotation. */
   readonly agentKubeconfig: string;
   /** URL of the API server for kubeconfigs that are written. Default: the one that the replaced kubeconfig names. */

@@ -21,7 +21,8 @@ export function createHostInfo(files: FileSystem, { root = '/', bootIdPath, node
     return bytes === undefined ? undefined : new TextDecoder().decode(bytes);
   };
   return {
-    osRelease: () => text('/etc/os-release'),
+    // os-release(5) names the second file for systems without the first.
+    osRelease: async () => (await text('/etc/os-release')) ?? text('/usr/lib/os-release'),
     hostname: async () => (root === '/' ? hostname() : ((await text('/etc/hostname'))?.trim() ?? nodeName)),
     searchPath: () => process.env['PATH'],
     bootID: async () => (await readFile(bootId, 'utf8')).trim(),

@@ -1,16 +1,18 @@
 import { inPlaceSpecOf, type Node, marks, type OperatingSystemConfig } from '@gardener-inplace/api';
-import { detectOsVersion, isSameOsVersion, secretChecksum } from '@gardener-inplace/worker-pool';
+import { secretChecksum } from '@gardener-inplace/worker-pool';
 import { withContainerdDropIn } from '../containerd/settings.js';
 import { type Facts, needsPlan } from '../decide/next.js';
 import type { Journal } from '../journal/journal.js';
 import { readApplied, usable } from '../journal/last-applied.js';
 import { paths } from '../paths.js';
+import { osVersionOf } from '../plan/os-version.js';
 import { planChange } from '../plan/plan-change.js';
 import type { Plan, PlanProblem } from '../plan/plan.js';
 import { type BadConfig, isBadConfig, readConfig } from '../plan/read-config.js';
 import type { Ports } from '../ports.js';
 import type { Settings } from '../settings.js';
 import { loadYamlParser } from '../yaml.js';
+import { readRunningOs } from './running-system.js';
 
 /** What the world looks like now. */
 export interface Observation extends Facts {
@@ -30,17 +32,11 @@ export async function observe(journal: Journal, ports: Ports, settings: Settings
     text === undefined ? undefined : (secret?.metadata?.annotations?.[marks.secretChecksum] ?? secretChecksum(text.toString('utf8')));
   const config = text === undefined ? undefined : await readConfig(text);
   const plan = config !== undefined && needsPlan(journal, checksum) ? await planTo(config, journal, ports, settings) : undefined;
-  const section = config === undefined || isBadConfig(config) ? undefined : inPlaceSpecOf(config).value;
-  const isOtherOs = section !== undefined && !isRunning(section.operatingSystemVersion, await ports.host.osRelease());
-  return { journal, checksum, node, isInPlace: section !== undefined, isOtherOs, plan, secretName, text, config };
-}
-
-function isRunning(wanted: string, osRelease: string | undefined): boolean {
-  if (!wanted) return true;
-  const running = detectOsVersion(osRelease);
-  if (!running.ok) return false;
-  const same = isSameOsVersion(running.value, wanted);
-  return same.ok && same.value;
+  const desired = usable(config);
+  const running = desired && osVersionOf(desired) !== '' ? await readRunningOs(desired, { ports, settings }) : undefined;
+  const isOtherOs = running !== undefined && ('code' in running || !running.isWanted);
+  const isInPlace = desired !== undefined && inPlaceSpecOf(desired).value !== undefined;
+  return { journal, checksum, node, isInPlace, isOtherOs, plan, secretName, text, config };
 }
 
 const secretNameOf = (node: Node | undefined): string | undefined => node?.metadata?.labels?.[marks.nodeAgentSecretName];
@@ -70,7 +66,7 @@ export async function planFor(
   desired: OperatingSystemConfig,
   leftovers: Plan | undefined,
   { host }: Ports,
-  { ownUnit, unmanagedUnits, unmanagedFiles }: Settings,
+  { ownUnit, unmanagedUnits, unmanagedFiles, osVersionField }: Settings,
 ): Promise<Plan | PlanProblem> {
   if (applied !== undefined && isBadConfig(applied)) {
     const help = `drain the node and remove ${paths.foreignLastApplied} and ${paths.lastApplied} to apply everything again`;
@@ -79,6 +75,7 @@ export async function planFor(
   const parse = await loadYamlParser();
   return planChange(applied, desired, {
     osRelease: await host.osRelease(),
+    osVersionField,
     hostName: await host.hostname(),
     ownUnit,
     unmanagedUnits,

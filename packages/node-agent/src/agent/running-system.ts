@@ -1,6 +1,8 @@
-import { inPlaceSpecOf } from '@gardener-inplace/api';
-import { detectOsVersion, isSameOsVersion } from '@gardener-inplace/worker-pool';
+import type { OperatingSystemConfig } from '@gardener-inplace/api';
 import type { Failure, FailureCode } from '../journal/journal.js';
+import { readApplied, usable } from '../journal/last-applied.js';
+import { osVersionOf, type RunningOs, runningOs, versionIn } from '../plan/os-version.js';
+import type { PlanProblem } from '../plan/plan.js';
 import type { StepContext } from '../steps/step.js';
 
 /** Failures that a boot into the desired operating system disproves. */
@@ -17,14 +19,23 @@ export async function isDisproved(context: StepContext): Promise<boolean> {
 }
 
 /** Why the running operating system is not what the config wants; undefined when it is. */
-export async function otherSystem({ ports, config }: StepContext): Promise<Failure | undefined> {
-  const wanted = inPlaceSpecOf(config).value?.operatingSystemVersion ?? '';
+export async function otherSystem(context: StepContext): Promise<Failure | undefined> {
+  const wanted = osVersionOf(context.config);
   if (wanted === '') return undefined;
-  const running = detectOsVersion(await ports.host.osRelease());
-  if (!running.ok) return { code: 'STEP_FAILED', detail: `cannot determine the running OS version: ${running.error.detail}` };
-  const same = isSameOsVersion(running.value, wanted);
-  if (!same.ok) return { code: 'STEP_FAILED', detail: same.error.detail };
-  return same.value
+  const running = await readRunningOs(context.config, context);
+  if ('code' in running) return { code: 'STEP_FAILED', detail: `cannot determine the running OS version: ${running.detail}` };
+  return running.isWanted
     ? undefined
-    : { code: 'OS_ROLLED_BACK', detail: `the node runs ${running.value} instead of ${wanted}: the update was rolled back` };
+    : { code: 'OS_ROLLED_BACK', detail: `the node runs ${running.version} instead of ${wanted}: the update was rolled back` };
+}
+
+export async function readRunningOs(
+  config: OperatingSystemConfig,
+  { ports, settings: { osVersionField } }: Pick<StepContext, 'ports' | 'settings'>,
+): Promise<RunningOs | PlanProblem> {
+  const [wanted, facts] = [osVersionOf(config), { osRelease: await ports.host.osRelease(), osVersionField }];
+  const running = runningOs(wanted, facts);
+  // Parsing the applied config is costly, and it can only speak against a match of VERSION_ID.
+  if ('code' in running || !running.isWanted || running.version === versionIn(facts.osRelease ?? '', 'PRETTY_NAME')) return running;
+  return runningOs(wanted, { ...facts, previous: osVersionOf(usable(await readApplied(ports.files))) });
 }

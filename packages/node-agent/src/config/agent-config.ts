@@ -25,6 +25,8 @@ export interface AgentConfig {
   readonly unmanagedUnits?: readonly string[];
   /** Files of a config that are never written or removed, in addition to `/opt/bin/gardener-node-agent`. */
   readonly unmanagedFiles?: readonly string[];
+  /** The only field of /etc/os-release that gives the OS version. Default: `PRETTY_NAME` and `VERSION_ID`. */
+  readonly osVersionField?: string;
   readonly containerd?: readonly string[];
   /** Whether registry mirrors that ask for it are probed. Default: only if `root` is `/`. */
   readonly probeRegistries?: boolean;

@@ -63,6 +63,12 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
     items: { type: 'string', pattern: '^/', title: 'an absolute path' },
     description: 'Files of a config that are never written or removed, in addition to /opt/bin/gardener-node-agent.',
   },
+  osVersionField: {
+    type: 'string',
+    pattern: '^[A-Za-z_][A-Za-z0-9_]*$',
+    title: 'the name of a field, such as IMAGE_VERSION',
+    description: 'The only field of /etc/os-release that gives the OS version. Default: PRETTY_NAME and VERSION_ID.',
+  },
   commandPrefix: command("Put before the OS update command. `[systemd-run, --scope, --quiet]` lets it outlive the agent's unit."),
   tokens: {
     type: 'array',

@@ -12,12 +12,14 @@ export const settingsOf = ({
   root,
   unmanagedUnits,
   unmanagedFiles,
+  osVersionField,
 }: AgentConfig): Pick<Settings, 'nodeName'> & Partial<Omit<Settings, 'timeouts'>> => ({
   nodeName,
   ...(secretName && { secretName }),
   ...(ownUnit && { ownUnit }),
   ...(unmanagedUnits && { unmanagedUnits }),
   ...(unmanagedFiles && { unmanagedFiles }),
+  ...(osVersionField && { osVersionField }),
   ...(apiServer && { apiServer }),
   // Is a path on the node; one on this machine, into the root, means the same file.
   ...(clusterCA && { clusterCA: root !== '/' && clusterCA.startsWith(`${root}/`) ? clusterCA.slice(root.length) : clusterCA }),

@@ -1,20 +1,22 @@
 import { isDeepStrictEqual } from 'node:util';
-import { inPlaceSpecOf, osUpdateOf, type OperatingSystemConfig, type Unit } from '@gardener-inplace/api';
+import { inPlaceSpecOf, osUpdateOf, type OperatingSystemConfig, type Unit, writeInPlaceSpec } from '@gardener-inplace/api';
 import {
   collectFiles,
   diffOperatingSystemConfig,
   diffUnits,
   mergeUnits,
   type OperatingSystemConfigChanges,
-  runningOsVersionFor,
 } from '@gardener-inplace/worker-pool';
 import { containerdSettingsOf, containerdUnit, registriesOf } from '../containerd/settings.js';
 import { type Unmanaged, withoutUnmanaged } from './gardener-agent.js';
 import { withLeftovers } from './leftovers.js';
+import { isComparable, isInLine, osVersionOf, runningOs } from './os-version.js';
 import type { Plan, PlanProblem, TouchedUnit } from './plan.js';
 
 export interface PlanFacts {
   readonly osRelease: string | undefined;
+  /** The only field of os-release that gives the version. Default: `PRETTY_NAME` and `VERSION_ID`. */
+  readonly osVersionField?: string | undefined;
   readonly hostName: string;
   readonly ownUnit: string;
   /** Units that are never written, restarted or removed, in addition to `gardener-node-agent.service`. */
@@ -36,20 +38,40 @@ export function planChange(
   if (namesNoVersion && facts.leftovers?.flags.operatingSystem === true) {
     return { code: 'OS_VERSION_MISSING', detail: 'an OS update is unfinished, but the config names no version of the operating system' };
   }
-  const version = runningOsVersionFor(desired, facts.osRelease);
-  if (!version.ok && inPlaceSpecOf(desired).value?.operatingSystemVersion) return version.error;
-  const changes = diffOperatingSystemConfig(applied, desired, {
-    runningOsVersion: version.ok ? version.value : undefined,
-    hostName: facts.hostName,
-    parse: facts.parse,
-  });
+  const operatingSystem = needsOsUpdate(applied, desired, facts);
+  if (typeof operatingSystem !== 'boolean') return operatingSystem;
+  const changes = diffOperatingSystemConfig(applied, withAnyOs(desired), { hostName: facts.hostName, parse: facts.parse });
   if (!changes.ok) return changes.error;
-  const plan = withContainerd(planOf(changes.value, facts.ownUnit), applied, desired);
+  const flags = { ...changes.value.flags, operatingSystem };
+  const plan = withContainerd(planOf({ ...changes.value, flags }, facts.ownUnit), applied, desired);
   if (plan.flags.operatingSystem && !osUpdateOf(desired).value?.command) {
     return { code: 'OS_COMMAND_MISSING', detail: 'the config asks for another operating system but names no update command' };
   }
   const wanted = { files: collectFiles(desired, facts.hostName).map(({ path }) => path), units: mergeUnits(desired) };
   return withoutUnmanaged(facts.leftovers === undefined ? plan : withLeftovers(plan, facts.leftovers, wanted), desired, facts);
+}
+
+/** Only a change of the wanted version is an update. No drain would come for a first config, or for a system that merely drifted. */
+function needsOsUpdate(
+  applied: OperatingSystemConfig | undefined,
+  desired: OperatingSystemConfig,
+  facts: PlanFacts,
+): boolean | PlanProblem {
+  const [previous, wanted] = [osVersionOf(applied), osVersionOf(desired)];
+  if (wanted === '') return false;
+  const running = runningOs(wanted, { ...facts, previous });
+  if ('code' in running) return running;
+  if (running.isWanted || applied === undefined || inPlaceSpecOf(applied).value === undefined) return false;
+  if (facts.osVersionField === undefined && !isComparable(wanted))
+    return { code: 'OS_VERSION_INCOMPARABLE', detail: `the OS version ${wanted} cannot be compared with the running ${running.version}` };
+  // Outside PRETTY_NAME, a new suffix is a new version.
+  return previous !== wanted && (!isInLine(previous, wanted) || isInLine(running.version, wanted));
+}
+
+/** The diff compares OS versions as Gardener does, which knows three parts at most. */
+function withAnyOs(config: OperatingSystemConfig): OperatingSystemConfig {
+  const section = inPlaceSpecOf(config).value;
+  return section === undefined ? config : writeInPlaceSpec(config, { ...section, operatingSystemVersion: '' }, 'shipped');
 }
 
 function withContainerd(plan: Plan, applied: OperatingSystemConfig | undefined, desired: OperatingSystemConfig): Plan {

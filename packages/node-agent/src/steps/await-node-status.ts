@@ -1,6 +1,7 @@
 import { inPlaceSpecOf, type Node } from '@gardener-inplace/api';
-import { detectOsVersion, isSameOsVersion } from '@gardener-inplace/worker-pool';
+import { isSameOsVersion } from '@gardener-inplace/worker-pool';
 import { monotonic } from '../monotonic.js';
+import { isInLine, isSameLine, versionIn } from '../plan/os-version.js';
 import { done, failed, type Step, type StepContext, type StepOutcome } from './step.js';
 
 /** The kubelet writes to its Node what runs, some seconds after it started: until then the Node still shows what ran before. */
@@ -18,7 +19,7 @@ export async function untilNodeShows({ ports, settings, signal, config }: StepCo
     const node = await ports.api.getNode();
     if (node === undefined) return { is: 'pending' };
     const { operatingSystemVersion = '', kubelet = '' } = inPlaceSpecOf(config).value ?? {};
-    const other = [...otherKubelet(node, kubelet), ...otherSystem(node, operatingSystemVersion)];
+    const other = [...otherKubelet(node, kubelet), ...otherSystem(node, operatingSystemVersion, await ports.host.osRelease())];
     if (other.length === 0) return done;
     if (monotonic(ports.clock) >= deadline) {
       return failed('KUBELET_UNHEALTHY', `after ${kubeletHealth / 1000} s the Node still shows ${other.join(' and ')}`);
@@ -30,15 +31,13 @@ export async function untilNodeShows({ ports, settings, signal, config }: StepCo
 /** Nothing where either is not said, or can't be compared. */
 export function otherKubelet({ status }: Node, wanted: string): readonly string[] {
   const version = status?.nodeInfo?.kubeletVersion ?? '';
-  return isOther(version, wanted) ? [`kubelet ${version} instead of ${wanted}`] : [];
+  const same = isSameOsVersion(version, wanted);
+  return same.ok && !same.value ? [`kubelet ${version} instead of ${wanted}`] : [];
 }
 
-function otherSystem({ status }: Node, wanted: string): readonly string[] {
-  const version = detectOsVersion(`PRETTY_NAME=${status?.nodeInfo?.osImage ?? ''}`);
-  return version.ok && isOther(version.value, wanted) ? [`operating system ${version.value} instead of ${wanted}`] : [];
-}
-
-function isOther(shown: string, wanted: string): boolean {
-  const same = isSameOsVersion(shown, wanted);
-  return same.ok && !same.value;
+/** The kubelet reports only `PRETTY_NAME`, which may not have the wanted version. Then it must agree with the name on the machine. */
+function otherSystem({ status }: Node, wanted: string, osRelease = ''): readonly string[] {
+  const shown = versionIn(`PRETTY_NAME=${status?.nodeInfo?.osImage ?? ''}`, 'PRETTY_NAME');
+  if (shown === undefined || wanted === '' || isInLine(shown, wanted)) return [];
+  return isSameLine(shown, versionIn(osRelease, 'PRETTY_NAME') ?? '') ? [] : [`operating system ${shown} instead of ${wanted}`];
 }

@@ -1,9 +1,10 @@
-import { inPlaceSpecOf, osUpdateOf } from '@gardener-inplace/api';
-import { detectOsVersion, isSameOsVersion } from '@gardener-inplace/worker-pool';
+import { osUpdateOf } from '@gardener-inplace/api';
+import { readRunningOs } from '../agent/running-system.js';
 import { classifyCommand, describeCommandFailure } from '../decide/command-output.js';
 import { decideOsUpdate, type OsUpdateFacts } from '../decide/os-update.js';
 import type { Failure, OsUpdateRecord } from '../journal/journal.js';
 import { monotonic } from '../monotonic.js';
+import { osVersionOf } from '../plan/os-version.js';
 import type { CommandResult } from '../ports.js';
 import { errorDetail } from '../problems/error-detail.js';
 import { noteBoot } from './rewrite-config.js';
@@ -47,21 +48,17 @@ export const updateOs: Step = {
 
 async function readFacts(context: StepContext): Promise<OsUpdateFacts> {
   const { ports, run, config } = context;
-  const wanted = inPlaceSpecOf(config).value?.operatingSystemVersion ?? '';
   const command = await lookAtCommand(context);
   const bootID = await ports.host.bootID();
   // The version is read last: an old one beside a new boot ID would look like a rollback.
-  const running = detectOsVersion(await ports.host.osRelease());
-  if (!running.ok) throw new Error(running.error.detail);
-  const same = isSameOsVersion(running.value, wanted);
-  if (!same.ok) throw new Error(same.error.detail);
+  const running = await readRunningOs(config, context);
+  if ('code' in running) throw new Error(running.detail);
   return {
     ...command,
     record: run().osUpdate,
     bootID,
-    version: running.value,
-    wanted,
-    isWanted: same.value,
+    ...running,
+    wanted: osVersionOf(config),
     now: ports.clock.now(),
     monotonic: monotonic(ports.clock),
   };

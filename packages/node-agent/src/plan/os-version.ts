@@ -1,0 +1,89 @@
+import { inPlaceSpecOf, normalizeVersion, type OperatingSystemConfig } from '@gardener-inplace/api';
+import { detectOsVersion } from '@gardener-inplace/worker-pool';
+import type { PlanProblem } from './plan.js';
+
+/** What the running system is recognised by. */
+export interface OsFacts {
+  readonly osRelease: string | undefined;
+  /** The only field of os-release that counts. Default: `PRETTY_NAME` and `VERSION_ID`. */
+  readonly osVersionField?: string | undefined;
+  /** The version that the last applied config asked for. */
+  readonly previous?: string | undefined;
+}
+
+export interface RunningOs {
+  readonly version: string;
+  readonly isWanted: boolean;
+}
+
+export const osVersionOf = (config: OperatingSystemConfig | undefined): string =>
+  (config && inPlaceSpecOf(config).value?.operatingSystemVersion) ?? '';
+
+/**
+ * The running version, and whether it is the wanted one. If one of `PRETTY_NAME` and `VERSION_ID` only shortens the other, the longer one
+ * counts: the shorter one stays the same across updates, so it would also match after a rollback.
+ */
+export function runningOs(wanted: string, { osRelease, osVersionField: field, previous = '' }: OsFacts): RunningOs | PlanProblem {
+  if (osRelease === undefined) return { code: 'OS_RELEASE_MISSING', detail: '/etc/os-release does not exist' };
+  const read = (name: string) => (field === undefined || field === name ? versionIn(osRelease, name) : undefined);
+  const named = read('PRETTY_NAME');
+  const id = field === 'PRETTY_NAME' ? undefined : read(field ?? 'VERSION_ID');
+  const version = named === undefined || (id !== undefined && refines(id, named)) ? id : named;
+  if (version === undefined)
+    return { code: 'OS_VERSION_NOT_FOUND', detail: `/etc/os-release has no version in ${field ?? 'PRETTY_NAME or VERSION_ID'}` };
+  // Gardener ignores the suffix of a version that it compares with PRETTY_NAME.
+  if (version === named ? isInLine(version, wanted) : isExactlyInLine(version, wanted)) return { version, isWanted: true };
+  // Two numberings, as on a system that is built on another. A name that still has the previous version means the previous system.
+  const isUnrelated = version === named && id !== undefined && !refines(named, id) && !isSameLine(named, id);
+  const isPrevious = isInLine(version, previous);
+  return isUnrelated && !isPrevious && isExactlyInLine(id, wanted) ? { version: id, isWanted: true } : { version, isWanted: false };
+}
+
+/** A field's version with its suffix. A field without a number, such as a hash, counts as it is, unless it is `PRETTY_NAME`. */
+export function versionIn(osRelease: string, field: string): string | undefined {
+  if (field === 'PRETTY_NAME') {
+    const version = detectOsVersion(osRelease);
+    return version.ok ? version.value : undefined;
+  }
+  // os-release(5): the value may be quoted as in a shell, and the last of several assignments counts.
+  const line = osRelease.split('\n').findLast((each) => each.trimStart().startsWith(`${field}=`));
+  const value =
+    line
+      ?.trim()
+      .slice(field.length + 1)
+      .replace(/^(["'])(.*)\1$/u, '$2') ?? '';
+  return /(?:^|\s)[vV]?(\d\S*)/u.exec(value)?.[1] ?? (value || undefined);
+}
+
+/** Whether a version has numbers, with any number of parts, or wildcards. */
+export const isComparable = (wanted: string): boolean => lineOf(wanted) !== undefined;
+
+/** Whether the version begins with the wanted numbers, as 24.04.2 does with 24.04. Parts that the version lacks are 0. */
+export function isInLine(version: string, wanted: string): boolean {
+  const [numbers, line] = [numbersOf(version), lineOf(wanted)];
+  return numbers.length > 0 && line?.every((part, at) => part === (numbers[at] ?? 0n)) === true;
+}
+
+export const isSameLine = (one: string, other: string): boolean => isInLine(one, other) && isInLine(other, one);
+
+/** Builds may differ only in their suffix, so it must match too, unless the wanted version is a shorter line. */
+function isExactlyInLine(version: string, wanted: string): boolean {
+  if (version === wanted) return true;
+  const isWholeLine = (lineOf(wanted)?.length ?? 0) < numbersOf(version).length;
+  return isInLine(version, wanted) && (suffixOf(version) === suffixOf(wanted) || (isWholeLine && !/[-+~]/u.test(wanted)));
+}
+
+function refines(version: string, shorter: string): boolean {
+  const [numbers, fewer] = [numbersOf(version), numbersOf(shorter)];
+  return numbers.length > fewer.length && fewer.every((part, at) => part === numbers[at]);
+}
+
+const numbersOf = (version: string): readonly bigint[] => /^v?(\d+(?:\.\d+)*)/u.exec(version)?.[1]?.split('.').map(BigInt) ?? [];
+
+const suffixOf = (version: string): string => version.replace(/^v?\d+(?:\.\d+)*(?:\.[xX*])*/u, '');
+
+/** The numbers before the first wildcard. */
+function lineOf(wanted: string): readonly bigint[] | undefined {
+  const text = normalizeVersion(wanted).trim();
+  return text.split('.').every((part) => /^(?:\d+|[xX*])$/u.test(part)) ? numbersOf(text) : undefined;
+}
