@@ -1,7 +1,7 @@
 import { type Node, type Pod, resources, type Secret } from '@gardener-inplace/api';
 import { isKubeError, type KubeClient, type KubeObject, type Logger } from '@gardener-inplace/kube-runtime';
 import type { Clock, NodeApi, ProblemReporter } from '../ports.js';
-import { messageOf, ProblemError } from '../problems/problem.js';
+import { isForbidden, messageOf, ProblemError } from '../problems/problem.js';
 import { keepWatching, type ObjectWatch } from './object-watch.js';
 
 export interface NodeApiOptions {
@@ -15,7 +15,7 @@ export interface NodeApiOptions {
   readonly clock: Clock;
   /** Aborts requests in progress. */
   readonly signal?: AbortSignal;
-  /** Receives refused watches. */
+  /** Receives watches that are refused or keep failing. */
   readonly problems?: ProblemReporter;
   /** Receives errors of watches. Default: they are not logged. */
   readonly logger?: Pick<Logger, 'error'>;
@@ -46,6 +46,8 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
       return listNode().catch(() => Promise.reject(error));
     }
   };
+  const getSecret = (name: string): Promise<Secret | undefined> =>
+    client.get<Secret>(resources.secrets, { namespace, name }, { signal: stop }).catch(whenReason('NotFound'));
   const knownName = async (): Promise<string> => {
     if (findByHostName && (await listNode()) === undefined) throw new Error(`no Node has the host name ${nodeName}`);
     return nodeName;
@@ -57,7 +59,7 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
       client
         .patch<Node>(resources.nodes, { name: await knownName() }, { type: 'merge', body }, { signal: stop })
         .catch(whenReason('Conflict')),
-    getSecret: (name) => client.get<Secret>(resources.secrets, { namespace, name }, { signal: stop }).catch(whenReason('NotFound')),
+    getSecret,
     listPods: async () => {
       const pods: Pod[] = [];
       let token: string | undefined;
@@ -79,12 +81,14 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
     watchNode: (changed, signal) =>
       startWatch<Node>(`Node ${nodeName}`, options, signal, {
         open: (from) => client.watch(resources.nodes, { ...from, ...selectNode() }),
+        read: getNode,
         seen: (node) => void (watchedNode = node),
         changed,
       }),
     watchSecret: (name, changed, signal) =>
       startWatch<Secret>(`Secret ${name}`, options, signal, {
         open: (from) => client.watch(resources.secrets, { ...from, namespace, ...byName(name) }),
+        read: () => getSecret(name),
         seen: (secret) => void watchedSecrets.set(name, secret),
         changed,
       }),
@@ -99,22 +103,22 @@ function startWatch<T extends KubeObject>(
   place: string,
   { clock, problems, logger }: NodeApiOptions,
   signal: AbortSignal,
-  watch: Pick<ObjectWatch<T>, 'open' | 'seen' | 'changed'>,
+  watch: Pick<ObjectWatch<T>, 'open' | 'read' | 'seen' | 'changed'>,
 ): void {
   const source = `watch of ${place}`;
   let isLogged = false;
-  const refused = (error: unknown): void => {
-    const help = 'allow the agent to watch it; until then it polls';
+  const failing = (error: unknown): void => {
+    const help = `${isForbidden(error) ? 'allow the agent to watch it' : 'check the API server and any proxy before it'}; until then the agent polls`;
     const problem = { code: 'WATCH_REFUSED', place, detail: messageOf(error), help } as const;
-    if (!isLogged) logger?.error(problem, 'a watch was refused');
+    if (!isLogged) logger?.error(problem, isForbidden(error) ? 'a watch was refused' : 'a watch keeps failing');
     isLogged = true;
     problems?.report(source, new ProblemError(problem));
   };
-  const accepted = (): void => {
+  const working = (): void => {
     isLogged = false;
     problems?.clear(source);
   };
-  void keepWatching({ ...watch, refused, accepted }, clock, signal).then(() => {
+  void keepWatching({ ...watch, failing, working }, clock, signal).then(() => {
     watch.seen(undefined);
     problems?.clear(source);
   });

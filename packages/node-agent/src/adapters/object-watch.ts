@@ -1,41 +1,118 @@
 import { createBackoff, isKubeError, type KubeObject, type WatchEvent, type WatchOptions } from '@gardener-inplace/kube-runtime';
+import { linkedSignal } from '../linked-signal.js';
+import { monotonic } from '../monotonic.js';
 import type { Clock } from '../ports.js';
 import { isApiUnavailable } from '../problems/problem.js';
 
 export interface ObjectWatch<T> {
   readonly open: (options: WatchOptions) => AsyncIterable<WatchEvent<T>>;
+  /** Reads the object, to tell a broken watch from an API server that is away. */
+  readonly read: () => Promise<T | undefined>;
   /** The object as it is now; `undefined` if it is gone or the watch is broken. */
   readonly seen: (object: T | undefined) => void;
   readonly changed: () => void;
-  readonly refused: (error: unknown) => void;
-  readonly accepted: () => void;
+  /** The watch is refused, or keeps failing while reads work. */
+  readonly failing: (error: unknown) => void;
+  readonly working: () => void;
 }
 
-/** Watches one object until the signal aborts. A watch that timed out is resumed; one that broke starts again with the whole object. */
+const pollEvery = 20_000;
+/** A watch that ends sooner has failed, whatever it delivered. */
+const provenAfter = 5000;
+/** How long reads must work before a watch is reported. An API server that has just started refuses watches for some seconds. */
+const reportAfter = 10_000;
+/** Longer than the client waits for the head of an answer. */
+const answerLimit = 35_000;
+
+const isRefusal = (error: unknown): boolean => isKubeError(error) && error.code >= 400 && error.code !== 410 && !isApiUnavailable(error);
+
+/**
+ * Watches one object until the signal aborts. A watch that timed out is resumed; one that failed starts again with the whole object.
+ * Until a watch has proven to work, `changed` is also called on a timer, so that the agent polls.
+ */
 export async function keepWatching<T extends KubeObject>(watch: ObjectWatch<T>, clock: Clock, signal: AbortSignal): Promise<void> {
-  const backoff = createBackoff();
+  const backoff = createBackoff({ maximumMilliseconds: pollEvery });
   let resourceVersion: string | undefined;
-  while (!signal.aborted) {
+  let hasAnswered = false;
+  let failures = 0;
+  let readableSince: number | undefined;
+  let isReported = false;
+
+  const exists = async (): Promise<boolean> => {
+    try {
+      const object = await watch.read();
+      readableSince ??= monotonic(clock);
+      return object !== undefined;
+    } catch {
+      readableSince = undefined;
+      return false;
+    }
+  };
+
+  const noteSuccess = (): void => {
+    [failures, readableSince, isReported] = [0, undefined, false];
+    watch.working();
+  };
+
+  const noteFailure = async (error: unknown): Promise<void> => {
+    [resourceVersion, hasAnswered, failures] = [undefined, false, failures + 1];
+    watch.seen(undefined);
+    // One failure is normal. A read is also how the agent learns that its certificate is no longer accepted.
+    if (failures === 2 || isRefusal(error) || (isKubeError(error) && error.code === 401)) watch.changed();
+    if (failures > 1 && !isReported && !isRefusal(error)) await exists();
+    isReported ||= isRefusal(error) || monotonic(clock) - (readableSince ?? Infinity) >= reportAfter;
+    if (isReported) watch.failing(error);
+  };
+
+  /** A new watch begins with the object, so silence means that the object is absent or the watch hangs. Resolves to whether it works. */
+  const probation = async (attempt: AbortSignal): Promise<boolean> => {
+    for (let waited = provenAfter; ; waited += provenAfter) {
+      await clock.sleep(provenAfter, attempt);
+      // A slow API server gets the full time once the problem is known.
+      const isOverdue = waited === answerLimit || (waited === reportAfter && !isReported);
+      if (isOverdue && !hasAnswered && (await exists())) return hasAnswered;
+      if (hasAnswered || waited === answerLimit) return true;
+    }
+  };
+
+  const watchOnce = async (): Promise<void> => {
+    const attempt = linkedSignal(signal);
+    const opened = monotonic(clock);
+    let silence: Error | undefined;
+    const judge = (works: boolean): void => {
+      if (attempt.signal.aborted) return;
+      if (works) return noteSuccess();
+      silence = new Error('the watch does not answer');
+      attempt.end();
+    };
+    probation(attempt.signal).then(judge, () => undefined);
     // An idle agent relies on its watches, so a connection that died silently has to be noticed.
     const timeoutSeconds = 300 + Math.floor(Math.random() * 240);
+    const options = { resourceVersion, timeoutSeconds, idleMilliseconds: (timeoutSeconds + 30) * 1000, signal: attempt.signal };
     try {
-      for await (const event of watch.open({ resourceVersion, timeoutSeconds, idleMilliseconds: (timeoutSeconds + 30) * 1000, signal })) {
-        watch.accepted();
+      for await (const event of watch.open(options)) {
+        hasAnswered = true;
         resourceVersion = event.type === 'BOOKMARK' ? event.resourceVersion : event.object.metadata?.resourceVersion;
         if (event.type === 'BOOKMARK') continue;
         watch.seen(event.type === 'DELETED' ? undefined : event.object);
         watch.changed();
       }
-      watch.accepted();
     } catch (error) {
-      if (signal.aborted) return;
-      resourceVersion = undefined;
-      watch.seen(undefined);
-      const isRefused = isKubeError(error) && error.code >= 400 && error.code !== 410 && !isApiUnavailable(error);
-      if (isRefused) watch.refused(error);
-      // Without a watch the agent polls. That is also how it learns that its certificate is no longer accepted.
-      if (isRefused || (isKubeError(error) && error.code === 401)) watch.changed();
+      throw silence ?? error;
+    } finally {
+      attempt.end();
     }
-    await clock.sleep(backoff.next(), signal).catch(() => undefined);
+    if (silence !== undefined || monotonic(clock) - opened < provenAfter) throw silence ?? new Error('the watch ended at once');
+    backoff.reset();
+  };
+
+  const pause = (milliseconds: number): Promise<void> => clock.sleep(milliseconds, signal).catch(() => undefined);
+  const poll = async (): Promise<void> => {
+    for (await pause(pollEvery); !signal.aborted; await pause(pollEvery)) if (failures > 0 || !hasAnswered) watch.changed();
+  };
+  void poll();
+  while (!signal.aborted) {
+    await watchOnce().catch((error: unknown) => (signal.aborted ? undefined : noteFailure(error)));
+    await pause(backoff.next());
   }
 }

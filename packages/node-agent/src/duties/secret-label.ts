@@ -1,12 +1,12 @@
 import { marks } from '@gardener-inplace/api';
 import { ProblemError } from '../problems/problem.js';
-import type { Duty, DutyContext } from './duty.js';
+import { currentNode, type Duty, type DutyContext } from './duty.js';
 
 /** For an agent without `secretName`. If its Node names no Secret either, it applies nothing and would still look healthy. */
 export const requireSecretLabel =
   ({ ports }: DutyContext): Duty =>
   async () => {
-    const { name, labels } = ports.api.watchedNode?.()?.metadata ?? {};
+    const { name, labels } = (await currentNode(ports))?.metadata ?? {};
     if (name === undefined) return 'skipped';
     if (labels?.[marks.nodeAgentSecretName] !== undefined) return undefined;
     throw new ProblemError({

@@ -1,30 +1,116 @@
-import { expect, it } from '@jest/globals';
-import { KubeError, type WatchOptions } from '@gardener-inplace/kube-runtime';
+import { describe, expect, it } from '@jest/globals';
+import { KubeError, type KubeObject, type WatchEvent, type WatchOptions } from '@gardener-inplace/kube-runtime';
 import { keepWatching } from '../../src/adapters/object-watch.js';
-import { createMemoryNode } from '../../src/index.js';
+import type { Clock } from '../../src/index.js';
 
-it.each([
-  ['times out is resumed', undefined, ['open at 7']],
-  ['has expired starts again', 410, ['unknown', 'open']],
-  ['loses its connection starts again', 0, ['unknown', 'open']],
-  ['is not authenticated wakes the agent', 401, ['unknown', 'changed', 'open']],
-  ['is forbidden is reported, and wakes the agent', 403, ['unknown', 'refused', 'changed', 'open']],
-])('a watch that %s', async (_, code, expected) => {
-  const stop = new AbortController();
-  const events: string[] = [];
-  async function* open({ resourceVersion }: WatchOptions) {
-    if (events.push(resourceVersion === undefined ? 'open' : `open at ${resourceVersion}`) > 1) return stop.abort();
-    yield { type: 'ADDED', object: { metadata: { resourceVersion: '5' } } } as const;
-    yield { type: 'BOOKMARK', resourceVersion: '7' } as const;
-    if (code !== undefined) throw new KubeError({ code, reason: '', message: '' });
-  }
+/** Time passes only in `advance`, which wakes the sleepers in order. */
+function manualClock() {
+  let now = 0;
+  const sleepers = new Set<{ readonly at: number; readonly wake: () => void }>();
+  const clock: Clock = {
+    now: () => now,
+    sleep: (milliseconds, signal) =>
+      new Promise((wake, reject) => {
+        signal.throwIfAborted();
+        sleepers.add({ at: now + milliseconds, wake });
+        signal.addEventListener('abort', () => reject(signal.reason));
+      }),
+  };
+  const advance = async (seconds: number): Promise<void> => {
+    for (const end = now + seconds * 1000; now < end;) {
+      await new Promise((resolve) => setImmediate(resolve));
+      const [next] = [...sleepers].toSorted((a, b) => a.at - b.at);
+      now = Math.min(next?.at ?? end, end);
+      if (next?.at === now && sleepers.delete(next)) next.wake();
+    }
+  };
+  return { clock, advance };
+}
+
+type Answer = (wait: (seconds: number) => Promise<void>) => AsyncIterable<WatchEvent<KubeObject>>;
+
+const object = { metadata: { resourceVersion: '5' } };
+const error = (code: number) => new KubeError({ code, reason: '', message: `status ${code}` });
+const answer = (delivers: boolean, seconds: number, code?: number): Answer =>
+  async function* (wait) {
+    if (delivers) yield { type: 'ADDED', object };
+    await wait(seconds);
+    if (code !== undefined) throw error(code);
+  };
+const healthy = answer(true, 300);
+
+function startWatch(first: Answer, read: () => Promise<KubeObject | undefined> = async () => object) {
+  const { clock, advance } = manualClock();
+  const server = { answer: first, read };
+  const seen = { changes: 0, reports: [] as string[], openedAt: [] as (string | undefined)[], object: undefined as unknown };
+  const note = (report: string): void => void ((seen.reports.at(-1) ?? 'working') !== report && seen.reports.push(report));
+  const open = ({ resourceVersion, signal }: WatchOptions) => {
+    seen.openedAt.push(resourceVersion);
+    return server.answer((seconds) => clock.sleep(seconds * 1000, signal!));
+  };
   const watch = {
     open,
-    seen: (object: unknown) => events.push(object === undefined ? 'unknown' : 'seen'),
-    changed: () => events.push('changed'),
-    refused: () => events.push('refused'),
-    accepted: () => undefined,
+    read: () => server.read(),
+    seen: (now: unknown) => void (seen.object = now),
+    changed: () => void (seen.changes += 1),
+    failing: () => note('failing'),
+    working: () => note('working'),
   };
-  await keepWatching(watch, createMemoryNode().ports.clock, stop.signal);
-  expect(events).toEqual(['open', 'seen', 'changed', ...expected]);
+  void keepWatching(watch, clock, new AbortController().signal);
+  const wakesWithin = async (seconds: number): Promise<boolean> => {
+    seen.changes = 0;
+    await advance(seconds);
+    return seen.changes > 0;
+  };
+  return { server, seen, advance, wakesWithin };
+}
+
+describe('a watch that', () => {
+  it.each([
+    ...[403, 410, 429, 500].map((code): [string, Answer] => [`is answered ${code}`, answer(false, 0, code)]),
+    ['loses its connection', answer(false, 0, 0)],
+    ['fails after the object', answer(true, 1, 500)],
+    ['ends at once', answer(false, 0)],
+    ['ends after the object', answer(true, 0)],
+    ['never answers', answer(false, 600)],
+  ])('%s is replaced by reads and reported once, until it works', async (_, broken) => {
+    const { server, seen, advance, wakesWithin } = startWatch(broken);
+    for (let round = 0; round < 10; round += 1) expect(await wakesWithin(30)).toBe(true);
+    expect(seen.reports).toEqual(['failing']);
+    server.answer = healthy;
+    await advance(70);
+    expect([seen.reports, seen.object, await wakesWithin(200)]).toEqual([['failing', 'working'], object, false]);
+  });
+
+  it.each([
+    ['times out is resumed', answer(true, 60), '5'],
+    ['has expired starts again', answer(true, 60, 410), undefined],
+  ])('%s, without a report', async (_, first, version) => {
+    const { seen, advance } = startWatch(first);
+    await advance(100);
+    expect([seen.openedAt, seen.reports]).toEqual([[undefined, version], []]);
+  });
+
+  it('is not authenticated wakes the agent at once', async () => {
+    const { server, wakesWithin } = startWatch(answer(false, 0, 401));
+    server.answer = answer(false, 600);
+    expect(await wakesWithin(1)).toBe(true);
+  });
+
+  it('fails while the API server restarts is not reported', async () => {
+    const { server, seen, advance } = startWatch(answer(false, 0, 0), () => Promise.reject(error(0)));
+    await advance(120);
+    Object.assign(server, { answer: answer(false, 0, 429), read: async () => object });
+    await advance(8);
+    server.answer = healthy;
+    await advance(60);
+    expect([seen.reports, seen.object]).toEqual([[], object]);
+  });
+
+  it('is silent because its object is absent counts as working', async () => {
+    const { server, seen, advance } = startWatch(answer(false, 0, 403), async () => undefined);
+    server.answer = answer(false, 300);
+    await advance(200);
+    expect([seen.reports, seen.openedAt.length]).toEqual([['failing', 'working'], 2]);
+  });
 });
