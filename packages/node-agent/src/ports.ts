@@ -23,7 +23,7 @@ export interface FileSystem {
   modeOf?(path: string): Promise<number | undefined>;
 }
 
-/** The init system. Every call resolves when the job is finished and rejects when it failed. */
+/** The init system. Every call resolves when the job is finished and rejects when it failed. The agent sets no time limit. */
 export interface ServiceManager {
   daemonReload(): Promise<void>;
   enable(unit: string): Promise<void>;
@@ -47,6 +47,14 @@ export interface UnitState {
   readonly runsOnDemand: boolean;
   /** When the state last changed, in milliseconds on the monotonic clock. */
   readonly changed: number | undefined;
+  /** A job for the unit is queued or running. */
+  readonly hasJob?: boolean;
+  /** Differs for each start of the unit. */
+  readonly invocation?: string | undefined;
+  /** How often the init system has restarted the unit after it ended. */
+  readonly restarts?: number | undefined;
+  /** If the unit is inactive: it did not get there by finishing its work. */
+  readonly wasStopped?: boolean;
 }
 
 export interface UnitProcess {

@@ -48,24 +48,28 @@ export async function runNodeAgent({ ports, timeouts, signal, ...settings }: Nod
     let failures = 0;
     let told: string | undefined;
     let isIdle = false;
+    let looks = 0;
     for (;;) {
       reads.begin(isIdle);
       const outcome = await attempt(agent);
-      isIdle = outcome.then === 'wait';
+      isIdle = outcome.then === 'wait' || outcome.then === 'follow';
+      looks = outcome.then === 'follow' ? looks + 1 : 0;
       if (outcome.then === 'retry') {
         failures += 1;
         if (await credentials.check(outcome.isRefused)) return 'restart';
         await doorbell.wait(ports.clock, backoff(failures, agent.settings.timeouts), agent.signal);
         continue;
       }
-      failures = 0;
+      // A unit that is starting may fail again.
+      if (outcome.then !== 'follow') failures = 0;
       if (outcome.then === 'restart') return 'restart';
       if (outcome.secretName !== undefined) secrets.follow(outcome.secretName);
       if (outcome.waitsFor !== told && outcome.waitsFor !== undefined) ports.logger.info({ for: outcome.waitsFor }, 'waiting');
       told = outcome.waitsFor ?? told;
-      if (outcome.then === 'wait' && (await credentials.check(false))) return 'restart';
-      if (outcome.then !== 'again')
-        await doorbell.wait(ports.clock, outcome.then === 'wait' ? Math.min(outcome.requeueAfter ?? resync, resync) : poll, agent.signal);
+      if (isIdle && (await credentials.check(false))) return 'restart';
+      // The longer a unit takes, the less often it is looked at.
+      const pause = outcome.then === 'wait' ? Math.min(outcome.requeueAfter ?? resync, resync) : poll * Math.min(1 + looks / 10, 10);
+      if (outcome.then !== 'again') await doorbell.wait(ports.clock, pause, agent.signal);
     }
   } catch (error) {
     if (signal.aborted) return 'stopped';
@@ -88,6 +92,7 @@ async function attempt(agent: Agent): Promise<Reconciliation | Trouble> {
   try {
     const outcome = await reconcile(agent);
     const { waitsFor, secretName } = outcome;
+    if (outcome.then === 'wait') problems?.clear('jobs');
     if (waitsFor !== 'config' || secretName === undefined) problems?.clear('reconcile');
     else problems?.report('reconcile', missingSecret(secretName, `Secret ${secretName} does not exist or has no osc.yaml`));
     return outcome;

@@ -48,6 +48,12 @@ export const stateProperties = [
   'ConditionResult',
   'ConditionTimestampMonotonic',
   'StateChangeTimestampMonotonic',
+  'Job',
+  'InvocationID',
+  'InactiveExitTimestampMonotonic',
+  'ActiveEnterTimestampMonotonic',
+  'RemainAfterExit',
+  'NRestarts',
 ] as const;
 
 /** Reads the output of `systemctl show` for several units. They are matched by order, because an alias is shown under another name. */
@@ -57,6 +63,8 @@ export function unitStatesFrom(units: readonly string[], output: string): readon
   return units.map((unit, at) => {
     const get = (name: (typeof stateProperties)[number]): string => blocks[at]?.get(name) ?? '';
     const wasSkipped = get('ConditionResult') === 'no' && Number(get('ConditionTimestampMonotonic')) > 0;
+    const started = Number(get('InactiveExitTimestampMonotonic'));
+    const becameActive = started > 0 && Number(get('ActiveEnterTimestampMonotonic')) >= started;
     return {
       unit,
       loadState: get('LoadState') || 'loaded',
@@ -65,6 +73,10 @@ export function unitStatesFrom(units: readonly string[], output: string): readon
       result: get('Result') || 'success',
       runsOnDemand: get('Type') === 'oneshot' || get('TriggeredBy') !== '' || wasSkipped,
       changed: Number(get('StateChangeTimestampMonotonic')) / 1000 || undefined,
+      hasJob: !['', '0'].includes(get('Job')),
+      invocation: get('InvocationID') || (started > 0 ? String(started) : undefined),
+      restarts: Number(get('NRestarts')) || 0,
+      wasStopped: !wasSkipped && (get('RemainAfterExit') === 'yes' || !(becameActive || ['oneshot', ''].includes(get('Type')))),
     };
   });
 }

@@ -10,13 +10,14 @@ import { mergeLeftovers, type Obsolete, withoutObsolete } from '../plan/leftover
 import type { Plan } from '../plan/plan.js';
 import { removerFor } from '../plan/wanted-paths.js';
 import type { FileSystem, Ports } from '../ports.js';
+import { slowJobs } from '../steps/unit-jobs.js';
 
 /**
  * Gives up a run for a newer config, and remembers what it touched. What only earlier abandoned runs wrote is cleaned up now, so that
  * neither the disk nor the journal grows with every config that does not get through.
  */
 export async function abandon({ run: _, ...journal }: Journal, run: Run, ports: Ports): Promise<void> {
-  await writeJournal(ports.files, { ...journal, leftovers: await sweepLeftovers(journal.leftovers, run, ports) });
+  await writeJournal(ports.files, { ...journal, jobs: slowJobs(run.jobs), leftovers: await sweepLeftovers(journal.leftovers, run, ports) });
 }
 
 /** Cleans up after a run that is given up, and returns what must still be remembered. */

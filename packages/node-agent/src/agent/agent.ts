@@ -12,6 +12,8 @@ export interface Agent {
 /** Timers of one process. Everything that must survive a restart is in the journal. */
 export interface AgentMemory {
   schedule?: Schedule;
+  /** The step under way, and when it began in monotonic milliseconds. Following a slow unit does not begin it again. */
+  step?: { readonly key: string; readonly since: number } | undefined;
   /** When the journal was first found damaged, in monotonic milliseconds. */
   damagedSince?: number | undefined;
 }

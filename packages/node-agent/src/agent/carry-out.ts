@@ -1,16 +1,20 @@
+import { readiness } from '@gardener-inplace/state-machine';
 import { monotonic } from '../monotonic.js';
 import { errorDetail } from '../problems/error-detail.js';
 import { done, failed, recordFailure, type Step, type StepContext, type StepOutcome } from '../steps/step.js';
 import type { StepName } from '../steps/step-name.js';
 import { noteBoot } from '../steps/rewrite-config.js';
 import { steps } from '../steps/steps.js';
+import { JobsPending, slowJobs } from '../steps/unit-jobs.js';
 import { updateOs } from '../steps/update-os.js';
+import type { AgentMemory } from './agent.js';
+import { readDesired } from './observe.js';
 import { isDisproved, otherSystem } from './running-system.js';
 
-export type RunEnd = 'finished' | 'pending' | 'restart' | 'withdrawn';
+export type RunEnd = 'finished' | 'pending' | 'following' | 'restart' | 'withdrawn';
 
 /** Brings a run forward from where the journal says it is, as far as it goes. */
-export async function carryOut(context: StepContext): Promise<RunEnd> {
+export async function carryOut(context: StepContext, memory: AgentMemory): Promise<RunEnd> {
   await noteBoot(context);
   if (await isDisproved(context)) {
     context.ports.logger.info({ failure: context.run().failure }, 'the node booted into the wanted system after all');
@@ -22,11 +26,16 @@ export async function carryOut(context: StepContext): Promise<RunEnd> {
     const run = context.run();
     const isSkipped = run.failure !== undefined && step.isDueAfterFailure !== true;
     if (isSkipped || run.done.includes(step.name) || !step.isNeeded(run)) continue;
-    const outcome = await carryOutStep(step, context);
+    const key = `${run.id}/${step.name}`;
+    if (memory.step?.key !== key) memory.step = { key, since: monotonic(context.ports.clock) };
+    const outcome = await carryOutStep(step, context, memory.step.since + context.settings.timeouts.step);
     context.ports.problems?.clear('step');
+    if (outcome.is === 'following') return outcome.is;
+    memory.step = undefined;
+    context.ports.problems?.clear('jobs');
     if (outcome.is === 'pending' || outcome.is === 'withdrawn') return outcome.is;
     if (outcome.is === 'failed') await recordFailure(outcome.failure, context);
-    else await context.record({ done: [...context.run().done, step.name] });
+    else await context.record({ done: [...context.run().done, step.name], jobs: slowJobs(context.run().jobs) });
     // What stopped the last reconciliation is over, and this one may take many minutes.
     context.ports.problems?.clear('reconcile');
     if (outcome.is === 'restart') return 'restart';
@@ -48,15 +57,15 @@ async function checkSystem({ name }: Step, context: StepContext): Promise<void> 
 }
 
 /** Trouble that may pass is given its time; then the attempt has failed and says so, instead of staying silent. */
-async function carryOutStep(step: Step, context: StepContext): Promise<StepOutcome> {
+async function carryOutStep(step: Step, context: StepContext, deadline: number): Promise<StepOutcome> {
   const { ports, settings, signal } = context;
-  const deadline = monotonic(ports.clock) + settings.timeouts.step;
   for (let pause = settings.timeouts.poll; ; pause = Math.min(pause * 2, settings.timeouts.osRetryPause)) {
     try {
       return await step.carryOut(context);
     } catch (error) {
       signal.throwIfAborted();
       const detail = errorDetail(error);
+      if (error instanceof JobsPending) return monotonic(ports.clock) < deadline ? following : overdue(step, detail, context);
       if (context.run().failure !== undefined && step.name !== 'report') {
         // The failure is told in any case. What was not put right is left over for the next attempt.
         ports.logger.error({ step: step.name, detail }, 'a step failed while cleaning up the failed update');
@@ -69,6 +78,24 @@ async function carryOutStep(step: Step, context: StepContext): Promise<StepOutco
       await ports.clock.sleep(pause, signal);
     }
   }
+}
+
+const following: StepOutcome = { is: 'following' };
+
+/**
+ * A unit may take any time. But a run that no newer config can replace must not block the node for ever, so after the step's time it waits
+ * only while its config, and its order, are still wanted.
+ */
+async function overdue({ name }: Step, detail: string, { ports, settings, run }: StepContext): Promise<StepOutcome> {
+  const { order, restores, failure, checksum } = run();
+  if (failure !== undefined) return done;
+  if (order === undefined && restores !== true) return following;
+  const desired = await readDesired(ports, settings);
+  const isReplaced = (desired.checksum ?? checksum) !== checksum;
+  if (order === undefined) return isReplaced ? done : following;
+  if (isReplaced) return failed('STEP_FAILED', `${name}: ${detail}, and a newer config is waiting`);
+  const isWithdrawn = desired.node !== undefined && !readiness(desired.node).ready;
+  return isWithdrawn ? failed('STEP_FAILED', `${name}: ${detail}, and the node is no longer marked ready for the update`) : following;
 }
 
 /**

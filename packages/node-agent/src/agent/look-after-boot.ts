@@ -20,11 +20,14 @@ export async function lookAfterBoot(journal: Journal, ports: Ports, settings: Se
   const bootID = await ports.host.bootID();
   if (journal.seenBoot === bootID) return journal;
   const seen = { ...journal, seenBoot: bootID };
-  const next = (await withLostConfig(seen, journal.applied, bootID, ports, settings)) ?? seen;
+  const next = (await withLostConfig(withoutJobs(seen), journal.applied, bootID, ports, settings)) ?? seen;
   if (next !== seen) ports.logger.info({ boot: bootID }, 'units of the applied config are missing; applying it again');
   await writeJournal(ports.files, next);
   return next;
 }
+
+/** Units that lost their files have to be restarted, whatever was done for them before. */
+const withoutJobs = ({ jobs: _, run, ...journal }: Journal): Journal => ({ ...journal, ...(run && { run: { ...run, jobs: [] } }) });
 
 /** Answers undefined where nothing is gone. */
 async function withLostConfig(

@@ -21,15 +21,23 @@ export interface Observation extends Facts {
   readonly config: OperatingSystemConfig | BadConfig | undefined;
 }
 
-export async function observe(journal: Journal, ports: Ports, settings: Settings): Promise<Observation> {
-  const node = await ports.api.getNode();
+export async function readDesired(
+  { api }: Ports,
+  settings: Settings,
+): Promise<Pick<Observation, 'node' | 'secretName' | 'text' | 'checksum'>> {
+  const node = await api.getNode();
   const secretName = secretNameOf(node) ?? settings.secretName;
-  const secret = secretName === undefined ? undefined : await ports.api.getSecret(secretName);
+  const secret = secretName === undefined ? undefined : await api.getSecret(secretName);
   const data = secret?.data?.['osc.yaml'];
   const text = data === undefined ? undefined : Buffer.from(data, 'base64');
   // An absent checksum would equal the absent annotation of a node that never applied anything.
   const checksum =
     text === undefined ? undefined : (secret?.metadata?.annotations?.[marks.secretChecksum] ?? secretChecksum(text.toString('utf8')));
+  return { node, secretName, text, checksum };
+}
+
+export async function observe(journal: Journal, ports: Ports, settings: Settings): Promise<Observation> {
+  const { node, secretName, text, checksum } = await readDesired(ports, settings);
   const config = text === undefined ? undefined : await readConfig(text);
   const plan = config !== undefined && needsPlan(journal, checksum) ? await planTo(config, journal, ports, settings) : undefined;
   const desired = usable(config);

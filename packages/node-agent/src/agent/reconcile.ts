@@ -14,6 +14,7 @@ import type { Ports } from '../ports.js';
 import { otherKubelet } from '../steps/await-node-status.js';
 import { appliedPatch, heldBackPatch } from '../steps/node-patch.js';
 import type { RunChange, StepContext } from '../steps/step.js';
+import { slowJobs } from '../steps/unit-jobs.js';
 import { abandon, forgetUnstarted } from './abandon.js';
 import type { Agent } from './agent.js';
 import { carryOut, type RunEnd } from './carry-out.js';
@@ -23,7 +24,7 @@ import { openJournal } from './open-journal.js';
 import { keepShared, takeOver } from './take-over.js';
 
 export interface Reconciliation {
-  readonly then: 'again' | 'again-soon' | 'wait' | 'restart';
+  readonly then: 'again' | 'again-soon' | 'follow' | 'wait' | 'restart';
   /** What is awaited, in words; for the log. */
   readonly waitsFor?: string;
   readonly secretName?: string | undefined;
@@ -92,7 +93,7 @@ function remainingDelay({ checksum, node }: Observation, { ports, memory = {} }:
 }
 
 async function start(
-  journal: Journal,
+  { jobs, ...journal }: Journal,
   seen: Observation,
   plan: Plan,
   order: Readiness | undefined,
@@ -113,6 +114,7 @@ async function start(
     checksum,
     plan,
     ...ordered,
+    jobs: slowJobs(journal.run?.failure === undefined ? jobs : journal.run.jobs),
     done: [],
     finished: false,
   };
@@ -125,7 +127,7 @@ const orderOf = ({ claim, vocabulary, target }: Readiness, checksum: string, boo
   attempt: { ...(target === undefined ? {} : { target }), checksum, bootID, started: new Date(started).toISOString() },
 });
 
-async function continueRun(journal: Journal, { ports, settings, signal }: Agent): Promise<Reconciliation> {
+async function continueRun(journal: Journal, { ports, settings, signal, memory = {} }: Agent): Promise<Reconciliation> {
   const config = await inProgressConfig(ports);
   let current = journal;
   const run = (): Run => {
@@ -137,7 +139,7 @@ async function continueRun(journal: Journal, { ports, settings, signal }: Agent)
     await writeJournal(ports.files, next);
     current = next;
   };
-  const end = await carryOut({ ports, settings, signal, config, run, record });
+  const end = await carryOut({ ports, settings, signal, config, run, record }, memory);
   if (end === 'withdrawn') await writeJournal(ports.files, withoutRun(current));
   return { then: following[end] };
 }
@@ -145,6 +147,7 @@ async function continueRun(journal: Journal, { ports, settings, signal }: Agent)
 const following: Readonly<Record<RunEnd, Reconciliation['then']>> = {
   finished: 'again',
   pending: 'again-soon',
+  following: 'follow',
   restart: 'restart',
   withdrawn: 'again',
 };

@@ -1,4 +1,4 @@
-import { messageOf } from '../problems/problem.js';
+import { messageOf, UnitBusy } from '../problems/problem.js';
 import { currentNode, type Duty, type DutyContext } from './duty.js';
 import type { NodeState } from './node-state.js';
 
@@ -28,7 +28,8 @@ export const requestedRestarts =
         ports.logger.info({ unit }, 'restarted a unit on request');
       } catch (error) {
         signal.throwIfAborted();
-        ports.logger.error({ unit, detail: messageOf(error) }, 'cannot restart a unit on request');
+        if (error instanceof UnitBusy) ports.logger.info({ unit }, 'a unit that was restarted on request is still starting');
+        else ports.logger.error({ unit, detail: messageOf(error) }, 'cannot restart a unit on request');
       }
     }
     if (isOwnListed) own.restart();

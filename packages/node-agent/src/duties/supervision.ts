@@ -1,6 +1,8 @@
+import { isBusy } from '../decide/unit-job.js';
 import { monotonic } from '../monotonic.js';
 import type { Clock, KubeletProbe, ServiceManager } from '../ports.js';
-import { unitProblem } from '../problems/problem.js';
+import { UnitBusy, unitProblem } from '../problems/problem.js';
+import { stateOf } from '../steps/unit-jobs.js';
 import type { Duty, DutyContext } from './duty.js';
 import type { NodeState } from './node-state.js';
 
@@ -71,11 +73,17 @@ export function supervise(
       failingSince = undefined;
       return;
     }
+    // A restart would cut off a start that is under way. systemd has its own time limit for that.
+    const state = await stateOf(services, unit);
+    const isStarting = state !== undefined && isBusy(state);
     // One failure is normal just after a boot or a restart.
     if (failingSince === undefined) {
       failingSince = monotonic(clock);
       return;
     }
+    if (isStarting) failingSince = monotonic(clock);
+    // A unit that keeps crashing is starting most of the time.
+    if (isStarting && !state.restarts) throw new UnitBusy(state);
     if (Math.min(monotonic(clock) - failingSince, services.undisturbedFor(unit)) >= restartAfter) {
       logger.error({ unit, detail: health.detail }, 'restarting an unhealthy unit');
       await services.restart(unit);

@@ -1,5 +1,6 @@
 import { resources } from '@gardener-inplace/api';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
+import { isBusy } from '../decide/unit-job.js';
 import { monotonic } from '../monotonic.js';
 import type { UnitState } from '../ports.js';
 import { unitProblem } from '../problems/problem.js';
@@ -32,6 +33,7 @@ export function judgeUnit(state: UnitState, shouldRun: boolean, now: number): Fi
     return now - (state.changed ?? now) < stuckAfter
       ? finding('progressing', activeState)
       : finding('unhealthy', `${activeState} for more than ${stuckAfter / 60_000} minutes`);
+  if (state.hasJob === true) return finding('progressing', 'waiting for another unit');
   if (!shouldRun) return activeState === 'active' ? finding('unhealthy', 'running although it is disabled') : undefined;
   if (activeState === 'failed') return finding('unhealthy', 'failed');
   if (activeState !== 'inactive') return undefined;
@@ -69,9 +71,10 @@ export function unitCheck(
     const findings = seen.filter(({ unit }) => suspects.has(unit));
     suspects = new Set(seen.map(({ unit }) => unit));
     if (seen.length > 0 && findings.length === 0) return 'skipped';
+    const isSlow = (unit: string): boolean => states?.some((each) => each.unit === unit && isBusy(each)) === true;
     const errors: unknown[] = findings
       .filter(({ is }) => is !== 'progressing')
-      .map(({ unit, detail }) => unitProblem('UNIT_FAILED', unit, detail));
+      .map(({ unit, detail }) => unitProblem(isSlow(unit) ? 'UNIT_STARTING' : 'UNIT_FAILED', unit, detail));
     if (states !== undefined) await writeCondition(client, findings, context).catch((error: unknown) => errors.push(error));
     return throwAll(errors);
   };

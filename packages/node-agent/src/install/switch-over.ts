@@ -1,6 +1,7 @@
 import { StartError } from '@gardener-inplace/kube-runtime';
-import type { ImageExtractor, ServiceManager } from '../ports.js';
-import { messageOf } from '../problems/problem.js';
+import { isBusy } from '../decide/unit-job.js';
+import type { ImageExtractor, ServiceManager, UnitState } from '../ports.js';
+import { messageOf, UnitBusy } from '../problems/problem.js';
 import { beside, type Disk } from './disk.js';
 import { layout, unitName } from './layout.js';
 
@@ -52,8 +53,9 @@ export async function removeTemporaries(disk: Disk): Promise<void> {
     for (const purpose of ['staged', 'previous', 'inplace-new'] as const) await disk.remove(beside(path, purpose));
 }
 
-export async function removeUnit({ disk, services }: Target): Promise<void> {
-  if (await disk.has(layout.unit)) await services?.stop(unitName);
+export async function removeUnit(target: Target): Promise<void> {
+  const { disk, services } = target;
+  if (await disk.has(layout.unit)) await command('stop', target);
   await disk.remove(layout.enabled);
   await disk.remove(layout.unit);
   await services?.daemonReload();
@@ -74,11 +76,29 @@ async function rollBack(target: Target): Promise<void> {
   if (hadUnit) await start(target);
 }
 
-async function start({ disk, services }: Target): Promise<void> {
+async function start(target: Target): Promise<void> {
+  const { disk, services } = target;
   if (services === undefined) return disk.symlink(layout.unit, layout.enabled);
   await services.daemonReload();
   await services.enable(unitName);
-  await services.restart(unitName);
+  await command('restart', target);
+}
+
+/** Follows a slow job to its end. Whether a restarted agent stays up is checked afterwards. */
+async function command(verb: 'stop' | 'restart', { services, sleep }: Target): Promise<void> {
+  try {
+    await services?.[verb](unitName);
+  } catch (error) {
+    if (!(error instanceof UnitBusy)) throw error;
+    let state: UnitState | undefined = error.state;
+    while (state !== undefined && isBusy(state)) {
+      await sleep(1000);
+      [state] = (await services?.states?.([unitName])) ?? [];
+    }
+    const isDown = state?.activeState === 'inactive' || state?.activeState === 'failed';
+    if (state === undefined || isDown !== (verb === 'stop'))
+      throw new Error(`the ${verb} of ${unitName} did not succeed`, { cause: error });
+  }
 }
 
 /** Both agents exit on purpose after applying a change to their own files, so one process that ends is not yet a failure. */

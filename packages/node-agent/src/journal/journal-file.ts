@@ -62,11 +62,14 @@ const plan = record({
 
 const order = record({ claim: text, attempt: record({}) });
 
+const jobs = optional(list(record({ unit: text, command: text, phase: text })));
+
 const shape = record({
   format: fits((format) => format === 1, '1'),
   applied: optional(text),
   leftovers: optional(plan),
-  run: optional(record({ id: text, checksum: text, plan, order: optional(order), done: texts, finished: truth })),
+  jobs,
+  run: optional(record({ id: text, checksum: text, plan, order: optional(order), done: texts, jobs, finished: truth })),
 });
 
 /** The agent never writes null. */

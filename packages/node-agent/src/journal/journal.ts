@@ -1,6 +1,6 @@
 import type { Attempt } from '@gardener-inplace/state-machine';
 import type { PodReference } from '../ports.js';
-import type { Plan } from '../plan/plan.js';
+import type { Plan, UnitCommand } from '../plan/plan.js';
 import type { StepName } from '../steps/step-name.js';
 
 /** The agent's write-ahead journal. The file is replaced atomically, so an agent that is killed at any point can resume from it. */
@@ -17,6 +17,8 @@ export interface Journal {
   readonly seenBoot?: string;
   /** What abandoned runs changed. It is rewritten or removed unconditionally, since it may be half applied. */
   readonly leftovers?: Plan;
+  /** The jobs of an abandoned run, until the next run takes them over. */
+  readonly jobs?: readonly UnitJob[] | undefined;
 }
 
 /** One config being carried out. */
@@ -32,8 +34,10 @@ export interface Run {
   readonly done: readonly StepName[];
   /** Boot since which the whole config is in place, where the run went through one. */
   readonly writtenOn?: string;
-  /** Units that were restarted or stopped, while others failed. */
+  /** Units that an earlier release restarted or stopped, while others failed. */
   readonly commanded?: readonly string[];
+  /** The last restart or stop of each unit. */
+  readonly jobs?: readonly UnitJob[] | undefined;
   /** A registry mirror was not ready. If this run does not wait for it, another one adds it afterwards. */
   readonly defersMirrors?: boolean;
   readonly osUpdate?: OsUpdateRecord;
@@ -42,6 +46,23 @@ export interface Run {
   readonly failure?: Failure;
   /** Nothing is left to do: the result, if any, is on the Node. */
   readonly finished: boolean;
+}
+
+export interface UnitJob extends UnitCommand {
+  /** What the job is for. One with another key is another job. */
+  readonly key: string;
+  readonly bootID: string;
+  /** `sent` is written before systemd gets the job. `queued` and `running` were seen there. */
+  readonly phase: 'sent' | 'queued' | 'running' | 'done' | 'failed';
+  /** The unit's active state before the job, or `busy`, and its invocation then. They show whether systemd got a job that was `sent`. */
+  readonly before?: string;
+  readonly invocation?: string;
+  /** systemd's count of automatic restarts while the job is followed. */
+  readonly restarts?: number;
+  /** It had to be followed, so a newer config does not repeat it without need. */
+  readonly isSlow?: boolean;
+  /** Why this attempt failed, or the one before. */
+  readonly failure?: string;
 }
 
 export interface Order {

@@ -1,7 +1,9 @@
 import { isKubeError } from '@gardener-inplace/kube-runtime';
+import type { UnitState } from '../ports.js';
 
 export type ProblemCode =
   | 'UNIT_FAILED'
+  | 'UNIT_STARTING'
   | 'UNIT_UNHEALTHY'
   | 'IMAGE_PULL_FAILED'
   | 'DISK_FULL'
@@ -38,8 +40,25 @@ export class ProblemError extends Error {
 
 export const messageOf = (error: unknown): string => fieldOf(error, 'message') ?? String(error);
 
-export const unitProblem = (code: 'UNIT_FAILED' | 'UNIT_UNHEALTHY', unit: string, detail: string): ProblemError =>
-  new ProblemError({ code, place: unit, detail, help: `run "journalctl -u ${unit}" on the node` });
+type UnitCode = 'UNIT_FAILED' | 'UNIT_STARTING' | 'UNIT_UNHEALTHY';
+
+export const unitProblem = (code: UnitCode, unit: string, detail: string): ProblemError =>
+  new ProblemError({
+    code,
+    place: unit,
+    detail,
+    help: `${code === 'UNIT_STARTING' ? 'wait, or ' : ''}run "journalctl -u ${unit}" on the node`,
+  });
+
+/** The wait for a job has ended, but systemd is still working on it. */
+export class UnitBusy extends ProblemError {
+  readonly state: UnitState;
+
+  constructor(state: UnitState, verb = 'restart') {
+    super(unitProblem('UNIT_STARTING', state.unit, `${state.unit} is still ${verb === 'stop' ? 'stopping' : 'starting'}`).problem);
+    this.state = state;
+  }
+}
 
 export const missingSecret = (name: string, detail: string): ProblemError =>
   new ProblemError({ code: 'SECRET_MISSING', place: `Secret ${name}`, detail, help: 'create it in kube-system, or correct its name' });

@@ -1,27 +1,35 @@
-import { isRecord } from '@gardener-inplace/api';
-import { kubeletConfigPath } from '@gardener-inplace/worker-pool';
+import { createHash } from 'node:crypto';
+import { isRecord, type File, type Unit } from '@gardener-inplace/api';
+import { collectFiles, kubeletConfigPath, mergeUnits } from '@gardener-inplace/worker-pool';
+import { containerdUnit } from '../containerd/settings.js';
 import { bootstrapKubelet } from '../credentials/kubelet.js';
+import { isBusy } from '../decide/unit-job.js';
+import { exists, readText } from '../journal/files.js';
+import type { UnitJob } from '../journal/journal.js';
 import { kubeletUnit, paths } from '../paths.js';
 import { inlineText } from '../plan/gardener-agent.js';
 import { touchesKubelet, type Plan, type UnitCommand } from '../plan/plan.js';
 import { parseText } from '../plan/read-config.js';
+import type { FileSystem } from '../ports.js';
 import { done, type Step, type StepContext } from './step.js';
+import { runJobs, stateOf } from './unit-jobs.js';
 
-/** Restarts and stops, side by side. Where one fails, only that one is repeated: the others are left in peace. */
+/** Restarts and stops the units of the plan, and waits for them. */
 export const commandUnits: Step = {
   name: 'command-units',
   isNeeded: ({ plan }) => plan.units.commands.length > 0 || touchesKubelet(plan),
   carryOut: async (context) => {
-    const { plan, commanded = [] } = context.run();
-    const commands = commandsOf(plan).filter(({ unit }) => !commanded.includes(unit));
-    const startsKubelet = commands.some(({ unit, command }) => unit === kubeletUnit && command === 'restart');
-    if (startsKubelet) await prepareKubelet(context);
-    const results = await Promise.allSettled(commands.map(({ unit, command }) => context.ports.services[command](unit)));
-    const failure = results.find((result) => result.status === 'rejected');
-    if (failure === undefined) return done;
-    const finished = commands.filter((_, at) => results[at]?.status === 'fulfilled').map(({ unit }) => unit);
-    await context.record({ commanded: [...commanded, ...finished] });
-    throw failure.reason;
+    const { id, plan, commanded = [], restores, done: before } = context.run();
+    // A restoration restarts its units again once the files that it could not fetch at first have arrived.
+    const round = restores === true && before.includes('rewrite-files') ? '/again' : '';
+    const definitions = await definitionsOf(context);
+    const requests = commandsOf(plan)
+      .filter(({ unit }) => !commanded.includes(unit))
+      .map((command) => ({ ...command, key: `${definitions.get(command.unit)?.key ?? id}${round}` }));
+    await runJobs(context, requests, async (due) => {
+      if (due.some(({ unit, command }) => unit === kubeletUnit && command === 'restart')) await prepareKubelet(context);
+    });
+    return done;
   },
 };
 
@@ -31,12 +39,61 @@ const commandsOf = (plan: Plan): readonly UnitCommand[] =>
     ? [...plan.units.commands, { unit: kubeletUnit, command: 'restart' }]
     : plan.units.commands;
 
+/** A unit with the files that it lists or mentions. A newer config with the same key follows the unit's job instead of repeating it. */
+interface Definition {
+  readonly unit: Unit;
+  readonly files: readonly File[];
+  readonly key: string;
+}
+
+/** The kubelet and containerd have none, because they also read files that their units do not name. */
+async function definitionsOf({ config, ports }: StepContext): Promise<ReadonlyMap<string, Definition>> {
+  const allFiles = collectFiles(config, await ports.host.hostname());
+  const units = mergeUnits(config).filter(({ name }) => name !== kubeletUnit && name !== containerdUnit);
+  return new Map(
+    units.map((unit) => {
+      const text = JSON.stringify(unit);
+      const files = allFiles.filter(({ path }) => text.includes(path));
+      return [unit.name, { unit, files, key: createHash('sha256').update(text).update(JSON.stringify(files)).digest('hex').slice(0, 16) }];
+    }),
+  );
+}
+
+/** The units that this boot is still starting, exactly as the config defines them. A restart would only cut them off. */
+export async function jobsOfBoot(context: StepContext, bootID: string): Promise<readonly UnitJob[]> {
+  const { ports, run } = context;
+  const { osUpdate, jobs = [] } = run();
+  const definitions = await definitionsOf(context);
+  const started: UnitJob[] = [];
+  for (const [name, definition] of definitions) {
+    // Before the OS update, only a job shows that a unit's files were written.
+    const state = osUpdate !== undefined || jobs.some(({ unit }) => unit === name) ? await stateOf(ports.services, name) : undefined;
+    if (state !== undefined && isBusy(state) && (await isOnDisk(definition, ports.files)))
+      started.push({
+        unit: state.unit,
+        command: 'restart',
+        key: definition.key,
+        bootID,
+        phase: state.activeState === 'activating' ? 'running' : 'queued',
+      });
+  }
+  return started;
+}
+
+async function isOnDisk({ unit, files }: Definition, disk: FileSystem): Promise<boolean> {
+  const dropIns = (unit.dropIns ?? []).map(({ name, content }) => ({ name: `${unit.name}.d/${name}`, content }));
+  for (const { name, content } of [unit, ...dropIns])
+    if (content !== undefined && (await readText(disk, `${paths.units}/${name}`)) !== content) return false;
+  for (const { path } of files) if (!(await exists(disk, path))) return false;
+  return true;
+}
+
 async function prepareKubelet(context: StepContext): Promise<void> {
   // On a new machine, the API server's address and CA may only have arrived with this config.
   await bootstrapKubelet(context);
   if (!(await isCpuStateStale(context))) return;
   // A running kubelet would write its state again.
-  await context.ports.services.stop(kubeletUnit);
+  await runJobs(context, [{ unit: kubeletUnit, command: 'stop', key: context.run().id }]);
   await context.ports.files.remove(paths.cpuManagerState);
 }
 

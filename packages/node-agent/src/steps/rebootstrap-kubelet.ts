@@ -5,10 +5,11 @@ import { monotonic } from '../monotonic.js';
 import { kubeletUnit, paths } from '../paths.js';
 import { untilHealthy } from './await-kubelet.js';
 import { done, failed, type Step, type StepContext, type StepOutcome } from './step.js';
+import { runJobs } from './unit-jobs.js';
 
 /**
  * After a rotation of the certificate authorities the kubelet asks for new certificates, with its present one as the way in.
- * Killed anywhere, it is simply done again: once the kubelet's kubeconfig is gone, the bootstrap one is what counts.
+ * Killed before the restart, it is simply done again: once the kubelet's kubeconfig is gone, the bootstrap one is what counts.
  *
  * @source gardener-node-agent, `rebootstrapKubelet`
  */
@@ -16,12 +17,17 @@ export const rebootstrapKubelet: Step = {
   name: 'rebootstrap-kubelet',
   isNeeded: ({ plan }) => plan.flags.certificateAuthoritiesRotation.kubelet,
   carryOut: async (context) => {
-    const { files, services } = context.ports;
-    const problem = await writeBootstrapKubeconfig(context);
-    if (problem !== undefined) return problem;
-    await files.remove(paths.kubeletKubeconfig);
-    await files.removeTree(paths.kubeletPki);
-    await services.restart(kubeletUnit);
+    const { files } = context.ports;
+    const restart = { unit: kubeletUnit, command: 'restart', key: `${context.run().id}/bootstrap` } as const;
+    // A kubelet that was restarted for this may already have its new certificate.
+    if (!context.run().jobs?.some(({ key, phase }) => key === restart.key && phase !== 'sent' && phase !== 'failed')) {
+      const problem = await writeBootstrapKubeconfig(context);
+      if (problem !== undefined) return problem;
+    }
+    await runJobs(context, [restart], async () => {
+      await files.remove(paths.kubeletKubeconfig);
+      await files.removeTree(paths.kubeletPki);
+    });
     const certified = await untilCertified(context);
     if (certified.is !== 'done') return certified;
     await persistKubeletCredentials(context);

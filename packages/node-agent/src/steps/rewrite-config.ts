@@ -1,7 +1,7 @@
 import type { Run } from '../journal/journal.js';
 import { readApplied, usable } from '../journal/last-applied.js';
 import { fetchedAndPresent, hasLostUnits, withLost } from '../plan/lost-plan.js';
-import { commandUnits } from './command-units.js';
+import { commandUnits, jobsOfBoot } from './command-units.js';
 import { configureContainerd } from './configure-containerd.js';
 import { done, type Step, type StepContext } from './step.js';
 import type { StepName } from './step-name.js';
@@ -48,7 +48,8 @@ export const earlyRewriteSteps: readonly Step[] = rewriteSteps.map((step) => ({
 export const rewriting: readonly StepName[] = [...rewriteSteps.map(({ name }) => name), 'configure-mirrors'];
 
 /** After a boot during an update, the whole config is written again: always in an OS update, otherwise if /etc was reset. */
-export async function noteBoot({ ports, settings, run, config, record }: StepContext): Promise<void> {
+export async function noteBoot(context: StepContext): Promise<void> {
+  const { ports, settings, run, config, record } = context;
   const { plan, order, writtenOn = order?.attempt.bootID, done: before } = run();
   if (order === undefined || writtenOn === undefined) return;
   const bootID = await ports.host.bootID();
@@ -58,6 +59,7 @@ export async function noteBoot({ ports, settings, run, config, record }: StepCon
     plan: await withLost(plan, config, ports, settings),
     writtenOn: bootID,
     commanded: [],
+    jobs: await jobsOfBoot(context, bootID),
     // A kubelet that stayed up on the last boot may not on this one.
     done: before.filter((name) => !rewriting.includes(name) && name !== 'await-kubelet-after-boot'),
   });

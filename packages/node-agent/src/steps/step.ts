@@ -23,6 +23,8 @@ export type StepOutcome =
   | { readonly is: 'failed'; readonly failure: Failure }
   /** Not yet possible; look again later. */
   | { readonly is: 'pending' }
+  /** systemd is still starting or stopping a unit. */
+  | { readonly is: 'following' }
   /** The order was taken back before anything was done. */
   | { readonly is: 'withdrawn' }
   /** Done, and the agent's process must begin again. */

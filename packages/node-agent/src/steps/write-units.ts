@@ -4,10 +4,12 @@ import { paths } from '../paths.js';
 import type { TouchedUnit } from '../plan/plan.js';
 import { type Remove, removerFor } from '../plan/wanted-paths.js';
 import type { Ports } from '../ports.js';
-import { done, type Step } from './step.js';
+import { done, type Step, type StepContext } from './step.js';
+import { isPending, runJobs } from './unit-jobs.js';
 
 const unitMode = 0o600;
 const unitPath = (unit: string): string => `${paths.units}/${unit}`;
+const removalKey = ({ run }: StepContext): string => `${run().id}/removal`;
 const dropInFolder = (unit: string): string => `${unitPath(unit)}.d`;
 
 /** Unit files, drop-ins and enablement; nothing is restarted yet. Only drop-ins of ours are ever removed. */
@@ -16,17 +18,27 @@ export const writeUnits: Step = {
   // A file may lie where units are looked for.
   isNeeded: ({ plan: { units, files } }) =>
     units.changed.length + units.removed.length + units.removedDropIns.length + files.changed.length + files.removed.length > 0,
-  carryOut: async ({ ports, run, config, settings }) => {
+  carryOut: async (context) => {
+    const { ports, run, config, settings } = context;
+    // Nothing is written again while a job of an earlier pass is still running.
+    const key = removalKey(context);
+    await runJobs(
+      context,
+      (run().jobs ?? []).filter((job) => job.key === key && isPending(job)).map(({ unit, command }) => ({ unit, command, key })),
+    );
     const { units } = run().plan;
     const changed = new Set(units.changed.map(({ name }) => name));
     for (const unit of mergeUnits(config).filter(({ name }) => changed.has(name))) await writeUnit(unit, ports, settings.ownUnit);
     const remove = await removerFor([config], ports);
     for (const { unit, dropIn } of units.removedDropIns) await removeDropIn(unit, dropIn, remove, ports);
     const foreign = [];
-    for (const unit of units.removed) if (await removeUnit(unit, remove, ports)) foreign.push(unit.name);
+    for (const unit of units.removed) if (await removeUnit(unit, remove, context)) foreign.push(unit.name);
     await ports.services.daemonReload();
     // Only now does a unit run without its removed drop-ins.
-    for (const unit of foreign) await ports.services.restart(unit);
+    await runJobs(
+      context,
+      foreign.map((unit) => ({ unit, command: 'restart', key })),
+    );
     return done;
   },
 };
@@ -43,11 +55,12 @@ async function removeDropIn(unit: string, dropIn: string, remove: Remove, { file
 }
 
 /** Answers whether the unit belongs to somebody else, lives on, and must be restarted. */
-async function removeUnit({ name, isOurs, dropIns }: TouchedUnit, remove: Remove, ports: Ports): Promise<boolean> {
+async function removeUnit({ name, isOurs, dropIns }: TouchedUnit, remove: Remove, context: StepContext): Promise<boolean> {
+  const { ports } = context;
   const exists = (await ports.files.read(unitPath(name))) !== undefined;
   if (isOurs && exists) {
     await ports.services.disable(name);
-    await ports.services.stop(name);
+    await runJobs(context, [{ unit: name, command: 'stop', key: removalKey(context) }]);
   }
   // Even if it is missing: a write that was interrupted leaves a temporary file.
   if (isOurs) await remove(unitPath(name));

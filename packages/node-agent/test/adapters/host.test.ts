@@ -23,6 +23,12 @@ describe('the host below a root', () => {
     expect([await host.osRelease(), await host.hostname(), await host.bootID()]).toEqual(['PRETTY_NAME="Test 1"\n', 'machine-1', 'boot-7']);
   });
 
+  it('may have its os-release in /usr/lib only', async () => {
+    mkdirSync(join(root, 'usr/lib'), { recursive: true });
+    writeFileSync(join(root, 'usr/lib/os-release'), 'VERSION_ID=1\n');
+    expect(await createHostInfo(createRootedFiles(root), { root, nodeName: 'node-1' }).osRelease()).toBe('VERSION_ID=1\n');
+  });
+
   it('may have neither os-release nor host name, and its boot id elsewhere', async () => {
     writeFileSync(join(root, 'id'), 'boot-8');
     const host = createHostInfo(createRootedFiles(root), { root, nodeName: 'node-1', bootIdPath: join(root, 'id') });

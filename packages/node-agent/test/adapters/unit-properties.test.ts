@@ -42,6 +42,21 @@ describe('systemctl', () => {
   beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'inplace-systemctl-'))));
   afterEach(() => rmSync(folder, { recursive: true }));
 
+  it.each([
+    ['blocks while the unit starts', 'exec sleep 60', 'ActiveState=activating', 'UNIT_STARTING'],
+    ['blocks while the job is queued', 'exec sleep 60', 'ActiveState=inactive\\nJob=7', 'UNIT_STARTING'],
+    ['is killed while the unit starts', 'kill $$', 'ActiveState=activating', 'UNIT_STARTING'],
+    ['blocks while the unit keeps crashing', 'exec sleep 60', 'ActiveState=activating\\nSubState=auto-restart', 'UNIT_FAILED'],
+    ['blocks without a job', 'exec sleep 60', 'ActiveState=active', 'UNIT_FAILED'],
+    ['blocks and says nothing', 'exec sleep 60', '', 'UNIT_FAILED'],
+    ['refuses the job while an earlier start runs', 'exit 1', 'ActiveState=activating', 'UNIT_FAILED'],
+  ])('%s', async (_, restart, shown, code) => {
+    const program = ['sh', '-c', `if [ "$0" = show ]; then printf '${shown}'; else ${restart}; fi`];
+    await expect(createSystemctl({ program, deadlineMilliseconds: 2000 }).restart('a.service')).rejects.toMatchObject({
+      problem: { code },
+    });
+  });
+
   it('is asked for the process of a unit', async () => {
     const program = join(folder, 'systemctl');
     writeFileSync(program, `#!/bin/sh\necho "$@" >> ${folder}/asked\nprintf 'RestartUSec=5s\\nMainPID=12\\n'\n`);

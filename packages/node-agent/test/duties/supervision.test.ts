@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { unitStatesFrom } from '../../src/adapters/unit-properties.js';
 import { createNodeState } from '../../src/duties/node-state.js';
 import { shareServices, supervise } from '../../src/duties/supervision.js';
 import { createMemoryNode, type MemoryNode, paths } from '../../src/index.js';
@@ -10,10 +11,12 @@ const { signal } = new AbortController();
 
 /**
  * Plays one letter every 30 seconds, and marks the checks that restarted the unit. `.` healthy, `x` unhealthy. Unhealthy as well: `u`
- * during an update, `b` an update begins during the probe, `p` during a plain change, `r` and `s` a config restarts or stops the unit.
+ * during an update, `b` an update begins during the probe, `p` during a plain change, `r` and `s` a config restarts or stops the unit,
+ * `a` systemd is starting it.
  */
 async function restartsIn(script: string, { ports, jobs }: MemoryNode): Promise<string> {
-  const services = shareServices(ports.services, ports.clock);
+  const states = async () => unitStatesFrom([unit], `ActiveState=${now === 'a' ? 'activating' : 'active'}`);
+  const services = shareServices({ ...ports.services, states }, ports.clock);
   const journal = (run?: object) =>
     ports.files.write(paths.journal, JSON.stringify({ format: 1, run: run && { ...unfinished, ...run } }), 0o600);
   let now = '';
@@ -41,6 +44,7 @@ const order = { claim: '', vocabulary: 'gep', attempt: { checksum: 'new', bootID
 describe('supervision', () => {
   it.each([
     ['restarts after a minute, and again a minute later', '.xxxxx.', '---R-R-'],
+    ['does not cut off a slow start', 'aaaaaxx', '------R'],
     ['forgives short failures', 'xx.xx.', '------'],
     ['pauses for an update, and counts anew afterwards', 'xxuuuxxx', '-------R'],
     ['gives way to an update that begins during the probe', 'xxb', '---'],

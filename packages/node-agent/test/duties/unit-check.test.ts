@@ -12,6 +12,7 @@ it.each([
   ['inactive ConditionResult=no ConditionTimestampMonotonic=0', true, 'not running', 'UnhealthyUnits'],
   ['inactive ConditionResult=no ConditionTimestampMonotonic=5', true, undefined, 'AllUnitsHealthy'],
   ['inactive LoadState=not-found', true, 'not-found', 'UnhealthyUnits'],
+  ['inactive Job=7', true, 'waiting for another unit', 'ProgressingUnits'],
   ['inactive Type=oneshot', true, undefined, 'AllUnitsHealthy'],
   ['inactive TriggeredBy=a.timer', true, undefined, 'AllUnitsHealthy'],
   ['activating StateChangeTimestampMonotonic=301000000', true, 'activating', 'ProgressingUnits'],

@@ -1,8 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
 import { parse } from 'yaml';
+import { unitStatesFrom } from '../../src/adapters/unit-properties.js';
 import { readAgentConfig } from '../../src/index.js';
 import { install, uninstall, update } from '../../src/install/installer.js';
 import type { Target } from '../../src/install/switch-over.js';
+import { UnitBusy } from '../../src/problems/problem.js';
 import { agentConfig, applied, createMachine, entry, gardenletUnit, interrupt, type Machine, shootNode, unit } from './machine.js';
 
 async function installed(config?: string, files = shootNode('v1')): Promise<Machine> {
@@ -25,6 +27,27 @@ async function expectRefusal(machine: Machine, code: string, command: () => Prom
 }
 
 describe('install', () => {
+  it.each([
+    ['active', 'installed'],
+    ['failed', 'SWITCH_FAILED'],
+  ])('follows a slow restart until the unit is %s', async (end, outcome) => {
+    const { target, release } = createMachine(shootNode('v1'));
+    const stateOf = (activeState: string) => unitStatesFrom(['agent.service'], `ActiveState=${activeState}`)!;
+    const course = ['deactivating', 'activating'];
+    const services = {
+      ...target.services!,
+      restart: () => Promise.reject(new UnitBusy(stateOf('deactivating')[0]!)),
+      states: async () => stateOf(course.shift() ?? end),
+    };
+    const result = install({ ...target, services }, release('ours 2'));
+    expect(
+      await result.then(
+        () => 'installed',
+        ({ code }: { code: string }) => code,
+      ),
+    ).toBe(outcome);
+  });
+
   it('takes over from gardener-node-agent with its credentials', async () => {
     const { state, read } = await installed();
     expect(state.running).toBe('ours 2');

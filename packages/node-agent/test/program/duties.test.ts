@@ -67,6 +67,32 @@ it.each([
   expect(scene.machine.read('jobs.log')).not.toContain(name);
 });
 
+it('a slow unit shows on the Node, and is started once although the agent is killed and stopped', async () => {
+  const driver = [
+    'case "$*" in',
+    '"restart -- driver.service") echo >> "$INPLACE_ROOT/starts"; echo ActiveState=activating > "$INPLACE_ROOT/state"; exec sleep 20;;',
+    'show*"-- driver.service") cat "$INPLACE_ROOT/state"; exit;;',
+    'esac',
+  ].join('\n');
+  const files = { 'run/systemctl.sh': driver, state: 'ActiveState=inactive' };
+  const { machine, applied, problems } = await startScene({ files }, config({ units: [{ name: 'driver.service', content: '[Service]' }] }));
+  const first = machine.startAgent();
+  await until(() => problems().length > 0);
+  expect(problems()).toMatchObject([{ code: 'UNIT_STARTING', place: 'driver.service', detail: 'driver.service is still starting' }]);
+  first.kill('SIGKILL');
+  await exitOf(first);
+  machine.write('agent.log', '');
+  const second = machine.startAgent();
+  await until(() => machine.read('agent.log')?.includes('node agent started') === true);
+  second.kill('SIGTERM');
+  await exitOf(second);
+  machine.write('state', 'ActiveState=active');
+  machine.startAgent();
+  await applied();
+  await until(() => problems().length === 0);
+  expect([machine.read('starts'), machine.read('jobs.log')?.match(/restart -- kubelet/gu)?.length]).toEqual(['\n', 1]);
+});
+
 it('services are restarted on request, the agent last', async () => {
   const { machine, applied, annotate, annotation } = await startScene();
   const agent = machine.startAgent();

@@ -1,0 +1,39 @@
+import type { UnitJob } from '../journal/journal.js';
+import type { UnitState } from '../ports.js';
+
+/** systemd is starting or stopping the unit, or has a job queued for it. A unit that waits for its restart after a crash is not busy. */
+export const isBusy = ({ activeState, subState, hasJob }: UnitState): boolean =>
+  !subState.startsWith('auto-restart') && (hasJob === true || activeState === 'activating' || activeState === 'deactivating');
+
+/** What became of a job that no call waits for; `undefined` if nothing shows that systemd ever got it. */
+export function followJob(job: UnitJob, state: UnitState, bootID: string): UnitJob | undefined {
+  if (job.bootID !== bootID) {
+    if (job.command === 'stop' || (job.phase === 'sent' && !isBusy(state))) return undefined;
+    // A boot starts an enabled unit with the files that were written for the job.
+    const { unit, command, key } = job;
+    return followJob({ unit, command, key, bootID, phase: 'sent', before: 'inactive' }, state, bootID);
+  }
+  const isNewRun = state.invocation !== undefined && state.invocation !== job.invocation;
+  if (job.phase === 'sent' && !wasReceived(job, state, isNewRun)) return undefined;
+  const hasRun = job.phase === 'running' || isNewRun || state.activeState === 'activating';
+  const restarts = state.restarts ?? 0;
+  // With a short RestartSec, a crash loop may look like one long start.
+  const hasCrashed = job.command === 'restart' && restarts > (job.restarts ?? restarts);
+  if (isBusy(state) && !hasCrashed) return { ...job, phase: hasRun ? 'running' : 'queued', restarts, isSlow: true };
+  if (hasSucceeded(job, state, hasRun)) return { ...job, phase: 'done', isSlow: true };
+  const outcome = hasCrashed && isBusy(state) ? 'keeps crashing' : `is ${state.activeState} with the result ${state.result}`;
+  return { ...job, phase: 'failed', failure: `the ${job.command} of ${job.unit} did not succeed: the unit ${outcome}` };
+}
+
+function wasReceived({ command, before }: UnitJob, state: UnitState, isNewRun: boolean): boolean {
+  if (command === 'stop') return state.activeState === 'deactivating';
+  return isNewRun || (before !== 'busy' && (isBusy(state) || state.activeState !== (before ?? state.activeState)));
+}
+
+function hasSucceeded({ command, invocation }: UnitJob, state: UnitState, hasRun: boolean): boolean {
+  const { activeState } = state;
+  if (command === 'stop') return activeState === 'inactive' || activeState === 'failed';
+  // A job that is cancelled in the queue leaves the unit as it was. So does one whose dependency failed.
+  if (activeState === 'active' || activeState === 'reloading') return hasRun || invocation === undefined;
+  return activeState === 'inactive' && hasRun && state.result === 'success' && state.wasStopped !== true;
+}

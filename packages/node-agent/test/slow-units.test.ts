@@ -1,0 +1,220 @@
+import { describe, expect, it } from '@jest/globals';
+import { marks, type OperatingSystemConfig } from '@gardener-inplace/api';
+import { unitStatesFrom } from '../src/adapters/unit-properties.js';
+import { isBusy } from '../src/decide/unit-job.js';
+import { defaultTimeouts, type MemoryNodeOptions, paths, type Ports, runNodeAgent } from '../src/index.js';
+import { createProblemList } from '../src/problems/problem-list.js';
+import { UnitBusy } from '../src/problems/problem.js';
+import { agentKubeconfig, clusterCA, kubeconfigWith } from './credentials/world.js';
+import {
+  annotationsOf,
+  checksumOf,
+  config,
+  type ConfigParts,
+  labelsOf,
+  makeReady,
+  osRelease,
+  secretOf,
+  settledNode,
+  textFile,
+} from './fixture.js';
+
+const driver = { name: 'driver.service', content: 'ExecStart=/opt/build' };
+const withDriver = (parts: ConfigParts = {}) => config({ units: [driver, { name: 'quick.service', content: '[Service]' }], ...parts });
+
+/** A node on which every job of one unit is slow. The test says what `systemctl show` prints for it. */
+async function slowNode(before = config(), slow = driver.name, options: MemoryNodeOptions = {}) {
+  const memory = await settledNode(before, options);
+  const settled = memory.jobs.length;
+  const unit = { shown: 'inactive', afterJob: 'activating', killsAgent: false };
+  let stop = new AbortController();
+  const states = async (names: readonly string[]) =>
+    unitStatesFrom(names, names.map((name) => `ActiveState=${name === slow ? unit.shown.replaceAll(' ', '\n') : 'active'}`).join('\n\n'));
+  const job = (verb: 'restart' | 'stop') => async (name: string) => {
+    await memory.ports.services[verb](name);
+    if (name !== slow) return;
+    unit.shown = unit.afterJob;
+    if (unit.killsAgent) stop.abort();
+    const [state] = (await states([name]))!;
+    if (isBusy(state!)) throw new UnitBusy(state!, verb);
+  };
+  const problems = createProblemList(memory.ports.clock, () => undefined);
+  /** Runs a new agent process for so many minutes. */
+  const run = async (minutes = 1): Promise<void> => {
+    stop = new AbortController();
+    const end = memory.now() + minutes * 60_000;
+    const sleep: Ports['clock']['sleep'] = async (milliseconds, signal) => {
+      if (memory.now() >= end || milliseconds === defaultTimeouts.resync) stop.abort();
+      await memory.ports.clock.sleep(milliseconds, signal);
+    };
+    const services = { ...memory.ports.services, states, restart: job('restart'), stop: job('stop') };
+    const ports = { ...memory.ports, services, problems, clock: { ...memory.ports.clock, sleep } };
+    await runNodeAgent({ ports, nodeName: 'node-1', signal: stop.signal });
+  };
+  return {
+    memory,
+    unit,
+    run,
+    apply: (osc: OperatingSystemConfig, minutes?: number) => (memory.setSecret(secretOf(osc)), run(minutes)),
+    runWith: (shown: string, minutes?: number) => ((unit.shown = shown), run(minutes)),
+    count: (text = `restart ${slow}`): number => memory.jobs.slice(settled).filter((each) => each === text).length,
+    has: (osc: OperatingSystemConfig): boolean => annotationsOf(memory)[marks.appliedChecksum] === checksumOf(osc),
+    codes: () => problems.current().map(({ code }) => code),
+    result: () => [labelsOf(memory)[marks.updateResult], annotationsOf(memory)[marks.updateFailedReason]],
+  };
+}
+
+describe('a slow unit', () => {
+  it.each([
+    ['starts', 'activating', 'active'],
+    ['is a oneshot service', 'activating Type=oneshot', 'inactive Type=oneshot'],
+    ['waits for a dependency', 'inactive Job=7', 'active'],
+    ['runs unseen after its dependency', 'inactive Job=7', 'inactive Type=oneshot InvocationID=b'],
+    ['is slow to stop first', 'deactivating Job=7', 'active'],
+    ['runs and exits', 'activating', 'inactive Type=simple InactiveExitTimestampMonotonic=1 ActiveEnterTimestampMonotonic=2'],
+  ])('that %s is started once and followed', async (_, during, after) => {
+    const node = await slowNode();
+    node.unit.afterJob = during;
+    await node.apply(withDriver(), 30);
+    expect([node.has(withDriver()), node.codes()]).toEqual([false, ['UNIT_STARTING']]);
+    await node.runWith(after);
+    expect([node.has(withDriver()), node.codes(), node.count(), node.count('restart quick.service')]).toEqual([true, [], 1, 1]);
+  });
+
+  it.each([
+    ['fails', 'activating', 'failed Result=exit-code'],
+    ['waits for its restart', 'activating', 'activating SubState=auto-restart Result=exit-code'],
+    ['crashes between two checks', 'activating', 'activating NRestarts=1'],
+    ['loses its dependency', 'inactive Job=7 Type=oneshot', 'inactive Type=oneshot'],
+    ['is stopped by hand', 'activating Type=notify', 'inactive Type=notify'],
+  ])('that %s is reported and started again', async (_, during, after) => {
+    const node = await slowNode();
+    node.unit.afterJob = during;
+    await node.apply(withDriver());
+    await node.runWith(after);
+    expect([node.has(withDriver()), node.codes(), node.count()]).toEqual([false, ['UNIT_FAILED', 'UNIT_STARTING'], 2]);
+  });
+
+  it('whose state is unknown is neither done nor started again', async () => {
+    const node = await slowNode();
+    await node.apply(withDriver());
+    await node.runWith('active  Id=other');
+    expect([node.has(withDriver()), node.codes(), node.count()]).toEqual([false, ['UNIT_STARTING', 'UNIT_FAILED'], 1]);
+  });
+
+  it.each([
+    ['is starting', 'inactive', 'activating', 1],
+    ['has finished', 'inactive', 'active', 1],
+    ['has finished a new run', 'active InvocationID=a', 'active InvocationID=b', 1],
+    ['never got the job', 'active InvocationID=a', 'active InvocationID=a', 2],
+    ['is still in an earlier start', 'activating InvocationID=a', 'activating InvocationID=a', 2],
+  ])('that %s when a killed agent returns', async (_, before, after, restarts) => {
+    const node = await slowNode();
+    Object.assign(node.unit, { shown: before, killsAgent: true });
+    await node.apply(withDriver());
+    node.unit.killsAgent = false;
+    await node.runWith(after);
+    expect(node.count()).toBe(restarts);
+  });
+
+  it.each([
+    ['activating', 1],
+    ['active', 1],
+    ['inactive', 2],
+  ])('that is %s after a reboot has had %i restarts', async (shown, restarts) => {
+    const node = await slowNode();
+    await node.apply(withDriver());
+    node.memory.reboot('boot-2');
+    await node.runWith(shown);
+    expect(node.count()).toBe(restarts);
+  });
+
+  it.each<[string, ConfigParts, number]>([
+    ['another file', { files: [textFile('/etc/motd', '')] }, 1],
+    ['its script', { files: [textFile('/opt/build', '')] }, 2],
+    ['its unit file', { units: [{ ...driver, content: 'ExecStart=/bin/true' }] }, 2],
+  ])('does not block a config that changes %s', async (_, parts, restarts) => {
+    const node = await slowNode();
+    await node.apply(withDriver());
+    await node.apply(withDriver(parts));
+    await node.runWith('active');
+    expect([node.has(withDriver(parts)), node.count()]).toEqual([true, restarts]);
+  });
+
+  it('that is removed is stopped once, and keeps its file until then', async () => {
+    const node = await slowNode(withDriver());
+    const hasFile = (): boolean => node.memory.files.has(`${paths.units}/${driver.name}`);
+    node.unit.afterJob = 'deactivating';
+    await node.apply(config());
+    expect([hasFile(), node.codes(), node.count(`disable ${driver.name}`)]).toEqual([true, ['UNIT_STARTING'], 1]);
+    await node.runWith('inactive');
+    expect([hasFile(), node.has(config()), node.count(`stop ${driver.name}`)]).toEqual([false, true, 1]);
+  });
+});
+
+describe('an update', () => {
+  async function updating(osc = withDriver({ reserved: '2Gi' }), ...options: Parameters<typeof slowNode>) {
+    const node = await slowNode(...options);
+    makeReady(node.memory);
+    await node.apply(osc, 30);
+    expect(node.result()).toEqual([undefined, undefined]);
+    return node;
+  }
+
+  it('waits for a slow unit beyond the limit of a step', async () => {
+    const node = await updating();
+    await node.runWith('active');
+    expect([node.result(), node.count()]).toEqual([['successful', undefined], 1]);
+  });
+
+  it('fails if a newer config waits behind a unit that hangs', async () => {
+    const node = await updating();
+    await node.apply(config({ reserved: '2Gi' }), 11);
+    expect(node.result()).toEqual([
+      'failed',
+      'STEP_FAILED: command-units: driver.service is still starting, and a newer config is waiting',
+    ]);
+  });
+
+  it('fails if each slow start fails', async () => {
+    const node = await updating();
+    const { sleep } = node.memory.ports.clock;
+    Object.assign(node.memory.ports.clock, {
+      sleep: (...args: Parameters<typeof sleep>) => ((node.unit.shown = 'failed'), sleep(...args)),
+    });
+    await node.run(11);
+    expect(node.result()).toEqual(['failed', expect.stringContaining('the restart of driver.service did not succeed')]);
+  });
+
+  it('keeps the certificate of a kubelet that is slow to start after a rotation', async () => {
+    const files = { [agentKubeconfig]: kubeconfigWith('agent'), [clusterCA]: 'CA' };
+    const node = await slowNode(config(), 'kubelet.service', { files });
+    await node.memory.ports.files.write(paths.kubeletBootstrapKubeconfig, 'bootstrap', 0o600);
+    makeReady(node.memory);
+    await node.apply(config({ caRotation: '2026-01-01T00:00:00Z' }));
+    await node.runWith('active');
+    // The agent exits once, to load its own new certificate.
+    await node.run();
+    expect([node.result(), node.count()]).toEqual([['successful', undefined], 1]);
+  });
+
+  it.each([
+    ['leaves a unit to finish that the new system is starting', driver.content, 0],
+    ['restarts a unit that the new system is starting from an old file', 'old', 1],
+  ])('%s', async (_, content, restarts) => {
+    const node = await slowNode(withDriver(), driver.name, {
+      command: async (_request, memory) => {
+        memory.setOsRelease(osRelease('2.0.0'));
+        memory.reboot('boot-2');
+        await memory.ports.files.write(`${paths.units}/${driver.name}`, content, 0o600);
+        node.unit.shown = 'activating';
+        return { exitCode: 0, output: '' };
+      },
+    });
+    makeReady(node.memory);
+    await node.apply(withDriver({ os: '2.0.0' }));
+    expect(node.result()).toEqual([undefined, undefined]);
+    await node.runWith('active');
+    expect([node.result(), node.count()]).toEqual([['successful', undefined], restarts]);
+  });
+});
