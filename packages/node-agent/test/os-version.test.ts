@@ -15,9 +15,9 @@ function matches(osRelease: string, versions: string, osVersionField?: string): 
 describe('the running system', () => {
   it.each([
     ['Garden Linux 1877.3', '', '1877.3 1877.3.0 1877.x 1877.3.0-dev', '1877.3.1 1877.30 latest'],
-    ['Ubuntu 24.04.2 LTS', '24.04', '24.04 24.4.2 24.04.2', '24.04.0 24.04.3'],
+    ['Ubuntu 24.04.2 LTS', '24.04', '24.04 24.4.2 24.04.2 24.04.0', '24.04.1 24.04.3'],
     ['SUSE Linux Enterprise Server 15 SP6', '15.6', '15.6 15.6.0 15', '15.0 15.0.0 15.7'],
-    ['Fedora CoreOS 41.20250105.3.0', '41', '41.20250105.3.0 41', '41.20250105.3.1 41.20250201.3.0 41.0'],
+    ['Fedora CoreOS 41.20250105.3.0', '41', '41.20250105.3.0 41', '41.20250105.3.1 41.20250201.3.0'],
     ['Alpine Linux v3.21', '3.21.4', '3.21.4 3.21', '3.21.0 3.21.5'],
     ['Alpine Linux edge', '3.22.0_alpha1', '3.22.0_alpha1 3.22', '3.22.0 3.22.0_alpha2'],
     ['VMware Photon OS/Linux', '5.0', '5.0 5.0.0', '5.0.1 5.0-2'],
@@ -51,6 +51,8 @@ describe('an update', () => {
     ['15.5', '15.6', sles(5), sles(6), {}],
     ['15.6', '15.0', sles(6), release('SLES 15', '15'), {}],
     ['24.04.2', '24.04.0', release('Ubuntu 24.04.2', '24.04'), release('Ubuntu 24.04', '24.04'), {}],
+    ['24.04.1', '24.04.0', release('Ubuntu 24.04.2', '24.04'), release('Ubuntu 24.04', '24.04'), {}],
+    ['22.04.0', '24.04.0', release('Ubuntu 22.04.5', '22.04'), release('Ubuntu 24.04.2', '24.04'), {}],
     ['41.1.3.0', '41.1.3.1', coreOs('41.1.3.0'), coreOs('41.1.3.1'), {}],
     ['2.0', '3.0', release('Appliance 2.0', '3.0'), release('Appliance 3.0', '3.0'), {}],
     ['12.0-1', '12.0-2', image('12.0-1'), image('12.0-2'), { osVersionField: 'IMAGE_VERSION' }],

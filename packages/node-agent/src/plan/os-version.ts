@@ -19,10 +19,7 @@ export interface RunningOs {
 export const osVersionOf = (config: OperatingSystemConfig | undefined): string =>
   (config && inPlaceSpecOf(config).value?.operatingSystemVersion) ?? '';
 
-/**
- * The running version, and whether it is the wanted one. If one of `PRETTY_NAME` and `VERSION_ID` only shortens the other, the longer one
- * counts: the shorter one stays the same across updates, so it would also match after a rollback.
- */
+/** The running version, and whether `PRETTY_NAME` or `VERSION_ID` gives the wanted one. A name that only shortens the ID does not count. */
 export function runningOs(wanted: string, { osRelease, osVersionField: field, previous = '' }: OsFacts): RunningOs | PlanProblem {
   if (osRelease === undefined) return { code: 'OS_RELEASE_MISSING', detail: '/etc/os-release does not exist' };
   const read = (name: string) => (field === undefined || field === name ? versionIn(osRelease, name) : undefined);
@@ -33,10 +30,10 @@ export function runningOs(wanted: string, { osRelease, osVersionField: field, pr
     return { code: 'OS_VERSION_NOT_FOUND', detail: `/etc/os-release has no version in ${field ?? 'PRETTY_NAME or VERSION_ID'}` };
   // Gardener ignores the suffix of a version that it compares with PRETTY_NAME.
   if (version === named ? isInLine(version, wanted) : isExactlyInLine(version, wanted)) return { version, isWanted: true };
-  // Two numberings, as on a system that is built on another. A name that still has the previous version means the previous system.
-  const isUnrelated = version === named && id !== undefined && !refines(named, id) && !isSameLine(named, id);
-  const isPrevious = isInLine(version, previous);
-  return isUnrelated && !isPrevious && isExactlyInLine(id, wanted) ? { version: id, isWanted: true } : { version, isWanted: false };
+  if (id === undefined || !isExactlyInLine(id, wanted)) return { version, isWanted: false };
+  // VERSION_ID proves no update if the system may have had it before, as from 24.04.2 to 24.04.0.
+  const mayBePrevious = previous !== wanted && (isInLine(version, previous) || (refines(version, id) && isInLine(previous, id)));
+  return mayBePrevious ? { version, isWanted: false } : { version: id, isWanted: true };
 }
 
 /** A field's version with its suffix. A field without a number, such as a hash, counts as it is, unless it is `PRETTY_NAME`. */

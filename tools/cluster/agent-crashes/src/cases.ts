@@ -97,7 +97,7 @@ const regressions = [
   // A withdrawn config stayed on disk.
   'reverted/kill/after:create:state/.journal.json.inplace-new:1',
   // The retry after a late rollback left out the OS update.
-  'all/boot-old/after:fsync:state:38',
+  'all/boot-old/after:fsync:state:52',
 ];
 
 /** The cases that do not come from a recording. */

@@ -116,7 +116,7 @@ export const mutations: readonly Mutation[] = [
     'add an owner where it should be replaced',
     '5 conservation',
     'pool/steps/move.ts',
-    ['[ownerReference(to)]', '[ownerReference(from), ownerReference(to)]'],
+    ["[ownerReference('MachineSet', to)]", "[ownerReference('MachineSet', from), ownerReference('MachineSet', to)]"],
     {},
   ),
   mutation(
