@@ -1,135 +1,90 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type ContainerdPlugin, isRecord } from '@gardener-inplace/api';
-import { parse, stringify, TomlError } from 'smol-toml';
+import { runcType, runtimeEdits } from './runtimes.js';
 import { containerdPaths, type ContainerdSettings } from './settings.js';
-
-type Table = Readonly<Record<string, unknown>>;
-type Path = readonly string[];
-/** Replaces the value at a path. `undefined` removes it. */
-type Edit = readonly [path: Path, change: (value: unknown) => unknown];
-
-const criPlugin = 'io.containerd.grpc.v1.cri';
-// Version 3 of the file splits that plugin in two.
-const imagesPlugin = 'io.containerd.cri.v1.images';
-const runtimePlugin = 'io.containerd.cri.v1.runtime';
+import { type Edit, edited, listOf, type Path, readToml, type Table, tableOf, valueAt, writeToml } from './table.js';
+import { criPlugin, fullName, imagesPlugin, isAtLeast, runtimePlugin, upgraded, versionOf } from './versions.js';
 
 /** The starting point when there is no file and containerd cannot be asked for its defaults. Every release since 1.3 reads it. */
-export const minimalConfig = `version = 2\n[plugins."${criPlugin}".containerd.runtimes.runc]\nruntime_type = "io.containerd.runc.v2"\n`;
+export const minimalConfig = `version = 2\n[plugins."${criPlugin}".containerd.runtimes.runc]\nruntime_type = "${runcType}"\n`;
 
 /**
- * Applies a pool's settings to containerd's config.toml and keeps all other values. Returns the same string if no value changes.
+ * Applies a pool's settings to containerd's config.toml, adds what pods need, and keeps all other values. Returns the same string if no
+ * value has to change.
  *
  * @param release output of `containerd --version`, if known
- * @throws Error if the text is not a containerd configuration of version 1 to 4
+ * @throws Error if the text is not a configuration that this release reads
  * @source gardener-node-agent, `ensureContainerdConfiguration`
  */
 export function patchConfigToml(text: string, settings: ContainerdSettings, release?: string): string {
-  const before = read(text);
-  const after = editsFor(before, settings, release).reduce(edited, before);
-  // TOML tells 1 from 1.0, and so does containerd: integers are bigints here, and numbers are floats.
-  const written = `${stringify(after, { numbersAsFloat: true }).trimEnd()}\n`;
-  return isDeepStrictEqual(read(written), before) ? text : written;
+  const before = readToml(text);
+  const config = upgraded(before, release);
+  const base = folderEdits(config, release).reduce(edited, config);
+  const patched = (isThorough: boolean): string => writeToml(withSettings(base, settings, release, isThorough));
+  const wanted = patched(true);
+  return [patched(false), wanted].some((each) => isDeepStrictEqual(readToml(each), before)) ? text : wanted;
 }
 
-function read(text: string): Table {
-  try {
-    return parse(text, { integersAsBigInt: true });
-  } catch (error) {
-    // The parser's message quotes the file, which may hold a registry password.
-    throw error instanceof TomlError ? new Error(`invalid TOML in line ${error.line}, column ${error.column}`) : error;
-  }
-}
-
-function editsFor(config: Table, settings: ContainerdSettings, release: string | undefined): readonly Edit[] {
-  const version = config['version'] ?? 1n;
-  if (typeof version !== 'bigint' || version < 1n || version > 4n) throw new Error('version must be 1, 2, 3 or 4');
-  const plugins = settings.plugins ?? [];
-  const imports: Edit = [['imports'], withImport];
-  if (version >= 3n)
-    return [
-      imports,
-      ...registryEdits(config, imagesPlugin, settings),
-      ...splitEdits(settings, takesBinDirs(config, release)),
-      ...plugins.map(movedRuntimes).map(pluginEdit),
-    ];
-  // containerd 1.x looks up the plugins of a version 1 file by their short names.
-  const names = version === 1n && valueAt(config, ['plugins', 'cri']) !== undefined ? [criPlugin, 'cri'] : [criPlugin];
-  return [
-    imports,
-    ...names.flatMap((name) => [...registryEdits(config, name, settings), ...criEdits(name, settings)]),
-    ...plugins.map(pluginEdit),
+/** A file of version 2 or later with the pool's settings, the CRI plugin enabled, and runtimes that work. */
+export function withSettings(config: Table, settings: ContainerdSettings, release: string | undefined, isThorough: boolean): Table {
+  const { sandboxImage, cgroupDriver, plugins = [], registries = [] } = settings;
+  const isSplit = versionOf(config, release) >= 3;
+  const [images, runtime] = isSplit ? [imagesPlugin, runtimePlugin] : [criPlugin, criPlugin];
+  const isSystemd = cgroupDriver ? cgroupDriver === 'systemd' : undefined;
+  const pluginEdits = plugins.map((plugin) => pluginEdit(plugin, runtime));
+  const edits: readonly Edit[] = [
+    [['disabled_plugins'], (present) => present && listOf(present).filter((name) => !criNames.includes(name))],
+    ...(sandboxImage ? [set([images, ...(isSplit ? ['pinned_images', 'sandbox'] : ['sandbox_image'])], sandboxImage)] : []),
+    ...(cgroupDriver ? [set([runtime, 'containerd', 'runtimes', 'runc', 'options', 'SystemdCgroup'], isSystemd)] : []),
+    ...registryEdits(pluginEdits.reduce(edited, config), images, registries.length > 0),
+    ...pluginEdits,
   ];
+  const result = edits.reduce(edited, config);
+  return runtimeEdits(result, release, { isSystemd, explicit: pluginEdits.reduce(edited, {}), isThorough }).reduce(edited, result);
 }
+
+/** Docker's package disables the plugin, and the kubelet cannot work without it. */
+const criNames: readonly unknown[] = ['cri', criPlugin, imagesPlugin, runtimePlugin];
 
 const set = (path: Path, value: unknown): Edit => [['plugins', ...path], () => value];
 
 /** containerd's CRI plugin does not start if the file has both `config_path` and the older inline settings. */
-function registryEdits(config: Table, plugin: string, { plugins, registries }: ContainerdSettings): readonly Edit[] {
-  const { mirrors, configs } = tableOf(valueAt((plugins ?? []).map(pluginEdit).reduce(edited, config), ['plugins', plugin, 'registry']));
+function registryEdits(config: Table, plugin: string, hasRegistries: boolean): readonly Edit[] {
+  const { mirrors, configs } = tableOf(valueAt(config, ['plugins', plugin, 'registry']));
   const isInline = Object.keys(tableOf(mirrors)).length > 0 || Object.values(tableOf(configs)).some((host) => 'tls' in tableOf(host));
-  if (!isInline) return [set([plugin, 'registry', 'config_path'], containerdPaths.registries)];
-  if (registries?.length) throw new Error("registry.mirrors and registry.configs.*.tls cannot be combined with the pool's registries");
-  return [set([plugin, 'registry', 'config_path'], undefined)];
+  if (isInline && hasRegistries)
+    throw new Error("registry.mirrors and registry.configs.*.tls cannot be combined with the pool's registries");
+  if (hasRegistries) return [set([plugin, 'registry', 'config_path'], containerdPaths.registries)];
+  return isInline ? [[['plugins', plugin, 'registry', 'config_path'], (present) => (present ? undefined : present)]] : [];
 }
 
-const criEdits = (plugin: string, settings: ContainerdSettings): readonly Edit[] => [
-  set([plugin, 'cni', 'bin_dir'], containerdPaths.cniPlugins),
-  ...sandboxImageEdits([plugin, 'sandbox_image'], settings),
-  ...cgroupEdits(plugin, settings),
-];
-
-const splitEdits = (settings: ContainerdSettings, hasBinDirs: boolean): readonly Edit[] => [
-  set([runtimePlugin, 'cni', 'bin_dir'], hasBinDirs ? undefined : containerdPaths.cniPlugins),
-  ...(hasBinDirs ? [set([runtimePlugin, 'cni', 'bin_dirs'], [containerdPaths.cniPlugins])] : []),
-  ...sandboxImageEdits([imagesPlugin, 'pinned_images', 'sandbox'], settings),
-  ...cgroupEdits(runtimePlugin, settings),
-];
-
-const sandboxImageEdits = (path: Path, { sandboxImage }: ContainerdSettings): readonly Edit[] =>
-  sandboxImage ? [set(path, sandboxImage)] : [];
-
-const cgroupEdits = (plugin: string, { cgroupDriver }: ContainerdSettings): readonly Edit[] =>
-  cgroupDriver ? [set([plugin, 'containerd', 'runtimes', 'runc', 'options', 'SystemdCgroup'], cgroupDriver === 'systemd')] : [];
-
-/** From containerd 2.2 on, the list `bin_dirs` replaces `bin_dir`. If the release is unknown, the file decides. */
-function takesBinDirs(config: Table, release = ''): boolean {
-  const [, major, minor] = /(\d{1,9})\.(\d{1,9})\.\d/.exec(release) ?? [];
-  if (major === undefined) return valueAt(config, ['plugins', runtimePlugin, 'cni', 'bin_dirs']) !== undefined;
-  return Number(major) > 2 || (Number(major) === 2 && Number(minor) >= 2);
-}
-
-function withImport(present: unknown): readonly unknown[] {
-  const imports: readonly unknown[] = Array.isArray(present) ? present : [];
-  const pattern = `${containerdPaths.imports}/*.toml`;
-  return imports.includes(pattern) ? imports : [...imports, pattern];
+/** Where Gardener's extensions put their files. */
+function folderEdits(config: Table, release: string | undefined): readonly Edit[] {
+  const { imports, registries, cniPlugins } = containerdPaths;
+  const pattern = `${imports}/*.toml`;
+  const isSplit = versionOf(config, release) >= 3;
+  const cni = [isSplit ? runtimePlugin : criPlugin, 'cni'];
+  // From containerd 2.2 on, the list `bin_dirs` replaces `bin_dir`. 2.1 reads either, and refuses both.
+  const takesList = isSplit && (isAtLeast(release, 2, 2) ?? valueAt(config, ['plugins', ...cni, 'bin_dirs']) !== undefined);
+  return [
+    [['imports'], (present) => (listOf(present).includes(pattern) ? present : [...listOf(present), pattern])],
+    set([isSplit ? imagesPlugin : criPlugin, 'registry', 'config_path'], registries),
+    set([...cni, 'bin_dir'], takesList ? undefined : cniPlugins),
+    ...(isSplit ? [set([...cni, 'bin_dirs'], takesList ? [cniPlugins] : undefined)] : []),
+  ];
 }
 
 /** Extensions name runtimes by their place in version 2. */
-function movedRuntimes(plugin: ContainerdPlugin): ContainerdPlugin {
-  const [name, ...rest] = plugin.path;
-  return name === criPlugin && rest[0] === 'containerd' && rest[1] === 'runtimes' ? { ...plugin, path: [runtimePlugin, ...rest] } : plugin;
+function pluginEdit({ op, path: [name = '', ...rest], values }: ContainerdPlugin, runtime: string): Edit {
+  const isRuntime = fullName(name) === criPlugin && rest[0] === 'containerd' && rest[1] === 'runtimes';
+  return [
+    ['plugins', isRuntime ? runtime : fullName(name), ...rest],
+    (present) => (op === 'remove' ? undefined : { ...tableOf(present), ...tableOf(fromJson(values)) }),
+  ];
 }
-
-const pluginEdit = ({ op, path, values }: ContainerdPlugin): Edit => [
-  ['plugins', ...path],
-  (present) => (op === 'remove' ? undefined : { ...tableOf(present), ...tableOf(fromJson(values)) }),
-];
-
-const tableOf = (value: unknown): Table => (isRecord(value) ? value : {});
 
 function fromJson(value: unknown): unknown {
   if (typeof value === 'number' && Number.isSafeInteger(value)) return BigInt(value);
   if (Array.isArray(value)) return value.map(fromJson);
   return isRecord(value) ? Object.fromEntries(Object.entries(value).map(([key, entry]) => [key, fromJson(entry)])) : value;
-}
-
-const valueAt = (table: Table, path: Path): unknown =>
-  path.reduce<unknown>((value, key) => (isRecord(value) && Object.hasOwn(value, key) ? value[key] : undefined), table);
-
-function edited(table: Table, [[key = '', ...rest], change]: Edit): Table {
-  const present = valueAt(table, [key]);
-  if (present === undefined && change(undefined) === undefined) return table;
-  if (rest.length === 0) return { ...table, [key]: change(present) };
-  if (present !== undefined && !isRecord(present)) throw new Error(`cannot set ${rest.join('.')}, because ${key} is not a table`);
-  return { ...table, [key]: edited(tableOf(present), [rest, change]) };
 }

@@ -1,5 +1,9 @@
 import type { RegistryConfig } from '@gardener-inplace/api';
+import { collectFiles } from '@gardener-inplace/worker-pool';
+import { forwardCniPlugins } from '../containerd/cni-plugins.js';
 import { minimalConfig, patchConfigToml } from '../containerd/config-toml.js';
+import { checkInEffect, inFile, invalidFile, isInEffect } from '../containerd/in-effect.js';
+import { filesAfter } from '../containerd/node-files.js';
 import {
   containerdPaths,
   type ContainerdSettings,
@@ -9,6 +13,7 @@ import {
   registriesOf,
   registryFolder,
 } from '../containerd/settings.js';
+import { readToml } from '../containerd/table.js';
 import { exists, readText } from '../journal/files.js';
 import { paths } from '../paths.js';
 import { withoutUnmanaged } from '../plan/gardener-agent.js';
@@ -34,17 +39,39 @@ export const configureContainerd: Step = {
   },
 };
 
+/** Nothing is written unless containerd would run pods with the result, and with the files that the later steps write and remove. */
 async function writeConfigToml(settings: ContainerdSettings, context: StepContext): Promise<void> {
   const { ports, signal, config, run, record } = context;
-  const present = await readText(ports.files, containerdPaths.config);
-  // An interrupted write can leave an empty file, which would otherwise count as version 1.
-  const base = present?.trim() ? present : ((await ports.containerd?.defaultConfig(signal)) ?? minimalConfig);
-  const wanted = patched(base, settings, await ports.containerd?.version(signal));
-  if (wanted === present) return;
-  // Recorded first: once the file is written, nothing else shows that containerd still has to read it.
+  const path = containerdPaths.config;
+  const { changed, removed } = run().plan.files;
+  const all = collectFiles(config, await ports.host.hostname());
+  const own = all.find((file) => file.path === path);
+  if (own?.content.imageRef !== undefined) throw invalidFile(path, "the pool's settings cannot be applied to a file from an image");
+  const known = [...all.map((file) => file.path), ...removed];
+  const written = all.filter((file) => changed.includes(file.path));
+  const coming = filesAfter(
+    ports,
+    known,
+    written,
+    removed.filter((other) => other !== path),
+  );
+  const release = await ports.containerd?.version(signal);
+  const text = await coming.read(path);
+  // An interrupted write can leave an empty file.
+  const base = text?.trim() ? text : ((await ports.containerd?.defaultConfig(signal)) ?? minimalConfig);
+  const wanted = inFile(path, () => patchConfigToml(base, settings, release));
+  await checkInEffect({ ...coming, read: async (other) => (other === path ? wanted : coming.read(other)) }, settings, release);
+  await forwardCniPlugins(readToml(base), ports.files);
+
+  const present = await readText(ports.files, path);
+  if (wanted === present && (await isInEffect(filesAfter(ports, known), settings, release))) return;
+  // Recorded first: once the files are right, nothing else shows that containerd still has to read them.
   await record({ plan: withoutUnmanaged(withContainerdRestart(run().plan, config), config, context.settings) });
   // The file may hold registry passwords.
-  await ports.files.write(containerdPaths.config, wanted, (await ports.files.modeOf?.(containerdPaths.config)) ?? mode);
+  if (wanted !== present) await ports.files.write(path, wanted, (await ports.files.modeOf?.(path)) ?? (own ? 0o600 : mode));
+  // containerd would still import these, because other files are removed only after its restart.
+  const remove = await removerFor([config], ports);
+  for (const old of removed) if (old.startsWith(`${containerdPaths.imports}/`)) await remove(old);
 }
 
 /** A config may bring its own config.toml as a file. The pool's settings apply to that one too. */
@@ -55,24 +82,8 @@ export async function withContainerdSettings(
 ): Promise<Uint8Array | string> {
   const settings = containerdSettingsOf(config);
   if (path !== containerdPaths.config || settings === undefined) return content;
-  return patched(
-    typeof content === 'string' ? content : new TextDecoder().decode(content),
-    settings,
-    await ports.containerd?.version(signal),
-  );
-}
-
-function patched(text: string, settings: ContainerdSettings, release: string | undefined): string {
-  try {
-    return patchConfigToml(text, settings, release);
-  } catch (error) {
-    throw new ProblemError({
-      code: 'CONTAINERD_CONFIG_INVALID',
-      place: containerdPaths.config,
-      detail: error instanceof Error ? error.message : String(error),
-      help: "correct the file or spec.criConfig, or delete the file to start from containerd's defaults",
-    });
-  }
+  const release = await ports.containerd?.version(signal);
+  return inFile(path, () => patchConfigToml(typeof content === 'string' ? content : new TextDecoder().decode(content), settings, release));
 }
 
 /** Removes old mirrors and adds those that need a probe. It runs after the kubelet's start, since a mirror may be a pod on this node. */

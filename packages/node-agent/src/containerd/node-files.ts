@@ -1,0 +1,32 @@
+import { posix } from 'node:path';
+import type { File } from '@gardener-inplace/api';
+import { readText } from '../journal/files.js';
+import type { Ports } from '../ports.js';
+import type { ConfigFiles } from './in-effect.js';
+
+/**
+ * The node's files as they will be once `written` are written and `removed` are removed.
+ *
+ * @param known paths of files that may be on the disk
+ */
+export function filesAfter(
+  ports: Ports,
+  known: readonly string[],
+  written: readonly File[] = [],
+  removed: readonly string[] = [],
+): ConfigFiles {
+  return {
+    read: async (path) => {
+      const file = written.find((each) => each.path === path);
+      return removed.includes(path) ? undefined : ((file && (await textOf(file, ports))) ?? readText(ports.files, path));
+    },
+    list: async (directory) => known.filter((path) => posix.dirname(path) === directory).map((path) => posix.basename(path)),
+  };
+}
+
+/** Undefined for a file from an image, or from a Secret that is missing. The step that writes it reports the latter. */
+async function textOf({ content: { inline, secretRef } }: File, { api }: Ports): Promise<string | undefined> {
+  if (inline !== undefined && inline.encoding !== 'b64') return inline.data;
+  const data = inline?.data ?? (secretRef && (await api.getSecret(secretRef.name))?.data?.[secretRef.dataKey]);
+  return data && Buffer.from(data, 'base64').toString();
+}

@@ -1,0 +1,129 @@
+import { describe, expect, it } from '@jest/globals';
+import { marks, type OperatingSystemConfig } from '@gardener-inplace/api';
+import { problemOf } from '../../src/problems/problem.js';
+import { annotationsOf, checksumOf, textFile } from '../fixture.js';
+import { apply, newNode, settle, textOf, withContainerd, withPorts } from '../shoot/shoot-node.js';
+
+const toml = '/etc/containerd/config.toml';
+const dropIn = '/etc/containerd/conf.d/a.toml';
+const cri = 'plugins."io.containerd.grpc.v1.cri"';
+const images = 'plugins."io.containerd.cri.v1.images"';
+const unrelated = `[${cri}]\nenable_selinux = true`;
+const complete = `[${cri}]
+  sandbox_image = "pause:1"
+  containerd.runtimes.runc = { runtime_type = "io.containerd.runc.v2", options.SystemdCgroup = true }`;
+
+const withDropIn = (text: string): OperatingSystemConfig => withContainerd({}, { files: [textFile(dropIn, text)] });
+
+function nodeWith(release: string, osc: OperatingSystemConfig, files: Readonly<Record<string, string>>) {
+  const reported: string[] = [];
+  const report = (source: string, error: unknown): void => {
+    const problem = problemOf(error, source);
+    reported.push(`${problem?.code} ${problem?.place}: ${problem?.detail}`);
+  };
+  const containerd = { version: async () => release, defaultConfig: async () => 'version = 2' };
+  const memory = withPorts(newNode(osc, { files }), { containerd, problems: { report, clear: () => undefined } });
+  const isApplied = (config = osc): boolean => annotationsOf(memory)[marks.appliedChecksum] === checksumOf(config);
+  return { memory, reported, isApplied };
+}
+
+async function expectRefusal(release: string, osc: OperatingSystemConfig, text: string, problem: string): Promise<void> {
+  const { memory, reported, isApplied } = nodeWith(release, osc, { [toml]: text });
+  expect([await settle(memory), textOf(memory, toml), isApplied()]).toEqual([[], text, false]);
+  expect(reported).toEqual([expect.stringContaining(`CONTAINERD_CONFIG_INVALID ${problem}`)]);
+}
+
+it.each([
+  ['1.6.20', 'version = 3', `${toml}: version 3 needs containerd 2.0`],
+  ['2.2.0', 'version = 4', `${toml}: version 4 needs containerd 2.3`],
+  ['1.6.20', '[plugins.unheard-of]', `${toml}: the plugin unheard-of needs its full name`],
+  ['2.2.0', `version = 2\n${cri}.containerd.default_runtime_name = "x"`, `${toml}: the default runtime "x" has no table`],
+  ['2.2.0', 'imports = ["missing.toml"]', '/etc/containerd/missing.toml: the file does not exist'],
+])('containerd %s would start no pod with %j, so the file stays and the Node says why', async (release, text, problem) => {
+  await expectRefusal(release, withContainerd(), text, problem);
+});
+
+describe('an import', () => {
+  it.each([
+    ['1.7.0', 2, unrelated, 'plugins.io.containerd.grpc.v1.cri.sandbox_image would not have the value'],
+    ['unknown', 2, unrelated, 'plugins.'],
+    ['1.7.0', 2, complete.replace('runtime_type', 'x'), 'plugins.io.containerd.grpc.v1.cri.containerd.runtimes.runc.runtime_type'],
+    ['1.7.0', 2, 'version = 1', 'version must be 2'],
+    ['1.7.0', 2, 'version = 3', 'version 3 needs'],
+    ['1.7.0', 2, '[plugins.cri]', 'the plugin cri needs'],
+    ['1.7.0', 2, '[torn', 'invalid TOML'],
+    ['2.2.0', 3, 'disabled_plugins = ["cri"]', 'disabled_plugins'],
+    ['2.2.0', 2, 'version = 3', 'plugins.'],
+    ['2.2.0', 3, `version = 2\n${cri}.sandbox_image = "other"`, 'plugins.'],
+    ['2.3.0', 2, `version = 3\n${images}.pinned_images.sandbox = "other"`, 'plugins.'],
+    ['2.2.0', 3, `version = 3\n${images}.registry.mirrors.a = {}`, 'plugins.io.containerd.cri.v1.images.registry.config_path'],
+  ])('that defeats the settings under containerd %s, version %i, is reported: %j', async (release, version, text, detail) => {
+    await expectRefusal(release, withDropIn(text), `version = ${version}`, `${dropIn}: ${detail}`);
+  });
+
+  it.each([
+    ['1.7.0', 2, complete],
+    ['1.7.0', 2, 'version = 2\nimports = ["../config.toml"]\n[plugins."io.containerd.internal.v1.opt"]'],
+    ['2.2.0', 2, `version = 2\n${unrelated}`],
+    ['2.2.0', 3, `version = 2\n${unrelated}`],
+    ['2.3.0', 2, 'version = 3'],
+    ['unknown', 3, unrelated],
+  ])('that leaves them in effect under containerd %s, version %i, is accepted: %j', async (release, version, text) => {
+    const { memory, isApplied } = nodeWith(release, withDropIn(text), { [toml]: `version = ${version}` });
+    await settle(memory);
+    expect(isApplied()).toBe(true);
+  });
+
+  it('may be put right by a later one', async () => {
+    const files = [textFile('/etc/containerd/conf.d/b.toml', complete), textFile(dropIn, unrelated), textFile(`${dropIn}.old`, '[')];
+    const { memory, isApplied } = nodeWith('1.7.0', withContainerd({}, { files }), {});
+    await settle(memory);
+    expect(isApplied()).toBe(true);
+  });
+
+  it.each([
+    ['corrects', withDropIn(`${complete}\n`)],
+    ['removes', withContainerd()],
+  ])('that is at fault gives way to a config that %s it, with a restart', async (_, next) => {
+    const { memory, isApplied } = nodeWith('1.7.0', withDropIn(complete), {});
+    await settle(memory);
+    await memory.ports.files.write(dropIn, unrelated, 0o600);
+    const atRestart: (string | undefined)[] = [];
+    const services = { ...memory.ports.services, restart: async () => void atRestart.push(textOf(memory, dropIn)) };
+    await apply(withPorts(memory, { services }), next);
+    expect([atRestart, isApplied(next)]).toEqual([[textOf(memory, dropIn)], true]);
+  });
+});
+
+describe("a config.toml among the config's files", () => {
+  const withOwn = (text: string): OperatingSystemConfig => withContainerd({}, { files: [textFile(toml, text)] });
+
+  it('replaces one that cannot be read, is completed, and restarts containerd when it changes', async () => {
+    const { memory } = nodeWith('1.6.20', withOwn('disabled_plugins = ["cri"]'), { [toml]: '[torn' });
+    await settle(memory);
+    expect(textOf(memory, toml)).toMatch(/disabled_plugins = \[\].*runtime_type/s);
+    expect(await apply(memory, withOwn('oom_score = 1'))).toEqual(['containerd.service']);
+  });
+
+  it.each([
+    [withOwn('version = 3'), 'version 3 needs'],
+    [withContainerd({}, { files: [{ path: toml, content: { imageRef: { image: 'a', filePathInImage: '/a' } } }] }), "the pool's settings"],
+  ])('does not replace a working one if it would not work', async (osc, detail) => {
+    await expectRefusal('1.6.20', osc, 'version = 2', `${toml}: ${detail}`);
+  });
+});
+
+it.each([
+  ['/usr/lib/cni', `version = 2\n${cri}.cni.bin_dir = "/usr/lib/cni"`],
+  ['/usr/lib/cni', `version = 2\n${cri}.cni.bin_dir = "/opt/cni/bin"`],
+  ['/own', 'plugins.cri.cni.bin_dir = "/own"'],
+  ['/own', 'version = 3\nplugins."io.containerd.cri.v1.runtime".cni.bin_dirs = ["/own"]'],
+])('the CNI plugins in %s stay in reach of %j, and installed ones are kept', async (folder, text) => {
+  const files = { [toml]: text, [`${folder}/bridge`]: '', [`${folder}/loopback`]: '', '/opt/cni/bin/loopback': 'installed' };
+  const { memory } = nodeWith('2.2.0', withContainerd(), files);
+  await settle(memory);
+  expect([...memory.files].filter(([path]) => path.startsWith('/opt/cni/bin/'))).toEqual([
+    ['/opt/cni/bin/loopback', { content: 'installed', mode: 0o600 }],
+    ['/opt/cni/bin/bridge', { content: `#!/bin/sh\nexec '${folder}/bridge' "$@"\n`, mode: 0o755 }],
+  ]);
+});
