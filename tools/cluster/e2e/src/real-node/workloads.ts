@@ -5,10 +5,16 @@ import { imageRegistry } from './machines/registry.js';
 const namespace = 'default';
 
 /** Pods use the network of their node, since their own leads nowhere. */
+const podSpec = (container: object) => ({
+  hostNetwork: true,
+  automountServiceAccountToken: false,
+  terminationGracePeriodSeconds: 2,
+  containers: [{ name: 'main', image: `${imageRegistry}/busybox:1`, ...container }],
+});
+
 function workload(name: string, container: object, more: object = {}): KubeObject {
   const labels = { app: name };
-  const containers = [{ name: 'main', image: `${imageRegistry}/busybox:1`, ...container }];
-  const spec = { hostNetwork: true, automountServiceAccountToken: false, terminationGracePeriodSeconds: 2, containers };
+  const spec = podSpec(container);
   return {
     metadata: { name, namespace },
     spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec }, ...more },
@@ -25,6 +31,12 @@ export async function createDeployment(client: KubeClient, name: string, replica
 /** @param container fields of its only container */
 export async function createDaemonSet(client: KubeClient, name: string, container: object = {}): Promise<void> {
   await client.create(resources.daemonSets, workload(name, container));
+}
+
+/** A single pod in the pod network, so that its start also takes the CNI plugins. */
+export async function createPod(client: KubeClient, name: string): Promise<void> {
+  const metadata = { name, namespace, labels: { app: name } };
+  await client.create(resources.pods, { metadata, spec: { ...podSpec({}), hostNetwork: false } } as KubeObject);
 }
 
 /** Names of a workload's pods that are ready and not being deleted. */

@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
 import { chmod, mkdir, readdir, rm, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { imageRegistry } from '../machines/registry.js';
 import { cached } from './cache.js';
 import { run } from './run.js';
 
@@ -9,20 +8,7 @@ import { run } from './run.js';
 const release = 'bookworm';
 const packages = ['systemd-sysv', 'dbus', 'containerd', 'runc', 'containernetworking-plugins', 'iproute2', 'busybox-static'];
 
-const containerd = `version = 2
-[plugins."io.containerd.grpc.v1.cri"]
-  sandbox_image = "${imageRegistry}/busybox:1"
-  # A container of CI may not lower the score of its processes.
-  restrict_oom_score_adj = true
-  [plugins."io.containerd.grpc.v1.cri".cni]
-    bin_dir = "/usr/lib/cni"
-  [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc]
-    runtime_type = "io.containerd.runc.v2"
-    [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]
-      SystemdCgroup = true
-`;
-
-/** Nodes are ready only with a network for pods; only the suite `image` uses it. */
+/** Nodes are ready only with a network for pods; most pods do not use it. */
 const network = {
   cniVersion: '1.0.0',
   name: 'pods',
@@ -47,7 +33,6 @@ WantedBy=multi-user.target
 
 const files: Readonly<Record<string, string>> = {
   'etc/machine-id': '',
-  'etc/containerd/config.toml': containerd,
   'etc/cni/net.d/10-pods.conflist': JSON.stringify(network),
   'etc/systemd/system.conf.d/stop.conf': '[Manager]\nDefaultTimeoutStopSec=3s\n',
   'etc/systemd/system/prepare.service': prepare,

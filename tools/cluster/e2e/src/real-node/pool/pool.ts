@@ -1,4 +1,5 @@
 import {
+  type ContainerdConfig,
   type File,
   type MachineDeployment,
   marks,
@@ -30,7 +31,8 @@ export interface PoolState {
   readonly authorities: string;
   readonly files?: readonly File[];
   readonly units?: readonly Unit[];
-  readonly criConfig?: OperatingSystemConfig['spec']['criConfig'];
+  /** Settings of containerd beside those that every node of this suite needs. */
+  readonly containerd?: Partial<ContainerdConfig>;
 }
 
 /** Nodes share a network and a small machine: on loopback, without firewall rules, and without evictions for a full disk. */
@@ -50,6 +52,13 @@ const kubeletConfig = (settings: PoolState['kubeletSettings']): object => ({
   rotateCertificates: true,
   kubeReserved: { memory: '100Mi', cpu: '100m' },
   evictionHard: { 'memory.available': '50Mi' },
+  ...settings,
+});
+
+/** A container of CI may not lower the score of its processes. */
+const containerdConfig = ({ plugins = [], ...settings }: Partial<ContainerdConfig> = {}): ContainerdConfig => ({
+  sandboxImage: `${imageRegistry}/busybox:1`,
+  plugins: [{ path: ['io.containerd.grpc.v1.cri'], values: { restrict_oom_score_adj: true } }, ...plugins],
   ...settings,
 });
 
@@ -95,7 +104,7 @@ export function secretOf(state: PoolState): Secret {
       kubeletImage: `${imageRegistry}/kubelet:${state.kubelet}`,
       files: [inlineFile(onNode.clusterCA, state.authorities), ...(state.files ?? [])],
       units: state.units,
-      criConfig: state.criConfig,
+      criConfig: { name: 'containerd', cgroupDriver: 'systemd', containerd: containerdConfig(state.containerd) },
     }),
   );
   return nodeAgentSecretOf({ ...built, status: extended(built, state) });

@@ -60,7 +60,7 @@ export const containerd: Scene = async (stage) => {
   for (const name of ['sandbox:1', 'app:1']) registry.tag('busybox:1', name);
   const registries = [{ upstream: 'mirrored.test', hosts: [{ url: `http://${imageRegistry}` }], readinessProbe: true }];
   const plugins = [{ path: ['io.containerd.grpc.v1.cri'], values: { max_container_log_line_size: 4 } }];
-  await stage.configure({ criConfig: { name: 'containerd', cgroupDriver: 'systemd', containerd: { sandboxImage, registries, plugins } } });
+  await stage.configure({ containerd: { sandboxImage, registries, plugins } });
   await settles(stage, 'a config with a mirror, a sandbox image and a plugin setting is applied');
   await createDaemonSet(client, 'mirrored', { image: 'mirrored.test/app:1', command: ['sh', '-c', 'echo abcdefgh; sleep 3600'] });
   await stage.eventually('a pod from the mirror runs in the new sandbox, and its log lines are split as configured', async () => {

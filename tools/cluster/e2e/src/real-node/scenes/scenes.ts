@@ -6,6 +6,7 @@ import { executable, takeover } from './installation.js';
 import { kill, powerCut } from './interruptions.js';
 import { failingUnit, fullDisk, missingImage, missingRight, readOnlyDisk, refusedWatch, tornJournal } from './problems.js';
 import { cutRotation, rotation } from './rotation.js';
+import { stockFiles } from './stock-files.js';
 import { endedCommand, reservedCpus, resetEtc, update } from './updates.js';
 
 /**
@@ -17,7 +18,7 @@ const clusters: readonly { readonly name: string; readonly nodes: number; readon
   {
     name: 'power',
     nodes: 1,
-    scenes: { 'broken-kubelet': brokenKubelet, 'power-cut': powerCut, 'cut-rotation': cutRotation },
+    scenes: { 'stock-files': stockFiles, 'broken-kubelet': brokenKubelet, 'power-cut': powerCut, 'cut-rotation': cutRotation },
   },
   {
     name: 'reboots',

@@ -58,7 +58,7 @@ export const resetEtc: Scene = async (stage) => {
   await stage.update({
     os: nextVersion(stage.state().os),
     files: [inlineFile('/etc/from-config', 'kept')],
-    criConfig: { name: 'containerd', cgroupDriver: 'systemd', containerd: { sandboxImage: `${imageRegistry}/busybox:1`, registries } },
+    containerd: { registries },
   });
   await settles(stage, 'after /etc is reset, the agent starts by itself and finishes the update');
   stage.check("the config's files and mirrors are back, and other files are gone", [
