@@ -6,13 +6,13 @@ import { promisify } from 'node:util';
 
 export const run = promisify(execFile);
 
-/** The Node inside the executable. Raise it with each security release of Node. */
-export const nodeVersion = '24.23.0';
+/** The Node inside the executable. `pnpm agent-node` reports a newer one; see docs/maintainers/upkeep.md. */
+export const nodeVersion = '24.24.0';
 
 /** SHA-256 of `bin/node`. */
 const checksums: Readonly<Record<string, string>> = {
-  'linux-x64': '20cde0b1c49e2e26eb1807a4db216f18b015dd4c94e7a04fcab6b1bbaed35ec7',
-  'linux-arm64': 'ebaf02f4cae1bc12b64920702fb2eb6691d96345438f4732505d6c0105c52580',
+  'linux-x64': '33a44002e9325102d5c6b62ded489d780fa5de598991538bc3c83187718ce48f',
+  'linux-arm64': 'b8f5804352b9aa4f85b08680b5f0f9d98b3fa1f8962ba6666b81bc9d4e1bc04d',
 };
 
 export const platform = `${process.platform}-${process.arch}`;
