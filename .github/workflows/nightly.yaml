@@ -22,3 +22,19 @@ jobs:
     uses: ./.github/workflows/verify.yaml
     with:
       suite: ${{ matrix.suite }}
+
+  # Fails if there is a newer Node than the one in the agent's executable. See docs/maintainers/upkeep.md.
+  agent-node:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 20
+          package-manager-cache: false
+      - run: npm run agent-node -- --check

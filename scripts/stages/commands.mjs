@@ -60,6 +60,7 @@ export const commands = {
     launch('docs', 'tools/checks/docs/dist/main.js', args),
   'node-matrix': script('node-matrix', 'scripts/node-matrix.mjs'),
   'release:rehearse': rehearse,
+  'agent-node': upkeep('agent-node'),
   kubernetes: upkeep('kubernetes'),
   gardener: upkeep('gardener'),
   support: upkeep('support'),

@@ -1,4 +1,5 @@
 import { parseArgs } from 'node:util';
+import { checkAgentNode, raiseAgentNode } from './agent-node.js';
 import { addGardener } from './gardener.js';
 import { addKubernetes } from './kubernetes.js';
 import { type Report, restore } from './repository.js';
@@ -9,6 +10,7 @@ const usage = `Usage:
   pnpm gardener VERSION     move to a newer Gardener release (1.156 or 1.156.1); needs Go
   pnpm support [--node 26.1.0] [--oldest-node 22.12] [--oldest-typescript 5.4]
                             change these versions and rewrite the support table
+  pnpm agent-node [--check] move the agent's executable to the newest Node of its major, or only report one
 
 See docs/maintainers/upkeep.md.`;
 
@@ -16,6 +18,7 @@ function perform(command: string | undefined, args: string[]): Report {
   const string = { type: 'string' } as const;
   if (command === 'support')
     return changeSupport(parseArgs({ args, options: { node: string, 'oldest-node': string, 'oldest-typescript': string } }).values);
+  if (command === 'agent-node' && args.length === 0) return raiseAgentNode();
   const [version, ...rest] = args;
   if (version !== undefined && rest.length === 0) {
     if (command === 'kubernetes') return addKubernetes(version);
@@ -26,12 +29,14 @@ function perform(command: string | undefined, args: string[]): Report {
 
 const bullets = (items: readonly string[]): string => items.map((item) => `- ${item.replaceAll('\n', '\n  ')}`).join('\n');
 
+function reportCheck(problems: readonly string[], subject: string): number {
+  console.log(problems.join('\n') || `${subject} is up to date.`);
+  return problems.length === 0 ? 0 : 1;
+}
+
 function main([command, ...args]: string[]): number {
-  if (command === '--check') {
-    const problems = checkSupport(readSupport());
-    console.log(problems.join('\n') || 'The support table is up to date.');
-    return problems.length === 0 ? 0 : 1;
-  }
+  if (command === '--check') return reportCheck(checkSupport(readSupport()), 'The support table');
+  if (command === 'agent-node' && args.join() === '--check') return reportCheck(checkAgentNode(), "The Node of the agent's executable");
   if (args.includes('--help')) {
     console.log(usage);
     return 0;
