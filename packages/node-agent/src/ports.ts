@@ -15,6 +15,8 @@ export interface FileSystem {
   removeEmptyDirectory(path: string): Promise<void>;
   /** Creates a directory and its parents with mode 0755. Succeeds if it exists. */
   makeDirectory?(path: string): Promise<void>;
+  /** The names in a directory; none if it does not exist. Without this method, only the config's own files are found by name. */
+  list?(directory: string): Promise<readonly string[]>;
   /** Without this method the file is read to find out. */
   exists?(path: string): Promise<boolean>;
   /** Where the path leads once links among its directories are resolved. Two paths of one file give the same result. */

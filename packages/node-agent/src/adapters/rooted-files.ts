@@ -1,5 +1,5 @@
 import { constants } from 'node:fs';
-import { type FileHandle, mkdir, open, readFile, rename, rm, rmdir, stat } from 'node:fs/promises';
+import { type FileHandle, mkdir, open, readdir, readFile, rename, rm, rmdir, stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { FileSystem } from '../ports.js';
 import { belowRoot } from './below-root.js';
@@ -35,6 +35,7 @@ export const createRootedFiles = (root: string): FileSystem => {
     read: async (path) => readFile(await settle(await belowRoot(root, path, 'followed'))).catch(unlessCode('ENOENT', 'ENOTDIR')),
     exists: async (path) => (await modeOf(path)) !== undefined,
     modeOf,
+    list: async (path) => (await readdir(await belowRoot(root, path, 'followed')).catch(unlessCode('ENOENT', 'ENOTDIR'))) ?? [],
     locate: (path) => belowRoot(root, path, 'itself'),
     makeDirectory: async (path) => makeDirectory(await settle(await belowRoot(root, path, 'followed'))),
     write: async (path, content, mode) => replaceFile(await placeOf(path), mode, (file) => file.writeFile(content)),

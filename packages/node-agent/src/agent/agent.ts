@@ -14,6 +14,7 @@ export interface AgentMemory {
   schedule?: Schedule;
   /** The step under way, and when it began in monotonic milliseconds. Following a slow unit does not begin it again. */
   step?: { readonly key: string; readonly since: number } | undefined;
+  hasCheckedContainerd?: boolean;
   /** When the journal was first found damaged, in monotonic milliseconds. */
   damagedSince?: number | undefined;
 }

@@ -7,6 +7,7 @@ import { criPlugin, runtimePlugin } from './versions.js';
 /** Also searched if the file no longer names it, because an earlier agent has replaced it there. */
 const debianFolder = '/usr/lib/cni';
 
+/** For ports that cannot list a directory. */
 const standardPlugins = ['bandwidth', 'bridge', 'firewall', 'host-local', 'ipvlan', 'loopback', 'macvlan', 'portmap', 'ptp', 'tuning'];
 
 /**
@@ -20,7 +21,7 @@ export async function forwardCniPlugins(config: Table, files: FileSystem): Promi
   });
   for (const folder of new Set([...named, debianFolder])) {
     if (typeof folder !== 'string' || !folder.startsWith('/') || folder === containerdPaths.cniPlugins) continue;
-    for (const name of standardPlugins) {
+    for (const name of (await files.list?.(folder)) ?? standardPlugins) {
       const [from, to] = [`${containerdPaths.cniPlugins}/${name}`, `${folder}/${name}`];
       if (!(await exists(files, to)) || (await exists(files, from))) continue;
       await files.write(from, `#!/bin/sh\nexec '${to.replaceAll("'", "'\\''")}' "$@"\n`, 0o755);

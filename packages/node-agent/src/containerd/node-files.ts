@@ -20,7 +20,10 @@ export function filesAfter(
       const file = written.find((each) => each.path === path);
       return removed.includes(path) ? undefined : ((file && (await textOf(file, ports))) ?? readText(ports.files, path));
     },
-    list: async (directory) => known.filter((path) => posix.dirname(path) === directory).map((path) => posix.basename(path)),
+    list: async (directory) => [
+      ...((await ports.files.list?.(directory)) ?? []),
+      ...known.filter((path) => posix.dirname(path) === directory).map((path) => posix.basename(path)),
+    ],
   };
 }
 

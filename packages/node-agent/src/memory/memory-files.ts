@@ -13,6 +13,11 @@ export function createMemoryFiles(initial: Readonly<Record<string, string>>, eff
       const file = files.get(path);
       return file === undefined ? undefined : new TextEncoder().encode(file.content);
     },
+    list: async (directory) =>
+      [...files.keys()]
+        .filter((path) => path.startsWith(`${directory}/`))
+        .map((path) => path.slice(directory.length + 1))
+        .filter((name) => !name.includes('/')),
     write: async (path, content, mode) => {
       effect(`write ${path}`);
       files.set(path, { content: typeof content === 'string' ? content : new TextDecoder().decode(content), mode });

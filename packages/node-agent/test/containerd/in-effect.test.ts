@@ -74,6 +74,12 @@ describe('an import', () => {
     expect(isApplied()).toBe(true);
   });
 
+  it('is also found if the config does not have it', async () => {
+    const { memory, reported } = nodeWith('1.7.0', withContainerd(), { [dropIn]: unrelated });
+    await settle(memory);
+    expect(reported).toEqual([expect.stringContaining(`CONTAINERD_CONFIG_INVALID ${dropIn}`)]);
+  });
+
   it('may be put right by a later one', async () => {
     const files = [textFile('/etc/containerd/conf.d/b.toml', complete), textFile(dropIn, unrelated), textFile(`${dropIn}.old`, '[')];
     const { memory, isApplied } = nodeWith('1.7.0', withContainerd({}, { files }), {});
@@ -92,6 +98,28 @@ describe('an import', () => {
     const services = { ...memory.ports.services, restart: async () => void atRestart.push(textOf(memory, dropIn)) };
     await apply(withPorts(memory, { services }), next);
     expect([atRestart, isApplied(next)]).toEqual([[textOf(memory, dropIn)], true]);
+  });
+});
+
+describe('an agent that starts on a node whose config is applied', () => {
+  it.each([
+    ['repairs a runc without a type', (text: string) => text.replace(/^runtime_type.*$/m, ''), ['containerd.service'], 0],
+    ['repairs a file without a version', (text: string) => text.replace('version = 2', ''), ['containerd.service'], 0],
+    ['reports a file that it cannot repair', (text: string) => text.replace('version = 2', 'version = 3'), [], 1],
+    ['leaves a working file alone', (text: string) => text.replace(/^bin_dir.*$/m, '# by hand'), [], 0],
+  ])('%s', async (_, damage, restarts, problems) => {
+    const { memory, reported } = nodeWith('1.6.20', withContainerd(), {});
+    await settle(memory);
+    await memory.ports.files.write(toml, damage(textOf(memory, toml) ?? ''), 0o644);
+    expect([await settle(memory), reported.length]).toEqual([restarts, problems]);
+    expect(await settle(memory)).toEqual([]);
+  });
+
+  it("brings Debian's CNI plugins back in reach", async () => {
+    const { memory } = nodeWith('1.6.20', withContainerd(), {});
+    await settle(memory);
+    await memory.ports.files.write('/usr/lib/cni/vlan', '', 0o755);
+    expect([await settle(memory), textOf(memory, '/opt/cni/bin/vlan')]).toEqual([[], expect.stringContaining('/usr/lib/cni/vlan')]);
   });
 });
 

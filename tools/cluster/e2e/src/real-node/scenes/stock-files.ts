@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { unless } from '../../simulation/eventually.js';
 import { imageRegistry } from '../machines/registry.js';
+import { agentUnit } from '../pool/operating-system.js';
 import { changeFile, same, type Scene, type Stage } from '../stage.js';
 import { createPod, readyPods } from '../workloads.js';
 import { nodeReports } from './problems.js';
@@ -34,12 +35,15 @@ export const stockFiles: Scene = async (stage) => {
     await arrives(`a config is applied to ${name}`);
     await runsPods(stage, name);
   }
+  await stage.machine.run('sed', '-i', '/^runtime_type/d', path);
+  await stage.machine.run('systemctl', 'restart', 'containerd', agentUnit);
+  await runsPods(stage, 'the file that an earlier agent left');
   for (const [place, text, subject] of [
     [path, 'version = 3\n', 'needs containerd 2.0'],
     [path, `version = 2\n[${cri}.containerd]\ndefault_runtime_name = "absent"\n`, 'absent'],
-    ['/etc/containerd/extra.toml', `[${cri}]\nenable_selinux = false\n`, 'replaces all CRI settings'],
+    ['/etc/containerd/extra/a.toml', `[${cri}]\nenable_selinux = false\n`, 'replaces all CRI settings'],
   ] as const) {
-    await drive.write(path, 'version = 2\nimports = ["extra.toml"]\n');
+    await drive.write(path, 'version = 2\nimports = ["/etc/containerd/extra/*.toml"]\n');
     await drive.write(place, text);
     const arrives = await changeFile(stage);
     await nodeReports(stage, 'CONTAINERD_CONFIG_INVALID', subject);
