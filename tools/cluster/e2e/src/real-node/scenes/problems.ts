@@ -4,6 +4,7 @@ import { unless } from '../../simulation/eventually.js';
 import { imageRegistry } from '../machines/registry.js';
 import { onNode } from '../pool/disk.js';
 import { agentUnit } from '../pool/operating-system.js';
+import { inlineFile } from '../pool/pool.js';
 import { changeFile, conditionOf, getNode, same, type Scene, settles, type Stage } from '../stage.js';
 
 type Problem = Readonly<Record<'code' | 'place' | 'detail' | 'help', string>>;
@@ -44,6 +45,27 @@ WantedBy=multi-user.target
   await unitsReady(stage, 'False');
   await machine.run('systemctl', 'restart', name);
   await unitsReady(stage, 'True');
+};
+
+/** A oneshot unit that works until the scene lets it finish, while the agent is killed. Another unit is queued behind it. */
+export const slowUnit: Scene = async (stage) => {
+  const { machine } = stage;
+  const service = (name: string, lines: string) => ({ name, content: `${lines}\n[Install]\nWantedBy=multi-user.target\n`, enable: true });
+  const build = "/bin/sh -c 'echo start >> /var/lib/driver.log; until test -e /var/lib/driver.built; do sleep 1; done'";
+  const units = [
+    service('driver.service', `[Service]\nType=oneshot\nExecStart=${build}`),
+    service('gpu-plugin.service', '[Unit]\nAfter=driver.service\n[Service]\nExecStart=/bin/sleep infinity'),
+  ];
+  await stage.configure({ units });
+  await nodeReports(stage, 'UNIT_STARTING', 'driver.service');
+  await machine.run('systemctl', 'kill', '--signal=KILL', agentUnit);
+  await machine.run('systemctl', 'restart', agentUnit);
+  await stage.configure({ files: [inlineFile('/etc/meanwhile', 'written')] });
+  await stage.until('a newer config arrives meanwhile', async () => (await machine.drive.read('/etc/meanwhile')) === 'written');
+  await nodeReports(stage, 'UNIT_STARTING', 'driver.service');
+  await machine.drive.write('/var/lib/driver.built', '');
+  await settles(stage, 'once the unit has finished, the config is applied and the notice is gone');
+  stage.check('the unit was started once', same('its log', await machine.drive.read('/var/lib/driver.log'), 'start\n'));
 };
 
 export const missingImage: Scene = async (stage) => {

@@ -4,7 +4,7 @@ import { containerd, hung, idle } from './duties.js';
 import { brokenKubelet, crashLoop, fallback } from './failures.js';
 import { executable, takeover } from './installation.js';
 import { kill, powerCut } from './interruptions.js';
-import { failingUnit, fullDisk, missingImage, missingRight, readOnlyDisk, refusedWatch, tornJournal } from './problems.js';
+import { failingUnit, fullDisk, missingImage, missingRight, readOnlyDisk, refusedWatch, slowUnit, tornJournal } from './problems.js';
 import { cutRotation, rotation } from './rotation.js';
 import { stockFiles } from './stock-files.js';
 import { endedCommand, reservedCpus, resetEtc, update } from './updates.js';
@@ -39,6 +39,7 @@ const clusters: readonly { readonly name: string; readonly nodes: number; readon
       idle,
       containerd,
       'failing-unit': failingUnit,
+      'slow-unit': slowUnit,
       'missing-image': missingImage,
       'full-disk': fullDisk,
       'read-only-disk': readOnlyDisk,
