@@ -14,7 +14,9 @@ export interface AgentMemory {
   schedule?: Schedule;
   /** The step under way, and when it began in monotonic milliseconds. Following a slow unit does not begin it again. */
   step?: { readonly key: string; readonly since: number } | undefined;
-  hasCheckedContainerd?: boolean;
+  /** The applied checksum for which containerd's files were last found right. */
+  containerdCheckedFor?: string | undefined;
+  hasRepairedContainerd?: boolean;
   /** When the journal was first found damaged, in monotonic milliseconds. */
   damagedSince?: number | undefined;
 }

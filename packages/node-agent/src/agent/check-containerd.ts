@@ -1,26 +1,58 @@
 import { forwardCniPlugins } from '../containerd/cni-plugins.js';
-import { isInEffect } from '../containerd/in-effect.js';
-import { filesAfter } from '../containerd/node-files.js';
+import { patchConfigToml } from '../containerd/config-toml.js';
+import { findFault, inFile } from '../containerd/in-effect.js';
+import { filesAfter, withConfigToml } from '../containerd/node-files.js';
 import { containerdPaths, containerdSettingsOf } from '../containerd/settings.js';
-import { exists } from '../journal/files.js';
+import { readText } from '../journal/files.js';
 import { writeJournal } from '../journal/journal-file.js';
+import type { Journal } from '../journal/journal.js';
+import { readApplied, usable } from '../journal/last-applied.js';
 import { emptyPlan } from '../plan/plan.js';
 import type { Agent } from './agent.js';
-import { isBadConfig, type Observation } from './observe.js';
+
+const source = 'containerd';
+
+/** Where Debian keeps its CNI plugins. An earlier agent removed it from config.toml, so nothing shows whether it is needed. */
+const debianCniFolder = '/usr/lib/cni';
 
 /**
- * An earlier agent may have recorded a config as applied although containerd starts no pod with it. So each process checks once, and
- * if need be has the config applied again, which repairs config.toml or reports why it cannot. Returns whether it did so.
+ * Compares containerd's files with the applied config: once per process and config, and for as long as they are at fault. An import may
+ * override a setting, or an earlier agent may have left a file with which no pod starts. The Node shows the fault, and nothing waits for it.
+ *
+ * @param mayRepair whether the config may be applied again without a drain
+ * @returns whether the journal now asks for that
  */
-export async function reopensForContainerd({ journal, config, isOtherOs }: Observation, agent: Agent): Promise<boolean> {
-  const { ports, settings, signal, memory = {} } = agent;
-  const wanted = config === undefined || isBadConfig(config) ? undefined : containerdSettingsOf(config);
-  // On another system, applying the config again would be an update.
-  if (memory.hasCheckedContainerd === true || wanted === undefined || isOtherOs === true) return false;
-  if (settings.unmanagedFiles?.includes(containerdPaths.config) || !(await exists(ports.files, containerdPaths.config))) return false;
-  await forwardCniPlugins({}, ports.files);
-  const isBroken = !(await isInEffect(filesAfter(ports, []), wanted, await ports.containerd?.version(signal)));
-  if (isBroken) await writeJournal(ports.files, { ...journal, leftovers: emptyPlan });
-  memory.hasCheckedContainerd = true;
-  return isBroken;
+export async function checkContainerd(journal: Journal, mayRepair: boolean, agent: Agent): Promise<boolean> {
+  const { ports, signal, memory = {} } = agent;
+  // While a config is half applied, the files belong to neither.
+  if (journal.leftovers !== undefined || memory.containerdCheckedFor === journal.applied) return false;
+  try {
+    if (await needsRepair(mayRepair && memory.hasRepairedContainerd !== true, agent)) {
+      await writeJournal(ports.files, { ...journal, leftovers: emptyPlan });
+      memory.hasRepairedContainerd = true;
+      return true;
+    }
+    memory.containerdCheckedFor = journal.applied;
+    ports.problems?.clear(source);
+  } catch (error) {
+    signal.throwIfAborted();
+    ports.problems?.report(source, error);
+  }
+  return false;
+}
+
+/** @throws ProblemError for a fault that is not going to be repaired */
+async function needsRepair(mayRepair: boolean, { ports, settings: { unmanagedFiles = [] }, signal }: Agent): Promise<boolean> {
+  const text = unmanagedFiles.includes(containerdPaths.config) ? undefined : await readText(ports.files, containerdPaths.config);
+  const settings = text === undefined ? undefined : containerdSettingsOf(usable(await readApplied(ports.files)));
+  if (text === undefined || settings === undefined) return false;
+  await forwardCniPlugins([debianCniFolder], ports.files, unmanagedFiles).catch(() => undefined);
+  const [files, release] = [filesAfter(ports, []), await ports.containerd?.version(signal)];
+  const fault = await findFault(files, settings, release);
+  if (fault === undefined) return false;
+  if (!fault.stopsPods || !mayRepair) throw fault.error;
+  const repaired = inFile(containerdPaths.config, () => patchConfigToml(text, settings, release));
+  const left = await findFault(withConfigToml(files, repaired), settings, release);
+  if (left?.stopsPods === true) throw left.error;
+  return true;
 }

@@ -18,7 +18,7 @@ import { slowJobs } from '../steps/unit-jobs.js';
 import { abandon, forgetUnstarted } from './abandon.js';
 import type { Agent } from './agent.js';
 import { carryOut, type RunEnd } from './carry-out.js';
-import { reopensForContainerd } from './check-containerd.js';
+import { checkContainerd } from './check-containerd.js';
 import { lookAfterBoot } from './look-after-boot.js';
 import { observe, type Observation, textToApply } from './observe.js';
 import { openJournal } from './open-journal.js';
@@ -65,7 +65,8 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
       return { then: (await reportApplied(seen, ports)) ? 'again' : 'again-soon', secretName };
     }
     case 'wait':
-      if (next.for === 'change' && (await reopensForContainerd(seen, agent))) return { then: 'again', secretName };
+      // On another system, applying the config again would be an update.
+      if (await checkContainerd(journal, next.for === 'change' && seen.isOtherOs !== true, agent)) return { then: 'again', secretName };
       if (next.for === 'change') await forgetUnstarted(journal, ports.files);
       await noteClosedGate({ ...seen, journal: await keepShared(journal, ports.files) }, ports);
       if (next.for !== 'retry') await showHeldBack(reasonOf(next), seen, ports);

@@ -32,7 +32,8 @@ export const invalidFile = (place: string, detail: string): ProblemError =>
   new ProblemError({
     code: 'CONTAINERD_CONFIG_INVALID',
     place,
-    detail,
+    // A failed update shows only the detail.
+    detail: place === containerdPaths.config ? detail : `${detail} (${place})`,
     help:
       place === containerdPaths.config
         ? "correct the file or spec.criConfig, or delete the file to start from containerd's defaults"
@@ -68,8 +69,27 @@ async function matchesOf(pattern: string, files: ConfigFiles): Promise<readonly 
     .map((name) => posix.join(dir, name));
 }
 
-/** @throws ProblemError if containerd would not start pods with these files, or would ignore one of the pool's settings */
-export async function checkInEffect(files: ConfigFiles, settings: ContainerdSettings, release: string | undefined): Promise<void> {
+/** What is wrong with containerd's files. */
+export interface Fault {
+  readonly error: ProblemError;
+  /** No pod would start. Otherwise only a setting of the pool is overridden, as by the copy that NVIDIA's toolkit imports. */
+  readonly stopsPods: boolean;
+}
+
+export async function findFault(files: ConfigFiles, settings: ContainerdSettings, release: string | undefined): Promise<Fault | undefined> {
+  // Pods do not run with another cgroup driver than the kubelet's.
+  for (const needed of [{ cgroupDriver: settings.cgroupDriver, sandboxImage: '' }, settings]) {
+    try {
+      await checkInEffect(files, needed, release);
+    } catch (error) {
+      if (!(error instanceof ProblemError)) throw error;
+      return { error, stopsPods: needed !== settings };
+    }
+  }
+  return undefined;
+}
+
+async function checkInEffect(files: ConfigFiles, settings: ContainerdSettings, release: string | undefined): Promise<void> {
   // Each import is tried on top of those before it. A later one may put right what an earlier one broke.
   let problem: ProblemError | undefined;
   let all: Table | undefined;
@@ -86,12 +106,6 @@ export async function checkInEffect(files: ConfigFiles, settings: ContainerdSett
   }
   if (problem !== undefined) throw problem;
 }
-
-export const isInEffect = (files: ConfigFiles, settings: ContainerdSettings, release: string | undefined): Promise<boolean> =>
-  checkInEffect(files, settings, release).then(
-    () => true,
-    () => false,
-  );
 
 function check(config: Table, settings: ContainerdSettings, release: string | undefined): void {
   if (versionOf(config, release) < 2) throw new Error('version must be 2 or later');

@@ -3,6 +3,7 @@ import type { File } from '@gardener-inplace/api';
 import { readText } from '../journal/files.js';
 import type { Ports } from '../ports.js';
 import type { ConfigFiles } from './in-effect.js';
+import { containerdPaths } from './settings.js';
 
 /**
  * The node's files as they will be once `written` are written and `removed` are removed.
@@ -26,6 +27,12 @@ export function filesAfter(
     ],
   };
 }
+
+/** The same files with another config.toml. */
+export const withConfigToml = (files: ConfigFiles, text: string): ConfigFiles => ({
+  ...files,
+  read: async (path) => (path === containerdPaths.config ? text : files.read(path)),
+});
 
 /** Undefined for a file from an image, or from a Secret that is missing. The step that writes it reports the latter. */
 async function textOf({ content: { inline, secretRef } }: File, { api }: Ports): Promise<string | undefined> {

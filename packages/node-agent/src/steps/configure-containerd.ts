@@ -1,9 +1,9 @@
 import type { RegistryConfig } from '@gardener-inplace/api';
 import { collectFiles } from '@gardener-inplace/worker-pool';
-import { forwardCniPlugins } from '../containerd/cni-plugins.js';
+import { cniFoldersOf, forwardCniPlugins } from '../containerd/cni-plugins.js';
 import { minimalConfig, patchConfigToml } from '../containerd/config-toml.js';
-import { checkInEffect, inFile, invalidFile, isInEffect } from '../containerd/in-effect.js';
-import { filesAfter } from '../containerd/node-files.js';
+import { findFault, inFile, invalidFile } from '../containerd/in-effect.js';
+import { filesAfter, withConfigToml } from '../containerd/node-files.js';
 import {
   containerdPaths,
   type ContainerdSettings,
@@ -60,11 +60,12 @@ async function writeConfigToml(settings: ContainerdSettings, context: StepContex
   // An interrupted write can leave an empty file.
   const base = text?.trim() ? text : ((await ports.containerd?.defaultConfig(signal)) ?? minimalConfig);
   const wanted = inFile(path, () => patchConfigToml(base, settings, release));
-  await checkInEffect({ ...coming, read: async (other) => (other === path ? wanted : coming.read(other)) }, settings, release);
-  await forwardCniPlugins(readToml(base), ports.files);
+  const fault = await findFault(withConfigToml(coming, wanted), settings, release);
+  if (fault?.stopsPods === true) throw fault.error;
+  await forwardCniPlugins(cniFoldersOf(readToml(base)), ports.files, context.settings.unmanagedFiles);
 
   const present = await readText(ports.files, path);
-  if (wanted === present && (await isInEffect(filesAfter(ports, known), settings, release))) return;
+  if (wanted === present && (await findFault(filesAfter(ports, known), settings, release))?.error.message === fault?.error.message) return;
   // Recorded first: once the files are right, nothing else shows that containerd still has to read them.
   await record({ plan: withoutUnmanaged(withContainerdRestart(run().plan, config), config, context.settings) });
   // The file may hold registry passwords.

@@ -1,7 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks, type OperatingSystemConfig } from '@gardener-inplace/api';
+import type { MemoryNode } from '../../src/index.js';
 import { problemOf } from '../../src/problems/problem.js';
-import { annotationsOf, checksumOf, textFile } from '../fixture.js';
+import { annotationsOf, checksumOf, labelsOf, makeReady, textFile } from '../fixture.js';
 import { apply, newNode, settle, textOf, withContainerd, withPorts } from '../shoot/shoot-node.js';
 
 const toml = '/etc/containerd/config.toml';
@@ -45,7 +46,7 @@ it.each([
 
 describe('an import', () => {
   it.each([
-    ['1.7.0', 2, unrelated, 'plugins.io.containerd.grpc.v1.cri.sandbox_image would not have the value'],
+    ['1.7.0', 2, unrelated, 'plugins.io.containerd.grpc.v1.cri.containerd.runtimes.runc'],
     ['unknown', 2, unrelated, 'plugins.'],
     ['1.7.0', 2, complete.replace('runtime_type', 'x'), 'plugins.io.containerd.grpc.v1.cri.containerd.runtimes.runc.runtime_type'],
     ['1.7.0', 2, 'version = 1', 'version must be 2'],
@@ -54,10 +55,8 @@ describe('an import', () => {
     ['1.7.0', 2, '[torn', 'invalid TOML'],
     ['2.2.0', 3, 'disabled_plugins = ["cri"]', 'disabled_plugins'],
     ['2.2.0', 2, 'version = 3', 'plugins.'],
-    ['2.2.0', 3, `version = 2\n${cri}.sandbox_image = "other"`, 'plugins.'],
-    ['2.3.0', 2, `version = 3\n${images}.pinned_images.sandbox = "other"`, 'plugins.'],
     ['2.2.0', 3, `version = 3\n${images}.registry.mirrors.a = {}`, 'plugins.io.containerd.cri.v1.images.registry.config_path'],
-  ])('that defeats the settings under containerd %s, version %i, is reported: %j', async (release, version, text, detail) => {
+  ])('that stops pods under containerd %s, version %i, is reported: %j', async (release, version, text, detail) => {
     await expectRefusal(release, withDropIn(text), `version = ${version}`, `${dropIn}: ${detail}`);
   });
 
@@ -73,6 +72,21 @@ describe('an import', () => {
     await settle(memory);
     expect(isApplied()).toBe(true);
   });
+
+  it.each([
+    ['1.7.0', 2, complete.replace('pause:1', 'other')],
+    ['2.2.0', 3, `version = 2\n${cri}.sandbox_image = "other"`],
+    ['2.3.0', 2, `version = 3\n${images}.pinned_images.sandbox = "other"`],
+  ])(
+    'that only overrides a setting under containerd %s, version %i, is reported and blocks nothing: %j',
+    async (release, version, text) => {
+      const { memory, reported, isApplied } = nodeWith(release, withContainerd(), { [toml]: `version = ${version}`, [dropIn]: text });
+      await settle(memory);
+      expect([isApplied(), reported.at(-1)]).toEqual([true, expect.stringMatching(/CONTAINERD_CONFIG_INVALID .*a.toml: plugins.*sandbox/)]);
+      const next = withContainerd({}, { files: [textFile('/etc/motd', 'hello')] });
+      expect([await apply(memory, next), isApplied(next)]).toEqual([[], true]);
+    },
+  );
 
   it('is also found if the config does not have it', async () => {
     const { memory, reported } = nodeWith('1.7.0', withContainerd(), { [dropIn]: unrelated });
@@ -113,6 +127,31 @@ describe('an agent that starts on a node whose config is applied', () => {
     await memory.ports.files.write(toml, damage(textOf(memory, toml) ?? ''), 0o644);
     expect([await settle(memory), reported.length]).toEqual([restarts, problems]);
     expect(await settle(memory)).toEqual([]);
+  });
+
+  it.each<[string, (memory: MemoryNode) => unknown, RegExp]>([
+    ['an import stops pods', (memory) => memory.ports.files.write(dropIn, unrelated, 0o600), /^CONTAINERD_CONFIG_INVALID/],
+    [
+      'containerd does not answer',
+      (memory) => Object.assign(memory.ports.containerd!, { version: () => Promise.reject(new Error('gone')) }),
+      /gone/,
+    ],
+  ])('reports it and still answers an order if %s', async (_, damage, problem) => {
+    const { memory, reported } = nodeWith('1.6.20', withContainerd(), {});
+    await settle(memory);
+    await damage(memory);
+    await settle(memory);
+    makeReady(memory);
+    await settle(memory);
+    expect([reported[0], labelsOf(memory)[marks.updateResult]]).toEqual([expect.stringMatching(problem), 'successful']);
+  });
+
+  it('reports a broken file while a newer config waits for its drain', async () => {
+    const { memory, reported } = nodeWith('1.6.20', withContainerd(), {});
+    await settle(memory);
+    await memory.ports.files.write(toml, 'version = 2\ndisabled_plugins = ["io.containerd.grpc.v1.cri"]', 0o644);
+    expect(await apply(memory, withContainerd({}, { os: '9999.0' }))).toEqual([]);
+    expect([annotationsOf(memory)[marks.heldBack], reported[0]]).toEqual(['operating system', expect.stringContaining('disabled_plugins')]);
   });
 
   it("brings Debian's CNI plugins back in reach", async () => {
