@@ -45,11 +45,13 @@ export const index = {
 /** The key in the owner index of objects that have no controller. */
 export const unowned = '';
 
-function byOwner({ metadata }: CheckedObject<unknown>): readonly string[] {
-  const owners = metadata.ownerReferences ?? [];
-  return [...owners.map(({ uid }) => uid), ...(owners.some(({ controller }) => controller) ? [] : [unowned])];
-}
+export const hasController = ({ metadata }: CheckedObject<unknown>): boolean =>
+  metadata.ownerReferences?.some(({ controller }) => controller) === true;
 
+const byOwner = (object: CheckedObject<unknown>): readonly string[] => [
+  ...(object.metadata.ownerReferences ?? []).map(({ uid }) => uid),
+  ...(hasController(object) ? [] : [unowned]),
+];
 const byUid = (object: KubeObject): readonly string[] => (object.metadata?.uid === undefined ? [] : [object.metadata.uid]);
 
 /** The pool that a node's label names, as a list of one or none. */

@@ -2,7 +2,7 @@ import type { Pod } from '@gardener-inplace/api';
 import type { Informer, KubeObject, WorkQueue } from '@gardener-inplace/kube-runtime';
 import { type CheckedObject, hasRelevantChange } from '@gardener-inplace/state-machine';
 import { hasPodChanged } from './cached-objects.js';
-import { type Caches, index, orphanedSetsKey, poolNamesOf } from './caches.js';
+import { type Caches, hasController, index, orphanedSetsKey, poolNamesOf } from './caches.js';
 import { isOrphaned, isOrphanedSet } from './snapshot.js';
 
 /** Pods and budgets change all the time. Planning after each change would keep the watches of a large cluster from being read. */
@@ -42,8 +42,8 @@ export function enqueueOnChange(caches: Caches, queue: WorkQueue, activePools: R
   };
 
   // Any pool may adopt an object without an owner.
-  const adopters = (object: KubeObject): readonly string[] =>
-    ownersOf(object).length > 0 ? [] : caches.deployments.list().map(({ poolKey }) => poolKey);
+  const adopters = (object: CheckedObject<unknown>): readonly string[] =>
+    hasController(object) ? [] : caches.deployments.list().map(({ poolKey }) => poolKey);
 
   follow(caches.deployments, ({ poolKey, metadata }) => [
     poolKey,

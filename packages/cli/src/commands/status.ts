@@ -23,6 +23,7 @@ export async function execute(call: Call): Promise<void> {
   const loaded = await loadPools(call);
   const answer = answerOf(call, loaded, policy);
   tellUnknowns(call, loaded);
+  if (formatOf(call) === 'name') for (const line of otherPoolLines(otherPools(loaded))) tell(call.stderr, line);
   print(call, answer);
 }
 

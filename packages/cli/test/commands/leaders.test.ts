@@ -103,6 +103,7 @@ describe('a pool with the strategy RollingUpdate', () => {
     lease(name, '2026-11-30T11:59:58Z');
     const { stdout } = await landscape.inplace('status');
     expect(stdout.split('\n').filter((line) => line.includes('general'))).toEqual(wanted);
+    expect((await landscape.inplace('status', '-o', 'name')).stderr).toBe(wanted.map((line) => `${line}\n`).join(''));
   });
 
   it('can be asked for by name, and is in the JSON', async () => {

@@ -62,7 +62,7 @@ export function planPool(snapshot: SnapshotInput, policy: PoolPolicy, time: stri
   if (context.view.isUnclear || context.view.snapshot.leader === 'machine-controller-manager') return [];
   // Until they are adopted, the pool seems to lack these machines.
   const adoptions = planAdoption(context.view);
-  if (adoptions.length > 0) return oneWritePerObject(adoptions);
+  if (adoptions.length > 0) return oneWritePerObject([...planDeletion(context), ...adoptions]);
   const leftAlone = new Set(context.view.snapshot.nodes.filter(isUpdatedByGardenlet).map((node) => `Node/${nameOf(node)}`));
   return oneWritePerObject(steps.flatMap((step) => step(context)).filter(({ subject }) => !leftAlone.has(subject)));
 }

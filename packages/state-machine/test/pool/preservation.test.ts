@@ -167,6 +167,38 @@ describe('a preserved machine', () => {
     expect([scaledTo(2), scaledTo(1), scaledTo(0)]).toEqual([[1, 2], [1], []]);
   });
 
+  it.each<[string, (pool: PoolDriver) => void]>([
+    ['cordoned', (pool) => pool.patchNode('node-01', { spec: { unschedulable: true } })],
+    ['not ready', (pool) => pool.patchNode('node-01', { status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } })],
+  ])('that is %s stays in a scale-down, although no machine may be unavailable', (_, damage) => {
+    const pool = atRest({ nodes: 3, maxSurge: 1, maxUnavailable: 0 });
+    pool.patchNode('node-01', asks('now'));
+    damage(pool);
+    pool.patchDeployment({ spec: { replicas: 2 } });
+    expect(left(pool)).toEqual([1, 3]);
+  });
+
+  it('of an old set outlasts updated machines, and one that is being updated', () => {
+    const pool = atRest({ nodes: 3, maxUnavailable: 3 });
+    fail(pool, 1, tomorrow);
+    pool.useClass('metal-v2');
+    pool.settle();
+    pool.patchDeployment({ spec: { replicas: 2 } });
+    expect(left(pool)).toEqual([1, 2, 3]);
+    for (const node of ['node-02', 'node-03']) pool.report(node, 'successful');
+    expect(left(pool)).toEqual([1, 3]);
+    expect(pool.world.snapshot().machines).toHaveLength(2);
+  });
+
+  it('of an old set goes at the end of a rollout with surge', () => {
+    const pool = atRest({ nodes: 1, maxSurge: 1, maxUnavailable: 0 });
+    fail(pool, 1, tomorrow);
+    pool.useClass('metal-v2');
+    pool.settle();
+    pool.provideNodes();
+    expect([left(pool), pool.classes()]).toEqual([[], ['metal-v2']]);
+  });
+
   it('goes last from the moment its node is annotated', () => {
     const pool = atRest();
     pool.patchNode('node-01', asks('now'));

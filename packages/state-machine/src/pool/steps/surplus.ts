@@ -2,19 +2,20 @@ import { isWorking, numberUpdated, surgeOf } from '../budget.js';
 import { deletionOrder, isMarkedToGo } from '../deletion-order.js';
 import { numberOf } from '../number-of.js';
 import { type DeploymentView, hasSlot, type Member } from '../view.js';
-import { isFailedAndKept, type StepContext } from './context.js';
+import type { StepContext } from './context.js';
 
 /** Whether a machine that the autoscaler chose can go now: the agent is not at work on it, no move is in flight, nobody keeps it to look at it. */
 export const mayBeDeleted = (member: Member, { preservation }: StepContext): boolean =>
   !member.isGoing && !member.isJustMoved && !['Ready', 'Updating', 'Succeeded'].includes(member.phase) && !preservation.kept.has(member);
 
-/** A preserved machine that is down does not count against a scale-down, or it would be the only one that the pool can spare. */
-export const countsAsUp = (member: Member, context: StepContext): boolean =>
-  isWorking(context.view, member) || isFailedAndKept(context, member);
+/** A preserved machine counts as up even if it is down. Otherwise a scale-down could spare no other machine than that one. */
+export const countsAsUp = (member: Member, { view, preservation }: StepContext): boolean =>
+  isWorking(view, member) || preservation.kept.has(member);
 
 /**
- * What is marked to go first does, then what failed, old machines that nothing has begun on, and those that work least; preserved ones go last. A machine that is
- * being updated is never taken, and of the available ones that nobody marked only as many as the pool can spare.
+ * What is marked to go first does, then what failed, old machines that nothing has begun on, and those that work least. A machine that is
+ * being updated is never taken, and of the available ones that nobody marked only as many as the pool can spare. A preserved machine
+ * goes only if the others are too few, even counting those that cannot go yet.
  */
 export function surplusOf(
   context: StepContext,
@@ -30,9 +31,11 @@ export function surplusOf(
   const isTaken = (member: Member): boolean => member.holdsSlot || hasSlot(view, member);
   const idle = living.filter((member) => !member.isScaledDown && (!isTaken(member) || hasFailed(member)));
   const chosen: Member[] = [];
-  const old = idle.filter(({ isUpdated }) => !isUpdated);
+  // With surge, an old machine that stays would be replaced by a new one, and be surplus again.
+  const mayStay = (member: Member): boolean => member.isUpdated || (isKept(member) && surgeOf(deployment) === 0);
+  const old = idle.filter((member) => !mayStay(member));
   // A new machine goes only where there are more of them than are wanted: in an old one's stead it would be made again.
-  let spare = numberOf(living, ({ isUpdated }) => isUpdated) - deployment.replicas;
+  let spare = numberOf(living, mayStay) - deployment.replicas;
   // With surge only: without, nothing is made in its stead, and the choice counts during a rollout too.
   const isMarked = (member: Member): boolean =>
     isMarkedToGo(member.machine) && !isKept(member) && (!member.isUpdated || spare > 0 || surgeOf(deployment) === 0);
@@ -40,11 +43,12 @@ export function surplusOf(
   const removable = new Map([...(old.length > 0 ? old : idle), ...marked].map((member) => [member.machine, member]));
   const inOrder = deletionOrder([...removable.keys()], now).map((machine) => removable.get(machine)!);
   const rest = inOrder.filter((member) => !marked.includes(member));
+  const goesBeforeKept = (member: Member): boolean => !isKept(member) && !member.isScaledDown && (old.length === 0 || !member.isUpdated);
   const ordered = [
     ...inOrder.filter((member) => marked.includes(member)),
     ...rest.filter(hasFailed),
     ...rest.filter((each) => !hasFailed(each) && !isKept(each)),
-    ...rest.filter(isKept),
+    ...rest.filter(isKept).slice(0, Math.max(0, count - numberOf(living, goesBeforeKept))),
   ];
   for (const member of ordered) {
     if (chosen.length === count) break;
