@@ -1,5 +1,9 @@
 import { defineConfig } from 'tsup';
-import { command, lazy } from '../../tsup.base.ts';
+import { lazy } from '../../tsup.base.ts';
 
 // The certificate library costs 20 MB and half a second, so it is loaded only when credentials are rotated.
-export default defineConfig([lazy, command]);
+export default defineConfig([
+  // The program shares its code with the library.
+  { ...lazy, entry: ['src/index.ts', 'src/bin.ts'], format: ['esm'], clean: ['!*.cjs'] },
+  { ...lazy, format: ['cjs'], clean: false },
+]);
