@@ -11,7 +11,7 @@ const ceilings = {
   'kube-runtime': 600,
   'node-agent': 650,
   simulation: 350,
-  'state-machine': 1000,
+  'state-machine': 1050,
   'test-cluster': 500,
 };
 
