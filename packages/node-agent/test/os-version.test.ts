@@ -38,7 +38,7 @@ describe('the running system', () => {
     ['VERSION_ID', '', '2'],
     ['PRETTY_NAME', '', '1'],
     ['IMAGE_VERSION', '', ''],
-  ])('is told only by the field %s in %j', (field, line, wanted) => {
+  ])('is read only from the field %s in %j', (field, line, wanted) => {
     expect(matches(`${release('Linux 1', '2')}${line}`, '1 2 7.1-2 7.1-3 7.1 7 7abc 7def abc', field)).toBe(wanted);
   });
 });

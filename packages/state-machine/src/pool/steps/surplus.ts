@@ -14,7 +14,7 @@ export const countsAsUp = (member: Member, { view, preservation }: StepContext):
 
 /**
  * What is marked to go first does, then what failed, old machines that nothing has begun on, and those that work least. A machine that is
- * being updated is never taken, and of the available ones that nobody marked only as many as the pool can spare. A preserved machine
+ * being updated is never taken, and of the available, unmarked ones only as many as the pool can spare. A preserved machine
  * goes only if the others are too few, even counting those that cannot go yet.
  */
 export function surplusOf(
