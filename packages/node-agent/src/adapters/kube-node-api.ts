@@ -108,7 +108,7 @@ function startWatch<T extends KubeObject>(
   const source = `watch of ${place}`;
   let isLogged = false;
   const failing = (error: unknown): void => {
-    const help = `${isForbidden(error) ? 'allow the agent to watch it' : 'check the API server and any proxy before it'}; until then the agent polls`;
+    const help = `${isForbidden(error) ? 'allow the agent to watch it' : 'check the API server and any proxy in front of it'}; until then the agent polls`;
     const problem = { code: 'WATCH_REFUSED', place, detail: messageOf(error), help } as const;
     if (!isLogged) logger?.error(problem, isForbidden(error) ? 'a watch was refused' : 'a watch keeps failing');
     isLogged = true;

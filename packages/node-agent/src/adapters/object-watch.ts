@@ -33,6 +33,7 @@ const isRefusal = (error: unknown): boolean => isKubeError(error) && error.code 
 export async function keepWatching<T extends KubeObject>(watch: ObjectWatch<T>, clock: Clock, signal: AbortSignal): Promise<void> {
   const backoff = createBackoff({ maximumMilliseconds: pollEvery });
   let resourceVersion: string | undefined;
+  let lastDelivered: string | undefined;
   let hasAnswered = false;
   let failures = 0;
   let readableSince: number | undefined;
@@ -58,7 +59,7 @@ export async function keepWatching<T extends KubeObject>(watch: ObjectWatch<T>, 
     [resourceVersion, hasAnswered, failures] = [undefined, false, failures + 1];
     watch.seen(undefined);
     // One failure is normal. A read is also how the agent learns that its certificate is no longer accepted.
-    if (failures === 2 || isRefusal(error) || (isKubeError(error) && error.code === 401)) watch.changed();
+    if (failures === (isRefusal(error) || (isKubeError(error) && error.code === 401) ? 1 : 2)) watch.changed();
     if (failures > 1 && !isReported && !isRefusal(error)) await exists();
     isReported ||= isRefusal(error) || monotonic(clock) - (readableSince ?? Infinity) >= reportAfter;
     if (isReported) watch.failing(error);
@@ -95,7 +96,9 @@ export async function keepWatching<T extends KubeObject>(watch: ObjectWatch<T>, 
         resourceVersion = event.type === 'BOOKMARK' ? event.resourceVersion : event.object.metadata?.resourceVersion;
         if (event.type === 'BOOKMARK') continue;
         watch.seen(event.type === 'DELETED' ? undefined : event.object);
-        watch.changed();
+        // A watch that keeps ending delivers the same object each time.
+        if (failures < 2 || resourceVersion !== lastDelivered) watch.changed();
+        lastDelivered = resourceVersion;
       }
     } catch (error) {
       throw silence ?? error;
@@ -112,7 +115,13 @@ export async function keepWatching<T extends KubeObject>(watch: ObjectWatch<T>, 
   };
   void poll();
   while (!signal.aborted) {
-    await watchOnce().catch((error: unknown) => (signal.aborted ? undefined : noteFailure(error)));
-    await pause(backoff.next());
+    let retryAfterSeconds = 0;
+    try {
+      await watchOnce();
+    } catch (error) {
+      if (isKubeError(error)) retryAfterSeconds = error.retryAfterSeconds ?? 0;
+      if (!signal.aborted) await noteFailure(error);
+    }
+    await pause(Math.max(backoff.next(), retryAfterSeconds * 1000));
   }
 }

@@ -91,6 +91,26 @@ describe('a watch that', () => {
     expect([seen.openedAt, seen.reports]).toEqual([[undefined, version], []]);
   });
 
+  it.each([
+    ['is answered 401', answer(false, 0, 401)],
+    ['is answered 403', answer(false, 0, 403)],
+    ['ends after the object', answer(true, 0)],
+  ])('%s wakes the agent only every 20 seconds', async (_, broken) => {
+    const { seen, advance, wakesWithin } = startWatch(broken);
+    await advance(30);
+    await wakesWithin(200);
+    expect(seen.changes).toBe(10);
+  });
+
+  it('is answered with Retry-After is not opened again sooner', async () => {
+    const { seen, advance } = startWatch(async function* () {
+      yield* [];
+      throw new KubeError({ code: 429, reason: '', message: 'too many requests', retryAfterSeconds: 60 });
+    });
+    await advance(150);
+    expect(seen.openedAt).toHaveLength(3);
+  });
+
   it('is not authenticated wakes the agent at once', async () => {
     const { server, wakesWithin } = startWatch(answer(false, 0, 401));
     server.answer = answer(false, 600);
