@@ -55,6 +55,9 @@ describe('an update', () => {
     ['22.04.0', '24.04.0', release('Ubuntu 22.04.5', '22.04'), release('Ubuntu 24.04.2', '24.04'), {}],
     ['41.1.3.0', '41.1.3.1', coreOs('41.1.3.0'), coreOs('41.1.3.1'), {}],
     ['2.0', '3.0', release('Appliance 2.0', '3.0'), release('Appliance 3.0', '3.0'), {}],
+    ['1.0', '3.0', release('Appliance 2.1', '3.0'), release('Appliance 3.0', '3.0'), {}],
+    ['1.1', '3.0', release('Appliance 2.1.5', '3.0'), release('Appliance 3.0.1', '3.0'), {}],
+    ['4.15', '4.16', release('CoreOS 415.92.1', '4.15'), release('CoreOS 416.94.2', '4.16'), { osVersionField: 'VERSION_ID' }],
     ['12.0-1', '12.0-2', image('12.0-1'), image('12.0-2'), { osVersionField: 'IMAGE_VERSION' }],
   ];
 
@@ -75,12 +78,31 @@ describe('an update', () => {
       });
       memory.setSecret(secretOf(config({ os: to })));
       await runUntilIdle(memory, settings);
-      expect(annotationsOf(memory)[marks.heldBack]).toBe('operating system');
+      expect(annotationsOf(memory)[marks.heldBack]).toMatch(/^operating system/u);
       makeReady(memory);
       await runUntilIdle(memory, settings);
       expect([labelsOf(memory)[marks.updateResult], annotationsOf(memory)[marks.updateFailedReason]?.split(':')[0]]).toEqual(result);
       expect(memory.commands).toHaveLength(1);
     });
+  });
+
+  it.each([
+    ['12.8.0', '12.9.0', release('Debian 12', '12'), true],
+    ['1.0', '3.0', release('Appliance 2.1', '3.0'), true],
+    ['15.5.0', '15.6.0', sles(5), false],
+    ['1.0', '1.0.1', 'PRETTY_NAME="Linux 1.0"', false],
+  ])('from %s to %s on %j points to osVersionField: %s', async (from, to, osRelease, points) => {
+    const memory = await settledNode(config({ os: from }), {
+      osRelease,
+      command: (_request, node) => (node.reboot('boot-2'), { exitCode: 0, output: '' }),
+    });
+    const mentions = (mark: string) => annotationsOf(memory)[mark]?.includes('osVersionField');
+    memory.setSecret(secretOf(config({ os: to })));
+    await runUntilIdle(memory);
+    expect(mentions(marks.heldBack)).toBe(points);
+    makeReady(memory);
+    await runUntilIdle(memory);
+    expect(mentions(marks.updateFailedReason)).toBe(points);
   });
 
   it.each([

@@ -17,6 +17,7 @@ import { readRunningOs } from './running-system.js';
 /** What the world looks like now. */
 export interface Observation extends Facts {
   readonly secretName: string | undefined;
+  readonly osHint: string | undefined;
   readonly text: Uint8Array | undefined;
   readonly config: OperatingSystemConfig | BadConfig | undefined;
 }
@@ -44,7 +45,8 @@ export async function observe(journal: Journal, ports: Ports, settings: Settings
   const running = desired && osVersionOf(desired) !== '' ? await readRunningOs(desired, { ports, settings }) : undefined;
   const isOtherOs = running !== undefined && ('code' in running || !running.isWanted);
   const isInPlace = desired !== undefined && inPlaceSpecOf(desired).value !== undefined;
-  return { journal, checksum, node, isInPlace, isOtherOs, plan, secretName, text, config };
+  const osHint = running === undefined || 'code' in running ? undefined : running.hint;
+  return { journal, checksum, node, isInPlace, isOtherOs, osHint, plan, secretName, text, config };
 }
 
 const secretNameOf = (node: Node | undefined): string | undefined => node?.metadata?.labels?.[marks.nodeAgentSecretName];

@@ -68,7 +68,7 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
       if (next.for === 'change' && (await reopensForContainerd(seen, agent))) return { then: 'again', secretName };
       if (next.for === 'change') await forgetUnstarted(journal, ports.files);
       await noteClosedGate({ ...seen, journal: await keepShared(journal, ports.files) }, ports);
-      if (next.for !== 'retry') await showHeldBack(reasonOf(next), seen, ports);
+      if (next.for !== 'retry') await showHeldBack(reasonOf(next, seen.osHint), seen, ports);
       return { then: 'wait', waitsFor: [next.for, reasonOf(next) ?? []].flat().join(': '), secretName };
   }
 }
@@ -76,9 +76,9 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
 type Waiting = Extract<Next, { readonly do: 'wait' }>;
 
 /** What people should know about a wait; undefined where there is nothing to it. */
-function reasonOf({ plan, problem }: Waiting): string | undefined {
+function reasonOf({ plan, problem }: Waiting, osHint = ''): string | undefined {
   if (problem !== undefined) return `${problem.code}: ${problem.detail}`;
-  return plan === undefined ? undefined : disruptionsOf(plan.flags).join(', ');
+  return plan === undefined ? undefined : disruptionsOf(plan.flags).join(', ') + (plan.flags.operatingSystem ? osHint : '');
 }
 
 /** A conflict is no trouble: the Node changed, so it is looked at again. */

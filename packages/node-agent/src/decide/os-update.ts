@@ -9,6 +9,7 @@ export interface OsUpdateFacts {
   readonly version: string;
   readonly wanted: string;
   readonly isWanted: boolean;
+  readonly hint?: string;
   /** A command of this attempt is alive, perhaps orphaned by a killed agent. */
   readonly isCommandAlive: boolean;
   /** The command of a run that is noted as running was started. Default true; power may be lost just before. */
@@ -56,9 +57,9 @@ export function decideOsUpdate(
     if (mayRunAgain && isUnfinished(record, facts)) return { do: 'run' };
     const reboot = `the node rebooted into ${facts.version} instead of ${facts.wanted}`;
     // Its own reboot and a loss of power look the same then.
-    if (record.state === 'running') return fail('OS_ROLLED_BACK', `${reboot} before the OS update command ended`);
+    if (record.state === 'running') return fail('OS_ROLLED_BACK', `${reboot} before the OS update command ended${facts.hint ?? ''}`);
     const before = record.failure === undefined ? '' : `; before, ${record.failure.detail}`;
-    return fail('OS_ROLLED_BACK', `${reboot}: the update was rolled back${before}`);
+    return fail('OS_ROLLED_BACK', `${reboot}: the update was rolled back${before}${facts.hint ?? ''}`);
   }
   if (record.failure !== undefined) {
     return elapsed < timeouts.osRetryPause ? { do: 'wait', for: 'reboot' } : { do: 'fail', failure: record.failure };

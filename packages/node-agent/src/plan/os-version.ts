@@ -14,6 +14,8 @@ export interface OsFacts {
 export interface RunningOs {
   readonly version: string;
   readonly isWanted: boolean;
+  /** To append to a message, where the default fields may never show the wanted version. */
+  readonly hint?: string;
 }
 
 export const osVersionOf = (config: OperatingSystemConfig | undefined): string =>
@@ -30,11 +32,18 @@ export function runningOs(wanted: string, { osRelease, osVersionField: field, pr
     return { code: 'OS_VERSION_NOT_FOUND', detail: `/etc/os-release has no version in ${field ?? 'PRETTY_NAME or VERSION_ID'}` };
   // Gardener ignores the suffix of a version that it compares with PRETTY_NAME.
   if (version === named ? isInLine(version, wanted) : isExactlyInLine(version, wanted)) return { version, isWanted: true };
-  if (id === undefined || !isExactlyInLine(id, wanted)) return { version, isWanted: false };
-  // VERSION_ID proves no update if the system may have had it before, as from 24.04.2 to 24.04.0.
-  const mayBePrevious = previous !== wanted && (isInLine(version, previous) || (refines(version, id) && isInLine(previous, id)));
-  return mayBePrevious ? { version, isWanted: false } : { version: id, isWanted: true };
+  const other = { version, isWanted: false };
+  if (id === undefined || named === undefined) return other;
+  // Parts that a field lacks count as 0, so 15.6 can show 15.6.0.
+  const parts = numbersOf(wanted).findLastIndex((part) => part !== 0n) + 1;
+  if (!isExactlyInLine(id, wanted)) return [named, id].every((each) => numbersOf(each).length < parts) ? { ...other, hint } : other;
+  if (previous === '' || previous === wanted) return { version: id, isWanted: true };
+  // The old system may have had this VERSION_ID too: if it is unrelated to PRETTY_NAME, or in an update from 24.04.2 to 24.04.0.
+  if (!refines(version, id)) return { ...other, hint };
+  return isInLine(version, previous) || isInLine(previous, id) ? other : { version: id, isWanted: true };
 }
+
+const hint = "; if PRETTY_NAME does not show this system's full version, set osVersionField in the agent's config";
 
 /** A field's version with its suffix. A field without a number, such as a hash, counts as it is, unless it is `PRETTY_NAME`. */
 export function versionIn(osRelease: string, field: string): string | undefined {
