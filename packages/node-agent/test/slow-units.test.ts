@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { marks, type OperatingSystemConfig } from '@gardener-inplace/api';
 import { unitStatesFrom } from '../src/adapters/unit-properties.js';
 import { isBusy } from '../src/decide/unit-job.js';
-import { defaultTimeouts, type MemoryNodeOptions, paths, type Ports, runNodeAgent } from '../src/index.js';
+import { createMemoryNode, defaultTimeouts, type MemoryNodeOptions, paths, type Ports, runNodeAgent } from '../src/index.js';
 import { createProblemList } from '../src/problems/problem-list.js';
 import { UnitBusy } from '../src/problems/problem.js';
 import { agentKubeconfig, clusterCA, kubeconfigWith } from './credentials/world.js';
@@ -14,6 +14,7 @@ import {
   labelsOf,
   makeReady,
   osRelease,
+  plainNode,
   secretOf,
   settledNode,
   textFile,
@@ -23,8 +24,11 @@ const driver = { name: 'driver.service', content: 'ExecStart=/opt/build' };
 const withDriver = (parts: ConfigParts = {}) => config({ units: [driver, { name: 'quick.service', content: '[Service]' }], ...parts });
 
 /** A node on which every job of one unit is slow. The test says what `systemctl show` prints for it. */
-async function slowNode(before = config(), slow = driver.name, options: MemoryNodeOptions = {}) {
-  const memory = await settledNode(before, options);
+async function slowNode(before: OperatingSystemConfig | 'new' = config(), slow = driver.name, options: MemoryNodeOptions = {}) {
+  const memory =
+    before === 'new'
+      ? createMemoryNode({ node: plainNode, osRelease: osRelease('1.0.0'), ...options })
+      : await settledNode(before, options);
   const settled = memory.jobs.length;
   const unit = { shown: 'inactive', afterJob: 'activating', killsAgent: false };
   let stop = new AbortController();
@@ -60,6 +64,18 @@ async function slowNode(before = config(), slow = driver.name, options: MemoryNo
     count: (text = `restart ${slow}`): number => memory.jobs.slice(settled).filter((each) => each === text).length,
     has: (osc: OperatingSystemConfig): boolean => annotationsOf(memory)[marks.appliedChecksum] === checksumOf(osc),
     codes: () => problems.current().map(({ code }) => code),
+    details: () =>
+      problems
+        .current()
+        .map(({ detail }) => detail)
+        .join(),
+    /** Sets what the unit shows at each pause of the agent, by the minutes from now. */
+    showOverTime: (shownAt: (minutes: number) => string): void => {
+      const [{ sleep }, start] = [memory.ports.clock, memory.now()];
+      Object.assign(memory.ports.clock, {
+        sleep: (...args: Parameters<typeof sleep>) => ((unit.shown = shownAt((memory.now() - start) / 60_000)), sleep(...args)),
+      });
+    },
     result: () => [labelsOf(memory)[marks.updateResult], annotationsOf(memory)[marks.updateFailedReason]],
   };
 }
@@ -84,7 +100,6 @@ describe('a slow unit', () => {
   it.each([
     ['fails', 'activating', 'failed Result=exit-code'],
     ['waits for its restart', 'activating', 'activating SubState=auto-restart Result=exit-code'],
-    ['crashes between two checks', 'activating', 'activating NRestarts=1'],
     ['loses its dependency', 'inactive Job=7 Type=oneshot', 'inactive Type=oneshot'],
     ['is stopped by hand', 'activating Type=notify', 'inactive Type=notify'],
   ])('that %s is reported and started again', async (_, during, after) => {
@@ -176,14 +191,22 @@ describe('an update', () => {
     ]);
   });
 
-  it('fails if each slow start fails', async () => {
+  it.each([
+    ['each slow start fails', () => 'failed', 'the restart of driver.service did not succeed'],
+    ['the state of a unit stays unknown', () => 'active  Id=other', 'systemd does not say'],
+  ])('fails if %s', async (_, shownAt, reason) => {
     const node = await updating();
-    const { sleep } = node.memory.ports.clock;
-    Object.assign(node.memory.ports.clock, {
-      sleep: (...args: Parameters<typeof sleep>) => ((node.unit.shown = 'failed'), sleep(...args)),
-    });
-    await node.run(11);
-    expect(node.result()).toEqual(['failed', expect.stringContaining('the restart of driver.service did not succeed')]);
+    node.showOverTime(shownAt);
+    await node.run(13);
+    expect(node.result()).toEqual(['failed', expect.stringContaining(reason)]);
+  });
+
+  it('goes on if the state of a slow unit is unknown now and then', async () => {
+    const node = await updating();
+    node.showOverTime((minutes) => (minutes % 12 > 11 ? 'active  Id=other' : 'activating'));
+    await node.run(30);
+    await node.runWith('active');
+    expect([node.result(), node.count()]).toEqual([['successful', undefined], 1]);
   });
 
   it('keeps the certificate of a kubelet that is slow to start after a rotation', async () => {

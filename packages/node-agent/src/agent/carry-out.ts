@@ -5,7 +5,7 @@ import { done, failed, recordFailure, type Step, type StepContext, type StepOutc
 import type { StepName } from '../steps/step-name.js';
 import { noteBoot } from '../steps/rewrite-config.js';
 import { steps } from '../steps/steps.js';
-import { JobsPending, slowJobs } from '../steps/unit-jobs.js';
+import { JobsPending, JobUnknown, slowJobs } from '../steps/unit-jobs.js';
 import { updateOs } from '../steps/update-os.js';
 import type { AgentMemory } from './agent.js';
 import { readDesired } from './observe.js';
@@ -59,6 +59,7 @@ async function checkSystem({ name }: Step, context: StepContext): Promise<void> 
 /** Trouble that may pass is given its time; then the attempt has failed and says so, instead of staying silent. */
 async function carryOutStep(step: Step, context: StepContext, deadline: number): Promise<StepOutcome> {
   const { ports, settings, signal } = context;
+  let unknownUntil: number | undefined;
   for (let pause = settings.timeouts.poll; ; pause = Math.min(pause * 2, settings.timeouts.osRetryPause)) {
     try {
       return await step.carryOut(context);
@@ -72,7 +73,9 @@ async function carryOutStep(step: Step, context: StepContext, deadline: number):
         return done;
       }
       if (!canFail(step, context)) throw error;
-      if (monotonic(ports.clock) >= deadline) return failed('STEP_FAILED', `${step.name}: ${detail}`);
+      // A slow unit may have used up the step's time, so a series of failed checks gets its own.
+      unknownUntil = error instanceof JobUnknown ? (unknownUntil ?? monotonic(ports.clock) + settings.timeouts.step) : undefined;
+      if (monotonic(ports.clock) >= (unknownUntil ?? deadline)) return failed('STEP_FAILED', `${step.name}: ${detail}`);
       ports.logger.error({ step: step.name, detail }, 'an update step failed and will be retried');
       ports.problems?.report('step', error);
       await ports.clock.sleep(pause, signal);

@@ -26,7 +26,10 @@ export async function otherSystem(context: StepContext): Promise<Failure | undef
   if ('code' in running) return { code: 'STEP_FAILED', detail: `cannot determine the running OS version: ${running.detail}` };
   return running.isWanted
     ? undefined
-    : { code: 'OS_ROLLED_BACK', detail: `the node runs ${running.version} instead of ${wanted}: the update was rolled back${running.hint ?? ''}` };
+    : {
+        code: 'OS_ROLLED_BACK',
+        detail: `the node runs ${running.version} instead of ${wanted}: the update was rolled back${running.hint ?? ''}`,
+      };
 }
 
 export async function readRunningOs(

@@ -4,13 +4,16 @@ import type { UnitJob } from '../journal/journal.js';
 import type { UnitCommand } from '../plan/plan.js';
 import type { ServiceManager, UnitState } from '../ports.js';
 import { errorDetail } from '../problems/error-detail.js';
-import { unitProblem, UnitBusy } from '../problems/problem.js';
+import { ProblemError, unitProblem, UnitBusy } from '../problems/problem.js';
 import type { StepContext } from './step.js';
 
 export type JobRequest = UnitCommand & Pick<UnitJob, 'key'>;
 
 /** Ends a step whose units are still starting or stopping. The step is carried out again later, and then follows the same jobs. */
 export class JobsPending extends Error {}
+
+/** systemd did not say what became of a job. The unit may still be starting. */
+export class JobUnknown extends ProblemError {}
 
 export const isPending = ({ phase }: UnitJob): boolean => phase !== 'done' && phase !== 'failed';
 
@@ -88,10 +91,13 @@ async function currentJob(job: UnitJob, bootID: string, { ports }: StepContext):
   // A slow job may be from an earlier run, and its unit may have failed since.
   if (job.phase === 'done')
     return job.isSlow === true && (await stateOf(ports.services, job.unit))?.activeState === 'failed' ? undefined : job;
-  const [state] = (await ports.services.states?.([job.unit])) ?? [];
+  const unknown = (why = ''): never => {
+    const detail = `systemd does not say whether the ${job.command} of ${job.unit} has ended${why}`;
+    throw new JobUnknown(unitProblem('UNIT_FAILED', job.unit, detail).problem);
+  };
+  const [state] = (await ports.services.states?.([job.unit]).catch((error: unknown) => unknown(`: ${errorDetail(error)}`))) ?? [];
   if (state !== undefined) return followJob(job, state, bootID);
-  if (job.phase === 'sent' || job.bootID !== bootID || ports.services.states === undefined) return undefined;
-  throw unitProblem('UNIT_FAILED', job.unit, `systemd does not say whether the ${job.command} of ${job.unit} has ended`);
+  return job.phase === 'sent' || job.bootID !== bootID || ports.services.states === undefined ? undefined : unknown();
 }
 
 const newJob = (request: JobRequest, bootID: string, state: UnitState | undefined, failure: string | undefined): UnitJob => ({
