@@ -167,6 +167,36 @@ describe('a slow unit', () => {
   });
 });
 
+describe('after a first config with a slow unit', () => {
+  it('a change of the kubelet and the OS waits for a drain', async () => {
+    const node = await slowNode('new', driver.name, {
+      command: (_request, memory) => (memory.setOsRelease(osRelease('2.0.0')), memory.reboot('boot-2'), { exitCode: 0, output: '' }),
+    });
+    await node.apply(withDriver());
+    await node.apply(withDriver({ reserved: '2Gi', os: '2.0.0' }));
+    await node.runWith('active');
+    expect([annotationsOf(node.memory)[marks.heldBack], node.count('restart kubelet.service')]).toEqual([
+      'operating system, kubelet configuration',
+      1,
+    ]);
+    makeReady(node.memory);
+    await node.run();
+    await node.runWith('active');
+    expect([node.result(), node.memory.commands.length]).toEqual([['successful', undefined], 1]);
+  });
+
+  it.each([
+    ['unit', true, config({ units: [{ ...driver, content: 'ExecStart=/bin/true' }] })],
+    ['kubelet that was broken', false, withDriver({ reserved: '2Gi' })],
+  ])('a corrected %s needs no drain', async (_, healthy, corrected) => {
+    const node = await slowNode('new', driver.name, { kubelet: () => ({ healthy, detail: '' }) });
+    await node.apply(withDriver());
+    await node.apply(corrected);
+    await node.runWith('active');
+    expect(node.has(corrected)).toBe(true);
+  });
+});
+
 describe('an update', () => {
   async function updating(osc = withDriver({ reserved: '2Gi' }), ...options: Parameters<typeof slowNode>) {
     const node = await slowNode(...options);

@@ -10,7 +10,9 @@ import { mergeLeftovers, type Obsolete, withoutObsolete } from '../plan/leftover
 import type { Plan } from '../plan/plan.js';
 import { removerFor } from '../plan/wanted-paths.js';
 import type { FileSystem, Ports } from '../ports.js';
+import { untilHealthy } from '../steps/await-kubelet.js';
 import { slowJobs } from '../steps/unit-jobs.js';
+import type { Agent } from './agent.js';
 
 /**
  * Gives up a run for a newer config, and remembers what it touched. What only earlier abandoned runs wrote is cleaned up now, so that
@@ -18,6 +20,21 @@ import { slowJobs } from '../steps/unit-jobs.js';
  */
 export async function abandon({ run: _, ...journal }: Journal, run: Run, ports: Ports): Promise<void> {
   await writeJournal(ports.files, { ...journal, jobs: slowJobs(run.jobs), leftovers: await sweepLeftovers(journal.leftovers, run, ports) });
+}
+
+/** Milliseconds that the kubelet of a first config gets to show that it works. */
+const firstKubeletWait = 30_000;
+
+/**
+ * Once the kubelet of a first config works, the node may have pods. So newer configs are compared with that config, although it is
+ * unfinished, and wait for a drain if they need one. While the kubelet is broken, each config counts as the first and can correct it.
+ */
+export async function keepFirstConfig({ done }: Run, { ports, settings, signal }: Agent): Promise<void> {
+  if (!done.includes('write-units') || (await readApplied(ports.files)) !== undefined) return;
+  const timeouts = { ...settings.timeouts, kubeletHealth: Math.min(settings.timeouts.kubeletHealth, firstKubeletWait) };
+  if ((await untilHealthy({ ports, settings: { ...settings, timeouts }, signal })).is !== 'done') return;
+  const text = await ports.files.read(paths.inProgress);
+  if (text !== undefined) await ports.files.write(paths.lastApplied, text, 0o600);
 }
 
 /** Cleans up after a run that is given up, and returns what must still be remembered. */

@@ -15,7 +15,7 @@ import { otherKubelet } from '../steps/await-node-status.js';
 import { appliedPatch, heldBackPatch } from '../steps/node-patch.js';
 import type { RunChange, StepContext } from '../steps/step.js';
 import { slowJobs } from '../steps/unit-jobs.js';
-import { abandon, forgetUnstarted } from './abandon.js';
+import { abandon, forgetUnstarted, keepFirstConfig } from './abandon.js';
 import type { Agent } from './agent.js';
 import { carryOut, type RunEnd } from './carry-out.js';
 import { reopensForContainerd } from './check-containerd.js';
@@ -49,6 +49,8 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
     case 'continue':
       return { ...(await continueRun(journal, agent)), secretName };
     case 'abandon':
+      // Without a Node there are no pods, and no drain would come.
+      if (seen.node !== undefined) await keepFirstConfig(next.run, agent);
       await abandon(journal, next.run, ports);
       return { then: 'again', secretName };
     case 'start':

@@ -26,7 +26,7 @@ interface Streak {
  * Waits until one process of the kubelet has answered for longer than systemd pauses between two starts. A kubelet that can't run
  * answers too, for some 100 ms after each start, before it ends.
  */
-export async function untilHealthy({ ports, settings, signal }: StepContext): Promise<StepOutcome> {
+export async function untilHealthy({ ports, settings, signal }: Pick<StepContext, 'ports' | 'settings' | 'signal'>): Promise<StepOutcome> {
   const { kubeletHealth, poll } = settings.timeouts;
   const deadline = monotonic(ports.clock) + kubeletHealth;
   let streak: Streak | undefined;
