@@ -3,6 +3,7 @@ import { marks, type OperatingSystemConfig } from '@gardener-inplace/api';
 import { unitStatesFrom } from '../src/adapters/unit-properties.js';
 import { isBusy } from '../src/decide/unit-job.js';
 import { createMemoryNode, defaultTimeouts, type MemoryNodeOptions, paths, type Ports, runNodeAgent } from '../src/index.js';
+import { readJournal } from '../src/journal/journal-file.js';
 import { createProblemList } from '../src/problems/problem-list.js';
 import { UnitBusy } from '../src/problems/problem.js';
 import { agentKubeconfig, clusterCA, kubeconfigWith } from './credentials/world.js';
@@ -164,6 +165,43 @@ describe('a slow unit', () => {
     expect([hasFile(), node.codes(), node.count(`disable ${driver.name}`)]).toEqual([true, ['UNIT_STARTING'], 1]);
     await node.runWith('inactive');
     expect([hasFile(), node.has(config()), node.count(`stop ${driver.name}`)]).toEqual([false, true, 1]);
+  });
+});
+
+describe('a newer config behind a slow unit', () => {
+  const motd = (text: string): ConfigParts => ({ files: [textFile('/etc/motd', text)] });
+  function withContainerd(parts: ConfigParts = {}, sandboxImage = 'pause:1'): OperatingSystemConfig {
+    const osc = withDriver(parts);
+    return { ...osc, spec: { ...osc.spec, criConfig: { name: 'containerd', containerd: { sandboxImage } } } };
+  }
+  const containerd = { name: 'containerd.service', dropIns: [{ name: 'limits.conf', content: '[Service]' }] };
+
+  it.each([
+    ['another file', withContainerd(motd('')), 1, 1],
+    ['a quick unit', withContainerd({ units: [driver, { name: 'quick.service', content: 'other' }] }), 2, 1],
+    ['config.toml', withContainerd({}, 'pause:2'), 1, 2],
+    ['an import of containerd', withContainerd({ files: [textFile('/etc/containerd/conf.d/a.toml', '')] }), 1, 2],
+    ['the unit of containerd', withContainerd({ units: [driver, containerd] }), 1, 2],
+  ])('that changes %s restarts only what it changes', async (_, newer, quick, restarts) => {
+    const node = await slowNode();
+    await node.apply(withContainerd());
+    await node.apply(newer);
+    await node.runWith('active');
+    expect([node.has(newer), node.count('restart quick.service'), node.count('restart containerd.service')]).toEqual([
+      true,
+      quick,
+      restarts,
+    ]);
+  });
+
+  it('does not make the journal grow', async () => {
+    const node = await slowNode();
+    const sizes = new Set<number | undefined>();
+    for (let round = 0; round < 6; round += 1) {
+      await node.apply(config({ units: [driver, { name: `quick-${round}.service`, content: '[Service]' }] }));
+      sizes.add((await readJournal(node.memory.ports.files)).run?.jobs?.length);
+    }
+    expect([...sizes]).toEqual([2]);
   });
 });
 

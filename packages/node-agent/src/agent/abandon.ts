@@ -19,7 +19,10 @@ import type { Agent } from './agent.js';
  * neither the disk nor the journal grows with every config that does not get through.
  */
 export async function abandon({ run: _, ...journal }: Journal, run: Run, ports: Ports): Promise<void> {
-  await writeJournal(ports.files, { ...journal, jobs: slowJobs(run.jobs), leftovers: await sweepLeftovers(journal.leftovers, run, ports) });
+  // A restoration or a failed run may have restarted a unit without all of its files.
+  const bootID = run.restores === true || run.failure !== undefined ? undefined : await ports.host.bootID();
+  const jobs = run.jobs?.map((job) => (job.bootID === bootID ? { ...job, isSlow: true } : job));
+  await writeJournal(ports.files, { ...journal, jobs: slowJobs(jobs), leftovers: await sweepLeftovers(journal.leftovers, run, ports) });
 }
 
 /** Milliseconds that the kubelet of a first config gets to show that it works. */

@@ -12,6 +12,7 @@ import { disruptionsOf, emptyPlan, type Plan } from '../plan/plan.js';
 import { isBadConfig } from '../plan/read-config.js';
 import type { Ports } from '../ports.js';
 import { otherKubelet } from '../steps/await-node-status.js';
+import { unchangedJobs } from '../steps/command-units.js';
 import { appliedPatch, heldBackPatch } from '../steps/node-patch.js';
 import type { RunChange, StepContext } from '../steps/step.js';
 import { slowJobs } from '../steps/unit-jobs.js';
@@ -113,12 +114,13 @@ async function start(
   ports.logger.info({ checksum, inPlace: disruptionsOf(plan.flags), ordered: order !== undefined }, 'applying a config');
   // The config is there before the journal speaks of it.
   await ports.files.write(paths.inProgress, text, 0o600);
+  const earlier = slowJobs(journal.run?.failure === undefined ? jobs : journal.run.jobs);
   const run: Run = {
     id: `${settings.nodeName}/${checksum.slice(0, 12)}/${started}`,
     checksum,
     plan,
     ...ordered,
-    jobs: slowJobs(journal.run?.failure === undefined ? jobs : journal.run.jobs),
+    jobs: earlier && (await unchangedJobs(earlier, { config: await inProgressConfig(ports), ports })),
     done: [],
     finished: false,
   };

@@ -59,7 +59,7 @@ export interface UnitJob extends UnitCommand {
   readonly invocation?: string;
   /** systemd's count of automatic restarts while the job is followed. */
   readonly restarts?: number;
-  /** It had to be followed, so a newer config does not repeat it without need. */
+  /** It had to be followed, or its run was abandoned, so a newer config does not repeat it without need. */
   readonly isSlow?: boolean;
   /** Why this attempt failed, or the one before. */
   readonly failure?: string;

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { isRecord, type File, type Unit } from '@gardener-inplace/api';
 import { collectFiles, kubeletConfigPath, mergeUnits } from '@gardener-inplace/worker-pool';
-import { containerdUnit } from '../containerd/settings.js';
+import { containerdPaths, containerdUnit } from '../containerd/settings.js';
 import { bootstrapKubelet } from '../credentials/kubelet.js';
 import { isBusy } from '../decide/unit-job.js';
 import { exists, readText } from '../journal/files.js';
@@ -46,17 +46,28 @@ interface Definition {
   readonly key: string;
 }
 
-/** The kubelet and containerd have none, because they also read files that their units do not name. */
-async function definitionsOf({ config, ports }: StepContext): Promise<ReadonlyMap<string, Definition>> {
+type ConfigContext = Pick<StepContext, 'config' | 'ports'>;
+
+/** The kubelet has none, because it also reads files that its unit does not name. */
+async function definitionsOf({ config, ports }: ConfigContext): Promise<ReadonlyMap<string, Definition>> {
   const allFiles = collectFiles(config, await ports.host.hostname());
-  const units = mergeUnits(config).filter(({ name }) => name !== kubeletUnit && name !== containerdUnit);
+  const units = mergeUnits(config).filter(({ name }) => name !== kubeletUnit);
   return new Map(
     units.map((unit) => {
       const text = JSON.stringify(unit);
-      const files = allFiles.filter(({ path }) => text.includes(path));
+      const files = allFiles.filter(({ path }) => text.includes(path) || (unit.name === containerdUnit && mayConfigureContainerd(path)));
       return [unit.name, { unit, files, key: createHash('sha256').update(text).update(JSON.stringify(files)).digest('hex').slice(0, 16) }];
     }),
   );
+}
+
+/** config.toml may import files from anywhere. */
+const mayConfigureContainerd = (path: string): boolean => path.endsWith('.toml') || path.startsWith(`${containerdPaths.imports}/`);
+
+/** The jobs of an earlier run that a new run takes over: those whose unit its config defines in the same way. */
+export async function unchangedJobs(jobs: readonly UnitJob[], context: ConfigContext): Promise<readonly UnitJob[]> {
+  const definitions = await definitionsOf(context);
+  return jobs.filter(({ unit, key }) => definitions.get(unit)?.key === key);
 }
 
 /** The units that this boot is still starting, exactly as the config defines them. A restart would only cut them off. */
@@ -66,6 +77,8 @@ export async function jobsOfBoot(context: StepContext, bootID: string): Promise<
   const definitions = await definitionsOf(context);
   const started: UnitJob[] = [];
   for (const [name, definition] of definitions) {
+    // Its config.toml may still be that of the new system.
+    if (name === containerdUnit) continue;
     // Before the OS update, only a job shows that a unit's files were written.
     const state = osUpdate !== undefined || jobs.some(({ unit }) => unit === name) ? await stateOf(ports.services, name) : undefined;
     if (state !== undefined && isBusy(state) && (await isOnDisk(definition, ports.files)))
