@@ -24,6 +24,8 @@ import {
 const driver = { name: 'driver.service', content: 'ExecStart=/opt/build' };
 const withDriver = (parts: ConfigParts = {}) => config({ units: [driver, { name: 'quick.service', content: '[Service]' }], ...parts });
 
+const skipped = (at: number): string => `inactive ConditionResult=no ConditionTimestampMonotonic=${at}`;
+
 /** A node on which every job of one unit is slow. The test says what `systemctl show` prints for it. */
 async function slowNode(before: OperatingSystemConfig | 'new' = config(), slow = driver.name, options: MemoryNodeOptions = {}) {
   const memory =
@@ -87,6 +89,7 @@ describe('a slow unit', () => {
     ['is a oneshot service', 'activating Type=oneshot', 'inactive Type=oneshot'],
     ['waits for a dependency', 'inactive Job=7', 'active'],
     ['runs unseen after its dependency', 'inactive Job=7', 'inactive Type=oneshot InvocationID=b'],
+    ['waits and is then skipped by a condition', 'inactive Job=7', skipped(5)],
     ['is slow to stop first', 'deactivating Job=7', 'active'],
     ['runs and exits', 'activating', 'inactive Type=simple InactiveExitTimestampMonotonic=1 ActiveEnterTimestampMonotonic=2'],
   ])('that %s is started once and followed', async (_, during, after) => {
@@ -109,6 +112,14 @@ describe('a slow unit', () => {
     await node.apply(withDriver());
     await node.runWith(after);
     expect([node.has(withDriver()), node.codes(), node.count()]).toEqual([false, ['UNIT_FAILED', 'UNIT_STARTING'], 2]);
+  });
+
+  it('that shows no new run after its job is reported as that', async () => {
+    const node = await slowNode();
+    Object.assign(node.unit, { shown: skipped(5), afterJob: `${skipped(5)} Job=7` });
+    await node.apply(withDriver());
+    await node.runWith(skipped(5));
+    expect([node.has(withDriver()), node.details()]).toEqual([false, expect.stringContaining('systemd shows no run of the unit')]);
   });
 
   it('whose state is unknown is neither done nor started again', async () => {

@@ -74,7 +74,8 @@ export function unitStatesFrom(units: readonly string[], output: string): readon
       runsOnDemand: get('Type') === 'oneshot' || get('TriggeredBy') !== '' || wasSkipped,
       changed: Number(get('StateChangeTimestampMonotonic')) / 1000 || undefined,
       hasJob: !['', '0'].includes(get('Job')),
-      invocation: get('InvocationID') || (started > 0 ? String(started) : undefined),
+      // A start that a condition skipped leaves only the time of the check.
+      invocation: wasSkipped ? get('ConditionTimestampMonotonic') : get('InvocationID') || (started > 0 ? String(started) : undefined),
       restarts: Number(get('NRestarts')) || 0,
       wasStopped: !wasSkipped && (get('RemainAfterExit') === 'yes' || !(becameActive || ['oneshot', ''].includes(get('Type')))),
     };

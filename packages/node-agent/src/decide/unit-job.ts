@@ -21,6 +21,10 @@ export function followJob(job: UnitJob, state: UnitState, bootID: string): UnitJ
   const hasCrashed = job.command === 'restart' && restarts > (job.restarts ?? restarts);
   if (isBusy(state) && !hasCrashed) return { ...job, phase: hasRun ? 'running' : 'queued', restarts, isSlow: true };
   if (hasSucceeded(job, state, hasRun)) return { ...job, phase: 'done', isSlow: true };
+  if (!hasRun && state.activeState === 'inactive') {
+    const causes = 'the job was cancelled, a dependency failed, or the unit ran and was unloaded';
+    return { ...job, phase: 'failed', failure: `the restart of ${job.unit} has ended, but systemd shows no run of the unit: ${causes}` };
+  }
   const outcome = hasCrashed && isBusy(state) ? 'keeps crashing' : `is ${state.activeState} with the result ${state.result}`;
   return { ...job, phase: 'failed', failure: `the ${job.command} of ${job.unit} did not succeed: the unit ${outcome}` };
 }
