@@ -122,6 +122,15 @@ describe('a slow unit', () => {
     expect([node.has(withDriver()), node.details()]).toEqual([false, expect.stringContaining('systemd shows no run of the unit')]);
   });
 
+  it('that systemd starts again after a crash is reported and left to finish', async () => {
+    const node = await slowNode();
+    await node.apply(withDriver());
+    await node.runWith('activating NRestarts=1');
+    expect([node.has(withDriver()), node.codes()]).toEqual([false, ['UNIT_FAILED', 'UNIT_STARTING']]);
+    await node.runWith('active NRestarts=1');
+    expect([node.has(withDriver()), node.codes(), node.count()]).toEqual([true, [], 1]);
+  });
+
   it('whose state is unknown is neither done nor started again', async () => {
     const node = await slowNode();
     await node.apply(withDriver());
@@ -158,6 +167,7 @@ describe('a slow unit', () => {
 
   it.each<[string, ConfigParts, number]>([
     ['another file', { files: [textFile('/etc/motd', '')] }, 1],
+    ['a path that only begins or ends like its script', { files: [textFile('/opt/bui', ''), textFile('/build', '')] }, 1],
     ['its script', { files: [textFile('/opt/build', '')] }, 2],
     ['its unit file', { units: [{ ...driver, content: 'ExecStart=/bin/true' }] }, 2],
   ])('does not block a config that changes %s', async (_, parts, restarts) => {
@@ -272,6 +282,7 @@ describe('an update', () => {
 
   it.each([
     ['each slow start fails', () => 'failed', 'the restart of driver.service did not succeed'],
+    ['a unit keeps crashing', (minutes: number) => `activating NRestarts=${Math.floor(minutes)}`, 'the unit crashed'],
     ['the state of a unit stays unknown', () => 'active  Id=other', 'systemd does not say'],
   ])('fails if %s', async (_, shownAt, reason) => {
     const node = await updating();

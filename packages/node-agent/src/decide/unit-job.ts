@@ -19,13 +19,14 @@ export function followJob(job: UnitJob, state: UnitState, bootID: string): UnitJ
   const restarts = state.restarts ?? 0;
   // With a short RestartSec, a crash loop may look like one long start.
   const hasCrashed = job.command === 'restart' && restarts > (job.restarts ?? restarts);
-  if (isBusy(state) && !hasCrashed) return { ...job, phase: hasRun ? 'running' : 'queued', restarts, isSlow: true };
+  const crash = hasCrashed && { failure: `systemd is starting ${job.unit} again because the unit crashed (restart ${restarts})` };
+  if (isBusy(state)) return { ...job, phase: hasRun ? 'running' : 'queued', restarts, isSlow: true, ...crash };
   if (hasSucceeded(job, state, hasRun)) return { ...job, phase: 'done', isSlow: true };
   if (!hasRun && state.activeState === 'inactive') {
     const causes = 'the job was cancelled, a dependency failed, or the unit ran and was unloaded';
     return { ...job, phase: 'failed', failure: `the restart of ${job.unit} has ended, but systemd shows no run of the unit: ${causes}` };
   }
-  const outcome = hasCrashed && isBusy(state) ? 'keeps crashing' : `is ${state.activeState} with the result ${state.result}`;
+  const outcome = `is ${state.activeState} with the result ${state.result}`;
   return { ...job, phase: 'failed', failure: `the ${job.command} of ${job.unit} did not succeed: the unit ${outcome}` };
 }
 

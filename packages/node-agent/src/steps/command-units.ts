@@ -55,10 +55,16 @@ async function definitionsOf({ config, ports }: ConfigContext): Promise<Readonly
   return new Map(
     units.map((unit) => {
       const text = JSON.stringify(unit);
-      const files = allFiles.filter(({ path }) => text.includes(path) || (unit.name === containerdUnit && mayConfigureContainerd(path)));
+      const files = allFiles.filter(({ path }) => mentions(unit, path) || (unit.name === containerdUnit && mayConfigureContainerd(path)));
       return [unit.name, { unit, files, key: createHash('sha256').update(text).update(JSON.stringify(files)).digest('hex').slice(0, 16) }];
     }),
   );
+}
+
+/** Only a whole path counts: /etc/driver.conf does not mention /etc/driver. */
+function mentions({ content, dropIns = [], filePaths = [] }: Unit, path: string): boolean {
+  const around = [content, ...dropIns.map((dropIn) => dropIn.content), ...filePaths].join('\n').split(path);
+  return around.slice(1).some((after, at) => !/\w$/u.test(around[at] ?? '') && !/^[\w./-]/u.test(after));
 }
 
 /** config.toml may import files from anywhere. */

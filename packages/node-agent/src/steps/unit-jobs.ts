@@ -53,7 +53,9 @@ export async function runJobs(
     const job = known && (await currentJob(known, bootID, context));
     if (job === undefined) due.push(request);
     else await save(job);
-    if (job?.phase === 'failed') errors.push(unitProblem('UNIT_FAILED', job.unit, job.failure ?? ''));
+    // A crash counts as a failure, although systemd's next attempt is followed.
+    if (job?.failure !== undefined && (job.phase === 'failed' || job.failure !== known?.failure))
+      errors.push(unitProblem('UNIT_FAILED', job.unit, job.failure));
   }
 
   if (due.length > 0) await prepare?.(due);
