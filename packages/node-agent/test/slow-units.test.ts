@@ -2,7 +2,8 @@ import { describe, expect, it } from '@jest/globals';
 import { marks, type OperatingSystemConfig } from '@gardener-inplace/api';
 import { unitStatesFrom } from '../src/adapters/unit-properties.js';
 import { isBusy } from '../src/decide/unit-job.js';
-import { defaultTimeouts, type MemoryNodeOptions, paths, type Ports, runNodeAgent } from '../src/index.js';
+import { createMemoryNode, defaultTimeouts, type MemoryNodeOptions, paths, type Ports, runNodeAgent } from '../src/index.js';
+import { readJournal } from '../src/journal/journal-file.js';
 import { createProblemList } from '../src/problems/problem-list.js';
 import { UnitBusy } from '../src/problems/problem.js';
 import { agentKubeconfig, clusterCA, kubeconfigWith } from './credentials/world.js';
@@ -14,6 +15,7 @@ import {
   labelsOf,
   makeReady,
   osRelease,
+  plainNode,
   secretOf,
   settledNode,
   textFile,
@@ -22,9 +24,14 @@ import {
 const driver = { name: 'driver.service', content: 'ExecStart=/opt/build' };
 const withDriver = (parts: ConfigParts = {}) => config({ units: [driver, { name: 'quick.service', content: '[Service]' }], ...parts });
 
+const skipped = (at: number): string => `inactive ConditionResult=no ConditionTimestampMonotonic=${at}`;
+
 /** A node on which every job of one unit is slow. The test says what `systemctl show` prints for it. */
-async function slowNode(before = config(), slow = driver.name, options: MemoryNodeOptions = {}) {
-  const memory = await settledNode(before, options);
+async function slowNode(before: OperatingSystemConfig | 'new' = config(), slow = driver.name, options: MemoryNodeOptions = {}) {
+  const memory =
+    before === 'new'
+      ? createMemoryNode({ node: plainNode, osRelease: osRelease('1.0.0'), ...options })
+      : await settledNode(before, options);
   const settled = memory.jobs.length;
   const unit = { shown: 'inactive', afterJob: 'activating', killsAgent: false };
   let stop = new AbortController();
@@ -60,6 +67,18 @@ async function slowNode(before = config(), slow = driver.name, options: MemoryNo
     count: (text = `restart ${slow}`): number => memory.jobs.slice(settled).filter((each) => each === text).length,
     has: (osc: OperatingSystemConfig): boolean => annotationsOf(memory)[marks.appliedChecksum] === checksumOf(osc),
     codes: () => problems.current().map(({ code }) => code),
+    details: () =>
+      problems
+        .current()
+        .map(({ detail }) => detail)
+        .join(),
+    /** Sets what the unit shows at each pause of the agent, by the minutes from now. */
+    showOverTime: (shownAt: (minutes: number) => string): void => {
+      const [{ sleep }, start] = [memory.ports.clock, memory.now()];
+      Object.assign(memory.ports.clock, {
+        sleep: (...args: Parameters<typeof sleep>) => ((unit.shown = shownAt((memory.now() - start) / 60_000)), sleep(...args)),
+      });
+    },
     result: () => [labelsOf(memory)[marks.updateResult], annotationsOf(memory)[marks.updateFailedReason]],
   };
 }
@@ -70,6 +89,7 @@ describe('a slow unit', () => {
     ['is a oneshot service', 'activating Type=oneshot', 'inactive Type=oneshot'],
     ['waits for a dependency', 'inactive Job=7', 'active'],
     ['runs unseen after its dependency', 'inactive Job=7', 'inactive Type=oneshot InvocationID=b'],
+    ['waits and is then skipped by a condition', 'inactive Job=7', skipped(5)],
     ['is slow to stop first', 'deactivating Job=7', 'active'],
     ['runs and exits', 'activating', 'inactive Type=simple InactiveExitTimestampMonotonic=1 ActiveEnterTimestampMonotonic=2'],
   ])('that %s is started once and followed', async (_, during, after) => {
@@ -84,7 +104,6 @@ describe('a slow unit', () => {
   it.each([
     ['fails', 'activating', 'failed Result=exit-code'],
     ['waits for its restart', 'activating', 'activating SubState=auto-restart Result=exit-code'],
-    ['crashes between two checks', 'activating', 'activating NRestarts=1'],
     ['loses its dependency', 'inactive Job=7 Type=oneshot', 'inactive Type=oneshot'],
     ['is stopped by hand', 'activating Type=notify', 'inactive Type=notify'],
   ])('that %s is reported and started again', async (_, during, after) => {
@@ -93,6 +112,23 @@ describe('a slow unit', () => {
     await node.apply(withDriver());
     await node.runWith(after);
     expect([node.has(withDriver()), node.codes(), node.count()]).toEqual([false, ['UNIT_FAILED', 'UNIT_STARTING'], 2]);
+  });
+
+  it('that shows no new run after its job is reported as that', async () => {
+    const node = await slowNode();
+    Object.assign(node.unit, { shown: skipped(5), afterJob: `${skipped(5)} Job=7` });
+    await node.apply(withDriver());
+    await node.runWith(skipped(5));
+    expect([node.has(withDriver()), node.details()]).toEqual([false, expect.stringContaining('systemd shows no run of the unit')]);
+  });
+
+  it('that systemd starts again after a crash is reported and left to finish', async () => {
+    const node = await slowNode();
+    await node.apply(withDriver());
+    await node.runWith('activating NRestarts=1');
+    expect([node.has(withDriver()), node.codes()]).toEqual([false, ['UNIT_FAILED', 'UNIT_STARTING']]);
+    await node.runWith('active NRestarts=1');
+    expect([node.has(withDriver()), node.codes(), node.count()]).toEqual([true, [], 1]);
   });
 
   it('whose state is unknown is neither done nor started again', async () => {
@@ -131,6 +167,7 @@ describe('a slow unit', () => {
 
   it.each<[string, ConfigParts, number]>([
     ['another file', { files: [textFile('/etc/motd', '')] }, 1],
+    ['a path that only begins or ends like its script', { files: [textFile('/opt/bui', ''), textFile('/build', '')] }, 1],
     ['its script', { files: [textFile('/opt/build', '')] }, 2],
     ['its unit file', { units: [{ ...driver, content: 'ExecStart=/bin/true' }] }, 2],
   ])('does not block a config that changes %s', async (_, parts, restarts) => {
@@ -149,6 +186,73 @@ describe('a slow unit', () => {
     expect([hasFile(), node.codes(), node.count(`disable ${driver.name}`)]).toEqual([true, ['UNIT_STARTING'], 1]);
     await node.runWith('inactive');
     expect([hasFile(), node.has(config()), node.count(`stop ${driver.name}`)]).toEqual([false, true, 1]);
+  });
+});
+
+describe('a newer config behind a slow unit', () => {
+  const motd = (text: string): ConfigParts => ({ files: [textFile('/etc/motd', text)] });
+  function withContainerd(parts: ConfigParts = {}, sandboxImage = 'pause:1'): OperatingSystemConfig {
+    const osc = withDriver(parts);
+    return { ...osc, spec: { ...osc.spec, criConfig: { name: 'containerd', containerd: { sandboxImage } } } };
+  }
+  const containerd = { name: 'containerd.service', dropIns: [{ name: 'limits.conf', content: '[Service]' }] };
+
+  it.each([
+    ['another file', withContainerd(motd('')), 1, 1],
+    ['a quick unit', withContainerd({ units: [driver, { name: 'quick.service', content: 'other' }] }), 2, 1],
+    ['config.toml', withContainerd({}, 'pause:2'), 1, 2],
+    ['an import of containerd', withContainerd({ files: [textFile('/etc/containerd/conf.d/a.toml', '')] }), 1, 2],
+    ['the unit of containerd', withContainerd({ units: [driver, containerd] }), 1, 2],
+  ])('that changes %s restarts only what it changes', async (_, newer, quick, restarts) => {
+    const node = await slowNode();
+    await node.apply(withContainerd());
+    await node.apply(newer);
+    await node.runWith('active');
+    expect([node.has(newer), node.count('restart quick.service'), node.count('restart containerd.service')]).toEqual([
+      true,
+      quick,
+      restarts,
+    ]);
+  });
+
+  it('does not make the journal grow', async () => {
+    const node = await slowNode();
+    const sizes = new Set<number | undefined>();
+    for (let round = 0; round < 6; round += 1) {
+      await node.apply(config({ units: [driver, { name: `quick-${round}.service`, content: '[Service]' }] }));
+      sizes.add((await readJournal(node.memory.ports.files)).run?.jobs?.length);
+    }
+    expect([...sizes]).toEqual([2]);
+  });
+});
+
+describe('after a first config with a slow unit', () => {
+  it('a change of the kubelet and the OS waits for a drain', async () => {
+    const node = await slowNode('new', driver.name, {
+      command: (_request, memory) => (memory.setOsRelease(osRelease('2.0.0')), memory.reboot('boot-2'), { exitCode: 0, output: '' }),
+    });
+    await node.apply(withDriver());
+    await node.apply(withDriver({ reserved: '2Gi', os: '2.0.0' }));
+    await node.runWith('active');
+    expect([annotationsOf(node.memory)[marks.heldBack], node.count('restart kubelet.service')]).toEqual([
+      'operating system, kubelet configuration',
+      1,
+    ]);
+    makeReady(node.memory);
+    await node.run();
+    await node.runWith('active');
+    expect([node.result(), node.memory.commands.length]).toEqual([['successful', undefined], 1]);
+  });
+
+  it.each([
+    ['unit', true, config({ units: [{ ...driver, content: 'ExecStart=/bin/true' }] })],
+    ['kubelet that was broken', false, withDriver({ reserved: '2Gi' })],
+  ])('a corrected %s needs no drain', async (_, healthy, corrected) => {
+    const node = await slowNode('new', driver.name, { kubelet: () => ({ healthy, detail: '' }) });
+    await node.apply(withDriver());
+    await node.apply(corrected);
+    await node.runWith('active');
+    expect(node.has(corrected)).toBe(true);
   });
 });
 
@@ -176,14 +280,23 @@ describe('an update', () => {
     ]);
   });
 
-  it('fails if each slow start fails', async () => {
+  it.each([
+    ['each slow start fails', () => 'failed', 'the restart of driver.service did not succeed'],
+    ['a unit keeps crashing', (minutes: number) => `activating NRestarts=${Math.floor(minutes)}`, 'the unit crashed'],
+    ['the state of a unit stays unknown', () => 'active  Id=other', 'systemd does not say'],
+  ])('fails if %s', async (_, shownAt, reason) => {
     const node = await updating();
-    const { sleep } = node.memory.ports.clock;
-    Object.assign(node.memory.ports.clock, {
-      sleep: (...args: Parameters<typeof sleep>) => ((node.unit.shown = 'failed'), sleep(...args)),
-    });
-    await node.run(11);
-    expect(node.result()).toEqual(['failed', expect.stringContaining('the restart of driver.service did not succeed')]);
+    node.showOverTime(shownAt);
+    await node.run(13);
+    expect(node.result()).toEqual(['failed', expect.stringContaining(reason)]);
+  });
+
+  it('goes on if the state of a slow unit is unknown now and then', async () => {
+    const node = await updating();
+    node.showOverTime((minutes) => (minutes % 12 > 11 ? 'active  Id=other' : 'activating'));
+    await node.run(30);
+    await node.runWith('active');
+    expect([node.result(), node.count()]).toEqual([['successful', undefined], 1]);
   });
 
   it('keeps the certificate of a kubelet that is slow to start after a rotation', async () => {

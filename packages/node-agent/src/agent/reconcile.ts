@@ -12,10 +12,11 @@ import { disruptionsOf, emptyPlan, type Plan } from '../plan/plan.js';
 import { isBadConfig } from '../plan/read-config.js';
 import type { Ports } from '../ports.js';
 import { otherKubelet } from '../steps/await-node-status.js';
+import { unchangedJobs } from '../steps/command-units.js';
 import { appliedPatch, heldBackPatch } from '../steps/node-patch.js';
 import type { RunChange, StepContext } from '../steps/step.js';
 import { slowJobs } from '../steps/unit-jobs.js';
-import { abandon, forgetUnstarted } from './abandon.js';
+import { abandon, forgetUnstarted, keepFirstConfig } from './abandon.js';
 import type { Agent } from './agent.js';
 import { carryOut, type RunEnd } from './carry-out.js';
 import { checkContainerd } from './check-containerd.js';
@@ -49,6 +50,8 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
     case 'continue':
       return { ...(await continueRun(journal, agent)), secretName };
     case 'abandon':
+      // Without a Node there are no pods, and no drain would come.
+      if (seen.node !== undefined) await keepFirstConfig(next.run, agent);
       await abandon(journal, next.run, ports);
       return { then: 'again', secretName };
     case 'start':
@@ -69,7 +72,7 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
       if (await checkContainerd(journal, next.for === 'change' && seen.isOtherOs !== true, agent)) return { then: 'again', secretName };
       if (next.for === 'change') await forgetUnstarted(journal, ports.files);
       await noteClosedGate({ ...seen, journal: await keepShared(journal, ports.files) }, ports);
-      if (next.for !== 'retry') await showHeldBack(reasonOf(next), seen, ports);
+      if (next.for !== 'retry') await showHeldBack(reasonOf(next, seen.osHint), seen, ports);
       return { then: 'wait', waitsFor: [next.for, reasonOf(next) ?? []].flat().join(': '), secretName };
   }
 }
@@ -77,9 +80,9 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
 type Waiting = Extract<Next, { readonly do: 'wait' }>;
 
 /** What people should know about a wait; undefined where there is nothing to it. */
-function reasonOf({ plan, problem }: Waiting): string | undefined {
+function reasonOf({ plan, problem }: Waiting, osHint = ''): string | undefined {
   if (problem !== undefined) return `${problem.code}: ${problem.detail}`;
-  return plan === undefined ? undefined : disruptionsOf(plan.flags).join(', ');
+  return plan === undefined ? undefined : disruptionsOf(plan.flags).join(', ') + (plan.flags.operatingSystem ? osHint : '');
 }
 
 /** A conflict is no trouble: the Node changed, so it is looked at again. */
@@ -112,12 +115,13 @@ async function start(
   ports.logger.info({ checksum, inPlace: disruptionsOf(plan.flags), ordered: order !== undefined }, 'applying a config');
   // The config is there before the journal speaks of it.
   await ports.files.write(paths.inProgress, text, 0o600);
+  const earlier = slowJobs(journal.run?.failure === undefined ? jobs : journal.run.jobs);
   const run: Run = {
     id: `${settings.nodeName}/${checksum.slice(0, 12)}/${started}`,
     checksum,
     plan,
     ...ordered,
-    jobs: slowJobs(journal.run?.failure === undefined ? jobs : journal.run.jobs),
+    jobs: earlier && (await unchangedJobs(earlier, { config: await inProgressConfig(ports), ports })),
     done: [],
     finished: false,
   };
