@@ -57,7 +57,8 @@ describe('an update', () => {
     ['2.0', '3.0', release('Appliance 2.0', '3.0'), release('Appliance 3.0', '3.0'), {}],
     ['1.0', '3.0', release('Appliance 2.1', '3.0'), release('Appliance 3.0', '3.0'), {}],
     ['1.1', '3.0', release('Appliance 2.1.5', '3.0'), release('Appliance 3.0.1', '3.0'), {}],
-    ['4.15', '4.16', release('CoreOS 415.92.1', '4.15'), release('CoreOS 416.94.2', '4.16'), { osVersionField: 'VERSION_ID' }],
+    ['4.15', '4.16', release('CoreOS 415.92.1', '4.15'), release('CoreOS 416.94.2', '4.16'), {}],
+    ['4.19', '5.0', release('CoreOS 419.96.1', '4.19'), release('CoreOS 500.98.2', '5.0'), { osVersionField: 'VERSION_ID' }],
     ['12.0-1', '12.0-2', image('12.0-1'), image('12.0-2'), { osVersionField: 'IMAGE_VERSION' }],
   ];
 

@@ -106,6 +106,7 @@ describe('a slow unit', () => {
     ['waits for its restart', 'activating', 'activating SubState=auto-restart Result=exit-code'],
     ['loses its dependency', 'inactive Job=7 Type=oneshot', 'inactive Type=oneshot'],
     ['is stopped by hand', 'activating Type=notify', 'inactive Type=notify'],
+    ['no longer exists', 'activating', 'inactive LoadState=not-found'],
   ])('that %s is reported and started again', async (_, during, after) => {
     const node = await slowNode();
     node.unit.afterJob = during;

@@ -40,5 +40,6 @@ function hasSucceeded({ command, invocation }: UnitJob, state: UnitState, hasRun
   if (command === 'stop') return activeState === 'inactive' || activeState === 'failed';
   // A job that is cancelled in the queue leaves the unit as it was. So does one whose dependency failed.
   if (activeState === 'active' || activeState === 'reloading') return hasRun || invocation === undefined;
-  return activeState === 'inactive' && hasRun && state.result === 'success' && state.wasStopped !== true;
+  // systemd says inactive and success of a unit that does not exist, too.
+  return activeState === 'inactive' && state.loadState === 'loaded' && hasRun && state.result === 'success' && state.wasStopped !== true;
 }

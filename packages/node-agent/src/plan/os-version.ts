@@ -38,9 +38,11 @@ export function runningOs(wanted: string, { osRelease, osVersionField: field, pr
   const parts = numbersOf(wanted).findLastIndex((part) => part !== 0n) + 1;
   if (!isExactlyInLine(id, wanted)) return [named, id].every((each) => numbersOf(each).length < parts) ? { ...other, hint } : other;
   if (previous === '' || previous === wanted) return { version: id, isWanted: true };
-  // The old system may have had this VERSION_ID too: if it is unrelated to PRETTY_NAME, or in an update from 24.04.2 to 24.04.0.
-  if (!refines(version, id)) return { ...other, hint };
-  return isInLine(version, previous) || isInLine(previous, id) ? other : { version: id, isWanted: true };
+  // The old system may have had this VERSION_ID too, as in an update from 24.04.2 to 24.04.0.
+  if (isInLine(version, previous) || isInLine(previous, id)) return other;
+  // Beside an unrelated name, it counts only if the last config was numbered like it: 4.15 before 4.16, which is named 416.94.
+  const isCounted = refines(version, id) || numbersOf(previous)[0] === numbersOf(id)[0];
+  return isCounted ? { version: id, isWanted: true } : { ...other, hint };
 }
 
 const hint = "; if PRETTY_NAME does not show this system's full version, set osVersionField in the agent's config";
