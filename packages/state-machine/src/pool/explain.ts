@@ -25,7 +25,7 @@ import { passedOver, selectionStop, type SelectionStop } from './steps/selectabl
 import { healthOf } from './steps/health.js';
 import { isFitForRelease, minReadyWait } from './policy-facts.js';
 import { awaitedTaint, isFailedAndKept, type StepContext } from './steps/context.js';
-import { whyPreserved } from './steps/preservation.js';
+import { whyPreserved } from './preservation.js';
 import { contextOf } from './steps/create-context.js';
 import { type Member, nodeNameOf, setAsideOf, leftOut } from './view.js';
 import { managerReason, managerStop } from './explain-manager.js';

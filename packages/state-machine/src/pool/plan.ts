@@ -12,7 +12,7 @@ import { planGivenUp } from './steps/give-up.js';
 import { planHealth } from './steps/health.js';
 import { planMachines } from './steps/machines.js';
 import { planMoves, planReleases } from './steps/move.js';
-import { planPreservation } from './steps/preservation.js';
+import { planPreservation } from './preservation.js';
 import { planProgress } from './steps/progress.js';
 import { planRepairs } from './steps/repair.js';
 import { planRollbacks } from './steps/rollback.js';

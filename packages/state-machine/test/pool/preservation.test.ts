@@ -132,6 +132,40 @@ describe('autoPreserveFailedMachineMax', () => {
   });
 });
 
+describe('hibernation takes every machine, and waking brings them back', () => {
+  const update = (pool: PoolDriver, result?: 'successful' | 'failed'): void => {
+    pool.useClass('metal-v2');
+    pool.settle();
+    if (result !== undefined) pool.report('node-01', result);
+  };
+  const pauseAndChange = (pool: PoolDriver): void => {
+    pool.patchDeployment({ spec: { paused: true } });
+    pool.useClass('metal-v3');
+  };
+
+  it.each<[string, (pool: PoolDriver) => void]>([
+    ['a preserved one whose update failed', (pool) => (update(pool, 'failed'), pool.patchNode('node-01', asks('now')))],
+    [
+      'one that stays down after its update',
+      (pool) => (update(pool, 'successful'), pool.patchNode('node-01', { status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } })),
+    ],
+    [
+      'a preserved one that the autoscaler chose',
+      (pool) => (fail(pool, 1, tomorrow), pool.patchDeployment({ metadata: { annotations: { [marks.triggerDeletion]: 'machine-01' } } })),
+    ],
+    ['those of a paused pool with a new template', pauseAndChange],
+    [
+      'those of a pool that was paused in a rollout',
+      (pool) => (update(pool, 'successful'), pool.patchDeployment({ spec: { paused: true } }), pool.settle(), pauseAndChange(pool)),
+    ],
+  ])('%s', (_, prepare) => {
+    const pool = atRest();
+    prepare(pool);
+    const scaledTo = (replicas: number): number => (pool.patchDeployment({ spec: { replicas } }), pool.settle(), pool.classes().length);
+    expect([scaledTo(0), scaledTo(2)]).toEqual([0, 2]);
+  });
+});
+
 describe('a preserved machine', () => {
   it("does not fail Gardener's reconciliation, and explain says how to end its preservation", () => {
     const pool = atRest();

@@ -11,7 +11,7 @@ import { isCompared } from '../policy-facts.js';
 import type { ResolvedPolicy } from '../policy.js';
 import type { DeploymentView, Member, PoolView } from '../view.js';
 import type { Write } from '../write.js';
-import type { Preservation } from './preservation.js';
+import type { Preservation } from '../preservation.js';
 
 /** What every step decides on. */
 export interface StepContext {

@@ -7,7 +7,7 @@ import { notBack } from '../policy-facts.js';
 import { type PoolPolicy, resolvePolicy } from '../policy.js';
 import { type Member, viewPool } from '../view.js';
 import { gatePool } from './gate.js';
-import { preservationOf } from './preservation.js';
+import { preservationOf } from '../preservation.js';
 import { memberToAsk } from './selectable.js';
 import type { StepContext } from './context.js';
 

@@ -33,7 +33,9 @@ export function planMachines(context: StepContext): readonly Decision[] {
   };
   const decideOn = (deployment: DeploymentView): readonly Decision[] => {
     const growing = growingSet(deployment);
-    if ((growing ?? deployment.newSet) === undefined || isLeaving(deployment) || hasMoveInFlight(deployment)) return [];
+    // Unless the deployment is paused, the set of its new template is created first.
+    const isStarting = deployment.newSet === undefined && deployment.object.spec.paused !== true;
+    if (isStarting || isLeaving(deployment) || hasMoveInFlight(deployment)) return [];
     const failed = deployment.members.filter((member) => !member.isGoing && isLost(member, context));
     if (failed.length > 0)
       return given(deployment, 'replace', failed, 'failed permanently').map((decision) => ({ ...decision, reliesOn: nodesOf(failed) }));
@@ -75,7 +77,7 @@ const isAtRest = ({ object: deployment, members }: DeploymentView): boolean =>
 
 /** The set in which missing machines are made; none while a rollout is paused. */
 function growingSet(deployment: DeploymentView): MachineSet | undefined {
-  if (isAtRest(deployment)) return deployment.members[0]?.set ?? deployment.newSet;
+  if (isAtRest(deployment)) return deployment.members[0]?.set ?? deployment.newSet ?? deployment.sets.findLast(mayGrow);
   return deployment.object.spec.paused === true ? undefined : deployment.newSet;
 }
 

@@ -12,7 +12,7 @@ import { barrenNodes } from '../nothing-starts.js';
 import { type DeploymentView, hasSlot, type Member, type PoolView, setAsideOf, leftOut } from '../view.js';
 import { isFailedAndKept, type StepContext } from './context.js';
 import type { PassedOver } from './passed-over.js';
-import { whyPreserved } from './preservation.js';
+import { whyPreserved } from '../preservation.js';
 
 /** Why no further node of the pool is selected at the moment. */
 export type SelectionStop =

@@ -1,12 +1,16 @@
 import { isWorking, numberUpdated, surgeOf } from '../budget.js';
 import { deletionOrder, isMarkedToGo } from '../deletion-order.js';
 import { numberOf } from '../number-of.js';
+import { isFitForRelease } from '../policy-facts.js';
 import { type DeploymentView, hasSlot, type Member } from '../view.js';
 import type { StepContext } from './context.js';
 
-/** Whether a machine that the autoscaler chose can go now: the agent is not at work on it, no move is in flight, nobody keeps it to look at it. */
+/** Whether a machine that the autoscaler chose can go now: the agent is not at work on it, no move is in flight, and it is not preserved, unless all machines go. */
 export const mayBeDeleted = (member: Member, { preservation }: StepContext): boolean =>
-  !member.isGoing && !member.isJustMoved && !['Ready', 'Updating', 'Succeeded'].includes(member.phase) && !preservation.kept.has(member);
+  !member.isGoing &&
+  !member.isJustMoved &&
+  !['Ready', 'Updating', 'Succeeded'].includes(member.phase) &&
+  (!preservation.kept.has(member) || member.deployment.replicas === 0);
 
 /** A preserved machine counts as up even if it is down. Otherwise a scale-down could spare no other machine than that one. */
 export const countsAsUp = (member: Member, { view, preservation }: StepContext): boolean =>
@@ -29,7 +33,10 @@ export function surplusOf(
   let available = spareInPool;
   const hasFailed = (member: Member): boolean => member.phase === 'Failed' && !isKept(member);
   const isTaken = (member: Member): boolean => member.holdsSlot || hasSlot(view, member);
-  const idle = living.filter((member) => !member.isScaledDown && (!isTaken(member) || hasFailed(member)));
+  // Hibernation must not wait for a node that never comes back from its update.
+  const isStuck = (member: Member): boolean =>
+    member.phase === 'Failed' || (deployment.replicas === 0 && member.phase === 'Succeeded' && !isFitForRelease(view, member));
+  const idle = living.filter((member) => !member.isScaledDown && (!isTaken(member) || isStuck(member)));
   const chosen: Member[] = [];
   // With surge, an old machine that stays would be replaced by a new one, and be surplus again.
   const mayStay = (member: Member): boolean => member.isUpdated || (isKept(member) && surgeOf(deployment) === 0);

@@ -1,10 +1,9 @@
 import { marks } from '@gardener-inplace/api';
-import { autoPreserved, isAutoPreserved, isKept, mayBeAutoPreserved } from '../../machine/preserved.js';
-import { type Decision, machinePatch, nameOf } from '../decision.js';
-import { deletionOrder } from '../deletion-order.js';
-import { isDeleted } from '../ownership.js';
-import type { Member, PoolView } from '../view.js';
-import type { StepContext } from './context.js';
+import { autoPreserved, isAutoPreserved, isKept, mayBeAutoPreserved } from '../machine/preserved.js';
+import { type Decision, machinePatch, nameOf } from './decision.js';
+import { deletionOrder } from './deletion-order.js';
+import { isDeleted } from './ownership.js';
+import type { Member, PoolView } from './view.js';
 
 /** Which machines of a pool are kept for inspection. The provider's machine controller sets their expiry and drains their nodes. */
 export interface Preservation {
@@ -47,7 +46,7 @@ export function preservationOf(view: PoolView, now: string): Preservation {
 const ageOf = ({ machine }: Member): string => `${machine.metadata?.creationTimestamp ?? ''}/${nameOf(machine)}`;
 const newestFirst = (a: Member, b: Member): number => (ageOf(a) < ageOf(b) ? 1 : -1);
 
-export function planPreservation({ preservation }: StepContext): readonly Decision[] {
+export function planPreservation({ preservation }: { readonly preservation: Preservation }): readonly Decision[] {
   const annotate = ({ machine }: Member, value: string | null, why: string): Decision => ({
     kind: 'judge',
     subject: `Machine/${nameOf(machine)}`,
