@@ -8,6 +8,7 @@ import { writeJournal } from '../journal/journal-file.js';
 import type { Journal } from '../journal/journal.js';
 import { readApplied, usable } from '../journal/last-applied.js';
 import { emptyPlan } from '../plan/plan.js';
+import type { Ports } from '../ports.js';
 import type { Agent } from './agent.js';
 
 const source = 'containerd';
@@ -40,6 +41,9 @@ export async function checkContainerd(journal: Journal, mayRepair: boolean, agen
   }
   return false;
 }
+
+/** A run reports containerd's faults itself. An earlier finding about the same file would hide them. */
+export const forgetContainerdFault = ({ problems }: Ports): void => problems?.clear(source);
 
 /** @throws ProblemError for a fault that is not going to be repaired */
 async function needsRepair(mayRepair: boolean, { ports, settings: { unmanagedFiles = [] }, signal }: Agent): Promise<boolean> {

@@ -19,7 +19,7 @@ import { slowJobs } from '../steps/unit-jobs.js';
 import { abandon, forgetUnstarted, keepFirstConfig } from './abandon.js';
 import type { Agent } from './agent.js';
 import { carryOut, type RunEnd } from './carry-out.js';
-import { checkContainerd } from './check-containerd.js';
+import { checkContainerd, forgetContainerdFault } from './check-containerd.js';
 import { lookAfterBoot } from './look-after-boot.js';
 import { observe, type Observation, textToApply } from './observe.js';
 import { openJournal } from './open-journal.js';
@@ -113,6 +113,7 @@ async function start(
   // What held back an earlier config no longer applies. An ordered run says so when it records its attempt.
   if (order === undefined) await showHeldBack(undefined, seen, ports);
   ports.logger.info({ checksum, inPlace: disruptionsOf(plan.flags), ordered: order !== undefined }, 'applying a config');
+  forgetContainerdFault(ports);
   // The config is there before the journal speaks of it.
   await ports.files.write(paths.inProgress, text, 0o600);
   const earlier = slowJobs(journal.run?.failure === undefined ? jobs : journal.run.jobs);

@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks, type OperatingSystemConfig } from '@gardener-inplace/api';
 import type { MemoryNode } from '../../src/index.js';
+import { createProblemList } from '../../src/problems/problem-list.js';
 import { problemOf } from '../../src/problems/problem.js';
 import { annotationsOf, checksumOf, labelsOf, makeReady, textFile } from '../fixture.js';
 import { apply, newNode, settle, textOf, withContainerd, withPorts } from '../shoot/shoot-node.js';
@@ -144,6 +145,19 @@ describe('an agent that starts on a node whose config is applied', () => {
     makeReady(memory);
     await settle(memory);
     expect([reported[0], labelsOf(memory)[marks.updateResult]]).toEqual([expect.stringMatching(problem), 'successful']);
+  });
+
+  it('lets no earlier finding hide why a newer config is not applied', async () => {
+    const { memory } = nodeWith('1.6.20', withContainerd(), {});
+    const problems = createProblemList(memory.ports.clock, () => undefined);
+    const watched = withPorts(memory, { problems });
+    await settle(watched);
+    await memory.ports.files.write(toml, (textOf(memory, toml) ?? '').replace('pause:1', 'other'), 0o644);
+    await settle(watched);
+    expect(problems.current()).toMatchObject([{ detail: expect.stringContaining('sandbox_image') }]);
+    await memory.ports.files.write(toml, 'version = 3', 0o644);
+    await apply(watched, withContainerd({}, { files: [textFile('/etc/motd', 'hello')] }));
+    expect(problems.current()).toMatchObject([{ detail: expect.stringContaining('version 3 needs') }]);
   });
 
   it('reports a broken file while a newer config waits for its drain', async () => {
