@@ -20,8 +20,10 @@ const patch = (resource: (typeof resources)[keyof typeof resources], { metadata 
 async function startAndStop(): Promise<void> {
   world = await startPoolWorld({ replicas: 2 });
   const stop = world.startController();
-  await world.until(() => world.deployment().status?.availableReplicas === 2 && world.sets()[0]?.metadata?.finalizers !== undefined);
+  await world.until(() => world.deployment().status?.availableReplicas === 2 && world.deployment().metadata?.finalizers !== undefined);
   await stop();
+  // As machine-controller-manager leaves a set.
+  await patch(resources.machineSets, world.sets()[0]!, { metadata: { finalizers } });
 }
 
 describe('a deleted pool', () => {
@@ -29,7 +31,7 @@ describe('a deleted pool', () => {
     'with the strategy %s stays until the provider has released its last Machine',
     async (type) => {
       await startAndStop();
-      expect([world.deployment().metadata?.finalizers, world.sets()[0]?.metadata?.finalizers]).toEqual([finalizers, finalizers]);
+      expect(world.deployment().metadata?.finalizers).toEqual(finalizers);
       const [held] = world.machines();
       await patch(resources.machines, held!, { metadata: { finalizers: ['machine.sapcloud.io/machine-controller'] } });
       await patch(resources.machineDeployments, world.deployment(), { spec: { strategy: { type } } });

@@ -81,10 +81,7 @@ export const noticing = (client: KubeClient, { store }: TestCluster, inVain: str
   patch: async <T extends KubeObject>(...[resource, object, patch, options]: Parameters<KubeClient['patch']>): Promise<T> => {
     const before = store.get(resource, object)?.metadata?.resourceVersion;
     const answer = await client.patch<T>(resource, object, patch, options);
-    // So it does when an object loses its last finalizer.
-    const isGone = store.get(resource, object) === undefined;
-    if (answer.metadata?.resourceVersion === before && !isGone)
-      inVain.push(`${resource.plural}/${object.name}: ${JSON.stringify(patch.body)}`);
+    if (answer.metadata?.resourceVersion === before) inVain.push(`${resource.plural}/${object.name}: ${JSON.stringify(patch.body)}`);
     return answer;
   },
 });

@@ -52,7 +52,7 @@ export interface PoolSnapshot {
   readonly isMachineControllerRunning?: boolean;
   /**
    * Which controller manages the pool; see `leadersOf`. Under machine-controller-manager, plans are empty and claims are ignored.
-   * Only under gardener-inplace-controller do plans add finalizers to deployments and sets. Default: the caller.
+   * Only under gardener-inplace-controller do plans add finalizers to deployments. Default: the caller.
    */
   readonly leader?: Leader;
 }

@@ -125,14 +125,14 @@ describe('a deleted set', () => {
   });
 });
 
-it('only our controller adds finalizers', () => {
+it('only our controller adds a finalizer, and only to deployments', () => {
   const pool = atRest();
   const bodies = (more: Partial<PoolSnapshot>): readonly unknown[] =>
     planPool({ ...pool.world.snapshot(), ...more }, {}, pool.now()).flatMap(({ writes }) => writes);
   expect(bodies({})).toEqual([]);
-  expect(bodies({ leader: 'gardener-inplace-controller' })).toMatchObject(
-    ['pool-z1', 'pool-z1-old'].map((name) => ({ object: { name }, body: { metadata: { finalizers: [finalizer] } } })),
-  );
+  expect(bodies({ leader: 'gardener-inplace-controller' })).toMatchObject([
+    { object: { name: 'pool-z1' }, body: { metadata: { finalizers: [finalizer] } } },
+  ]);
 });
 
 describe('sets and machines without an owner', () => {

@@ -3,7 +3,6 @@ import { type Decision, deletion, deploymentPatch, nameOf, setPatch, unchanged }
 import { controllerOf, finalizer, hasFinalizer, isDeleted, isTerminating } from '../ownership.js';
 import { formerHolders } from '../record.js';
 import type { PoolView } from '../view.js';
-import type { Write } from '../write.js';
 import type { StepContext } from './context.js';
 
 /**
@@ -77,22 +76,18 @@ const withoutFinalizer = ({ metadata }: MachineDeployment | MachineSet) => ({
   metadata: { finalizers: metadata?.finalizers?.filter((name) => name !== finalizer) },
 });
 
-/** Only our controller adds finalizers. Another program that embeds the planner may not be running when they have to be removed. */
+/**
+ * Only our controller adds finalizers: another program that embeds the planner may not be running when they have to be removed. Sets get
+ * none. Every rollout deletes one, and an earlier release would leave it terminating.
+ */
 export function planFinalizers({ view }: StepContext): readonly Decision[] {
   if (view.snapshot.leader !== 'gardener-inplace-controller') return [];
-  const add = <T extends MachineDeployment | MachineSet>(
-    kind: string,
-    object: T,
-    patch: (object: T, body: object) => Write,
-  ): readonly Decision[] => {
-    if (isTerminating(object) || hasFinalizer(object)) return [];
-    const writes = [patch(object, { metadata: { finalizers: [...(object.metadata?.finalizers ?? []), finalizer] } })];
-    return [{ kind: 'record', subject: `${kind}/${nameOf(object)}`, why: 'a finalizer keeps it until its last machine is gone', writes }];
-  };
-  return view.deployments
-    .filter(({ object }) => !isTerminating(object))
-    .flatMap(({ object, sets }) => [
-      ...add('MachineDeployment', object, deploymentPatch),
-      ...sets.flatMap((set) => add('MachineSet', set, setPatch)),
-    ]);
+  return view.snapshot.deployments
+    .filter((deployment) => !isTerminating(deployment) && !hasFinalizer(deployment))
+    .map((deployment) => ({
+      kind: 'record',
+      subject: `MachineDeployment/${nameOf(deployment)}`,
+      why: 'a finalizer keeps it until its last machine is gone',
+      writes: [deploymentPatch(deployment, { metadata: { finalizers: [...(deployment.metadata?.finalizers ?? []), finalizer] } })],
+    }));
 }
