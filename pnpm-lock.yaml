@@ -204,6 +204,9 @@ importers:
 
   packages/admission:
     dependencies:
+      '@gardener-inplace/admission-handlers':
+        specifier: workspace:^
+        version: link:../admission-handlers
       '@gardener-inplace/api':
         specifier: workspace:^
         version: link:../api
@@ -216,9 +219,6 @@ importers:
       '@gardener-inplace/validation':
         specifier: workspace:^
         version: link:../validation
-      '@gardener-inplace/worker-pool':
-        specifier: workspace:^
-        version: link:../worker-pool
     devDependencies:
       '@gardener-inplace/test-cluster':
         specifier: workspace:^
@@ -229,6 +229,18 @@ importers:
       reflect-metadata:
         specifier: ^0.2.2
         version: 0.2.2
+
+  packages/admission-handlers:
+    dependencies:
+      '@gardener-inplace/api':
+        specifier: workspace:^
+        version: link:../api
+      '@gardener-inplace/declared-features':
+        specifier: workspace:^
+        version: link:../declared-features
+      '@gardener-inplace/validation':
+        specifier: workspace:^
+        version: link:../validation
 
   packages/api:
     dependencies:

@@ -4,6 +4,7 @@ import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { checkCeilings } from './packages/ceilings.mjs';
+import { checkHandlersAlone } from './packages/handlers-alone.mjs';
 import { installTarballs } from './packages/install-tarballs.mjs';
 import { jestInCommonJS } from './packages/jest-in-commonjs.mjs';
 import { checkCommands, loadEntries } from './packages/load-entries.mjs';
@@ -22,6 +23,7 @@ const steps = (packed) => [
   ['an installation from a git URL gets every dependency', checkRootDependencies],
   ['the packages stay below their ceilings', () => checkCeilings(packed, say)],
   ['publint and attw read the tarballs', () => readTarballs(packed)],
+  ['the handlers install alone, and run without Node', () => checkHandlersAlone(packed, elsewhere, say)],
   ['the tarballs install in an empty folder', () => installTarballs(packed, elsewhere, say)],
   ['every entry loads as ESM and as CJS', () => loadEntries(packed, elsewhere)],
   ['entries load and tests run in a CommonJS project of jest, without a flag', () => jestInCommonJS(packed, elsewhere)],

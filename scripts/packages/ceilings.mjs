@@ -5,6 +5,7 @@ const ceilings = {
   // What a dashboard installs to check Shoots.
   'api + validation + worker-pool': 2000,
   admission: 250,
+  'admission-handlers': 80,
   cli: 900,
   controller: 350,
   'declared-features': 250,

@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
+import { featureGateWarnings } from '@gardener-inplace/admission-handlers';
 import { createKubeClient, type ProgramContext, runProgram, sleep, StartError, systemClock } from '@gardener-inplace/kube-runtime';
 import { type AdmissionConfig, defaultPorts, readAdmissionConfig } from './config.js';
 import { startAdmissionServer } from './server.js';
@@ -63,6 +64,7 @@ await runProgram({
   version,
   summary: 'Validating webhook and scheduler extender for in-place updates and node declared features.',
   readConfig: readAdmissionConfig,
+  warningsOf: ({ featureGates }) => featureGateWarnings(featureGates),
   defaultProbePort: defaultPorts.probePort,
   run,
 });

@@ -1,24 +1,4 @@
-export {
-  allowed,
-  answerReview,
-  reviewProblem,
-  type AdmissionRequest,
-  type AdmissionReview,
-  type Handler,
-  type Verdict,
-  type VerdictStatus,
-} from './review.js';
-export {
-  cloudProfileHandler,
-  declaredFeaturesHandler,
-  machineDeploymentHandler,
-  namespacedCloudProfileHandler,
-  shootHandler,
-  type AsyncShootHandlerOptions,
-  type DeclaredFeaturesHandlerOptions,
-  type ShootHandlerOptions,
-} from './handlers.js';
-export { extenderRoute, reviewRoute, type Answer, type Route } from './routes.js';
+export * from '@gardener-inplace/admission-handlers';
 export { startAdmissionServer, type AdmissionServer, type AdmissionServerOptions } from './server.js';
 export { readCertificate, type CertificateFiles, type CertificatePair } from './certificate.js';
 export { admissionAccess, type QuestionState, type WebhookQuestion } from './questions.js';

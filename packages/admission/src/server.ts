@@ -1,9 +1,9 @@
 import { createServer as createHttpServer, type IncomingMessage, type RequestListener, type Server, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
+import type { Answer, Route } from '@gardener-inplace/admission-handlers';
 import type { Logger, WebhookObserver } from '@gardener-inplace/kube-runtime';
 import { type CertificateFiles, readCertificate, watchCertificate } from './certificate.js';
-import type { Answer, Route } from './routes.js';
 
 export interface AdmissionServerOptions {
   /** By path, for example `/validate/shoots`. */

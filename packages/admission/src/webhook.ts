@@ -1,17 +1,19 @@
+import {
+  cloudProfileHandler,
+  declaredFeaturesHandler,
+  extenderRoute,
+  type Handler,
+  machineDeploymentHandler,
+  namespacedCloudProfileHandler,
+  reviewRoute,
+  type Route,
+  shootHandler,
+} from '@gardener-inplace/admission-handlers';
 import type { CloudProfile, NamespacedCloudProfile, Node, Shoot } from '@gardener-inplace/api';
 import type { Component } from '@gardener-inplace/declared-features';
 import type { Informer, KubeClient, Logger } from '@gardener-inplace/kube-runtime';
 import type { ValidationOptions } from '@gardener-inplace/validation';
-import {
-  cloudProfileHandler,
-  declaredFeaturesHandler,
-  machineDeploymentHandler,
-  namespacedCloudProfileHandler,
-  shootHandler,
-} from './handlers.js';
 import { allQuestions, createQuestionLog, type QuestionState, sourcesOf, stateOf, type WebhookQuestion } from './questions.js';
-import type { Handler } from './review.js';
-import { extenderRoute, reviewRoute, type Route } from './routes.js';
 import { createSources } from './sources.js';
 
 export interface WebhookOptions {

@@ -14,6 +14,7 @@ export type * from './kinds/pod.js';
 export type * from './kinds/pod-disruption-budget.js';
 export type * from './kinds/secret.js';
 export { toPlain, type Input } from './input/input.js';
+export { nearestName, nearMisses } from './input/near-misses.js';
 export { requireOptions, type InputOptions } from './input/options.js';
 export { requireTime, requireTimestamp, timeOf } from './input/time.js';
 export { inPlaceReasons, marks, operations, type InPlaceReason } from './marks.js';

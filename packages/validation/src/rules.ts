@@ -83,6 +83,7 @@ export {
   zonesOffered,
 } from './rules/shoot/placement.js';
 export { controllerSettings, poolName, poolSize, roomForSystemComponents, uniquePoolNames } from './rules/shoot/pool-size.js';
+export { frozenAzureInfrastructure, frozenDataVolumes, frozenProviderConfig, zonesOnlyAppended } from './rules/shoot/providers.js';
 export { controlPlaneStays, selfHostedLayout, unmanagedStrategy } from './rules/shoot/self-hosted.js';
 export {
   boundsAllowProgress,

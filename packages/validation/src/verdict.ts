@@ -1,11 +1,12 @@
-import { requireOptions, requireTime, toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
+import { nearMisses, requireOptions, requireTime, toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
 import { completeShoot, completeStoredShoot } from './defaulting/complete-shoot.js';
 import { admissionOf, isTouched } from './model/admission.js';
 import type { ValidationOptions } from './model/input.js';
-import { shootState, shootUpdate } from './model/shoot-update.js';
-import { runBlocks, runRules, type FieldError } from './rule.js';
+import { shootState, shootUpdate, type ShootUpdate } from './model/shoot-update.js';
+import { runBlocks, runRules, type FieldError, type Rule } from './rule.js';
 import { admissionRules, shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
 import { knownFeatures } from './rules/shoot/kubernetes-minors.js';
+import { providerRules } from './rules/shoot/providers.js';
 import { checkShootStructure } from './rules/structure.js';
 
 /** A Shoot to create or, with `old`, to update. The objects may come straight from a parser or a client. */
@@ -27,18 +28,26 @@ export interface JudgeShootOptions extends ValidationOptions {
   readonly unknownFields?: 'error' | 'ignore';
   /** Whether to fill in what the server would: versions, images, reserved resources, the stored status. Default: true. */
   readonly defaults?: boolean;
+  /** Your own rules, which run after the built-in ones. For a new Shoot, `old.spec` and every `before` are undefined. Default: none. */
+  readonly rules?: readonly Rule<ShootUpdate>[];
 }
 
+/** The verdict on a Shoot. */
 export interface ShootJudgement {
+  /** Whether there are no errors. */
   readonly allowed: boolean;
+  /** Why the Shoot is refused. */
   readonly errors: readonly FieldError[];
   /** The first step that found an error. */
   readonly refusedBy: 'structure' | 'defaults' | 'rules' | 'cloudProfile' | undefined;
   /** The Shoot that was judged, with its defaults. */
   readonly shoot: Shoot;
+  /** The stored Shoot that it was compared with. */
   readonly old: Shoot | undefined;
   /** Fields that the server fills in from the CloudProfile. They were not checked, because no profile was given. */
   readonly unresolved: readonly string[];
+  /** What may make the verdict wrong: a missing CloudProfile, or a misspelt feature gate. Absent if there is nothing. */
+  readonly warnings?: readonly string[];
 }
 
 interface Objects {
@@ -54,13 +63,16 @@ interface Objects {
  * ```ts
  * const { allowed, errors } = judgeShoot({ old, shoot, cloudProfile }, { now: new Date() });
  * ```
- * @throws TypeError if `shoot` or `now` is missing, `old` or `cloudProfile` is misspelt, or `now` is not a time. Malformed objects never
- * throw.
+ * @throws TypeError if `shoot` or `now` is missing, `now` is not a time, or the name of an option or a member of the request is misspelt.
+ * Other unknown keys are ignored. Malformed objects never throw.
  */
 export function judgeShoot(request: ShootRequest, options: JudgeShootOptions): ShootJudgement {
   if (request?.shoot === undefined) throw new TypeError('"shoot" is required: pass { shoot, old, cloudProfile }');
   refuseMisspelt(request);
+  const [misspelt] = nearMisses(options, optionNames, 'option');
+  if (misspelt !== undefined) throw new TypeError(misspelt);
   requireTime(options?.now, 'options.now');
+  const custom = customRules(options.rules ?? []);
   const { causes = 'all', unknownFields = 'error', defaults = true } = options;
   const given = {
     shoot: toPlain(request.shoot),
@@ -82,7 +94,7 @@ export function judgeShoot(request: ShootRequest, options: JudgeShootOptions): S
   const steps = [
     ['structure', () => checkShootStructure(given.shoot, { unknownFields }).filter((error) => !isNewInStatus(error))],
     ['defaults', () => unfilled],
-    ['rules', () => rules().filter(isKnown)],
+    ['rules', () => [...rules().filter(isKnown), ...checks.added(custom)]],
     ['cloudProfile', () => checks.cloudProfile().filter(isKnown)],
   ] as const;
 
@@ -95,7 +107,29 @@ export function judgeShoot(request: ShootRequest, options: JudgeShootOptions): S
     // Rules read a misspelt or mistyped field as absent, so their errors would mislead.
     if (causes === 'first' || step === 'structure') break;
   }
-  return { allowed: errors.length === 0, errors, refusedBy, shoot, old, unresolved };
+  const warnings = [
+    ...nearMisses(options.featureGates, ['InPlaceNodeUpdates'], 'feature gate'),
+    ...(given.cloudProfile === undefined ? ['no CloudProfile was given: versions, images and machine types were not looked up'] : []),
+  ];
+  return { allowed: errors.length === 0, errors, refusedBy, shoot, old, unresolved, ...(warnings.length > 0 && { warnings }) };
+}
+
+const optionNames: readonly (keyof JudgeShootOptions)[] = [
+  'now',
+  'featureGates',
+  'vocabulary',
+  'strict',
+  'causes',
+  'unknownFields',
+  'defaults',
+  'rules',
+];
+
+const isRule = (rule: Partial<Rule<never>> | undefined): boolean => typeof rule?.id === 'string' && typeof rule.check === 'function';
+
+function customRules(rules: readonly Rule<ShootUpdate>[]): readonly Rule<ShootUpdate>[] {
+  if (Array.isArray(rules as unknown) && rules.every(isRule)) return rules;
+  throw new TypeError('the option "rules" must be a list of rules: pass [{ id, sentence, check }]');
 }
 
 const lookalikes = { old: /(?:^|[^a-z])(?:old|prev(?!iew|ent)|before|stored|current)/i, cloudProfile: /prof/i };
@@ -118,13 +152,18 @@ function withDefaults({ shoot, old: manifest, cloudProfile }: Objects, options: 
   return { old, ...completeShoot({ shoot, old, cloudProfile }, options) };
 }
 
-/** Both kinds of rules over one reading of the objects. */
+/** Every kind of rule over one reading of the objects. */
 function checksOf({ old, shoot, cloudProfile }: Objects, options: ValidationOptions) {
   const update = old === undefined ? undefined : shootUpdate(old, shoot, options);
   const state = update ?? { ...shootState(shoot, options), old: undefined };
   const { strict } = state.settings;
   return {
     rules: () => (update ? runBlocks(shootUpdateRules, update, strict) : runBlocks(shootCreateRules, state, strict)),
+    /** Rules of others than Gardener's API server. They hold for any release of it. */
+    added: (custom: readonly Rule<ShootUpdate>[]) => [
+      ...(update ? runRules(providerRules, update) : []),
+      ...(custom.length > 0 ? runRules(custom, update ?? shootUpdate({}, shoot, options), strict) : []),
+    ],
     unknownNames: () => runRules([knownFeatures], state),
     cloudProfile: () => {
       const errors = cloudProfile === undefined ? [] : runBlocks(admissionRules, admissionOf(state, cloudProfile), strict);

@@ -48,6 +48,11 @@ describe('kubectl inplace manifests', () => {
     });
   });
 
+  it('warns of a misspelt feature gate', async () => {
+    const { stderr } = await manifests('webhook --kubernetes-version 1.36.2 --config -', 'featureGates: {InPlaceNodeUpdate: false}');
+    expect(stderr).toContain('warning: unknown feature gate "InPlaceNodeUpdate": did you mean "InPlaceNodeUpdates"?');
+  });
+
   it('puts rights and registration into the target cluster, and says so', async () => {
     const { stdout, stderr } = await manifests(`${webhook} ${target}`);
     expect(stdout).toContain('secretName: access');

@@ -21,6 +21,8 @@ export interface Program<Config extends CommonConfig> {
   readonly summary: string;
   /** @throws ConfigError */
   readonly readConfig: (file: string) => Promise<Config>;
+  /** What is valid in a configuration but probably a mistake. Printed by `--check` and logged at the start. Default: nothing. */
+  readonly warningsOf?: (config: Config) => readonly string[];
   /** Used if the configuration has no `probePort`. Default: no port is opened. */
   readonly defaultProbePort?: number;
   /** Added to every log line. */
@@ -77,8 +79,9 @@ export async function runProgram<Config extends CommonConfig>(program: Program<C
     if (values.config === undefined)
       throw new StartError('ARGUMENTS_INVALID', { where: 'command line', detail: '--config FILE is required', help: 'see --help' });
     const config = await program.readConfig(values.config);
-    if (values.check) return console.log(`${values.config} is valid.`);
-    await serve(program, config, values.config);
+    if (!values.check) return await serve(program, config, values.config);
+    for (const warning of program.warningsOf?.(config) ?? []) console.error(`warning: ${values.config}: ${warning}`);
+    console.log(`${values.config} is valid.`);
   } catch (error) {
     // Exit even if sockets are still open, so that a supervisor can restart the program.
     process.stderr.write(`${describeStartFailure(error)}\n`, () => process.exit(1));
@@ -89,6 +92,7 @@ async function serve<Config extends CommonConfig>(program: Program<Config>, conf
   const { name, version } = program;
   const port = config.probePort ?? program.defaultProbePort;
   const log = createLogger({ level: config.logLevel, fields: { component: name, ...program.logFields?.(config) } });
+  for (const warning of program.warningsOf?.(config) ?? []) log.warn({ file: configFile, warning }, 'Configuration is doubtful');
   const metrics = createMetrics({ program: name, version, withProcess: port !== undefined });
   let probes: ProbeServer | undefined;
   const first: readonly ShutdownStep[] = [

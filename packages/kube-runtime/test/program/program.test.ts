@@ -14,6 +14,14 @@ describe('a program', () => {
     ['prints its version', ['--version'], 0, 'sample 1.2.3\n', ''],
     ['needs a configuration', [], 1, '', 'ARGUMENTS_INVALID: command line: --config FILE is required\n  help: see --help\n'],
     ['checks a configuration without running', ['--check', '--config', 'end: error'], 0, 'end: error is valid.\n', ''],
+    [
+      'prints warnings with the check',
+      ['--check', '--config', 'end: code'],
+      0,
+      'end: code is valid.\n',
+      'warning: end: code: end is odd\n',
+    ],
+    ['logs warnings at the start', ['--config', 'end: code'], 3, 'second\nfirst\n', '"warning":"end is odd"'],
     ['reports every problem', ['--config', 'probePort: x'], 1, '', '  help: Port.\nCONFIG_INVALID: sample.yaml end: is required\n'],
     [
       'exits on an error although a port is open',

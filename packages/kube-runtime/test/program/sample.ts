@@ -10,6 +10,7 @@ await runProgram({
   summary: 'Ends as it is told.',
   // The test passes the YAML in place of a path.
   readConfig: async (text) => format.parse(text, 'sample.yaml'),
+  warningsOf: ({ end }) => (end === 'code' ? ['end is odd'] : []),
   run: async ({ config, signal, serveProbes, defer }) => {
     const url = await serveProbes();
     defer('first', () => console.log('first'));

@@ -8,6 +8,7 @@ import { operatingSystemConfigRules, workerRules } from './extensions.js';
 import { machineDeploymentRules } from './machine-deployment.js';
 import { admissionRules, shootCreateRules, shootUpdateRules } from './shoot-rules.js';
 import { knownFeatures } from './shoot/kubernetes-minors.js';
+import { providerRules } from './shoot/providers.js';
 import { knownStructure } from './structure.js';
 
 /** A rule without its check: for tables, help strings and translations. */
@@ -19,6 +20,7 @@ const allRules = (): readonly Omit<Rule<never>, 'check'>[] =>
     ...shootUpdateRules,
     [imageFits, kubernetesVersionFits, machineSizeKnown],
     [knownFeatures, knownStructure],
+    providerRules,
     ...admissionRules,
     ...cloudProfileRules,
     ...namespacedCloudProfileRules,

@@ -17,16 +17,17 @@ export interface ShootReview extends ShootJudgement {
 }
 
 /**
- * Decides whether a Shoot change is allowed, and reports its effect on each pool. The webhook and the CLI both use it.
+ * The verdict of `judgeShoot`, and the effect of the change on each pool. If you need only the verdict, use `judgeShoot`.
  *
  * ```ts
  * const { allowed, errors, impact } = reviewShoot({ old, shoot, cloudProfile }, { now: new Date() });
  * impact().pools[0]?.fate; // 'inPlaceAuto'
  * ```
- * @throws TypeError if `shoot` or `now` is missing, or `now` is not a time. Malformed objects never throw.
+ * @throws TypeError as `judgeShoot` does. Malformed objects never throw.
  */
 export function reviewShoot(request: ShootRequest, options: ReviewShootOptions): ShootReview {
-  const { allowed, errors, refusedBy, shoot, old, unresolved } = judgeShoot(request, options);
+  const judgement = judgeShoot(request, options);
+  const { errors, shoot, old } = judgement;
   const impact: ShootReview['impact'] = (verdict = errors) => impactOf(old, shoot, verdict, options.providerData);
-  return { allowed, errors, refusedBy, shoot, old, unresolved, impact };
+  return { ...judgement, impact };
 }

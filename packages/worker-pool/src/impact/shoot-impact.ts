@@ -64,13 +64,20 @@ export function impactOf(old: Shoot | undefined, shoot: Shoot, errors: readonly 
   const pools = placed(shoot).map((after): PoolImpact => {
     const was = beforeByName.get(after.pool.name);
     const effect = was ? changedPool(was, after, providerData, operationTriggers(after.pool)) : addedPool;
-    return { pool: after.pool.name, path: after.path, ...effect, blockedBy: errorsByPool.get(after.path) ?? [] };
+    const blockedBy = errorsByPool.get(after.path) ?? [];
+    return { pool: after.pool.name, path: after.path, ...withoutRefused(effect, blockedBy), blockedBy };
   });
   const kept = new Set(pools.map(({ pool }) => pool));
   const removed = before
     .filter(({ pool }) => !kept.has(pool.name))
     .map(({ pool, path }): PoolImpact => ({ pool: pool.name, path, ...removedPool(pool), blockedBy: [] }));
   return { pools: [...pools, ...removed], allowed: errors.length === 0, errors };
+}
+
+/** A change that is refused is no longer open. */
+function withoutRefused({ providerDecides = [], ...effect }: PoolEffect, errors: readonly FieldError[]): PoolEffect {
+  const open = providerDecides.filter((path) => !errors.some(({ field }) => field === path));
+  return open.length > 0 ? { ...effect, providerDecides: open } : effect;
 }
 
 /** Errors by the path of the pool that they are about, or that something in is. */

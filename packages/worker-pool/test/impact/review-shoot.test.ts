@@ -83,6 +83,18 @@ describe('reviewShoot', () => {
   });
 
   it.each([
+    ['aws', ['V-PROV-01'], undefined],
+    ['metal', [], ['spec.provider.workers[0].providerConfig']],
+  ])('blocks an in-place pool or leaves it open, never both: %s', (type, rules, open) => {
+    const on = (providerConfig: object) => {
+      const { spec } = shootWith({}, { updateStrategy: 'AutoInPlaceUpdate', providerConfig });
+      return { spec: { ...spec, provider: { ...spec.provider, type } } };
+    };
+    const [pool] = reviewShoot({ old: on({ iops: 1 }), shoot: on({ iops: 2 }) }, file).impact().pools;
+    expect([pool?.blockedBy.map(({ rule }) => rule), pool?.providerDecides]).toEqual([rules, open]);
+  });
+
+  it.each([
     [{ shoot: shootWith() }, {}, /now is required/],
     [{ shoot: shootWith() }, { now: 'today' }, /now is not a time/],
     [{ new: shootWith() }, file, /"shoot" is required/],

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 
 /** What samples may install besides our packages. */
-const thirdParty = ['@kubernetes/client-node@1.4.0', 'express@5.1.0', 'vue@3.5.22', 'yaml@2.9.1'];
+const thirdParty = ['@kubernetes/client-node@1.4.0', 'deno@2.9.6', 'fastify@5.12.10', 'hono@5.0.5', 'vue@3.5.22', 'yaml@2.9.1'];
 
 /** Packs every package as it would be published and installs the tarballs with npm in `store`, outside the checkout. */
 export async function fillStore(root: string, store: string, signal: AbortSignal): Promise<void> {

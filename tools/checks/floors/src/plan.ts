@@ -10,7 +10,7 @@ export interface Room {
   readonly pure: boolean;
 }
 
-const pureRooms = ['validation', 'worker-pool', 'state-machine', 'declared-features'] as const;
+const pureRooms = ['validation', 'worker-pool', 'state-machine', 'declared-features', 'admission-handlers'] as const;
 const floorsZeroAndOne = ['api', ...pureRooms, 'kube-runtime'] as const;
 
 /** The plan of the house. docs/architecture.md explains it; this is what is enforced. */
@@ -20,6 +20,7 @@ export const plan: Readonly<Record<Name, Room>> = {
   'worker-pool': { floor: '1a', mayUse: ['validation', 'api'], pure: true },
   'state-machine': { floor: '1a', mayUse: ['api'], pure: true },
   'declared-features': { floor: '1a', mayUse: ['api'], pure: true },
+  'admission-handlers': { floor: '1a', mayUse: ['validation', 'declared-features', 'api'], pure: true },
   'kube-runtime': { floor: '1b', mayUse: [], pure: false },
   controller: { floor: '2', mayUse: floorsZeroAndOne, pure: false },
   'node-agent': { floor: '2', mayUse: floorsZeroAndOne, pure: false },

@@ -10,6 +10,7 @@ interface Chapter {
 const chapters: readonly Chapter[] = [
   { prefix: 'V-SHOOT', title: 'Shoot', intro: 'Checked by `validateShootCreate` and `validateShootUpdate`.' },
   { prefix: 'V-ADM', title: 'Shoot against its CloudProfile', intro: 'Checked by `admitShoot`.' },
+  { prefix: 'V-PROV', title: 'Shoot on its provider', intro: 'Checked by `judgeShoot`, for updates on AWS, Azure, GCP and OpenStack.' },
   { prefix: 'M-', title: 'Defaults', intro: 'Checked by `judgeShoot` while it fills in defaults; `defaultMachineImages` checks M-01.' },
   {
     prefix: 'V-CP',

@@ -40,6 +40,7 @@ export interface AdmissionReview {
 /** Called when a handler throws. */
 export type FailureListener = (error: unknown, uid: string) => void;
 
+/** Decides one admission request. */
 export type Handler = (request: AdmissionRequest) => Promise<Verdict> | Verdict;
 
 /** Longer warnings may be truncated. */
@@ -58,12 +59,13 @@ export function reviewProblem(body: unknown): string | undefined {
 }
 
 /**
- * Answers an AdmissionReview with a handler's verdict. If the handler throws, the request is denied.
+ * Answers an AdmissionReview with a handler's verdict. If the handler throws or the review has no request, the answer is a denial.
  *
+ * @param onFailure receives what the handler threw; pass your logger
  * @example const answer = await answerReview(JSON.parse(body), shootHandler({ cloudProfileOf }));
  */
 export async function answerReview(review: AdmissionReview, handler: Handler, onFailure?: FailureListener): Promise<AdmissionReview> {
-  const { request } = review;
+  const request = review?.request ?? undefined;
   const uid = request?.uid ?? '';
   const verdict = request === undefined ? failed : await judge(request, handler, onFailure);
   const warnings = verdict.warnings?.map((warning) => warning.slice(0, warningLength));
@@ -91,4 +93,8 @@ async function judge(request: AdmissionRequest, handler: Handler, onFailure?: Fa
 /** The cause is only logged. The client learns just that nothing was stored. */
 const failed: Verdict = { allowed: false, status: { code: 500, reason: 'InternalError', message: 'the request could not be checked' } };
 
+/** The verdict that admits a request, for handlers of your own. */
 export const allowed: Verdict = { allowed: true };
+
+export const withWarnings = (verdict: Verdict, warnings: readonly string[] = []): Verdict =>
+  warnings.length === 0 ? verdict : { ...verdict, warnings };

@@ -7,10 +7,10 @@ export interface Answer {
   readonly body: object;
 }
 
-/** Takes a parsed JSON body. */
+/** Answers a parsed JSON body. */
 export type Route = (body: unknown) => Promise<Answer> | Answer;
 
-/** Wraps a handler as a route that takes and returns an AdmissionReview. */
+/** `answerReview` as a route for `startAdmissionServer`. A body that is not an AdmissionReview gets the status 400. */
 export const reviewRoute =
   (handler: Handler, onFailure?: FailureListener): Route =>
   async (body) => {

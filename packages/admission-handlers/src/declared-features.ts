@@ -1,0 +1,44 @@
+import { nearMisses } from '@gardener-inplace/api';
+import { admit, type ClusterNodes, type Component, forVersion } from '@gardener-inplace/declared-features';
+import { refuseNearMisses, requireFunction } from './options.js';
+import { allowed, type Handler, withWarnings } from './review.js';
+
+/** What `declaredFeaturesHandler` knows about the cluster. */
+export interface DeclaredFeaturesHandlerOptions {
+  /** Access to the cached nodes. */
+  readonly nodes: ClusterNodes;
+  /** Whether the node cache has synced. */
+  readonly isReady: () => boolean;
+  /** Version and gates of the API server. */
+  readonly server: Component;
+}
+
+/** Names the feature gates that are probably typos of gates that the handlers read. Gates that they don't read are ignored. */
+export function featureGateWarnings(featureGates: unknown): readonly string[] {
+  const ofFeatures = forVersion('latest').features.flatMap(({ requirements }) => requirements.featureGates ?? []);
+  return nearMisses(featureGates, ['InPlaceNodeUpdates', 'NodeDeclaredFeatures', ...ofFeatures], 'feature gate');
+}
+
+/**
+ * Rejects updates of running pods, and from 1.37 on ResourceSlices, that need a feature their node does not declare.
+ *
+ * @throws TypeError without `isReady`, or if an option is misspelt.
+ * @source KEP-5328
+ */
+export function declaredFeaturesHandler(options: DeclaredFeaturesHandlerOptions): Handler {
+  refuseNearMisses(options, ['nodes', 'isReady', 'server']);
+  const { nodes, isReady, server } = options;
+  requireFunction('isReady', isReady);
+  refuseNearMisses(server, ['version', 'release', 'registry', 'featureGates']);
+  const warnings = featureGateWarnings(server?.featureGates);
+  return ({ operation, resource, subResource, object, oldObject }) => {
+    const verdict = admit(
+      { operation, resource: resource.resource, subresource: subResource ?? '', object, oldObject },
+      { nodes, isReady: isReady() },
+      server,
+    );
+    if (verdict.allowed) return withWarnings(allowed, warnings);
+    const { code, reason, message } = verdict;
+    return withWarnings({ allowed: false, status: { code, reason, message } }, warnings);
+  };
+}

@@ -1,0 +1,174 @@
+import type { CloudProfile, MachineDeployment, NamespacedCloudProfile, Shoot } from '@gardener-inplace/api';
+import {
+  checkStructure,
+  type FieldError,
+  judgeShoot,
+  type StructureKind,
+  toStatus,
+  validateCloudProfile,
+  validateMachineDeployment,
+  validateNamespacedCloudProfile,
+} from '@gardener-inplace/validation';
+import { optionNames, optionsNow, type OptionsOf, refuseNearMisses, requireFunction, type ShootOptions, withoutRules } from './options.js';
+import { type AdmissionRequest, allowed, type Handler, type Verdict, withWarnings } from './review.js';
+
+/** Where `shootHandler` finds CloudProfiles, and how it judges. Default of `now`: the time of each request. */
+export interface ShootHandlerOptions extends ShootOptions {
+  /** Looks up the CloudProfile of a Shoot. If it returns undefined, the Shoot is refused. */
+  readonly cloudProfileOf: (shoot: Shoot) => CloudProfile | undefined;
+  /** For options that change while the webhook runs. Called for each request; its options win, and its rules are added. */
+  readonly optionsOf?: () => ShootOptions;
+}
+
+/** The same with a lookup that may be asynchronous. */
+export interface AsyncShootHandlerOptions extends Omit<ShootHandlerOptions, 'cloudProfileOf'> {
+  /** Looks up the CloudProfile of a Shoot. If the result is undefined, the Shoot is refused. */
+  readonly cloudProfileOf: (shoot: Shoot) => CloudProfile | undefined | PromiseLike<CloudProfile | undefined>;
+}
+
+const passes = ({ operation, subResource }: AdmissionRequest): boolean =>
+  operation === 'DELETE' || operation === 'CONNECT' || Boolean(subResource);
+
+/** The server has decoded the object and filled in its defaults. */
+const decoded = { causes: 'first', unknownFields: 'ignore', defaults: false } as const;
+
+const isPromise = (value: unknown): value is PromiseLike<unknown> =>
+  typeof (value as PromiseLike<unknown> | undefined)?.then === 'function';
+
+/**
+ * Judges Shoots in the order of an API server: structure, rules, CloudProfile. Status writes, deletions and other subresources pass.
+ * The handler answers synchronously unless `cloudProfileOf` returns a promise.
+ *
+ * ```ts
+ * const handler = shootHandler({ cloudProfileOf, featureGates: { InPlaceNodeUpdates: true }, rules: [ourRule] });
+ * ```
+ * @throws TypeError without `cloudProfileOf`, or if an option is misspelt. Other unknown keys are ignored.
+ */
+export function shootHandler(options: AsyncShootHandlerOptions): Handler {
+  const { cloudProfileOf, optionsOf = () => ({}), ...fixed } = options ?? {};
+  requireFunction('cloudProfileOf', cloudProfileOf);
+  requireFunction('optionsOf', optionsOf);
+  refuseNearMisses(options, ['cloudProfileOf', 'optionsOf', ...optionNames]);
+  // A mistake in the options must stop the program at its start, not fail every request.
+  judgeShoot(
+    { shoot: null },
+    optionsNow(() => fixed),
+  );
+  return (request) => {
+    if (passes(request)) return allowed;
+    const shoot = (request.object ?? null) as Shoot;
+    const old = request.operation === 'CREATE' ? undefined : (request.oldObject ?? {});
+    const settings = { ...optionsNow(optionsOf, fixed), ...decoded };
+    const answer = (errors: readonly FieldError[]) =>
+      firstRefusal(request, { kind: 'Shoot', group: 'core.gardener.cloud' }, [() => errors]);
+    const judge = (cloudProfile: unknown): Verdict => {
+      const { errors, refusedBy, warnings } = judgeShoot({ old, shoot, cloudProfile: cloudProfile ?? {} }, settings);
+      // An unknown profile matters only where an image has to be looked up in it: a Shoot in deletion can still lose its finalizer.
+      const isUnknown = !cloudProfile && refusedBy === 'cloudProfile';
+      return withWarnings(answer(isUnknown ? [unknownProfile('spec.cloudProfile', profileNameOf(shoot))] : errors), warnings);
+    };
+    // The lookup may have failed because the Shoot is malformed, which is then the better answer.
+    const recover = (failure: unknown): Verdict => {
+      const { errors } = judgeShoot({ old, shoot }, settings);
+      if (errors.length === 0) throw failure;
+      return answer(errors);
+    };
+    let found: unknown;
+    try {
+      found = cloudProfileOf(shoot);
+    } catch (failure) {
+      return recover(failure);
+    }
+    return isPromise(found) ? Promise.resolve(found).then(judge, recover) : judge(found);
+  };
+}
+
+const profileNameOf = ({ spec }: Shoot): string | undefined => spec.cloudProfile?.name ?? spec.cloudProfileName;
+
+const unknownProfile = (field: string, value: string | undefined): FieldError => ({
+  rule: 'PROFILE-01',
+  type: 'Invalid',
+  field,
+  value,
+  detail: 'CloudProfile not found',
+  params: {},
+});
+
+/** Judges the machine image versions of CloudProfiles. */
+export function cloudProfileHandler(optionsOf: OptionsOf = () => ({})): Handler {
+  const settings = withoutRules(optionsOf);
+  return (request) =>
+    passes(request)
+      ? allowed
+      : firstRefusal(request, { kind: 'CloudProfile', group: 'core.gardener.cloud' }, [
+          () => structure('CloudProfile', request),
+          () => validateCloudProfile(request.object as CloudProfile, settings()),
+        ]);
+}
+
+/**
+ * Judges NamespacedCloudProfiles against their parents. The handler answers synchronously unless `parentOf` returns a promise.
+ *
+ * @param parentOf looks up the parent. If the result is undefined, the profile is refused.
+ */
+export function namespacedCloudProfileHandler(
+  parentOf: (profile: NamespacedCloudProfile) => CloudProfile | undefined | PromiseLike<CloudProfile | undefined>,
+  optionsOf: OptionsOf = () => ({}),
+): Handler {
+  requireFunction('parentOf', parentOf);
+  const settings = withoutRules(optionsOf);
+  return (request) => {
+    if (passes(request)) return allowed;
+    const profile = request.object as NamespacedCloudProfile;
+    const old = request.oldObject as NamespacedCloudProfile | null | undefined;
+    const answer = (errors: readonly FieldError[]) =>
+      firstRefusal(request, { kind: 'NamespacedCloudProfile', group: 'core.gardener.cloud' }, [() => errors]);
+    const judge = (parent: CloudProfile | undefined): Verdict =>
+      answer(
+        parent
+          ? validateNamespacedCloudProfile({ profile, ...(old ? { old } : {}), parent }, settings())
+          : [unknownProfile('spec.parent', profile.spec?.parent?.name)],
+      );
+    const malformed = structure('NamespacedCloudProfile', request);
+    if (malformed.length > 0) return answer(malformed);
+    const found = parentOf(profile);
+    return isPromise(found) ? Promise.resolve(found).then(judge) : judge(found);
+  };
+}
+
+/** Judges MachineDeployments. machine-controller-manager does not reconcile one that fails these rules. */
+export function machineDeploymentHandler(optionsOf: OptionsOf = () => ({})): Handler {
+  const settings = withoutRules(optionsOf);
+  return (request) =>
+    passes(request)
+      ? allowed
+      : firstRefusal(request, { kind: 'MachineDeployment', group: 'machine.sapcloud.io' }, [
+          () => structure('MachineDeployment', request),
+          () => validateMachineDeployment(request.object as MachineDeployment, settings()),
+        ]);
+}
+
+const structure = (kind: StructureKind, { object }: AdmissionRequest): readonly FieldError[] =>
+  checkStructure(kind, object, { unknownFields: 'ignore' });
+
+/** Later checks may assume that the earlier ones passed. */
+function firstRefusal(
+  request: AdmissionRequest,
+  kind: { readonly kind: string; readonly group: string },
+  checks: readonly (() => readonly FieldError[])[],
+): Verdict {
+  for (const check of checks) {
+    const errors = check();
+    if (errors.length === 0) continue;
+    const { code, reason, message, details } = toStatus(kind, nameOf(request), errors);
+    const causes = details.causes.map((cause, index) => ({
+      ...cause,
+      message: `${cause.message} (rule ${errors[index]?.rule ?? 'unknown'})`,
+    }));
+    return { allowed: false, status: { code, reason, message, details: { ...details, causes } } };
+  }
+  return allowed;
+}
+
+const nameOf = ({ name, object }: AdmissionRequest): string =>
+  name ?? (object as { readonly metadata?: { readonly name?: string } } | undefined)?.metadata?.name ?? '';

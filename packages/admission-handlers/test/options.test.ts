@@ -1,0 +1,124 @@
+import { describe, expect, it } from '@jest/globals';
+import { forbidden, type Rule, type ShootUpdate } from '@gardener-inplace/validation';
+import {
+  answerReview,
+  cloudProfileHandler,
+  declaredFeaturesHandler,
+  featureGateWarnings,
+  machineDeploymentHandler,
+  namespacedCloudProfileHandler,
+  shootHandler,
+} from '../src/index.js';
+import { cloudProfile, request, review, shoot } from './objects.js';
+
+const cloudProfileOf = () => cloudProfile;
+const change = { oldObject: shoot('1.35.4', '1443.8.0'), object: shoot('1.35.4', '1592.4.0') };
+
+const refusing = (id: string): Rule<ShootUpdate> => ({
+  id,
+  sentence: 'is frozen',
+  condition: '',
+  source: '',
+  check: ({ pairs }) => pairs.map(({ pool }) => forbidden(pool.path)),
+});
+
+describe('custom rules in shootHandler', () => {
+  const rulesIn = (verdict: unknown) => JSON.stringify(verdict).match(/(?<=\(rule )[A-Z]+/g);
+
+  it.each([
+    ['given once', { rules: [refusing('A')] }, ['A']],
+    ['given for each request', { optionsOf: () => ({ rules: [refusing('B')] }) }, ['B']],
+    ['given both ways', { rules: [refusing('A')], optionsOf: () => ({ rules: [refusing('B')] }) }, ['A', 'B']],
+    ['beside an undefined list', { rules: [refusing('A')], optionsOf: () => ({ rules: undefined as never }) }, ['A']],
+    ['absent', {}, null],
+  ])('run when %s', (_, options, expected) => {
+    expect(rulesIn(shootHandler({ cloudProfileOf, ...options })(request(change)))).toEqual(expected);
+  });
+
+  it('deny the request if one throws', async () => {
+    const failures: unknown[] = [];
+    const broken = { ...refusing('A'), check: () => JSON.parse('{') as never };
+    const { response } = await answerReview(review(change), shootHandler({ cloudProfileOf, rules: [broken] }), (error) =>
+      failures.push(error),
+    );
+    expect([response?.allowed, response?.status?.code, failures.length]).toEqual([false, 500, 1]);
+  });
+});
+
+describe('a mistake in the options', () => {
+  const server = { version: '1.36.2' };
+  const features = { nodes: new Map(), isReady: () => true, server };
+
+  it.each([
+    [() => shootHandler({ cloudProfileOf, stict: true } as never), 'did you mean "strict"?'],
+    [() => shootHandler({ cloudProfileOf, options: {} } as never), 'did you mean "optionsOf"?'],
+    [() => shootHandler({ cloudProfileOf, rules: refusing('A') } as never), '"rules" must be a list'],
+    [() => shootHandler({ cloudProfileOf, now: 'today' }), 'now'],
+    [() => shootHandler(undefined as never), '"cloudProfileOf" is required'],
+    [() => cloudProfileHandler({ strict: true } as never), '"optionsOf" must be a function'],
+    [() => namespacedCloudProfileHandler(undefined as never), '"parentOf" is required'],
+    [() => declaredFeaturesHandler({ ...features, server: { ...server, featureGate: {} } } as never), 'did you mean "featureGates"?'],
+  ])('throws when the handler is made: %#', (make, message) => {
+    expect(make).toThrow(TypeError);
+    expect(make).toThrow(message);
+  });
+
+  const deployment = { metadata: { name: 'a' }, spec: { template: { spec: { class: { kind: 'MachineClass', name: 'a' } } } } };
+  it.each([
+    [shootHandler({ cloudProfileOf, optionsOf: () => ({ stict: true }) as never }), change.object, 'did you mean "strict"?'],
+    [shootHandler({ cloudProfileOf, optionsOf: (async () => ({ strict: true })) as never }), change.object, 'not a promise'],
+    [cloudProfileHandler(() => ({ stict: true }) as never), cloudProfile, 'did you mean "strict"?'],
+    [cloudProfileHandler(() => ({ rules: [refusing('A')] }) as never), cloudProfile, '"rules" is for Shoots'],
+    [machineDeploymentHandler(() => ({ vocabluary: 'gep' }) as never), deployment, 'did you mean "vocabulary"?'],
+  ])('throws for the request whose options have it: %#', (handler, object, message) => {
+    expect(() => handler(request({ ...change, object }))).toThrow(message);
+  });
+
+  it('is not an unknown key that resembles none', () => {
+    const options = { cloudProfileOf, logger: 1, optionsOf: () => ({ tenant: 'a' }) };
+    expect(shootHandler(options as never)(request(change))).toEqual({ allowed: true });
+  });
+});
+
+describe('a misspelt feature gate', () => {
+  it.each([
+    ['InPlaceNodeUpdate', 1],
+    ['inPlaceNodeUpdates', 1],
+    ['NodeDeclaredFeature', 1],
+    ['DRANodeAllocatableResource', 1],
+    ['InPlaceNodeUpdates', 0],
+    ['InPlacePodVerticalScaling', 0],
+  ])('%s gives %i warnings', (gate, count) => {
+    expect(featureGateWarnings({ [gate]: true })).toEqual(Array.from({ length: count }, () => expect.stringContaining(`"${gate}"`)));
+  });
+
+  it.each([
+    shootHandler({ cloudProfileOf, featureGates: { InPlaceNodeUpdate: true } as never }),
+    declaredFeaturesHandler({ nodes: new Map(), isReady: () => true, server: { featureGates: { InPlaceNodeUpdate: true } } }),
+  ])('reaches the client as a warning: %#', async (handler) => {
+    expect((await answerReview(review(change), handler)).response).toMatchObject({
+      allowed: true,
+      warnings: ['unknown feature gate "InPlaceNodeUpdate": did you mean "InPlaceNodeUpdates"?'],
+    });
+  });
+});
+
+describe('what cannot be judged is not admitted', () => {
+  const handler = shootHandler({ cloudProfileOf });
+
+  it.each([null, 'text', {}, { request: null }])('the body %j', async (body) => {
+    expect((await answerReview(body as never, handler)).response?.allowed).toBe(false);
+  });
+
+  it.each([undefined, 'update'])('a forbidden change under the operation %s', (operation) => {
+    expect(handler(request({ ...change, object: shoot('1.37.0', '1443.8.0'), operation: operation as never }))).toMatchObject({
+      allowed: false,
+    });
+  });
+
+  it('a NamespacedCloudProfile whose parent is not found asynchronously', async () => {
+    const object = { metadata: { name: 'mine' }, spec: { parent: { kind: 'CloudProfile', name: 'metal' } } };
+    const ask = (parent?: typeof cloudProfile) => namespacedCloudProfileHandler(async () => parent)(request({ object }));
+    expect([(await ask(cloudProfile)).allowed, (await ask()).allowed]).toEqual([true, false]);
+  });
+});

@@ -1,0 +1,46 @@
+import { mkdirSync, readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { runInNewContext } from 'node:vm';
+import { build } from 'esbuild';
+import { installTarballs } from './install-tarballs.mjs';
+
+const handlers = '@gardener-inplace/admission-handlers';
+
+/** What a webhook may install, with every dependency, in kB. */
+const ceiling = 5000;
+
+const withDependencies = (name, packed) =>
+  packed
+    .filter((pkg) => pkg.name === name)
+    .flatMap((pkg) => [pkg, ...Object.keys(pkg.manifest.dependencies ?? {}).flatMap((each) => withDependencies(each, packed))]);
+
+const bytesIn = (path) =>
+  statSync(path).isDirectory() ? readdirSync(path).reduce((sum, name) => sum + bytesIn(join(path, name)), 0) : statSync(path).size;
+
+const program = `
+import * as everything from '${handlers}';
+const request = { uid: '1', operation: 'CREATE', resource: { resource: 'shoots' }, object: { spec: 1 } };
+globalThis.everything = everything;
+globalThis.answer = everything.answerReview({ request }, everything.shootHandler({ cloudProfileOf: () => undefined }));`;
+
+/** Installs the handlers and nothing else, weighs them, and runs their bundle where only the language's own globals exist. */
+export const checkHandlersAlone = async (packed, parent, say) => {
+  const folder = join(parent, 'webhook');
+  mkdirSync(folder);
+  const problems = await installTarballs([...new Set(withDependencies(handlers, packed))], folder, say);
+  if (problems.length > 0) return problems;
+  const size = Math.ceil(bytesIn(join(folder, 'node_modules')) / 1000);
+  say(`admission-handlers with its dependencies: ${size} kB of ${ceiling} kB`);
+  if (size > ceiling) problems.push(`admission-handlers installs ${size} kB, above the ceiling of ${ceiling} kB`);
+  const { outputFiles } = await build({
+    stdin: { contents: program, resolveDir: folder },
+    bundle: true,
+    platform: 'neutral',
+    format: 'iife',
+    write: false,
+  });
+  const globals = {};
+  runInNewContext(outputFiles[0].text, globals, { contextCodeGeneration: { strings: false } });
+  const code = (await globals.answer).response.status?.code;
+  return code === 422 ? problems : [...problems, `the neutral bundle answered a malformed Shoot with ${code}, not 422`];
+};
