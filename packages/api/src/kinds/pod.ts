@@ -1,5 +1,8 @@
 import type { Condition, Integer, KubernetesObject, QuantityString, StringMap, Timestamp } from './meta.js';
 
+/** An object of which only some optional fields are typed. It may have any others, and may be an instance of a client's class. */
+type Partly<Fields> = (Fields & { readonly [field: string]: unknown }) | (Fields & object);
+
 /** What a container, or a pod as a whole, needs and may use. */
 export interface ResourceRequirements {
   /** Quantities that the scheduler keeps for it, by resource. */
@@ -50,6 +53,21 @@ export interface Container {
     /** Options of the mount on the node. */
     readonly bindMountOptions?: readonly string[];
   }[];
+  /** Whether it uses the node's cgroup namespace. Absent: the runtime decides. @since Kubernetes 1.38 */
+  readonly hostCgroupNamespace?: boolean;
+  /** Its security settings. Only those that need a declared feature are typed. */
+  readonly securityContext?: Partly<{
+    /** Overrides the pod's seccomp profile. */
+    readonly seccompProfile?: {
+      /** `RuntimeDefault`, `Unconfined`, `Localhost` or, since Kubernetes 1.38, `OCI`. */
+      readonly type?: string;
+    };
+    /** Its access to the cgroup file system. @since Kubernetes 1.38 */
+    readonly cgroupOptions?: {
+      /** `ReadOnly` or `ReadWrite`. */
+      readonly mountMode?: string;
+    };
+  }>;
 }
 
 /**
@@ -123,6 +141,16 @@ export interface PodSpec {
   readonly nodeSelector?: StringMap;
   /** Taints that the pod tolerates. */
   readonly tolerations?: readonly Toleration[];
+  /** `Default`, or `Isolated` for a pod that is not attached to the pod network. @since Kubernetes 1.38 */
+  readonly podNetwork?: string;
+  /** Security settings of all containers. Only those that need a declared feature are typed. */
+  readonly securityContext?: Partly<{
+    /** Restricts the system calls of the containers. */
+    readonly seccompProfile?: {
+      /** `RuntimeDefault`, `Unconfined`, `Localhost` or, since Kubernetes 1.38, `OCI`. */
+      readonly type?: string;
+    };
+  }>;
 }
 
 /**
@@ -179,6 +207,15 @@ export interface PodStatus {
   readonly containerStatuses?: readonly ContainerStatus[];
   /** One entry for each init container. */
   readonly initContainerStatuses?: readonly ContainerStatus[];
+  /** CPU and memory of the node that the pod got through device claims. The scheduler sets it. @since Kubernetes 1.38 */
+  readonly extraNodeAllocatableResources?: readonly {
+    /** The container that gets them; empty for the whole pod. */
+    readonly containerName?: string;
+    /** Quantities that are added to its requests, by resource. */
+    readonly requests?: Readonly<Record<string, QuantityString>>;
+    /** Quantities that are added to its limits, by resource. */
+    readonly limits?: Readonly<Record<string, QuantityString>>;
+  }[];
 }
 
 /** The Pod fields that matter for draining and for declared features. */

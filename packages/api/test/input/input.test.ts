@@ -1,6 +1,6 @@
 import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from '@jest/globals';
-import { requireTime, timeOf, toPlain } from '../../src/index.js';
+import { type Input, type Pod, requireTime, timeOf, toPlain } from '../../src/index.js';
 
 const march = Date.UTC(2026, 2, 1);
 const foreignDate: unknown = runInNewContext(`new Date(${march})`);
@@ -58,6 +58,15 @@ describe('toPlain', () => {
     [{ metadata: new Meta() }, { metadata: { name: 'a' } }],
   ])('converts %p', (value, plain) => {
     expect(toPlain(Object.freeze(value))).toStrictEqual(plain);
+  });
+
+  test('compiles for a pod whose security contexts have only fields that we do not type', () => {
+    class Security {
+      runAsUser = 1;
+    }
+    const pod = { spec: { securityContext: { fsGroup: 1 }, containers: [{ name: 'a', securityContext: new Security() }] } };
+    const input: Input<Pod> = pod satisfies Pod;
+    expect(toPlain<Pod>(input).spec?.containers?.[0]?.securityContext).toEqual({ runAsUser: 1 });
   });
 
   test('returns plain data itself', () => {

@@ -32,6 +32,13 @@ const applyOpen = (schema: Schema, inherited = false): Schema => {
   return changeInside(kept, (inner) => applyOpen(inner, isOpen));
 };
 
+/** Alternatives that differ only for the compiler are one schema. */
+const mergeAlternatives = (schema: Schema): Schema => {
+  const changed = changeInside(schema, mergeAlternatives);
+  const { anyOf = [], ...beside } = changed;
+  return new Set(anyOf.map((alternative) => JSON.stringify(alternative))).size === 1 ? { ...anyOf[0], ...beside } : changed;
+};
+
 const withNull = (schema: Schema): Schema => {
   if (schema.anyOf) return { ...schema, anyOf: [...schema.anyOf, { type: 'null' }] };
   if (schema.type === undefined) return schema;
@@ -68,7 +75,7 @@ export function finish(kind: string, generated: Schema): Schema {
   const definitions = generated.definitions ?? {};
   const objects = Object.entries(definitions)
     .filter(([, schema]) => isClosedObject(schema))
-    .map(([name, schema]) => [name, acceptNull(applyOpen(inlineAliases(definitions)(schema)))] as const);
+    .map(([name, schema]) => [name, acceptNull(mergeAlternatives(applyOpen(inlineAliases(definitions)(schema))))] as const);
   const root = objects.find(([name]) => name === kind)?.[1];
   if (!root) throw new Error(`the generator found no type ${kind}`);
   const others = objects.filter(([name]) => name !== kind).map(([name, schema]) => [name, withNull(schema)] as const);
