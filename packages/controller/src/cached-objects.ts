@@ -28,7 +28,8 @@ function createInterner(): <T>(value: T) => T {
 /**
  * Returns the function that turns a pod from the API server into what the cache stores.
  *
- * @param schedulerVersion if given, a pod that needs declared features keeps its whole spec, from which they are inferred.
+ * @param schedulerVersion if given, a pod that needs declared features keeps what they are inferred from: its whole spec, and the
+ * device resources in its status.
  */
 export function createPodReader(schedulerVersion: string | undefined): (pod: Pod) => CheckedObject<Pod> {
   const [shared, sharedNodeName] = [createInterner(), createInterner()];
@@ -39,6 +40,8 @@ export function createPodReader(schedulerVersion: string | undefined): (pod: Pod
   return (pod) => {
     const checked = readObject('Pod', pod);
     const { metadata = {}, spec = {}, status } = trimPod(checked);
+    const isNeedy = needsFeatures(pod);
+    const extraNodeAllocatableResources = isNeedy ? pod.status?.extraNodeAllocatableResources : undefined;
     const value = {
       metadata: {
         ...metadata,
@@ -47,10 +50,8 @@ export function createPodReader(schedulerVersion: string | undefined): (pod: Pod
         annotations: shared(metadata.annotations),
         ownerReferences: shared(metadata.ownerReferences),
       },
-      spec: needsFeatures(pod)
-        ? checked.value?.spec
-        : { ...spec, nodeName: sharedNodeName(spec.nodeName), tolerations: shared(spec.tolerations) },
-      status: shared(status),
+      spec: isNeedy ? checked.value?.spec : { ...spec, nodeName: sharedNodeName(spec.nodeName), tolerations: shared(spec.tolerations) },
+      status: shared(extraNodeAllocatableResources ? { ...status, extraNodeAllocatableResources } : status),
     } as Pod & Pick<CheckedObject<Pod>, 'metadata'>;
     return { ...checked, value, metadata: value.metadata };
   };

@@ -18,9 +18,13 @@ it('stores the labels and status of replicas once, and no containers or images',
   expect(readNode({ status: { images: [{}], volumesInUse: ['data'] } as never }).value).toEqual({ status: { volumesInUse: ['data'] } });
 });
 
-it('keeps what tells the features that a pod requires', () => {
-  const { value } = createPodReader('1.36.2')(replica('a', { spec: { hostNetwork: true, hostUsers: false } }));
-  expect(requiredForScheduling(value!, '1.36.2')).toEqual({ ok: true, value: ['UserNamespacesHostNetworkSupport'] });
+it.each<[string, Partial<Pod>]>([
+  ['UserNamespacesHostNetworkSupport', { spec: { hostNetwork: true, hostUsers: false } }],
+  ['PodCertificateMLDSA', { spec: { volumes: [{ name: 'v', projected: { sources: [{ podCertificate: { keyType: 'MLDSA65' } }] } }] } }],
+  ['DRAExtraNodeAllocatableResources', { status: { extraNodeAllocatableResources: [{ containerName: 'main' }] } }],
+])('keeps what tells that a pod requires %s', (feature, fields) => {
+  const { value } = createPodReader('1.38.0')(replica('a', fields));
+  expect(requiredForScheduling(value!, '1.38.0')).toEqual({ ok: true, value: [feature] });
 });
 
 it('ignores a change of a pod that no decision reads', () => {

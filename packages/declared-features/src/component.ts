@@ -1,7 +1,6 @@
 import { isMechanismOn } from './registry/gates.js';
-import type { Minor } from './registry/minors.generated.js';
 import type { Registry } from './registry/registry.js';
-import { forVersion, knownMinors, releaseOf, type Release } from './registry/releases.js';
+import { forVersion, releaseOf, type Release } from './registry/releases.js';
 
 /** The scheduler, API server or kubelet to act as. `{ version: '1.36.3' }` selects the defaults of that release. */
 export interface Component {
@@ -30,7 +29,3 @@ export const settle = ({ version, release = releaseOf(version), registry = forVe
   registry,
   isOn: isMechanismOn(release, featureGates),
 });
-
-/** Whether a release is this minor or a later one. @internal */
-export const isSince = (release: Release, minor: Minor): boolean =>
-  release === 'latest' || (release !== 'none' && knownMinors.indexOf(release) >= knownMinors.indexOf(minor));

@@ -4,7 +4,10 @@ import type { Pod } from '@gardener-inplace/api';
 export interface NodeConfiguration {
   /** Feature gates of the kubelet. A gate that is not listed is off, except `NodeDeclaredFeatures`, which discovery takes as on. */
   readonly featureGates: Readonly<Record<string, boolean>>;
-  /** What the container runtime says it can do, by CRI flag: `userNamespacesHostNetwork`, `mountOptions`. Not listed means false. */
+  /**
+   * What the container runtime says it can do, by CRI flag: `userNamespacesHostNetwork`, `mountOptions`, `seccompProfileOCI`,
+   * `cgroupMountMode`, `podNetworkIsolated` and, of the default runtime handler, `cgroupNamespaces`. Not listed means false.
+   */
   readonly runtimeFeatures?: Readonly<Record<string, boolean>>;
   /** Only read by the feature that 1.35 had for exclusive CPUs. */
   readonly cpuManagerPolicy?: string;
@@ -44,6 +47,9 @@ export interface Feature {
   isDeclaredBy(configuration: NodeConfiguration): boolean;
   /** Whether the pod can only run on a node that declares the feature. Absent: never. */
   isNeededToRun?(pod: Pod): boolean;
-  /** Whether changing the pod in this way can only be done by a node that declares the feature. Absent: never. */
+  /**
+   * Whether changing the pod in this way can only be done by a node that declares the feature. Absent: never. From 1.38 on, an update
+   * also needs the feature if `isNeededToRun` holds for the new pod but not for the old one.
+   */
   isNeededToUpdate?(oldPod: Pod, newPod: Pod): boolean;
 }

@@ -1,8 +1,9 @@
 import type { Input, Pod, Result } from '@gardener-inplace/api';
+import type { Settled } from './component.js';
 import type { Feature } from './feature.js';
 import { reasonOf, withoutDates } from './reading.js';
 import { isPastMaxVersion, type Registry } from './registry/registry.js';
-import { isBuiltIn, registryFor } from './registry/releases.js';
+import { isBuiltIn, isSince, registryFor, releaseOf } from './registry/releases.js';
 import { readVersion } from './version.js';
 
 /** Names of the required features in byte order, or an error. */
@@ -34,7 +35,8 @@ const infer = (registry: Registry, targetVersion: Version, isNeeded: (feature: F
 };
 
 /**
- * Infers from a pod's spec which features a node must declare to run it.
+ * Infers which features a node must declare to run a pod. They follow from its spec and, from 1.38 on, from the device resources in the
+ * status of a pod that was already scheduled.
  *
  * ```ts
  * const required = requiredForScheduling(pod, '1.36.2');
@@ -55,7 +57,8 @@ export function requiredForScheduling(
 }
 
 /**
- * Infers from the old and new pod which features the node must declare to apply the update.
+ * Infers from the old and new pod which features the node must declare to apply the update. From 1.38 on, these include the features
+ * that the new pod needs to run and the old one did not.
  *
  * ```ts
  * requiredForUpdate(podWith({ cpu: '1' }), podWith({ cpu: '2' }), '1.36.2');
@@ -70,7 +73,19 @@ export function requiredForUpdate(
   targetVersion: Version,
   registry: Registry = registryFor(targetVersion),
 ): Requirement {
+  return inferForUpdate(oldPod, newPod, { version: targetVersion, release: releaseOf(targetVersion), registry });
+}
+
+/** {@link requiredForUpdate} for a component, whose release may differ from that of its version. @internal */
+export function inferForUpdate(oldPod: Input<Pod>, newPod: Input<Pod>, { version, release, registry }: Omit<Settled, 'isOn'>): Requirement {
   const before = podFor(registry, oldPod);
   const after = podFor(registry, newPod);
-  return infer(registry, targetVersion, (feature) => feature.isNeededToUpdate?.(before, after) === true);
+  const countsNewNeeds = isSince(release, '1.38');
+  return infer(
+    registry,
+    version,
+    (feature) =>
+      feature.isNeededToUpdate?.(before, after) === true ||
+      (countsNewNeeds && feature.isNeededToRun?.(after) === true && feature.isNeededToRun(before) !== true),
+  );
 }

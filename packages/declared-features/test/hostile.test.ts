@@ -126,7 +126,7 @@ const questions: Readonly<Record<string, (odd: never, component: features.Compon
 
 describe.each(Object.keys(hostile))('%s', (name) => {
   it.each(Object.keys(questions))('is no reason for %s to throw', (question) => {
-    for (const version of ['1.35.2', '1.36.2', '1.37.0'])
+    for (const version of ['1.35.2', '1.36.2', '1.37.0', '1.38.0'])
       expect(() => questions[question]?.(hostile[name] as never, { version, featureGates })).not.toThrow();
   });
 });

@@ -54,7 +54,7 @@ const anything = fc.letrec((tie) => ({
 
 it('no malformed pod or node makes anything throw', () => {
   fc.assert(
-    fc.property(anything, anything, anything, fc.constantFrom('1.35.2', '1.36.2', '1.37.0'), (a, b, c, version) => {
+    fc.property(anything, anything, anything, fc.constantFrom('1.35.2', '1.36.2', '1.37.0', '1.38.0'), (a, b, c, version) => {
       const [pod, other, node] = [a as Pod, b as Pod, c as Node];
       const featureGates = {
         NodeDeclaredFeatures: true,

@@ -1,6 +1,9 @@
 import { requireOptions, type Input, type Node } from '@gardener-inplace/api';
-import { isSince, settle, type Component } from '../component.js';
+import { settle, type Component } from '../component.js';
+import { nodeAllocatableGate } from '../features/dra-node-allocatable-resources.js';
 import { readable, reasonOf } from '../reading.js';
+import { defaultGates } from '../registry/gates.js';
+import { isSince } from '../registry/releases.js';
 import { textOf } from '../text.js';
 import { admitPodUpdate } from './pod-update.js';
 import { admitResourceSlice } from './resource-slice.js';
@@ -11,6 +14,8 @@ import type { AdmissionRequest, AdmissionState } from './request.js';
  * Decides a request as the `NodeDeclaredFeatureValidator` admission plugin does. Rejects updates of bound pods that need a feature
  * their node lacks and, from 1.37 on, ResourceSlices with node-allocatable resources that the node does not support. Pod creation is
  * not checked. A failed node lookup or a malformed object is rejected.
+ *
+ * It checks updates of `pods`, `pods/resize` and, from 1.38 on, `pods/dynamic`, and only if they change `metadata.generation`.
  *
  * ```ts
  * const verdict = admit(review.request, { nodes: index }, { version: '1.36.2' });
@@ -23,8 +28,10 @@ export function admit(request: AdmissionRequest, state: AdmissionState<Input<Nod
   if (!settled.isOn) return allowed;
   try {
     if (request.resource === 'pods') return admitPodUpdate(request, state, settled);
-    const checksSlices = isSince(settled.release, '1.37') && server.featureGates?.['DRANodeAllocatableResources'] === true;
-    return request.resource === 'resourceslices' && checksSlices ? admitResourceSlice(request, state) : allowed;
+    const { release } = settled;
+    const isGateOn = (server.featureGates?.[nodeAllocatableGate] ?? defaultGates(release)[nodeAllocatableGate]) === true;
+    const checksSlices = isSince(release, '1.37') && isGateOn;
+    return request.resource === 'resourceslices' && checksSlices ? admitResourceSlice(request, state, release) : allowed;
   } catch (error) {
     const [resource, name] = [readable(() => request.resource), readable(() => (request.object as Named).metadata?.name)];
     return forbidden(textOf(resource), name, `the request could not be checked: ${reasonOf(error)}`);

@@ -1,8 +1,9 @@
 import type { Input, Node, Pod } from '@gardener-inplace/api';
 import type { Settled } from '../component.js';
-import { requiredForUpdate } from '../inference.js';
+import { inferForUpdate } from '../inference.js';
 import { match } from '../match.js';
 import { declaredFeaturesOf } from '../reading.js';
+import { isSince } from '../registry/releases.js';
 import { textOf } from '../text.js';
 import type { AdmissionRequest, AdmissionState } from './request.js';
 import { allowed, badRequest, forbidden, kindOf, notReady, type AdmissionVerdict } from './verdict.js';
@@ -17,7 +18,8 @@ export const admitPodUpdate = (
 ): AdmissionVerdict => {
   const { operation, subresource, object: pod, oldObject: oldPod } = request;
   if (operation !== 'UPDATE') return allowed;
-  if (subresource && subresource !== 'resize') return allowed;
+  const isChecked = !subresource || subresource === 'resize' || (subresource === 'dynamic' && isSince(server.release, '1.38'));
+  if (!isChecked) return allowed;
   if (!isPod(pod)) return badRequest(`expected a pod but got a ${kindOf(pod, 'Pod')}`);
   const nodeName = textOf(pod.spec?.nodeName);
   if (!nodeName) return allowed;
@@ -26,7 +28,7 @@ export const admitPodUpdate = (
 
   const refuse = (message: string): AdmissionVerdict => forbidden('pods', pod.metadata?.name, message);
   if (!isReady) return refuse(notReady);
-  const required = requiredForUpdate(oldPod, pod, server.version, server.registry);
+  const required = inferForUpdate(oldPod, pod, server);
   if (!required.ok) return refuse(`failed to infer pod capability requirements: ${required.error.detail}`);
   if (required.value.length === 0) return allowed;
   const node = nodes.get(nodeName);

@@ -17,6 +17,7 @@ export interface ClusterNodes<N = Node> {
   values(): Iterable<N>;
 }
 
+/** What `admit` knows about the cluster. */
 export interface AdmissionState<N = Node> {
   readonly nodes: ClusterNodes<N>;
   /** Whether the node cache has synced. Upstream waits up to ten seconds for that; here the caller does the waiting. Default: synced. */

@@ -1,6 +1,7 @@
 import type { Input, Node } from '@gardener-inplace/api';
-import { draNodeAllocatableResources } from '../features/dra-node-allocatable-resources.js';
+import { draExtraNodeAllocatableResources, draNodeAllocatableResources } from '../features/dra-node-allocatable-resources.js';
 import { declaredFeaturesOf, nameOf } from '../reading.js';
+import { isSince, type Release } from '../registry/releases.js';
 import { textOf } from '../text.js';
 import type { AdmissionRequest, AdmissionState, ClusterNodes } from './request.js';
 import { problemWith, selects, type NodeSelector } from './node-selector.js';
@@ -25,10 +26,6 @@ export interface ResourceSlice {
   readonly spec?: Place & { readonly perDeviceNodeSelection?: boolean | null; readonly devices?: readonly Device[] | null };
 }
 
-const feature = draNodeAllocatableResources.name;
-
-const declares = (node: Input<Node>): boolean => declaredFeaturesOf(node).includes(feature);
-
 const isResourceSlice = (object: unknown): object is ResourceSlice => kindOf(object, 'ResourceSlice') === 'ResourceSlice';
 
 const isNonEmpty = (value: unknown): boolean => typeof value === 'object' && value !== null && Object.keys(value).length > 0;
@@ -39,16 +36,21 @@ const isNonEmpty = (value: unknown): boolean => typeof value === 'object' && val
  *
  * @internal
  */
-export const admitResourceSlice = (request: AdmissionRequest, { nodes, isReady = true }: AdmissionState<Input<Node>>): AdmissionVerdict => {
+export const admitResourceSlice = (
+  request: AdmissionRequest,
+  { nodes, isReady = true }: AdmissionState<Input<Node>>,
+  release: Release,
+): AdmissionVerdict => {
   if ((request.operation !== 'CREATE' && request.operation !== 'UPDATE') || request.subresource) return allowed;
   if (!isResourceSlice(request.object)) return badRequest(`expected a ResourceSlice but got a ${kindOf(request.object, 'ResourceSlice')}`);
   const { metadata, spec } = request.object;
+  const { name: feature } = isSince(release, '1.38') ? draExtraNodeAllocatableResources : draNodeAllocatableResources;
 
   const refuse = (message: string): AdmissionVerdict => forbidden('resourceslices.resource.k8s.io', metadata?.name, message);
   for (const device of Array.isArray(spec?.devices) ? spec.devices : []) {
     if (!isNonEmpty(device?.nodeAllocatableResources)) continue;
     if (!isReady) return refuse(notReady);
-    const verdict = admitDevice(textOf(device.name), spec?.perDeviceNodeSelection === true ? device : (spec ?? {}), nodes, refuse);
+    const verdict = admitDevice(textOf(device.name), spec?.perDeviceNodeSelection === true ? device : (spec ?? {}), feature, nodes, refuse);
     if (!verdict.allowed) return verdict;
   }
   return allowed;
@@ -57,9 +59,11 @@ export const admitResourceSlice = (request: AdmissionRequest, { nodes, isReady =
 const admitDevice = (
   device: string,
   place: Place,
+  feature: string,
   nodes: ClusterNodes<Input<Node>>,
   refuse: (message: string) => AdmissionVerdict,
 ): AdmissionVerdict => {
+  const declares = (node: Input<Node>): boolean => declaredFeaturesOf(node).includes(feature);
   const lacks = (name: string): AdmissionVerdict => refuse(`node "${name}" does not support ${feature} feature`);
   const nodeName = textOf(place.nodeName);
   const { nodeSelector, allNodes } = place;

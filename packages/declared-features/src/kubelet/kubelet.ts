@@ -1,13 +1,16 @@
 import { requireOptions, type Input, type Pod } from '@gardener-inplace/api';
 import { settle, type Component } from '../component.js';
-import { requiredForScheduling, requiredForUpdate } from '../inference.js';
+import { inferForUpdate, requiredForScheduling } from '../inference.js';
 import { match } from '../match.js';
+import { readable } from '../reading.js';
+import { isSince } from '../registry/releases.js';
 
 /** A running kubelet. Its features are discovered once, at startup. */
 export interface Kubelet extends Component {
   readonly declaredFeatures: readonly string[] | null | undefined;
 }
 
+/** Whether the kubelet runs a pod and, if not, what it reports. */
 export type PodAdmission =
   | { readonly admit: true }
   | {
@@ -48,27 +51,47 @@ const rejected = (message: string): PodAdmission => ({
   status: { phase: 'Failed', reason: 'PodFeatureUnsupported', message: `Pod was rejected: ${message}` },
 });
 
-/** The kubelet's response to a pod update. It may warn, but always applies the update. */
+/** The kubelet's response to a pod update. */
 export interface PodUpdate {
+  /** The warning about a change that the kubelet applies although it lacks a feature. */
   readonly event: { readonly type: 'Warning'; readonly reason: 'FailedNodeDeclaredFeaturesCheck'; readonly message: string } | undefined;
+  /** The pod is always synced. */
   readonly isDispatched: true;
+  /** From 1.38 on: why the kubelet refuses to allocate the change. The pod keeps running as it was. */
+  readonly infeasible?: string;
 }
 
 /**
  * Checks an update of a running pod as the kubelet does. Without an old pod the check is skipped, even for 1.35, which lacks that
- * guard.
+ * guard. Up to 1.37 a missing feature only causes a warning. From 1.38 on, that holds for fields that take effect at once, such as
+ * ephemeral containers; other changes are `infeasible`. The old pod is assumed to be what the kubelet has allocated.
  *
  * @source KEP-5328 "Kubelet admission"
  */
 export function updatePod(oldPod: Input<Pod> | null | undefined, newPod: Input<Pod>, kubelet: Kubelet): PodUpdate {
   requireOptions('updatePod', kubelet, [], ['declaredFeatures']);
-  const { isOn, version, registry } = settle(kubelet);
-  const required = isOn && oldPod ? requiredForUpdate(oldPod, newPod, version, registry) : undefined;
-  const answer = match(required?.ok ? required.value : [], kubelet.declaredFeatures);
-  return {
-    event: answer.isMatch
-      ? undefined
-      : { type: 'Warning', reason: 'FailedNodeDeclaredFeaturesCheck', message: unavailable(answer.unsatisfied) },
-    isDispatched: true,
+  const settled = settle(kubelet);
+  if (!settled.isOn || !oldPod) return { event: undefined, isDispatched: true };
+  const problemOf = (before: Input<Pod>, after: Input<Pod>): string | undefined => {
+    const required = inferForUpdate(before, after, settled);
+    const answer = match(required.ok ? required.value : [], kubelet.declaredFeatures);
+    return answer.isMatch ? undefined : unavailable(answer.unsatisfied);
   };
+  const allocated = isSince(settled.release, '1.38') ? readable(() => beforeAllocation(oldPod, newPod)) : undefined;
+  const message = problemOf(oldPod, allocated ?? newPod);
+  const infeasible = allocated && problemOf(allocated, newPod);
+  return {
+    event: message === undefined ? undefined : { type: 'Warning', reason: 'FailedNodeDeclaredFeaturesCheck', message },
+    isDispatched: true,
+    ...(infeasible !== undefined && { infeasible }),
+  };
+}
+
+/** The fields that need no allocation. Images are left out: no built-in feature reads them. Kubelet, `copyPassthroughFields`. */
+const immediateFields = ['activeDeadlineSeconds', 'ephemeralContainers', 'terminationGracePeriodSeconds', 'tolerations'];
+
+/** The new pod with only those changes to its spec that take effect at once. */
+function beforeAllocation(oldPod: Input<Pod>, newPod: Input<Pod>): Input<Pod> {
+  const desired: Readonly<Record<string, unknown>> = { ...newPod.spec };
+  return { ...newPod, spec: { ...oldPod.spec, ...Object.fromEntries(immediateFields.map((field) => [field, desired[field]])) } };
 }

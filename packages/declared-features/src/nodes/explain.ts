@@ -7,6 +7,7 @@ export interface Shortfall<N> extends Iterable<N> {
   readonly size: number;
 }
 
+/** Why nodes do not match a requirement. */
 export interface Explanation<N> {
   readonly total: number;
   readonly feasible: number;

@@ -32,6 +32,7 @@ export interface NodeFeatureIndex<N extends Input<Node> = Node> {
   explain(required: readonly string[]): Explanation<N>;
 }
 
+/** Options of `createNodeFeatureIndex`. */
 export interface NodeFeatureIndexOptions {
   /** Names outside this registry are ignored, as in a scheduler, so nodes that differ only in such names share a group. */
   readonly registry?: Registry;

@@ -11,6 +11,7 @@ import { createPodClassifier, missingOn, type PodClass } from './pod-classes.js'
 import type { PodReference } from './pods.js';
 import { createRefuges } from './steps.js';
 
+/** The cluster and the planned change that `preflight` looks at. */
 export interface PreflightInput<N = Node, P = Pod> {
   readonly nodes: Iterable<N>;
   /** All pods; those without a node, and those that have ended, are ignored. */
@@ -23,11 +24,13 @@ export interface PreflightInput<N = Node, P = Pod> {
   readonly registry?: Registry;
 }
 
+/** A pod that could run nowhere after the change. */
 export interface StrandedPod extends AffectedPod {
   /** `no-node`: no node can run it after the change. `tied`: it cannot leave its node (DaemonSet or static pod). */
   readonly reason: 'no-node' | 'tied';
 }
 
+/** What a change to nodes does to their features and pods, and a safe order for it. */
 export interface Preflight {
   /** What changes per node; nodes that keep their features are not listed. */
   readonly changes: readonly { readonly node: string; readonly gained: readonly string[]; readonly lost: readonly string[] }[];

@@ -1,4 +1,4 @@
-import { minors } from './minors.generated.js';
+import { type Minor, minors } from './minors.generated.js';
 import { byRelease, releaseOf, type Release } from './releases.js';
 
 type Gates = Readonly<Record<string, boolean>>;
@@ -12,7 +12,7 @@ const defaults = byRelease<Gates>({}, (minor) => Object.fromEntries(minors[minor
  * discover({ featureGates: { ...defaultGates('1.36'), UserNamespacesHostNetworkSupport: true } });
  * ```
  */
-export const defaultGates = (release: Release): Gates => defaults[Object.hasOwn(defaults, release) ? release : releaseOf(release)];
+export const defaultGates = (release: Release | Minor): Gates => defaults[Object.hasOwn(defaults, release) ? release : releaseOf(release)];
 
 /**
  * Whether declared features are enabled. They don't exist before 1.35. The gate is off by default in 1.35 and on in 1.36. From 1.37 it is
@@ -20,7 +20,7 @@ export const defaultGates = (release: Release): Gates => defaults[Object.hasOwn(
  *
  * @source KEP-5328 graduation
  */
-export function isMechanismOn(release: Release, featureGates: Gates = {}): boolean {
+export function isMechanismOn(release: Release | Minor, featureGates: Gates = {}): boolean {
   if (release === 'none') return false;
   if (release !== '1.35' && release !== '1.36') return true;
   const explicit: unknown = featureGates?.['NodeDeclaredFeatures'];

@@ -1,38 +1,53 @@
 import type { Feature } from '../feature.js';
-import { draNodeAllocatableResources } from '../features/dra-node-allocatable-resources.js';
+import { draExtraNodeAllocatableResources, draNodeAllocatableResources } from '../features/dra-node-allocatable-resources.js';
 import { draOptionalNodeOperations } from '../features/dra-optional-node-operations.js';
+import { dynamicContainers, dynamicVolumes } from '../features/dynamic-pods.js';
 import { extendWebSocketsToKubelet } from '../features/extend-websockets-to-kubelet.js';
 import { gated } from '../features/gated.js';
 import { guaranteedCpuResize } from '../features/guaranteed-cpu-resize.js';
 import { initContainersResize } from '../features/init-containers-resize.js';
-import { memoryBackedVolumesResize } from '../features/memory-backed-volumes-resize.js';
+import { cgroupNamespaces, cgroupOptions, networkIsolatedPods, perPodPidLimit, securityProfileOci } from '../features/isolation.js';
+import { memoryBackedVolumesResize, memoryBackedVolumesResize137 } from '../features/memory-backed-volumes-resize.js';
+import { podCertificateMldsa } from '../features/pod-certificate-mldsa.js';
 import { podLevelResourcesResize, podLevelResourcesResize135 } from '../features/pod-level-resources-resize.js';
 import { restartAllContainers } from '../features/restart-all-containers.js';
 import { userNamespacesHostNetwork } from '../features/user-namespaces-host-network.js';
 import { volumeBindMountOptions } from '../features/volume-bind-mount-options.js';
 import { readVersion } from '../version.js';
-import { type Minor, minors } from './minors.generated.js';
+import { type Minor, minors, type NewestMinor } from './minors.generated.js';
 import { createRegistry, type Registry } from './registry.js';
 
-/** A Kubernetes minor with declared features. `none` stands for every release before 1.35, `latest` for the newest known one. */
-export type Release = 'none' | Minor | 'latest';
+/** A Kubernetes minor with declared features. `none` is every release before 1.35. `latest` is the newest known one and all later ones. */
+export type Release = 'none' | Exclude<Minor, NewestMinor> | 'latest';
 
 /** Each feature as it behaves in the newest minor that has it. `pnpm kubernetes` records which minors those are. */
 const implementations: readonly Feature[] = [
+  cgroupNamespaces,
+  cgroupOptions,
+  draExtraNodeAllocatableResources,
   draNodeAllocatableResources,
   draOptionalNodeOperations,
+  dynamicContainers,
+  dynamicVolumes,
   extendWebSocketsToKubelet,
   guaranteedCpuResize,
   initContainersResize,
   memoryBackedVolumesResize,
+  networkIsolatedPods,
+  perPodPidLimit,
+  podCertificateMldsa,
   podLevelResourcesResize,
   restartAllContainers,
+  securityProfileOci,
   userNamespacesHostNetwork,
   volumeBindMountOptions,
 ];
 
 /** Features that behaved differently in an older minor. */
-const variants: Readonly<Partial<Record<Minor, readonly Feature[]>>> = { '1.35': [podLevelResourcesResize135] };
+const variants: Readonly<Partial<Record<Minor, readonly Feature[]>>> = {
+  '1.35': [podLevelResourcesResize135],
+  '1.37': [memoryBackedVolumesResize137],
+};
 
 /** A feature that no pod ever needs takes no code: its gates and runtime flags say it all. */
 const registryOf = (minor: Minor): Registry =>
@@ -50,8 +65,14 @@ export const knownMinors = Object.keys(minors) as readonly Minor[];
 /** @internal */
 export const newestMinor = knownMinors.at(-1)!;
 
+const olderMinors = knownMinors.slice(0, -1) as readonly Release[];
+
+/** Whether a release is this minor or a later one. @internal */
+export const isSince = (release: Release | Minor, minor: Minor): boolean =>
+  release === 'latest' || (release !== 'none' && knownMinors.indexOf(release) >= knownMinors.indexOf(minor));
+
 /** One value for each release; `latest` shares that of the newest minor. @internal */
-export function byRelease<T>(none: T, valueOf: (minor: Minor) => T): Readonly<Record<Release, T>> {
+export function byRelease<T>(none: T, valueOf: (minor: Minor) => T): Readonly<Record<Release | Minor, T>> {
   const values = Object.fromEntries(knownMinors.map((minor) => [minor, valueOf(minor)])) as Record<Minor, T>;
   return { none, ...values, latest: values[newestMinor] };
 }
@@ -65,17 +86,17 @@ const registries = byRelease(createRegistry([]), registryOf);
  * forVersion('1.35').names; // ['GuaranteedQoSPodCPUResize', 'InPlacePodLevelResourcesVerticalScaling', …]
  * ```
  */
-export const forVersion = (minor: Release): Registry => registries[Object.hasOwn(registries, minor) ? minor : releaseOf(minor)];
+export const forVersion = (minor: Release | Minor): Registry => registries[Object.hasOwn(registries, minor) ? minor : releaseOf(minor)];
 
 /**
- * The release that a version belongs to. Returns `latest` for a newer version, a development build (`0.0.0-…`), and an invalid or missing
- * version.
+ * The release that a version belongs to. Returns `latest` for the newest known minor, a newer version, a development build
+ * (`0.0.0-…`), and an invalid or missing version.
  */
 export function releaseOf(version: string | null | undefined): Release {
   const [major, minor] = typeof version === 'string' ? (readVersion(version)?.numbers ?? []) : [];
   if (major === undefined || minor === undefined || (major === 0n && minor === 0n)) return 'latest';
   if (major < 1n || (major === 1n && minor < 35n)) return 'none';
-  return major > 1n ? 'latest' : (knownMinors[Number(minor) - 35] ?? 'latest');
+  return major > 1n ? 'latest' : (olderMinors[Number(minor) - 35] ?? 'latest');
 }
 
 /**

@@ -1,11 +1,12 @@
 import type { Input, Node, Pod } from '@gardener-inplace/api';
-import { isSince } from '../component.js';
 import { knownNames } from '../known-names.js';
 import { match } from '../match.js';
 import { declaredFeaturesOf } from '../reading.js';
+import { isSince } from '../registry/releases.js';
 import { preFilter } from './pre-filter.js';
 import { settleScheduler, type Scheduler } from './scheduler.js';
 
+/** The plugin's answer for one node, with the status names of the scheduler framework. */
 export type FilterResult =
   | { readonly status: 'Success' }
   /** Evicting other pods would not help on this node. */

@@ -1,8 +1,6 @@
 import type { Input, Pod } from '@gardener-inplace/api';
-import { isSince } from '../component.js';
-import { requiredForScheduling } from '../inference.js';
 import { readable } from '../reading.js';
-import { settleScheduler, type Scheduler } from './scheduler.js';
+import { requiredByPlugin, settleScheduler, type Scheduler } from './scheduler.js';
 
 /** `Skip` means that Filter has nothing to do for this pod. */
 export type PreFilterResult =
@@ -18,16 +16,18 @@ export const preFilterStateKey = 'PreFilterNodeDeclaredFeatures';
 /**
  * Computes, once per pod, the features that its node must declare. Never narrows the list of nodes.
  *
+ * Only in 1.37 does the plugin skip a pod whose resize is deferred. From 1.38 on, kube-scheduler does not call it for such a pod.
+ *
  * ```ts
  * preFilter(pod, { version: '1.36.2' }); // { status: 'Success', required: ['RestartAllContainersOnContainerExits'] }
  * ```
  * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */
 export function preFilter(pod: Input<Pod>, scheduler: Scheduler): PreFilterResult {
-  const { isOn, release, version, registry } = settleScheduler(scheduler);
-  const preempts = isSince(release, '1.37') && scheduler.featureGates?.['InPlacePodVerticalScalingSchedulerPreemption'] === true;
-  if ((preempts && isResizeDeferred(pod)) || !isOn) return skip;
-  const required = requiredForScheduling(pod, version, registry);
+  const settled = settleScheduler(scheduler);
+  const preempts = settled.release === '1.37' && scheduler.featureGates?.['InPlacePodVerticalScalingSchedulerPreemption'] === true;
+  if ((preempts && isResizeDeferred(pod)) || !settled.isOn) return skip;
+  const required = requiredByPlugin(pod, settled);
   if (!required.ok) return { status: 'Error', detail: required.error.detail };
   return required.value.length === 0 ? skip : { status: 'Success', required: required.value };
 }

@@ -1,9 +1,8 @@
 import type { Input, Node, Pod } from '@gardener-inplace/api';
-import { isSince } from '../component.js';
-import { requiredForScheduling } from '../inference.js';
 import { match } from '../match.js';
 import { declaredFeaturesOf, readable } from '../reading.js';
-import { settleScheduler, type Scheduler } from './scheduler.js';
+import { isSince } from '../registry/releases.js';
+import { requiredByPlugin, settleScheduler, type Scheduler } from './scheduler.js';
 
 /** Whether to retry a rejected pod after an event. If that cannot be determined, `error` is set and the pod is queued. */
 export interface QueueingHint {
@@ -57,10 +56,10 @@ const uidOf = (pod: Input<Pod>): unknown => readable(() => pod.metadata?.uid);
  * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */
 export function podQueueingHint(pod: Input<Pod>, oldPod: Input<Pod>, newPod: Input<Pod>, scheduler: Scheduler): QueueingHint {
-  const { version, release, registry } = settleScheduler(scheduler);
-  if (!isSince(release, '1.37') && uidOf(pod) !== uidOf(newPod)) return queueSkip;
-  const before = requiredForScheduling(oldPod, version, registry);
-  const after = requiredForScheduling(newPod, version, registry);
+  const settled = settleScheduler(scheduler);
+  if (!isSince(settled.release, '1.37') && uidOf(pod) !== uidOf(newPod)) return queueSkip;
+  const before = requiredByPlugin(oldPod, settled);
+  const after = requiredByPlugin(newPod, settled);
   if (!before.ok) return { ...queue, error: before.error.detail };
   if (!after.ok) return { ...queue, error: after.error.detail };
   const isSame = before.value.length === after.value.length && before.value.every((name, position) => name === after.value[position]);

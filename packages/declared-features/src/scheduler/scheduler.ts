@@ -1,4 +1,8 @@
+import type { Input, Pod } from '@gardener-inplace/api';
 import { settle, type Component, type Settled } from '../component.js';
+import { requiredForScheduling, type Requirement } from '../inference.js';
+import { readable } from '../reading.js';
+import { isSince } from '../registry/releases.js';
 
 /** A scheduler that runs the plugin. */
 export interface Scheduler extends Component {
@@ -10,4 +14,10 @@ export interface Scheduler extends Component {
 export const settleScheduler = (scheduler: Scheduler): Settled => {
   const settled = settle(scheduler);
   return { ...settled, isOn: settled.isOn && scheduler.isInProfile !== false };
+};
+
+/** What the plugin infers. It does not pass the pod's status, which a built-in feature reads from 1.38 on. @internal */
+export const requiredByPlugin = (pod: Input<Pod>, { version, release, registry }: Settled): Requirement => {
+  const withoutStatus = isSince(release, '1.38') ? readable(() => ({ ...pod, status: undefined })) : undefined;
+  return requiredForScheduling(withoutStatus ?? pod, version, registry);
 };

@@ -1,8 +1,7 @@
 import type { Input, Pod, Result } from '@gardener-inplace/api';
-import { isSince } from '../component.js';
 import { featureSetOf, formatFeatureSet } from '../feature-set.js';
-import { requiredForScheduling } from '../inference.js';
-import { settleScheduler, type Scheduler } from './scheduler.js';
+import { isSince } from '../registry/releases.js';
+import { requiredByPlugin, settleScheduler, type Scheduler } from './scheduler.js';
 
 /**
  * Returns the plugin's part of a pod's signature. Pods with the same signature fit the same nodes and can be scheduled in one batch. Since
@@ -16,8 +15,9 @@ import { settleScheduler, type Scheduler } from './scheduler.js';
  * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */
 export function podSignature(pod: Input<Pod>, scheduler: Scheduler): Result<string | readonly string[]> {
-  const { version, release, registry } = settleScheduler(scheduler);
-  const required = requiredForScheduling(pod, version, registry);
+  const settled = settleScheduler(scheduler);
+  const { release, registry } = settled;
+  const required = requiredByPlugin(pod, settled);
   if (!required.ok) return required;
   return { ok: true, value: isSince(release, '1.36') ? formatFeatureSet(featureSetOf(registry, required.value)) : required.value };
 }

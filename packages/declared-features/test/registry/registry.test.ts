@@ -53,14 +53,25 @@ describe('releases', () => {
     expect(forVersion(release).names).toEqual(names);
   });
 
-  it('latest is 1.37', () => {
-    expect(forVersion('latest')).toBe(forVersion('1.37'));
+  it('latest is 1.38, which has 17 features and renamed one', () => {
+    const [before, after] = [forVersion('1.37').names, forVersion('1.38').names];
+    expect(forVersion('latest')).toBe(forVersion('1.38'));
+    expect(after).toHaveLength(17);
+    expect(before.filter((name) => !after.includes(name))).toEqual(['DRANodeAllocatableResources']);
+  });
+
+  it('1.38 turns on two more gates, but not those that wait for a minimum compatibility version', () => {
+    expect(defaultGates('1.38')).toEqual({
+      ...defaultGates('1.37'),
+      DRAOptionalNodeOperations: true,
+      InPlacePodVerticalScalingMemoryBackedVolumes: true,
+    });
   });
 
   it.each([
     ['1.34', 'none'],
     ['1.36.2', '1.36'],
-    ['1.38', 'latest'],
+    ['1.39', 'latest'],
     ['constructor', 'latest'],
   ] as const)('%s, which is no release of these, is read as a version', (text, release) => {
     expect(forVersion(text as Release)).toBe(forVersion(release));

@@ -1,9 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
+import { namedFeatures, unreached } from '../src/features/coverage.js';
 import { crashesUpstream, isOutOfOrder } from '../src/features/explanations.js';
 import { judge } from '../src/features/judge.js';
 import { newest } from '../src/features/libraries.js';
 import { ask, type Answer, type Question } from '../src/features/question.js';
 import { createRandom } from '../src/harness/random.js';
+import { createCounter } from '../src/harness/tally.js';
 
 const feature = 'RestartAllContainersOnContainerExits';
 const container = { name: 'a', restartPolicyRules: [{ action: 'RestartAllContainers' }] };
@@ -54,6 +56,15 @@ describe('a pod and a node', () => {
     const oldPod = { ...question.oldPod, spec: { initContainers: [container] } };
     expect(kinds({ updatePanic: true }, { oldPod })).toContain('update explained');
   });
+});
+
+it('names the features that no question reached', () => {
+  const counter = createCounter();
+  for (const verdict of namedFeatures(answer)) counter.add(verdict, question);
+  const gaps = unreached(newest, counter).join('\n');
+  expect(gaps).toContain('PerPodPIDLimit was never needed to run');
+  expect(gaps).toContain(`${feature} was never declared`);
+  expect(gaps).not.toContain(`${feature} was never needed`);
 });
 
 describe('why upstream crashes', () => {

@@ -16,14 +16,14 @@ const { kubernetes } = JSON.parse(readFileSync(new URL('../../../support.json', 
 
 /** Oldest first. go.mod pins the newest; 1.35 had another Go interface. */
 export const libraries: readonly Library[] = kubernetes.map((target) => {
-  const release = releaseOf(target);
+  const minor = target.replace(/^(\d+\.\d+).*/, '$1');
   const source = {
     folder: 'features',
-    name: `features-${release}`,
-    ...(target !== kubernetes.at(-1) && { moduleFile: `kubernetes-${release}.mod` }),
-    ...(release === '1.35' && { tags: 'kubernetes_1_35' }),
+    name: `features-${minor}`,
+    ...(target !== kubernetes.at(-1) && { moduleFile: `kubernetes-${minor}.mod` }),
+    ...(minor === '1.35' && { tags: 'kubernetes_1_35' }),
   };
-  return { release, target, source };
+  return { release: releaseOf(target), target, source };
 });
 
 export const newest: Library = libraries.at(-1)!;

@@ -1,5 +1,5 @@
 import type { Random } from '../harness/random.js';
-import { amount, container, podSpec, resources, volume } from './pods.js';
+import { amount, container, podSpec, resources, securityContext, volume } from './pods.js';
 
 type Spec = Record<string, unknown>;
 type Change = (spec: Spec, random: Random) => void;
@@ -35,6 +35,15 @@ const changeVolume: Change = (spec, random) => {
   else all[index] = volume(random);
 };
 
+const dropSizeLimit: Change = (spec) => {
+  for (const { emptyDir } of members(spec, 'volumes')) if (emptyDir) Reflect.deleteProperty(emptyDir, 'sizeLimit');
+};
+
+const secureContainer: Change = (spec, random) => {
+  const all = members(spec, random.pick(['containers', 'initContainers', 'ephemeralContainers']));
+  if (all.length > 0) random.pick(all)['securityContext'] = securityContext(random);
+};
+
 const drop =
   (name: string): Change =>
   (spec) => {
@@ -42,14 +51,16 @@ const drop =
   };
 
 const add =
-  (name: string): Change =>
+  (name: string, member = container): Change =>
   (spec, random) => {
-    spec[name] = [...members(spec, name), container(random)];
+    spec[name] = [...members(spec, name), member(random)];
   };
 
-const reverse: Change = (spec) => {
-  members(spec, 'initContainers').reverse();
-};
+const reverse =
+  (name: string): Change =>
+  (spec) => {
+    members(spec, name).reverse();
+  };
 
 const nothing: Change = () => {};
 
@@ -61,12 +72,15 @@ const replace: Change = (spec, random) => {
 const changes: readonly Change[] = [
   ...[resizePod, resizePod, resizeContainer('containers'), resizeContainer('containers'), resizeContainer('initContainers')],
   ...[resizeContainer('initContainers'), changeRestartPolicy, changeVolume, changeVolume, changeVolume],
-  ...[drop('containers'), drop('initContainers'), add('containers'), add('initContainers'), reverse, nothing, replace],
+  ...[drop('containers'), drop('initContainers'), add('containers'), add('initContainers'), nothing, replace],
+  ...[reverse('initContainers'), reverse('containers'), reverse('volumes'), drop('volumes'), add('volumes', volume), dropSizeLimit],
+  ...[drop('ephemeralContainers'), secureContainer],
 ];
 
 /** Another form of the same pod. */
 export const changed = (spec: Spec, random: Random): Spec => {
   const copy = structuredClone(spec);
   random.pick(changes)(copy, random);
+  if (random.chance(0.3)) random.pick(changes)(copy, random);
   return copy;
 };

@@ -38,7 +38,9 @@ export const buildGoProgram = ({ folder, name, moduleFile, tags }: GoSource): Go
   const target = `${root}.cache/oracle/${name}`;
   mkdirSync(`${root}.cache/oracle`, { recursive: true });
   const options = [...(moduleFile === undefined ? [] : [`-modfile=${moduleFile}`]), ...(tags === undefined ? [] : ['-tags', tags])];
-  const built = spawnSync('go', ['build', ...options, '-o', target, '.'], { cwd: `${sources}${folder}`, encoding: 'utf8' });
+  // A new Kubernetes minor usually needs a newer Go than the installed one; `auto` fetches it through the module proxy.
+  const env = { ...process.env, GOTOOLCHAIN: 'auto', GOWORK: 'off' };
+  const built = spawnSync('go', ['build', ...options, '-o', target, '.'], { cwd: `${sources}${folder}`, env, encoding: 'utf8' });
   if (built.status !== 0) return { ok: false, reason: `${name} can't be built: ${firstLine(built.stderr)}` };
   return { ok: true, run: (input, args = []) => runProgram(target, input, args) };
 };
