@@ -9,7 +9,7 @@ export interface UpstreamFeature {
   readonly predicates: readonly string[];
   readonly maxVersion: string | undefined;
   readonly file: string;
-  /** Without comments, for comparing releases. */
+  /** Without comments. */
   readonly code: string;
 }
 
@@ -58,11 +58,28 @@ export function readFeatures(files: ReadonlyMap<string, string>): readonly Upstr
   return features.sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** A gate's default in Kubernetes 1.`minor`, from `kube_features.go`. Undefined if that release has no such gate. */
+/** The top-level declarations of a file by name (`Plugin.Validate`), without comments, imports and layout. */
+export function readDeclarations(source: string): ReadonlyMap<string, string> {
+  const declarations = new Map<string, string>();
+  for (const code of withoutComments(source).split(/\n(?=(?:func|type|const|var) )/)) {
+    const [, receiver, own] = /^(?:func|type|const|var) (?:\((?:\w+ )?\*?(\w+).*?\) |\(\s*)?(\w+)/.exec(code) ?? [];
+    if (own === undefined || own === '_') continue;
+    const name = receiver === undefined ? own : `${receiver}.${own}`;
+    declarations.set(name, (declarations.get(name) ?? '') + code.replace(/\s+/g, ' '));
+  }
+  return declarations;
+}
+
+/**
+ * A gate's default in Kubernetes 1.`minor`, from `kube_features.go`. Undefined if that release has no such gate.
+ * Components stay compatible with the previous minor by default, so a stage with a later `MinCompatibilityVersion` does not apply yet.
+ */
 export function gateDefault(source: string, gate: string, minor: number): boolean | undefined {
   const constant = new RegExp(`(\\w+)(?: featuregate\\.Feature)? += "${gate}"`).exec(source)?.[1] ?? gate;
   const stages = new RegExp(`^\\t(?:\\w+\\.)?${constant}: \\{\\n([^]*?)^\\t\\}`, 'm').exec(source)?.[1] ?? '';
-  const current = [...stages.matchAll(/"1\.(\d+)"\), Default: (true|false)/g)].findLast(([, since]) => Number(since) <= minor);
+  const current = [...stages.matchAll(/"1\.(\d+)"\), Default: (true|false)(?:.*MinCompatibilityVersion: .*?"1\.(\d+)")?/g)].findLast(
+    ([, since, , compatibleWith = '0']) => Number(since) <= minor && Number(compatibleWith) < minor,
+  );
   return current && current[2] === 'true';
 }
 

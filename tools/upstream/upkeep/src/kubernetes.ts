@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type ApiField, gateDefault, readApiFields, readFeatures, type UpstreamFeature } from './go-source.js';
+import { logicDecisions, modules, readPorted, writePorted } from './ported-logic.js';
 import {
   download,
   goFiles,
@@ -17,7 +18,7 @@ import {
 } from './repository.js';
 import { compareVersions, minorOf, readSupport, writeSupport } from './support.js';
 
-const library = 'k8s.io/component-helpers';
+const { library } = modules;
 const featuresFolder = 'nodedeclaredfeatures/features';
 const minorsFile = 'packages/declared-features/src/registry/minors.generated.ts';
 const oracle = 'tools/upstream/oracle/go/features';
@@ -32,12 +33,13 @@ export function withMinor(table: string, minor: string, features: readonly Upstr
   const block = `  '${minor}': {\n    gatesOn: ${JSON.stringify(gatesOn)},\n    features: [\n${rows}    ],\n  },\n`;
   const existing = new RegExp(`^  '${minor}': \\{\\n[^]*?^  \\},\\n`, 'm');
   const updated = existing.test(table) ? table.replace(existing, block) : table.replace(/^\};/m, `${block}};`);
-  return updated.replace(/(?<=type Minor = ).*;/, `${updated.match(/(?<=^ {2})'1\.\d+'/gm)?.join(' | ')};`);
+  const minors = updated.match(/(?<=^ {2})'1\.\d+'/gm) ?? [];
+  return updated.replace(/(?<=type Minor = ).*;/, `${minors.join(' | ')};`).replace(/(?<=type NewestMinor = ).*;/, `${minors.at(-1)};`);
 }
 
-/** Go code cannot be translated: lists the features that a person has to port or review. */
+/** Go code cannot be translated: lists the features that came or went. */
 export function featureDecisions(before: readonly UpstreamFeature[], after: readonly UpstreamFeature[]): readonly string[] {
-  const earlier = new Map(before.map((feature) => [feature.name, feature.code]));
+  const earlier = new Set(before.map(({ name }) => name));
   const added = after.filter(({ name }) => !earlier.has(name));
   return [
     ...listing(
@@ -47,12 +49,8 @@ export function featureDecisions(before: readonly UpstreamFeature[], after: read
         .map(({ name, predicates, file }) => `${name}: ${predicates.join(', ')} (${file})`),
     ),
     ...listing(
-      'Upstream changed these features. Decide whether this minor needs a variant in registry/releases.ts:',
-      after.filter(({ name, code }) => (earlier.get(name) ?? code) !== code).map(({ name, file }) => `${name} (${file})`),
-    ),
-    ...listing(
       'These features were removed or renamed. Check the code that refers to them by name:',
-      [...earlier.keys()].filter((name) => !after.some((feature) => feature.name === name)),
+      [...earlier].filter((name) => !after.some((feature) => feature.name === name)),
     ),
   ];
 }
@@ -107,23 +105,28 @@ function updateOracle(version: string, newest: string): void {
   run('go', ['get', `-modfile=${name}.mod`, ...packages.map((path) => `${path}@${libraryVersion(version)}`)], inRoot(oracle));
 }
 
-/** Adds the next Kubernetes minor, or moves a supported one to another patch. */
-export function addKubernetes(wanted: string): Report {
+/**
+ * Adds the next Kubernetes minor, or moves a supported one to another patch.
+ *
+ * @param isPorted confirms that the changed logic, which an earlier run listed, is ported
+ */
+export function addKubernetes(wanted: string, isPorted = false): Report {
   const [, number, patch = ''] = /^v?1\.([1-9]\d{0,2})(\.\d+)?$/.exec(wanted) ?? [];
-  if (number === undefined) throw new Error(`"${wanted}" is not a Kubernetes version. Example: pnpm kubernetes 1.38`);
+  if (number === undefined) throw new Error(`"${wanted}" is not a Kubernetes version. Example: pnpm kubernetes 1.39`);
   const minor = `1.${number}`;
   const support = readSupport();
   const minors = support.kubernetes.map(minorOf);
   const newest = minors.at(-1) ?? '';
   const previous = support.kubernetes.findLast((each) => [minor, `1.${Number(number) - 1}`].includes(minorOf(each)));
-  if (previous === undefined) throw new Error(`Cannot add ${minor}. Name one of ${minors.join(', ')}, or the minor after ${newest}.`);
+  const ported = readPorted()[minor] ?? readPorted()[`1.${Number(number) - 1}`];
+  if (previous === undefined || ported === undefined)
+    throw new Error(`Cannot add ${minor}. Name one of ${minors.join(', ')}, or the minor after ${newest}.`);
 
   const version = resolveVersion(library, libraryVersion(minor + patch)).replace(/^v0/, '1');
-  const sourcesOf = (each: string): string => join(download(library, libraryVersion(each)), featuresFolder);
-  const [oldSources, sources] = [sourcesOf(previous), sourcesOf(version)];
-  const features = readFeatures(goFiles(sources));
-  const server = resolveVersion('k8s.io/kubernetes', `v${minor}`);
-  const gateSource = readFileSync(join(download('k8s.io/kubernetes', server), 'pkg/features/kube_features.go'), 'utf8');
+  const featuresOf = (each: string) => readFeatures(goFiles(join(download(library, each), featuresFolder)));
+  const features = featuresOf(libraryVersion(version));
+  const server = resolveVersion(modules.server, `v${minor}`);
+  const gateSource = readFileSync(join(download(modules.server, server), 'pkg/features/kube_features.go'), 'utf8');
   const gates = [...new Set(['NodeDeclaredFeatures', ...features.flatMap((feature) => feature.gates)])].sort();
   const gatesWith = (value: boolean | undefined) => gates.filter((gate) => gateDefault(gateSource, gate, Number(number)) === value);
 
@@ -135,10 +138,12 @@ export function addKubernetes(wanted: string): Report {
     kubernetes: [...support.kubernetes.filter((each) => minorOf(each) !== minor), version].sort(compareVersions),
   });
 
-  const toPort = featureDecisions(readFeatures(goFiles(oldSources)), features);
+  const sources = { library: libraryVersion(version), server };
+  const toPort = isPorted ? [] : [...logicDecisions(ported, sources), ...featureDecisions(featuresOf(ported.library), features)];
+  if (toPort.length === 0) writePorted(minor, sources);
   const forNewMinor = [
     'Run `pnpm oracle features`, after teaching its src/features/pods.ts the new fields.',
-    `Add '${minor}' to the tests, and allow the wider type Release in tools/checks/public-api/exceptions.json.`,
+    `Add '${minor}' to the tests. The type Release gains '${newest}': allow that in the exceptions of tools/checks/public-api.`,
     `Decide when the control plane and kubelets of tools/cluster move to ${minor}.`,
     ...staleMentions(newest),
   ];
@@ -157,10 +162,12 @@ export function addKubernetes(wanted: string): Report {
         [`${library}@${libraryVersion(version)}`, `k8s.io/kubernetes@${server}`].filter((module) => /@.*-/.test(module)),
       ),
       ...listing(`Kubernetes ${server} does not list these gates. They are recorded as off; check that:`, gatesWith(undefined)),
-      ...listing("Read upstream's changes:", toPort.length > 0 ? [`diff -ruN -x '*_test.go' ${oldSources} ${sources}`] : []),
       ...toPort,
       ...schemas.decisions,
       ...(minors.includes(minor) ? [] : forNewMinor),
     ],
+    ...(toPort.length > 0 && {
+      unfinished: `Only the tables follow ${version}. Port the changed logic, then run \`pnpm kubernetes ${wanted} --ported\`.`,
+    }),
   };
 }

@@ -6,7 +6,9 @@ import { type Report, restore } from './repository.js';
 import { changeSupport, checkSupport, readSupport } from './support.js';
 
 const usage = `Usage:
-  pnpm kubernetes VERSION   add the next Kubernetes minor (1.38), or refresh a supported one; needs Go
+  pnpm kubernetes VERSION [--ported]
+                            add the next Kubernetes minor (1.39), or refresh a supported one; needs Go.
+                            Fails while changed logic is not confirmed with --ported
   pnpm gardener VERSION     move to a newer Gardener release (1.156 or 1.156.1); needs Go
   pnpm support [--node 26.1.0] [--oldest-node 22.12] [--oldest-typescript 5.4]
                             change these versions and rewrite the support table
@@ -20,6 +22,7 @@ function perform(command: string | undefined, args: string[]): Report {
     return changeSupport(parseArgs({ args, options: { node: string, 'oldest-node': string, 'oldest-typescript': string } }).values);
   if (command === 'agent-node' && args.length === 0) return raiseAgentNode();
   const [version, ...rest] = args;
+  if (command === 'kubernetes' && version !== undefined && rest.join() === '--ported') return addKubernetes(version, true);
   if (version !== undefined && rest.length === 0) {
     if (command === 'kubernetes') return addKubernetes(version);
     if (command === 'gardener') return addGardener(version);
@@ -41,10 +44,12 @@ function main([command, ...args]: string[]): number {
     console.log(usage);
     return 0;
   }
-  const { done, decisions } = perform(command, args);
+  const { done, decisions, unfinished } = perform(command, args);
   console.log(`\nDone:\n${bullets(done)}\n`);
   console.log(decisions.length === 0 ? 'Nothing to decide.' : `For you to decide:\n${bullets(decisions)}`);
-  return 0;
+  if (unfinished === undefined) return 0;
+  console.error(`\n${unfinished}`);
+  return 1;
 }
 
 // Ctrl-C also ends the program that we are waiting for. That counts as a failure, which restores the files.

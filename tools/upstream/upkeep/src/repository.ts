@@ -10,6 +10,8 @@ const root = fileURLToPath(new URL('../../../../', import.meta.url));
 export interface Report {
   readonly done: readonly string[];
   readonly decisions: readonly string[];
+  /** Set if the product is wrong until a person acts. The command then keeps its changes but exits with 1. */
+  readonly unfinished?: string;
 }
 
 export const inRoot = (path: string): string => join(root, path);

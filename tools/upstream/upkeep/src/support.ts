@@ -1,4 +1,5 @@
 import { readdirSync } from 'node:fs';
+import { portedFile, readPorted } from './ported-logic.js';
 import { inRoot, pinnedVersion, read, type Report, staleMentions, write } from './repository.js';
 
 /** The versions that we test with, oldest first. Tests, generators and docs/support.md all take them from support.json. */
@@ -74,6 +75,9 @@ export function checkSupport(support: Support): readonly string[] {
     ...(['gardener', 'kubernetes'] as const)
       .filter((name) => support[name].at(-1) !== pins[name])
       .map((name) => `the oracle uses ${name} ${pins[name]}, unlike ${supportFile}: run \`pnpm ${name} ${pins[name]}\``),
+    ...support.kubernetes
+      .filter((version) => readPorted()[minorOf(version)]?.library !== version.replace(/^1/, 'v0'))
+      .map((version) => `${portedFile} lacks the logic of Kubernetes ${version}: run \`pnpm kubernetes ${version}\` to see what to port`),
   ];
 }
 

@@ -2,6 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { addGardener, changedFiles, fieldPaths } from '../src/gardener.js';
 import { gateDefault, readApiFields, readFeatures } from '../src/go-source.js';
 import { addKubernetes, featureDecisions, withField, withMinor } from '../src/kubernetes.js';
+import { changedDeclarations } from '../src/ported-logic.js';
 import { checkSupport, readSupport, withFlags } from '../src/support.js';
 
 const method = (name: string, result: string): string => `func (s *sample) ${name}() any {\n\t// A comment.\n\treturn ${result}\n}\n`;
@@ -41,15 +42,39 @@ describe('pnpm kubernetes', () => {
 
   it.each([
     [{}, []],
-    [{ run: 'other(pod)' }, ['  Gpu (gpu.go)']],
     [{ name: 'Tpu' }, ['  Tpu: isNeededToRun (gpu.go)', '  Gpu']],
   ])('after the change %j, asks a person about %j', (change, items) => {
     expect(featureDecisions(feature(), feature(change)).map((decision) => decision.split('\n')[1])).toEqual(items);
   });
 
+  it('leaves a gate off whose default needs a minimum compatibility version of the same minor', () => {
+    const stages = ['{at("1.38"), Default: false}', '{at("1.38"), Default: true, MinCompatibilityVersion: at("1.38")}'];
+    const source = `\tGpu: {\n${stages.map((stage) => `\t\t${stage},\n`).join('')}\t},\n`;
+    expect([38, 39].map((minor) => gateDefault(source, 'Gpu', minor))).toEqual([false, true]);
+  });
+
+  const check = 'func (p *Plugin) check(a A) bool {\n\treturn a.ok\n}\n';
+  const limit = 'const (\n\tlimit = 1\n)\n';
+  it.each<[string, Readonly<Record<string, string>>, RegExp | undefined, readonly string[]]>([
+    ['comments, imports, layout and order', { 'a.go': `import "b"\n${limit.replace(' =', '   =')}// New.\n${check}` }, undefined, []],
+    ['a changed method', { 'a.go': check.replace('a.ok', '!a.ok') + limit }, undefined, ['a.go: Plugin.check']],
+    ['a changed constant', { 'a.go': check + limit.replace('1', '2') }, undefined, ['a.go: limit']],
+    ['a replaced function', { 'a.go': `${limit}func other() {\n}\n` }, undefined, ['a.go: Plugin.check (removed), other (new)']],
+    ['a renamed file', { 'b.go': check + limit }, undefined, ['a.go (removed)', 'b.go (new)']],
+    ['a change to other subjects', { 'a.go': check + limit.replace('1', '2') }, /ok/, []],
+    ['code that no longer names the subject', { 'a.go': check.replace('a.ok', 'true') + limit }, /ok/, ['a.go: Plugin.check']],
+  ])('points out changed logic: %s', (_, after, only, lines) => {
+    expect(changedDeclarations(new Map([['a.go', check + limit]]), new Map(Object.entries(after)), only)).toEqual(lines);
+  });
+
   it('appends a new minor and replaces a known one', () => {
-    const table = withMinor(withMinor('type Minor = never;\nconst minors = {\n};\n', '1.37', [], ['Old']), '1.38', feature(), []);
-    expect(table).toContain("type Minor = '1.37' | '1.38';");
+    const table = withMinor(
+      withMinor('type Minor = never;\ntype NewestMinor = never;\nconst minors = {\n};\n', '1.37', [], ['Old']),
+      '1.38',
+      feature(),
+      [],
+    );
+    expect(table).toContain("type Minor = '1.37' | '1.38';\ntype NewestMinor = '1.38';");
     expect(withMinor(table, '1.37', [], ['New'])).toBe(table.replace('Old', 'New'));
   });
 
@@ -93,6 +118,13 @@ describe('pnpm support', () => {
 
   it('refuses to promise a Node that is not tested', () => {
     expect(() => withFlags(support, { 'oldest-node': '18.0' })).toThrow('would be untested');
+  });
+
+  it('notices a Kubernetes release whose logic is not ported', () => {
+    const { kubernetes, ...others } = readSupport();
+    expect(checkSupport({ ...others, kubernetes: ['1.35.999', ...kubernetes.slice(1)] })).toContainEqual(
+      expect.stringContaining('lacks the logic of Kubernetes 1.35.999'),
+    );
   });
 
   it('notices a table and a Go module that disagree with support.json', () => {
