@@ -6,6 +6,9 @@ import { inRoot, packageNames, readJson } from './stages/root.mjs';
 
 const relativeJs = /((?:from|import)\s*\(?\s*['"])(\.{1,2}\/[^'"]+)\.js(['"])/g;
 
+/** The compiler indents with four spaces, which would be 5% of the declarations. */
+const withTabs = (text) => text.replace(/^(?: {4})+/gm, (spaces) => '\t'.repeat(spaces.length / 4));
+
 for (const name of packageNames()) {
   const [from, to] = [inRoot('packages', name, '.tsbuild/src'), inRoot('packages', name, 'dist/types')];
   if (!existsSync(from)) continue;
@@ -23,7 +26,7 @@ for (const name of packageNames()) {
       return `${before}${path}.cjs${quote}`;
     });
     mkdirSync(dirname(join(to, module)), { recursive: true });
-    writeFileSync(join(to, `${module}.d.cts`), text);
+    writeFileSync(join(to, `${module}.d.cts`), withTabs(text));
   }
   for (const entry of entries) writeFileSync(join(to, `${entry}.d.ts`), `export * from './${basename(entry)}.cjs';\n`);
 }
