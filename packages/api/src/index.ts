@@ -1,3 +1,17 @@
+/**
+ * The objects of in-place node updates as types and schemas, and readers for their values. Start here to type a Shoot, a Machine or a Node,
+ * or to compare versions and quantities as Gardener and Kubernetes do.
+ *
+ * - Name things in a cluster: {@link resources}, {@link marks}, {@link operations}
+ * - Read a Shoot or a CloudProfile: {@link isInPlace}, {@link effectiveKubernetesVersion}, {@link pendingWorkersOf},
+ *   {@link inPlaceConfigOf}
+ * - Compare and parse values: {@link compareVersions}, {@link orderVersions}, {@link parseVersion}, {@link parseQuantity},
+ *   {@link durationMilliseconds}
+ * - Work with whole objects: {@link schemas}, {@link toPlain}
+ *
+ * @packageDocumentation
+ */
+
 export type * from './kinds/meta.js';
 export type * from './kinds/cloud-profile.js';
 export type * from './kinds/kubelet.js';

@@ -1,3 +1,13 @@
+/**
+ * `kubectl inplace` as a library.
+ *
+ * - Run a command in your process: {@link run}
+ * - Read files as the commands do: {@link readManifests}
+ * - Draw rollouts: {@link renderTimeline}
+ *
+ * @packageDocumentation
+ */
+
 export { run } from './run.js';
 export { readManifests } from './read-manifests.js';
 export type { FileObject } from './files/read-objects.js';

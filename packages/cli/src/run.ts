@@ -16,9 +16,8 @@ const interrupted = 130;
  * further ones. Data goes to stdout, everything else to stderr. Never rejects.
  *
  * @example
- * const code = await run(['path', '--cloudprofile', 'metal.yaml', '--from', '1.31.1,gardenlinux:1592.1.0', '--to', '1.32.0,gardenlinux:1592.2.0'], {
- *   stdout: process.stdout, stderr: process.stderr, env: process.env,
- * });
+ * const { stdout, stderr, env } = process;
+ * const code = await run(['validate', '-f', 'shoot.yaml'], { stdout, stderr, env });
  */
 export async function run(argv: readonly string[], options: RunOptions): Promise<number> {
   try {

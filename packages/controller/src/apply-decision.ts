@@ -18,9 +18,13 @@ export interface ApplyDecisionOptions {
 
 /** The outcome of {@link applyDecision}. */
 export type ApplyDecisionResult =
-  | { readonly applied: true }
+  | {
+      /** Whether the server accepted every write. If not, earlier writes of the decision may be stored. */
+      readonly applied: true;
+    }
   | {
       readonly applied: false;
+      /** Which write was refused and why, for a log. */
       readonly reason: string;
       /** The snapshot was out of date, which is routine. Otherwise the server failed or denied a request: back off. */
       readonly isConflict: boolean;

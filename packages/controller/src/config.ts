@@ -60,7 +60,7 @@ export function* furtherProblems(config: unknown, prefix = ''): Generator<Config
 const format = defineConfig<ControllerConfig>(schemaWith(controllerFields.policy), (config) => [...furtherProblems(config)]);
 
 /**
- * Parses and checks the controller's configuration.
+ * Parses and checks the controller's configuration. For a file, use `readControllerConfig`.
  *
  * @param name what errors call the configuration, usually its file
  * @throws ConfigError with all problems.

@@ -28,6 +28,7 @@ import { createShootInfoReader } from './shoot-info.js';
 import { createStatusPace, type StatusPace } from './status-pace.js';
 import { createUnmanagedReporter } from './unmanaged-pools.js';
 
+/** The clusters and the namespace that `runPoolController` works on, and how it rolls out pools. */
 export interface ControllerOptions {
   /** API server that holds MachineDeployments, MachineSets and Machines. */
   readonly control: KubeClient;

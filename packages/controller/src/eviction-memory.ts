@@ -3,6 +3,7 @@ import { type EvictionAnswer, evictionIntervalMilliseconds } from '@gardener-inp
 
 /** The API server's answers to recent evictions. It is kept in memory only and is safe to lose. */
 export interface EvictionMemory {
+  /** Stores the answer to the eviction of the pod with this UID. `applyDecision` calls it. */
   remember(uid: string, outcome: EvictionOutcome): void;
   /** For `evictions` of a snapshot, by pod UID. Answers older than an hour are dropped. */
   answers(now?: Date): Readonly<Record<string, EvictionAnswer>>;

@@ -1,3 +1,13 @@
+/**
+ * Rolls out MachineDeployments with the strategy `InPlaceUpdate`, as a program or inside your own process.
+ *
+ * - Run the controller: {@link runPoolController}, {@link createPoolRecorder}
+ * - Deploy it: {@link readControllerConfig}, {@link controllerManifests}
+ * - Apply plans in a controller of your own: {@link applyDecision}, {@link createEvictionMemory}
+ *
+ * @packageDocumentation
+ */
+
 export { agentSecretAccess, controlAccess, disruptionAccess, eventAccess, shootInfoAccess, targetAccess } from './access.js';
 export { applyDecision, type ApplyDecisionOptions, type ApplyDecisionResult } from './apply-decision.js';
 export { createEvictionMemory, type EvictionMemory } from './eviction-memory.js';

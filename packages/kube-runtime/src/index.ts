@@ -1,3 +1,14 @@
+/**
+ * The parts of a long-running Kubernetes controller in Node.js. It knows nothing of Gardener or in-place updates.
+ *
+ * - Talk to an API server: {@link createKubeClient}, {@link listAll}, {@link patchIfChanged}, {@link evictPod}, {@link isKubeError}
+ * - Watch and reconcile: {@link createInformer}, {@link keyOf}, {@link createWorkQueue}, {@link runController}
+ * - Run in production: {@link runProgram}, {@link createLeaderElector}, {@link createEventRecorder}, {@link createLogger}
+ * - Test without waiting: {@link createManualClock}
+ *
+ * @packageDocumentation
+ */
+
 export { createKubeClient, type ClosableKubeClient, type KubeClientOptions } from './client/client.js';
 export type { RequestFacts } from './client/call.js';
 export { inClusterNamespace } from './client/access/in-cluster.js';

@@ -59,6 +59,7 @@ export interface UnitState {
   readonly wasStopped?: boolean;
 }
 
+/** The main process of a systemd unit, as far as the agent needs it to notice restarts. */
 export interface UnitProcess {
   /** 0 when none runs. */
   readonly mainPID: number;
@@ -66,6 +67,7 @@ export interface UnitProcess {
   readonly restartMilliseconds: number;
 }
 
+/** A program to run with its arguments and time limit. */
 export interface CommandRequest {
   readonly command: string;
   readonly args: readonly string[];
@@ -74,6 +76,7 @@ export interface CommandRequest {
   readonly attempt: string;
 }
 
+/** How a program ended, and what it printed. */
 export interface CommandResult {
   /** `undefined` when it was killed, could not be started, or ended unseen. */
   readonly exitCode: number | undefined;
@@ -122,12 +125,14 @@ export interface NodeApi {
   watchedSecret?(name: string): Secret | undefined;
 }
 
+/** Identifies one pod. The UID tells it from a replacement with the same name. */
 export interface PodReference {
   readonly namespace: string;
   readonly name: string;
   readonly uid: string;
 }
 
+/** The agent's source of time. Use `systemClock` on a real node. */
 export interface Clock {
   /** Milliseconds since the epoch. */
   now(): number;
@@ -137,6 +142,7 @@ export interface Clock {
   sleep(milliseconds: number, signal: AbortSignal): Promise<void>;
 }
 
+/** Reads which machine this is, what it runs and whether it has rebooted. */
 export interface HostInfo {
   /** Text of /etc/os-release; `undefined` when there is none. */
   osRelease(): Promise<string | undefined>;
@@ -147,6 +153,7 @@ export interface HostInfo {
   searchPath?(): string | undefined;
 }
 
+/** Tells whether the kubelet is healthy, for example after its restart. */
 export interface KubeletProbe {
   /** One request; never rejects except for an aborted signal. */
   check(signal: AbortSignal): Promise<{ readonly healthy: boolean; readonly detail: string }>;
@@ -163,6 +170,7 @@ export interface ClientCertificate {
   readonly key: string;
 }
 
+/** The user (`commonName`) and group (`organization`) that a client certificate is requested for. */
 export interface CertificateSubject {
   readonly commonName: string;
   readonly organization: string;
@@ -176,6 +184,7 @@ export interface KubeconfigAccess {
   request(kubeconfig: string, subject: CertificateSubject, signal: AbortSignal): Promise<ClientCertificate>;
 }
 
+/** Copies tokens from Secrets to files, for example after a rotation of the service account key. */
 export interface TokenSync {
   /** Fetches every configured token again; resolves once the files are written. */
   sync(signal: AbortSignal): Promise<void>;
@@ -187,6 +196,7 @@ export interface ImageExtractor {
   extract(file: ImageFile, signal: AbortSignal): Promise<void>;
 }
 
+/** A file inside a container image, with the path and mode that it gets on the node. */
 export interface ImageFile {
   readonly image: string;
   readonly filePathInImage: string;

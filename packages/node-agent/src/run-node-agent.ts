@@ -8,6 +8,7 @@ import type { Ports } from './ports.js';
 import { messageOf, missingSecret } from './problems/problem.js';
 import { defaultSettings, defaultTimeouts, type Settings, type Timeouts } from './settings.js';
 
+/** The node that `runNodeAgent` manages, the ports to reach it, and settings that have defaults. */
 export interface NodeAgentOptions extends Partial<Omit<Settings, 'nodeName' | 'timeouts'>> {
   /** Access to the machine and the cluster; `createMemoryNode` provides a simulated set. */
   readonly ports: Ports;

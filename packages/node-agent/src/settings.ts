@@ -18,6 +18,7 @@ export interface Timeouts {
   readonly resync: number;
 }
 
+/** The agent's options with the defaults filled in. */
 export interface Settings {
   readonly nodeName: string;
   /** Used while the Node does not exist or does not name its Secret. */
@@ -45,6 +46,7 @@ const minute = 60 * second;
 /** A timer of the runtime that is longer, almost 25 days, fires at once. */
 export const longestTimer = 2 ** 31 - 1;
 
+/** The time limits and intervals that apply where `timeouts` names none, in milliseconds. */
 export const defaultTimeouts: Timeouts = {
   osCommand: 10 * minute,
   osRetryPause: 30 * second,

@@ -1,3 +1,15 @@
+/**
+ * Simulates what surrounds a controller in a cluster, on a clock that plays hours in seconds. Works with any API server.
+ *
+ * - Control time: {@link createVirtualTime}
+ * - Simulate nodes: {@link startKubelets}, {@link memoryHost}, {@link startAgents}
+ * - Simulate pods: {@link startWorkloads}, {@link startScheduler}
+ * - Simulate Gardener: {@link startMachineProvider}, {@link startGardenlet}
+ * - Check a rollout: {@link createObserver}
+ *
+ * @packageDocumentation
+ */
+
 export type { SimulationOptions, Surroundings } from './actor/actor.js';
 export { type AgentsOptions, startAgents } from './agents/agents.js';
 export { type Approval, type ApprovalQuestion, judge as judgeSigningRequest } from './certificates/approval.js';

@@ -1,3 +1,15 @@
+/**
+ * Decides, explains and forecasts in-place rollouts: objects go in, conditional writes and reasons come out. A controller sees a pool's
+ * Machines; the owner of a Shoot sees only its nodes.
+ *
+ * - With Machines: {@link poolSnapshots}, {@link planPool}, {@link requeueAfter}, {@link explain}
+ * - With nodes only: {@link nodePools}, {@link explainNodePool}, {@link planConductor}
+ * - Before a rollout, with either: {@link checkPolicy}, {@link checkDrain}, {@link forecastPool}
+ * - For one node: {@link decodeNode}, {@link possibleTransitions}
+ *
+ * @packageDocumentation
+ */
+
 export { attemptPatch, resultPatch, type Outcome, type Readiness } from './node/agent.js';
 export type { AgentProblem } from './node/agent-problems.js';
 export { formatAttempt, parseAttempt, type Attempt } from './node/attempt.js';

@@ -1,3 +1,11 @@
+/**
+ * A Kubernetes API server in memory, for tests. It speaks the real protocol and injects faults on demand.
+ *
+ * - Start one: {@link startTestCluster}
+ *
+ * @packageDocumentation
+ */
+
 export { startTestCluster } from './start-test-cluster.js';
 export type { TestCluster, TestClusterOptions, Watches } from './test-cluster.js';
 export type { NamespacePolicy } from './namespaces/namespace-controller.js';

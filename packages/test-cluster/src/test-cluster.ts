@@ -7,6 +7,7 @@ import type { NamespacePolicy } from './namespaces/namespace-controller.js';
 import type { CustomResource } from './served/resource-definition.js';
 import type { Store } from './store/store.js';
 
+/** Where the server listens, and what it serves beyond the built-in resources. */
 export interface TestClusterOptions {
   /** Port on 127.0.0.1. Default: any free port. */
   readonly port?: number;
@@ -44,8 +45,11 @@ export interface TestCluster {
   readonly url: string;
   /** A kubeconfig, as text, with this cluster as its current context. */
   kubeconfig(): string;
+  /** Reads and writes objects directly, without validation or admission. */
   readonly store: Store;
+  /** Makes chosen requests slow or fail. */
   readonly faults: Faults;
+  /** Counts and disturbs the open watches. */
   readonly watches: Watches;
   /** Open connections. */
   readonly connections: number;

@@ -1,3 +1,16 @@
+/**
+ * Decides whether Gardener accepts a Shoot, a CloudProfile or a MachineDeployment, and which versions a pool can reach in place.
+ *
+ * - Get the verdict on a Shoot: {@link judgeShoot}
+ * - Check other kinds: {@link checkStructure}, {@link validateCloudProfile}, {@link validateNamespacedCloudProfile},
+ *   {@link validateMachineDeployment}
+ * - Plan updates: {@link planUpdatePath}, {@link nextMaintenance}
+ * - Prepare the input: {@link asUpdateOf}, {@link mergeCloudProfile}
+ * - Report errors: {@link forbidden}, {@link toStatus}
+ *
+ * @packageDocumentation
+ */
+
 export { defaultPool, defaultShoot } from './defaulting/default-shoot.js';
 export { asUpdateOf } from './defaulting/edits.js';
 export { defaultMachineImages, type DefaultedImages } from './defaulting/machine-images.js';

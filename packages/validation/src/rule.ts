@@ -8,12 +8,15 @@ export type Params = Readonly<Record<string, unknown>>;
 export interface FieldError {
   /** Id of the violated rule, for example `V-SHOOT-07`. */
   readonly rule: string;
+  /** The kind of error, as the Kubernetes API classifies it. */
   readonly type: ErrorType;
   /** Path of the field, for example `spec.provider.workers[1].machine.type`. */
   readonly field: string;
+  /** The value that was refused, if the rule reports one. */
   readonly value?: unknown;
   /** Human-readable description. */
   readonly detail: string;
+  /** The values in `detail` as data, to reword or translate it with `messages`. */
   readonly params: Params;
 }
 
@@ -25,6 +28,7 @@ export interface FieldPath {
   index(position: number): FieldPath;
   /** Entry `name` of this map. */
   key(name: string): FieldPath;
+  /** The path as it appears in a `FieldError`. */
   toString(): string;
 }
 
@@ -67,9 +71,13 @@ export const fieldPath = (first: string, ...rest: readonly string[]): FieldPath 
 
 /** A violation found by a check. The runner adds the rule id and message to make it a {@link FieldError}. */
 export interface Finding {
+  /** The kind of error, as the Kubernetes API classifies it. */
   readonly type: ErrorType;
+  /** The field that is wrong. */
   readonly path: FieldPath;
+  /** The value that was refused, if any. */
   readonly value?: unknown;
+  /** Values for the `{name}` placeholders of the rule's message. */
   readonly params: Params;
 }
 
@@ -102,7 +110,10 @@ const finding =
 
 /** Reports an invalid value. */
 export const invalid = /* @__PURE__ */ finding('Invalid');
-/** Reports a well-formed value that is not allowed in this state or combination. */
+/**
+ * Reports a well-formed value that is not allowed in this state or combination. Return it from the `check` of a custom rule; `invalid`,
+ * `required`, `duplicate` and `notSupported` report the other error types.
+ */
 export const forbidden = /* @__PURE__ */ finding('Forbidden');
 /** Reports a missing value. */
 export const required = /* @__PURE__ */ finding('Required');

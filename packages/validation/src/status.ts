@@ -11,17 +11,22 @@ export interface StatusCause {
 export interface Status {
   readonly kind: 'Status';
   readonly apiVersion: 'v1';
+  /** Always empty. */
   readonly metadata: Readonly<Record<string, never>>;
   readonly status: 'Failure';
+  /** All errors in one line, as kubectl prints them. */
   readonly message: string;
   readonly reason: 'Invalid';
+  /** The rejected object, and one cause for each error. */
   readonly details: { readonly name: string; readonly group?: string; readonly kind: string; readonly causes: readonly StatusCause[] };
   readonly code: 422;
 }
 
 /** Kind and API group of the rejected object. */
 export interface StatusKind {
+  /** For example `Shoot`. */
   readonly kind: string;
+  /** For example `core.gardener.cloud`. Default: the core group. */
   readonly group?: string;
 }
 
@@ -65,7 +70,7 @@ const summary = (causes: readonly StatusCause[]): string => {
  * Converts errors to a `metav1.Status` with code 422, reason `Invalid` and one cause per error.
  *
  * ```ts
- * toStatus({ kind: 'Shoot', group: 'core.gardener.cloud' }, 'crazy-botany', validateShootUpdate(old, shoot));
+ * toStatus({ kind: 'Shoot', group: 'core.gardener.cloud' }, 'crazy-botany', judgeShoot({ old, shoot }, { now }).errors);
  * ```
  */
 export function toStatus(kind: string | StatusKind, name: string, errors: readonly FieldError[]): Status {

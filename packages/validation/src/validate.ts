@@ -19,7 +19,8 @@ import { machineDeploymentRules, machineDeploymentState } from './rules/machine-
 import { admissionRules, shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
 
 /**
- * Validates a new Shoot. Returns an empty list if it is valid, and never throws on a malformed Shoot.
+ * Validates a new Shoot. Returns an empty list if it is valid, and never throws on a malformed Shoot. For a verdict, use `judgeShoot`: this
+ * is only one of its steps.
  *
  * Runs the static rules only. {@link admitShoot} checks the CloudProfile, and {@link defaultShoot} applies defaults.
  */
@@ -29,7 +30,8 @@ export function validateShootCreate(shoot: Input<Shoot>, options: ValidationOpti
 }
 
 /**
- * Validates a Shoot update. Returns an empty list if it is allowed. Pools are matched by name, and `status` is read from the new Shoot.
+ * Validates a Shoot update. Returns an empty list if it is allowed. Pools are matched by name, and `status` is read from the new Shoot. For
+ * a verdict, use `judgeShoot`: this runs only its static rules.
  *
  * ```ts
  * for (const { field, detail } of validateShootUpdate(old, shoot)) console.error(`${field}: ${detail}`);
@@ -50,7 +52,8 @@ export interface ShootAdmissionRequest extends AdmissionRequest {
 
 /**
  * Checks a Shoot's versions, images, machine types and zones against its CloudProfile. Call it after {@link validateShootCreate} or
- * {@link validateShootUpdate} has passed. `options.now` determines which versions have expired.
+ * {@link validateShootUpdate} has passed. `options.now` determines which versions have expired. For a verdict, use `judgeShoot`: this is
+ * only its last step.
  */
 export function admitShoot(
   request: Pick<ShootAdmissionRequest, 'operation'> & Input<Omit<ShootAdmissionRequest, 'operation'>>,
@@ -70,8 +73,11 @@ export function validateCloudProfile(profile: Input<CloudProfile>, options: Vali
 /** Validates a NamespacedCloudProfile against its parent. Pass `old` for an update. */
 export function validateNamespacedCloudProfile(
   request: {
+    /** The NamespacedCloudProfile to store. */
     readonly profile: Input<NamespacedCloudProfile>;
+    /** The stored one, for an update. */
     readonly old?: Input<NamespacedCloudProfile>;
+    /** The CloudProfile that `spec.parent` names. */
     readonly parent: Input<CloudProfile>;
   },
   options: ValidationOptions = {},

@@ -1,3 +1,14 @@
+/**
+ * Tells what a change to a Shoot does to each worker pool, and derives a pool's objects and hashes as Gardener does.
+ *
+ * - See the effect of a Shoot change: {@link reviewShoot}
+ * - Write a node config by hand: {@link reviewNodeConfig}, {@link nodeAgentSecretOf}, {@link diffOperatingSystemConfig}
+ * - Derive a pool's objects: {@link buildWorker}, {@link buildMachineDeployments}, {@link buildOperatingSystemConfig},
+ *   {@link desiredHashOf}
+ *
+ * @packageDocumentation
+ */
+
 export { diffOperatingSystemConfig, type OperatingSystemConfigChanges } from './diff/diff-operating-system-config.js';
 export { collectFiles, diffFiles, type FileChanges } from './diff/files.js';
 export { needsEmptyNode, noFlags, type InPlaceFlags, type NodeFacts } from './diff/in-place-flags.js';

@@ -34,6 +34,9 @@ export const check = (kind: Kind, value: unknown, unknownFields: UnknownFields =
     ? walkFor(kind, unknownFields).run(validators[kind], value)
     : [{ problem: 'enum', path: ['kind'], value: kind, expected: Object.keys(validators) }];
 
-/** {@link check} for a Shoot. A bundle that uses only this leaves out the code of the other kinds. */
+/**
+ * {@link check} for a Shoot. A bundle that uses only this leaves out the code of the other kinds. For messages, use `checkStructure` of the
+ * validation package.
+ */
 export const checkShoot = (value: unknown, unknownFields: UnknownFields = 'error'): readonly StructureProblem[] =>
   walkFor('Shoot', unknownFields).run(Shoot, value);

@@ -23,8 +23,8 @@ const amountOf = (number: string, unit: string): bigint => {
 };
 
 /**
- * Reads a duration in Go's syntax: numbers with units `h m s ms us µs ns`, fractions allowed, an optional sign, or a bare `0`.
- * The result is in nanoseconds and may be negative; parts of a nanosecond are dropped.
+ * Reads a duration in Go's syntax: numbers with units `h m s ms us µs ns`, fractions allowed, an optional sign, or a bare `0`. The result
+ * is in nanoseconds and may be negative; parts of a nanosecond are dropped. For timers, use `durationMilliseconds`.
  *
  * ```ts
  * parseDuration('1m30.5s'); // { ok: true, value: 90500000000n }

@@ -67,7 +67,8 @@ const holds: Readonly<Record<VersionOperator, (version: SemVer, bound: Bound) =>
 /**
  * Compares two versions as Gardener does: without suffixes, and with a **range on the right**. A right side of one or two parts (or with
  * wildcards `x`, `X`, `*`) covers every version with that prefix: `<=` and `=` accept all of them, `>` only higher ones. For `<` and `>=`
- * its missing parts are 0. The left side is a version (see `parseVersion`); its missing parts are always 0.
+ * its missing parts are 0. The left side is a version (see `parseVersion`); its missing parts are always 0. Use it to decide as Gardener
+ * would; to sort, use `orderVersions`.
  *
  * ```ts
  * compareVersions('1592.1.9', '<=', '1592.1'); // { ok: true, value: true }
@@ -109,7 +110,8 @@ export function skipsMinor(from: string, to: string): Result<boolean> {
 }
 
 /**
- * A total order for sorting: by numbers alone, missing parts are 0, versions that differ only in a suffix are equal.
+ * A total order for sorting: by numbers alone, missing parts are 0, versions that differ only in a suffix are equal. To decide as Gardener
+ * would, use `compareVersions`.
  *
  * ```ts
  * orderVersions('1592.1', '1592.1.3'); // { ok: true, value: -1 }

@@ -65,7 +65,8 @@ export function parseVersion(text: string): Result<Version> {
 }
 
 /**
- * The part of a version that comparisons look at: every letter `v` removed, then cut at the first `-`, `+` or `~`.
+ * The part of a version that comparisons look at: every letter `v` removed, then cut at the first `-`, `+` or `~`. To read a version, use
+ * `parseVersion`.
  *
  * ```ts
  * normalizeVersion('v1592.1.0-dev~3'); // '1592.1.0'

@@ -5,7 +5,7 @@ import { sameContent } from './same-content.js';
 import { disagreement, type Reading, type Vocabulary } from './vocabulary.js';
 
 /**
- * The kubelet settings of a pool in a Worker.
+ * The kubelet settings of a pool in a Worker. For a pool in a Shoot, use `effectiveKubelet`.
  *
  * @source GEP-0031 "Worker API" (`kubelet`); shipped as `kubeletConfig`
  */

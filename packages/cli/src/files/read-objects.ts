@@ -8,7 +8,9 @@ import { readTexts, type TextFile } from './read-text.js';
 export interface FileObject {
   /** Place for messages, as `file:line`: of the object, or of one of its fields. */
   readonly where: (field?: string) => string;
+  /** Line number in the file: of the object, or of a field such as `spec.region`. */
   readonly line: (field?: string) => number;
+  /** The parsed object. Its structure is not checked. */
   readonly value: Readonly<Record<string, unknown>>;
 }
 

@@ -40,8 +40,8 @@ interface Review extends KubeObject {
 }
 
 /**
- * Returns the smallest rules that would grant the access that the client's user lacks. Sends one SelfSubjectAccessReview per verb,
- * resource and name. A server without that API is assumed to allow everything.
+ * Returns the smallest rules that would grant the access that the client's user lacks. Sends one SelfSubjectAccessReview per verb, resource
+ * and name. A server without that API is assumed to allow everything. To stop a program that lacks any, use `requireAccess`.
  *
  * @throws KubeError if a review fails or has no verdict; TypeError if a rule lacks `apiGroups`, `resources` or `verbs`.
  * @example await missingAccess(client, [{ apiGroups: [''], resources: ['nodes', 'nodes/status'], verbs: ['patch'] }]);

@@ -11,6 +11,7 @@ import type { KubeClient, KubeObject, Resource, WriteOptions } from './port.js';
 import { eventOf, isKubeObject, withKind } from './watch.js';
 import { patchBody, patchTypes, wholeObject } from './written.js';
 
+/** How `createKubeClient` finds its server and credentials, and the limits of its requests. */
 export interface KubeClientOptions {
   /**
    * A kubeconfig's content, its path, or a `KubeConfig` of `@kubernetes/client-node` 1.x or 2.x. Several paths, separated by the system's

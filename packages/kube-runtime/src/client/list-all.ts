@@ -5,6 +5,7 @@ import type { KubeClient, KubeObject, ListOptions, ListResult, Resource } from '
 export const isExpired = (error: unknown): boolean =>
   isKubeError(error) && (error.code === 410 || error.reason === 'Expired' || error.reason === 'Gone');
 
+/** Which objects `listAll` returns, and the size of its pages. */
 export interface ListAllOptions<T> extends Omit<ListOptions, 'continue'> {
   /** Applied to the objects of each page as it arrives, so that dropped fields never accumulate in memory. */
   readonly transform?: ((object: T) => T) | undefined;

@@ -15,7 +15,7 @@ const own = (object: Json, key: string): unknown => (Object.hasOwn(object, key) 
 
 /**
  * Returns the smallest JSON merge patch (RFC 7386) that turns one object into the other; undefined when there is nothing to change. A field
- * that is absent or undefined in `after` is removed. Lists are replaced as a whole.
+ * that is absent or undefined in `after` is removed. Lists are replaced as a whole. To send it as well, use `patchIfChanged`.
  *
  * @example
  * mergePatchOf({ labels: { a: '1', b: '2' } }, { labels: { a: '1' } }); // { labels: { b: null } }
@@ -49,7 +49,10 @@ export const patchIfChanged = async <T extends KubeObject>(
   resource: Resource,
   before: T,
   after: T,
-  options: WriteOptions & { readonly subresource?: Subresource | undefined } = {},
+  options: WriteOptions & {
+    /** Patches this subresource, such as `status`. Default: the object itself. */
+    readonly subresource?: Subresource | undefined;
+  } = {},
 ): Promise<T> => {
   const patch = mergePatchOf(before, after);
   if (patch === undefined) return before;

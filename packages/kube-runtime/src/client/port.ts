@@ -1,7 +1,10 @@
 /** The fields common to all Kubernetes objects. More specific types are assignable to it. */
 export interface KubeObject {
+  /** Group and version, such as `apps/v1`. */
   readonly apiVersion?: string;
+  /** For example `Deployment`. */
   readonly kind?: string;
+  /** Name, namespace, labels and the fields that the server maintains. */
   readonly metadata?: {
     readonly name?: string;
     readonly generateName?: string;
@@ -27,9 +30,13 @@ export interface KubeObject {
 export interface Resource {
   /** Empty for the core group. */
   readonly group: string;
+  /** For example `v1`. */
   readonly version: string;
+  /** The name in URLs and RBAC rules, such as `pods`. */
   readonly plural: string;
+  /** The `kind` of its objects, such as `Pod`. */
   readonly kind: string;
+  /** False for cluster-wide resources, such as nodes. */
   readonly namespaced: boolean;
 }
 
@@ -40,6 +47,7 @@ export interface ObjectReference {
   readonly name: string;
 }
 
+/** What every request accepts: a signal and a time limit. */
 export interface CallOptions {
   /** Cancels the request, which then rejects with the reason `ClientAborted`. */
   readonly signal?: AbortSignal | undefined;
@@ -47,6 +55,7 @@ export interface CallOptions {
   readonly timeoutMilliseconds?: number | undefined;
 }
 
+/** How the server checks and records a write. */
 export interface WriteOptions extends CallOptions {
   /** The writer's name in `managedFields`. Default: the client's `fieldManager`. */
   readonly fieldManager?: string | undefined;
@@ -56,6 +65,7 @@ export interface WriteOptions extends CallOptions {
   readonly fieldValidation?: 'Ignore' | 'Warn' | 'Strict' | undefined;
 }
 
+/** Which objects a list returns, in which page and at which version. */
 export interface ListOptions extends CallOptions {
   /** Namespace to list. Default: all. */
   readonly namespace?: string | undefined;
@@ -75,11 +85,14 @@ export interface ListOptions extends CallOptions {
 
 /** One page of a list. `continue` is set if there are more pages. */
 export interface ListResult<T> {
+  /** The objects that match. */
   readonly items: readonly T[];
+  /** The version of the list. Start a watch from it. */
   readonly resourceVersion: string;
   readonly continue?: string | undefined;
 }
 
+/** Which objects a watch follows, from which version and for how long. */
 export interface WatchOptions extends CallOptions {
   /** Namespace to watch. Default: all. */
   readonly namespace?: string | undefined;
@@ -117,6 +130,7 @@ export type Patch =
 /** A subresource that can be written. `approval` is for CertificateSigningRequests, and `resize` is for running pods. */
 export type Subresource = 'status' | 'approval' | 'resize';
 
+/** The preconditions of a deletion, its grace period and what happens to dependents. */
 export interface DeleteOptions extends WriteOptions {
   /** Deletes the object only if it has this UID or resourceVersion; otherwise rejects with the reason `Conflict`. */
   readonly preconditions?: { readonly uid?: string | undefined; readonly resourceVersion?: string | undefined } | undefined;
@@ -126,6 +140,7 @@ export interface DeleteOptions extends WriteOptions {
   readonly propagationPolicy?: 'Background' | 'Foreground' | 'Orphan' | undefined;
 }
 
+/** Which pod an eviction may hit, and how long it gets to terminate. */
 export interface EvictOptions extends CallOptions {
   /** The pod's UID, so that a newer pod with the same name is never evicted. */
   readonly uid?: string | undefined;
@@ -140,11 +155,13 @@ export interface EvictOptions extends CallOptions {
  * with `apiVersion` and `kind` filled in on list items and watch events.
  */
 export interface KubeClient {
+  /** Reads one object from the server. Rejects with the reason `NotFound` if there is none. */
   get<T extends KubeObject>(resource: Resource, reference: ObjectReference, options?: CallOptions): Promise<T>;
   /** One page. */
   list<T extends KubeObject>(resource: Resource, options?: ListOptions): Promise<ListResult<T>>;
   /** Ends when the server ends it; throws when it breaks. */
   watch<T extends KubeObject>(resource: Resource, options?: WatchOptions): AsyncIterable<WatchEvent<T>>;
+  /** Resolves with the stored object. Rejects with the reason `AlreadyExists` if the name is taken. */
   create<T extends KubeObject>(resource: Resource, object: T, options?: WriteOptions): Promise<T>;
   /** Replaces the whole object: only for objects read as raw JSON an instant ago, with their resourceVersion. */
   replace<T extends KubeObject>(
@@ -152,12 +169,14 @@ export interface KubeClient {
     object: T,
     options?: WriteOptions & { readonly subresource?: Subresource | undefined },
   ): Promise<T>;
+  /** Resolves with the stored object. A `metadata.resourceVersion` in the patch is its precondition. */
   patch<T extends KubeObject>(
     resource: Resource,
     reference: ObjectReference,
     patch: Patch,
     options?: WriteOptions & { readonly subresource?: Subresource | undefined },
   ): Promise<T>;
+  /** Resolves when the deletion was accepted. Finalizers or a grace period may keep the object. */
   delete(resource: Resource, reference: ObjectReference, options?: DeleteOptions): Promise<void>;
   /** Resolves when the eviction was accepted; the pod may still be there. */
   evict(reference: ObjectReference, options?: EvictOptions): Promise<void>;

@@ -1,5 +1,6 @@
 import { type Clock, systemClock } from './clock.js';
 
+/** How fast the delays of `createBackoff` grow, and when they start again. */
 export interface BackoffOptions {
   /** Upper bound of the first delay. Default: 800. */
   readonly initialMilliseconds?: number;

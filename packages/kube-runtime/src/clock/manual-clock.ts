@@ -22,7 +22,8 @@ const settle = async (): Promise<void> => {
 };
 
 /**
- * Creates a clock that only moves when `advance` is called.
+ * Creates a clock that only moves when `advance` is called. With a real or simulated API server, use `createVirtualTime` of
+ * `@gardener-inplace/simulation`.
  *
  * @example
  * const clock = createManualClock({ now: Date.parse('2026-01-01T00:00:00Z') });
@@ -30,7 +31,12 @@ const settle = async (): Promise<void> => {
  * await clock.advance(1000);
  * await woke;
  */
-export const createManualClock = (options: { readonly now?: number } = {}): ManualClock => {
+export const createManualClock = (
+  options: {
+    /** Start time, in milliseconds since 1970. Default: 0. */
+    readonly now?: number;
+  } = {},
+): ManualClock => {
   let elapsed = 0;
   let sequence = 0;
   const start = options?.now ?? 0;

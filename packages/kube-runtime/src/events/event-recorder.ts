@@ -11,6 +11,7 @@ import { configChecks } from '../process/config.js';
 import { demandOptions, has } from '../process/demand-options.js';
 import { createSpamFilter } from './spam-filter.js';
 
+/** The client that sends Events, and the names that they are reported under. */
 export interface EventRecorderOptions {
   /** The client that creates and patches Events. */
   readonly client: Pick<KubeClient, 'create' | 'patch'>;

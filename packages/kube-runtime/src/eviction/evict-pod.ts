@@ -3,21 +3,38 @@ import type { EvictOptions, KubeClient } from '../client/port.js';
 
 /** The pod to evict. With its uid the eviction never hits a pod that was recreated under the same name. */
 export interface PodToEvict {
+  /** Namespace of the pod. */
   readonly namespace: string;
+  /** Name of the pod. */
   readonly name: string;
+  /** If given, a newer pod with the same name is not evicted. */
   readonly uid?: string | undefined;
 }
 
 /** The outcome of an eviction. Retry delays come from the server, or are defaults. */
 export type EvictionOutcome =
   /** Accepted. The pod may still be terminating. */
-  | { readonly outcome: 'accepted' }
+  | {
+      /**
+       * After `accepted`, the pod may still be terminating. `gone` and `replaced` mean that it has left; `blocked`, that a disruption budget
+       * forbids the eviction for now.
+       */
+      readonly outcome: 'accepted';
+    }
   /** No such pod any more. */
   | { readonly outcome: 'gone' }
   /** Another pod has the name now; this one is gone. */
   | { readonly outcome: 'replaced' }
   /** A disruption budget forbids it for now. */
-  | { readonly outcome: 'blocked'; readonly budget: string | undefined; readonly message: string; readonly retryAfterSeconds: number }
+  | {
+      readonly outcome: 'blocked';
+      /** Name of the disruption budget that refused, if the server names it. */
+      readonly budget: string | undefined;
+      /** The server's own words. */
+      readonly message: string;
+      /** How long to wait: what the server asks for, or else 5. */
+      readonly retryAfterSeconds: number;
+    }
   /** The server is throttling requests. */
   | { readonly outcome: 'throttled'; readonly retryAfterSeconds: number }
   /** More than one budget covers the pod: the server evicts none of those, until somebody changes the budgets. */
@@ -27,7 +44,13 @@ export type EvictionOutcome =
   /** No right to create pods/eviction. */
   | { readonly outcome: 'forbidden'; readonly message: string }
   /** Anything else. `mayRetry` for a server in trouble or a broken connection. */
-  | { readonly outcome: 'failed'; readonly error: KubeError; readonly mayRetry: boolean };
+  | {
+      readonly outcome: 'failed';
+      /** The client's error. */
+      readonly error: KubeError;
+      /** Whether a later attempt may succeed, as after a server error or a broken connection. */
+      readonly mayRetry: boolean;
+    };
 
 const customaryRetrySeconds = 5;
 
@@ -45,7 +68,7 @@ const isAboutBudgets = (error: KubeError): boolean =>
   error.message.includes('disruption budget') ||
   budgetRefused.test(error.message);
 
-/** Converts the error of a failed eviction to an outcome. */
+/** Converts the error of a failed eviction to an outcome. `evictPod` does this for you. */
 export const evictionOutcomeOf = (error: KubeError): EvictionOutcome => {
   const retryAfterSeconds = error.retryAfterSeconds ?? customaryRetrySeconds;
   const { code, message, causes } = error;

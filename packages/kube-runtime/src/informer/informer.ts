@@ -9,6 +9,7 @@ import { reflect } from './reflector.js';
 import { createStore, type Indexers, keyOf } from './store.js';
 import { deepFreeze, withoutManagedFields } from './trim.js';
 
+/** Which objects an informer caches, how it trims and indexes them, and where it reports failures. */
 export interface InformerOptions<T extends KubeObject> {
   /** Namespace to watch. Default: all. */
   readonly namespace?: string | undefined;
@@ -47,14 +48,17 @@ export interface Informer<T extends KubeObject> {
   start(signal: AbortSignal): Promise<void>;
   /** Resolves with true once the first list is stored and handled, or with false if the informer stops first. Never rejects. */
   readonly synced: Promise<boolean>;
+  /** Whether the first list has been stored. */
   hasSynced(): boolean;
   /** By `namespace/name`, or `name` for kinds without namespaces. The objects belong to the cache: never change them. */
   get(key: string): T | undefined;
+  /** All cached objects. They belong to the cache: never change them. */
   list(): readonly T[];
   /** @throws RangeError for an index that was not declared. */
   byIndex(index: string, value: string): readonly T[];
   /** Subscribes to changes, after replaying the existing objects as `added`. Returns a function that unsubscribes. */
   onChange(handlers: ChangeHandlers<T>): () => void;
+  /** Failures and the time since the last event, for probes and metrics. See `informerCheck`. */
   health(): InformerHealth;
 }
 
@@ -79,7 +83,7 @@ const twoBookmarksAndAHalf = 150_000;
 const tenHours = 10 * 60 * 60 * 1000;
 
 /**
- * Creates an informer. Nothing happens before `start`.
+ * Creates a cache of one resource that a list and a watch keep up to date, and that reports changes. Nothing happens before `start`.
  *
  * @throws ConfigError if `client` or `resource` is missing.
  * @example

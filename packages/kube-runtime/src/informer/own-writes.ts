@@ -3,6 +3,7 @@ import { type Clock, systemClock } from '../clock/clock.js';
 import { demandOptions, has } from '../process/demand-options.js';
 import { keyOf } from './store.js';
 
+/** How long `createOwnWrites` waits for a cache to show a write. */
 export interface OwnWritesOptions {
   /** How long to wait for a write to appear in the cache, so that a lost event cannot block a key. Default: 10,000. */
   readonly patienceMilliseconds?: number | undefined;

@@ -8,6 +8,7 @@ import { configChecks } from '../process/config.js';
 import { demandOptions, has } from '../process/demand-options.js';
 import { createLeaseLock } from './lease-lock.js';
 
+/** The Lease that candidates compete for, and the timing of renewals. */
 export interface LeaderElectorOptions {
   /** The client that reads and writes the Lease. */
   readonly client: Pick<KubeClient, 'get' | 'create' | 'replace'>;
@@ -43,12 +44,14 @@ export interface Leadership {
 
 /** Runs work only while this process holds a Lease. */
 export interface LeaderElector {
+  /** The name that this process writes into the Lease as its holder. */
   readonly identity: string;
   /**
    * Acquires the lease, then renews it while `work` runs. Resolves with `stopped` once the work has ended and the lease is released, or
    * with `lost`. After `lost`, exit with an error so that the process is restarted. Rejects if `work` rejects.
    */
   run(work: (leadership: Leadership) => Promise<void>, signal: AbortSignal): Promise<'stopped' | 'lost'>;
+  /** Whether this process holds the lease now. */
   isLeader(): boolean;
   /** Who holds the lease, as last seen. */
   leader(): string | undefined;

@@ -7,15 +7,21 @@ type Write = (fields: LogFields, message: string) => void;
 
 /** A structured logger that takes fields, then a constant message. Compatible with pino. */
 export interface Logger {
+  /** For details that help with debugging. Not written at the default level. */
   readonly debug: Write;
+  /** For normal operation. */
   readonly info: Write;
+  /** For trouble that the program can handle. */
   readonly warn: Write;
+  /** For an operation that failed. */
   readonly error: Write;
+  /** For an error that ends the program. It does not exit. */
   readonly fatal: Write;
   /** A logger that adds fields to every line. */
   child(fields: LogFields): Logger;
 }
 
+/** Which lines `createLogger` writes, and where. */
 export interface LoggerOptions {
   /** Lowest level that is logged. Default: `info`. */
   readonly level?: 'debug' | 'info' | 'warn' | 'error' | 'fatal' | 'silent' | undefined;

@@ -7,6 +7,7 @@ import { configChecks } from './config.js';
 import { demandOptions } from './demand-options.js';
 import { type WebhookObserver, webhookMetrics } from './webhook-metrics.js';
 
+/** The labels of `build_info`, and whether the process itself is measured. */
 export interface MetricsOptions {
   /** Name of the program, a label of `build_info`. */
   readonly program: string;

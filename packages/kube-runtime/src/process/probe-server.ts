@@ -4,6 +4,7 @@ import type { AddressInfo, Socket } from 'node:net';
 /** A health check. Returns undefined if it passes, otherwise the reason. It also fails if it throws or times out. */
 export type Check = () => string | undefined | Promise<string | undefined>;
 
+/** Where `startProbeServer` listens, and the checks and metrics that it serves. */
 export interface ProbeServerOptions {
   /** Port to listen on; 0 picks a free one. Default: 8081. */
   readonly port?: number | undefined;
@@ -51,7 +52,8 @@ const send = (response: ServerResponse, code: number, text: string, contentType 
 };
 
 /**
- * Serves /healthz, /readyz and /metrics. `?verbose` lists the checks, and a path such as /readyz/caches runs a single one.
+ * Serves /healthz, /readyz and /metrics. `?verbose` lists the checks, and a path such as /readyz/caches runs a single one. `runProgram`
+ * starts it for you.
  *
  * @example
  * const probes = await startProbeServer({ readyz: { caches: () => (pods.hasSynced() ? undefined : 'pods not listed yet') } });

@@ -12,6 +12,7 @@ export interface ShutdownStep {
   stop(signal: AbortSignal): unknown;
 }
 
+/** The steps that `onShutdown` runs, and their time limit. */
 export interface ShutdownOptions {
   /**
    * The steps, which run one at a time. The usual order: fail readiness, stop intake, drain reconcilers, stop caches, webhooks, HTTP
@@ -50,7 +51,7 @@ const failures = ['unhandledRejection', 'uncaughtException'] as const;
 
 /**
  * Shuts the process down gracefully on SIGTERM or SIGINT. A second signal exits immediately with code 1. So does an unhandled rejection or
- * uncaught exception, which is logged as fatal, because the state of the process is then unknown.
+ * uncaught exception, which is logged as fatal, because the state of the process is then unknown. `runProgram` sets this up for you.
  *
  * @throws ConfigError if `steps` or `log` is missing.
  * @example

@@ -16,6 +16,7 @@ interface CommonConfig {
 export interface Program<Config extends CommonConfig> {
   /** Name of the executable. Also used in logs and metrics, and as user agent and field manager. */
   readonly name: string;
+  /** Printed by `--version`, and reported in the metrics and the user agent. */
   readonly version: string;
   /** What the program does, for `--help`. */
   readonly summary: string;

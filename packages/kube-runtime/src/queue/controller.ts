@@ -28,6 +28,7 @@ export interface ReconcileReport {
   readonly failures: number;
 }
 
+/** The queue that `runController` works on, the function that reconciles a key, and their limits. */
 export interface ControllerOptions {
   /** Appears in reports and metrics. */
   readonly name: string;

@@ -8,6 +8,7 @@ export interface FailureDelays {
   readonly forget: (key: string) => void;
 }
 
+/** How long a key waits after a failure: a backoff for each key, and a rate limit for all together. */
 export interface FailureDelayOptions {
   /** Delay after a key's first failure. It doubles with each further failure. Default: 5. */
   readonly baseMilliseconds?: number | undefined;

@@ -6,6 +6,7 @@ import { createFailureDelays, type FailureDelayOptions } from './rate-limit.js';
 /** `low` keys are processed only when no `normal` key is waiting. Use it for the backlog after a restart. */
 export type Priority = 'normal' | 'low';
 
+/** The retry delays of a queue, its clock and its metrics. */
 export interface WorkQueueOptions extends FailureDelayOptions {
   /** Source of time and timers. Default: `systemClock`. */
   readonly clock?: Clock | undefined;
@@ -23,9 +24,11 @@ export interface WorkQueue {
   addAfterFailure(key: string): void;
   /** Resets the backoff of a key. */
   forget(key: string): void;
+  /** How often `addAfterFailure` was called for the key since `forget`. */
   failures(key: string): number;
   /** The next key, once there is one; undefined when the queue was shut down. Every key that is taken must be given back with `done`. */
   take(): Promise<string | undefined>;
+  /** Gives back a key from `take`. If it was added meanwhile, it is queued again. */
   done(key: string): void;
   /** Keys that could be taken now. */
   readonly depth: number;
@@ -41,7 +44,7 @@ interface Waiting {
 }
 
 /**
- * Creates a work queue.
+ * Creates a queue of keys that holds each key once, and never hands one out twice at the same time. Pass it to `runController`.
  *
  * @example
  * const queue = createWorkQueue();

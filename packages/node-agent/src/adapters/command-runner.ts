@@ -8,6 +8,7 @@ import { belowRoot } from './below-root.js';
 import { canSupervise, readTrace, removeTraceDraft, supervised, unsupervised } from './command-trace.js';
 import { makeDirectory } from './rooted-files.js';
 
+/** Where `createCommandRunner` finds the OS update command, and how the command survives the agent. */
 export interface CommandRunnerOptions {
   /** Default `/`. The command itself is looked up below it first. */
   readonly root?: string;

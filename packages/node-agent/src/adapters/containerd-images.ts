@@ -8,6 +8,7 @@ import { belowRoot } from './below-root.js';
 import { execute } from './execute.js';
 import { directoriesAbove, makeDirectory, replaceFile, syncDirectory, unlessCode } from './rooted-files.js';
 
+/** How `createContainerdImages` calls `ctr`, and where it writes. */
 export interface ContainerdImagesOptions {
   /** Directory with the node's files. Default: `/`. */
   readonly root?: string;

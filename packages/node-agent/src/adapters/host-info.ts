@@ -3,6 +3,7 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import type { FileSystem, HostInfo } from '../ports.js';
 
+/** Where `createHostInfo` looks. The defaults suit a real node. */
 export interface HostInfoOptions {
   /** Directory with the node's files. Default: `/`. */
   readonly root?: string;
@@ -14,6 +15,7 @@ export interface HostInfoOptions {
 
 const kernelBootId = '/proc/sys/kernel/random/boot_id';
 
+/** Reads the host name, the boot ID and os-release of a Linux machine, or of a directory that stands in for one. */
 export function createHostInfo(files: FileSystem, { root = '/', bootIdPath, nodeName }: HostInfoOptions): HostInfo {
   const bootId = bootIdPath ?? (root === '/' ? kernelBootId : join(root, 'run/boot-id'));
   const text = async (path: string): Promise<string | undefined> => {

@@ -4,6 +4,7 @@ import type { Clock, NodeApi, ProblemReporter } from '../ports.js';
 import { isForbidden, messageOf, ProblemError } from '../problems/problem.js';
 import { keepWatching, type ObjectWatch } from './object-watch.js';
 
+/** How `createNodeApi` finds its Node and Secrets, and where it reports failing watches. */
 export interface NodeApiOptions {
   /** Name of the Node object. */
   readonly nodeName: string;

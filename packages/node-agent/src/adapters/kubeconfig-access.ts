@@ -4,6 +4,7 @@ import { createCertificateRequester } from './certificate-requests.js';
 import { createNodeApi } from './kube-node-api.js';
 import { kubeconfigBelowRoot } from './rooted-kubeconfig.js';
 
+/** The node whose kubeconfigs `createKubeconfigAccess` tests, and where its files are. */
 export interface KubeconfigAccessOptions {
   /** Name of the Node object. */
   readonly nodeName: string;

@@ -2,6 +2,7 @@ import type { Logger } from '@gardener-inplace/kube-runtime';
 import type { FileSystem, NodeApi, TokenSync } from '../ports.js';
 import { isForbidden, messageOf, missingSecret } from '../problems/problem.js';
 
+/** A token to copy from a key of a Secret to a file on the node. */
 export interface TokenFile {
   readonly secretName: string;
   /** Default `token`. */

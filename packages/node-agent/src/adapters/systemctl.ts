@@ -6,6 +6,7 @@ import { messageOf, UnitBusy, unitProblem } from '../problems/problem.js';
 import { execute } from './execute.js';
 import { stateProperties, unitProcessFrom, unitStatesFrom } from './unit-properties.js';
 
+/** The program that `createSystemctl` calls, and how long it waits. */
 export interface SystemctlOptions {
   /** Program and first arguments. Default `['systemctl']`. */
   readonly program?: readonly string[];

@@ -6,10 +6,21 @@ import { createRootedFiles } from '../adapters/rooted-files.js';
 import { defaultSettings, defaultTimeouts, longestTimer, type Timeouts } from '../settings.js';
 import type { AgentConfig } from './agent-config.js';
 
-/** The result of `readAgentConfig`. `problem` is the first of `problems`. An empty path means the whole file. */
+/** The result of `readAgentConfig`: the configuration, or what is wrong with it. */
 export type ConfigReading =
-  | { readonly ok: true; readonly config: AgentConfig }
-  | { readonly ok: false; readonly problem: Required<ConfigProblem>; readonly problems: readonly Required<ConfigProblem>[] };
+  | {
+      /** Whether the configuration is valid. */
+      readonly ok: true;
+      /** The configuration with its defaults. docs/configuration.md describes the file. */
+      readonly config: AgentConfig;
+    }
+  | {
+      readonly ok: false;
+      /** The first of `problems`. */
+      readonly problem: Required<ConfigProblem>;
+      /** Everything that is wrong. An empty path means the whole file. */
+      readonly problems: readonly Required<ConfigProblem>[];
+    };
 
 type Section = Readonly<Record<string, unknown>>;
 

@@ -1,5 +1,6 @@
 import type { CommandResult } from '../ports.js';
 
+/** How an OS update command ended: it succeeded, hit a network problem and may run again, or failed for good. */
 export type CommandVerdict = 'installed' | 'retriable' | 'final';
 
 /**

@@ -4,6 +4,7 @@ import { needsEmptyNode, noFlags } from '@gardener-inplace/worker-pool';
 import type { Journal, Run } from '../journal/journal.js';
 import { emptyPlan, type Plan, type PlanProblem } from '../plan/plan.js';
 
+/** What `decideNext` decides from: the journal, the desired config and the Node. */
 export interface Facts {
   readonly journal: Journal;
   /** Checksum of the config in the Secret, if there is one. */
@@ -17,6 +18,7 @@ export interface Facts {
   readonly plan: Plan | PlanProblem | undefined;
 }
 
+/** The agent's next action: start, continue or abandon a run, report the applied config again, or wait. */
 export type Next =
   | { readonly do: 'continue'; readonly run: Run }
   /** A newer config replaces one that needed no order and is not through yet. */
@@ -26,6 +28,7 @@ export type Next =
   | { readonly do: 'report-applied' }
   | { readonly do: 'wait'; readonly for: WaitReason; readonly problem?: PlanProblem; readonly plan?: Plan };
 
+/** What an idle agent waits for: a config, a changed or corrected one, an order to retry, its Node, or the Node's ready mark. */
 export type WaitReason = 'config' | 'retry' | 'change' | 'corrected-config' | 'node' | 'ready';
 
 /**

@@ -1,6 +1,7 @@
 import type { Failure, OsUpdateRecord } from '../journal/journal.js';
 import type { Timeouts } from '../settings.js';
 
+/** What `decideOsUpdate` decides from: the journal's record, the running and the desired system, and the time. */
 export interface OsUpdateFacts {
   /** What the journal says; absent before the first run. */
   readonly record: OsUpdateRecord | undefined;
@@ -20,6 +21,7 @@ export interface OsUpdateFacts {
   readonly monotonic?: number;
 }
 
+/** The next step of an OS update: run or stop the command, wait, finish or fail. */
 export type OsUpdateDecision =
   | { readonly do: 'finish' }
   | { readonly do: 'run' }

@@ -65,12 +65,14 @@ export interface UnitJob extends UnitCommand {
   readonly failure?: string;
 }
 
+/** The orchestrator's permission to update a drained node, and the attempt that answers it. */
 export interface Order {
   readonly claim: string;
   readonly vocabulary: 'gep' | 'shipped';
   readonly attempt: Attempt;
 }
 
+/** What the journal keeps of the OS update command, so that an agent can continue after a crash or a reboot. */
 export interface OsUpdateRecord {
   /** `running` is written before the command starts, `installed` when it ended well. */
   readonly state: 'running' | 'installed' | 'interrupted' | 'retriable';
@@ -96,6 +98,7 @@ export interface Failure {
   readonly detail: string;
 }
 
+/** The cause of a failed update, as a stable code. */
 export type FailureCode =
   | 'OS_UPDATE_FAILED'
   | 'OS_UPDATE_RETRIES_EXHAUSTED'

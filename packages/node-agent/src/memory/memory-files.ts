@@ -1,5 +1,6 @@
 import type { FileSystem } from '../ports.js';
 
+/** A file of a `MemoryNode`: its text and permission bits. */
 export interface MemoryFile {
   readonly content: string;
   readonly mode: number;

@@ -37,25 +37,39 @@ export interface MemoryNodeOptions {
 
 /** A node, its host and its API server in memory: every port of the agent, with time that passes only in sleep. */
 export interface MemoryNode {
+  /** Pass these to `runNodeAgent`. */
   readonly ports: Ports;
+  /** The current files, by absolute path. */
   readonly files: ReadonlyMap<string, MemoryFile>;
+  /** The pods that the agent has not deleted. */
   readonly pods: ReadonlyMap<string, Pod>;
   /** What was asked of the init system, in order: `restart kubelet.service`. */
   readonly jobs: readonly string[];
+  /** The OS update commands that were run, in order. */
   readonly commands: readonly CommandRequest[];
+  /** The agent's log, a line for each entry. */
   readonly log: readonly string[];
+  /** How often the agent has fetched its tokens. */
   readonly tokenSyncs: () => number;
+  /** The current Node object. Undefined if it does not exist. */
   readonly node: () => Node | undefined;
+  /** Changes the Node, as an orchestrator or a user would. */
   readonly setNode: (change: (node: Node | undefined) => Node | undefined) => void;
+  /** Creates or replaces a Secret, for example to deliver a new config. */
   readonly setSecret: (secret: Secret) => void;
   /** Replaces /etc/os-release. */
   readonly setOsRelease: (text: string | undefined) => void;
+  /** Changes the boot ID. It does not stop a running agent. */
   readonly reboot: (bootID: string) => void;
   /** Milliseconds since the epoch. */
   readonly now: () => number;
 }
 
-/** @example const { ports } = createMemoryNode({ node, secrets: [nodeAgentSecretOf(config)] }); */
+/**
+ * Creates a machine and an API server in memory, to run the agent without touching anything. Waits take no real time.
+ *
+ * @example const { ports } = createMemoryNode({ node, secrets: [nodeAgentSecretOf(config)] });
+ */
 export function createMemoryNode(options: MemoryNodeOptions = {}): MemoryNode {
   const effect = options.beforeEffect ?? (() => undefined);
   const { files, port, put } = createMemoryFiles(options.files ?? {}, effect);

@@ -13,6 +13,7 @@ import { withLeftovers } from './leftovers.js';
 import { isComparable, isInLine, osVersionOf, runningOs } from './os-version.js';
 import type { Plan, PlanProblem, TouchedUnit } from './plan.js';
 
+/** What `planChange` needs to know about the node, and which units and files it must leave alone. */
 export interface PlanFacts {
   readonly osRelease: string | undefined;
   /** The only field of os-release that gives the version. Default: `PRETTY_NAME` and `VERSION_ID`. */

@@ -18,6 +18,7 @@ export interface Plan {
   readonly restartsAgent: boolean;
 }
 
+/** A systemd unit that a plan writes or removes, with the names of its drop-ins. */
 export interface TouchedUnit {
   readonly name: string;
   /** Came with content, so the unit file is ours; otherwise only the drop-ins were. */
@@ -25,6 +26,7 @@ export interface TouchedUnit {
   readonly dropIns: readonly string[];
 }
 
+/** A restart or stop that a plan asks of systemd once the files are written. */
 export interface UnitCommand {
   readonly unit: string;
   readonly command: 'restart' | 'stop';

@@ -5,6 +5,7 @@ import { asInformers, startActor, type SimulationOptions, unlessGone, waking } f
 import type { HostFacts, MemoryHost, Reboot } from '../kubelets/host.js';
 import { demandGiven, isClient, isFunction, isLog } from '../actor/demand-given.js';
 
+/** The hosts that `startAgents` updates, and what an update does to them. */
 export interface AgentsOptions extends SimulationOptions {
   /** Returns the host of a node. A node without one has no agent. */
   readonly hosts: (node: string) => MemoryHost | undefined;
@@ -23,7 +24,13 @@ export interface AgentsOptions extends SimulationOptions {
  * Simulates the agents of many nodes. When a node is ready for its update, the agent records the attempt, reboots the host and
  * reports the result. Use it for fleets that are too large for real agents.
  */
-export function startAgents(options: AgentsOptions, signal: AbortSignal): { readonly stopped: Promise<void> } {
+export function startAgents(
+  options: AgentsOptions,
+  signal: AbortSignal,
+): {
+  /** Resolves when the signal has aborted and all work has ended. */
+  readonly stopped: Promise<void>;
+} {
   demandGiven('startAgents', options, { client: isClient, log: isLog, hosts: isFunction, update: isFunction }, signal);
   const { client, log, clock = systemClock, hosts, update, rebootMilliseconds = 60_000, concurrency = 8 } = options;
   const nodes = createInformer<Node>(client, resources.nodes);

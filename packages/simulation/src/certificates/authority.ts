@@ -13,6 +13,7 @@ export interface CertificateAuthority {
   sign(request: string, options: SigningOptions): Promise<string>;
 }
 
+/** What a certificate may be used for, and when it is valid. */
 export interface SigningOptions {
   /** As the request names them, for example `client auth`. */
   readonly usages: readonly string[];

@@ -6,6 +6,7 @@ import type { CertificateAuthority } from './authority.js';
 import { factsOf } from './certificate-facts.js';
 import { demandGiven, isClient, isLog } from '../actor/demand-given.js';
 
+/** The cluster whose requests `startCertificateApprover` decides, and whether it also signs them. */
 export interface CertificateApproverOptions extends SimulationOptions {
   /** Signs approved requests. Default: signing is left to the cluster's kube-controller-manager. */
   readonly authority?: CertificateAuthority;

@@ -13,7 +13,13 @@ const requeueMilliseconds = 500;
  * OperatingSystemConfigs, agent Secrets, MachineClasses and MachineDeployments with the functions of worker-pool, keeps the list of
  * pending pools, and closes the operation once the deployments are where they should be.
  */
-export function startGardenlet(options: GardenletOptions, signal: AbortSignal): { readonly stopped: Promise<void> } {
+export function startGardenlet(
+  options: GardenletOptions,
+  signal: AbortSignal,
+): {
+  /** Resolves when the signal has aborted and all work has ended. */
+  readonly stopped: Promise<void>;
+} {
   demandGiven(
     'startGardenlet',
     options,

@@ -5,6 +5,7 @@ import type { SimulationOptions } from '../actor/actor.js';
 /** What an operating system's extension adds to a configuration. */
 export type OperatingSystemExtension = (osc: OperatingSystemConfig, pool: ShootWorker, shoot: Shoot) => OperatingSystemConfigStatus;
 
+/** The two clusters that `startGardenlet` connects, and what the extensions would contribute. */
 export interface GardenletOptions extends Omit<SimulationOptions, 'client'> {
   /** API server that holds Shoots, Workers and machines. */
   readonly control: KubeClient;

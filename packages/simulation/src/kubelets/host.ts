@@ -5,13 +5,17 @@ import { type Clock, sleep, systemClock } from '@gardener-inplace/kube-runtime';
 export interface HostFacts {
   /** False while the machine reboots, or after it has died. */
   readonly isUp: boolean;
+  /** Changes with every reboot. */
   readonly bootID: string;
   /** `PRETTY_NAME` of the os-release file. */
   readonly osImage: string;
   /** Version of the running kubelet, for example `1.36.2`. */
   readonly kubeletVersion: string;
+  /** The kubelet's gates, which decide the features that it declares. Default: those of its release. */
   readonly featureGates?: Readonly<Record<string, boolean>>;
+  /** Flags of the container runtime that some declared features need. */
   readonly runtimeFeatures?: Readonly<Record<string, boolean>>;
+  /** The kubelet's setting, which some declared features depend on. */
   readonly cpuManagerPolicy?: string;
   /** Entries of the Node's `status.allocatable`, as in `{ 'nvidia.com/gpu': '0' }`. They override those given to `join`. */
   readonly allocatable?: Readonly<Record<string, string>>;
@@ -29,6 +33,7 @@ export interface HostFacts {
 
 /** The machine that a simulated kubelet runs on. */
 export interface Host {
+  /** Reads the current state of the machine. */
   facts(): Promise<HostFacts>;
   /** Subscribes to changes and returns a function that unsubscribes. Without it, call `Kubelets.restart` after a change. */
   onChange?(listener: () => void): () => void;
@@ -49,13 +54,14 @@ export interface Reboot {
 
 /** An in-memory host, for tests and large simulations. */
 export interface MemoryHost extends Host {
+  /** Changes the state at once, without a reboot, and notifies the kubelet. */
   change(facts: Partial<HostFacts>): void;
   /** Resolves when the reboot is over. If the signal aborts, the host stays down. */
   reboot(reboot?: Reboot): Promise<void>;
 }
 
 /**
- * Creates a host in memory.
+ * Creates the machine behind a simulated kubelet. A test can reboot it or change its state.
  * @example const host = memoryHost({ osImage: 'Garden Linux 1592.1.0', kubeletVersion: '1.35.4' });
  */
 export function memoryHost(start: Partial<HostFacts> & Pick<HostFacts, 'osImage' | 'kubeletVersion'>): MemoryHost {

@@ -7,6 +7,7 @@ import { nodeStatus, nodeTaints, registration } from './node-status.js';
 import { createSightings, runPods, type Sightings } from './run-pods.js';
 import { demandGiven, isClient, isLog } from '../actor/demand-given.js';
 
+/** How fast the kubelets of `startKubelets` run pods, and how a host that is down gets noticed. */
 export interface KubeletsOptions extends SimulationOptions {
   /** How long a pod takes to start. Default: 100. */
   readonly podStartMilliseconds?: number;
@@ -31,6 +32,7 @@ export interface Kubelets {
   restart(nodeName: string): void;
   /** Stops simulating a node whose machine was removed. */
   leave(nodeName: string): void;
+  /** Resolves when the signal has aborted and all work has ended. */
   readonly stopped: Promise<void>;
 }
 

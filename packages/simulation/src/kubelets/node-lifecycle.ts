@@ -4,6 +4,7 @@ import { asInformers, startActor, type SimulationOptions, unlessGone } from '../
 import { leaseNamespace, type NodeLease } from './leases.js';
 import { demandGiven, isClient, isLog } from '../actor/demand-given.js';
 
+/** How long `startNodeLifecycle` waits for a silent node. */
 export interface NodeLifecycleOptions extends SimulationOptions {
   /** How long a Lease may go unrenewed before its node counts as unreachable. Default: 50, as in kube-controller-manager. */
   readonly graceSeconds?: number;

@@ -13,6 +13,7 @@ export interface Server {
   release(): Promise<void>;
 }
 
+/** The clusters that `startMachineProvider` connects, and the servers that it hands out. */
 export interface MachineProviderOptions extends Omit<SimulationOptions, 'client'> {
   /** Client of the cluster with the Machines. */
   readonly control: KubeClient;
@@ -31,7 +32,13 @@ export interface MachineProviderOptions extends Omit<SimulationOptions, 'client'
  * Stands in for the provider's half of machine-controller-manager: gives every Machine a server of its pool and zone, reports it running
  * once its node is ready, and takes the server back when the Machine goes. Machines that are being updated in place are left alone.
  */
-export function startMachineProvider(options: MachineProviderOptions, signal: AbortSignal): { readonly stopped: Promise<void> } {
+export function startMachineProvider(
+  options: MachineProviderOptions,
+  signal: AbortSignal,
+): {
+  /** Resolves when the signal has aborted and all work has ended. */
+  readonly stopped: Promise<void>;
+} {
   demandGiven(
     'startMachineProvider',
     options,

@@ -39,11 +39,12 @@ export interface Observer {
   writesOutsidePools(): Readonly<Record<string, number>>;
   /** Resets the figures, for example after setup. */
   resetFigures(): void;
+  /** Number of writes seen so far. */
   readonly writes: number;
 }
 
 /**
- * Creates an observer.
+ * Creates an observer that checks each write against the invariants of a rollout, such as the budget of each pool.
  * @param judged for programs under names of their own
  * @throws TypeError if a pool has no name or budget, or a program name is not a valid user agent.
  * @example

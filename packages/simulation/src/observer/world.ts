@@ -62,6 +62,7 @@ export interface World {
 export interface PoolExpectation {
   /** Label `worker.gardener.cloud/pool` of its nodes. */
   readonly name: string;
+  /** Whether users or a conductor select its nodes. */
   readonly isManual: boolean;
   /** Nodes that may be away at once; ignored for manual pools. */
   readonly budget: number;
@@ -69,6 +70,7 @@ export interface PoolExpectation {
 
 /** One violation of an invariant. */
 export interface Violation {
+  /** Its number under "What always holds" in docs/architecture.md. */
   readonly invariant: number;
   readonly at: string;
   readonly object: string;

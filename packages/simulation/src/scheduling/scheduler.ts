@@ -5,13 +5,20 @@ import { asInformers, startActor, type SimulationOptions, unlessGone } from '../
 import { accepts, leastLoaded } from './placement.js';
 import { demandGiven, isClient, isLog, isObject } from '../actor/demand-given.js';
 
+/** The cluster and the Kubernetes release that `startScheduler` schedules for. */
 export interface SchedulerOptions extends SimulationOptions {
   /** Version and gates of the scheduler: they decide which features a pod needs. */
   readonly features: FeatureScheduler;
 }
 
 /** Binds pods to nodes that declare what they need, least loaded first. Resolves when stopped. */
-export function startScheduler(options: SchedulerOptions, signal: AbortSignal): { readonly stopped: Promise<void> } {
+export function startScheduler(
+  options: SchedulerOptions,
+  signal: AbortSignal,
+): {
+  /** Resolves when the signal has aborted and all work has ended. */
+  readonly stopped: Promise<void>;
+} {
   demandGiven('startScheduler', options, { client: isClient, log: isLog, features: isObject }, signal);
   const { client, log, clock, features } = options;
   const nodes = createInformer<Node>(client, resources.nodes);

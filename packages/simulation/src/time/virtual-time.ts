@@ -2,6 +2,7 @@ import { setImmediate as nextTurn, setTimeout as realSleep } from 'node:timers/p
 import { type Clock, createManualClock, type KubeClient } from '@gardener-inplace/kube-runtime';
 import { type Activity, createActivity } from './activity.js';
 
+/** Where a virtual clock starts, and how it waits for real requests. */
 export interface VirtualTimeOptions {
   /** Start time, in milliseconds since 1970. Default: now. */
   readonly now?: number;

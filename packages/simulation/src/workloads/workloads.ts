@@ -17,10 +17,17 @@ export interface Workload {
   };
 }
 
+/** `startWorkloads` needs only the options that all components share. */
 export type WorkloadsOptions = SimulationOptions;
 
 /** Creates and replaces the pods of Deployments (without ReplicaSets) and DaemonSets. Repeated failures are backed off. */
-export function startWorkloads(options: WorkloadsOptions, signal: AbortSignal): { readonly stopped: Promise<void> } {
+export function startWorkloads(
+  options: WorkloadsOptions,
+  signal: AbortSignal,
+): {
+  /** Resolves when the signal has aborted and all work has ended. */
+  readonly stopped: Promise<void>;
+} {
   demandGiven('startWorkloads', options, { client: isClient, log: isLog }, signal);
   const { client, log, clock = systemClock } = options;
   const deployments = createInformer<Workload>(client, resources.deployments);

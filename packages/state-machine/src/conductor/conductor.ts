@@ -18,8 +18,9 @@ import { autoscalerWrite, labelWrite, recordWrite } from './writes.js';
 
 /**
  * Decides which nodes of a manual pool to select next, from nodes, pods and disruption budgets alone. No node is selected while
- * `policy.maxUnavailable` nodes (default 1, at most 200) are away for any reason. That holds with several callers at once and with
- * callers that die between two writes, provided each reads the Lease before the nodes and stops at its first failed write.
+ * `policy.maxUnavailable` nodes (default 1, at most 200) are away for any reason. That holds with several callers at once and with callers
+ * that die between two writes, provided each reads the Lease before the nodes and stops at its first failed write. It is for owners of a
+ * Shoot; a controller with access to Machines uses `planPool`.
  *
  * @throws TypeError if a field of the snapshot is missing, or the policy or the time is invalid
  * @example

@@ -8,6 +8,7 @@ import type { NodePool } from '../node-pool/node-pool.js';
 import { isServing } from './budget-status.js';
 import { checksFor, controllerOf, type DrainFacts, type DrainRisk } from './risks.js';
 
+/** Which nodes `checkDrain` looks at, and what it may assume about their drain. */
 export interface DrainCheckOptions {
   /** The nodes to check. Each is checked as if it were the only one being drained. */
   readonly nodeNames: readonly string[];

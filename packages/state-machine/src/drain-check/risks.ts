@@ -5,9 +5,11 @@ import { doNotDisturbMark } from './do-not-disturb.js';
 
 /** A pod that a drain will disrupt, or that will hold the drain up. */
 export interface DrainRisk {
+  /** Name of the node that the pod runs on. */
   readonly node: string;
   /** `namespace/name`. */
   readonly pod: string;
+  /** Stable code of the cause. */
   readonly kind:
     | 'IMPOSSIBLE_BUDGET'
     | 'SEVERAL_BUDGETS'

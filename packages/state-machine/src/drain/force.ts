@@ -3,6 +3,7 @@ import { marks, type Machine, type Node } from '@gardener-inplace/api';
 /** Why pods are deleted instead of evicted. */
 export type ForceReason = 'asked' | 'deadline' | 'not-ready' | 'read-only';
 
+/** What `forceReason` needs to know about a node and its drain. */
 export interface ForceInput {
   readonly machine: Machine;
   readonly node: Node;

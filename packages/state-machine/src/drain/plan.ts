@@ -5,6 +5,7 @@ import { type DrainLimits, evictionIntervalMilliseconds, type ForceReason } from
 import { type DrainTime, hasHadItsTime, isDeletedForGood, isEndOverdue, isTimeToEnd } from './grace.js';
 import { isMoving, podName, podsToDrain } from './pods.js';
 
+/** What `planDrain` needs to know about one node's drain. */
 export interface DrainInput {
   /** The node's pods. */
   readonly pods: readonly Pod[];
@@ -35,6 +36,7 @@ export interface Hold {
   readonly isAskedFirst: boolean;
 }
 
+/** The next step of a drain: the pods to evict, delete and wait for, or that the node is empty. */
 export interface DrainPlan {
   readonly isDrained: boolean;
   /** Pods are deleted without grace instead of evicted. */
@@ -59,6 +61,7 @@ export interface DrainPlan {
   readonly isUnreachable?: boolean;
 }
 
+/** A pod that is still on the node and needs no request now, with the reason. */
 export interface WaitingPod {
   /** `namespace/name`. */
   readonly pod: string;

@@ -15,6 +15,7 @@ export function isHealthy(machine: Machine, node: Node | undefined): boolean {
   return status('Ready') === 'True' && problemConditionsOf(machine).every((type) => (status(type) ?? 'False') === 'False');
 }
 
+/** What `judgeHealth` needs to know about a machine and its pool. */
 export interface HealthInput {
   readonly machine: Machine;
   readonly node: Node | undefined;

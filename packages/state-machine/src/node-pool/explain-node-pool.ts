@@ -28,10 +28,13 @@ export interface ExplainNodePoolOptions extends Partial<Pick<ConductorSnapshot, 
 
 /** The state of a pool as far as its nodes show it. */
 export interface NodePoolReport {
+  /** Number of nodes whose update has finished. */
   readonly updated: number;
+  /** Number of nodes that count as failed or are overdue, without those that were set aside. */
   readonly failed: number;
   /** Nodes that are unavailable for any reason. */
   readonly away: number;
+  /** Nodes need an update or are being updated, or a conducted rollout has not ended. */
   readonly isRolling: boolean;
   /** The pool has had an in-place update, no node needs another, and the last ones have passed the conductor's checks. */
   readonly isComplete: boolean;
@@ -39,7 +42,9 @@ export interface NodePoolReport {
   readonly limit: number | undefined;
   /** What only the Shoot and its machines would show. */
   readonly unknown: readonly ('strategy' | 'limit' | 'targetVersion' | 'timeouts')[];
+  /** Settings and states that need attention. */
   readonly warnings: readonly PoolWarning[];
+  /** One entry for each node, followed by those that were lost during their update. */
   readonly nodes: readonly NodeReport[];
 }
 

@@ -5,6 +5,7 @@ import { readableBudget, readableNode, readablePod } from '../readable/objects.j
 
 /** What the owner of a Shoot can read in its cluster. */
 export interface NodeObjects {
+  /** The nodes of all pools. */
   readonly nodes: readonly Node[];
   /** Pods of all namespaces. Default: none. */
   readonly pods?: readonly Pod[];

@@ -33,6 +33,7 @@ export interface PoolNode {
 
 /** The nodes that share a value of the label `worker.gardener.cloud/pool`. */
 export interface NodePool {
+  /** Value of the nodes' label `worker.gardener.cloud/pool`. */
   readonly name: string;
   /** Sorted by name. */
   readonly members: readonly PoolNode[];

@@ -44,6 +44,7 @@ export const attemptPatch = (node: Input<Node>, attempt: Attempt): object => ({
   metadata: { ...precondition(node), annotations: { [marks.attempt]: formatAttempt(attempt) } },
 });
 
+/** The end of an agent's run, for `resultPatch`. A failure has the message that is written to the node. */
 export type Outcome =
   | { readonly result: 'successful'; readonly attempt: Attempt }
   | { readonly result: 'failed'; readonly attempt: Attempt; readonly message: string };

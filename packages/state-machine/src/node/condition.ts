@@ -13,7 +13,10 @@ const messages: Readonly<Record<InPlaceReason, string>> = {
   UpdateFailed: 'Node in-place update failed: ',
 };
 
-/** The condition of the shipped vocabulary, without its times. `detail` is the reason of a failure. @source machine-controller-manager, machine_util.go */
+/**
+ * The condition of the shipped vocabulary, without its times. `detail` is the reason of a failure. @source machine-controller-manager,
+ * machine_util.go To derive it from a node, use `conditionOf`.
+ */
 export const inPlaceConditionFor = (reason: InPlaceReason, detail = ''): Condition => ({
   type: marks.inPlaceCondition,
   status: 'True',

@@ -4,7 +4,9 @@ import type { Phase } from './phase.js';
 
 /** The phase of a node, and the marks that it was derived from. */
 export interface NodeState {
+  /** Where the node is in its update. `phaseMeanings` describes each phase. */
   readonly phase: Phase;
+  /** The labels, annotations and condition that the phase follows from. */
   readonly marks: NodeMarks;
 }
 

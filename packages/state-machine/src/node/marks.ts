@@ -2,11 +2,14 @@ import { marks, type Condition, type Node } from '@gardener-inplace/api';
 import { own } from '../readable/own.js';
 import { type Attempt, parseAttempt } from './attempt.js';
 
+/** How an update ended, as the agent's label on the node reports it. */
 export type Result = 'successful' | 'failed';
 
 /** A node's marks, whatever vocabulary they were written in. */
 export interface NodeMarks {
+  /** Has the label `candidate-for-update`. */
   readonly candidate: boolean;
+  /** Has the label `selected-for-update`. */
   readonly selected: boolean;
   /** The slot that the orchestrator granted. */
   readonly claim: Claim | undefined;
@@ -23,6 +26,7 @@ export interface NodeMarks {
   /** When the condition got this reason, RFC 3339. Undefined if the time is missing or malformed. */
   readonly reasonSince?: string | undefined;
   readonly attempt: Attempt | undefined;
+  /** More than one means that the labels contradict each other. */
   readonly results: readonly Result[];
   readonly failureMessage: string | undefined;
   readonly lastUpdate: string | undefined;
@@ -43,6 +47,7 @@ export const isMoment = (text: string): boolean => !Number.isNaN(Date.parse(text
 
 const momentOf = (text: unknown): string | undefined => (typeof text === 'string' && isMoment(text) ? text : undefined);
 
+/** Identifies one selection of a node, as `TARGET@SINCE`. A ready mark records it, so that a stale one can be recognised. */
 export const claimId = (claim: Claim): string => `${claim.target}@${claim.since}`;
 
 /** The node's `InPlaceUpdate` condition. Where several stand, the first counts, as for every reader upstream. */

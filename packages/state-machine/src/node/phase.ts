@@ -4,6 +4,7 @@
  * @source machine-controller-manager, deployment_inplace.go
  */
 export const phases = ['Idle', 'Candidate', 'Selected', 'Draining', 'Ready', 'Updating', 'Succeeded', 'Failed'] as const;
+/** Where a node is in an in-place update. `decodeNode` derives it from the node's marks, and `phaseMeanings` describes each. */
 export type Phase = (typeof phases)[number];
 
 /** A short description of each phase. */

@@ -25,10 +25,15 @@ export type Effect =
   | 'written by its actor';
 
 interface Row<Event extends string, By extends string> {
+  /** The phase before the event. */
   readonly from: Phase;
+  /** The event that causes the transition. */
   readonly on: Event;
+  /** The component or user that acts. */
   readonly by: By;
+  /** The phase after the event. */
   readonly to: Phase;
+  /** The changes of the node's marks. `encodeEffects` turns them into a patch. */
   readonly then: readonly Effect[];
   /** Why it is so; printed by `explain`, the docs and the diagram. */
   readonly why: string;
@@ -244,6 +249,7 @@ export type NodeEvent = (typeof table)[number]['on'];
 /** The component or user that causes a transition. */
 export type Actor = (typeof table)[number]['by'];
 
+/** One row of `transitions`: in a phase, an actor's event leads to another phase and changes the node's marks. */
 export type Transition = Row<NodeEvent, Actor>;
 
 /**
@@ -257,6 +263,6 @@ export const transitions: readonly Transition[] = table;
 /** What can happen next to a node in a phase, and who would do it. */
 export const possibleTransitions = (phase: Phase): readonly Transition[] => transitions.filter(({ from }) => from === phase);
 
-/** The transition for an event. Undefined if it is not allowed. */
+/** The transition for an event. Undefined if it is not allowed. To list all that are allowed, use `possibleTransitions`. */
 export const transitionFor = (from: Phase, on: NodeEvent, by: Actor): Transition | undefined =>
   transitions.find((candidate) => candidate.from === from && candidate.on === on && candidate.by === by);

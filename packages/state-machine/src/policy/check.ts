@@ -26,9 +26,18 @@ const maximumErrors = 100;
  *
  * @example checkPolicy({ soak: 60 }) // { ok: false, errors: [{ field: 'soak', detail: 'must be a duration such as …' }] }
  */
-export function checkPolicy(
-  value: unknown,
-): { readonly ok: true; readonly value: PoolPolicy } | { readonly ok: false; readonly errors: readonly PolicyError[] } {
+export function checkPolicy(value: unknown):
+  | {
+      /** Whether the policy is valid. */
+      readonly ok: true;
+      /** The same object, typed. No defaults are filled in. */
+      readonly value: PoolPolicy;
+    }
+  | {
+      readonly ok: false;
+      /** At most one for each field. */
+      readonly errors: readonly PolicyError[];
+    } {
   const matchesSchema: { (value: unknown): boolean; errors?: readonly SchemaError[] } = validate;
   const structural = matchesSchema(value) ? [] : (matchesSchema.errors ?? []).slice(0, maximumErrors).map(describe);
   const found = typeof value === 'object' && value !== null ? [...structural, ...errorsOfMeaning(value)] : structural;

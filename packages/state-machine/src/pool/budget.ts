@@ -58,7 +58,7 @@ export const wantedMachines = (deployment: DeploymentView): number =>
 
 /**
  * The pool's maxUnavailable: that of the policy, or else the sum over the deployments, each rounded down. It is at most the number of
- * replicas, and at least 1 if there is no surge.
+ * replicas, and at least 1 if there is no surge. `budgetOf` also tells how much of it is free.
  *
  * @source machine-controller-manager, deployment_inplace.go
  */

@@ -3,6 +3,7 @@ import type { Machine, MachineDeployment, MachineSet, Node } from '@gardener-inp
 import type { NodePatch } from '../node/patch.js';
 import type { Write } from './write.js';
 
+/** The step of a rollout that a decision takes, such as `select` or `drain`. */
 export type DecisionKind =
   | 'start'
   | 'size'
@@ -28,10 +29,13 @@ export type DecisionKind =
 
 /** What to do now, and why. */
 export interface Decision {
+  /** The step that it takes, such as `select` or `drain`. */
   readonly kind: DecisionKind;
   /** The object it is about, as `kind/name`. */
   readonly subject: string;
+  /** The reason in words, for a log or an Event. */
   readonly why: string;
+  /** The requests to send, in order. `applyDecision` in `@gardener-inplace/controller` sends them. */
   readonly writes: readonly Write[];
   /** Nodes whose health the decision rests on. If they or their pods came from a cache, read them from the server and plan again. */
   readonly reliesOn?: readonly string[];

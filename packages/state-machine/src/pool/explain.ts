@@ -35,13 +35,19 @@ import { isPolicyMissing, type PoolWarning, setAsideWarnings, warningsOf } from 
 
 /** The state of a pool, with a reason for everything that waits. */
 export interface PoolReport {
+  /** How many nodes may be away, and how many are. */
   readonly budget: Budget;
+  /** Number of nodes that are on the desired template and hold no slot any more. */
   readonly updated: number;
+  /** Number of nodes that count as failed, without those that were set aside. */
   readonly failed: number;
+  /** Every machine exists, is updated and back in service, and the policy's health checks have passed. */
   readonly isComplete: boolean;
   /** Why no more nodes are selected; undefined while selection continues. */
   readonly selection: SelectionStop | undefined;
+  /** Settings and states that need attention. */
   readonly warnings: readonly PoolWarning[];
+  /** One entry for each machine and each lost node, sorted by node name. */
   readonly nodes: readonly NodeReport[];
   /** What the controller does next, in words. */
   readonly next: readonly string[];
@@ -52,7 +58,8 @@ export interface PoolReport {
 }
 
 /**
- * Explains the state of a pool and each of its nodes, using the same logic as `planPool`.
+ * Explains the state of a pool and each of its nodes, using the same logic as `planPool`. Use it whenever the Machines can be read;
+ * otherwise use `explainNodePool`.
  *
  * @example explain(snapshot, {}, now).nodes.filter(({ phase }) => phase === 'Draining')
  */

@@ -15,6 +15,7 @@ export interface Fenceposts {
   readonly unavailable: number;
 }
 
+/** The limits of a rollout as a MachineDeployment states them: numbers, or percentages of `replicas`. */
 export interface StatedLimits {
   readonly replicas: number;
   readonly maxSurge?: IntOrString | undefined;
@@ -22,7 +23,8 @@ export interface StatedLimits {
 }
 
 /**
- * Resolves both limits to numbers. A missing or negative limit counts as 0. If both are 0, one machine may be unavailable.
+ * Resolves both limits to numbers. A missing or negative limit counts as 0. If both are 0, one machine may be unavailable. For a whole
+ * pool, use `budgetOf`.
  *
  * @returns the error of the limit that is neither an integer nor a percentage
  * @source machine-controller-manager, deployment_util.go

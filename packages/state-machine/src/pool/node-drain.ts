@@ -118,7 +118,7 @@ const askedSince = ({ since }: BlockedPod, drainSince: string): number =>
   Math.max(Date.parse(drainSince), Date.parse(since ?? drainSince) || 0);
 
 /**
- * The next step in the drain of one node, as `planPool` decides it.
+ * The next step in the drain of one node, as `planPool` decides it. To see what a drain would do before it starts, use `checkDrain`.
  *
  * @example planNodeDrain(snapshot, {}, now, 'node-1')?.waiting
  */

@@ -49,9 +49,9 @@ const steps: readonly Step[] = [
 ];
 
 /**
- * Decides what to do next in a pool. The same snapshot, policy and time always give the same decisions. Decisions are independent of
- * each other. Apply the writes of each in order, and stop at the first that fails. A plan writes each object at most once. If it is
- * empty, `explain` says why.
+ * Decides what to do next in a pool. The same snapshot, policy and time always give the same decisions. Decisions are independent of each
+ * other. Apply the writes of each in order, and stop at the first that fails. A plan writes each object at most once. If it is empty,
+ * `explain` says why. Use it in a controller. Without access to Machines, use `planConductor`; to look ahead, `forecastPool`.
  *
  * @source GEP-0031 "Machine Controller Manager"; architecture "state-machine"
  * @example for (const { writes } of planPool(snapshot, {}, '2026-11-30T12:00:00Z')) await apply(writes);

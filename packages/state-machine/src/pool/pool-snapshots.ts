@@ -19,11 +19,17 @@ import type { PoolSnapshot } from './snapshot.js';
 
 /** The objects of any number of pools. */
 export interface PoolObjects {
+  /** Of any namespaces. Those without the strategy `InPlaceUpdate` are ignored. */
   readonly deployments: readonly MachineDeployment[];
+  /** The sets of those deployments. */
   readonly machineSets: readonly MachineSet[];
+  /** The machines of those sets. */
   readonly machines: readonly Machine[];
+  /** The nodes of the whole cluster, since drains in other pools use the same disruption budgets. */
   readonly nodes: readonly Node[];
+  /** Pods of all namespaces. Default: none. */
   readonly pods?: readonly Pod[];
+  /** PodDisruptionBudgets of all namespaces. Default: none. */
   readonly budgets?: readonly PodDisruptionBudget[];
   /** PersistentVolumes, to skip a node whose drain can only end by force. Default: not checked. */
   readonly volumes?: readonly object[];
@@ -33,8 +39,11 @@ export interface PoolObjects {
 
 /** An in-place pool with its objects. */
 export interface NamedPool {
+  /** Namespace of the pool's MachineDeployments. */
   readonly namespace: string;
+  /** Name of the worker pool; see `poolNameOf`. */
   readonly name: string;
+  /** The pool's objects, for `planPool`, `explain` and `requeueAfter`. */
   readonly snapshot: PoolSnapshot;
 }
 

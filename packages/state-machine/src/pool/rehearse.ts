@@ -31,7 +31,7 @@ export interface Rehearsal {
   readonly change: (resource: string, name: string, patch: object) => void;
 }
 
-/** Creates an in-memory pool from a snapshot, which is not modified. */
+/** Creates an in-memory pool from a snapshot, which is not modified. To simulate a whole rollout, use `forecastPool`. */
 export function rehearse(found: Input<PoolSnapshot>): Rehearsal {
   const { snapshot: read, isUnclear } = readSnapshot(found);
   // Whoever leads: what is rehearsed is our decider.

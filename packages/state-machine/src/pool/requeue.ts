@@ -10,7 +10,7 @@ const clockMilliseconds = 15_000;
  * When to reconcile a pool again even if nothing changes, because an eviction is due for a retry or a deadline is running. Undefined if
  * only a change can make a difference.
  *
- * @returns milliseconds from `now`
+ * @returns milliseconds from `time`
  * @example const wait = requeueAfter(snapshot, now); if (wait !== undefined) setTimeout(reconcile, wait);
  */
 export function requeueAfter(found: SnapshotInput, time: string | Date): number | undefined {

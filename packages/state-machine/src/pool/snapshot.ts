@@ -17,7 +17,9 @@ export interface EvictionAnswer {
 export interface PoolSnapshot {
   /** All deployments of the pool, for example one per zone. */
   readonly deployments: readonly MachineDeployment[];
+  /** The sets of those deployments, old and new. */
   readonly machineSets: readonly MachineSet[];
+  /** The machines of those sets. */
   readonly machines: readonly Machine[];
   /** The nodes of the machines, and those in the pool record whose machine has left the pool. */
   readonly nodes: readonly Node[];
@@ -32,6 +34,7 @@ export interface PoolSnapshot {
   readonly replicas?: Readonly<Record<string, number>>;
   /** For `window: shoot`: the `data` of the ConfigMap `kube-system/shoot-info`. */
   readonly shootInfo?: Readonly<Record<string, string>>;
+  /** PodDisruptionBudgets of all namespaces. */
   readonly budgets?: readonly PodDisruptionBudget[];
   /** PersistentVolumes, to skip a node whose drain can only end by force. Default: not checked. */
   readonly volumes?: readonly object[];

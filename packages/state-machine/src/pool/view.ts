@@ -69,6 +69,7 @@ export interface DeploymentView {
   readonly owned: ReadonlyMap<MachineSet, number>;
 }
 
+/** The result of `viewPool`: each machine with its set, deployment and node, and the pool's slots. */
 export interface PoolView {
   readonly snapshot: PoolSnapshot;
   readonly deployments: readonly DeploymentView[];
@@ -120,7 +121,10 @@ const byAge = (a: MachineSet, b: MachineSet): number => {
   return x < y ? -1 : 1;
 };
 
-/** Joins a pool's deployments, sets, machines and nodes. Machines of unknown sets and malformed fields are ignored. */
+/**
+ * Joins a pool's deployments, sets, machines and nodes. Machines of unknown sets and malformed fields are ignored. For a report, use
+ * `explain`.
+ */
 export function viewPool(found: SnapshotInput): PoolView {
   const { snapshot, unreadable, isUnclear } = readSnapshot(found);
   const nodes = new Map<string, Node>();

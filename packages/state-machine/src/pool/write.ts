@@ -10,6 +10,7 @@ export interface ObjectName {
 export type Store = 'control' | 'target';
 
 interface Addressed {
+  /** The API server to send it to: `control` has the machines, `target` the nodes and pods. */
   readonly store: Store;
   readonly resource: ResourceType;
   readonly object: ObjectName;

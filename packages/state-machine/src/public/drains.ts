@@ -46,7 +46,7 @@ export const covers = (budget: Budget, pod: ObjectInput<Pod>): boolean => budget
 /** Whether a disruption budget allows no eviction even though all its pods are healthy, so that waiting does not help. */
 export const isImpossible = (budget: Budget): boolean => budgetRules.isImpossible(readableBudget(budget));
 
-/** The pods that cannot be evicted until their disruption budgets are changed. */
+/** The pods that cannot be evicted until their disruption budgets are changed. `checkDrain` reports these too, with a remedy. */
 export const drainBlockers = (pods: Pods, budgets: readonly Budget[]): readonly budgetRules.DrainBlocker[] =>
   budgetRules.drainBlockers(pods.map(readablePod), budgets.map(readableBudget));
 
@@ -61,7 +61,10 @@ export function forceReason(input: Input<force.ForceInput>): force.ForceReason |
   return force.forceReason({ ...input, machine: readableMachine(input.machine), node: readableNode(input.node), since, now });
 }
 
-/** The next step of a drain: which pods to evict, which to delete and which to wait for. */
+/**
+ * The next step of a drain: which pods to evict, which to delete and which to wait for. `planPool` calls this for you. To see what a drain
+ * would do before it starts, use `checkDrain`.
+ */
 export function planDrain(options: InputOptions<plan.DrainInput, 'pods' | 'evictions' | 'now' | 'time'>): plan.DrainPlan {
   requireOptions('planDrain', options, ['pods', 'evictions', 'limits', 'maximumParallel']);
   const { pods, ...rest } = options;

@@ -95,7 +95,7 @@ export function recordHolder(deployments: readonly Input<MachineDeployment>[]): 
   return holder && originals[checked.indexOf(holder)];
 }
 
-/** Reads the pool record of one deployment. Undefined if it is missing or malformed. */
+/** Reads the pool record of one deployment. Undefined if it is missing or malformed. For a pool, use `poolRecordOf`. */
 export const readRecord = (deployment: Deployment): record.PoolRecord | undefined => record.readRecord(readableDeployment(deployment));
 
 /** Merges the records of a pool's deployments. If two name the same node, the current holder's entry wins. */

@@ -11,7 +11,10 @@ import * as budgetUse from '../pool/budget-use.js';
 import type { Leader } from '../pool/snapshot.js';
 import { type ObjectInput, readableMachine, readableNode } from '../readable/objects.js';
 
-/** Reads the labels, annotations and condition of an in-place update, in either vocabulary. Malformed values count as absent. */
+/**
+ * Reads the labels, annotations and condition of an in-place update, in either vocabulary. Malformed values count as absent. Prefer
+ * `decodeNode`, which returns these marks with the phase.
+ */
 export const readMarks = (node: ObjectInput<Node>): marks.NodeMarks => marks.readMarks(readableNode(node));
 
 /**

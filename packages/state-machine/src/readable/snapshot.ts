@@ -62,7 +62,8 @@ export function requireLists(objects: Partial<SnapshotObjects>): void {
 
 /**
  * Checks the objects of one pool. Parts with the wrong type are left out and listed in `unreadable`; Dates become strings. `planPool`,
- * `explain` and `requeueAfter` call this themselves when they get raw objects. Call it first to check only once for all of them.
+ * `explain` and `requeueAfter` call this themselves when they get raw objects. Call it first to check only once for all of them. To split a
+ * cluster's objects into pools, use `poolSnapshots`.
  *
  * @throws TypeError if one of the lists `deployments`, `machineSets`, `machines` and `nodes` is missing.
  * @example const pool = readSnapshot({ deployments, machineSets, machines, nodes, pods });

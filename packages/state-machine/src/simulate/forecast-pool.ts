@@ -27,9 +27,11 @@ export interface ForecastPoolOptions extends ExplainNodePoolOptions, Omit<Rollou
 
 /** A forecast, and what it is based on. */
 export interface PoolForecast {
+  /** When each node is updated, and when the rollout ends. */
   readonly rollout: RolloutForecast;
   /** Whether it assumes that a conductor selects the nodes. */
   readonly isConducted: boolean;
+  /** The policy that was simulated, with `changes` applied. */
   readonly policy: PoolPolicy;
   /** Undefined if neither machines nor the policy show it. */
   readonly drainTimeoutMilliseconds: number | undefined;
@@ -38,7 +40,8 @@ export interface PoolForecast {
 }
 
 /**
- * Forecasts the rollout of any pool: with `forecastConductor` if a conductor selects its nodes, otherwise with `planRollout`.
+ * Forecasts the rollout of any pool: with `forecastConductor` if a conductor selects its nodes, otherwise with `planRollout`. Use it to
+ * tell when a rollout will end, or to try a policy.
  *
  * @example nodePools({ nodes, pods, budgets }).map((pool) => forecastPool(pool, { now: new Date() }).rollout.endsAt)
  */

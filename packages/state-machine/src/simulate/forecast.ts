@@ -25,6 +25,7 @@ export interface Wave {
   readonly nodes: readonly string[];
 }
 
+/** The order in which nodes would be updated, without times. */
 export interface Rollout {
   readonly waves: readonly Wave[];
   /** Whether every node ends up updated. */

@@ -18,7 +18,8 @@ import { awaitsAgent, SimulatedCluster } from './simulated-cluster.js';
 
 /**
  * Simulates the rest of a rollout: runs `planPool` on a simulated clock, with agents that succeed and pods that leave when they are
- * evicted. Nodes that are being updated come back; nodes that have failed stay failed.
+ * evicted. Nodes that are being updated come back; nodes that have failed stay failed. Prefer `forecastPool`, which calls this for pools
+ * without a conductor.
  *
  * @example planRollout(snapshot, { canary: 1, soak: '1h' }, { now: '2026-11-30T12:00:00Z' }).endsAt // '2026-11-30T13:40:00Z'
  */

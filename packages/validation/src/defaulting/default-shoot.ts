@@ -24,8 +24,8 @@ function strategyDefaults(pool: Members, defaultStrategy: string): Members {
 }
 
 /**
- * Applies a pool's defaults: update strategy, surge and unavailability limits, health timeout and system components. Values that are
- * set are kept, including 0 and false. A manual pool gets no limits.
+ * Applies a pool's defaults: update strategy, surge and unavailability limits, health timeout and system components. Values that are set
+ * are kept, including 0 and false. A manual pool gets no limits. For all pools, use `defaultShoot`.
  *
  * @source Gardener, `SetDefaults_Worker`
  */
@@ -41,7 +41,7 @@ const swapDefaults = (kubelet: unknown): Members =>
 
 /**
  * Applies the API's defaults to every pool. Call it before validating, because rules only see the values that are present. Malformed
- * entries are left unchanged.
+ * entries are left unchanged. `judgeShoot` does this for you, and returns the result as `shoot`.
  *
  * ```ts
  * validateShootCreate(defaultShoot(shoot), { featureGates: { InPlaceNodeUpdates: true } });

@@ -146,7 +146,7 @@ export function completeMachines(shoot: unknown, { sent, old, cloudProfile, sett
 /**
  * Fills in each pool's architecture and machine image from the CloudProfile. It picks the newest suitable version, which for an in-place
  * pool must support in-place updates. With `old`, a pool that keeps its image keeps its version. A Shoot being deleted is left alone, and
- * so are the images of a self-hosted Shoot without managed infrastructure.
+ * so are the images of a self-hosted Shoot without managed infrastructure. `judgeShoot` does this for you.
  *
  * The newest version may be unreachable from the current one; {@link admitShoot} reports that.
  *

@@ -26,6 +26,7 @@ export const oneVocabulary: Rule<{ readonly contradictions: readonly Contradicti
 /** Kinds whose structure can be checked. */
 export type StructureKind = keyof typeof schemas;
 
+/** Whether a field that this package does not know is an error. */
 export interface StructureOptions {
   /**
    * `error` (default) is for files that people write: it refuses unknown fields, as `kubectl apply` does. `ignore` is for objects
@@ -119,9 +120,9 @@ function toError(kind: string, found: StructureProblem): FieldError {
 }
 
 /**
- * Checks that an object has the fields and types of its kind, as of Gardener v1.155. Call it before the rules, which treat a field of
- * the wrong type as absent. Times may be Dates. Returns at most 1000 errors; an error about the whole object has the kind as its
- * `field`.
+ * Checks that an object has the fields and types of its kind, as of Gardener v1.155. Call it before the rules, which treat a field of the
+ * wrong type as absent. Times may be Dates. Returns at most 1000 errors; an error about the whole object has the kind as its `field`. For a
+ * Shoot, `judgeShoot` does this for you.
  *
  * ```ts
  * checkStructure('Shoot', { spec: { kubernetes: { version: 1.3 }, provider: {} } })[0];

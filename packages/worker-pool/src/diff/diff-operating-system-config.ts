@@ -6,13 +6,17 @@ import { collectFiles, diffFiles, type FileChanges } from './files.js';
 import { classify, needsEmptyNode, type InPlaceFlags, type NodeFacts } from './in-place-flags.js';
 import { diffUnits, mergeUnits, type UnitChanges } from './units.js';
 
+/** What a node must change to reach a configuration, and whether it must be drained first. */
 export interface OperatingSystemConfigChanges {
   /** `whenReady` means that all changes wait until the node is drained. */
   readonly timing: 'nothing' | 'atOnce' | 'whenReady';
+  /** Which of the changes need a drain: operating system, kubelet or credentials. */
   readonly flags: InPlaceFlags;
   /** The running OS version differs from the desired one, although the desired one has not changed. */
   readonly osDrifted: boolean;
+  /** The files to write and to delete. */
   readonly files: FileChanges;
+  /** The systemd units to write, remove, restart and stop. */
   readonly units: UnitChanges;
 }
 

@@ -17,6 +17,7 @@ export function collectFiles(oscInput: Input<OperatingSystemConfig>, hostName?: 
   return [...listOf(osc?.spec?.files), ...listOf(osc?.status?.extensionFiles)].filter((file) => names.includes(file.hostName ?? hostName));
 }
 
+/** The result of `diffFiles`: the files to write and to delete. */
 export interface FileChanges {
   /** New or different, in the order of the desired files. */
   readonly changed: readonly File[];
@@ -24,7 +25,8 @@ export interface FileChanges {
 }
 
 /**
- * Computes the files to write and delete. If a path occurs twice, the last entry wins.
+ * Computes the files to write and delete. If a path occurs twice, the last entry wins. For whole configurations, use
+ * `diffOperatingSystemConfig`.
  *
  * ```ts
  * const { changed, deleted } = diffFiles(collectFiles(applied, host), collectFiles(desired, host));

@@ -10,6 +10,7 @@ export interface KubeletConfiguration {
   readonly [setting: string]: unknown;
 }
 
+/** Which of the kubelet settings that need a drain differ between two configurations. */
 export interface KubeletConfigChange {
   /** Hard eviction thresholds or reserved resources differ. */
   readonly configChanged: boolean;
@@ -22,7 +23,8 @@ const evictionSignals = ['memory.available', 'imagefs.available', 'imagefs.inode
 const reservedResources = ['cpu', 'memory', 'ephemeral-storage', 'pid'];
 
 /**
- * Finds the kubelet configuration changes that need a drain. Values are compared as strings, as they appear in the file on the node.
+ * Finds the kubelet configuration changes that need a drain. Values are compared as strings, as they appear in the file on the node. For
+ * whole configurations, use `diffOperatingSystemConfig`.
  *
  * ```ts
  * compareKubeletConfig({ cpuManagerPolicy: 'none' }, { cpuManagerPolicy: 'static' });

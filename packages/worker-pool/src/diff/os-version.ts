@@ -36,7 +36,8 @@ export function detectOsVersion(osRelease: string | null | undefined): Result<st
 }
 
 /**
- * Returns the running OS version, or undefined for a node that is not updated in place. Errors: see {@link detectOsVersion}.
+ * Returns the running OS version, or undefined for a node that is not updated in place. Errors: see {@link detectOsVersion}. To read
+ * os-release on any node, use `detectOsVersion`.
  *
  * ```ts
  * const running = runningOsVersionFor(desired, osRelease);
@@ -49,6 +50,7 @@ export const runningOsVersionFor = (
   osRelease: string | null | undefined,
 ): Result<string | undefined> => (inPlaceSpecOf(desired).value === undefined ? ok(undefined) : detectOsVersion(osRelease));
 
+/** How strictly `isSameOsVersion` compares. */
 export interface CompareOsVersions {
   /**
    * Compare all version parts, and the suffix (`-102`) if both sides have one. Default false: a desired version with one or two parts

@@ -1,6 +1,7 @@
 import { toPlain, type CredentialsRotation, type Input, type OperatingSystemConfigInPlaceUpdates } from '@gardener-inplace/api';
 import { isAbsent } from '../values.js';
 
+/** For each credential, whether it was rotated between two configurations. */
 export interface RotationChanges {
   readonly certificateAuthorities: boolean;
   readonly serviceAccountKey: boolean;
@@ -8,7 +9,8 @@ export interface RotationChanges {
 
 /**
  * Finds the credentials that were rotated between two configurations. If the applied one has no rotation section, any new time counts.
- * Otherwise any change of the time counts, provided that both configurations list the credential.
+ * Otherwise any change of the time counts, provided that both configurations list the credential. For all changes, use
+ * `diffOperatingSystemConfig`.
  *
  * ```ts
  * rotationChanges(applied.spec.inPlaceUpdates, desired.spec.inPlaceUpdates).serviceAccountKey;

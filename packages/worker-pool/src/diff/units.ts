@@ -3,18 +3,22 @@ import { isAbsent, listOf, sameContent } from '../values.js';
 
 type DropIn = NonNullable<Unit['dropIns']>[number];
 
+/** The drop-ins of one unit to write and to delete. */
 export interface DropInChanges {
   readonly changed: readonly DropIn[];
   readonly deleted: readonly DropIn[];
 }
 
+/** A unit as it is desired, with the drop-ins that differ from the applied ones. */
 export type ChangedUnit = Unit & { readonly dropInsChanges: DropInChanges };
 
+/** What systemd must do with a changed unit: restart it, or stop it if it is disabled. */
 export interface UnitCommand {
   readonly name: string;
   readonly command: 'restart' | 'stop';
 }
 
+/** The result of `diffUnits`: the units to write and remove, and the commands that follow. */
 export interface UnitChanges {
   /** New or different, or one of their files changed. */
   readonly changed: readonly ChangedUnit[];
@@ -53,7 +57,7 @@ const mergeUnit = (base: Unit, extension: Unit): Unit => {
 
 /**
  * Computes the unit changes. A changed unit is restarted, or stopped if disabled. It is never just started, because a running unit would
- * keep its old files.
+ * keep its old files. For whole configurations, use `diffOperatingSystemConfig`.
  *
  * ```ts
  * const files = diffFiles(collectFiles(applied, host), collectFiles(desired, host));

@@ -3,6 +3,7 @@ import { semanticallyEqual } from '@gardener-inplace/validation';
 import { isAbsent } from '../values.js';
 import { normalizeOperations, operationOf, operationsIn, withOperation } from '../operations.js';
 
+/** The effect of a write to a Shoot: whether it is reconciled, and what is stored. */
 export interface GenerationChange {
   /** Whether the write triggers a reconciliation. */
   readonly increased: boolean;

@@ -22,7 +22,9 @@ import { countOf, given, isAbsent, listOf, textOf } from '../values.js';
 import { shareOf } from '../zones.js';
 import { machineClass, machineConfiguration, machineStrategy, poolSize } from './machine-settings.js';
 
+/** The pool that `buildMachineDeployments` builds for, and what a provider extension would add. */
 export interface BuildMachineDeployments {
+  /** The pool's Worker, from `buildWorker`. The objects get its namespace. */
   readonly worker: Worker;
   /** One of `worker.spec.pools`. */
   readonly pool: WorkerPool;
@@ -32,6 +34,7 @@ export interface BuildMachineDeployments {
   readonly credentials?: Credentials | undefined;
   /** Provider-specific hash inputs. A change replaces the nodes, or updates them in an in-place pool. */
   readonly additionalData?: readonly string[] | undefined;
+  /** Provider-specific hash inputs that count only for in-place pools. */
   readonly additionalDataInPlace?: readonly string[] | undefined;
   /** Provider section of the MachineClass. Default: machine type, image and zone. */
   readonly providerSpec?: ((pool: WorkerPool, zone: string) => object) | undefined;
@@ -41,8 +44,11 @@ export interface BuildMachineDeployments {
   readonly vocabulary?: Vocabulary | undefined;
 }
 
+/** The objects that run one pool: a deployment and a class for each zone. */
 export interface MachineDeployments {
+  /** One for each zone, in the order of the pool's zones. */
   readonly machineDeployments: readonly MachineDeployment[];
+  /** The class of each deployment, in the same order. */
   readonly machineClasses: readonly MachineClass[];
 }
 

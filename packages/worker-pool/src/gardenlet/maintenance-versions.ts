@@ -9,6 +9,7 @@ import {
 } from '@gardener-inplace/api';
 import { isAbsent, listOf } from '../values.js';
 
+/** The image versions that maintenance may choose from, and whether it must leave the current one. */
 export interface MaintenanceVersions {
   /** In the order they were given. */
   readonly versions: readonly MachineImageVersion[];

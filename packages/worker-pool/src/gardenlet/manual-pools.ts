@@ -18,6 +18,7 @@ import { all, map, ok } from '../result.js';
 import { entryOf, isAbsent, listOf, sameContent } from '../values.js';
 import { hashesOfPools, noPools, poolsOf, recordedHashesOf, withdrawForceWhenDone } from './pending-pools.js';
 
+/** Options of `releaseManualPools`. All have defaults. */
 export interface ReleaseManualPools {
   readonly vocabulary?: Vocabulary | undefined;
   /** Hash per pool that its nodes should have reached. Default: computed from the Shoot. */
@@ -79,6 +80,7 @@ const waitsForPools = (rotation: CredentialRotation | undefined): boolean =>
   rotation?.phase === 'Preparing' ||
   (rotation?.phase === 'WaitingForWorkersRollout' && listOf(rotation.pendingWorkersRollouts).length === 0);
 
+/** A watch event of a Worker, for `wakesShootStatus`. */
 export interface WorkerEvent {
   readonly event: 'create' | 'update' | 'delete';
   /** Before the event. */

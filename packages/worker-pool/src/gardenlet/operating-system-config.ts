@@ -27,7 +27,9 @@ import { kubeletBinaryFile, kubeletConfigFile, kubeletUnit, renderKubeletConfig 
 import { all, map, ok } from '../result.js';
 import { given, listOf, shown } from '../values.js';
 
+/** The pool that `buildOperatingSystemConfig` builds for, and the units and files to add to the kubelet's. */
 export interface BuildOperatingSystemConfig {
+  /** Supplies the versions, kubelet settings and credential rotations that the pool inherits. */
   readonly shoot: Shoot;
   /** One of `shoot.spec.provider.workers`. */
   readonly pool: ShootWorker;
@@ -35,6 +37,7 @@ export interface BuildOperatingSystemConfig {
   readonly purpose?: OperatingSystemConfigSpec['purpose'];
   /** Default: the name of the pool's machine image. */
   readonly type?: string | undefined;
+  /** Namespace of the result. Default: none. */
   readonly namespace?: string | undefined;
   /** Text of the kubelet's configuration, YAML or JSON. Default: rendered from the pool's effective settings. */
   readonly kubeletConfig?: string | undefined;
@@ -42,7 +45,9 @@ export interface BuildOperatingSystemConfig {
   readonly kubeletImage?: string | undefined;
   /** Further units and files, after the kubelet's. */
   readonly units?: readonly Unit[] | undefined;
+  /** Further files, after the kubelet's. */
   readonly files?: readonly File[] | undefined;
+  /** Copied to `spec.providerConfig`, for the OS extension. */
   readonly providerConfig?: unknown;
   /** Default: the pool's `cri`, else containerd. */
   readonly criConfig?: OperatingSystemConfigSpec['criConfig'];

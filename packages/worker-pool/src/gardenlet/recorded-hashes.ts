@@ -16,6 +16,7 @@ import { inPlaceHash } from '../hash/in-place-hash.js';
 import { all, map, ok } from '../result.js';
 import { countOf, entryOf, listOf, textOf } from '../values.js';
 
+/** Input of `recordedHashes`: a Worker's pools, their deployments and the hashes recorded so far. */
 export interface RecordedHashes {
   readonly pools: readonly WorkerPool[];
   readonly machineDeployments: readonly MachineDeployment[];

@@ -11,6 +11,7 @@ import {
 } from '@gardener-inplace/api';
 import { countOf, isAbsent, listOf, shown } from '../values.js';
 
+/** A MachineDeployment with the sets and machines that show how far its rollout is, for `rolloutAnswer`. */
 export interface DeploymentRollout {
   readonly machineDeployment: MachineDeployment;
   /** The deployment's MachineSets. If omitted, the existence of the new set is not checked. */
@@ -29,6 +30,7 @@ export interface RolloutWait {
   readonly detail: string;
 }
 
+/** Whether a Worker's rollout is done or has failed, and what it still waits for. */
 export interface RolloutAnswer {
   readonly done: boolean;
   /** Waiting longer can't help: a machine failed. */
@@ -108,6 +110,7 @@ const isMidUpdate = ({ status }: Machine): boolean => {
   return condition !== undefined && condition.reason !== 'CandidateForUpdate';
 };
 
+/** The verdict of `machineDeploymentHealth`, with its reasons. */
 export interface DeploymentHealth {
   readonly healthy: boolean;
   /** What is wrong, one sentence each. */

@@ -23,6 +23,7 @@ import { operatingSystemConfigKey } from '../hash/operating-system-config-key.js
 import { all, fail, map } from '../result.js';
 import { given, listOf } from '../values.js';
 
+/** The Shoot that `buildWorker` builds for, and what gardenlet would take from other objects. */
 export interface BuildWorker {
   /** A Shoot with defaults applied. */
   readonly shoot: Shoot;
@@ -32,7 +33,9 @@ export interface BuildWorker {
   readonly secretRef?: SecretReference | undefined;
   /** Machine types' capacity and architecture are taken from here. */
   readonly cloudProfile?: CloudProfile | undefined;
+  /** Copied to the Worker's spec, for the provider extension. */
   readonly providerConfig?: unknown;
+  /** The provider status of the Infrastructure object. Copied to the Worker's spec. */
   readonly infrastructureProviderStatus?: unknown;
   /** Base64. */
   readonly sshPublicKey?: string | undefined;

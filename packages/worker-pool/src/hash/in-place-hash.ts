@@ -40,7 +40,7 @@ export function inPlaceHashItems(options: InputOptions<InPlaceHashInput, 'creden
 /**
  * The hash that tells whether a pool's nodes must be updated in place: 16 hexadecimal digits, equal to what Gardener records in
  * `Worker.status.inPlaceUpdates.workerPoolToHashMap`. Errors: no input; a version, time or quantity that can't be parsed; a non-string in a
- * string field.
+ * string field. If you have the Shoot, use `desiredHashOf`.
  *
  * ```ts
  * inPlaceHash({ poolName: 'a', kubernetesVersion: '1.32.0' }); // { ok: true, value: '89e7871a154fd3d0' }

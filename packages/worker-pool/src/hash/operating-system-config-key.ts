@@ -82,7 +82,7 @@ function nodeLocalDNSItems({ nodeLocalDNS, kubernetesVersion, kubeProxy }: Opera
 
 /**
  * Name of the OperatingSystemConfig and of the node agent's Secret. For an in-place pool it depends only on the pool's name, so nodes keep
- * their Secret. For a rolling pool, any changed input renames it, which forces new nodes.
+ * their Secret. For a rolling pool, any changed input renames it, which forces new nodes. If you have the Shoot, use `agentSecretNameOf`.
  *
  * ```ts
  * operatingSystemConfigKey({ poolName: 'a', updateStrategy: 'AutoInPlaceUpdate', kubernetesVersion: '1.32.0' });

@@ -4,6 +4,7 @@ import { isAbsent, shown, textOf } from '../values.js';
 import { inPlaceHash, type InPlaceHashInput } from './in-place-hash.js';
 import { combinedHash } from './sha256.js';
 
+/** The inputs of a machine class's suffix. Which of them count depends on the update strategy. */
 export interface WorkerPoolHashInput extends InPlaceHashInput {
   readonly updateStrategy?: UpdateStrategy | undefined;
   /** For a rolled pool it carries the hash of everything that forces new nodes. */
@@ -16,7 +17,8 @@ export interface WorkerPoolHashInput extends InPlaceHashInput {
 
 /**
  * Suffix of a pool's machine class: 5 hexadecimal digits. A new suffix starts an update. Errors: missing input or agent Secret name;
- * additional data that is not a list of strings; for in-place pools, also those of {@link inPlaceHash}.
+ * additional data that is not a list of strings; for in-place pools, also those of {@link inPlaceHash}. `buildMachineDeployments` computes
+ * it for you. For the hash that Gardener records, use `desiredHashOf`.
  *
  * ```ts
  * workerPoolHash({ poolName: 'a', kubernetesVersion: '1.32.0', nodeAgentSecretName: 'gardener-node-agent-a-0011223344556677' });

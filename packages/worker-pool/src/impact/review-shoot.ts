@@ -2,11 +2,13 @@ import { type FieldError, judgeShoot, type JudgeShootOptions, type ShootJudgemen
 import type { ProviderData } from './pool-effect.js';
 import { impactOf, type ShootImpact } from './shoot-impact.js';
 
+/** The options of `judgeShoot`, and what is known about the provider's part of a pool's hash. */
 export interface ReviewShootOptions extends JudgeShootOptions {
   /** What the provider extension adds to a pool's hash. Default: unknown, so such changes are listed under `providerDecides`. */
   readonly providerData?: ProviderData | undefined;
 }
 
+/** The verdict of `judgeShoot`, and a function that computes the effect on each pool. */
 export interface ShootReview extends ShootJudgement {
   /**
    * What the change does to each pool. Computed when called, so a webhook doesn't pay for it.
@@ -17,7 +19,8 @@ export interface ShootReview extends ShootJudgement {
 }
 
 /**
- * Decides whether a Shoot change is allowed, and reports its effect on each pool. The webhook and the CLI both use it.
+ * Decides whether a Shoot change is allowed, and reports its effect on each pool. The webhook and the CLI both use it. It is `judgeShoot`
+ * plus `impact()`; use `judgeShoot` if the verdict is all you need.
  *
  * ```ts
  * const { allowed, errors, impact } = reviewShoot({ old, shoot, cloudProfile }, { now: new Date() });

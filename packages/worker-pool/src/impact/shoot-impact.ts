@@ -6,6 +6,7 @@ import type { PlacedPool } from './hash-triggers.js';
 import { triggersOfOperations } from './operation-triggers.js';
 import { addedPool, changedPool, removedPool, type PoolEffect, type ProviderData } from './pool-effect.js';
 
+/** What a Shoot change does to one pool, and the errors that block it. */
 export interface PoolImpact extends PoolEffect {
   readonly pool: string;
   /** Path of the pool in the new Shoot; of a removed pool, in the old one. */
@@ -14,6 +15,7 @@ export interface PoolImpact extends PoolEffect {
   readonly blockedBy: readonly FieldError[];
 }
 
+/** What a Shoot change does to each pool, and whether it is allowed. */
 export interface ShootImpact {
   /** In the order of the new Shoot, then removed pools. */
   readonly pools: readonly PoolImpact[];
@@ -23,6 +25,7 @@ export interface ShootImpact {
   readonly errors: readonly FieldError[];
 }
 
+/** Validation options, and what is known about the provider's part of a pool's hash. */
 export interface ShootImpactOptions extends ValidationOptions {
   /** What the provider extension adds to a pool's hash. Default: unknown. */
   readonly providerData?: ProviderData | undefined;

@@ -17,6 +17,7 @@ import type { NodeConfigProblem } from './shape.js';
 /** Node.js and browsers both have it, but this package is compiled without the types of either. */
 declare const console: { warn(message: string): void };
 
+/** Options of `nodeAgentSecretOf`: the Secret's name, place and text. All have defaults. */
 export interface NodeAgentSecret {
   /** Default: the configuration's name without `-original`. */
   readonly name?: string | undefined;
