@@ -1,22 +1,63 @@
 import ts from 'typescript';
+import { type Comment, commentOf } from './comments.js';
+import { type Field, fieldsOf } from './fields.js';
+import { type Call, callOf, parameterName, typeTextOf } from './signatures.js';
 
-export interface Documented {
+/** A parameter, a result or an instance, with its fields. */
+export interface Shape {
+  readonly title: string;
+  readonly fields: readonly Field[];
+}
+
+export interface Export extends Comment {
   readonly name: string;
-  /** The doc comment with its `@deprecated`, `@returns` and `@throws`. */
-  readonly text: string;
+  readonly kind: 'function' | 'class' | 'constant' | 'type';
+  /** The file that declares it. */
+  readonly file: string;
+  /** The overloads of a function. */
+  readonly calls: readonly Call[];
+  /** The type of a constant, if it was written down. */
+  readonly type: string | undefined;
+  /** The keys of a constant that is an object literal. */
+  readonly keys: readonly string[];
+  /** What callers write and read. Computed on demand, since only the main API and options show it. */
+  readonly shapes: () => Shape[];
 }
 
-export interface Export extends Documented {
-  readonly section: 'Functions' | 'Classes' | 'Constants' | 'Types' | 'Deprecated';
-  /** The name; for a function, with the names of its parameters. */
-  readonly usage: string;
-  /** The fields of options and policies, which callers have to write. */
-  readonly fields: readonly Documented[];
+function describe(exported: ts.Symbol, checker: ts.TypeChecker): Export {
+  const symbol = exported.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(exported) : exported;
+  const declaration = symbol.declarations![0]!;
+  const file = declaration.getSourceFile().fileName;
+  const isValue = (symbol.flags & ts.SymbolFlags.Value) !== 0 && !exported.declarations?.some(ts.isTypeOnlyExportDeclaration);
+  const signatures = isValue ? checker.getTypeOfSymbol(symbol).getCallSignatures() : [];
+  const kind = !isValue ? 'type' : signatures.length > 0 ? 'function' : symbol.flags & ts.SymbolFlags.Class ? 'class' : 'constant';
+  const isTyped = kind === 'constant' && ts.isVariableDeclaration(declaration) && declaration.type !== undefined;
+  const isLiteral = kind === 'constant' && checker.getTypeOfSymbol(symbol).getSymbol()?.name === '__object';
+
+  const shape = (title: string, type: ts.Type, depth: number): Shape => ({ title, fields: fieldsOf([type], depth, checker) });
+  const shapes = (): Shape[] => {
+    const call = signatures.at(-1);
+    if (call === undefined) return kind === 'constant' ? [] : [shape('Fields', checker.getDeclaredTypeOfSymbol(symbol), 1)];
+    const parameters = call.parameters.map((each) => shape(`\`${parameterName(each, checker)}\``, checker.getTypeOfSymbol(each), 1));
+    const result = call.getReturnType();
+    return [...parameters, shape(result.aliasSymbol?.name === 'Result' ? '`value` of the result' : 'Result', result, 2)];
+  };
+
+  // An old name is deprecated where it is exported.
+  const alias = commentOf(exported, checker);
+  return {
+    ...(alias.isDeprecated ? alias : commentOf(symbol, checker)),
+    name: exported.name,
+    kind,
+    file,
+    calls: signatures.map((signature) => callOf(signature, checker)),
+    type: isTyped ? typeTextOf(symbol, checker) : undefined,
+    keys: isLiteral ? checker.getPropertiesOfType(checker.getTypeOfSymbol(symbol)).map(({ name }) => name) : [],
+    shapes: () => shapes().filter(({ fields }) => fields.length > 0),
+  };
 }
 
-const tagLabels: Readonly<Record<string, string>> = { deprecated: 'Deprecated:', returns: 'Returns', throws: 'Throws' };
-
-/** Compiles the entry points together and returns a function that lists the exports of one. */
+/** Compiles the entry points together and returns a function that lists the exports of one, by name. */
 export function readExports(files: readonly string[]): (file: string) => Export[] {
   const program = ts.createProgram(files, {
     module: ts.ModuleKind.NodeNext,
@@ -26,50 +67,9 @@ export function readExports(files: readonly string[]): (file: string) => Export[
     types: [],
   });
   const checker = program.getTypeChecker();
-
-  const textOf = (symbol: ts.Symbol): string => {
-    const tags = symbol.getJsDocTags(checker).filter(({ name }) => Object.hasOwn(tagLabels, name));
-    const comment = ts.displayPartsToString(symbol.getDocumentationComment(checker));
-    return [comment, ...tags.map(({ name, text }) => `${tagLabels[name]} ${ts.displayPartsToString(text)}`)].join(' ');
-  };
-
-  // A generic type has the members of its constraint, such as `toString`.
-  const isBuiltIn = ({ declarations = [] }: ts.Symbol): boolean =>
-    declarations.some((declaration) => program.isSourceFileDefaultLibrary(declaration.getSourceFile()));
-
-  const describe = (exported: ts.Symbol): Export => {
-    const { name } = exported;
-    const symbol = exported.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(exported) : exported;
-    const call = symbol.flags & ts.SymbolFlags.Value ? checker.getTypeOfSymbol(symbol).getCallSignatures().at(-1) : undefined;
-    const deprecated = [exported, symbol].find((each) => each.getJsDocTags(checker).some((tag) => tag.name === 'deprecated'));
-    const section = deprecated ? 'Deprecated' : call ? 'Functions' : sectionOf(symbol);
-    const fields = section === 'Types' && /(Options|Policy)$/.test(name) ? checker.getDeclaredTypeOfSymbol(symbol) : undefined;
-    return {
-      name,
-      section,
-      usage: call ? `${name}(${call.parameters.map(parameterOf).join(', ')})` : name,
-      text: textOf(deprecated ?? symbol),
-      fields: (fields === undefined || fields.isUnion() ? [] : fields.getProperties().filter((field) => !isBuiltIn(field))).map(
-        (field) => ({
-          name: field.name + (field.flags & ts.SymbolFlags.Optional ? '?' : ''),
-          text: textOf(field),
-        }),
-      ),
-    };
-  };
-
-  return (file) => checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file)!)!).map(describe);
-}
-
-function sectionOf({ flags }: ts.Symbol): Export['section'] {
-  if (flags & ts.SymbolFlags.Class) return 'Classes';
-  return flags & ts.SymbolFlags.Value ? 'Constants' : 'Types';
-}
-
-/** The type is shown where it is one name that the reader can look up. */
-function parameterOf({ name, valueDeclaration: node }: ts.Symbol): string {
-  if (node === undefined || !ts.isParameter(node)) return name;
-  const type = /^(?:Input<)?([A-Z]\w+)>?$/.exec(node.type?.getText() ?? '')?.[1];
-  const shown = ts.isIdentifier(node.name) ? name : '{…}';
-  return `${node.dotDotDotToken ? '...' : ''}${shown}${(node.questionToken ?? node.initializer) ? '?' : ''}${type ? `: ${type}` : ''}`;
+  return (file) =>
+    checker
+      .getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file)!)!)
+      .map((exported) => describe(exported, checker))
+      .toSorted((a, b) => a.name.localeCompare(b.name, 'en'));
 }
