@@ -9,13 +9,12 @@
  */
 export type Result<T> =
   | {
-      /** The call succeeded. */
+      /** Whether the call succeeded. */
       readonly ok: true;
       /** The result. */
       readonly value: T;
     }
   | {
-      /** The call failed. */
       readonly ok: false;
       /** Why it failed. */
       readonly error: ValueError;

@@ -6,6 +6,8 @@ import { type Call, callOf, parameterName, typeTextOf } from './signatures.js';
 /** A parameter, a result or an instance, with its fields. */
 export interface Shape {
   readonly title: string;
+  /** What `@param` says. */
+  readonly text: string;
   readonly fields: readonly Field[];
 }
 
@@ -34,11 +36,17 @@ function describe(exported: ts.Symbol, checker: ts.TypeChecker): Export {
   const isTyped = kind === 'constant' && ts.isVariableDeclaration(declaration) && declaration.type !== undefined;
   const isLiteral = kind === 'constant' && checker.getTypeOfSymbol(symbol).getSymbol()?.name === '__object';
 
-  const shape = (title: string, type: ts.Type, depth: number): Shape => ({ title, fields: fieldsOf([type], depth, checker) });
+  const shape = (title: string, type: ts.Type, depth: number, text = ''): Shape => ({
+    title,
+    text,
+    fields: fieldsOf([type], depth, checker),
+  });
   const shapes = (): Shape[] => {
     const call = signatures.at(-1);
     if (call === undefined) return kind === 'constant' ? [] : [shape('Fields', checker.getDeclaredTypeOfSymbol(symbol), 1)];
-    const parameters = call.parameters.map((each) => shape(`\`${parameterName(each, checker)}\``, checker.getTypeOfSymbol(each), 1));
+    const parameters = call.parameters.map((each) =>
+      shape(`\`${parameterName(each, checker)}\``, checker.getTypeOfSymbol(each), 1, commentOf(each, checker).text),
+    );
     const result = call.getReturnType();
     return [...parameters, shape(result.aliasSymbol?.name === 'Result' ? '`value` of the result' : 'Result', result, 2)];
   };
@@ -53,7 +61,7 @@ function describe(exported: ts.Symbol, checker: ts.TypeChecker): Export {
     calls: signatures.map((signature) => callOf(signature, checker)),
     type: isTyped ? typeTextOf(symbol, checker) : undefined,
     keys: isLiteral ? checker.getPropertiesOfType(checker.getTypeOfSymbol(symbol)).map(({ name }) => name) : [],
-    shapes: () => shapes().filter(({ fields }) => fields.length > 0),
+    shapes: () => shapes().filter(({ text, fields }) => text !== '' || fields.length > 0),
   };
 }
 

@@ -12,13 +12,14 @@ export function wrap(text: string, firstPrefix = ''): string[] {
 /** A list item, `level` lists deep. */
 export const item = (text: string, level = 0): string[] => wrap(text, `${'  '.repeat(level)}- `);
 
-/** Sources may be wider than pages. A long line is broken after its last comma that fits and is not in a string. */
+/** Sources may be wider than pages. A long line is broken at its last comma, brace or comment that fits and is not in a string. */
 function wrapCode(line: string): string[] {
-  const commas = [...line.matchAll(/'[^']*'|, /g)].filter(({ 0: found, index }) => found === ', ' && index < 120);
-  const end = commas.at(-1)?.index;
+  const gaps = [...line.matchAll(/'[^']*'|(?<=[,{;]) /g)].filter(({ 0: found, index }) => found === ' ' && index <= 120);
+  const comment = gaps.find(({ index }) => line.startsWith(' // ', index));
+  const end = (comment ?? gaps.at(-1))?.index;
   if (line.length <= 120 || end === undefined) return [line];
-  const first = line.slice(0, end + 1);
-  return [first, ...wrapCode(`${/(^| )\/\/ /.test(first) ? '//' : ' '} ${line.slice(end + 2)}`)];
+  const indent = comment ? '' : line.startsWith('//') ? '// ' : '  ';
+  return [line.slice(0, end), ...wrapCode(indent + line.slice(end + 1))];
 }
 
 /** Not `ts`, because `npm run docs` would run the block: signatures and the examples of doc comments are fragments. */

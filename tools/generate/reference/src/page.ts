@@ -73,7 +73,9 @@ function mainEntry(main: Export, page: Page): string[] {
     codeBlock(kind === 'function' ? signatures : kind === 'class' ? usageOf(main) : `const ${usageOf(main)}`),
     wrap(linked(text, page) + (keys.length === 0 ? '' : ` Keys: ${codeList(keys)}.`) + (examples.length === 0 ? '' : ' Example:')),
     ...examples.map(codeBlock),
-    shapes().flatMap(({ title, fields }) => withFields(`**${title}**`, fields, name, 0, page)),
+    shapes().flatMap(({ title, text: about, fields }) =>
+      withFields(`**${title}**${about && `: ${linked(about, page)}`}`, fields, name, 0, page),
+    ),
   );
 }
 

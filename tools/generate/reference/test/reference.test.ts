@@ -103,7 +103,10 @@ interface Weighed<T> {
  * @example bakeLoaf({})
  */
 export declare function bakeLoaf({ minutes }: BakeOptions): Promise<readonly Weighed<string>[]>;
-/** Makes dough. */
+/**
+ * Makes dough.
+ * @param flour any kind
+ */
 export declare function knead(flour: string, options?: BakeOptions): Result<Weighed<number>>;
 /** Prefer \`bakeLoaf\`. */
 export const heat = (degrees: number) => degrees > 200;
@@ -165,6 +168,7 @@ describe('the generator', () => {
       'knead(flour: string, options?: BakeOptions): Result<Weighed<number>>',
       '```',
       'Makes dough.',
+      '- **`flour`**: any kind.',
       '- **`options`**',
       '  - `minutes?: number`: Default: 40.',
       '- **`value` of the result**',
@@ -200,6 +204,7 @@ describe('a line of an example that is wider than the page', () => {
 
   it.each([
     ['is broken after a comma outside strings', `f(${long}, 'a, b and more', c);`, [`f(${long},`, `  'a, b and more', c);`]],
+    ['is broken before its comment', `f(${long}); // [1, 2]`, [`f(${long});`, '// [1, 2]']],
     ['stays a comment', `// [${long}, second, third]`, [`// [${long},`, '// second, third]']],
   ])('%s', (_, line, lines) => {
     expect(codeBlock(line).slice(1, -1)).toEqual(lines);
