@@ -20,7 +20,7 @@ export interface ShootHandlerOptions extends ShootOptions {
   readonly optionsOf?: () => ShootOptions;
 }
 
-/** The same with a lookup that may be asynchronous. */
+/** `ShootHandlerOptions` with a lookup that may be asynchronous. */
 export interface AsyncShootHandlerOptions extends Omit<ShootHandlerOptions, 'cloudProfileOf'> {
   /** Looks up the CloudProfile of a Shoot. If the result is undefined, the Shoot is refused. */
   readonly cloudProfileOf: (shoot: Shoot) => CloudProfile | undefined | PromiseLike<CloudProfile | undefined>;
@@ -36,8 +36,8 @@ const isPromise = (value: unknown): value is PromiseLike<unknown> =>
   typeof (value as PromiseLike<unknown> | undefined)?.then === 'function';
 
 /**
- * Judges Shoots in the order of an API server: structure, rules, CloudProfile. Status writes, deletions and other subresources pass.
- * The handler answers synchronously unless `cloudProfileOf` returns a promise.
+ * Judges Shoots in the order of an API server: structure, rules, CloudProfile. Status writes, deletions and other subresources pass. The
+ * handler answers synchronously unless `cloudProfileOf` returns a promise. Here `now` defaults to the time of each request.
  *
  * ```ts
  * const handler = shootHandler({ cloudProfileOf, featureGates: { InPlaceNodeUpdates: true }, rules: [ourRule] });

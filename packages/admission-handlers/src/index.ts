@@ -1,3 +1,15 @@
+/**
+ * Answers AdmissionReviews for Gardener's kinds and for declared features, under any HTTP framework. Create a handler for each kind, and
+ * pass it with the request's body to `answerReview`.
+ *
+ * - Answer a request: {@link answerReview}
+ * - Judge Gardener's kinds: {@link shootHandler}, {@link cloudProfileHandler}, {@link namespacedCloudProfileHandler},
+ *   {@link machineDeploymentHandler}
+ * - Judge pods and ResourceSlices: {@link declaredFeaturesHandler}
+ *
+ * @packageDocumentation
+ */
+
 export {
   allowed,
   answerReview,

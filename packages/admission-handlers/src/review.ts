@@ -28,7 +28,9 @@ export interface VerdictStatus {
 export interface AdmissionReview {
   readonly apiVersion: 'admission.k8s.io/v1';
   readonly kind: 'AdmissionReview';
+  /** What the API server asks: the operation, and the new and the stored object. */
   readonly request?: AdmissionRequest;
+  /** The verdict. Send the whole review back as JSON with the HTTP status 200, also for a denial. */
   readonly response?: {
     readonly uid: string;
     readonly allowed: boolean;

@@ -7,6 +7,7 @@ export interface CertificateFiles {
   readonly keyFile: string;
 }
 
+/** A certificate and its private key, both in PEM. */
 export interface CertificatePair {
   readonly cert: string;
   readonly key: string;

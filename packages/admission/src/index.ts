@@ -1,3 +1,13 @@
+/**
+ * The validating webhook and scheduler extender, as a server with its caches and manifests. For a webhook in your own HTTP server,
+ * `@gardener-inplace/admission-handlers` is enough; this package re-exports it.
+ *
+ * - Serve it from your own process: {@link startWebhook}, {@link startAdmissionServer}
+ * - Deploy it: {@link readAdmissionConfig}, {@link webhookManifests}, {@link webhookConfiguration}
+ *
+ * @packageDocumentation
+ */
+
 export * from '@gardener-inplace/admission-handlers';
 export { startAdmissionServer, type AdmissionServer, type AdmissionServerOptions } from './server.js';
 export { readCertificate, type CertificateFiles, type CertificatePair } from './certificate.js';

@@ -5,6 +5,7 @@ import type { Answer, Route } from '@gardener-inplace/admission-handlers';
 import type { Logger, WebhookObserver } from '@gardener-inplace/kube-runtime';
 import { type CertificateFiles, readCertificate, watchCertificate } from './certificate.js';
 
+/** The routes that `startAdmissionServer` serves, its address and certificate, and its limits. */
 export interface AdmissionServerOptions {
   /** By path, for example `/validate/shoots`. */
   readonly routes: Readonly<Record<string, Route>>;
@@ -28,8 +29,11 @@ export interface AdmissionServerOptions {
   readonly observer?: WebhookObserver | undefined;
 }
 
+/** A server that is listening. */
 export interface AdmissionServer {
+  /** Base URL for clients on the same machine. */
   readonly url: string;
+  /** The port in use, also if 0 was asked for. */
   readonly port: number;
   /** Stops accepting requests and waits for those in progress. */
   stop(): Promise<void>;

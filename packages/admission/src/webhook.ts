@@ -16,6 +16,7 @@ import type { ValidationOptions } from '@gardener-inplace/validation';
 import { allQuestions, createQuestionLog, type QuestionState, sourcesOf, stateOf, type WebhookQuestion } from './questions.js';
 import { createSources } from './sources.js';
 
+/** The cluster that `startWebhook` watches, and what it checks. */
 export interface WebhookOptions {
   /** Client of the cluster with the CloudProfiles and nodes. */
   readonly client: KubeClient;
@@ -31,6 +32,7 @@ export interface WebhookOptions {
   readonly questions?: readonly WebhookQuestion[] | undefined;
 }
 
+/** The routes of a running webhook, and the state of the caches behind them. */
 export interface Webhook {
   /** All routes. Those for checks that are unavailable respond with 503. */
   readonly routes: Readonly<Record<string, Route>>;
@@ -38,7 +40,9 @@ export interface Webhook {
   readonly hasSynced: () => boolean;
   /** Resolves with true once `hasSynced` is true, or with false if the webhook stops first. */
   readonly synced: Promise<boolean>;
+  /** For each check, whether it is available in this cluster. */
   readonly questions: () => readonly QuestionState[];
+  /** Resolves when the signal has aborted and the caches have stopped. */
   readonly stopped: Promise<void>;
 }
 

@@ -39,6 +39,7 @@ export interface Feature {
   readonly name: string;
   /** The last version in which the feature is declared and required. No limit if absent or invalid. */
   readonly maxVersion?: string;
+  /** The gates and runtime flags that a node needs to declare it. */
   readonly requirements: FeatureRequirements;
   /** Whether a node of this configuration declares the feature. */
   isDeclaredBy(configuration: NodeConfiguration): boolean;

@@ -1,3 +1,15 @@
+/**
+ * Matches pods to nodes by their declared features (KEP-5328), with the same answers as Kubernetes.
+ *
+ * - What a pod needs: {@link requiredForScheduling}, {@link requiredForUpdate}
+ * - Which nodes have it: {@link matchNode}, {@link createNodeFeatureIndex}
+ * - What a kubelet will declare, and what a change of it breaks: {@link discover}, {@link preflight}
+ * - Act as an API server or a scheduler extender: {@link admit}, {@link extenderFilter}
+ * - Add features of your own: {@link registryFor}, {@link createRegistry}
+ *
+ * @packageDocumentation
+ */
+
 export type { Feature, FeatureRequirements, NodeConfiguration } from './feature.js';
 export { createRegistry, type Registry } from './registry/registry.js';
 export { forVersion, registryFor, releaseOf, type Release } from './registry/releases.js';

@@ -3,7 +3,16 @@ import { sortedNames } from './byte-order.js';
 import { declaredFeaturesOf } from './reading.js';
 
 /** Whether a node has what is required, and if not, which names it lacks. */
-export type Match = { readonly isMatch: true } | { readonly isMatch: false; readonly unsatisfied: readonly string[] };
+export type Match =
+  | {
+      /** Whether every required feature is declared. */
+      readonly isMatch: true;
+    }
+  | {
+      readonly isMatch: false;
+      /** The required features that are not declared. */
+      readonly unsatisfied: readonly string[];
+    };
 
 const matched: Match = { isMatch: true };
 

@@ -7,6 +7,7 @@ interface Requirement {
   readonly values?: readonly string[] | null;
 }
 
+/** Requirements on a node's labels and fields, which must all be met. */
 export interface NodeSelectorTerm {
   readonly matchExpressions?: readonly Requirement[] | null;
   readonly matchFields?: readonly Requirement[] | null;

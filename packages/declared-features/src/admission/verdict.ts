@@ -2,8 +2,19 @@ import { textOf } from '../text.js';
 
 /** The admission plugin's verdict, with the code, reason and message of the API server's Status. */
 export type AdmissionVerdict =
-  | { readonly allowed: true }
-  | { readonly allowed: false; readonly code: 400 | 403; readonly reason: 'BadRequest' | 'Forbidden'; readonly message: string };
+  | {
+      /** Whether the request may proceed. */
+      readonly allowed: true;
+    }
+  | {
+      readonly allowed: false;
+      /** HTTP status of the refusal. */
+      readonly code: 400 | 403;
+      /** The `reason` of the API server's Status. */
+      readonly reason: 'BadRequest' | 'Forbidden';
+      /** What the client is shown. */
+      readonly message: string;
+    };
 
 /** @internal */
 export const allowed: AdmissionVerdict = { allowed: true };

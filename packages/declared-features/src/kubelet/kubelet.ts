@@ -8,6 +8,7 @@ export interface Kubelet extends Component {
   readonly declaredFeatures: readonly string[] | null | undefined;
 }
 
+/** Whether a kubelet runs a pod, and otherwise the status that the pod fails with. */
 export type PodAdmission =
   | { readonly admit: true }
   | {

@@ -7,6 +7,7 @@ export interface Shortfall<N> extends Iterable<N> {
   readonly size: number;
 }
 
+/** How many nodes meet a requirement, and which features the others lack. */
 export interface Explanation<N> {
   readonly total: number;
   readonly feasible: number;

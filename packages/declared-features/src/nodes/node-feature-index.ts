@@ -24,7 +24,9 @@ export interface NodeFeatureIndex<N extends Input<Node> = Node> {
   update(node: N): boolean;
   /** Removes a node. Returns false if it was not in the index. */
   remove(name: string): boolean;
+  /** The node of this name, as it was last added. */
   get(name: string): N | undefined;
+  /** All nodes in the index. */
   values(): Iterable<N>;
   /** The nodes that declare everything required. Takes one step per signature, however many nodes there are. */
   feasible(required: readonly string[]): FeasibleNodes<N>;
@@ -32,6 +34,7 @@ export interface NodeFeatureIndex<N extends Input<Node> = Node> {
   explain(required: readonly string[]): Explanation<N>;
 }
 
+/** Which feature names an index takes into account. */
 export interface NodeFeatureIndexOptions {
   /** Names outside this registry are ignored, as in a scheduler, so nodes that differ only in such names share a group. */
   readonly registry?: Registry;

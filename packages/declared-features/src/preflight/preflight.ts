@@ -11,7 +11,9 @@ import { createPodClassifier, missingOn, type PodClass } from './pod-classes.js'
 import type { PodReference } from './pods.js';
 import { createRefuges } from './steps.js';
 
+/** The nodes and pods of a cluster, and the change that `preflight` tries on them. */
 export interface PreflightInput<N = Node, P = Pod> {
+  /** All nodes, also those that do not change. */
   readonly nodes: Iterable<N>;
   /** All pods; those without a node, and those that have ended, are ignored. */
   readonly pods: Iterable<P>;
@@ -23,11 +25,13 @@ export interface PreflightInput<N = Node, P = Pod> {
   readonly registry?: Registry;
 }
 
+/** A pod that has nowhere to run after a change, with the reason. */
 export interface StrandedPod extends AffectedPod {
   /** `no-node`: no node can run it after the change. `tied`: it cannot leave its node (DaemonSet or static pod). */
   readonly reason: 'no-node' | 'tied';
 }
 
+/** What a change of node features does to running pods, and a safe order of updates. */
 export interface Preflight {
   /** What changes per node; nodes that keep their features are not listed. */
   readonly changes: readonly { readonly node: string; readonly gained: readonly string[]; readonly lost: readonly string[] }[];

@@ -4,6 +4,7 @@ import { createNodeFeatureIndex } from '../nodes/node-feature-index.js';
 import { nameOf, readable } from '../reading.js';
 import { referenceTo } from './pods.js';
 
+/** The nodes that `strandedPods` considers draining, and the cluster that would have to take their pods. */
 export interface StrandedPodsInput<N = Node, P = Pod> {
   /** Nodes that might be drained. */
   readonly nodes: readonly N[];

@@ -4,7 +4,9 @@ import { isLater, readVersion, type ComponentVersion } from '../version.js';
 
 /** The features that a component knows, sorted by the bytes of their names. All returned lists use this order. */
 export interface Registry {
+  /** Sorted by name. */
   readonly features: readonly Feature[];
+  /** The names of `features`, in the same order. */
   readonly names: readonly string[];
   /** Position by name. */
   readonly positions: ReadonlyMap<string, number>;

@@ -7,6 +7,7 @@ import type { Scheduler } from './scheduler.js';
 
 /** Body that kube-scheduler posts to an extender's filter verb. Its API has capital field names. */
 export interface ExtenderArgs {
+  /** The pod to schedule. */
   readonly Pod?: Pod | null;
   /** Set unless the extender is `nodeCacheCapable`. */
   readonly Nodes?: { readonly items?: readonly Node[] | null; readonly [field: string]: unknown } | null;
@@ -16,11 +17,15 @@ export interface ExtenderArgs {
 
 /** Body kube-scheduler expects back. */
 export interface ExtenderFilterResult {
+  /** The nodes that fit, if the request had `Nodes`. */
   readonly Nodes?: { readonly items: readonly Node[]; readonly [field: string]: unknown } | null;
+  /** The names of the nodes that fit, if the request had `NodeNames`. */
   readonly NodeNames?: readonly string[] | null;
+  /** Always empty, since evicting other pods never adds a feature. */
   readonly FailedNodes: Readonly<Record<string, string>>;
   /** Nodes where evicting others would not help. */
   readonly FailedAndUnresolvableNodes: Readonly<Record<string, string>>;
+  /** Why the request could not be decided. Empty otherwise. */
   readonly Error: string;
 }
 
@@ -31,6 +36,7 @@ export interface NodeLookup {
 
 /** A {@link NodeLookup} of nodes as a client provides them. */
 interface InputLookup {
+  /** Finds a cached node, for requests with `NodeNames`. */
   get(name: string): Input<Node> | undefined;
 }
 

@@ -6,6 +6,7 @@ import { declaredFeaturesOf } from '../reading.js';
 import { preFilter } from './pre-filter.js';
 import { settleScheduler, type Scheduler } from './scheduler.js';
 
+/** Whether a pod fits a node, as a status of the scheduler framework. */
 export type FilterResult =
   | { readonly status: 'Success' }
   /** Evicting other pods would not help on this node. */
