@@ -9,6 +9,22 @@ const relativeJs = /((?:from|import)\s*\(?\s*['"])(\.{1,2}\/[^'"]+)\.js(['"])/g;
 /** The compiler indents with four spaces, which would be 5% of the declarations. */
 const withTabs = (text) => text.replace(/^(?: {4})+/gm, (spaces) => '\t'.repeat(spaces.length / 4));
 
+/** An exported function or constant with its comment. The compiler starts only statements and their comments at the left margin. */
+const exportedValue = /(?:^\/\*\*(?:(?!\*\/).)*\*\/\n)?^export declare (?:function|const) (\w+).*?\n(?![ }\])>])/gms;
+
+/** Drops the values that files export only to each other: no entry exports them, and no other declaration names them. */
+function withoutInternals(texts, entries) {
+  const code = [...texts.values()].join('').replace(/\/\*.*?\*\//gs, '');
+  const uses = new Map();
+  for (const [word] of code.matchAll(/\w+/g)) uses.set(word, (uses.get(word) ?? 0) + 1);
+  const starred = [...texts].flatMap(([module, text]) =>
+    [...text.matchAll(/^export (?:type )?\* (?:as \w+ )?from '(.*)\.cjs'/gm)].map(([, path]) => join(dirname(module), path)),
+  );
+  const isPublic = (module) => entries.includes(module) || starred.includes(module);
+  const pruned = (text) => text.replace(exportedValue, (whole, value) => (uses.get(value) === 1 ? '' : whole));
+  return [...texts].map(([module, text]) => [module, isPublic(module) ? text : pruned(text)]);
+}
+
 for (const name of packageNames()) {
   const [from, to] = [inRoot('packages', name, '.tsbuild/src'), inRoot('packages', name, 'dist/types')];
   if (!existsSync(from)) continue;
@@ -17,6 +33,7 @@ for (const name of packageNames()) {
     (target) => /^\.\/dist\/types\/(.+)\.d\.ts$/.exec(target.import?.types ?? '')?.[1] ?? [],
   );
   const reached = new Set(entries);
+  const texts = new Map();
   for (const module of reached) {
     const text = readFileSync(join(from, `${module}.d.ts`), 'utf8').replace(relativeJs, (whole, before, path, quote) => {
       const imported = join(dirname(module), path);
@@ -25,6 +42,9 @@ for (const name of packageNames()) {
       reached.add(imported);
       return `${before}${path}.cjs${quote}`;
     });
+    texts.set(module, text);
+  }
+  for (const [module, text] of withoutInternals(texts, entries)) {
     mkdirSync(dirname(join(to, module)), { recursive: true });
     writeFileSync(join(to, `${module}.d.cts`), withTabs(text));
   }
