@@ -15,6 +15,7 @@ export type Result<T> =
       readonly value: T;
     }
   | {
+      /** Whether the call succeeded. */
       readonly ok: false;
       /** Why it failed. */
       readonly error: ValueError;
