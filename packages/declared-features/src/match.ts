@@ -20,7 +20,8 @@ const matched: Match = { isMatch: true };
 const fewNames = 16;
 
 /**
- * Checks whether every required feature is declared. A missing list declares nothing, and an empty requirement always matches.
+ * Checks whether every required feature is declared. A missing list declares nothing, and an empty requirement always matches. For a Node
+ * object, use `matchNode`.
  *
  * Order and duplicates are ignored, whereas upstream loses names from an unsorted list. Unknown names are compared like any other.
  *
@@ -39,7 +40,8 @@ export function match(required: readonly string[], declared: readonly string[] |
 }
 
 /**
- * {@link match} for a Node. Returns the error `NODE_MISSING` if features are required and the node is missing.
+ * {@link match} for a Node. Returns the error `NODE_MISSING` if features are required and the node is missing. Use it for one node; for
+ * many, use `createNodeFeatureIndex`.
  *
  * ```ts
  * matchNode(['A'], undefined); // { ok: false, error: { code: 'NODE_MISSING', … } }

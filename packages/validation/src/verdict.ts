@@ -11,6 +11,7 @@ import { checkShootStructure } from './rules/structure.js';
 
 /** A Shoot to create or, with `old`, to update. The objects may come straight from a parser or a client. */
 export interface ShootRequest {
+  /** The Shoot to store, as a manifest or as a server would receive it. */
   readonly shoot: unknown;
   /** The stored Shoot, or the manifest it was made from. */
   readonly old?: unknown;
@@ -57,8 +58,8 @@ interface Objects {
 }
 
 /**
- * Decides whether a Shoot may be created or updated, in the API server's steps: structure, defaults, rules, CloudProfile. `reviewShoot`
- * in `@gardener-inplace/worker-pool` adds the effect on each pool.
+ * Decides whether a Shoot may be created or updated, in the API server's steps: structure, defaults, rules, CloudProfile. `reviewShoot` in
+ * `@gardener-inplace/worker-pool` adds the effect on each pool. For a verdict alone, this is the function to use.
  *
  * ```ts
  * const { allowed, errors } = judgeShoot({ old, shoot, cloudProfile }, { now: new Date() });

@@ -25,7 +25,8 @@ const admitted: PodAdmission = { admit: true };
 const unavailable = (names: readonly string[]): string => `Pod requires node features that are not available: ${names.join(', ')}`;
 
 /**
- * Decides whether the kubelet admits a pod. The kubelet checks every new pod, and all existing pods after a restart.
+ * Decides whether the kubelet admits a pod. The kubelet checks every new pod, and all existing pods after a restart. For the API server's
+ * decision, use `admit`.
  *
  * ```ts
  * admitPod(pod, { version: '1.36.2', declaredFeatures: [] }); // { admit: false, reason: 'PodFeatureUnsupported', … }
@@ -56,8 +57,8 @@ export interface PodUpdate {
 }
 
 /**
- * Checks an update of a running pod as the kubelet does. Without an old pod the check is skipped, even for 1.35, which lacks that
- * guard.
+ * Checks an update of a running pod as the kubelet does. Without an old pod the check is skipped, even for 1.35, which lacks that guard.
+ * For the API server's decision, use `admit`.
  *
  * @source KEP-5328 "Kubelet admission"
  */

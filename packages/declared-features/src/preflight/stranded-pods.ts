@@ -29,7 +29,8 @@ const isElsewhere = (name: string, nodes: Iterable<Input<Node>>): boolean => {
 };
 
 /**
- * Finds the nodes that run a pod whose required features no other node declares. Call it before cordoning.
+ * Finds the nodes that run a pod whose required features no other node declares. Call it before cordoning. To try a change of the nodes'
+ * features, use `preflight`.
  *
  * @returns the reason for each such node, by node name.
  */

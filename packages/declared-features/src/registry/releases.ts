@@ -59,7 +59,8 @@ export function byRelease<T>(none: T, valueOf: (minor: Minor) => T): Readonly<Re
 const registries = byRelease(createRegistry([]), registryOf);
 
 /**
- * The features of a Kubernetes minor. Any other string is parsed as a version, as in `releaseOf`.
+ * The features of a Kubernetes minor. Any other string is parsed as a version, as in `releaseOf`. For a component's version, use
+ * `registryFor`.
  *
  * ```ts
  * forVersion('1.35').names; // ['GuaranteedQoSPodCPUResize', 'InPlacePodLevelResourcesVerticalScaling', …]

@@ -22,8 +22,8 @@ export const nodeView = (node: Input<Node>, scheduler: Scheduler): readonly stri
 };
 
 /**
- * Checks whether a node declares the features that a pod needs. The reason matches kube-scheduler's, which names no features since
- * 1.36; `missing` lists them.
+ * Checks whether a node declares the features that a pod needs. The reason matches kube-scheduler's, which names no features since 1.36;
+ * `missing` lists them. Outside a scheduler, use `matchNode`.
  *
  * ```ts
  * filter(['A'], node, { version: '1.36.2' }); // { status: 'UnschedulableAndUnresolvable', reasons: […], missing: ['A'] }
@@ -44,7 +44,8 @@ export function filter(required: readonly string[] | null | undefined, node: Inp
 }
 
 /**
- * Returns the nodes that pass PreFilter and Filter: all if the plugin is off or nothing is required, none if inference fails.
+ * Returns the nodes that pass PreFilter and Filter: all if the plugin is off or nothing is required, none if inference fails. Outside a
+ * scheduler, or for repeated queries, use `createNodeFeatureIndex`.
  *
  * ```ts
  * feasibleNodes(pod, nodes, { version: '1.36.2' }).map((node) => node.metadata?.name);

@@ -1,6 +1,7 @@
 import { requireTime, toPlain, type Vocabulary, type VocabularyConflict } from '@gardener-inplace/api';
 import { fieldPath, type FieldPath } from '../rule.js';
 
+/** The settings of the Gardener landscape that the rules are applied for, and the current time. */
 export interface ValidationOptions {
   /** Gardener's feature gates. `InPlaceNodeUpdates` is alpha and off by default; it guards creation and new pools only. */
   readonly featureGates?: { readonly InPlaceNodeUpdates?: boolean };

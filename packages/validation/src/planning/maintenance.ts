@@ -38,6 +38,7 @@ export interface MaintainedVersion {
   readonly pool?: string;
   /** The name of a machine image; absent for Kubernetes. */
   readonly image?: string;
+  /** The version that is in use now. */
   readonly version: string;
   /** Absent if nothing in the CloudProfile ever moves it. */
   readonly next?: MaintenanceUpdate;
@@ -57,8 +58,11 @@ const maxWindows = 1000;
  * @throws TypeError if an option is missing, or `now` is not a time.
  */
 export function nextMaintenance(request: {
+  /** The Shoot with its maintenance window and its settings for automatic updates. */
   readonly shoot: Input<Shoot>;
+  /** The profile that the Shoot names. */
   readonly cloudProfile: Input<CloudProfile>;
+  /** The search for maintenance windows starts here. */
   readonly now: string | Date;
 }): readonly MaintainedVersion[] {
   const now = requireTime(request?.now, 'nextMaintenance: now');

@@ -38,9 +38,13 @@ export interface UpdatePath {
   readonly reasons: readonly PathReason[];
 }
 
+/** The versions that a pool runs and should reach, and the CloudProfile that offers the steps between them. */
 export interface UpdatePathRequest {
+  /** The Kubernetes version and the image that the pool runs now. */
   readonly current: PoolVersions;
+  /** The versions to reach. */
   readonly target: PoolVersions;
+  /** Offers the versions in between. */
   readonly cloudProfile: CloudProfile;
   /** RFC 3339. Without it, no version counts as expired or as not available yet. */
   readonly now?: string;
