@@ -10,7 +10,7 @@ export interface Kubelet extends Component {
   readonly declaredFeatures: readonly string[] | null | undefined;
 }
 
-/** Whether the kubelet runs a pod and, if not, what it reports. */
+/** Whether a kubelet runs a pod, and otherwise the status that the pod fails with. */
 export type PodAdmission =
   | { readonly admit: true }
   | {
@@ -27,7 +27,8 @@ const admitted: PodAdmission = { admit: true };
 const unavailable = (names: readonly string[]): string => `Pod requires node features that are not available: ${names.join(', ')}`;
 
 /**
- * Decides whether the kubelet admits a pod. The kubelet checks every new pod, and all existing pods after a restart.
+ * Decides whether the kubelet admits a pod. The kubelet checks every new pod, and all existing pods after a restart. For the API server's
+ * decision, use `admit`.
  *
  * ```ts
  * admitPod(pod, { version: '1.36.2', declaredFeatures: [] }); // { admit: false, reason: 'PodFeatureUnsupported', … }
@@ -65,6 +66,7 @@ export interface PodUpdate {
  * Checks an update of a running pod as the kubelet does. Without an old pod the check is skipped, even for 1.35, which lacks that
  * guard. Up to 1.37 a missing feature only causes a warning. From 1.38 on, that holds for fields that take effect at once, such as
  * ephemeral containers; other changes are `infeasible`. The old pod is assumed to be what the kubelet has allocated.
+ * For the API server's decision, use `admit`.
  *
  * @source KEP-5328 "Kubelet admission"
  */
