@@ -10,6 +10,7 @@ import { requiredFeatures } from './comparisons/required-features.js';
 import { shootStructure } from './comparisons/shoot-structure.js';
 import { shootUpdate } from './comparisons/shoot-update.js';
 import { updatePath } from './comparisons/update-path.js';
+import { versionChoicesOfPool } from './comparisons/version-choices.js';
 import type { Comparison } from './row.js';
 
 /**
@@ -21,6 +22,7 @@ export function* comparisons(isShort: boolean): Generator<Comparison> {
   yield shootStructure();
   yield* poolsLinear();
   yield updatePath();
+  yield versionChoicesOfPool();
   yield poolHash();
   yield* poolPlan();
   yield requiredFeatures();

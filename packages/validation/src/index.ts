@@ -1,6 +1,9 @@
 export { defaultPool, defaultShoot } from './defaulting/default-shoot.js';
 export { asUpdateOf } from './defaulting/edits.js';
 export { defaultMachineImages, type DefaultedImages } from './defaulting/machine-images.js';
+export type { ChoiceReason, ChoiceReasonCode } from './form/reasons.js';
+export { updateProgress, type PoolProgress, type Progress, type UpdateProgress } from './form/update-progress.js';
+export { versionChoices, type ImageVersionChoice, type VersionChoice, type VersionChoices } from './form/version-choices.js';
 export type { ValidationOptions } from './model/input.js';
 export { mergeCloudProfile } from './model/profile-overrides.js';
 export { semanticallyEqual } from './model/semantic-equality.js';

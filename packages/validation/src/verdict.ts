@@ -161,7 +161,7 @@ const keyOf = ({ rule, field, detail }: FieldError): string => `${rule} ${field}
  *
  * @param stored the errors that the stored Shoot has without any change
  */
-function forAnyRelease(errors: readonly FieldError[], stored: () => readonly FieldError[]): readonly FieldError[] {
+export function forAnyRelease(errors: readonly FieldError[], stored: () => readonly FieldError[]): readonly FieldError[] {
   if (errors.length === 0) return errors;
   const accepted = new Set(
     stored()

@@ -1,9 +1,8 @@
 import { isVersionLowerThan } from '@gardener-inplace/api';
 import type { Params } from '../rule.js';
-import { findImageVersion, isOfferedFor, isReachableFrom, isUsableInPlace, type ImageVersion } from './cloud-profile.js';
+import { isOfferedFor, isReachableFrom, isUsableInPlace, type ImageVersion } from './cloud-profile.js';
 import {
   contradictionAt,
-  createReader,
   entriesOf,
   memberAt,
   settingsOf,
@@ -12,7 +11,8 @@ import {
   type Settings,
   type ValidationOptions,
 } from './input.js';
-import { byName, capabilitiesIn, machineTypesIn, type MachineType, type MachineTypes } from './machine-types.js';
+import type { MachineType } from './machine-types.js';
+import { offersIn, type Offers, type Zones } from './offers.js';
 import { semanticallyEqual } from './semantic-equality.js';
 import { isUnmanaged, readShoot, zonesOf, type Pool, type PoolImage, type ShootView } from './shoot.js';
 import { whyInactive } from './versions.js';
@@ -51,15 +51,10 @@ export interface AdmittedPool extends ImageChoice {
 }
 
 /** What all admission rules look at. */
-export interface ProfileAdmission extends ShootAdmission {
+export interface ProfileAdmission extends ShootAdmission, Offers {
   readonly old: ShootView | undefined;
   readonly shoot: ShootView;
-  readonly cloudProfile: unknown;
   readonly pools: readonly AdmittedPool[];
-  readonly machineTypes: MachineTypes;
-  readonly regions: ReadonlyMap<string, unknown>;
-  /** The zones of the Shoot's region. */
-  readonly zones: Zones;
 }
 
 export const regionOf = (shoot: ShootView | undefined): string => textOf(memberAt(shoot?.spec, 'region')) ?? '';
@@ -90,29 +85,19 @@ export function shootAdmission(request: Partial<AdmissionRequest>, options: Vali
   return admissionOf({ old, shoot, settings }, request.cloudProfile);
 }
 
-/** Looks up each image version once, however many pools run it. */
-function imageFinder(cloudProfile: unknown): (pool: Pool) => ImageVersion | undefined {
-  // What is wrong in the profile is not this Shoot's fault.
-  const profile = createReader();
-  const capabilities = capabilitiesIn(cloudProfile);
-  const offers = new Map<string, ImageVersion | undefined>();
-  return ({ image }) => {
-    const [name, version] = [image?.name ?? '', image?.version ?? ''];
-    const key = `${name}\n${version}`;
-    if (!offers.has(key)) offers.set(key, findImageVersion(cloudProfile, name, version, profile, capabilities));
-    return offers.get(key);
-  };
-}
+type Shoots = Pick<ProfileAdmission, 'old' | 'shoot' | 'settings'>;
 
-function admitPools(context: Omit<ProfileAdmission, 'pools' | 'choices' | keyof InputProblems>): readonly AdmittedPool[] {
-  const { old, shoot, settings, machineTypes, zones } = context;
-  const offerFor = imageFinder(context.cloudProfile);
+function admitPools({ old, shoot, settings }: Shoots, { machineTypes, zones, findImage }: Offers): readonly AdmittedPool[] {
   const managesImages = !isUnmanaged(shoot);
   const completed = (pool: Pool): Pool =>
     pool.architecture === undefined ? { ...pool, architecture: machineTypes.find(pool.machineType)?.architecture ?? 'amd64' } : pool;
   return shoot.pools.map((given) => {
     const stored = old?.poolsByName.get(given.name);
-    const choice = { pool: completed(given), before: stored && completed(stored), offer: offerFor(given) };
+    const choice = {
+      pool: completed(given),
+      before: stored && completed(stored),
+      offer: findImage(given.image?.name ?? '', given.image?.version ?? ''),
+    };
     const { pool, before, offer } = choice;
     const machineType = machineTypes.find(pool.machineType);
     const typeRefusal = machineTypes.areListed ? machineTypeRefusal(choice, machineType, zones) : undefined;
@@ -127,13 +112,13 @@ function admitPools(context: Omit<ProfileAdmission, 'pools' | 'choices' | keyof 
 
 /** Context for admission rules, from Shoots that were read already. */
 export function admissionOf(
-  { old, shoot, settings }: { readonly old: ShootView | undefined; readonly shoot: ShootView; readonly settings: Settings },
+  shoots: Shoots,
   cloudProfile: unknown,
+  offers = offersIn(cloudProfile, regionOf(shoots.shoot)),
 ): ProfileAdmission {
-  const regions = byName(memberAt(cloudProfile, 'spec', 'regions'));
-  const zones = byName(memberAt(regions.get(regionOf(shoot)), 'zones'));
-  const machineTypes = machineTypesIn(cloudProfile);
-  const pools = admitPools({ old, shoot, settings, cloudProfile, machineTypes, regions, zones });
+  const { old, shoot, settings } = shoots;
+  const { machineTypes, regions, zones, findImage, kubernetesOffers } = offers;
+  const pools = admitPools(shoots, offers);
   const choices = pools.filter(({ choosesImage }) => choosesImage);
   return {
     old,
@@ -143,6 +128,8 @@ export function admissionOf(
     machineTypes,
     regions,
     zones,
+    findImage,
+    kubernetesOffers,
     pools,
     choices,
     defects: shoot.defects,
@@ -174,9 +161,6 @@ export function unavailability(choice: ImageChoice, now: number | undefined): 'a
   const reason = whyInactive(offer, now);
   return reason && (reason === 'unavailable' || !before || isStepBack(choice)) ? reason : undefined;
 }
-
-/** The zones of a region by name. */
-export type Zones = ReadonlyMap<string, unknown>;
 
 /** Why a pool can't have a machine type or volume type. */
 export type TypeRefusal =

@@ -43,7 +43,11 @@ export function shootState(shoot: unknown, options: ValidationOptions): ShootSta
 /** Builds the context for rules about a Shoot update. Accepts malformed input. */
 export function shootUpdate(old: unknown, shoot: unknown, options: ValidationOptions): ShootUpdate {
   const settings = settingsOf(options);
-  const [before, after] = [readShoot(old, settings.vocabulary), readShoot(shoot, settings.vocabulary)];
+  return updateOf(readShoot(old, settings.vocabulary), readShoot(shoot, settings.vocabulary), settings);
+}
+
+/** The same from Shoots that were read already. */
+export function updateOf(before: ShootView, after: ShootView, settings: Settings): ShootUpdate {
   const { defects, contradictions } = stateOf(after, settings);
   return {
     shoot: after,

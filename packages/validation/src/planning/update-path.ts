@@ -20,7 +20,7 @@ import { cheapestWay, weights, type Costs } from './path-search.js';
 type Image = PoolVersions['image'];
 
 /** Text that is not a version comes before every version. */
-const order = (a: string, b: string): number => {
+export const order = (a: string, b: string): number => {
   const result = orderVersions(a, b);
   return result.ok ? result.value : Number(orderVersions(a, a).ok) - Number(orderVersions(b, b).ok);
 };

@@ -1,0 +1,76 @@
+import { weights } from '../planning/path-search.js';
+import { order } from '../planning/update-path.js';
+import { isOnlyTooFar, type ChoiceReason } from './reasons.js';
+
+/** A version of the CloudProfile, and whether one update may choose it. */
+export interface VersionChoice {
+  readonly version: string;
+  /** Its stage at `now`: `preview`, `supported`, `deprecated`, `expired` or `unavailable`. Gardener allows some expired versions. */
+  readonly classification: string;
+  /** The Shoot has this version already, so choosing it changes nothing. */
+  readonly current: boolean;
+  readonly allowed: boolean;
+  /** Why it is not allowed; empty if it is. */
+  readonly reasons: readonly ChoiceReason[];
+  /**
+   * For a version that takes several updates: the versions to choose one after the other, ending with this one. Otherwise empty. The
+   * path changes no other field, never passes through a preview, and avoids expired versions if it can.
+   */
+  readonly path: readonly string[];
+}
+
+/** One field of a Shoot with the versions on offer for it. `State` is the Shoot after an update of that field. */
+export interface ChoiceField<Offer extends { readonly version: string }, State> {
+  readonly offers: readonly Offer[];
+  readonly stored: State;
+  /** The state with this version: `stored` itself if that has it already. */
+  readonly choose: (offer: Offer) => State;
+  readonly judge: (from: State, to: State) => readonly ChoiceReason[];
+  readonly classify: (offer: Offer) => string;
+  /** A quick test that spares the rules most pairs. If it holds for a version, it holds for every higher one. */
+  readonly isNear: (from: string, to: Offer) => boolean;
+}
+
+/** A version that can be reached, as the start of a further update. */
+interface Stop<State> {
+  readonly version: string;
+  readonly state: State;
+  readonly path: readonly string[];
+  readonly cost: number;
+}
+
+/** The cheapest stop, and among equals the highest, from which one update leads to the offer. `stops` are in ascending order. */
+function lastStop<Offer extends { readonly version: string }, State>(
+  { judge, isNear }: ChoiceField<Offer, State>,
+  stops: readonly Stop<State>[],
+  offer: Offer,
+  state: State,
+): Stop<State> | undefined {
+  const near = stops.slice(stops.findLastIndex(({ version }) => !isNear(version, offer)) + 1).reverse();
+  for (const stop of near.sort((a, b) => a.cost - b.cost)) {
+    const reasons = judge(stop.state, state);
+    if (reasons.length === 0) return stop;
+    if (!isOnlyTooFar(reasons)) break;
+  }
+  return undefined;
+}
+
+/** Judges every offer, in the order given. Paths only lead upwards, so each is an earlier path with one more step. */
+export function choicesOf<Offer extends { readonly version: string }, State>(field: ChoiceField<Offer, State>): readonly VersionChoice[] {
+  const { offers, stored, choose, judge, classify } = field;
+  const ascending = offers.map((offer, index) => ({ offer, index })).sort((a, b) => order(a.offer.version, b.offer.version));
+  const choices = new Array<VersionChoice>(offers.length);
+  const stops: Stop<State>[] = [];
+  for (const { offer, index } of ascending) {
+    const [{ version }, state, classification] = [offer, choose(offer), classify(offer)];
+    const reasons = judge(stored, state);
+    const [current, allowed] = [state === stored, reasons.length === 0];
+    const before = !allowed && isOnlyTooFar(reasons) ? lastStop(field, stops, offer, state) : undefined;
+    const path = before ? [...before.path, version] : [];
+    choices[index] = { version, classification, current, allowed, reasons, path };
+    if (current || !(allowed || before) || classification === 'preview' || classification === 'unavailable') continue;
+    const cost = (before?.cost ?? 0) + weights.update + (classification === 'expired' ? weights.expired : 0);
+    stops.push({ version, state, path: before ? path : [version], cost });
+  }
+  return choices;
+}

@@ -1,0 +1,75 @@
+import type { FieldError } from '../rule.js';
+
+/** Why a version can't be chosen. Later releases may add codes, so show `detail` for those that you don't know. */
+export type ChoiceReasonCode =
+  /** The version is lower than the current one. */
+  | 'DOWNGRADE'
+  /** The Kubernetes version is more than one minor ahead. */
+  | 'SKIPS_MINOR'
+  /** The image version takes no in-place update from the current one. */
+  | 'NOT_REACHABLE'
+  /** An in-place pool keeps its operating system. */
+  | 'OTHER_IMAGE'
+  | 'EXPIRED'
+  | 'NOT_YET_AVAILABLE'
+  /** The image version is not built for the architecture or the capabilities of the machine type. */
+  | 'MACHINE_UNSUPPORTED'
+  /** The image version lacks a container runtime of the pool. */
+  | 'RUNTIME_MISSING'
+  /** An image version does not run the Kubernetes version of its pool. */
+  | 'KUBELET_UNSUPPORTED'
+  /** A pool would be newer than the control plane, or more than three minors older. */
+  | 'VERSION_SKEW'
+  /** The Shoot has a setting, such as a feature gate, that does not work with this Kubernetes version. */
+  | 'SETTING_UNSUPPORTED'
+  /** A pool that would change is still being updated in place. */
+  | 'UPDATE_IN_PROGRESS'
+  | 'SHOOT_DELETING'
+  | 'SHOOT_MIGRATING'
+  /** Any other rule, such as a limit of the CloudProfile that the Shoot exceeds. */
+  | 'OTHER';
+
+/** An error that `judgeShoot` reports for a choice, with a code to select your own wording by. */
+export interface ChoiceReason extends FieldError {
+  readonly code: ChoiceReasonCode;
+}
+
+/** By `ID/problem`, or else by `ID`. */
+const codes: Readonly<Record<string, ChoiceReasonCode>> = {
+  'STRICT-02': 'OTHER_IMAGE',
+  'STRICT-03': 'DOWNGRADE',
+  'STRICT-04': 'NOT_REACHABLE',
+  'V-ADM-03': 'NOT_REACHABLE',
+  'V-ADM-05': 'EXPIRED',
+  'V-ADM-05/architecture': 'MACHINE_UNSUPPORTED',
+  'V-ADM-05/unavailable': 'NOT_YET_AVAILABLE',
+  'V-ADM-07': 'KUBELET_UNSUPPORTED',
+  'V-ADM-08': 'RUNTIME_MISSING',
+  'V-ADM-10': 'MACHINE_UNSUPPORTED',
+  'V-ADM-16': 'SHOOT_MIGRATING',
+  'V-SHOOT-07': 'OTHER_IMAGE',
+  'V-SHOOT-10': 'DOWNGRADE',
+  'V-SHOOT-11': 'SKIPS_MINOR',
+  'V-SHOOT-12/downgrade': 'DOWNGRADE',
+  'V-SHOOT-12/skip': 'SKIPS_MINOR',
+  'V-SHOOT-15': 'DOWNGRADE',
+  'V-SHOOT-18': 'UPDATE_IN_PROGRESS',
+  'V-SHOOT-27b/retired': 'SETTING_UNSUPPORTED',
+  'V-SHOOT-32': 'SHOOT_DELETING',
+  'V-SHOOT-34/ahead': 'VERSION_SKEW',
+  'V-SHOOT-34/behind': 'VERSION_SKEW',
+  'V-SHOOT-50': 'SETTING_UNSUPPORTED',
+  'V-SHOOT-51': 'SETTING_UNSUPPORTED',
+  'V-SHOOT-53': 'SETTING_UNSUPPORTED',
+  'V-SHOOT-54': 'SETTING_UNSUPPORTED',
+};
+
+export function reasonOf(error: FieldError): ChoiceReason {
+  const { problem } = error.params;
+  const ofProblem = typeof problem === 'string' ? codes[`${error.rule}/${problem}`] : undefined;
+  return { code: ofProblem ?? codes[error.rule] ?? 'OTHER', ...error };
+}
+
+/** Whether updates to other versions first could remove all of these reasons. */
+export const isOnlyTooFar = (reasons: readonly ChoiceReason[]): boolean =>
+  reasons.every(({ code }) => code === 'SKIPS_MINOR' || code === 'NOT_REACHABLE');

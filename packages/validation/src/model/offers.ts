@@ -1,0 +1,39 @@
+import { findImageVersion, kubernetesOffersIn, type ImageVersion, type KubernetesOffer } from './cloud-profile.js';
+import { createReader, memberAt } from './input.js';
+import { byName, capabilitiesIn, machineTypesIn, type MachineTypes } from './machine-types.js';
+
+/** The zones of a region by name. */
+export type Zones = ReadonlyMap<string, unknown>;
+
+/** What a CloudProfile offers in one region. Each part is read once, however many pools and verdicts ask for it. */
+export interface Offers {
+  readonly cloudProfile: unknown;
+  readonly machineTypes: MachineTypes;
+  readonly regions: ReadonlyMap<string, unknown>;
+  /** The zones of the Shoot's region. */
+  readonly zones: Zones;
+  readonly findImage: (name: string, version: string) => ImageVersion | undefined;
+  readonly kubernetesOffers: () => readonly KubernetesOffer[];
+}
+
+/** Reads a CloudProfile of any shape. */
+export function offersIn(cloudProfile: unknown, region: string): Offers {
+  const regions = byName(memberAt(cloudProfile, 'spec', 'regions'));
+  // What is wrong in the profile is not this Shoot's fault.
+  const read = createReader();
+  const capabilities = capabilitiesIn(cloudProfile);
+  const images = new Map<string, ImageVersion | undefined>();
+  let kubernetes: readonly KubernetesOffer[] | undefined;
+  return {
+    cloudProfile,
+    machineTypes: machineTypesIn(cloudProfile),
+    regions,
+    zones: byName(memberAt(regions.get(region), 'zones')),
+    findImage: (name, version) => {
+      const key = `${name}\n${version}`;
+      if (!images.has(key)) images.set(key, findImageVersion(cloudProfile, name, version, read, capabilities));
+      return images.get(key);
+    },
+    kubernetesOffers: () => (kubernetes ??= kubernetesOffersIn(cloudProfile)),
+  };
+}

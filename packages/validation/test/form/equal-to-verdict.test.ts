@@ -1,0 +1,111 @@
+import { describe, expect, it } from '@jest/globals';
+import fc from 'fast-check';
+import { mapPools, withValueAt } from '../../src/defaulting/edits.js';
+import { admissionRulesOfChoices, updateRulesOfChoices } from '../../src/form/choice-rules.js';
+import { judgeShoot, shootUpdateRules, versionChoices, type VersionChoice, type VersionChoices } from '../../src/index.js';
+import { admissionRules } from '../../src/rules/shoot-rules.js';
+import { storedCases } from './stored-shoots.js';
+
+type Case = typeof storedCases extends fc.Arbitrary<infer Value> ? Value : never;
+
+const inPool = (shoot: unknown, path: readonly string[], value: unknown): unknown =>
+  mapPools(shoot, (pool) => (pool['name'] === 'a' ? withValueAt(pool, path, value) : pool));
+
+/** A choice, the choices for the same field and image, and the edit that a form makes for one of their versions. */
+type Field = readonly [VersionChoice, readonly VersionChoice[], (shoot: unknown, version: string) => unknown];
+
+const fieldsOf = ({ images, kubernetes, controlPlane }: VersionChoices): readonly Field[] => [
+  ...images.map((choice): Field => [
+    choice,
+    images.filter(({ name }) => name === choice.name),
+    (shoot, version) => inPool(shoot, ['machine', 'image'], { name: choice.name, version }),
+  ]),
+  ...kubernetes.map((choice): Field => [choice, kubernetes, (shoot, version) => inPool(shoot, ['kubernetes', 'version'], version)]),
+  ...controlPlane.map((choice): Field => [
+    choice,
+    controlPlane,
+    (shoot, version) => withValueAt(shoot, ['spec', 'kubernetes', 'version'], version),
+  ]),
+];
+
+const fieldsIn = ({ shoot, cloudProfile, options }: Case): readonly Field[] =>
+  fieldsOf(versionChoices({ shoot, pool: 'a', cloudProfile }, options));
+
+const verdict = ({ cloudProfile, options }: Case, old: unknown, shoot: unknown, defaults = false) =>
+  judgeShoot({ old, shoot, cloudProfile }, { ...options, unknownFields: 'ignore', defaults });
+
+const canBeStop = ({ classification, current }: VersionChoice): boolean => !current && !['preview', 'unavailable'].includes(classification);
+
+describe('the choices of a form', () => {
+  it('have the errors of judgeShoot as their reasons', () => {
+    const codes = new Set<string>();
+    const property = fc.property(storedCases, (given) => {
+      const fields = fieldsIn(given);
+      expect(fields.length).toBeGreaterThan(15);
+      const ours = fields.map(([{ version, allowed, reasons }]) => [version, allowed, reasons.map(({ code: _code, ...error }) => error)]);
+      const theirs = fields.map(([{ version, current }, , edit]) => {
+        const { allowed, errors } = verdict(given, given.shoot, current ? given.shoot : edit(given.shoot, version));
+        return [version, allowed, errors];
+      });
+      if (JSON.stringify(ours) !== JSON.stringify(theirs)) expect(ours).toEqual(theirs);
+      for (const [{ reasons }] of fields) for (const { code } of reasons) codes.add(code);
+    });
+    fc.assert(property, { numRuns: 1000 });
+    // The cases are varied enough to show every kind of reason.
+    expect(codes.size).toBe(15);
+  });
+
+  it('are allowed as with the defaults of judgeShoot, once the Shoot has those', () => {
+    const property = fc.property(storedCases, (manifest) => {
+      const given = { ...manifest, shoot: verdict(manifest, manifest.shoot, manifest.shoot, true).shoot as Case['shoot'] };
+      for (const [{ version, current, allowed }, , edit] of fieldsIn(given))
+        if (!current) expect([version, allowed]).toEqual([version, verdict(given, given.shoot, edit(given.shoot, version), true).allowed]);
+    });
+    fc.assert(property, { numRuns: 100 });
+  });
+
+  it('have paths whose steps judgeShoot allows in turn', () => {
+    const property = fc.property(storedCases, (given) => {
+      for (const [{ version, allowed, path }, others, edit] of fieldsIn(given).filter(([choice]) => choice.path.length > 0)) {
+        expect([allowed, path.length > 1, path.at(-1)]).toEqual([false, true, version]);
+        expect(others.filter((other) => path.slice(0, -1).includes(other.version) && !canBeStop(other))).toEqual([]);
+        const shoots = [given.shoot, ...path.map((step) => edit(given.shoot, step))];
+        expect(path.flatMap((_, step) => verdict(given, shoots[step], shoots[step + 1]).errors)).toEqual([]);
+      }
+    });
+    fc.assert(property, { numRuns: 500 });
+  });
+
+  it('have a path wherever one update leads on from a version that can be reached', () => {
+    const property = fc.property(storedCases, (given) => {
+      for (const [{ version, allowed, current, path, reasons }, others, edit] of fieldsIn(given)) {
+        // A rolled pool could reach an expired image by going further back first. Paths take no such detour.
+        if (allowed || current || path.length > 0 || reasons.some(({ code }) => code === 'EXPIRED')) continue;
+        const stops = others.filter((other) => canBeStop(other) && (other.allowed || other.path.length > 0));
+        const missed = stops.filter((stop) => verdict(given, edit(given.shoot, stop.version), edit(given.shoot, version)).allowed);
+        expect([version, missed]).toEqual([version, []]);
+      }
+    });
+    fc.assert(property, { numRuns: 200 });
+  });
+});
+
+/** A new rule belongs in src/form/choice-rules.ts unless one of these reasons holds for it. */
+const leftOut = {
+  'a Shoot with a field of the wrong type gets no choices': 'SHAPE-01',
+  'it compares or looks up only fields that stay the same':
+    'V-SHOOT-03 V-SHOOT-04 V-SHOOT-05 V-SHOOT-06 V-SHOOT-08 V-SHOOT-09 V-SHOOT-17 V-SHOOT-33 V-SHOOT-39 V-SHOOT-57 V-SHOOT-59 V-SHOOT-61 STRICT-01 V-ADM-02 V-ADM-09 V-ADM-13 V-ADM-14 V-ADM-18',
+  'every choice is a complete entry of the CloudProfile': 'V-ADM-01 V-SHOOT-14 V-SHOOT-35',
+  'it reads no version, and what it finds in a stored spec is accepted':
+    'V-SHOOT-01 V-SHOOT-21 V-SHOOT-22 V-SHOOT-23 V-SHOOT-24 V-SHOOT-25 V-SHOOT-26 V-SHOOT-36 V-SHOOT-37 V-SHOOT-38 V-SHOOT-40 V-SHOOT-41 V-SHOOT-42 V-SHOOT-43 V-SHOOT-44 V-SHOOT-45 V-SHOOT-46 V-SHOOT-47 V-SHOOT-48 V-SHOOT-52 V-SHOOT-56 V-SHOOT-58 V-SHOOT-60 V-SHOOT-62',
+};
+
+describe('the rules of the choices', () => {
+  const ids = (blocks: readonly (readonly { readonly id: string }[])[]) => blocks.flat().map(({ id }) => id);
+  const excused = Object.values(leftOut).flatMap((list) => list.split(' '));
+
+  it('are those of the verdict, in its order, unless there is a reason', () => {
+    const ours = [...updateRulesOfChoices, ...admissionRulesOfChoices].flat().map(([{ id }]) => id);
+    expect(ids([...shootUpdateRules, ...admissionRules]).filter((id) => !excused.includes(id))).toEqual(ours);
+  });
+});
