@@ -54,6 +54,7 @@ export const commands = {
   e2e: program('e2e', { file: 'tools/cluster/e2e/dist/main.js', parts: ['tools/cluster/e2e'] }),
   'control-plane': program('control-plane', { file: 'tools/cluster/control-plane/dist/main.js', parts: ['tools/cluster/control-plane'] }),
   playground: program('playground', { file: 'examples/playground/dist/main.js', parts: ['examples/playground'] }),
+  dashboard: program('dashboard', { file: 'examples/dashboard/dist/main.js', parts: ['examples/dashboard'] }),
   docs: async (args) =>
     (await build({ projects: ['tools/checks/docs'], types: true })) ||
     (args.includes('--form') ? 0 : await commands['agent-binary']([])) ||

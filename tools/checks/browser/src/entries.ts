@@ -23,6 +23,12 @@ export const entries: readonly Entry[] = [
   },
   { name: 'the structure of a Shoot', lines: [`export { checkShoot } from '@gardener-inplace/api/check';`], ceiling: 14_000 },
   {
+    name: 'the choices and the progress of a form',
+    lines: [`export { updateProgress, versionChoices } from '@gardener-inplace/validation';`],
+    ceiling: 40_000,
+  },
+  { name: 'the progress alone', lines: [`export { updateProgress } from '@gardener-inplace/validation';`], ceiling: 5_000 },
+  {
     name: 'a Shoot with its CloudProfile',
     lines: [
       `export { admitShoot, checkStructure, toStatus, validateCloudProfile, validateShootCreate, validateShootUpdate } from '@gardener-inplace/validation';`,

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { answers } from './answers.js';
 import { bundle } from './bundle.js';
 import { findChromium } from './chromium.js';
+import { dashboardProblems, dashboardWindows } from './dashboard.js';
 import { entries } from './entries.js';
 import { pageScript, serve } from './page.js';
 import { timelineProblems, timelines } from './timeline.js';
@@ -49,13 +50,17 @@ const askBrowser = async (executable: string): Promise<readonly string[]> => {
 const found = findChromium({ install: process.argv.includes('--install') });
 if ('missing' in found) {
   count.skipped += 1;
-  console.log(`skip the pure packages and the timeline in a browser: ${found.missing}`);
+  console.log(`skip the pure packages, the timeline and the dashboard in a browser: ${found.missing}`);
 } else {
   const problems = await askBrowser(found.executable).catch((error: unknown) => [String(error)]);
   report('the pure packages answer in chromium, under a policy that lets no text become code', problems);
   for (const timeline of timelines) {
     const checked = withPage(found.executable, (page) => timelineProblems(page, timeline));
     report(`the timeline is readable in chromium: ${timeline.name}`, await checked.catch((error: unknown) => [String(error)]));
+  }
+  for (const size of dashboardWindows) {
+    const checked = withPage(found.executable, (page) => dashboardProblems(page, size));
+    report(`the dashboard example works in chromium at ${size.width} pixels`, await checked.catch((error: unknown) => [String(error)]));
   }
 }
 
