@@ -2,6 +2,7 @@ import type { AgentProblem } from '../node/agent-problems.js';
 import type { Finding } from '../node/lint.js';
 import type { Phase } from '../node/phase.js';
 import type { Reason } from './reasons.js';
+import type { WaitsFor } from './waits-for.js';
 
 /** The state of one node and what it is waiting for. */
 export interface NodeReport {
@@ -12,9 +13,9 @@ export interface NodeReport {
   readonly zone: string;
   readonly phase: Phase;
   readonly isUpdated: boolean;
-  /** Stable code of what it waits for. */
-  readonly waitsFor: string;
-  /** One sentence with the cause and what to do. */
+  /** Stable code of what it waits for. Later releases may add codes. */
+  readonly waitsFor: WaitsFor | (string & {});
+  /** One sentence with the cause and what to do, for users of the command line. A web page can choose its words by `waitsFor`. */
   readonly detail: string;
   /** Only from `explainNodePool`: the agent has not reported within the policy's `updateTimeout`, so the update may be retried. */
   readonly isTimedOut?: boolean;

@@ -1,7 +1,8 @@
 import type { NodeMarks } from '../node/marks.js';
+import type { WaitsFor } from './waits-for.js';
 
 /** A stable code, and one sentence with the cause and what to do. */
-export type Reason = readonly [code: string, detail: string];
+export type Reason = readonly [code: WaitsFor, detail: string];
 
 /** Reasons that are the same under every orchestrator. */
 export const reasons = {
@@ -28,7 +29,7 @@ export const failureReason = (message = 'the update did not finish in time'): Re
 ];
 
 /** Why the pool starts no node, as the reason of one that waits. It is not the waiting node that is worse or lost. */
-export const waitReason = ({ code, detail }: { readonly code: string; readonly detail: string }): Reason => [
+export const waitReason = ({ code, detail }: { readonly code: WaitsFor; readonly detail: string }): Reason => [
   code === 'NODE_WORSE' || code === 'NODE_LOST' ? 'NO_FREE_SLOT' : code,
   detail,
 ];

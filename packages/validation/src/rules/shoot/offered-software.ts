@@ -9,7 +9,7 @@ import {
   type ProfileAdmission,
   type ShootAdmission,
 } from '../../model/admission.js';
-import { isReachableFrom, runsKubelet, runtimesOf, runtimeTypesOf } from '../../model/cloud-profile.js';
+import { isReachableFrom, kubernetesOffersIn, runsKubelet, runtimesOf, runtimeTypesOf } from '../../model/cloud-profile.js';
 import { memberAt } from '../../model/input.js';
 import { semanticallyEqual } from '../../model/semantic-equality.js';
 import type { Pool } from '../../model/shoot.js';
@@ -143,7 +143,7 @@ export const kubernetesOffered: Rule<ProfileAdmission> = {
   check: (admission) => {
     const { now } = admission.settings;
     const changed = changedVersions(admission);
-    const offers = changed.length === 0 ? [] : admission.kubernetesOffers();
+    const offers = changed.length === 0 ? [] : kubernetesOffersIn(admission.cloudProfile);
     if (offers.length === 0) return [];
     return changed.flatMap(({ path, version, isNew }) => {
       const offer = offers.find((each) => each.version === version);

@@ -1,4 +1,5 @@
 import { regionOf, type AdmittedPool, type ProfileAdmission } from '../../model/admission.js';
+import { kubernetesOffersIn } from '../../model/cloud-profile.js';
 import { memberAt, textOf } from '../../model/input.js';
 import { semanticallyEqual } from '../../model/semantic-equality.js';
 import { isUnmanaged, zonesOf, type Pool, type ShootView } from '../../model/shoot.js';
@@ -107,17 +108,17 @@ export const sameProvider: Rule<ProfileAdmission> = {
   },
 };
 
-export const referenceOf = (shoot: ShootView | undefined) => ({
+const referenceOf = (shoot: ShootView | undefined) => ({
   name: textOf(memberAt(shoot?.spec, 'cloudProfile', 'name') ?? memberAt(shoot?.spec, 'cloudProfileName')),
   isNamespaced: memberAt(shoot?.spec, 'cloudProfile', 'kind') === 'NamespacedCloudProfile',
 });
 
 /** What the Shoot uses and the new profile does not offer. Only a NamespacedCloudProfile has images that a switch can lose. */
 function lostInSwitch(admission: ProfileAdmission, leavesNamespaced: boolean): readonly string[] {
-  const { shoot, pools, machineTypes, kubernetesOffers, settings } = admission;
+  const { shoot, pools, machineTypes, cloudProfile, settings } = admission;
   const isUnavailable = (offer: Expirable): boolean => stageOf(offer, settings.now) === 'unavailable';
   const versions = new Set([shoot, ...shoot.pools].map(({ version }) => version));
-  const kubernetes = kubernetesOffers().filter((offer) => versions.has(offer.version) && isUnavailable(offer));
+  const kubernetes = kubernetesOffersIn(cloudProfile).filter((offer) => versions.has(offer.version) && isUnavailable(offer));
   const volumeTypes = volumeTypesIn(admission);
   const losesImages = leavesNamespaced && !isUnmanaged(shoot);
   const ofPools = pools.flatMap(({ pool, offer, machineType }) => {
