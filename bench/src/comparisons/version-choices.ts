@@ -6,7 +6,7 @@ import { cloudProfile as fiveImages, shootOf } from './shoot-update.js';
 const kubernetes = Array.from({ length: 40 }, (_, index) => ({ version: `1.${30 + Math.floor(index / 5)}.${index % 5}` }));
 const cloudProfile: CloudProfile = {
   ...fiveImages,
-  spec: { ...fiveImages.spec, kubernetes: { versions: kubernetes }, machineImages: fiveImages.spec.machineImages?.slice(0, 4) ?? [] },
+  spec: { ...fiveImages.spec, kubernetes: { versions: kubernetes }, machineImages: fiveImages.spec?.machineImages?.slice(0, 4) ?? [] },
 };
 
 /** Every answer for a form, with reasons and paths, against the verdict on one of its choices. */

@@ -69,10 +69,8 @@ interface Objects {
 export function judgeShoot(request: ShootRequest, options: JudgeShootOptions): ShootJudgement {
   if (request?.shoot === undefined) throw new TypeError('"shoot" is required: pass { shoot, old, cloudProfile }');
   refuseMisspelt(request);
-  const [misspelt] = nearMisses(options, optionNames, 'option');
-  if (misspelt !== undefined) throw new TypeError(misspelt);
-  requireTime(options?.now, 'options.now');
-  const custom = customRules(options.rules ?? []);
+  checkOptions(options);
+  const custom = options.rules ?? [];
   const { causes = 'all', unknownFields = 'error', defaults = true } = options;
   const given = {
     shoot: toPlain(request.shoot),
@@ -127,9 +125,14 @@ const optionNames: readonly (keyof JudgeShootOptions)[] = [
 
 const isRule = (rule: Partial<Rule<never>> | undefined): boolean => typeof rule?.id === 'string' && typeof rule.check === 'function';
 
-function customRules(rules: readonly Rule<ShootUpdate>[]): readonly Rule<ShootUpdate>[] {
-  if (Array.isArray(rules as unknown) && rules.every(isRule)) return rules;
-  throw new TypeError('the option "rules" must be a list of rules: pass [{ id, sentence, check }]');
+/** Throws a TypeError for a caller's mistake in the options. */
+export function checkOptions(options: JudgeShootOptions): void {
+  const [misspelt] = nearMisses(options, optionNames, 'option');
+  if (misspelt !== undefined) throw new TypeError(misspelt);
+  requireTime(options?.now, 'options.now');
+  const rules = options.rules ?? [];
+  if (!Array.isArray(rules as unknown) || !rules.every(isRule))
+    throw new TypeError('the option "rules" must be a list of rules: pass [{ id, sentence, check }]');
 }
 
 const lookalikes = { old: /(?:^|[^a-z])(?:old|prev(?!iew|ent)|before|stored|current)/i, cloudProfile: /prof/i };

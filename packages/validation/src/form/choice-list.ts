@@ -59,7 +59,7 @@ function lastStop<Offer extends { readonly version: string }, State>(
 export function choicesOf<Offer extends { readonly version: string }, State>(field: ChoiceField<Offer, State>): readonly VersionChoice[] {
   const { offers, stored, choose, judge, classify } = field;
   const ascending = offers.map((offer, index) => ({ offer, index })).sort((a, b) => order(a.offer.version, b.offer.version));
-  const choices = new Array<VersionChoice>(offers.length);
+  const choices = Array.from<VersionChoice>({ length: offers.length });
   const stops: Stop<State>[] = [];
   for (const { offer, index } of ascending) {
     const [{ version }, state, classification] = [offer, choose(offer), classify(offer)];

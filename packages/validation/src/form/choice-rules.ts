@@ -21,7 +21,6 @@ import {
   imageHasRuntimes,
   imageReachableInPlace,
   imageRunsKubelet,
-  kubernetesOffered,
 } from '../rules/shoot/offered-software.js';
 import {
   compatibleOperations,
@@ -92,7 +91,6 @@ export const admissionRulesOfChoices: ChoiceRules<ProfileAdmission> = [
   [[oneVocabulary, 'image']],
   [
     [unchangedInMigration, 'image', 'kubernetes'],
-    [kubernetesOffered, 'kubernetes'],
     [withinNodeLimit],
     [sameProvider],
     [imageReachableInPlace, 'image'],

@@ -26,7 +26,7 @@ export type ChoiceReasonCode =
   | 'UPDATE_IN_PROGRESS'
   | 'SHOOT_DELETING'
   | 'SHOOT_MIGRATING'
-  /** Any other rule, such as a limit of the CloudProfile that the Shoot exceeds. */
+  /** Any other rule: one of your own, or for example a limit of the CloudProfile that the Shoot exceeds. */
   | 'OTHER';
 
 /** An error that `judgeShoot` reports for a choice, with a code to select your own wording by. */

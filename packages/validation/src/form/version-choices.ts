@@ -1,15 +1,15 @@
-import { requireOptions, requireTime, skipsMinor, toPlain } from '@gardener-inplace/api';
+import { requireOptions, skipsMinor, toPlain } from '@gardener-inplace/api';
 import { mapPools, withValueAt } from '../defaulting/edits.js';
 import { admissionOf, regionOf } from '../model/admission.js';
 import { isReachableFrom, readImageCatalog, type ImageVersion, type KubernetesOffer } from '../model/cloud-profile.js';
-import { isMembers, memberAt, settingsOf, textOf, type Settings, type ValidationOptions } from '../model/input.js';
+import { isMembers, memberAt, settingsOf, textOf } from '../model/input.js';
 import { offersIn, type Offers } from '../model/offers.js';
 import { updateOf } from '../model/shoot-update.js';
 import { readShoot, type Pool, type ShootView } from '../model/shoot.js';
 import { stageOf, type Expirable } from '../model/versions.js';
-import { runBlocks, type FieldError } from '../rule.js';
+import { runBlocks, runRules, type FieldError } from '../rule.js';
 import { referenceOf } from '../rules/shoot/placement.js';
-import { forAnyRelease } from '../verdict.js';
+import { checkOptions, forAnyRelease, type JudgeShootOptions } from '../verdict.js';
 import { choicesOf, type VersionChoice } from './choice-list.js';
 import { admissionRulesOfChoices, rulesFor, updateRulesOfChoices, type Subject } from './choice-rules.js';
 import { reasonOf, type ChoiceReason } from './reasons.js';
@@ -47,8 +47,11 @@ function problemOf(shoot: ShootView, pool: string, profile: unknown): VersionCho
     : undefined;
 }
 
+type Options = Pick<JudgeShootOptions, 'now' | 'strict' | 'vocabulary' | 'rules'>;
+
 /** The steps of `judgeShoot` for an update that changes one kind of version. */
-function judgeOf(subject: Subject, stored: ShootView, offers: Offers, settings: Settings) {
+function judgeOf(subject: Subject, stored: ShootView, offers: Offers, options: Options) {
+  const settings = settingsOf(options);
   const unchanged = updateOf(stored, stored, settings);
   const updateRules = rulesFor(subject, updateRulesOfChoices, unchanged);
   const admissionRules = rulesFor(subject, admissionRulesOfChoices, admissionOf(unchanged, offers.cloudProfile, offers));
@@ -62,11 +65,12 @@ function judgeOf(subject: Subject, stored: ShootView, offers: Offers, settings: 
     const update = updateOf(old, shoot, settings);
     const errors = forAnyRelease(runBlocks(updateRules, update, settings.strict), () => errorsOf(old));
     const refusals = old === shoot ? [] : runBlocks(admissionRules, admissionOf(update, offers.cloudProfile, offers), settings.strict);
-    return [...errors, ...refusals].map(reasonOf);
+    return [...errors, ...runRules(options.rules ?? [], update, settings.strict), ...refusals].map(reasonOf);
   };
 }
 
-function listChoices(stored: ShootView, pool: Pool, cloudProfile: unknown, settings: Settings): VersionChoices {
+function listChoices(stored: ShootView, pool: Pool, cloudProfile: unknown, options: Options): VersionChoices {
+  const settings = settingsOf(options);
   const catalog = readImageCatalog(cloudProfile, settings);
   const offers = { ...offersIn(cloudProfile, regionOf(stored)), findImage: catalog.find };
   const common = { stored, classify: (offer: Expirable) => stageOf(offer, settings.now) };
@@ -80,7 +84,7 @@ function listChoices(stored: ShootView, pool: Pool, cloudProfile: unknown, setti
   const images = choicesOf<ImageVersion, ShootView>({
     ...common,
     offers: versions,
-    judge: judgeOf('image', stored, offers, settings),
+    judge: judgeOf('image', stored, offers, options),
     isNear: (from, to) => isReachableFrom(to, from),
     choose: ({ image: name, version }) =>
       name === pool.image?.name && version === pool.image.version
@@ -89,8 +93,8 @@ function listChoices(stored: ShootView, pool: Pool, cloudProfile: unknown, setti
   });
 
   const listed = new Set(['']);
-  const distinct = offers.kubernetesOffers().filter(({ version }) => listed.size < listed.add(version).size);
-  const judge = judgeOf('kubernetes', stored, offers, settings);
+  const distinct = catalog.kubernetes.filter(({ version }) => listed.size < listed.add(version).size);
+  const judge = judgeOf('kubernetes', stored, offers, options);
   const kubernetes = (current: string, choose: (version: string) => ShootView): readonly VersionChoice[] =>
     choicesOf<KubernetesOffer, ShootView>({
       ...common,
@@ -122,19 +126,18 @@ function listChoices(stored: ShootView, pool: Pool, cloudProfile: unknown, setti
  * images.filter(({ allowed }) => allowed).map(({ name, version }) => `${name} ${version}`);
  * ```
  * @param request `pool` is a name. `shoot` and `cloudProfile` may be undefined while they load, which gives a `problem`.
- * @throws TypeError if a key of the request or `now` is missing. Malformed objects never throw.
+ * @throws TypeError if a key of the request or `now` is missing, or an option is misspelt. Malformed objects never throw.
  */
 export function versionChoices(
   request: { readonly shoot: unknown; readonly pool: string; readonly cloudProfile: unknown },
-  options: ValidationOptions & { readonly now: string | Date },
+  options: Pick<JudgeShootOptions, 'now' | 'strict' | 'vocabulary' | 'rules'>,
 ): VersionChoices {
   requireOptions('versionChoices', request, ['pool'], ['shoot', 'cloudProfile']);
   if (typeof request.pool !== 'string') throw new TypeError('versionChoices: "pool" must be the name of a pool');
-  requireTime(options?.now, 'options.now');
-  const settings = settingsOf(options);
-  const stored = readShoot(toPlain(request.shoot), settings.vocabulary);
+  checkOptions(options);
+  const stored = readShoot(toPlain(request.shoot), settingsOf(options).vocabulary);
   const [problem, pool] = [problemOf(stored, request.pool, request.cloudProfile), stored.poolsByName.get(request.pool)];
   return problem || !pool
     ? { images: [], kubernetes: [], controlPlane: [], problem }
-    : listChoices(stored, pool, request.cloudProfile, settings);
+    : listChoices(stored, pool, request.cloudProfile, options);
 }

@@ -51,7 +51,7 @@ export interface AdmittedPool extends ImageChoice {
 }
 
 /** What all admission rules look at. */
-export interface ProfileAdmission extends ShootAdmission, Offers {
+export interface ProfileAdmission extends ShootAdmission, Omit<Offers, 'findImage'> {
   readonly old: ShootView | undefined;
   readonly shoot: ShootView;
   readonly pools: readonly AdmittedPool[];
@@ -117,7 +117,7 @@ export function admissionOf(
   offers = offersIn(cloudProfile, regionOf(shoots.shoot)),
 ): ProfileAdmission {
   const { old, shoot, settings } = shoots;
-  const { machineTypes, regions, zones, findImage, kubernetesOffers } = offers;
+  const { machineTypes, regions, zones } = offers;
   const pools = admitPools(shoots, offers);
   const choices = pools.filter(({ choosesImage }) => choosesImage);
   return {
@@ -128,8 +128,6 @@ export function admissionOf(
     machineTypes,
     regions,
     zones,
-    findImage,
-    kubernetesOffers,
     pools,
     choices,
     defects: shoot.defects,

@@ -1,4 +1,4 @@
-import { findImageVersion, kubernetesOffersIn, type ImageVersion, type KubernetesOffer } from './cloud-profile.js';
+import { findImageVersion, type ImageVersion } from './cloud-profile.js';
 import { createReader, memberAt } from './input.js';
 import { byName, capabilitiesIn, machineTypesIn, type MachineTypes } from './machine-types.js';
 
@@ -13,7 +13,6 @@ export interface Offers {
   /** The zones of the Shoot's region. */
   readonly zones: Zones;
   readonly findImage: (name: string, version: string) => ImageVersion | undefined;
-  readonly kubernetesOffers: () => readonly KubernetesOffer[];
 }
 
 /** Reads a CloudProfile of any shape. */
@@ -23,7 +22,6 @@ export function offersIn(cloudProfile: unknown, region: string): Offers {
   const read = createReader();
   const capabilities = capabilitiesIn(cloudProfile);
   const images = new Map<string, ImageVersion | undefined>();
-  let kubernetes: readonly KubernetesOffer[] | undefined;
   return {
     cloudProfile,
     machineTypes: machineTypesIn(cloudProfile),
@@ -34,6 +32,5 @@ export function offersIn(cloudProfile: unknown, region: string): Offers {
       if (!images.has(key)) images.set(key, findImageVersion(cloudProfile, name, version, read, capabilities));
       return images.get(key);
     },
-    kubernetesOffers: () => (kubernetes ??= kubernetesOffersIn(cloudProfile)),
   };
 }

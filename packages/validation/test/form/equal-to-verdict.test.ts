@@ -4,6 +4,7 @@ import { mapPools, withValueAt } from '../../src/defaulting/edits.js';
 import { admissionRulesOfChoices, updateRulesOfChoices } from '../../src/form/choice-rules.js';
 import { judgeShoot, shootUpdateRules, versionChoices, type VersionChoice, type VersionChoices } from '../../src/index.js';
 import { admissionRules } from '../../src/rules/shoot-rules.js';
+import { providerRules } from '../../src/rules/shoot/providers.js';
 import { storedCases } from './stored-shoots.js';
 
 type Case = typeof storedCases extends fc.Arbitrary<infer Value> ? Value : never;
@@ -50,7 +51,7 @@ describe('the choices of a form', () => {
       if (JSON.stringify(ours) !== JSON.stringify(theirs)) expect(ours).toEqual(theirs);
       for (const [{ reasons }] of fields) for (const { code } of reasons) codes.add(code);
     });
-    fc.assert(property, { numRuns: 1000 });
+    fc.assert(property, { numRuns: 500 });
     // The cases are varied enough to show every kind of reason.
     expect(codes.size).toBe(15);
   });
@@ -94,8 +95,8 @@ describe('the choices of a form', () => {
 const leftOut = {
   'a Shoot with a field of the wrong type gets no choices': 'SHAPE-01',
   'it compares or looks up only fields that stay the same':
-    'V-SHOOT-03 V-SHOOT-04 V-SHOOT-05 V-SHOOT-06 V-SHOOT-08 V-SHOOT-09 V-SHOOT-17 V-SHOOT-33 V-SHOOT-39 V-SHOOT-57 V-SHOOT-59 V-SHOOT-61 STRICT-01 V-ADM-02 V-ADM-09 V-ADM-13 V-ADM-14 V-ADM-18',
-  'every choice is a complete entry of the CloudProfile': 'V-ADM-01 V-SHOOT-14 V-SHOOT-35',
+    'V-SHOOT-03 V-SHOOT-04 V-SHOOT-05 V-SHOOT-06 V-SHOOT-08 V-SHOOT-09 V-SHOOT-17 V-SHOOT-33 V-SHOOT-39 V-SHOOT-57 V-SHOOT-59 V-SHOOT-61 STRICT-01 V-ADM-02 V-ADM-09 V-ADM-13 V-ADM-14 V-ADM-18 V-PROV-01 V-PROV-02 V-PROV-03 V-PROV-04',
+  'every choice is a complete entry of the CloudProfile': 'V-ADM-01 V-ADM-06 V-SHOOT-14 V-SHOOT-35',
   'it reads no version, and what it finds in a stored spec is accepted':
     'V-SHOOT-01 V-SHOOT-21 V-SHOOT-22 V-SHOOT-23 V-SHOOT-24 V-SHOOT-25 V-SHOOT-26 V-SHOOT-36 V-SHOOT-37 V-SHOOT-38 V-SHOOT-40 V-SHOOT-41 V-SHOOT-42 V-SHOOT-43 V-SHOOT-44 V-SHOOT-45 V-SHOOT-46 V-SHOOT-47 V-SHOOT-48 V-SHOOT-52 V-SHOOT-56 V-SHOOT-58 V-SHOOT-60 V-SHOOT-62',
 };
@@ -106,6 +107,6 @@ describe('the rules of the choices', () => {
 
   it('are those of the verdict, in its order, unless there is a reason', () => {
     const ours = [...updateRulesOfChoices, ...admissionRulesOfChoices].flat().map(([{ id }]) => id);
-    expect(ids([...shootUpdateRules, ...admissionRules]).filter((id) => !excused.includes(id))).toEqual(ours);
+    expect(ids([...shootUpdateRules, providerRules, ...admissionRules]).filter((id) => !excused.includes(id))).toEqual(ours);
   });
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import { mergeCloudProfile } from '../../src/index.js';
-import { shoot } from '../builders.js';
+import { forbidden, mergeCloudProfile, type Rule, type ShootUpdate } from '../../src/index.js';
+import { shoot, type ShootPart } from '../builders.js';
 
 export const now = '2026-06-01T00:00:00Z';
 const [past, future] = ['2026-01-01T00:00:00Z', '2027-01-01T00:00:00Z'];
@@ -24,7 +24,7 @@ const lifeCycle = rarely(
   { fromNewerGardener: true },
 );
 
-const kubernetesVersions = ['1.30.2', '1.31.0', '1.32.1', '1.33.0-rc1', '1.33.0', '1.33.2', '1.34.1', '1.35.0', '1.36.3'];
+const kubernetesVersions = ['1.30.2', '1.31.0', '1.32.1', '1.33.0-rc1', '1.33.0', '1.33.2', '1.34.1', '1.35.0', '1.36.3', 'not.a.version'];
 const imageVersions = ['1.0.0', '2.0', '2.0.5', '3.0.0', '4.0.0', '5.0.0', 'latest'];
 
 const imageVersion = (version: string): fc.Arbitrary<object> => {
@@ -163,13 +163,27 @@ const storedShoot = fc
     namespace: mostly(1, 'garden', 'garden-dev'),
   })
   .map(({ metadata: marks, namespace, pools, spec, ...parts }) => {
-    const built = shoot({ ...parts, ...marks, spec: { ...spec, provider: { type: 'metal', workers: pools } } });
+    const built = shoot({ ...(parts as ShootPart), ...marks, spec: { ...spec, provider: { type: 'metal', workers: pools } } });
     return { ...built, metadata: { ...built.metadata, namespace, uid: '1' } };
   });
+
+const withdrawn: Rule<ShootUpdate> = {
+  id: 'OURS-01',
+  sentence: 'No pool runs a version that we have withdrawn.',
+  condition: 'Forbidden for image 3.0.0 and Kubernetes 1.32.1.',
+  source: 'this test',
+  check: ({ pairs }) =>
+    pairs.filter(({ pool }) => pool.image?.version === '3.0.0' || pool.version === '1.32.1').map(({ pool }) => forbidden(pool.path)),
+};
 
 /** A Shoot with a pool `a`, its profile and the options. Some break rules already, as those of other Gardener releases do. */
 export const storedCases = fc.record({
   shoot: storedShoot,
   cloudProfile: profile,
-  options: fc.record({ now: fc.constant(now), strict: fc.boolean(), vocabulary: fc.constantFrom('shipped' as const, 'gep' as const) }),
+  options: fc.record({
+    now: fc.constant(now),
+    strict: fc.boolean(),
+    rules: mostly<readonly Rule<ShootUpdate>[]>(4, [], [withdrawn]),
+    vocabulary: fc.constantFrom('shipped' as const, 'gep' as const),
+  }),
 });

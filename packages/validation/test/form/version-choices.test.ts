@@ -129,6 +129,7 @@ describe('what is missing or wrong', () => {
     ['"cloudProfile"', { shoot: good.shoot, pool: 'a', profile: good.cloudProfile }, options],
     ['"pool"', { ...good, pool: pool() }, options],
     ['options.now', good, undefined],
+    ['"strict"', good, { ...options, stict: true }],
   ])('in the call is a TypeError that names %s', (name, request, given) => {
     expect(() => versionChoices(request as never, given as never)).toThrow(TypeError);
     expect(() => versionChoices(request as never, given as never)).toThrow(name);

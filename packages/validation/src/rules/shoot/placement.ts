@@ -108,7 +108,7 @@ export const sameProvider: Rule<ProfileAdmission> = {
   },
 };
 
-const referenceOf = (shoot: ShootView | undefined) => ({
+export const referenceOf = (shoot: ShootView | undefined) => ({
   name: textOf(memberAt(shoot?.spec, 'cloudProfile', 'name') ?? memberAt(shoot?.spec, 'cloudProfileName')),
   isNamespaced: memberAt(shoot?.spec, 'cloudProfile', 'kind') === 'NamespacedCloudProfile',
 });
