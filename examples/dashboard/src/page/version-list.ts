@@ -12,6 +12,7 @@ const wording: Partial<Record<ChoiceReasonCode, string>> = {
   OTHER_IMAGE: 'An in-place pool keeps its operating system.',
   MACHINE_UNSUPPORTED: "Not built for this pool's machines.",
   UPDATE_IN_PROGRESS: 'Wait until the running update is done.',
+  VERSION_SKEW: 'A pool must be at the version of the cluster, or at most three minors behind.',
   EXPIRED: 'This version has expired.',
 };
 
