@@ -29,7 +29,7 @@ export const featureInference = (library: Library | undefined): Comparison => {
     goal: 3,
     ours: () => {
       turn = turn + 1 === pods.length ? 0 : turn + 1;
-      return requiredForScheduling(pods[turn] ?? {}, '1.37.2');
+      return requiredForScheduling(pods[turn] ?? {}, '1.38.0');
     },
     ...(theirs ? { peerTook: theirs.inference } : {}),
   };
