@@ -1,4 +1,4 @@
-import { nearMisses } from '@gardener-inplace/api';
+import { nearMisses, requireOptions } from '@gardener-inplace/api';
 import { admit, type ClusterNodes, type Component, forVersion } from '@gardener-inplace/declared-features';
 import { refuseNearMisses, requireFunction } from './options.js';
 import { allowed, type Handler, withWarnings } from './review.js';
@@ -22,15 +22,16 @@ export function featureGateWarnings(featureGates: unknown): readonly string[] {
 /**
  * Rejects updates of running pods, and from 1.37 on ResourceSlices, that need a feature their node does not declare.
  *
- * @throws TypeError without `isReady`, or if an option is misspelt.
+ * @throws TypeError if an option is missing or misspelt.
  * @source KEP-5328
  */
 export function declaredFeaturesHandler(options: DeclaredFeaturesHandlerOptions): Handler {
   refuseNearMisses(options, ['nodes', 'isReady', 'server']);
+  requireOptions('declaredFeaturesHandler', options, ['nodes', 'server']);
   const { nodes, isReady, server } = options;
   requireFunction('isReady', isReady);
   refuseNearMisses(server, ['version', 'release', 'registry', 'featureGates']);
-  const warnings = featureGateWarnings(server?.featureGates);
+  const warnings = featureGateWarnings(server.featureGates);
   return ({ operation, resource, subResource, object, oldObject }) => {
     const verdict = admit(
       { operation, resource: resource.resource, subresource: subResource ?? '', object, oldObject },

@@ -9,7 +9,7 @@ import {
   validateMachineDeployment,
   validateNamespacedCloudProfile,
 } from '@gardener-inplace/validation';
-import { optionNames, optionsNow, type OptionsOf, refuseNearMisses, requireFunction, type ShootOptions, withoutRules } from './options.js';
+import { optionNames, optionsNow, type OptionsOf, refuseNearMisses, requireFunction, type ShootOptions } from './options.js';
 import { type AdmissionRequest, allowed, type Handler, type Verdict, withWarnings } from './review.js';
 
 /** Where `shootHandler` finds CloudProfiles, and how it judges. Default of `now`: the time of each request. */
@@ -96,13 +96,13 @@ const unknownProfile = (field: string, value: string | undefined): FieldError =>
 
 /** Judges the machine image versions of CloudProfiles. */
 export function cloudProfileHandler(optionsOf: OptionsOf = () => ({})): Handler {
-  const settings = withoutRules(optionsOf);
+  requireFunction('optionsOf', optionsOf);
   return (request) =>
     passes(request)
       ? allowed
       : firstRefusal(request, { kind: 'CloudProfile', group: 'core.gardener.cloud' }, [
           () => structure('CloudProfile', request),
-          () => validateCloudProfile(request.object as CloudProfile, settings()),
+          () => validateCloudProfile(request.object as CloudProfile, optionsNow(optionsOf)),
         ]);
 }
 
@@ -116,7 +116,7 @@ export function namespacedCloudProfileHandler(
   optionsOf: OptionsOf = () => ({}),
 ): Handler {
   requireFunction('parentOf', parentOf);
-  const settings = withoutRules(optionsOf);
+  requireFunction('optionsOf', optionsOf);
   return (request) => {
     if (passes(request)) return allowed;
     const profile = request.object as NamespacedCloudProfile;
@@ -126,7 +126,7 @@ export function namespacedCloudProfileHandler(
     const judge = (parent: CloudProfile | undefined): Verdict =>
       answer(
         parent
-          ? validateNamespacedCloudProfile({ profile, ...(old ? { old } : {}), parent }, settings())
+          ? validateNamespacedCloudProfile({ profile, ...(old ? { old } : {}), parent }, optionsNow(optionsOf))
           : [unknownProfile('spec.parent', profile.spec?.parent?.name)],
       );
     const malformed = structure('NamespacedCloudProfile', request);
@@ -138,13 +138,13 @@ export function namespacedCloudProfileHandler(
 
 /** Judges MachineDeployments. machine-controller-manager does not reconcile one that fails these rules. */
 export function machineDeploymentHandler(optionsOf: OptionsOf = () => ({})): Handler {
-  const settings = withoutRules(optionsOf);
+  requireFunction('optionsOf', optionsOf);
   return (request) =>
     passes(request)
       ? allowed
       : firstRefusal(request, { kind: 'MachineDeployment', group: 'machine.sapcloud.io' }, [
           () => structure('MachineDeployment', request),
-          () => validateMachineDeployment(request.object as MachineDeployment, settings()),
+          () => validateMachineDeployment(request.object as MachineDeployment, optionsNow(optionsOf)),
         ]);
 }
 

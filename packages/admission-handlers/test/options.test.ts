@@ -35,6 +35,11 @@ describe('custom rules in shootHandler', () => {
     expect(rulesIn(shootHandler({ cloudProfileOf, ...options })(request(change)))).toEqual(expected);
   });
 
+  it('may share their options with handlers of other kinds', () => {
+    const handler = cloudProfileHandler(() => ({ strict: true, rules: [refusing('A')] }));
+    expect(handler(request({ object: cloudProfile }))).toEqual({ allowed: true });
+  });
+
   it('deny the request if one throws', async () => {
     const failures: unknown[] = [];
     const broken = { ...refusing('A'), check: () => JSON.parse('{') as never };
@@ -45,6 +50,13 @@ describe('custom rules in shootHandler', () => {
   });
 });
 
+it('keeps a fixed gate whatever other gates a request gets', () => {
+  const optionsOf = () => ({ featureGates: { Other: true } as never });
+  const creation = request({ operation: 'CREATE', object: change.object });
+  expect(shootHandler({ cloudProfileOf, optionsOf })(creation)).toMatchObject({ allowed: false });
+  expect(shootHandler({ cloudProfileOf, optionsOf, featureGates: { InPlaceNodeUpdates: true } })(creation)).toEqual({ allowed: true });
+});
+
 describe('a mistake in the options', () => {
   const server = { version: '1.36.2' };
   const features = { nodes: new Map(), isReady: () => true, server };
@@ -52,7 +64,8 @@ describe('a mistake in the options', () => {
   it.each([
     [() => shootHandler({ cloudProfileOf, stict: true } as never), 'did you mean "strict"?'],
     [() => shootHandler({ cloudProfileOf, options: {} } as never), 'did you mean "optionsOf"?'],
-    [() => shootHandler({ cloudProfileOf, rules: refusing('A') } as never), '"rules" must be a list'],
+    [() => declaredFeaturesHandler({ ...features, nodes: undefined } as never), '"nodes" is required'],
+    [() => shootHandler({ cloudProfileOf, rules: [{ id: 'A' }] } as never), '"rules" must be a list'],
     [() => shootHandler({ cloudProfileOf, now: 'today' }), 'now'],
     [() => shootHandler(undefined as never), '"cloudProfileOf" is required'],
     [() => cloudProfileHandler({ strict: true } as never), '"optionsOf" must be a function'],
@@ -68,7 +81,6 @@ describe('a mistake in the options', () => {
     [shootHandler({ cloudProfileOf, optionsOf: () => ({ stict: true }) as never }), change.object, 'did you mean "strict"?'],
     [shootHandler({ cloudProfileOf, optionsOf: (async () => ({ strict: true })) as never }), change.object, 'not a promise'],
     [cloudProfileHandler(() => ({ stict: true }) as never), cloudProfile, 'did you mean "strict"?'],
-    [cloudProfileHandler(() => ({ rules: [refusing('A')] }) as never), cloudProfile, '"rules" is for Shoots'],
     [machineDeploymentHandler(() => ({ vocabluary: 'gep' }) as never), deployment, 'did you mean "vocabulary"?'],
   ])('throws for the request whose options have it: %#', (handler, object, message) => {
     expect(() => handler(request({ ...change, object }))).toThrow(message);

@@ -2,6 +2,7 @@
  * Decides whether Gardener accepts a Shoot, a CloudProfile or a MachineDeployment, and which versions a pool can reach in place.
  *
  * - Get the verdict on a Shoot: {@link judgeShoot}
+ * - Fill a form and a progress bar: {@link versionChoices}, {@link updateProgress}
  * - Check other kinds: {@link checkStructure}, {@link validateCloudProfile}, {@link validateNamespacedCloudProfile},
  *   {@link validateMachineDeployment}
  * - Plan updates: {@link planUpdatePath}, {@link nextMaintenance}
@@ -14,6 +15,9 @@
 export { defaultPool, defaultShoot } from './defaulting/default-shoot.js';
 export { asUpdateOf } from './defaulting/edits.js';
 export { defaultMachineImages, type DefaultedImages } from './defaulting/machine-images.js';
+export type { ChoiceReason, ChoiceReasonCode } from './form/reasons.js';
+export { updateProgress, type PoolProgress, type Progress, type UpdateProgress } from './form/update-progress.js';
+export { versionChoices, type ImageVersionChoice, type VersionChoice, type VersionChoices } from './form/version-choices.js';
 export type { ValidationOptions } from './model/input.js';
 export { mergeCloudProfile } from './model/profile-overrides.js';
 export { semanticallyEqual } from './model/semantic-equality.js';

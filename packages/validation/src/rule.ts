@@ -171,7 +171,8 @@ export function runRules<Context>(rules: Block<Context>, context: Context, stric
   for (const rule of rules) {
     if (rule.strict && !strict) continue;
     const found = rule.check(context);
-    if (found.length === 0) continue;
+    if (found?.length === 0) continue;
+    if (!Array.isArray(found as unknown)) throw new TypeError(`the check of rule ${rule.id} must return a list of findings`);
     for (const each of found) errors.push(toError(rule, each));
     if (rule.decisive) break;
   }

@@ -70,10 +70,9 @@ interface Objects {
 export function judgeShoot(request: ShootRequest, options: JudgeShootOptions): ShootJudgement {
   if (request?.shoot === undefined) throw new TypeError('"shoot" is required: pass { shoot, old, cloudProfile }');
   refuseMisspelt(request);
-  const [misspelt] = nearMisses(options, optionNames, 'option');
-  if (misspelt !== undefined) throw new TypeError(misspelt);
-  requireTime(options?.now, 'options.now');
-  const custom = customRules(options.rules ?? []);
+  checkOptions(options);
+  if ('rules' in request && !('rules' in options)) throw new TypeError('"rules" is an option: pass it in the second argument');
+  const custom = options.rules ?? [];
   const { causes = 'all', unknownFields = 'error', defaults = true } = options;
   const given = {
     shoot: toPlain(request.shoot),
@@ -126,11 +125,17 @@ const optionNames: readonly (keyof JudgeShootOptions)[] = [
   'rules',
 ];
 
-const isRule = (rule: Partial<Rule<never>> | undefined): boolean => typeof rule?.id === 'string' && typeof rule.check === 'function';
+const isRule = (rule: Partial<Rule<never>> | undefined): boolean =>
+  typeof rule?.id === 'string' && typeof rule.sentence === 'string' && typeof rule.check === 'function';
 
-function customRules(rules: readonly Rule<ShootUpdate>[]): readonly Rule<ShootUpdate>[] {
-  if (Array.isArray(rules as unknown) && rules.every(isRule)) return rules;
-  throw new TypeError('the option "rules" must be a list of rules: pass [{ id, sentence, check }]');
+/** Throws a TypeError for a caller's mistake in the options. */
+export function checkOptions(options: JudgeShootOptions): void {
+  const [misspelt] = nearMisses(options, optionNames, 'option');
+  if (misspelt !== undefined) throw new TypeError(misspelt);
+  requireTime(options?.now, 'options.now');
+  const rules = options.rules ?? [];
+  if (!Array.isArray(rules as unknown) || !rules.every(isRule))
+    throw new TypeError('the option "rules" must be a list of rules: pass [{ id, sentence, check }]');
 }
 
 const lookalikes = { old: /(?:^|[^a-z])(?:old|prev(?!iew|ent)|before|stored|current)/i, cloudProfile: /prof/i };
@@ -177,7 +182,7 @@ function checksOf({ old, shoot, cloudProfile }: Objects, options: ValidationOpti
 /**
  * The errors of the static rules or, if there are none, those of the CloudProfile.
  *
- * @deprecated Use {@link judgeShoot}, which also checks the structure and fills in defaults.
+ * @deprecated Use {@link judgeShoot}, which also checks the structure and the provider's rules, and fills in defaults.
  */
 export function shootVerdict(
   request: { readonly old?: Input<Shoot>; readonly shoot: Input<Shoot>; readonly cloudProfile: Input<CloudProfile> },
@@ -201,7 +206,7 @@ const keyOf = ({ rule, field, detail }: FieldError): string => `${rule} ${field}
  *
  * @param stored the errors that the stored Shoot has without any change
  */
-function forAnyRelease(errors: readonly FieldError[], stored: () => readonly FieldError[]): readonly FieldError[] {
+export function forAnyRelease(errors: readonly FieldError[], stored: () => readonly FieldError[]): readonly FieldError[] {
   if (errors.length === 0) return errors;
   const accepted = new Set(
     stored()

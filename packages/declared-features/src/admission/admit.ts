@@ -15,10 +15,12 @@ import type { AdmissionRequest, AdmissionState } from './request.js';
  * their node lacks and, from 1.37 on, ResourceSlices with node-allocatable resources that the node does not support. Pod creation is
  * not checked. A failed node lookup or a malformed object is rejected.
  *
+ * For an AdmissionReview, use `declaredFeaturesHandler` of `@gardener-inplace/admission-handlers`.
+ *
  * It checks updates of `pods`, `pods/resize` and, from 1.38 on, `pods/dynamic`, and only if they change `metadata.generation`.
  *
  * ```ts
- * const verdict = admit(review.request, { nodes: index }, { version: '1.36.2' });
+ * const verdict = admit({ operation: 'UPDATE', resource: 'pods', subresource: 'resize', object, oldObject }, { nodes }, { version: '1.36.2' });
  * ```
  * @source KEP-5328; kube-apiserver, `NodeDeclaredFeatureValidator`
  */
@@ -27,6 +29,7 @@ export function admit(request: AdmissionRequest, state: AdmissionState<Input<Nod
   const settled = settle(server);
   if (!settled.isOn) return allowed;
   try {
+    if (typeof request.resource !== 'string') throw new TypeError('"resource" must be a name such as "pods"');
     if (request.resource === 'pods') return admitPodUpdate(request, state, settled);
     const { release } = settled;
     const isGateOn = (server.featureGates?.[nodeAllocatableGate] ?? defaultGates(release)[nodeAllocatableGate]) === true;

@@ -49,7 +49,7 @@ export const departuresOf = (pods: Iterable<Input<Pod>>, plans: ReadonlyMap<stri
     const affected = { ...referenceTo(pod), node: plan.name, missing };
     const isRefused = missingForKubelet(podClass, host).length > 0;
     if (isRefused) refused.push(affected);
-    if (!after.isChecking) ignored.push(affected);
+    else ignored.push(affected);
     // A pod that is tied to its node is never rescheduled, so only the kubelet can reject it.
     if (isRefused || !isTied(pod)) departures.push({ affected, plan, podClass, isTied: isTied(pod) });
   }

@@ -37,7 +37,7 @@ export interface Preflight {
   readonly changes: readonly { readonly node: string; readonly gained: readonly string[]; readonly lost: readonly string[] }[];
   /** Pods that the kubelet would refuse if it restarted with them on the node: they end as Failed (`PodFeatureUnsupported`) permanently. */
   readonly refused: readonly AffectedPod[];
-  /** Pods that would keep running without a feature they need, because their kubelet does not check. */
+  /** Pods that would keep running without a feature they need, because their kubelet does not check or does not know it. */
   readonly ignored: readonly AffectedPod[];
   /** Pods that no node can run once all changes are made. */
   readonly stranded: readonly StrandedPod[];

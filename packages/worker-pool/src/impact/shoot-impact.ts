@@ -40,7 +40,7 @@ export interface ShootImpactOptions extends ValidationOptions {
  * pools[0]?.fate; // 'inPlaceAuto'
  * ```
  * @param cloudProfile without it, versions and images are not looked up
- * @deprecated Use `reviewShoot`, which also checks the structure and doesn't count the server's defaults as changes.
+ * @deprecated Use `reviewShoot`, which also checks the structure and the provider's rules, and doesn't count the server's defaults as changes.
  */
 export function shootImpact(
   stored: Input<Shoot>,
@@ -77,10 +77,11 @@ export function impactOf(old: Shoot | undefined, shoot: Shoot, errors: readonly 
   return { pools: [...pools, ...removed], allowed: errors.length === 0, errors };
 }
 
-/** A change that is refused is no longer open. */
-function withoutRefused({ providerDecides = [], ...effect }: PoolEffect, errors: readonly FieldError[]): PoolEffect {
-  const open = providerDecides.filter((path) => !errors.some(({ field }) => field === path));
-  return open.length > 0 ? { ...effect, providerDecides: open } : effect;
+/** A change that is refused is not left to the provider, and deletes no machines. */
+function withoutRefused({ providerDecides, shrinks, ...effect }: PoolEffect, errors: readonly FieldError[]): PoolEffect {
+  const refused = errors.filter(({ rule }) => rule.startsWith('V-PROV-')).map(({ field }) => field);
+  const [open = [], shrinking = []] = [providerDecides, shrinks].map((paths) => paths?.filter((path) => !refused.includes(path)));
+  return { ...effect, ...(shrinking.length > 0 && { shrinks: shrinking }), ...(open.length > 0 && { providerDecides: open }) };
 }
 
 /** Errors by the path of the pool that they are about, or that something in is. */

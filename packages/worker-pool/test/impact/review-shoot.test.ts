@@ -86,12 +86,14 @@ describe('reviewShoot', () => {
     ['aws', ['V-PROV-01'], undefined],
     ['metal', [], ['spec.provider.workers[0].providerConfig']],
   ])('blocks an in-place pool or leaves it open, never both: %s', (type, rules, open) => {
-    const on = (providerConfig: object) => {
-      const { spec } = shootWith({}, { updateStrategy: 'AutoInPlaceUpdate', providerConfig });
+    const on = (providerConfig: object, zones = ['a']) => {
+      const { spec } = shootWith({}, { updateStrategy: 'AutoInPlaceUpdate', providerConfig, zones });
       return { spec: { ...spec, provider: { ...spec.provider, type } } };
     };
     const [pool] = reviewShoot({ old: on({ iops: 1 }), shoot: on({ iops: 2 }) }, file).impact().pools;
     expect([pool?.blockedBy.map(({ rule }) => rule), pool?.providerDecides]).toEqual([rules, open]);
+    const [moved] = reviewShoot({ old: on({}), shoot: on({}, ['b']) }, file).impact().pools;
+    expect(moved?.shrinks).toEqual(open && ['spec.provider.workers[0].zones']);
   });
 
   it.each([
