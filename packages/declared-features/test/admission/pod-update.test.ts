@@ -47,6 +47,13 @@ describe('an update of a pod that its node can not carry out', () => {
     });
   });
 
+  it('is refused if the resource is given as in an AdmissionReview', () => {
+    expect(ask({ resource: { resource: 'pods' } as never })).toMatchObject({
+      allowed: false,
+      message: expect.stringContaining('"resource"'),
+    });
+  });
+
   it('is allowed where the node declares the feature', () => {
     expect(ask({}, { version: '1.36.2' }, [node('n', [podLevelResize])])).toEqual({ allowed: true });
   });

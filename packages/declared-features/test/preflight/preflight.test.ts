@@ -195,6 +195,15 @@ describe('a kubelet gets another version', () => {
     expect(answer.stranded).toEqual([]);
   });
 
+  it('a kubelet that is older than a feature ignores it', () => {
+    const nodes = [node('n1', ['NetworkIsolatedPods'], '1.38.0')];
+    const pods = [{ metadata: { name: 'p' }, spec: { nodeName: 'n1', podNetwork: 'Isolated', containers: [] } }];
+    expect(preflight({ nodes, pods, change: { kubeletVersion: '1.37.2' } })).toMatchObject({
+      refused: [],
+      ignored: [{ name: 'p', missing: ['NetworkIsolatedPods'] }],
+    });
+  });
+
   it('1.35 has the mechanism off unless its gate says otherwise', () => {
     const nodes = [node('n1', defaults136, '1.36.2')];
     const pods = [onNode('n1')];
