@@ -31,6 +31,11 @@ export interface InformerOptions<T extends KubeObject> {
    * Default: 150,000.
    */
   readonly idleMilliseconds?: number | undefined;
+  /**
+   * Lists again after a failed watch, instead of resuming it. That costs a list, but `health()` then shows at once when the cache has
+   * caught up. Default: false.
+   */
+  readonly relistAfterFailure?: boolean | undefined;
   /** Called when a handler, indexer or transform throws. */
   readonly onHandlerError?: ((error: unknown) => void) | undefined;
   /** Called when a list or watch fails and will be retried, or when an event of the wrong kind is dropped. */
@@ -141,12 +146,12 @@ export const createInformer = <T extends KubeObject>(
       if (state !== 'new') throw new Error('an informer can only be started once');
       state = 'running';
       const { namespace, labelSelector, fieldSelector, pageSize = 500 } = options;
-      const { relistMilliseconds = tenHours, idleMilliseconds = twoBookmarksAndAHalf } = options;
+      const { relistMilliseconds = tenHours, idleMilliseconds = twoBookmarksAndAHalf, relistAfterFailure = false } = options;
       await reflect(
         client,
         resource,
         sink,
-        { namespace, labelSelector, fieldSelector, pageSize, relistMilliseconds, idleMilliseconds, clock, random },
+        { namespace, labelSelector, fieldSelector, pageSize, relistMilliseconds, idleMilliseconds, relistAfterFailure, clock, random },
         signal,
       );
       state = 'stopped';

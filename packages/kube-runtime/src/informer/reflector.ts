@@ -29,12 +29,15 @@ export interface ReflectorOptions {
   readonly pageSize: number;
   readonly relistMilliseconds: number;
   readonly idleMilliseconds: number;
+  readonly relistAfterFailure: boolean;
   readonly clock: Clock;
   readonly random: () => number;
 }
 
 /** A watch that lives shorter than this is a failure even if it ended without an error; otherwise a server that keeps hanging up makes a hot loop. */
 const shortWatchMilliseconds = 1000;
+/** A watch that lived this long had been working, so earlier failures say nothing about the server any more. */
+const longWatchMilliseconds = 60_000;
 const watchSeconds = { least: 300, spread: 300 };
 
 const isForeign = ({ kind }: KubeObject, resource: Resource): boolean => kind !== undefined && kind !== resource.kind;
@@ -101,10 +104,11 @@ export const reflect = async <T extends KubeObject>(
     }
   };
 
-  const recover = async (error: unknown): Promise<void> => {
+  const recover = async (error: unknown, lasted: number): Promise<void> => {
     const remedy = remedyFor(error);
     const wasListing = version === undefined;
-    if (remedy !== 'resume') {
+    if (options.relistAfterFailure && !wasListing && lasted >= longWatchMilliseconds) backoff.reset();
+    if (remedy !== 'resume' || options.relistAfterFailure) {
       // After an expired watch, list a state that is at least as new. If the list expires too, drop the version.
       listFrom = remedy === 'relist' && !wasListing ? version : undefined;
       version = undefined;
@@ -124,7 +128,7 @@ export const reflect = async <T extends KubeObject>(
       }
     } catch (error) {
       if (signal.aborted) return;
-      await recover(error);
+      await recover(error, clock.monotonic() - started);
     }
   }
 };

@@ -22,6 +22,18 @@ describe('§2 §9.f trouble', () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
+  it('with relistAfterFailure, lists after a failed watch, without a longer delay each time that a watch had been working', async () => {
+    const { informer, source, clock, current } = await play([page('10'), page('11'), page('12')], { relistAfterFailure: true });
+    for (const lists of [2, 3]) {
+      await clock.advance(60_000);
+      current().fail(failure(0, 'ClientTimeout'));
+      await clock.advance(0);
+      expect(informer.health().consecutiveFailures).toBe(1);
+      await clock.advance(400);
+      expect([source.lists.length, informer.health().consecutiveFailures]).toEqual([lists, 0]);
+    }
+  });
+
   it('an event of another kind stays out of the cache and is reported', async () => {
     const { informer, failures, clock, current } = await play([page('10')]);
     current().send({ type: 'ADDED', object: { kind: 'Status', metadata: { name: 'a', resourceVersion: '99' } } });
