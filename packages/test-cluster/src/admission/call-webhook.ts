@@ -8,7 +8,6 @@ export type WebhookServices = Readonly<Record<string, string>>;
 /** Posts an AdmissionReview; answers with the review's response. Rejects, with what went wrong, when there is no valid one. */
 export async function callWebhook(hook: Webhook, review: object, uid: string, services: WebhookServices): Promise<JsonObject> {
   const url = urlOf(hook.clientConfig, services);
-  if (hook.hasMatchConditions) throw new Error('matchConditions are not supported by this test server');
   url.searchParams.set('timeout', `${hook.timeoutSeconds}s`);
   const bundle = stringAt(hook.clientConfig, 'caBundle');
   const text = await post(url, JSON.stringify(review), {

@@ -9,7 +9,6 @@ export interface Webhook {
   readonly isFailClosed: boolean;
   readonly timeoutSeconds: number;
   readonly hasNoSideEffects: boolean;
-  readonly hasMatchConditions: boolean;
   readonly rules: readonly JsonObject[];
   readonly namespaceSelector: unknown;
   readonly objectSelector: unknown;
@@ -24,13 +23,12 @@ export const webhooksOf = (configuration: JsonObject): readonly Webhook[] =>
       isFailClosed: hook['failurePolicy'] !== 'Ignore',
       timeoutSeconds: Number(hook['timeoutSeconds'] ?? 10),
       hasNoSideEffects: hook['sideEffects'] === 'None' || hook['sideEffects'] === 'NoneOnDryRun',
-      hasMatchConditions: arrayAt(hook, 'matchConditions').length > 0,
       rules: arrayAt(hook, 'rules').filter(isJsonObject),
       namespaceSelector: hook['namespaceSelector'] ?? {},
       objectSelector: hook['objectSelector'] ?? {},
     }));
 
-/** Whether the webhook wants to be asked about a write. */
+/** Whether the webhook wants to be asked about a write. Match conditions are not evaluated: they count as met. */
 export const wants = (hook: Webhook, subject: AdmissionSubject, namespaceLabels: Labels | undefined): boolean =>
   hook.rules.some((rule) => ruleMatches(rule, subject)) &&
   (namespaceLabels === undefined || labelSelectorOf(hook.namespaceSelector)(namespaceLabels)) &&

@@ -235,9 +235,10 @@ describe('a webhook that fails', () => {
     expect((await send(server, 'POST', configMaps, configMap('a'))).body.message).toContain(message);
   });
 
-  it('with conditions in CEL counts as failing: they are not evaluated', async () => {
-    const { body } = await send(await hooked({ matchConditions: [{ name: 'a', expression: 'true' }] }), 'POST', configMaps, configMap('a'));
-    expect(body.message).toContain('matchConditions are not supported by this test server');
+  it('with conditions in CEL is asked: they are not evaluated, and count as met', async () => {
+    const server = await hooked({ matchConditions: [{ name: 'a', expression: 'false' }] });
+    expect((await send(server, 'POST', configMaps, configMap('a'))).status).toBe(201);
+    expect(asked).toHaveLength(1);
   });
 
   it('takes too long', async () => {
