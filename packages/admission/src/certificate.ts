@@ -7,6 +7,7 @@ export interface CertificateFiles {
   readonly keyFile: string;
 }
 
+/** A certificate and its key, in PEM. */
 export interface CertificatePair {
   readonly cert: string;
   readonly key: string;

@@ -1,10 +1,13 @@
 import { createServer as createHttpServer, type IncomingMessage, type RequestListener, type Server, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
-import type { AddressInfo, Socket } from 'node:net';
+import type { AddressInfo } from 'node:net';
 import type { Logger, WebhookObserver } from '@gardener-inplace/kube-runtime';
 import { type CertificateFiles, readCertificate, watchCertificate } from './certificate.js';
+import { limitConnections } from './connections.js';
+import { createShares, defaultBodyBytes, readBody, type Share } from './memory.js';
 import type { Answer, Route } from './routes.js';
 
+/** Options of `startAdmissionServer`. */
 export interface AdmissionServerOptions {
   /** By path, for example `/validate/shoots`. */
   readonly routes: Readonly<Record<string, Route>>;
@@ -28,21 +31,23 @@ export interface AdmissionServerOptions {
   readonly observer?: WebhookObserver | undefined;
 }
 
+/** A server that is listening. */
 export interface AdmissionServer {
+  /** Its address on loopback. */
   readonly url: string;
+  /** The port that it has bound. */
   readonly port: number;
   /** Stops accepting requests and waits for those in progress. */
   stop(): Promise<void>;
 }
 
-const mebibyte = 1024 * 1024;
 const defaultDeadlineMilliseconds = 4000;
 /** Extra time to send a response that was produced just before the deadline. */
 const writingMilliseconds = 1000;
 
 /**
  * Serves admission reviews and the scheduler extender. A renewed certificate is loaded without a restart. If it is invalid, the old one
- * stays in use.
+ * stays in use. Requests in progress share a sixth of the heap; one that does not fit gets status 503 and `Retry-After`.
  *
  * @throws Error if the certificate or the port cannot be used.
  * @example
@@ -51,18 +56,17 @@ const writingMilliseconds = 1000;
 export async function startAdmissionServer(options: AdmissionServerOptions): Promise<AdmissionServer> {
   const { tls, port = 9443, log, certificatePollMilliseconds = 10_000, observer } = options;
   const { deadlineMilliseconds = defaultDeadlineMilliseconds } = options;
-  const listener: RequestListener = (request, response) => void serve(request, response, options, () => !server.listening);
+  const newShare = createShares(options.maximumBodyBytes);
+  const listener: RequestListener = (request, response) => {
+    if (!request.socket.destroyed) void serve(request, response, options, newShare(), () => !server.listening);
+  };
   const pair = tls === undefined ? undefined : await readCertificate(tls);
   if (pair !== undefined) observer?.certificateRead(true);
   const server: Server | TlsServer = pair === undefined ? createHttpServer(listener) : createTlsServer(pair, listener);
   server.headersTimeout = 32_000;
   server.requestTimeout = 32_000;
   server.keepAliveTimeout = 90_000;
-  const sockets = new Set<Socket>();
-  server.on('connection', (socket: Socket) => {
-    sockets.add(socket);
-    socket.once('close', () => sockets.delete(socket));
-  });
+  const closeConnections = limitConnections(server);
   const host = options.host ?? (tls === undefined ? '127.0.0.1' : undefined);
   await new Promise<void>((resolve, reject) => server.once('error', reject).listen(port, host, resolve));
   const stopWatching =
@@ -84,7 +88,7 @@ export async function startAdmissionServer(options: AdmissionServerOptions): Pro
       stopWatching();
       const closed = new Promise<void>((resolve) => server.close(() => resolve()));
       server.closeIdleConnections();
-      const limit = setTimeout(() => sockets.forEach((socket) => socket.destroy()), deadlineMilliseconds + writingMilliseconds);
+      const limit = setTimeout(closeConnections, deadlineMilliseconds + writingMilliseconds);
       await closed;
       clearTimeout(limit);
     },
@@ -95,6 +99,7 @@ async function serve(
   request: IncomingMessage,
   response: ServerResponse,
   options: AdmissionServerOptions,
+  share: Share,
   isStopping: () => boolean,
 ): Promise<void> {
   const { log, deadlineMilliseconds = defaultDeadlineMilliseconds, observer } = options;
@@ -108,13 +113,28 @@ async function serve(
     timer = setTimeout(resolve, deadlineMilliseconds, written(failure(504, 'the request took too long')));
   });
   // Serializing can fail as well: JSON.parse accepts deeper nesting than JSON.stringify.
-  const answered = answer(request, options)
+  const answered = answer(request, options, share)
     .then(written)
+    .then((whole) => (share.resize(2 * whole.text.length) === 'done' || whole.text.length < shortAnswerLength ? whole : written(busy)))
     .catch((err: unknown) => {
       if (!request.complete || response.destroyed) log.debug({ err }, 'Webhook client disconnected');
       else log.error({ err }, 'Admission request failed');
       return written(failure(500, 'the request could not be answered'));
     });
+  // A route may keep its body after the client has left, and a client may leave the response unread.
+  const { socket } = request;
+  const closed = new Promise((resolve) => response.once('close', resolve));
+  const limit = setTimeout(
+    () => {
+      if (!response.writableFinished) socket.destroy();
+      share.release();
+    },
+    2 * deadlineMilliseconds + writingMilliseconds,
+  ).unref();
+  void Promise.all([answered, closed]).then(() => {
+    clearTimeout(limit);
+    share.release();
+  });
   const { code, text } = await Promise.race([answered, late]);
   clearTimeout(timer);
   if (webhook !== undefined) observer?.ended({ webhook, code, seconds: (performance.now() - begun) / 1000 });
@@ -124,6 +144,8 @@ async function serve(
     'content-type': 'application/json',
     'cache-control': 'no-store',
     'x-content-type-options': 'nosniff',
+    // An API server then tries again, as long as the webhook's timeout allows.
+    ...(text === busyText && { 'retry-after': '1' }),
     // A keep-alive connection would delay the shutdown.
     ...(isUnread || isStopping() ? { connection: 'close' } : {}),
   });
@@ -139,6 +161,11 @@ const written = ({ code, body }: Answer): Written => ({ code, text: JSON.stringi
 
 const failure = (code: number, error: string): Answer => ({ code, body: { error } });
 
+const busy = failure(503, 'too many large requests are in progress');
+const busyText = written(busy).text;
+/** The limit on connections bounds the memory of these, so probes and errors are always sent. */
+const shortAnswerLength = 4096;
+
 const pathOf = ({ url }: IncomingMessage): string => (url ?? '').split('?')[0] ?? '';
 
 function routeOf(request: IncomingMessage, { routes }: AdmissionServerOptions): Route | undefined {
@@ -146,8 +173,8 @@ function routeOf(request: IncomingMessage, { routes }: AdmissionServerOptions): 
   return Object.hasOwn(routes, path) ? routes[path] : undefined;
 }
 
-async function answer(request: IncomingMessage, options: AdmissionServerOptions): Promise<Answer> {
-  const { isReady = () => true, maximumBodyBytes = 7 * mebibyte } = options;
+async function answer(request: IncomingMessage, options: AdmissionServerOptions, share: Share): Promise<Answer> {
+  const { isReady = () => true, maximumBodyBytes = defaultBodyBytes } = options;
   const path = pathOf(request);
   if (path === '/healthz' && request.method === 'GET') return { code: 200, body: { status: 'ok' } };
   if (path === '/readyz' && request.method === 'GET')
@@ -156,25 +183,14 @@ async function answer(request: IncomingMessage, options: AdmissionServerOptions)
   if (route === undefined) return failure(404, 'no such path');
   if (request.method !== 'POST') return failure(405, 'only POST is supported');
   if (!/^application\/json\b/.test(request.headers['content-type'] ?? '')) return failure(415, 'the body must be application/json');
-  const text = await read(request, maximumBodyBytes);
-  if (text === undefined) return failure(413, `the body is larger than ${maximumBodyBytes} bytes`);
+  const read = await readBody(request, maximumBodyBytes, share);
+  if (read === 'later') return busy;
+  if (read === 'never') return failure(413, `the body is larger than ${maximumBodyBytes} bytes, or would take too much memory once parsed`);
   let body: unknown;
   try {
-    body = JSON.parse(text);
+    body = JSON.parse(read.text);
   } catch {
     return failure(400, 'the body is not JSON');
   }
   return route(body);
-}
-
-/** The body as a string, or undefined if it is too large. */
-async function read(request: IncomingMessage, limit: number): Promise<string | undefined> {
-  const chunks: Buffer[] = [];
-  let size = 0;
-  for await (const chunk of request as AsyncIterable<Buffer>) {
-    size += chunk.length;
-    if (size > limit) return undefined;
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks).toString('utf8');
 }
