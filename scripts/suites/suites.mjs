@@ -62,7 +62,7 @@ export const suites = [
   {
     name: 'e2e',
     after: '`declared-features`, `admission`, `simulation`',
-    command: 'npm run e2e -- declared-features manifests life --require',
+    command: 'npm run e2e -- declared-features manifests webhook-down life --require',
     builds: [controlPlane],
   },
   {

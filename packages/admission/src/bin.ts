@@ -21,7 +21,7 @@ async function run({ config, log, metrics, signal, clientOptions, serveProbes, d
   const watching = new AbortController();
   const validation = { featureGates, ...(vocabulary && { vocabulary }), ...(strict !== undefined && { strict }) };
   const webhook = startWebhook(
-    { client, log, validation, server: { version: kubernetesVersion, featureGates }, questions },
+    { client, log, validation, server: { version: kubernetesVersion, featureGates }, questions, metrics },
     watching.signal,
   );
   defer('caches', () => {

@@ -1,15 +1,17 @@
-import { resources } from '@gardener-inplace/api';
+import { type Node, resources } from '@gardener-inplace/api';
 import {
+  type Clock,
   createInformer,
   type Informer,
   isKubeError,
   type KubeClient,
   type KubeObject,
   type Logger,
+  type Metrics,
   type Resource,
   sleep,
-  systemClock,
 } from '@gardener-inplace/kube-runtime';
+import { idleMilliseconds, isCurrent, reportStaleness } from './staleness.js';
 
 export type SourceName = 'cloudprofiles' | 'namespacedcloudprofiles' | 'machinedeployments' | 'nodes';
 
@@ -18,12 +20,24 @@ export type SourceName = 'cloudprofiles' | 'namespacedcloudprofiles' | 'machined
  */
 export type Reading = 'unknown' | 'read' | 'absent' | 'forbidden';
 
-const served: Readonly<Record<SourceName, Resource>> = {
+export const served: Readonly<Record<SourceName, Resource>> = {
   cloudprofiles: resources.cloudProfiles,
   namespacedcloudprofiles: resources.namespacedCloudProfiles,
   machinedeployments: resources.machineDeployments,
   nodes: resources.nodes,
 };
+
+const asItIs = (object: KubeObject): KubeObject => object;
+
+/** Most of a Node is its list of images, which no check reads. */
+const trimNode = ({ metadata: { annotations: _, ...metadata } = {}, status }: Node): Node => ({
+  metadata,
+  status: status?.declaredFeatures ? { declaredFeatures: status.declaredFeatures } : {},
+});
+
+/** What is kept of an object. */
+export const trimmed = (name: SourceName): ((object: KubeObject) => KubeObject) =>
+  name === 'nodes' ? (trimNode as typeof asItIs) : asItIs;
 
 /** `cloudprofiles.core.gardener.cloud`, as kubectl names it. */
 export const fullName = (name: SourceName): string => [served[name].plural, served[name].group].filter(Boolean).join('.');
@@ -31,8 +45,17 @@ export const fullName = (name: SourceName): string => [served[name].plural, serv
 export interface Sources {
   readonly reading: (name: SourceName) => Reading;
   readonly informer: <T extends KubeObject>(name: SourceName) => Informer<T>;
+  /** Whether the cache follows the server, as far as can be known. */
+  readonly isCurrent: (name: SourceName) => boolean;
   /** Resolves when all watches have stopped. */
   readonly start: (signal: AbortSignal) => Promise<void>;
+}
+
+export interface SourcesOptions {
+  readonly client: KubeClient;
+  readonly log: Logger;
+  readonly metrics: Pick<Metrics, 'gauge' | 'informer'> | undefined;
+  readonly clock: Clock;
 }
 
 /**
@@ -40,20 +63,27 @@ export interface Sources {
  *
  * @param changed called whenever the state of a kind may have changed
  */
-export function createSources(client: KubeClient, log: Logger, names: ReadonlySet<SourceName>, changed: () => void): Sources {
+export function createSources(options: SourcesOptions, names: ReadonlySet<SourceName>, changed: () => void): Sources {
+  const { client, log, clock } = options;
   const refusals = new Map<SourceName, Reading>();
   const found = new Set<SourceName>();
   const refuse = (name: SourceName, error: unknown): void => {
     const refusal = refusalIn(error);
-    // Broken watches are routine, but a server that was never reached is not. Refusals are logged with the questions.
-    const isUsual = refusal !== undefined || (isKubeError(error) && error.code === 0 && informers[name].hasSynced());
+    // Refusals are logged with the questions, and a filled cache that stays behind is reported as stale.
+    const isUsual = refusal !== undefined || informers[name].hasSynced();
     log[isUsual ? 'debug' : 'warn']({ err: error }, 'Watch interrupted');
     // A temporary outage does not clear an earlier refusal.
     if (refusal !== undefined) refusals.set(name, refusal);
     changed();
   };
   const follow = (name: SourceName): Informer<KubeObject> =>
-    createInformer(client, served[name], { onFailure: (error) => refuse(name, error) });
+    createInformer(client, served[name], {
+      onFailure: (error) => refuse(name, error),
+      transform: trimmed(name),
+      idleMilliseconds,
+      relistAfterFailure: true,
+      clock,
+    });
   const informers: Readonly<Record<SourceName, Informer<KubeObject>>> = {
     cloudprofiles: follow('cloudprofiles'),
     namespacedcloudprofiles: follow('namespacedcloudprofiles'),
@@ -71,7 +101,7 @@ export function createSources(client: KubeClient, log: Logger, names: ReadonlySe
       } catch (error) {
         if (signal.aborted) return;
         refuse(name, error);
-        if (!refusals.has(name)) await sleep(systemClock, lookMilliseconds, signal);
+        if (!refusals.has(name)) await sleep(clock, lookMilliseconds, signal);
       }
     }
   };
@@ -79,13 +109,15 @@ export function createSources(client: KubeClient, log: Logger, names: ReadonlySe
   return {
     reading: (name) => (informers[name].hasSynced() || found.has(name) ? 'read' : (refusals.get(name) ?? 'unknown')),
     informer: <T extends KubeObject>(name: SourceName) => informers[name] as Informer<T>,
+    isCurrent: (name) => isCurrent(informers[name].health()),
     start: async (signal) => {
       const running = [...names].map((name) => {
         if (name === 'machinedeployments') return look(name, signal);
         void informers[name].synced.then(changed);
         return informers[name].start(signal);
       });
-      await Promise.all(running);
+      const caches = [...names].filter((name) => name !== 'machinedeployments').map((name) => [name, informers[name]] as const);
+      await Promise.all([...running, reportStaleness(new Map(caches), options, signal)]);
     },
   };
 }

@@ -79,7 +79,7 @@ const format = defineConfig<WebhookManifestOptions>(
 export function webhookManifests(options: WebhookManifestOptions): Readonly<Record<'control' | 'target', readonly Manifest[]>> {
   const { image, namespace, config, authority, target } = format.check(options, 'webhookManifests');
   const { tlsSecret = `${program}-tls`, memoryMebibytes = 512 } = options;
-  const { questions, port = defaultPorts.port, probePort = defaultPorts.probePort } = config;
+  const { kubernetesVersion: version, featureGates = {}, questions, port = defaultPorts.port, probePort = defaultPorts.probePort } = config;
   const file: AdmissionConfig = {
     ...config,
     certificateFile: `${tlsFolder}/tls.crt`,
@@ -107,7 +107,12 @@ export function webhookManifests(options: WebhookManifestOptions): Readonly<Reco
   });
   // A hosted API server would look a Service up among its own objects, but it can use the DNS of the cluster that hosts it.
   const at = target ? { url: `https://${program}.${namespace}.svc` } : { service: { namespace, name: program } };
-  const registration = webhookConfiguration({ at, authority, ...(questions && { questions }) }) as Manifest;
+  const registration = webhookConfiguration({
+    at,
+    authority,
+    server: { version, featureGates },
+    ...(questions && { questions }),
+  }) as Manifest;
   return target
     ? { control: workload, target: [...access, registration] }
     : { control: [...access, ...workload, registration], target: [] };

@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { type ConfigProblem, type ConfigSchema, configTypes, defineConfig } from '@gardener-inplace/kube-runtime';
+import { admissionFields, versionProblems } from './config.js';
 import { allQuestions, type WebhookQuestion } from './questions.js';
 
 /** Where the API server reaches the webhook. */
@@ -19,6 +20,8 @@ export interface WebhookConfigurationOptions {
   readonly authority: string;
   /** What to check. Default: everything. */
   readonly questions?: readonly WebhookQuestion[];
+  /** Version and gates of the API server, as the webhook has them. Checks that they turn off are left out. Default: none is left out. */
+  readonly server?: { readonly version: string; readonly featureGates?: Readonly<Record<string, boolean>> };
 }
 
 const { name, fixedPort, object } = configTypes;
@@ -52,11 +55,20 @@ const fields: Readonly<Record<keyof WebhookConfigurationOptions, ConfigSchema>> 
   }),
   authority: authoritySchema,
   questions: questionsSchema,
+  server: object(
+    'The API server that calls the webhook.',
+    { version: admissionFields.kubernetesVersion, featureGates: admissionFields.featureGates },
+    ['version'],
+  ),
 };
 
 export const webhookOptionsFormat = defineConfig<WebhookConfigurationOptions>(
   object('Options of webhookConfiguration.', fields, ['at', 'authority']),
-  ({ at, authority }) => [...placeProblems(at ?? {}), ...authorityProblems(authority)],
+  ({ at, authority, server }) => [
+    ...placeProblems(at ?? {}),
+    ...authorityProblems(authority),
+    ...versionProblems('server.version', (server as { readonly version?: unknown } | undefined)?.version),
+  ],
 );
 
 function placeProblems({ url, service }: { readonly url?: unknown; readonly service?: unknown }): readonly ConfigProblem[] {

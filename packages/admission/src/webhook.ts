@@ -1,6 +1,6 @@
 import type { CloudProfile, NamespacedCloudProfile, Node, Shoot } from '@gardener-inplace/api';
-import type { Component } from '@gardener-inplace/declared-features';
-import type { Informer, KubeClient, Logger } from '@gardener-inplace/kube-runtime';
+import type { Component, ExtenderFilterResult } from '@gardener-inplace/declared-features';
+import { type KubeClient, type Logger, type Metrics, systemClock } from '@gardener-inplace/kube-runtime';
 import type { ValidationOptions } from '@gardener-inplace/validation';
 import {
   cloudProfileHandler,
@@ -9,11 +9,15 @@ import {
   namespacedCloudProfileHandler,
   shootHandler,
 } from './handlers.js';
+import { createLookups, type Lookups } from './lookups.js';
+import { asksForNothing, type GardenerQuestion, judgedAnnotations } from './matching.js';
+import { isTooLargeToJudge } from './memory.js';
 import { allQuestions, createQuestionLog, type QuestionState, sourcesOf, stateOf, type WebhookQuestion } from './questions.js';
-import type { Handler } from './review.js';
-import { extenderRoute, reviewRoute, type Route } from './routes.js';
+import { type AdmissionRequest, allowed, type Handler, type Verdict } from './review.js';
+import { type Answer, extenderRoute, reviewRoute, type Route } from './routes.js';
 import { createSources } from './sources.js';
 
+/** Options of `startWebhook`. */
 export interface WebhookOptions {
   /** Client of the cluster with the CloudProfiles and nodes. */
   readonly client: KubeClient;
@@ -27,8 +31,11 @@ export interface WebhookOptions {
   readonly clock?: (() => Date) | undefined;
   /** What to check. Only the kinds needed for it are watched. Default: whatever the cluster allows. */
   readonly questions?: readonly WebhookQuestion[] | undefined;
+  /** Receives the health of the caches. Pass the result of `createMetrics`, to one webhook only. Default: no metrics. */
+  readonly metrics?: Pick<Metrics, 'gauge' | 'informer'> | undefined;
 }
 
+/** The routes of a webhook, and the state of its caches. */
 export interface Webhook {
   /** All routes. Those for checks that are unavailable respond with 503. */
   readonly routes: Readonly<Record<string, Route>>;
@@ -36,13 +43,20 @@ export interface Webhook {
   readonly hasSynced: () => boolean;
   /** Resolves with true once `hasSynced` is true, or with false if the webhook stops first. */
   readonly synced: Promise<boolean>;
+  /** Which checks are available now, and why the others are not. */
   readonly questions: () => readonly QuestionState[];
+  /** Resolves after the signal has aborted and all watches have ended. */
   readonly stopped: Promise<void>;
 }
 
-/** Starts the CloudProfile and Node caches, and returns the routes that use them. */
+/**
+ * Starts the CloudProfile and Node caches, and returns the routes that use them. While a cache is stale, requests that need it read from
+ * the API server, or are refused with the reason. Updates of Gardener's kinds that keep the spec and ask for no operation always pass.
+ *
+ * @throws TypeError if `questions` is invalid.
+ */
 export function startWebhook(
-  { client, log, validation = {}, server, clock = () => new Date(), questions: asked }: WebhookOptions,
+  { client, log, validation = {}, server, clock = () => new Date(), questions: asked, metrics }: WebhookOptions,
   signal: AbortSignal,
 ): Webhook {
   const names = sourcesOf(asked);
@@ -56,7 +70,7 @@ export function startWebhook(
     tell(questions());
     resolveSynced(true);
   };
-  const sources = createSources(client, log, names, changed);
+  const sources = createSources({ client, log, metrics, clock: systemClock }, names, changed);
   const questions = (): readonly QuestionState[] => (asked ?? allQuestions).map((question) => stateOf(question, sources.reading));
   const hasSynced = (): boolean => {
     if (asked !== undefined) return questions().every(({ isAnswered }) => isAnswered);
@@ -74,25 +88,42 @@ export function startWebhook(
     };
   };
   const optionsOf = (): ValidationOptions => ({ ...validation, now: clock().toISOString() });
-  const profiles = sources.informer<CloudProfile>('cloudprofiles');
-  const namespaced = sources.informer<NamespacedCloudProfile>('namespacedcloudprofiles');
-  const nodes = sources.informer<Node>('nodes');
-  const byName = { get: (name: string) => nodes.get(name), values: () => nodes.list() };
-  const cloudProfileOf = (shoot: Shoot): CloudProfile | undefined => profileOf(shoot, profiles, namespaced);
-  const parentOf = ({ spec }: NamespacedCloudProfile): CloudProfile | undefined => profiles.get(spec?.parent?.name ?? '');
+  const withLookups = createLookups(client, sources);
+  const current =
+    (handlerOf: (lookups: Lookups) => Handler): Handler =>
+    (request) =>
+      withLookups((lookups) => handlerOf(lookups)(request), unavailable);
+  const gardener = (question: GardenerQuestion, handlerOf: (lookups: Lookups) => Handler): Route =>
+    review((request) => {
+      if (asksForNothing(question, request)) return allowed;
+      return isTooLargeToJudge(judgedLists(question, request)) ? tooLarge : current(handlerOf)(request);
+    });
+  const isReady = sources.informer('nodes').hasSynced;
+  const filter: Route = async (body) => {
+    // Most pods fit on any node, known or not.
+    const unaided = await extenderRoute(server, undefined, isReady)(body);
+    const { FailedAndUnresolvableNodes: unfit = {} } = unaided.body as Partial<ExtenderFilterResult>;
+    if (Object.keys(unfit).length === 0) return unaided;
+    return withLookups((lookups) => extenderRoute(server, lookups<Node>('nodes'))(body), unfiltered);
+  };
   const stopped = sources.start(signal).then(() => resolveSynced(false));
   changed();
   return {
     routes: {
-      '/validate/shoots': ifAnswered('shoots', review(shootHandler({ cloudProfileOf, optionsOf }))),
-      '/validate/cloudprofiles': review(cloudProfileHandler(optionsOf)),
+      '/validate/shoots': ifAnswered(
+        'shoots',
+        gardener('shoots', (lookups) => shootHandler({ cloudProfileOf: (shoot) => profileOf(shoot, lookups), optionsOf })),
+      ),
+      '/validate/cloudprofiles': gardener('cloudprofiles', () => cloudProfileHandler(optionsOf)),
       '/validate/namespacedcloudprofiles': ifAnswered(
         'namespacedcloudprofiles',
-        review(namespacedCloudProfileHandler(parentOf, optionsOf)),
+        gardener('namespacedcloudprofiles', (lookups) => namespacedCloudProfileHandler((profile) => parentOf(profile, lookups), optionsOf)),
       ),
-      '/validate/machinedeployments': review(machineDeploymentHandler(optionsOf)),
-      '/validate/declared-features': review(declaredFeaturesHandler({ nodes: byName, isReady: nodes.hasSynced, server })),
-      '/extender/filter': extenderRoute(server, byName, nodes.hasSynced),
+      '/validate/machinedeployments': gardener('machinedeployments', () => machineDeploymentHandler(optionsOf)),
+      '/validate/declared-features': review(
+        current((lookups) => declaredFeaturesHandler({ nodes: lookups<Node>('nodes'), isReady, server })),
+      ),
+      '/extender/filter': filter,
     },
     hasSynced,
     synced,
@@ -101,13 +132,36 @@ export function startWebhook(
   };
 }
 
-function profileOf(
-  { metadata, spec }: Shoot,
-  profiles: Informer<CloudProfile>,
-  namespaced: Informer<NamespacedCloudProfile>,
-): CloudProfile | undefined {
-  const name = spec.cloudProfile?.name ?? spec.cloudProfileName ?? '';
-  if (spec.cloudProfile?.kind !== 'NamespacedCloudProfile') return profiles.get(name);
-  const merged = namespaced.get(`${metadata?.namespace ?? ''}/${name}`)?.status?.cloudProfileSpec;
+function profileOf({ metadata, spec }: Shoot, lookups: Lookups): CloudProfile | undefined {
+  const name = spec.cloudProfile?.name ?? spec.cloudProfileName;
+  if (!name) return undefined;
+  if (spec.cloudProfile?.kind !== 'NamespacedCloudProfile') return lookups<CloudProfile>('cloudprofiles').get(name);
+  const own = lookups<NamespacedCloudProfile>('namespacedcloudprofiles').get(`${metadata?.namespace ?? ''}/${name}`);
+  const merged = own?.status?.cloudProfileSpec;
   return merged && { metadata: { name }, spec: merged };
 }
+
+const parentOf = ({ spec }: NamespacedCloudProfile, lookups: Lookups): CloudProfile | undefined =>
+  lookups<CloudProfile>('cloudprofiles').get(spec?.parent?.name ?? '');
+
+/** The parts in which rules can find an error for each entry. A profile's long lists of machine types and regions are not among them. */
+const judgedLists = (question: GardenerQuestion, { object, oldObject }: AdmissionRequest): unknown =>
+  ([object, oldObject] as readonly (Partial<CloudProfile> | null | undefined)[]).map((each) =>
+    question === 'shoots'
+      ? [each?.spec, judgedAnnotations(question).map((name) => each?.metadata?.annotations?.[name])]
+      : [each?.spec?.machineImages, each?.spec?.kubernetes],
+  );
+
+const refusal = (code: number, reason: string, message: string): Verdict => ({ allowed: false, status: { code, reason, message } });
+
+const tooLarge = refusal(
+  413,
+  'RequestEntityTooLarge',
+  'the object has too many entries to check: shorten its lists, or give the webhook more memory',
+);
+
+const unavailable = (reason: string): Verdict =>
+  refusal(503, 'ServiceUnavailable', `the request cannot be checked now: ${reason}; try again later`);
+
+/** The scheduler shows `Error` on the pod and tries again. Of a failed request it would show only the status code. */
+const unfiltered = (reason: string): Answer => ({ code: 200, body: { Error: `node declared features: ${reason}` } });

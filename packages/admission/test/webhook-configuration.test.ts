@@ -10,6 +10,7 @@ interface Hook {
   readonly failurePolicy: string;
   readonly clientConfig: object;
   readonly rules: readonly { readonly resources: readonly string[]; readonly operations: readonly string[] }[];
+  readonly matchConditions?: readonly { readonly name: string }[];
   readonly namespaceSelector?: { readonly matchExpressions: readonly { readonly values: readonly string[] }[] };
 }
 const hooksOf = (configuration: object): readonly Hook[] => (configuration as { readonly webhooks: readonly Hook[] }).webhooks;
@@ -36,8 +37,32 @@ describe('§8.1 the configuration of the webhook', () => {
       ['cloudprofiles', 'Fail', 'CREATE,UPDATE cloudprofiles'],
       ['namespacedcloudprofiles', 'Fail', 'CREATE,UPDATE namespacedcloudprofiles'],
       ['machinedeployments', 'Fail', 'CREATE,UPDATE machinedeployments'],
-      ['declared-features', 'Fail', 'UPDATE pods,pods/resize; CREATE,UPDATE resourceslices'],
+      ['declared-features', 'Fail', 'UPDATE pods,pods/resize,pods/dynamic; CREATE,UPDATE resourceslices'],
     ]);
+  });
+
+  it.each<[string, Readonly<Record<string, boolean>>, readonly string[]]>([
+    ['1.34.3', { NodeDeclaredFeatures: true }, []],
+    ['1.35.1', {}, []],
+    ['1.35.1', { NodeDeclaredFeatures: true }, ['pods', 'pods/resize']],
+    ['1.36.2', { NodeDeclaredFeatures: false }, []],
+    ['1.36.2', { DRANodeAllocatableResources: true }, ['pods', 'pods/resize']],
+    ['1.37.2', {}, ['pods', 'pods/resize']],
+    ['1.37.2', { DRANodeAllocatableResources: true }, ['pods', 'pods/resize', 'resourceslices']],
+  ])('asks about declared features only where they are checked: %s with %j', (version, featureGates, expected) => {
+    const hooks = hooksOf(
+      webhookConfiguration({ at: { service }, authority, questions: ['declared-features'], server: { version, featureGates } }),
+    );
+    expect(hooks.map(({ rules }) => rules.flatMap(({ resources }) => resources))).toEqual(expected.length === 0 ? [] : [expected]);
+  });
+
+  it.each([
+    ['1.27.9', undefined],
+    ['1.28.0', 1],
+    ['v1.37.2', 1],
+  ])('has match conditions if the server has them: %s', (version, count) => {
+    const [hook] = hooksOf(webhookConfiguration({ at: { service }, authority, server: { version } }));
+    expect(hook?.matchConditions?.length).toBe(count);
   });
 
   it.each([
@@ -119,6 +144,7 @@ describe('§8.1 a configuration under which nothing would be asked, or nothing c
     ['a question of the prototype', { questions: ['constructor'] }, ' questions[0]: must be'],
     ['a question twice', { questions: ['shoots', 'shoots'] }, ' questions: must be'],
     ['one question that is no list', { questions: 'shoots' }, ' questions: must be'],
+    ['a version that is none', { server: { version: 'new' } }, ' server.version: is not a version'],
     ['an option that is none', { failurePolicy: 'Ignore' }, ' failurePolicy: is not a known field'],
   ])('%s', (_, more, problem) => {
     const base = more === undefined || Object.keys(more as object).length === 0 ? {} : { at: { service } };

@@ -56,6 +56,8 @@ tests:
         values: 0+1x120
       - series: controller_runtime_webhook_requests_total{job="gardener-inplace-admission", code="503"}
         values: 0+1x120
+      - series: gardener_inplace_cache_stale{job="gardener-inplace-admission", name="nodes"}
+        values: 1+0x120
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 100m
@@ -66,6 +68,7 @@ tests:
           - { labels: '{alertname="InPlaceRequestsFailing"}', value: 3 }
           - { labels: '{alertname="InPlaceWebhookDown"}', value: 1 }
           - { labels: '{alertname="InPlaceWebhookErrors"}', value: 1 }
+          - { labels: '{alertname="InPlaceWebhookCacheStale"}', value: 1 }
 
   - name: programs without any pod count as down
     interval: 1m

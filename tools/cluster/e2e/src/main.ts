@@ -3,6 +3,7 @@ import { type Suite, Unavailable } from './check.js';
 import { declaredFeatures } from './declared-features/suite.js';
 import { image } from './image/suite.js';
 import { manifests } from './manifests/suite.js';
+import { webhookDown } from './manifests/webhook-down.js';
 import { scenes } from './real-node/scenes/scenes.js';
 import { realNode } from './real-node/suite.js';
 import { lifeChecks } from './simulation/life/life.js';
@@ -16,6 +17,7 @@ const asked = names.flatMap((name) => (name === 'simulation' ? ['life', 'rollout
 const suites: Readonly<Record<string, Suite>> = {
   'declared-features': declaredFeatures,
   manifests,
+  'webhook-down': webhookDown,
   image,
   'real-node': () => realNode(askedScenes),
   life: lifeChecks,

@@ -1,0 +1,98 @@
+import { isDeepStrictEqual } from 'node:util';
+import { operations } from '@gardener-inplace/api';
+import { admit, type Component } from '@gardener-inplace/declared-features';
+import type { WebhookQuestion } from './questions.js';
+import type { AdmissionRequest } from './review.js';
+
+interface Rule {
+  readonly apiGroups: readonly string[];
+  readonly apiVersions: readonly string[];
+  readonly resources: readonly string[];
+  readonly operations: readonly ('CREATE' | 'UPDATE')[];
+}
+
+/** Selects the writes that an API server sends to a webhook. The webhook allows all others, so an outage need not block them. */
+export interface Matching {
+  readonly rules: readonly Rule[];
+  /** In CEL. Reading an absent field is an error that refuses the write, so every optional field is guarded. */
+  readonly matchConditions: readonly { readonly name: string; readonly expression: string }[];
+}
+
+/** The questions about Gardener's kinds, named after their resource. */
+export type GardenerQuestion = Exclude<WebhookQuestion, 'declared-features'>;
+
+const written = ['CREATE', 'UPDATE'] as const;
+
+/** Annotations that ask for something that a rule may refuse. */
+export const judgedAnnotations = (question: GardenerQuestion): readonly string[] =>
+  question === 'shoots' ? [operations.annotation, operations.maintenanceAnnotation] : [];
+
+interface Stored {
+  readonly metadata?: { readonly annotations?: Readonly<Record<string, unknown>> };
+  readonly spec?: unknown;
+}
+
+/**
+ * Whether an update keeps the spec and asks for no new operation. Refusing it could not undo anything, but would block labels and
+ * finalizers, and with them the object's deletion. `gardenerMatching` says the same in CEL.
+ */
+export function asksForNothing(question: GardenerQuestion, { operation, object, oldObject }: AdmissionRequest): boolean {
+  const [after, before] = [object, oldObject] as readonly (Stored | null | undefined)[];
+  if (operation !== 'UPDATE' || !after?.spec || !isDeepStrictEqual(after.spec, before?.spec)) return false;
+  return judgedAnnotations(question).every((name) => {
+    const value = after.metadata?.annotations?.[name];
+    return value === undefined || value === before?.metadata?.annotations?.[name];
+  });
+}
+
+function gardenerMatching(question: GardenerQuestion): Matching {
+  const [group, version] = question === 'machinedeployments' ? ['machine.sapcloud.io', 'v1alpha1'] : ['core.gardener.cloud', 'v1beta1'];
+  const isSet = (object: string, name: string) => `has(${object}.metadata.annotations) && '${name}' in ${object}.metadata.annotations`;
+  const isKept = (name: string) =>
+    `${isSet('oldObject', name)} && object.metadata.annotations['${name}'] == oldObject.metadata.annotations['${name}']`;
+  const expression = [
+    "request.operation != 'UPDATE'",
+    '!has(object.spec) || !has(oldObject.spec) || object.spec != oldObject.spec',
+    ...judgedAnnotations(question).map((name) => `(${isSet('object', name)} && !(${isKept(name)}))`),
+  ].join(' || ');
+  return {
+    rules: [{ apiGroups: [group], apiVersions: [version], resources: [question], operations: written }],
+    matchConditions: [{ name: 'asks-for-a-change', expression }],
+  };
+}
+
+/** `admit` refuses an update without an object wherever it checks at all, so it can tell which resources a version and its gates cover. */
+const isChecked = (path: string, server: Component | undefined): boolean => {
+  const [resource = '', subresource = ''] = path.split('/');
+  return server === undefined || !admit({ operation: 'UPDATE', resource, subresource, object: null }, { nodes: new Map() }, server).allowed;
+};
+
+const generationOf = (pod: string): string => `(has(${pod}.metadata.generation) ? ${pod}.metadata.generation : 0)`;
+
+/** A pod's generation counts the changes of its spec. Upstream's plugin goes by it too. */
+const boundPodChanges = {
+  name: 'changes-the-spec-of-a-bound-pod',
+  expression: `request.resource.resource != 'pods' || (has(object.spec.nodeName) && ${generationOf('object')} != ${generationOf('oldObject')})`,
+};
+
+const sliceNeedsFeature = {
+  name: 'offers-resources-of-a-node',
+  expression:
+    "request.resource.resource != 'resourceslices' || " +
+    '(has(object.spec.devices) && object.spec.devices != null && object.spec.devices.exists(device, has(device.nodeAllocatableResources)))',
+};
+
+function declaredFeaturesMatching(server: Component | undefined): Matching {
+  const pods = ['pods', 'pods/resize', 'pods/dynamic'].filter((path) => isChecked(path, server));
+  const slices = ['resourceslices'].filter((path) => isChecked(path, server));
+  const checks = [
+    { rule: { apiGroups: [''], apiVersions: ['v1'], resources: pods, operations: ['UPDATE'] as const }, condition: boundPodChanges },
+    // The server converts other versions to v1. In v1beta1, the fields of a device are in another place.
+    { rule: { apiGroups: ['resource.k8s.io'], apiVersions: ['v1'], resources: slices, operations: written }, condition: sliceNeedsFeature },
+  ].filter(({ rule }) => rule.resources.length > 0);
+  return { rules: checks.map(({ rule }) => rule), matchConditions: checks.map(({ condition }) => condition) };
+}
+
+/** There are no rules if this server has nothing to ask. Without `server`, the result suits every version and gate. */
+export const matchingOf = (question: WebhookQuestion, server: Component | undefined): Matching =>
+  question === 'declared-features' ? declaredFeaturesMatching(server) : gardenerMatching(question);

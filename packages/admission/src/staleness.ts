@@ -1,0 +1,45 @@
+import { type Clock, type InformerHealth, type Logger, type Metrics, sleep } from '@gardener-inplace/kube-runtime';
+
+/** API servers send a bookmark about once a minute. A watch that is silent for longer is given up, and the cache is listed again. */
+export const idleMilliseconds = 75_000;
+
+/** A watch that the server keeps ending without a word never fails, so silence counts by itself. */
+export const isCurrent = ({ consecutiveFailures, quietMilliseconds }: InformerHealth): boolean =>
+  consecutiveFailures === 0 && quietMilliseconds <= idleMilliseconds;
+
+const checkMilliseconds = 1000;
+/** Watches break routinely, and the next list takes a moment. A state is reported once this many checks in a row have seen it. */
+const checksInARow = 3;
+
+interface Reporting {
+  readonly log: Logger;
+  readonly metrics: Pick<Metrics, 'gauge' | 'informer'> | undefined;
+  readonly clock: Clock;
+}
+
+/** Logs when a filled cache becomes stale and when it recovers, and keeps its metrics, until the signal aborts. */
+export async function reportStaleness(
+  caches: ReadonlyMap<string, { health(): InformerHealth }>,
+  { log, metrics, clock }: Reporting,
+  signal: AbortSignal,
+): Promise<void> {
+  const gauge = metrics?.gauge('gardener_inplace_cache_stale', '1 while a cache does not follow the API server.', ['name']);
+  const states = [...caches].map(([name, cache]) => ({ name, cache, isStale: false, contrary: 0 }));
+  for (const [name, cache] of caches) metrics?.informer(name, cache);
+  while (!signal.aborted) {
+    for (const state of states) {
+      const { name, cache } = state;
+      const health = cache.health();
+      state.contrary = (health.hasSynced && !isCurrent(health)) === state.isStale ? 0 : state.contrary + 1;
+      if (state.contrary === checksInARow) {
+        [state.isStale, state.contrary] = [!state.isStale, 0];
+        const cause = health.consecutiveFailures > 0 ? { err: health.lastFailure } : { quietSeconds: health.quietMilliseconds / 1000 };
+        if (state.isStale)
+          log.warn({ cache: name, ...cause }, 'Cache is stale; requests that need it read from the API server or are refused');
+        else log.info({ cache: name }, 'Cache is current again');
+      }
+      gauge?.set(state.isStale ? 1 : 0, { name });
+    }
+    await sleep(clock, checkMilliseconds, signal);
+  }
+}
