@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { AdmissionRequest } from '@gardener-inplace/admission-handlers';
 import { operations } from '@gardener-inplace/api';
 import { admit, type Component } from '@gardener-inplace/declared-features';
 import type { WebhookQuestion } from './questions.js';
-import type { AdmissionRequest } from './review.js';
 
 interface Rule {
   readonly apiGroups: readonly string[];

@@ -1,11 +1,11 @@
 import { createServer as createHttpServer, type IncomingMessage, type RequestListener, type Server, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
+import type { Answer, Route } from '@gardener-inplace/admission-handlers';
 import type { Logger, WebhookObserver } from '@gardener-inplace/kube-runtime';
 import { type CertificateFiles, readCertificate, watchCertificate } from './certificate.js';
 import { limitConnections } from './connections.js';
 import { createShares, defaultBodyBytes, readBody, type Share } from './memory.js';
-import type { Answer, Route } from './routes.js';
 
 /** Options of `startAdmissionServer`. */
 export interface AdmissionServerOptions {

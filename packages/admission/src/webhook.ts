@@ -1,20 +1,26 @@
+import {
+  type AdmissionRequest,
+  allowed,
+  type Answer,
+  cloudProfileHandler,
+  declaredFeaturesHandler,
+  extenderRoute,
+  type Handler,
+  machineDeploymentHandler,
+  namespacedCloudProfileHandler,
+  reviewRoute,
+  type Route,
+  shootHandler,
+  type Verdict,
+} from '@gardener-inplace/admission-handlers';
 import type { CloudProfile, NamespacedCloudProfile, Node, Shoot } from '@gardener-inplace/api';
 import type { Component, ExtenderFilterResult } from '@gardener-inplace/declared-features';
 import { type KubeClient, type Logger, type Metrics, systemClock } from '@gardener-inplace/kube-runtime';
 import type { ValidationOptions } from '@gardener-inplace/validation';
-import {
-  cloudProfileHandler,
-  declaredFeaturesHandler,
-  machineDeploymentHandler,
-  namespacedCloudProfileHandler,
-  shootHandler,
-} from './handlers.js';
 import { createLookups, type Lookups } from './lookups.js';
 import { asksForNothing, type GardenerQuestion, judgedAnnotations } from './matching.js';
 import { isTooLargeToJudge } from './memory.js';
 import { allQuestions, createQuestionLog, type QuestionState, sourcesOf, stateOf, type WebhookQuestion } from './questions.js';
-import { type AdmissionRequest, allowed, type Handler, type Verdict } from './review.js';
-import { type Answer, extenderRoute, reviewRoute, type Route } from './routes.js';
 import { createSources } from './sources.js';
 
 /** Options of `startWebhook`. */
