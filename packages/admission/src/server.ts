@@ -115,7 +115,7 @@ async function serve(
   // Serializing can fail as well: JSON.parse accepts deeper nesting than JSON.stringify.
   const answered = answer(request, options, share)
     .then(written)
-    .then((whole) => (share.resize(2 * whole.text.length) === 'done' || whole.text.length < shortAnswerLength ? whole : written(busy)))
+    .then((whole) => fitting(whole, share))
     .catch((err: unknown) => {
       if (!request.complete || response.destroyed) log.debug({ err }, 'Webhook client disconnected');
       else log.error({ err }, 'Admission request failed');
@@ -165,6 +165,13 @@ const busy = failure(503, 'too many large requests are in progress');
 const busyText = written(busy).text;
 /** The limit on connections bounds the memory of these, so probes and errors are always sent. */
 const shortAnswerLength = 4096;
+
+/** A response stays in memory until the client has read it. */
+function fitting(whole: Written, share: Share): Written {
+  const room = share.resize(2 * whole.text.length);
+  if (room === 'done' || whole.text.length < shortAnswerLength) return whole;
+  return written(room === 'later' ? busy : failure(500, 'the response would be too large'));
+}
 
 const pathOf = ({ url }: IncomingMessage): string => (url ?? '').split('?')[0] ?? '';
 

@@ -96,6 +96,11 @@ describe('the memory of requests', () => {
     expect(await post('/answer', body)).toBe(code);
   });
 
+  it('counts the response too', async () => {
+    await start({ routes: { '/answer': () => ({ code: 200, body: ['a'.repeat(60_000_000)] }) } });
+    expect(await post('/answer', '{}')).toBe('500');
+  });
+
   it('grows with a larger `maximumBodyBytes`', async () => {
     await start({ maximumBodyBytes: 50_000_000 });
     expect(await post('/answer', JSON.stringify('a'.repeat(40_000_000)))).toBe('200');
