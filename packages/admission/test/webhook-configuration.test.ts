@@ -49,6 +49,8 @@ describe('§8.1 the configuration of the webhook', () => {
     ['1.36.2', { DRANodeAllocatableResources: true }, ['pods', 'pods/resize']],
     ['1.37.2', {}, ['pods', 'pods/resize']],
     ['1.37.2', { DRANodeAllocatableResources: true }, ['pods', 'pods/resize', 'resourceslices']],
+    ['1.38.0', { DRANodeAllocatableResources: false }, ['pods', 'pods/resize', 'pods/dynamic']],
+    ['1.99.0', { DRANodeAllocatableResources: true }, ['pods', 'pods/resize', 'pods/dynamic', 'resourceslices']],
   ])('asks about declared features only where they are checked: %s with %j', (version, featureGates, expected) => {
     const hooks = hooksOf(
       webhookConfiguration({ at: { service }, authority, questions: ['declared-features'], server: { version, featureGates } }),
