@@ -151,6 +151,9 @@ export function machineDeploymentHandler(optionsOf: OptionsOf = () => ({})): Han
 const structure = (kind: StructureKind, { object }: AdmissionRequest): readonly FieldError[] =>
   checkStructure(kind, object, { unknownFields: 'ignore' });
 
+/** An object with thousands of bad entries would get an answer many times its size. */
+const mostCauses = 100;
+
 /** Later checks may assume that the earlier ones passed. */
 function firstRefusal(
   request: AdmissionRequest,
@@ -160,7 +163,8 @@ function firstRefusal(
   for (const check of checks) {
     const errors = check();
     if (errors.length === 0) continue;
-    const { code, reason, message, details } = toStatus(kind, nameOf(request), errors);
+    const { code, reason, details, ...status } = toStatus(kind, nameOf(request), errors.slice(0, mostCauses));
+    const message = errors.length > mostCauses ? `${status.message}, and ${errors.length - mostCauses} more errors` : status.message;
     const causes = details.causes.map((cause, index) => ({
       ...cause,
       message: `${cause.message} (rule ${errors[index]?.rule ?? 'unknown'})`,

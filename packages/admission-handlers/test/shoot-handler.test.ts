@@ -41,6 +41,13 @@ describe('shootHandler', () => {
     expect(trusting({ ...creation('2.0.0'), object: {} })).toMatchObject({ allowed: false, status: { code: 422 } });
   });
 
+  it('lists at most 100 errors, and counts the rest', () => {
+    const taints = Array.from({ length: 150 }, (_, index) => ({ key: `no good ${index}`, effect: 'NoSchedule' }));
+    expect(handler(creation('2.0.0', { taints }))).toMatchObject({
+      status: { message: expect.stringMatching(/, and 50 more errors$/), details: { causes: expect.objectContaining({ length: 100 }) } },
+    });
+  });
+
   it('needs the lookup', () => {
     expect(() => shootHandler({ cloudProfile: profile } as never)).toThrow(/"cloudProfileOf" is required/);
   });
