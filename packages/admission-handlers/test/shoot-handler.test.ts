@@ -43,9 +43,9 @@ describe('shootHandler', () => {
 
   it('lists at most 100 errors, and counts the rest', () => {
     const taints = Array.from({ length: 150 }, (_, index) => ({ key: `no good ${index}`, effect: 'NoSchedule' }));
-    expect(handler(creation('2.0.0', { taints }))).toMatchObject({
-      status: { message: expect.stringMatching(/, and 50 more errors$/), details: { causes: expect.objectContaining({ length: 100 }) } },
-    });
+    const verdict = handler(creation('2.0.0', { taints }));
+    expect(verdict).toHaveProperty('status.details.causes.length', 100);
+    expect(verdict).toHaveProperty('status.message', expect.stringMatching(/, and 50 more errors$/));
   });
 
   it('needs the lookup', () => {
