@@ -39,8 +39,8 @@ const compactChunks: Plugin = {
   renderChunk(code) {
     const compact = minifyGenerated(code);
     if (this.format === 'esm') return { code: compact };
-    // The ESM build is the one to read; this one keeps only its names, for stack traces.
-    return { code: transformSync(compact, { format: 'cjs', minifyWhitespace: true, minifySyntax: true, lineLimit: 200 }).code };
+    // The ESM build is the one to read. Without a format, esbuild keeps the top-level names, which stack traces need.
+    return { code: transformSync(transformSync(compact, { format: 'cjs' }).code, { minify: true, lineLimit: 200 }).code };
   },
 };
 
