@@ -19,7 +19,6 @@ RUN pnpm="npx --yes $(node --print 'require("./package.json").packageManager')" 
 # Nothing runs in this stage, so building for another platform needs no emulation.
 FROM ${BASE}
 LABEL org.opencontainers.image.title="gardener-inplace" \
-  org.opencontainers.image.source="https://github.com/gardener-inplace/gardener-inplace" \
   org.opencontainers.image.licenses="Apache-2.0"
 COPY --from=build /app /app
 COPY LICENSE /app/

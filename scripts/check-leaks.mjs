@@ -1,9 +1,11 @@
 // Looks through every tracked file for what must not be published: paths of somebody's machine, the registry it happens
-// to use, lock files of npm, focused or skipped tests, properties without end, and reminders of unfinished work.
+// to use, addresses that we don't own, lock files of npm, focused or skipped tests, properties without end, and reminders
+// of unfinished work.
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './stages/root.mjs';
+import { unownedAddresses } from './unowned-addresses.mjs';
 
 const output = (program, ...args) => {
   try {
@@ -53,11 +55,10 @@ const findings = (file) => {
   const text = readFileSync(join(root, file), 'utf8');
   if (text.includes('\0')) return [];
   const active = rules.filter(({ where }) => where === undefined || where(file));
-  return text
-    .split('\n')
-    .flatMap((line, index) =>
-      active.filter(({ pattern }) => pattern.test(line)).map(({ what }) => `${file}:${index + 1}: ${what}: ${line.trim().slice(0, 120)}`),
-    );
+  const lines = text.split('\n');
+  const matches = lines.flatMap((line, index) => active.filter(({ pattern }) => pattern.test(line)).map(({ what }) => ({ index, what })));
+  const addresses = file === 'scripts/test/unowned-addresses.test.ts' ? [] : unownedAddresses(text);
+  return [...matches, ...addresses].map(({ index, what }) => `${file}:${index + 1}: ${what}: ${lines[index].trim().slice(0, 120)}`);
 };
 
 const deleted = new Set(output('git', 'ls-files', '-z', '--deleted').split('\0'));

@@ -26,7 +26,7 @@ const isGitInstall = process.env._PACOTE_NO_PREPARE_ !== undefined || /[\\/]_cac
 if (isGitInstall && !isAssembled()) {
   // npm passes --global on to the installation in its clone, which then overwrites the folder that it is installing into.
   if (process.env.npm_config_global === 'true' || process.env.npm_config_location === 'global') {
-    console.error('npm cannot build a git URL with --global. Run `npm pack URL`, then `npm install --global` with the file it prints.');
+    console.error('npm cannot build a git URL with --global. In a clone, run `node scripts/install.mjs --global cli`.');
     process.exit(1);
   }
   // npx, unlike npm install, says nothing when this script fails.

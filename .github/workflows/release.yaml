@@ -1,4 +1,4 @@
-# See docs/maintainers/releasing.md.
+# This workflow has never run. See docs/maintainers/releasing.md. npm's trusted publisher names this file and the environment `npm`.
 name: Release
 
 on: workflow_dispatch
@@ -20,7 +20,7 @@ jobs:
           persist-credentials: false
       - run: node scripts/release/require-versions.mjs
 
-  # Jobs of their own: they run third-party packages that are not in the lock file, and must not see the npm token.
+  # Jobs of their own: they run third-party packages that are not in the lock file, and must not be able to publish.
   ci:
     needs: versions
     permissions:
@@ -48,6 +48,7 @@ jobs:
     environment: npm
     permissions:
       contents: write # to push the tags
+      id-token: write # for npm's trusted publishing and provenance
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -55,18 +56,10 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 20
+          # Trusted publishing needs Node 22.14 and npm 11.5.1. Node 24 has come with such an npm since 24.5.
+          node-version: ^24.5.0
           package-manager-cache: false
-      - run: npm run build
-      - name: Publish
-        env:
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
-        run: |
-          git config user.name "$GITHUB_ACTOR"
-          git config user.email "$GITHUB_ACTOR@users.noreply.github.com"
-          registry=$(npm config get registry)
-          echo "${registry#https:}:_authToken=\${NPM_TOKEN}" >> ~/.npmrc
-          npx --yes "$(node --print 'require("./package.json").packageManager')" run release:publish
+      - run: npm run release:publish -- --provenance
       - name: Push the tags of what was published
         if: ${{ !cancelled() }}
         env:

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { inRoot } from '../stages/root.mjs';
 import { execute } from './execute.mjs';
+import { noRegistry } from './pack.mjs';
 
 const outOfReach = /ENOTFOUND|ECONNREFUSED|ECONNRESET|ETIMEDOUT|EAI_AGAIN|ENOTCACHED|ENETUNREACH|network/i;
 
@@ -10,7 +11,7 @@ export const installTarballs = async (packed, folder, say) => {
   const dependencies = Object.fromEntries(packed.map(({ name, tarball }) => [name, `file:${tarball}`]));
   writeFileSync(join(folder, 'package.json'), JSON.stringify({ name: 'stranger', version: '1.0.0', private: true, dependencies }));
   const flags = ['--no-audit', '--no-fund', '--ignore-scripts', '--no-package-lock', '--prefer-offline', '--loglevel=error'];
-  const result = await execute('npm', ['install', ...flags], { cwd: folder });
+  const result = await execute('npm', ['install', noRegistry, ...flags], { cwd: folder });
   if (result.ok) return missing(packed, folder);
   if (!outOfReach.test(result.stderr)) return [`npm install failed: ${result.stderr.trim()}`];
   say('the registry is out of reach: the tarballs are unpacked next to the dependencies that are installed here');

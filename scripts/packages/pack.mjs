@@ -15,6 +15,19 @@ export const published = () =>
     .filter(({ manifest }) => manifest.private !== true)
     .map(({ folder, manifest }) => ({ folder, name: manifest.name, manifest, entries: entriesOf(manifest) }));
 
+/**
+ * npm looks up a tarball's dependencies in the registry ahead of time, even those that it was given as tarballs too. The scope is
+ * not ours there. A registry that is not a URL makes each lookup fail at once, without a request or a retry.
+ */
+export const noRegistry = '--@gardener-inplace:registry=unpublished';
+
+/** The packages and all of ours that they need, each after its dependencies. */
+export const withDependencies = (packages) => {
+  const all = published();
+  const names = ({ name, manifest }) => [...all.filter((each) => manifest.dependencies?.[each.name]).flatMap(names), name];
+  return [...new Set(packages.flatMap(names))].map((name) => all.find((each) => each.name === name));
+};
+
 /** Packs packages as they would be published. Other tarballs in the folder stay: a project may refer to them. */
 export const pack = async (packages = published(), out = inRoot('.cache/tarballs')) => {
   mkdirSync(out, { recursive: true });

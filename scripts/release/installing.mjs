@@ -3,13 +3,12 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { loadEntries } from '../packages/load-entries.mjs';
 import { published } from '../packages/pack.mjs';
 import { copyQuickstart } from '../packages/root-package.mjs';
 import { typeCheckConsumers } from '../packages/type-check-consumers.mjs';
 import { readJson } from '../stages/root.mjs';
-import { runIn, scope } from './sandbox.mjs';
+import { runIn, scope, withNpm } from './sandbox.mjs';
 
 /** The quickstart fails on a broken invariant; its last line shows that it got to the end. */
 export const assertRolledOut = (output) => assert.match(output, /done after/i);
@@ -31,7 +30,11 @@ export const installByName = (client) => async (sandbox) => {
   for (const { name } of published()) {
     const home = join(project, 'node_modules', name);
     for (const file of ['README.md', 'LICENSE', 'CHANGELOG.md']) assert.ok(existsSync(join(home, file)), `${name} lacks ${file}`);
-    const { bin = {}, version } = readJson(join(home, 'package.json'));
+    const { bin = {}, version, repository } = readJson(join(home, 'package.json'));
+    assert.equal(repository.url, 'git+https://github.com/example/rehearsal.git');
+    const readme = readFileSync(join(home, 'README.md'), 'utf8');
+    assert.match(readme, /https:\/\/github.com\/example\/rehearsal\/blob\/\w+\/docs\//);
+    assert.doesNotMatch(readme, /(\]\(|\]: )(?!https:|#)/, `the README of ${name} has a relative link`);
     for (const program of Object.keys(bin)) {
       const output = await runIn(project, [programIn(project, program), '--version']);
       assert.ok(output.includes(version), `${program} ${version} reports its version as ${output}`);
@@ -43,75 +46,74 @@ export const installByName = (client) => async (sandbox) => {
 export const quickstartFromRegistry = async ({ folder }) =>
   assertRolledOut(await runIn(join(folder, 'npm'), ['node', await copyQuickstart(join(folder, 'npm/quickstart'))]));
 
-const gitUrl = (repository) => `git+${pathToFileURL(repository).href}`;
+/** Runs a command exactly as the manual prints it. Users' projects are next to the copy of the repository, as the manual assumes. */
+const runDocumented = async (cwd, major, script) =>
+  runIn(cwd, ['sh', '-ec', script], { ...(await withNpm(major)), npm_config_yes: 'true' });
 
-/** Runs commands exactly as the manual prints them, but against the copy of the repository. */
-const runDocumented = (cwd, repository, script) =>
-  runIn(cwd, ['sh', '-ec', script.replace('https://github.com/gardener-inplace/gardener-inplace.git', '"$REPOSITORY"')], {
-    REPOSITORY: pathToFileURL(repository).href,
-    npm_config_yes: 'true',
-  });
+/** Until the packages are published, no way of installing may ask a registry for them. */
+const assertNeverAsked = async (registry) => assert.deepEqual(await (await fetch(`${registry}-/asked`)).json(), []);
 
 /** npx keeps each URL's installation forever, and ours is different in every rehearsal. */
-const forgetNpxInstallation = async (project, url) => {
+const forgetNpxInstallation = async (project, sandboxFolder) => {
   const cache = join((await runIn(project, ['npm', 'config', 'get', 'cache'])).trim(), '_npx');
   for (const entry of existsSync(cache) ? readdirSync(cache) : []) {
     const manifest = join(cache, entry, 'package.json');
-    if (existsSync(manifest) && readFileSync(manifest, 'utf8').includes(url)) rmSync(join(cache, entry), { recursive: true });
+    if (existsSync(manifest) && readFileSync(manifest, 'utf8').includes(sandboxFolder)) rmSync(join(cache, entry), { recursive: true });
   }
 };
 
-/** @param {Sandbox} sandbox */
-export const npxFromGit = async ({ repository, project }) => {
-  const user = project('npx');
+/** @type {(major: 11 | 12) => (sandbox: Sandbox) => Promise<void>} */
+export const npxFromGit = (major) => async (sandbox) => {
+  const user = sandbox.project(`npx-${major}`);
   rmSync(join(user, 'package.json'));
   try {
-    assertRolledOut(await runDocumented(user, repository, 'npx git+https://github.com/gardener-inplace/gardener-inplace.git'));
+    assertRolledOut(await runDocumented(user, major, 'npx --allow-git=root "git+file://$PWD/../gardener-inplace"'));
   } finally {
-    await forgetNpxInstallation(user, gitUrl(repository));
+    await forgetNpxInstallation(user, sandbox.folder);
   }
 };
 
-/** @param {Sandbox} sandbox */
-export const installFromGit = async ({ repository, project }) => {
-  const user = project('git');
-  await runDocumented(user, repository, 'npm install git+https://github.com/gardener-inplace/gardener-inplace.git');
+/** @type {(major: 11 | 12) => (sandbox: Sandbox) => Promise<void>} */
+export const installFromGit = (major) => async (sandbox) => {
+  const user = sandbox.project(`git-${major}`);
+  await runDocumented(user, major, 'npm install --allow-git=root "git+file://$PWD/../gardener-inplace"');
   assert.match(await runIn(user, [programIn(user, 'gardener-inplace'), '--help']), /--manifests/);
-  const files = ['shoot.yaml', 'cloudprofile.yaml'].flatMap((file) => ['-f', join(repository, 'examples/quickstart', file)]);
+  const files = ['shoot.yaml', 'cloudprofile.yaml'].flatMap((file) => ['-f', join(sandbox.repository, 'examples/quickstart', file)]);
   assert.match(await runIn(user, [programIn(user, 'kubectl-inplace'), 'validate', ...files]), /shoot\/demo valid/);
+  await assertNeverAsked(sandbox.registry);
+};
+
+const assertOnly = async (user, folders) => {
+  assert.deepEqual(readdirSync(join(user, 'node_modules', scope)), folders);
+  const packages = published().filter(({ folder }) => folders.includes(folder));
+  assert.deepEqual(await loadEntries(packages, user), []);
 };
 
 /**
- * Runs while the registry is still empty, so a missing tarball cannot be made up for.
- * @param {Sandbox} sandbox
+ * The first call finds a clone in which nothing is installed or built.
+ * @type {(major: 11 | 12) => (sandbox: Sandbox) => Promise<void>}
  */
-export const installTarballs = async ({ repository, project }) => {
+export const installFromClone = (major) => async (sandbox) => {
+  const user = sandbox.project(`clone ${major}`);
+  await runDocumented(user, major, 'node ../gardener-inplace/scripts/install.mjs worker-pool');
+  assert.doesNotMatch(readFileSync(join(user, 'package-lock.json'), 'utf8'), /file:(?!vendor\/)/, 'the project must not need the clone');
+  await runDocumented(user, major, 'npm ci');
+  await assertOnly(user, ['api', 'validation', 'worker-pool']);
+
+  // A global installation ignores the project's .npmrc.
+  const global = { npm_config_prefix: join(user, 'global'), [`npm_config_${scope}:registry`]: sandbox.registry };
+  const install = ['node', '../gardener-inplace/scripts/install.mjs', '--global', 'cli'];
+  await runIn(user, install, { ...(await withNpm(major)), ...global });
+  assert.match(await runIn(user, [join(user, 'global/bin/kubectl-inplace'), '--help']), /validate/);
+  await assertNeverAsked(sandbox.registry);
+};
+
+/** @param {Sandbox} sandbox */
+export const installTarballs = async ({ repository, project, registry }) => {
   const line = await runIn(repository, ['npm', 'run', '--silent', 'pack', '--', 'state-machine']);
   assert.ok(!existsSync(join(repository, 'dist')), "the prepare script must do nothing in a developer's checkout");
   const user = project('tarballs');
   await runIn(user, ['sh', '-c', line]);
-  const installed = readdirSync(join(user, 'node_modules', scope));
-  assert.deepEqual(installed, ['api', 'state-machine']);
-  assert.deepEqual(
-    await loadEntries(
-      published().filter(({ folder }) => installed.includes(folder)),
-      user,
-    ),
-    [],
-  );
-};
-
-/**
- * The first steps of docs/getting-started.md.
- * @param {Sandbox} sandbox
- */
-export const installPluginFromClone = async ({ repository, project, registry }) => {
-  const user = project('clone');
-  const script = `git clone https://github.com/gardener-inplace/gardener-inplace.git
-cd gardener-inplace
-npm run pack -- cli`;
-  const line = (await runDocumented(user, repository, script)).trim().split('\n').at(-1);
-  // A global installation ignores the project's .npmrc.
-  await runIn(user, ['sh', '-c', `${line} --global --prefix global --${scope}:registry=${registry}`]);
-  assert.match(await runIn(user, [join(user, 'global/bin/kubectl-inplace'), '--help']), /validate/);
+  await assertOnly(user, ['api', 'state-machine']);
+  await assertNeverAsked(registry);
 };

@@ -5,7 +5,7 @@ import { appendFileSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { published } from '../packages/pack.mjs';
 import { readJson } from '../stages/root.mjs';
-import { commitAll, runIn, scope, writeFiles } from './sandbox.mjs';
+import { commitAll, runIn, scope, withNpm, writeFiles } from './sandbox.mjs';
 
 const manifestIn = (repository, folder) => readJson(join(repository, 'packages', folder, 'package.json'));
 
@@ -39,24 +39,29 @@ export const version = async ({ repository }) => {
   await commitAll(repository, 'Release');
 };
 
+/** The workflow's command, in the workflow's environment. It lacks --provenance, which would write to Sigstore's public log. */
+const publishAsWorkflow = async (repository, registry, major) =>
+  runIn(repository, ['npm', 'run', 'release:publish'], {
+    ...(await withNpm(major)),
+    GITHUB_ACTIONS: 'true',
+    GITHUB_REPOSITORY: 'example/rehearsal',
+    ACTIONS_ID_TOKEN_REQUEST_URL: `${registry}-/id-token`,
+    ACTIONS_ID_TOKEN_REQUEST_TOKEN: 'rehearsal',
+  });
+
 /** @param {Sandbox} sandbox */
 export const publish = async ({ repository, registry, npmrc }) => {
   // Both the scope and each manifest name the sandbox's registry, so a maintainer's own settings cannot send a package elsewhere.
-  appendFileSync(join(repository, '.npmrc'), `${npmrc}${registry.replace('http:', '')}:_authToken=rehearsal\n`);
+  appendFileSync(join(repository, '.npmrc'), npmrc);
   for (const { folder } of published()) {
     const manifest = manifestIn(repository, folder);
     writeFiles(repository, {
       [`packages/${folder}/package.json`]: { ...manifest, publishConfig: { ...manifest.publishConfig, registry } },
     });
   }
-  for (const client of ['npm', 'pnpm'])
-    assert.equal(
-      (await runIn(repository, [client, 'config', 'get', `${scope}:registry`])).trim(),
-      registry,
-      `${client} would publish elsewhere`,
-    );
+  assert.equal((await runIn(repository, ['npm', 'config', 'get', `${scope}:registry`])).trim(), registry, 'npm would publish elsewhere');
 
-  await runIn(repository, ['pnpm', 'run', 'release:publish']);
+  await publishAsWorkflow(repository, registry, 11);
   const expected = sorted(published().map(({ name, folder }) => `${name}@${manifestIn(repository, folder).version}`));
   assert.deepEqual(await releasesIn(registry), expected);
   assert.deepEqual(sorted((await runIn(repository, ['git', 'tag'])).trim().split('\n')), expected);
@@ -74,7 +79,7 @@ export const publishFix = async ({ repository, registry, project }) => {
   writeFiles(repository, { '.changeset/fix.md': `---\n'${name}': patch\n---\n\nA rehearsed fix.\n` });
   await commitAll(repository, 'Fix validation');
   await runIn(repository, ['pnpm', 'run', 'release:version']);
-  await runIn(repository, ['pnpm', 'run', 'release:publish']);
+  await publishAsWorkflow(repository, registry, 12);
   assert.deepEqual(await releasesIn(registry), sorted([...before, `${name}@${next}`]));
 
   const user = project('after-fix');

@@ -1,17 +1,10 @@
 import { install } from '../stages/install.mjs';
 import { stage } from '../stages/stage.mjs';
-import {
-  installByName,
-  installFromGit,
-  installPluginFromClone,
-  installTarballs,
-  npxFromGit,
-  quickstartFromRegistry,
-} from './installing.mjs';
+import { installByName, installFromGit, installFromClone, installTarballs, npxFromGit, quickstartFromRegistry } from './installing.mjs';
 import { publish, publishFix, version } from './publishing.mjs';
 import { previousRelease, rollBackTo } from './rollback.mjs';
-import { createSandbox } from './sandbox.mjs';
-import { clientNode2, jest, oldestTypeScript, support, vite, vitest } from './toolchains.mjs';
+import { createSandbox, support } from './sandbox.mjs';
+import { clientNode2, jest, oldestTypeScript, vite, vitest } from './toolchains.mjs';
 
 const usage = `Usage: pnpm release:rehearse [--all] [--keep]
 
@@ -33,12 +26,14 @@ const extraSteps = [
 
 /** @returns {{ title: string, run: (sandbox: import('./sandbox.mjs').Sandbox) => Promise<void>, isEssential?: boolean, skip?: string }[]} */
 const stepsFor = (all, previous) => [
-  { title: 'npx from a git URL runs the quickstart', run: npxFromGit },
-  { title: 'npm install from a git URL', run: installFromGit },
+  ...[11, 12].flatMap((major) => [
+    { title: `npm ${major}: npx from a git URL runs the quickstart`, run: npxFromGit(major) },
+    { title: `npm ${major}: npm install from a git URL`, run: installFromGit(major) },
+    { title: `npm ${major}: a library and the plugin from a clone`, run: installFromClone(major) },
+  ]),
   { title: 'npm run pack, and its install line', run: installTarballs },
-  { title: 'the plugin from a clone, installed globally', run: installPluginFromClone },
   { title: 'versions and changelogs', run: version, isEssential: true },
-  { title: 'publish', run: publish, isEssential: true },
+  { title: 'publish without a token', run: publish, isEssential: true },
   { title: 'install by name with npm: ESM, CommonJS, types, programs', run: installByName('npm') },
   { title: 'the quickstart on the published packages', run: quickstartFromRegistry },
   {

@@ -1,4 +1,5 @@
 // Where a rehearsal happens: a temporary folder with a copy of the repository, a registry on loopback, and users' projects.
+import assert from 'node:assert/strict';
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
@@ -9,12 +10,20 @@ import { inRoot, readJson, root } from '../stages/root.mjs';
 
 export const scope = '@gardener-inplace';
 
+export const support = readJson(inRoot('tools/upstream/support.json'));
+
 /** Installed on demand, since no other command needs them. Verdaccio 6.8 is the last for Node 20. */
 const tools = ['verdaccio@6.8.0', 'yarn@1.22.22', readJson(inRoot('package.json')).packageManager];
-const toolsFolder = inRoot('.cache/release-tools', tools.join('_'));
+const folderOf = (packages) => inRoot('.cache/release-tools', packages.join('_'));
+const toolsFolder = folderOf(tools);
+
+/** The oldest npm that has trusted publishing and the newest, each with a Node that it supports. */
+const node = `node-${process.platform}-${process.arch}`;
+const npms = { 11: ['npm@11.5.1', `${node}@${support.node[0]}`], 12: ['npm@12.2.3', `${node}@${support.node.at(-1)}`] };
 
 /** What `npm run` adds would let a user's project find this checkout; git's variables would point git at it. */
-const isInherited = (name) => !/^(GIT_|INIT_CWD$|NODE_PATH$|npm_(package|lifecycle|config_(local_prefix|user_agent|loglevel)))/.test(name);
+const isInherited = (name) =>
+  !/^(GIT_|INIT_CWD$|NODE_PATH$|npm_(package|lifecycle|execpath|node_execpath|config_(local_prefix|user_agent|loglevel)))/.test(name);
 const path = (process.env.PATH ?? '').split(delimiter).filter((folder) => !folder.endsWith(join('node_modules', '.bin')));
 const environment = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => isInherited(name))),
@@ -54,10 +63,22 @@ export const commitAll = async (repository, message) => {
   await runIn(repository, ['git', 'commit', '--quiet', '--no-verify', '--allow-empty', '--message', message]);
 };
 
-const installTools = async () => {
-  if (existsSync(join(toolsFolder, 'installed'))) return;
-  await runIn(writeFiles(toolsFolder, { 'package.json': { private: true } }), ['npm', 'install', ...tools]);
-  writeFiles(toolsFolder, { installed: '' });
+const installTools = async (packages) => {
+  const folder = folderOf(packages);
+  if (existsSync(join(folder, 'installed'))) return;
+  await runIn(writeFiles(folder, { 'package.json': { private: true } }), ['npm', 'install', ...packages]);
+  writeFiles(folder, { installed: '' });
+};
+
+/**
+ * @param {11 | 12} major
+ * @returns {Promise<Record<string, string>>} the environment in which `npm`, `npx` and `node` are those of this version of npm
+ */
+export const withNpm = async (major) => {
+  await installTools(npms[major]);
+  const env = { PATH: [join(folderOf(npms[major]), 'node_modules/.bin'), ...path].join(delimiter) };
+  assert.equal(`npm@${(await runIn(root, ['npm', '--version'], env)).trim()}`, npms[major][0]);
+  return env;
 };
 
 /** The working tree, uncommitted changes included, as a new repository without a remote. */
@@ -88,7 +109,7 @@ export const createSandbox = async ({ keep }) => {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'gardener-inplace-release-')));
   if (!keep) process.once('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
   const repository = join(folder, 'gardener-inplace');
-  await Promise.all([installTools(), copyRepository(repository)]);
+  await Promise.all([installTools(tools), copyRepository(repository)]);
 
   const server = fork(join(import.meta.dirname, 'registry.mjs'), [toolsFolder, join(folder, 'registry')]);
   const ended = once(server, 'exit');

@@ -5,10 +5,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { published } from '../packages/pack.mjs';
 import { pure } from '../packages/type-check-consumers.mjs';
-import { inRoot, readJson } from '../stages/root.mjs';
-import { runIn, scope } from './sandbox.mjs';
-
-export const support = readJson(inRoot('tools/upstream/support.json'));
+import { runIn, scope, support } from './sandbox.mjs';
 
 const entriesOf = (packages) => packages.flatMap(({ entries }) => entries).filter((entry) => !entry.endsWith('.json'));
 const reexports = (packages) =>

@@ -4,7 +4,7 @@ import { withLogs } from '../suites/logs.mjs';
 import { verify } from '../suites/verify.mjs';
 import { build } from './build.mjs';
 import { packCommand } from './pack.mjs';
-import { inRoot } from './root.mjs';
+import { inRoot, workspacesIn } from './root.mjs';
 import { node, reporterTo, stage } from './stage.mjs';
 
 /** These start clusters. If they fail, the ends of the programs' logs are printed. */
@@ -55,7 +55,7 @@ export const commands = {
   'control-plane': program('control-plane', { file: 'tools/cluster/control-plane/dist/main.js', parts: ['tools/cluster/control-plane'] }),
   playground: program('playground', { file: 'examples/playground/dist/main.js', parts: ['examples/playground'] }),
   docs: async (args) =>
-    (await build({ projects: ['tools/checks/docs'], types: true })) ||
+    (await build({ projects: ['tools/checks/docs', ...workspacesIn('packages')], types: true })) ||
     (args.includes('--form') ? 0 : await commands['agent-binary']([])) ||
     launch('docs', 'tools/checks/docs/dist/main.js', args),
   'node-matrix': script('node-matrix', 'scripts/node-matrix.mjs'),

@@ -3,8 +3,6 @@ import { type Block, isManual, isReadme, type Page } from './page.js';
 
 const width = 120;
 const readmeLines = { least: 20, most: 60 };
-/** READMEs of packages are also shown by registries, so they link to the repository by URL. */
-const repository = /^https:\/\/github\.com\/gardener-inplace\/gardener-inplace\/(?:blob|tree)\/main\//;
 const languages = ['sh', 'console', 'js', 'ts', 'text', 'mermaid'];
 const attributeNames = ['file', 'exit', 'until', 'covered-by'];
 
@@ -36,11 +34,9 @@ function lengthProblem({ path, lines: { length } }: Page): string | undefined {
 }
 
 function linkProblem(target: string, page: Page, pages: readonly Page[], exists: Exists): string | undefined {
-  const isByUrl = repository.test(target);
-  if (!isByUrl && /^[a-z]+:/.test(target)) return undefined;
-  const [file = '', anchor] = decodeURI(target.replace(repository, '')).split('#');
-  if (!isByUrl && file !== '' && isReadme(page.path) && page.path !== 'README.md') return `${target} would break on npm; use the full URL`;
-  const path = file === '' ? page.path : posix.join(isByUrl ? '' : posix.dirname(page.path), file);
+  if (/^[a-z]+:/.test(target)) return undefined;
+  const [file = '', anchor] = decodeURI(target).split('#');
+  const path = file === '' ? page.path : posix.join(posix.dirname(page.path), file);
   if (!exists(path)) return `${path} does not exist`;
   const anchors = pages.find((other) => other.path === path)?.anchors;
   return anchor !== undefined && anchors?.has(anchor) === false ? `${path} has no heading #${anchor}` : undefined;

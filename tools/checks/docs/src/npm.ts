@@ -1,20 +1,30 @@
-// What pages get as `npm`: it installs from the packed packages, so that a page is never checked against a published release.
-import { execFileSync } from 'node:child_process';
-import { join } from 'node:path';
-import { parseArgs } from 'node:util';
-import { linkPackage } from './store.js';
+// Pages run the real npm, so their install lines run as printed.
+import { homedir } from 'node:os';
 
-const options = {
-  global: { type: 'boolean', short: 'g' },
-  'save-dev': { type: 'boolean', short: 'D' },
-  prefix: { type: 'string' },
-} as const;
-const [command, ...names] = parseArgs({ options, allowPositionals: true }).positionals;
-const { DOCS_STORE = '', REPO = '' } = process.env;
-if (command === 'install') {
-  for (const name of names) linkPackage(DOCS_STORE, process.cwd(), name);
-} else if (command === 'run' && names[0] === 'playground') {
-  execFileSync(process.execPath, [join(REPO, 'examples/playground/dist/main.js'), ...names.slice(1)], { stdio: 'inherit' });
-} else {
-  throw new Error(`npm ${command} cannot run outside the checkout; mark the block with covered-by=`);
+/** A line that asks a registry for one of our packages fails with "Invalid URL", whatever has been published under that name. */
+export const noRegistry = '@gardener-inplace:registry=unpublished';
+
+const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
+
+/** What npm needs to reach the machine's registry and cache. Pages inherit nothing else. */
+const isForNetwork = (name: string): boolean =>
+  /^(npm_config_(registry|cache|userconfig|cafile)|(npm_config_)?(https?_|no_?)?proxy|NODE_EXTRA_CA_CERTS|SSL_CERT_(DIR|FILE))$/i.test(
+    name,
+  );
+
+/** The shell script that a page gets as `npm` or `npx`. */
+export function npmScript(program: 'npm' | 'npx'): string {
+  const settings = {
+    ...Object.fromEntries(Object.entries(process.env).filter(([name]) => isForNetwork(name))),
+    PATH: process.env['PATH'],
+    HOME: homedir(),
+    NODE_OPTIONS: '',
+    npm_config_prefer_offline: 'true',
+    npm_config_audit: 'false',
+    npm_config_fund: 'false',
+    npm_config_update_notifier: 'false',
+  };
+  const variables = [...Object.entries(settings).map(([name, value]) => `${name}=${value}`), `npm_config_${noRegistry}`].map(quoted);
+  // The manual says that `npm run` is for the clone.
+  return `if [ "$1" = run ]; then cd "$REPO"; fi\nexec env ${variables.join(' ')} ${program} "$@"`;
 }

@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { type Playground, startPlayground } from '@gardener-inplace-examples/playground';
 import { startControlPlane } from '@gardener-inplace-tools/control-plane';
 import { isRunnable, runBlock } from './blocks.js';
+import { npmScript } from './npm.js';
 import { isReadme, type Page } from './page.js';
 import { promtoolFolder } from './promtool.js';
 import { createShell } from './shell.js';
@@ -44,18 +45,21 @@ export async function runPage(page: Page, workspace: Workspace): Promise<string[
 }
 
 function createFolder({ path, blocks }: Page, { root, scratch, binaries }: Workspace): string {
-  const folder = mkdtempSync(join(scratch, 'page-'));
+  // The manual assumes that the clone is next to the reader's project.
+  const folder = join(mkdtempSync(join(scratch, 'page-')), 'project');
+  mkdirSync(folder);
+  symlinkSync(root, join(folder, '../gardener-inplace'));
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
   // The sample of a README has to work as pasted, with no file and no package that it doesn't name.
   if (!isReadme(path)) {
     for (const name of ['shoot.yaml', 'cloudprofile.yaml', 'workloads.yaml'])
       copyFileSync(join(root, 'examples/quickstart', name), join(folder, name));
-    if (!blocks.filter(isRunnable).some(({ code }) => /npm install (?!-g|--global)/.test(code)))
+    if (!blocks.filter(isRunnable).some(({ code }) => /(npm install|install\.mjs) (?!-g|--global)/.test(code)))
       symlinkSync(join(scratch, 'store/node_modules'), join(folder, 'node_modules'));
   }
   mkdirSync(join(folder, '.bin'));
   const program = (name: string, script: string) => writeFileSync(join(folder, '.bin', name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
-  program('npm', `exec node "${join(import.meta.dirname, 'npm.js')}" "$@"`);
+  for (const name of ['npm', 'npx'] as const) program(name, npmScript(name));
   if (binaries === undefined) program('kubectl', 'plugin=$1; shift; exec "kubectl-$plugin" "$@"');
   else for (const name of ['kubectl', 'kube-scheduler']) symlinkSync(join(binaries, name), join(folder, '.bin', name));
   return folder;
@@ -63,11 +67,18 @@ function createFolder({ path, blocks }: Page, { root, scratch, binaries }: Works
 
 /** Only PATH is inherited, so that no page can find the developer's own cluster. */
 const environment = (folder: string, { root, scratch }: Workspace): NodeJS.ProcessEnv => ({
-  PATH: [join(folder, '.bin'), join(scratch, 'store/node_modules/.bin'), promtoolFolder(scratch), process.env['PATH']].join(delimiter),
+  PATH: [
+    join(folder, '.bin'),
+    join(folder, '.global/bin'),
+    join(scratch, 'store/node_modules/.bin'),
+    promtoolFolder(scratch),
+    process.env['PATH'],
+  ].join(delimiter),
   HOME: folder,
   TMPDIR: folder,
   KUBECONFIG: join(folder, '.kubeconfig'),
   NODE_OPTIONS: `--import=${pathToFileURL(join(root, 'scripts/loopback-only.mjs')).href}`,
+  npm_config_prefix: join(folder, '.global'),
   REPO: root,
   DOCS_STORE: join(scratch, 'store'),
 });

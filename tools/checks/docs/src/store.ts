@@ -1,12 +1,10 @@
 import { execFile } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { noRegistry } from './npm.js';
 
-/** What samples may install besides our packages. */
-const thirdParty = ['@kubernetes/client-node@1.4.0', 'express@5.1.0', 'vue@3.5.22', 'yaml@2.9.1'];
-
-/** Packs every package as it would be published and installs the tarballs with npm in `store`, outside the checkout. */
+/** Installs every package from its tarball in `store`, outside the checkout, for the pages that have no install line. */
 export async function fillStore(root: string, store: string, signal: AbortSignal): Promise<void> {
   const run = (cwd: string, program: string, ...args: readonly string[]) => promisify(execFile)(program, args, { cwd, signal });
   const { packageManager } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { readonly packageManager: string };
@@ -16,14 +14,5 @@ export async function fillStore(root: string, store: string, signal: AbortSignal
     .filter((name) => name.endsWith('.tgz'))
     .map((name) => `./${name}`);
   writeFileSync(join(store, 'package.json'), '{}');
-  await run(store, 'npm', 'install', '--no-audit', '--no-fund', '--ignore-scripts', '--prefer-offline', ...tarballs, ...thirdParty);
-}
-
-/** Makes one package of the store importable in `folder`, without its dependencies: an incomplete install line must fail. */
-export function linkPackage(store: string, folder: string, specifier: string): void {
-  const name = specifier.replace(/(?<=.)@.*/, '');
-  const [source, link] = [join(store, 'node_modules', name), join(folder, 'node_modules', name)];
-  if (!existsSync(source)) throw new Error(`${name} is neither one of our packages nor listed in tools/checks/docs/src/store.ts`);
-  mkdirSync(dirname(link), { recursive: true });
-  if (!existsSync(link)) symlinkSync(source, link);
+  await run(store, 'npm', 'install', `--${noRegistry}`, '--no-audit', '--no-fund', '--ignore-scripts', '--prefer-offline', ...tarballs);
 }

@@ -1,11 +1,10 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { runBlock } from '../src/blocks.js';
 import { parsePage } from '../src/page.js';
 import { createShell } from '../src/shell.js';
-import { linkPackage } from '../src/store.js';
 
 let folder: string;
 beforeEach(() => {
@@ -43,12 +42,4 @@ it.each([
   ['at line', 'yaml\na: ['],
 ])('fails with %s', async (failure, block) => {
   expect(await failuresOf(block)).toEqual([expect.stringContaining(failure)]);
-});
-
-it('installs only what an install line names', () => {
-  const store = join(folder, 'store');
-  for (const name of ['a', 'b']) mkdirSync(join(store, 'node_modules/@scope', name), { recursive: true });
-  linkPackage(store, folder, '@scope/a@1');
-  expect(readdirSync(join(folder, 'node_modules/@scope'))).toEqual(['a']);
-  expect(() => linkPackage(store, folder, '@scope/c')).toThrow('@scope/c is neither');
 });

@@ -2,7 +2,6 @@ import { expect, it } from '@jest/globals';
 import { formProblems } from '../src/form.js';
 import { parsePage } from '../src/page.js';
 
-const url = 'https://github.com/gardener-inplace/gardener-inplace/blob/main';
 const problemsOf = (text: string, path = 'docs/a.md') =>
   formProblems(
     [parsePage(path, text), parsePage('docs/b.md', '# The `roll` command')],
@@ -12,7 +11,7 @@ const problemsOf = (text: string, path = 'docs/a.md') =>
 
 it.each([
   ['a full line', 'x'.repeat(120)],
-  ['links that resolve', `# Top\n[a](#top) [b](b.md#the-roll-command)\n[c](${url}/docs/b.md) [d](https://example.org)`],
+  ['links that resolve', '# Top\n[a](#top) [b](b.md#the-roll-command)\n[c](../docs/b.md) [d](https://example.org)'],
   ['a link in code', '`[a](gone.md)`'],
   ['a command that the covering file has', '```sh covered-by=docs/b.md\nnpm test  # everything\n```'],
   ['a file in any language', '```ini file=a.service\n```'],
@@ -24,7 +23,7 @@ it.each([
   [':2: the line is 121', `\n${'x'.repeat(121)}`],
   ['the aligned table is 127', `| ${'x'.repeat(60)} | b |\n| - | - |\n| a | ${'x'.repeat(60)} |`],
   ['docs/gone.png does not exist', '![a](gone.png)'],
-  ['docs/gone.md does not exist', `[a]\n\n[a]: ${url}/docs/gone.md`],
+  ['docs/gone.md does not exist', '[a]\n\n[a]: ../docs/gone.md'],
   ['docs/b.md has no heading #gone', '[a](b.md#gone)'],
   ['would not be run', '```bash\nls\n```'],
   ['would not be run', '    ls'],

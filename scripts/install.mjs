@@ -1,0 +1,6 @@
+// Installs packages of this clone into the project in the current folder. See docs/getting-started.md.
+import { installCommand } from './stages/pack.mjs';
+import { requireNode } from './stages/require-node.mjs';
+
+requireNode();
+process.exitCode = await installCommand(process.argv.slice(2));

@@ -1,0 +1,56 @@
+// `npm run release:publish -- [flags of npm publish]`: publishes the versions that npm does not have yet, and tags each.
+// pnpm packs, which replaces `workspace:` ranges. npm publishes: `changeset publish` would call pnpm, and pass on no --provenance.
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { execute } from '../packages/execute.mjs';
+import { pack, published, withDependencies } from '../packages/pack.mjs';
+import { build } from '../stages/build.mjs';
+import { readJson, root } from '../stages/root.mjs';
+import { run } from '../stages/stage.mjs';
+import { addressFields, withAbsoluteLinks } from './address.mjs';
+
+const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8' }).trim();
+const releaseOf = ({ name, manifest }) => `${name}@${manifest.version}`;
+
+const fail = (message) => {
+  console.error(message);
+  process.exit(1);
+};
+
+const isOnNpm = async (pkg) => {
+  const { ok, stdout, stderr } = await execute('npm', ['view', '--json', releaseOf(pkg), 'version'], { cwd: root });
+  if (!ok && !stdout.includes('E404')) fail(`Cannot tell whether ${releaseOf(pkg)} is published:\n${stdout}${stderr}`);
+  return ok && stdout.includes(pkg.manifest.version);
+};
+
+/** Unpacks a tarball and writes the repository's address into the copy. */
+const unpackWithAddress = ({ folder, tarball }, target, repository) => {
+  mkdirSync(target);
+  execFileSync('tar', ['-xzf', tarball, '-C', target, '--strip-components=1']);
+  const place = { repository, commit: git('rev-parse', 'HEAD'), directory: `packages/${folder}` };
+  const [manifest, readme] = [join(target, 'package.json'), join(target, 'README.md')];
+  writeFileSync(manifest, `${JSON.stringify({ ...readJson(manifest), ...addressFields(place) }, null, 2)}\n`);
+  writeFileSync(readme, withAbsoluteLinks(readFileSync(readme, 'utf8'), place));
+};
+
+const repository = process.env.GITHUB_REPOSITORY ?? '';
+if (!/^[\w.-]+\/[\w.-]+$/.test(repository)) fail('Set GITHUB_REPOSITORY to OWNER/NAME: the published packages link to it.');
+if ((await build({ types: true })) !== 0) process.exit(1);
+
+// Dependencies go first, so that a release that fails halfway leaves no package that cannot be installed.
+const all = withDependencies(published());
+const onNpm = await Promise.all(all.map(isOnNpm));
+const pending = all.filter((_, index) => !onNpm[index]);
+const scratch = mkdtempSync(join(tmpdir(), 'gardener-inplace-publish-'));
+process.once('exit', () => rmSync(scratch, { recursive: true, force: true }));
+const flags = process.argv.slice(2).filter((arg) => arg !== '--');
+for (const pkg of pending.length === 0 ? [] : await pack(pending, scratch)) {
+  unpackWithAddress(pkg, join(scratch, pkg.folder), repository);
+  // By hand, npm asks for a second factor on the terminal.
+  if ((await run('npm', ['publish', join(scratch, pkg.folder), ...flags], { stdio: 'inherit' })) !== 0)
+    fail(`${releaseOf(pkg)} was not published. Fix the cause and run this again; it skips what is on npm.`);
+  if (!flags.includes('--dry-run')) git('tag', releaseOf(pkg));
+}
+console.log(`${pending.length} of ${all.length} packages had a new version.`);

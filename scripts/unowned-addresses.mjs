@@ -1,0 +1,41 @@
+// The project has no address yet: its names on npm, on GitHub and in image registries are free for anybody to take.
+// docs/maintainers/releasing.md says what to change here once they are ours.
+
+const name = 'gardener-inplace';
+
+/** Hosts that cannot belong to a stranger: examples, this machine, and services inside a cluster. */
+const isReserved = (host) => /(?:^|\.)(?:example(?:\.(?:com|org|net))?|invalid|test|localhost|svc|local)$|^127\./.test(host);
+
+const urls = /\b(?:(?:https?|ssh|git):\/\/(?:[\w.-]+@)?|git@)([\w.-]+)([^\s'"`)]*)/g;
+const withoutScheme = new RegExp(`\\b((?:[\\w-]+\\.)+(?:com|io|org|dev|net|aws|sh))(/@?${name})`, 'g');
+const shorthand = new RegExp(
+  `\\b(?:github|gitlab|npm|jsr):@?${name}|\\b(?:uses:|repo clone|docker (?:pull|run)(?: -\\S+)*) ${name}/|(?:--image|\\bimage:) ${name}[/:]`,
+);
+
+const hasAddress = (line) =>
+  shorthand.test(line) ||
+  [...line.matchAll(urls), ...line.matchAll(withoutScheme)].some(([, host, path]) => (host + path).includes(name) && !isReserved(host));
+
+/** A command that takes packages by name, with its arguments up to the end of the command or of the quotation around it. */
+const commands =
+  /\b(?:(?:npm|pnpm|yarn|bun|deno)(?: -\S+| global)* (?:install|i|add|update|exec|x|dlx|pack)|npx|pnpx|bunx)((?: +[^\s`;|&#]+)+)/g;
+const ourName = new RegExp(`^['"]?(?:--package=)?(?:@${name}/|(?:${name}(?:-[a-z-]+)?|kubectl-inplace)(?:$|[@/'",]))`);
+
+const fetchesByName = (line) =>
+  [...line.matchAll(commands)]
+    .map(([, words]) => words.trim().split(/ +/))
+    .some((words) => !words.includes('--no') && words.some((word) => ourName.test(word)));
+
+/**
+ * The lines of a file that name an address that we don't own, or fetch one of our packages from a registry.
+ * @param {string} text
+ * @returns {{ index: number, what: string }[]} lines count from 0
+ */
+export const unownedAddresses = (text) => {
+  const lines = text.split('\n');
+  const continued = (index) => (lines[index]?.endsWith('\\') ? lines[index].slice(0, -1) + continued(index + 1) : (lines[index] ?? ''));
+  return lines.flatMap((line, index) => {
+    if (hasAddress(line)) return [{ index, what: "an address that we don't own (link by a relative path)" }];
+    return fetchesByName(continued(index)) ? [{ index, what: "a name that we don't own on npm (use scripts/install.mjs)" }] : [];
+  });
+};
