@@ -3,7 +3,10 @@
 
 const name = 'gardener-inplace';
 
-/** Hosts that cannot belong to a stranger: examples, this machine, and services inside a cluster. */
+/**
+ * Hosts that cannot belong to a stranger: examples, this machine, and services inside a cluster.
+ * @param {string} host
+ */
 const isReserved = (host) => /(?:^|\.)(?:example(?:\.(?:com|org|net))?|invalid|test|localhost|svc|local)$|^127\./.test(host);
 
 const urls = /\b(?:(?:https?|ssh|git):\/\/(?:[\w.-]+@)?|git@)([\w.-]+)([^\s'"`)]*)/g;
@@ -12,18 +15,22 @@ const shorthand = new RegExp(
   `\\b(?:github|gitlab|npm|jsr):@?${name}|\\b(?:uses:|repo clone|docker (?:pull|run)(?: -\\S+)*) ${name}/|(?:--image|\\bimage:) ${name}[/:]`,
 );
 
+/** @param {string} line */
 const hasAddress = (line) =>
   shorthand.test(line) ||
-  [...line.matchAll(urls), ...line.matchAll(withoutScheme)].some(([, host, path]) => (host + path).includes(name) && !isReserved(host));
+  [...line.matchAll(urls), ...line.matchAll(withoutScheme)].some(
+    ([, host = '', path = '']) => (host + path).includes(name) && !isReserved(host),
+  );
 
 /** A command that takes packages by name, with its arguments up to the end of the command or of the quotation around it. */
 const commands =
   /\b(?:(?:npm|pnpm|yarn|bun|deno)(?: -\S+| global)* (?:install|i|add|update|exec|x|dlx|pack)|npx|pnpx|bunx)((?: +[^\s`;|&#]+)+)/g;
 const ourName = new RegExp(`^['"]?(?:--package=)?(?:@${name}/|(?:${name}(?:-[a-z-]+)?|kubectl-inplace)(?:$|[@/'",]))`);
 
+/** @param {string} line */
 const fetchesByName = (line) =>
   [...line.matchAll(commands)]
-    .map(([, words]) => words.trim().split(/ +/))
+    .map(([, words = '']) => words.trim().split(/ +/))
     .some((words) => !words.includes('--no') && words.some((word) => ourName.test(word)));
 
 /**
@@ -33,6 +40,7 @@ const fetchesByName = (line) =>
  */
 export const unownedAddresses = (text) => {
   const lines = text.split('\n');
+  /** @type {(index: number) => string} */
   const continued = (index) => (lines[index]?.endsWith('\\') ? lines[index].slice(0, -1) + continued(index + 1) : (lines[index] ?? ''));
   return lines.flatMap((line, index) => {
     if (hasAddress(line)) return [{ index, what: "an address that we don't own (link by a relative path)" }];

@@ -1,4 +1,4 @@
-import { mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { inRoot, packageNames, readJson, root } from '../stages/root.mjs';
 import { execute } from './execute.mjs';
 
@@ -28,14 +28,24 @@ export const withDependencies = (packages) => {
   return [...new Set(packages.flatMap(names))].map((name) => all.find((each) => each.name === name));
 };
 
+/** npx takes thirty times as long to find pnpm as pnpm takes to pack, so its answer is kept. */
+const findPnpm = async () => {
+  const { packageManager } = readJson(inRoot('package.json'));
+  const note = inRoot('.cache', `${packageManager}.path`);
+  const known = existsSync(note) ? readFileSync(note, 'utf8') : '';
+  if (existsSync(known)) return known;
+  const { ok, stdout, stderr } = await execute('npx', ['-y', '--package', packageManager, '--call', 'command -v pnpm'], { cwd: root });
+  if (!ok) throw new Error(`${packageManager} could not be installed: ${stderr}`);
+  mkdirSync(inRoot('.cache'), { recursive: true });
+  writeFileSync(note, stdout.trim());
+  return stdout.trim();
+};
+
 /** Packs packages as they would be published. Other tarballs in the folder stay: a project may refer to them. */
 export const pack = async (packages = published(), out = inRoot('.cache/tarballs')) => {
   mkdirSync(out, { recursive: true });
-  const pnpm = readJson(inRoot('package.json')).packageManager;
   const filters = packages.flatMap(({ name }) => ['--filter', name]);
-  const result = await execute('npx', ['-y', pnpm, '-r', ...filters, 'pack', '--json', '--pack-destination', out], {
-    cwd: root,
-  });
+  const result = await execute(await findPnpm(), ['-r', ...filters, 'pack', '--json', '--pack-destination', out], { cwd: root });
   if (!result.ok) throw new Error(`packing failed: ${result.stderr}${result.stdout}`);
   const files = new Map([JSON.parse(result.stdout)].flat().map(({ name, filename }) => [name, filename]));
   return packages.map((pkg) => ({ ...pkg, tarball: files.get(pkg.name) }));

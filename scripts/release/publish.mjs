@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { execute } from '../packages/execute.mjs';
 import { pack, published, withDependencies } from '../packages/pack.mjs';
 import { build } from '../stages/build.mjs';
-import { readJson, root } from '../stages/root.mjs';
+import { readJson, root, workspacesIn } from '../stages/root.mjs';
 import { run } from '../stages/stage.mjs';
 import { addressFields, withAbsoluteLinks } from './address.mjs';
 
@@ -37,7 +37,7 @@ const unpackWithAddress = ({ folder, tarball }, target, repository) => {
 
 const repository = process.env.GITHUB_REPOSITORY ?? '';
 if (!/^[\w.-]+\/[\w.-]+$/.test(repository)) fail('Set GITHUB_REPOSITORY to OWNER/NAME: the published packages link to it.');
-if ((await build({ types: true })) !== 0) process.exit(1);
+if ((await build({ projects: workspacesIn('packages'), types: true })) !== 0) process.exit(1);
 
 // Dependencies go first, so that a release that fails halfway leaves no package that cannot be installed.
 const all = withDependencies(published());
