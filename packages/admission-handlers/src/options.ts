@@ -16,25 +16,20 @@ export function refuseNearMisses(options: unknown, known: readonly string[]): vo
 }
 
 export function requireFunction(name: string, value: unknown): void {
-  if (typeof value !== 'function') throw new TypeError(`the option "${name}" is required: pass a function`);
+  if (typeof value !== 'function')
+    throw new TypeError(`the option "${name}" ${value === undefined ? 'is required: pass' : 'must be'} a function`);
 }
 
-/** The options of one request: those of `optionsOf` over the fixed ones, with the rules of both. */
+/** The options of one request: those that `optionsOf` sets over the fixed ones, with the gates and rules of both. */
 export function optionsNow(optionsOf: () => ShootOptions, fixed: ShootOptions = {}): ShootOptions & Pick<JudgeShootOptions, 'now'> {
   const given = optionsOf() ?? {};
   if ('then' in given) throw new TypeError('"optionsOf" must return the options, not a promise');
   refuseNearMisses(given, optionNames);
-  const options = { ...fixed, ...given };
-  const rules = fixed.rules && { rules: [...fixed.rules, ...(given.rules ?? [])] };
-  return { ...options, ...rules, now: options.now ?? new Date() };
-}
-
-/** The same for the kinds that have no custom rules. */
-export function withoutRules(optionsOf: OptionsOf): OptionsOf {
-  if (typeof optionsOf !== 'function') throw new TypeError('"optionsOf" must be a function: pass () => options');
-  return () => {
-    const options = optionsNow(optionsOf);
-    if (options.rules?.length) throw new TypeError('the option "rules" is for Shoots: pass it to shootHandler only');
-    return options;
+  return {
+    now: given.now ?? fixed.now ?? new Date(),
+    strict: given.strict ?? fixed.strict ?? false,
+    vocabulary: given.vocabulary ?? fixed.vocabulary ?? 'shipped',
+    featureGates: { ...fixed.featureGates, ...given.featureGates },
+    rules: [fixed.rules ?? [], given.rules ?? []].flat(),
   };
 }

@@ -41,6 +41,15 @@ describe('custom rules in judgeShoot', () => {
   it.each([[noPools], [[noPools.check]], [[[noPools]]], [[undefined]], ['OURS-01']])('must be a list of rules: %j', (rules) => {
     expect(() => judgeShoot({ shoot: null }, { now, rules } as never)).toThrow(/"rules" must be a list of rules/);
   });
+
+  it('are not dropped when they are passed in the request', () => {
+    expect(() => judgeShoot({ shoot: at('1.33.2'), rules: [noPools] } as never, { now })).toThrow('"rules" is an option');
+  });
+
+  it.each([async () => [], () => undefined])('must return a list: %#', (check) => {
+    const rules = [{ ...noPools, check: check as never }];
+    expect(() => judgeShoot({ shoot: at('1.33.2') }, { now, rules })).toThrow('rule OURS-01 must return a list');
+  });
 });
 
 describe('the options of judgeShoot', () => {

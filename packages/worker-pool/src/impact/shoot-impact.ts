@@ -6,6 +6,7 @@ import type { PlacedPool } from './hash-triggers.js';
 import { triggersOfOperations } from './operation-triggers.js';
 import { addedPool, changedPool, removedPool, type PoolEffect, type ProviderData } from './pool-effect.js';
 
+/** What a Shoot change does to one pool, and the errors that block it. */
 export interface PoolImpact extends PoolEffect {
   readonly pool: string;
   /** Path of the pool in the new Shoot; of a removed pool, in the old one. */
@@ -14,6 +15,7 @@ export interface PoolImpact extends PoolEffect {
   readonly blockedBy: readonly FieldError[];
 }
 
+/** What a Shoot change does to each pool, and whether it is allowed. */
 export interface ShootImpact {
   /** In the order of the new Shoot, then removed pools. */
   readonly pools: readonly PoolImpact[];
@@ -23,6 +25,7 @@ export interface ShootImpact {
   readonly errors: readonly FieldError[];
 }
 
+/** Validation options, and what is known about the provider's part of a pool's hash. */
 export interface ShootImpactOptions extends ValidationOptions {
   /** What the provider extension adds to a pool's hash. Default: unknown. */
   readonly providerData?: ProviderData | undefined;
@@ -37,7 +40,7 @@ export interface ShootImpactOptions extends ValidationOptions {
  * pools[0]?.fate; // 'inPlaceAuto'
  * ```
  * @param cloudProfile without it, versions and images are not looked up
- * @deprecated Use `reviewShoot`, which also checks the structure and doesn't count the server's defaults as changes.
+ * @deprecated Use `reviewShoot`, which also checks the structure and the provider's rules, and doesn't count the server's defaults as changes.
  */
 export function shootImpact(
   stored: Input<Shoot>,
@@ -74,10 +77,11 @@ export function impactOf(old: Shoot | undefined, shoot: Shoot, errors: readonly 
   return { pools: [...pools, ...removed], allowed: errors.length === 0, errors };
 }
 
-/** A change that is refused is no longer open. */
-function withoutRefused({ providerDecides = [], ...effect }: PoolEffect, errors: readonly FieldError[]): PoolEffect {
-  const open = providerDecides.filter((path) => !errors.some(({ field }) => field === path));
-  return open.length > 0 ? { ...effect, providerDecides: open } : effect;
+/** A change that is refused is not left to the provider, and deletes no machines. */
+function withoutRefused({ providerDecides, shrinks, ...effect }: PoolEffect, errors: readonly FieldError[]): PoolEffect {
+  const refused = errors.filter(({ rule }) => rule.startsWith('V-PROV-')).map(({ field }) => field);
+  const [open = [], shrinking = []] = [providerDecides, shrinks].map((paths) => paths?.filter((path) => !refused.includes(path)));
+  return { ...effect, ...(shrinking.length > 0 && { shrinks: shrinking }), ...(open.length > 0 && { providerDecides: open }) };
 }
 
 /** Errors by the path of the pool that they are about, or that something in is. */

@@ -64,6 +64,7 @@ export const frozenAzureInfrastructure: Rule<ShootUpdate> = {
   id: 'V-PROV-04',
   sentence: 'On Azure, the identity and the network zones do not change while a pool is updated in place.',
   condition: 'Invalid when identity or networks.zones of infrastructureConfig differ, and the old Shoot has an in-place pool.',
+  exceptions: 'The extension compares decoded values, so it also accepts a default that is spelled out, such as enabled: false.',
   source: 'ValidateInfrastructureConfigUpdate of provider-azure',
   messages: { 'V-PROV-04': 'cannot change, because pool {pool} is updated in place and keeps its machines; remove that pool first' },
   check: (update) => {
