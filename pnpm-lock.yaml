@@ -474,6 +474,9 @@ importers:
       '@gardener-inplace-examples/dashboard':
         specifier: workspace:^
         version: link:../../../examples/dashboard
+      '@gardener-inplace/admission-handlers':
+        specifier: workspace:^
+        version: link:../../../packages/admission-handlers
       '@gardener-inplace/api':
         specifier: workspace:^
         version: link:../../../packages/api
