@@ -29,7 +29,10 @@ export function optionsNow(optionsOf: () => ShootOptions, fixed: ShootOptions = 
     now: given.now ?? fixed.now ?? new Date(),
     strict: given.strict ?? fixed.strict ?? false,
     vocabulary: given.vocabulary ?? fixed.vocabulary ?? 'shipped',
-    featureGates: { ...fixed.featureGates, ...given.featureGates },
+    featureGates:
+      fixed.featureGates && given.featureGates
+        ? { ...fixed.featureGates, ...given.featureGates }
+        : (given.featureGates ?? fixed.featureGates ?? {}),
     rules: [fixed.rules ?? [], given.rules ?? []].flat(),
   };
 }

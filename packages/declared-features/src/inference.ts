@@ -40,7 +40,8 @@ const infer = (registry: Registry, targetVersion: Version, isNeeded: (feature: F
  *
  * ```ts
  * const required = requiredForScheduling(pod, '1.36.2');
- * if (required.ok) nodes.filter((node) => match(required.value, node.status?.declaredFeatures).isMatch);
+ * const answer = required.ok ? matchNode(required.value, node) : required;
+ * const fits = answer.ok && answer.value.isMatch;
  * ```
  * @param targetVersion the version of the calling scheduler or kubelet. Features past their `maxVersion` are assumed to be on every node.
  * Returns the error `TARGET_VERSION_MISSING` or `VERSION_UNPARSABLE` for a missing or invalid version.

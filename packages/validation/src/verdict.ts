@@ -1,7 +1,7 @@
 import { nearMisses, requireOptions, requireTime, toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
 import { completeShoot, completeStoredShoot } from './defaulting/complete-shoot.js';
 import { admissionOf, isTouched } from './model/admission.js';
-import type { ValidationOptions } from './model/input.js';
+import { isMembers, type ValidationOptions } from './model/input.js';
 import { shootState, shootUpdate, type ShootUpdate } from './model/shoot-update.js';
 import { runBlocks, runRules, type FieldError, type Rule } from './rule.js';
 import { admissionRules, shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
@@ -47,7 +47,7 @@ export interface ShootJudgement {
   readonly old: Shoot | undefined;
   /** Fields that the server fills in from the CloudProfile. They were not checked, because no profile was given. */
   readonly unresolved: readonly string[];
-  /** What may make the verdict wrong: a missing CloudProfile, or a misspelt feature gate. Absent if there is nothing. */
+  /** What may make the verdict wrong: a missing CloudProfile, a misspelt feature gate, an option of the wrong type. Otherwise absent. */
   readonly warnings?: readonly string[];
 }
 
@@ -108,7 +108,7 @@ export function judgeShoot(request: ShootRequest, options: JudgeShootOptions): S
     if (causes === 'first' || step === 'structure') break;
   }
   const warnings = [
-    ...nearMisses(options.featureGates, ['InPlaceNodeUpdates'], 'feature gate'),
+    ...optionWarnings(options),
     ...(given.cloudProfile === undefined ? ['no CloudProfile was given: versions, images and machine types were not looked up'] : []),
   ];
   return { allowed: errors.length === 0, errors, refusedBy, shoot, old, unresolved, ...(warnings.length > 0 && { warnings }) };
@@ -124,6 +124,21 @@ const optionNames: readonly (keyof JudgeShootOptions)[] = [
   'defaults',
   'rules',
 ];
+
+/** These values count as the default, which is hardly what was meant. */
+function optionWarnings({ featureGates, strict, vocabulary }: ValidationOptions): readonly string[] {
+  const isOdd = (flag: unknown): boolean => Boolean(flag) && flag !== true;
+  const ignored = [
+    isOdd(strict) && 'the option "strict" is ignored: it must be true or false',
+    Boolean(vocabulary) &&
+      vocabulary !== 'gep' &&
+      vocabulary !== 'shipped' &&
+      'the option "vocabulary" is ignored: it must be shipped or gep',
+    (isOdd(featureGates?.InPlaceNodeUpdates) || (Boolean(featureGates) && !isMembers(featureGates))) &&
+      'the option "featureGates" is ignored: write it like { InPlaceNodeUpdates: true }',
+  ];
+  return [...nearMisses(featureGates, ['InPlaceNodeUpdates'], 'feature gate'), ...ignored.filter((warning) => warning !== false)];
+}
 
 const isRule = (rule: Partial<Rule<never>> | undefined): boolean =>
   typeof rule?.id === 'string' && typeof rule.sentence === 'string' && typeof rule.check === 'function';

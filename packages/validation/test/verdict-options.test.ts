@@ -67,6 +67,14 @@ describe('the options of judgeShoot', () => {
     );
   });
 
+  it.each([
+    ['strict', 'true'],
+    ['vocabulary', 'gpe'],
+  ])('warn that %s is not %j', (name, value) => {
+    const { warnings } = judgeShoot({ shoot: at('1.33.2'), cloudProfile: {} }, { now, [name]: value });
+    expect(warnings).toEqual([expect.stringContaining(`"${name}" is ignored`)]);
+  });
+
   it('ignore other keys', () => {
     const others = { now, providerData: 1, logger: 2, new: 3 };
     expect(judgeShoot({ shoot: at('1.33.2') }, others)).toEqual(judgeShoot({ shoot: at('1.33.2') }, { now }));
@@ -75,6 +83,8 @@ describe('the options of judgeShoot', () => {
   it.each([
     [{ InPlaceNodeUpdate: true }, {}, ['unknown feature gate "InPlaceNodeUpdate": did you mean "InPlaceNodeUpdates"?']],
     [{ InPlaceNodeUpdates: true, ShootCredentialsBinding: true }, {}, undefined],
+    [{ InPlaceNodeUpdates: 'true' }, {}, [expect.stringContaining('"featureGates" is ignored')]],
+    [['InPlaceNodeUpdates'], {}, [expect.stringContaining('"featureGates" is ignored')]],
     [{}, undefined, [expect.stringContaining('no CloudProfile was given')]],
   ])('warn for the gates %j and the profile %j', (featureGates, cloudProfile, warnings) => {
     expect(judgeShoot({ shoot: at('1.33.2'), cloudProfile }, { now, featureGates } as never).warnings).toEqual(warnings);

@@ -83,10 +83,14 @@ function blocksOf({ pools, errors }: ShootImpact, isWide: boolean): readonly Blo
   ];
 }
 
-function reasonOf({ triggers, atOnce, error, providerDecides, shrinks }: PoolImpact, show: (trigger: Trigger) => string): string {
+function reasonOf(
+  { triggers, atOnce, error, providerDecides, shrinks, blockedBy }: PoolImpact,
+  show: (trigger: Trigger) => string,
+): string {
   if (error !== undefined) return `${error.detail} (${error.code})`;
   const open = [...(shrinks ? ['machines may be deleted'] : []), ...(providerDecides ? ['the provider extension decides'] : [])];
-  return [...triggers.map(show), ...atOnce.map((trigger) => `${show(trigger)} at once`), ...open].join(', ');
+  const refused = blockedBy.some(({ rule }) => rule.startsWith('V-PROV-')) ? ['the provider extension refuses'] : [];
+  return [...triggers.map(show), ...atOnce.map((trigger) => `${show(trigger)} at once`), ...open, ...refused].join(', ');
 }
 
 const brief = ({ item }: Trigger): string => item;

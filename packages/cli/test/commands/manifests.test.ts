@@ -37,6 +37,18 @@ describe('impact', () => {
     expect((await withFiles('impact', '--old', [old], '--new', [changed])).stdout).toMatch(row);
   });
 
+  it('refuses what the provider refuses, as validate does', async () => {
+    const onAws = (iops: number) => {
+      const { spec, ...rest } = shoot({}, { providerConfig: { iops } });
+      return { ...rest, spec: { ...spec, provider: { ...spec.provider, type: 'aws' } } };
+    };
+    const files = ['-f', [onAws(2)], '--old', [onAws(1)]];
+    expect([await withFiles('validate', ...files), await withFiles('impact', ...files)]).toMatchObject([
+      { code: 1, stdout: expect.stringContaining('V-PROV-01') },
+      { code: 1, stdout: expect.stringMatching(/false +the provider extension refuses\n[^]*V-PROV-01/) },
+    ]);
+  });
+
   it('asks which of several Shoots is meant', async () => {
     const files = ['--old', [shoot(), other], '--new', [shoot(minor), other]];
     expect((await withFiles('impact', ...files)).stderr).toContain('several Shoots; the files contain garden-dev/shop, garden-dev/blog');

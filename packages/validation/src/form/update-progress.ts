@@ -63,7 +63,7 @@ const meanings: Readonly<Record<Code, readonly [Progress['state'], string]>> = {
   OPERATION_FAILED: ['failed', 'The operation failed. Fix the cause, then retry it.'],
   HIBERNATED: ['hibernated', 'The Shoot is hibernated and has no nodes.'],
   DELETING: ['deleting', 'The Shoot is being deleted.'],
-  UP_TO_DATE: ['done', 'All nodes are up to date.'],
+  UP_TO_DATE: ['done', 'All nodes match the spec.'],
 };
 
 const progressOf = (code: Code): Progress => ({ state: meanings[code][0], code, detail: meanings[code][1] });

@@ -35,6 +35,7 @@ export interface VersionChoices {
 }
 
 function problemOf(shoot: ShootView, pool: string, profile: unknown): VersionChoices['problem'] {
+  if (shoot.spec === undefined) return { code: 'SHOOT_UNREADABLE', detail: 'the Shoot is missing or has no spec' };
   const [defect] = shoot.defects;
   if (defect) return { code: 'SHOOT_UNREADABLE', detail: `${defect.path.toString()} of the Shoot must be ${defect.expected}` };
   if (!shoot.poolsByName.has(pool)) return { code: 'NO_POOL', detail: `the Shoot has no pool "${pool}"` };

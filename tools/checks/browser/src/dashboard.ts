@@ -24,6 +24,8 @@ export async function dashboardProblems(page: Page, { width, colorScheme }: (typ
     await page.clock.pauseAt('2026-06-02T00:00:00Z');
     const response = await page.goto(site.url);
     claim('the policy is strict', /default-src 'none'; script-src 'self';/.test(response?.headers()['content-security-policy'] ?? ''));
+    const fits = '[...document.querySelectorAll("fieldset")].every((list) => list.scrollWidth <= list.clientWidth)';
+    claim('the lists stay in their card', await page.evaluate<boolean>(fits));
     await automaticPool(page, claim);
     await manualPool(page, claim);
     claim('nothing scrolls sideways', (await page.evaluate<number>('document.documentElement.scrollWidth')) <= width);
