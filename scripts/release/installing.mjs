@@ -97,7 +97,10 @@ export const installFromClone = (major) => async (sandbox) => {
   const user = sandbox.project(`clone ${major}`);
   await runDocumented(user, major, 'node ../gardener-inplace/scripts/install.mjs worker-pool');
   assert.doesNotMatch(readFileSync(join(user, 'package-lock.json'), 'utf8'), /file:(?!vendor\/)/, 'the project must not need the clone');
-  await runDocumented(user, major, 'npm ci');
+  // The second call must not take away what the first made a dependency.
+  await runDocumented(user, major, 'node ../gardener-inplace/scripts/install.mjs --save-dev declared-features');
+  assert.deepEqual(Object.keys(readJson(join(user, 'package.json')).devDependencies), [`${scope}/declared-features`]);
+  await runDocumented(user, major, 'npm ci --omit=dev');
   await assertOnly(user, ['api', 'validation', 'worker-pool']);
 
   // A global installation ignores the project's .npmrc.

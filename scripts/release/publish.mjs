@@ -46,11 +46,13 @@ const pending = all.filter((_, index) => !onNpm[index]);
 const scratch = mkdtempSync(join(tmpdir(), 'gardener-inplace-publish-'));
 process.once('exit', () => rmSync(scratch, { recursive: true, force: true }));
 const flags = process.argv.slice(2).filter((arg) => arg !== '--');
+// `npm run release:publish --dry-run`, without `--`, passes the flag in the environment.
+const isDryRun = flags.includes('--dry-run') || process.env.npm_config_dry_run === 'true';
 for (const pkg of pending.length === 0 ? [] : await pack(pending, scratch)) {
   unpackWithAddress(pkg, join(scratch, pkg.folder), repository);
   // By hand, npm asks for a second factor on the terminal.
   if ((await run('npm', ['publish', join(scratch, pkg.folder), ...flags], { stdio: 'inherit' })) !== 0)
     fail(`${releaseOf(pkg)} was not published. Fix the cause and run this again; it skips what is on npm.`);
-  if (!flags.includes('--dry-run')) git('tag', releaseOf(pkg));
+  if (!isDryRun) git('tag', releaseOf(pkg));
 }
-console.log(`${pending.length} of ${all.length} packages had a new version.`);
+console.log(`${pending.length} of ${all.length} packages had a new version.${isDryRun ? ' This was a dry run.' : ''}`);
