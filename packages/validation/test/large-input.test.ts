@@ -110,6 +110,45 @@ describe('two thousand pools of two thousand machine types', () => {
   });
 });
 
+describe('two long lists', () => {
+  const many = <T>(count: number, each: (index: number) => T): T[] => Array.from({ length: count }, (_, index) => each(index));
+  const again = (operation: string, times: number): string => many(times, () => operation).join(';');
+
+  it.each([
+    [1, 1],
+    [3, 3],
+    [1000, 3],
+  ])('%i rollouts of all pools refuse each pool %i times in each annotation', (times, reported) => {
+    const operation = again('rollout-workers=*', times);
+    const pools = many(20, (index) => inPlacePool({ name: `p${index}` }));
+    const errors = validateShootCreate(shoot({ pools, operation, maintenanceOperation: operation }));
+    expect(errors.filter(({ rule }) => rule === 'V-SHOOT-29').length).toBe(2 * 20 * reported);
+  });
+
+  it.each([
+    ['pools', 'rollout-workers=a', (read: PropertyDescriptor) => ({ pools: [Object.defineProperty(inPlacePool(), 'controlPlane', read)] })],
+    [
+      'encrypted resources',
+      'rotate-credentials-start',
+      (read: PropertyDescriptor) => ({
+        kubernetes: { kubeAPIServer: Object.defineProperty({}, 'encryptionConfig', read) },
+      }),
+    ],
+  ])('%s are not read again for each operation', (_, operation, partWith) => {
+    let reads = 0;
+    validateShootCreate(shoot({ ...partWith({ get: () => void (reads += 1) }), operation: again(operation, 1000) }));
+    expect(reads).toBeLessThan(100);
+  });
+
+  it.each(['V-ADM-06', 'V-ADM-14'])('the errors of %s share one list of what is offered', (id) => {
+    const offers = { kubernetes: { versions: [{ version: '1.33.2' }] }, regions: [{ name: 'r', zones: [{ name: 'z' }] }] };
+    const pools = many(5, (index) => inPlacePool({ name: `p${index}`, zones: ['y'], kubernetes: { version: '1.33.1' } }));
+    const request = { shoot: shoot({ pools, spec: { region: 'r' } }), cloudProfile: cloudProfile([{ version: '1.0.0' }], offers) };
+    const lists = admitShoot({ operation: 'create', ...request }).flatMap(({ rule, params }) => (rule === id ? [params['offered']] : []));
+    expect([lists.length, new Set(lists).size]).toEqual([5, 1]);
+  });
+});
+
 describe('YAML anchors', () => {
   /** Nine aliases of the level below on each of nine levels: small as a graph, endless as a tree. */
   const laughs = [

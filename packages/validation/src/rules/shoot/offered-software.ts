@@ -145,11 +145,12 @@ export const kubernetesOffered: Rule<ProfileAdmission> = {
     const changed = changedVersions(admission);
     const offers = changed.length === 0 ? [] : kubernetesOffersIn(admission.cloudProfile);
     if (offers.length === 0) return [];
+    let offered: readonly string[] | undefined;
     return changed.flatMap(({ path, version, isNew }) => {
       const offer = offers.find((each) => each.version === version);
       const problem = offer ? isNew && whyInactive(offer, now) : 'unknown';
       if (!problem) return [];
-      const offered = offers.filter((each) => !whyInactive(each, now)).map((each) => each.version);
+      offered ??= offers.filter((each) => !whyInactive(each, now)).map((each) => each.version);
       return [notSupported(path.child('kubernetes', 'version'), version, { problem, version, offered })];
     });
   },

@@ -28,14 +28,16 @@ import { isKnownBelow134 } from '../../model/versions.js';
 import { duplicate, forbidden, invalid, notSupported, required, type FieldPath, type Finding, type Rule } from '../../rule.js';
 import { repeated } from '../field-checks.js';
 
-const operationFindings = (shoot: ShootView, { name, path }: RequestedOperation, isOneOfMany: boolean): readonly Finding[] => {
+const operationFindings = ({ name, path }: RequestedOperation, isOneOfMany: boolean, unmanaged: boolean): readonly Finding[] => {
   if (!isKnown(name)) return [notSupported(path, name, { problem: 'unknown', operation: name, supported: knownOperations })];
   if (isOneOfMany && runsAlone(name)) return [forbidden(path, name, { problem: 'alone', operation: name })];
-  return namesPools(name) && isUnmanaged(shoot) ? [forbidden(path, name, { problem: 'unmanaged', operation: name })] : [];
+  return namesPools(name) && unmanaged ? [forbidden(path, name, { problem: 'unmanaged', operation: name })] : [];
 };
 
-const firstOf = (shoot: ShootView, asked: readonly RequestedOperation[]): readonly Finding[] =>
-  asked.flatMap((operation) => operationFindings(shoot, operation, asked.length > 1)).slice(0, 1);
+const firstOf = (shoot: ShootView, asked: readonly RequestedOperation[]): readonly Finding[] => {
+  const unmanaged = asked.length > 0 && isUnmanaged(shoot);
+  return asked.flatMap((operation) => operationFindings(operation, asked.length > 1, unmanaged)).slice(0, 1);
+};
 
 /** Only the first problem is reported: the other rules cannot judge a request that is not understood. */
 export const knownOperation: Rule<ShootState> = {
@@ -72,12 +74,12 @@ const besideOthers = ({ name, path }: RequestedOperation, asked: ReadonlySet<str
   return others.length > 0 ? [forbidden(path, name, { problem: 'beside', operation: name, others })] : [];
 };
 
-const reencrypting = ({ name, path }: RequestedOperation, shoot: ShootView): readonly Finding[] =>
-  reencrypts.includes(name) && isEncryptionChanging(shoot) ? [forbidden(path, name, { problem: 'encryption', operation: name })] : [];
+const reencrypting = ({ name, path }: RequestedOperation, isChanging: boolean): readonly Finding[] =>
+  reencrypts.includes(name) && isChanging ? [forbidden(path, name, { problem: 'encryption', operation: name })] : [];
 
 const within = (asked: Operations, shoot: ShootView): readonly Finding[] => {
-  const names = namesIn(asked);
-  return asked.flatMap((operation) => [...retired(operation, shoot), ...besideOthers(operation, names), ...reencrypting(operation, shoot)]);
+  const [names, isChanging] = [namesIn(asked), isEncryptionChanging(shoot)];
+  return asked.flatMap((each) => [...retired(each, shoot), ...besideOthers(each, names), ...reencrypting(each, isChanging)]);
 };
 
 const across = (whole: Operations, other: Operations): readonly Finding[] => {
@@ -153,6 +155,17 @@ const rolloutFindings = (shoot: ShootView, { name: operation, path }: RequestedO
   ];
 };
 
+/** Each `*` may have an error for every pool, and a repeated operation only repeats its errors. So three of a kind are enough. */
+const fewOfEach = (asked: Operations): Operations => {
+  const counts = new Map<string, number>();
+  return asked.filter(({ name, isMaintenance }) => {
+    const key = `${isMaintenance}${name}`;
+    const count = counts.get(key) ?? 0;
+    counts.set(key, count + 1);
+    return count < 3;
+  });
+};
+
 /** A rollout replaces machines, and an in-place pool must keep them. */
 export const rolloutWorkersOperation: Rule<ShootState> = {
   id: 'V-SHOOT-29',
@@ -169,7 +182,7 @@ export const rolloutWorkersOperation: Rule<ShootState> = {
     'V-SHOOT-29/in-place': 'pool {pool} is updated in place and cannot be rolled: name only pools with AutoRollingUpdate',
   },
   check: ({ shoot }) =>
-    effectiveOperations(shoot)
+    fewOfEach(effectiveOperations(shoot))
       .filter(({ name }) => name.startsWith(rolloutWorkers))
       .flatMap((operation) => rolloutFindings(shoot, operation)),
 };

@@ -22,7 +22,7 @@ export const regionOffered: Rule<ProfileAdmission> = {
   },
 };
 
-function refusedZones(pool: Pool, region: string, { regions, zones }: ProfileAdmission): readonly Finding[] {
+function refusedZones(pool: Pool, region: string, { regions, zones }: ProfileAdmission, offered: readonly string[]): readonly Finding[] {
   const seen = new Set<string>();
   return zonesOf(pool).flatMap((zone, index) => {
     const [path, params] = [pool.path.child('zones').index(index), { pool: pool.name, region, zone }];
@@ -30,7 +30,7 @@ function refusedZones(pool: Pool, region: string, { regions, zones }: ProfileAdm
     seen.add(zone);
     if (regions.size === 0 || region === '' || zones.has(zone)) return repeated;
     if (zones.size === 0) return [invalid(path, zone, { ...params, problem: 'no-zones' }), ...repeated];
-    return [notSupported(path, zone, { ...params, problem: 'unknown', offered: [...zones.keys()] }), ...repeated];
+    return [notSupported(path, zone, { ...params, problem: 'unknown', offered }), ...repeated];
   });
 }
 
@@ -53,8 +53,11 @@ export const zonesOffered: Rule<ProfileAdmission> = {
   },
   check: (admission) => {
     const region = regionOf(admission.shoot);
+    const offered = [...admission.zones.keys()];
     const keepsRegion = region === regionOf(admission.old);
-    return admission.pools.filter((each) => !keepsRegion || !keepsZones(each)).flatMap(({ pool }) => refusedZones(pool, region, admission));
+    return admission.pools
+      .filter((each) => !keepsRegion || !keepsZones(each))
+      .flatMap(({ pool }) => refusedZones(pool, region, admission, offered));
   },
 };
 
