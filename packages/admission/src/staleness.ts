@@ -1,9 +1,9 @@
 import { type Clock, type InformerHealth, type Logger, type Metrics, sleep } from '@gardener-inplace/kube-runtime';
 
-/** API servers send a bookmark about once a minute. A watch that is silent for longer is given up, and the cache is listed again. */
+/** API servers send a bookmark about once a minute. A cache that has heard nothing for longer is listed again. */
 export const idleMilliseconds = 75_000;
 
-/** A watch that the server keeps ending without a word never fails, so silence counts by itself. */
+/** Silence is no failure, so it counts by itself until the list has arrived. */
 export const isCurrent = ({ consecutiveFailures, quietMilliseconds }: InformerHealth): boolean =>
   consecutiveFailures === 0 && quietMilliseconds <= idleMilliseconds;
 

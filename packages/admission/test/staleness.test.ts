@@ -14,7 +14,7 @@ let clock: ManualClock;
 let stopping: AbortController;
 let stopped: Promise<void>;
 /** How the server treats the next list and the next watch. */
-let server: { list: 'answers' | 'refuses'; watch: 'bookmarks' | 'silent' | 'hangs up' | 'refuses' };
+let server: { list: 'answers' | 'refuses'; watch: 'bookmarks' | 'silent' | 'hangs up' | 'cut after 50 s' | 'refuses' };
 
 const forbidden = new KubeError({ code: 403, reason: 'Forbidden', message: 'no' });
 
@@ -29,6 +29,7 @@ const client = {
       await sleep(clock, 60_000, signal);
     }
     if (server.watch === 'refuses') throw forbidden;
+    if (server.watch === 'cut after 50 s') await sleep(clock, 50_000, signal);
     if (server.watch !== 'silent') return;
     await sleep(clock, idleMilliseconds, signal);
     throw new KubeError({ code: 0, reason: 'ClientTimeout', message: 'silence' });
@@ -59,14 +60,17 @@ async function start(watch: typeof server.watch) {
 }
 
 describe('a cache', () => {
-  it.each(['bookmarks', 'silent'] as const)('is never reported while its watch is %s and lists are answered', async (watch) => {
-    const after = await start(watch);
-    expect(await after(1000)).toEqual({ logged: [], stale: '0' });
-  });
+  it.each(['bookmarks', 'silent', 'hangs up', 'cut after 50 s'] as const)(
+    'is never reported while its watch is %s and lists are answered',
+    async (watch) => {
+      const after = await start(watch);
+      expect(await after(1000)).toEqual({ logged: [], stale: '0' });
+    },
+  );
 
   it.each([
     ['a silent watch', 'silent', 'refuses'],
-    ['a watch that the server keeps ending', 'hangs up', 'answers'],
+    ['a watch that the server keeps ending', 'hangs up', 'refuses'],
     ['a refused watch', 'refuses', 'answers'],
     ['refused lists', 'refuses', 'refuses'],
   ] as const)('is reported once as stale after %s, and once as current again', async (_, watch, list) => {

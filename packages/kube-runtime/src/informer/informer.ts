@@ -33,8 +33,8 @@ export interface InformerOptions<T extends KubeObject> {
    */
   readonly idleMilliseconds?: number | undefined;
   /**
-   * Lists again after a failed watch, instead of resuming it. That costs a list, but `health()` then shows at once when the cache has
-   * caught up. Default: false.
+   * Lists again after a failed watch, instead of resuming it, and after `idleMilliseconds` of silence, however many watches ended in that
+   * time. That costs a list, but `health()` then shows at once when the cache has caught up. Default: false.
    */
   readonly relistAfterFailure?: boolean | undefined;
   /** Called when a handler, indexer or transform throws. */

@@ -4,6 +4,7 @@ import type { KubeClient, KubeObject, Resource } from '../client/port.js';
 import { createBackoff } from '../clock/backoff.js';
 import type { Clock } from '../clock/clock.js';
 import { sleep } from '../clock/sleep.js';
+import { startTimeLimit, type TimeLimit } from '../clock/time-limit.js';
 import { remedyFor, retryAfterMilliseconds } from './trouble.js';
 
 /** Receives what a reflector sees. */
@@ -64,6 +65,13 @@ export const reflect = async <T extends KubeObject>(
   /** The list must not be older than this. */
   let listFrom: string | undefined;
   let relistDue = Infinity;
+  /** When the server will have been silent for too long, over however many watches. */
+  let silenceDue = Infinity;
+
+  const heard = (): void => {
+    if (options.relistAfterFailure) silenceDue = clock.monotonic() + options.idleMilliseconds;
+    sink.heard();
+  };
 
   const list = async (why: 'needed' | 'safetyNet'): Promise<void> => {
     sink.started('list');
@@ -79,17 +87,19 @@ export const reflect = async <T extends KubeObject>(
     version = resourceVersion;
     listFrom = undefined;
     relistDue = clock.monotonic() + options.relistMilliseconds * (1 + random() * 0.1);
-    sink.heard();
+    heard();
     sink.replace(items, why);
   };
 
-  const watch = async (): Promise<void> => {
+  const watch = async (limit?: TimeLimit): Promise<void> => {
     sink.started('watch');
     const timeoutSeconds = watchSeconds.least + Math.floor(random() * watchSeconds.spread);
     const { idleMilliseconds } = options;
-    for await (const event of client.watch<T>(resource, { ...selection, resourceVersion: version, timeoutSeconds, idleMilliseconds })) {
+    const request = { ...selection, signal: limit?.signal ?? signal, resourceVersion: version, timeoutSeconds, idleMilliseconds };
+    for await (const event of client.watch<T>(resource, request)) {
       if (signal.aborted) return;
-      sink.heard();
+      heard();
+      limit?.restart(idleMilliseconds);
       if (event.type === 'BOOKMARK') {
         version = event.resourceVersion ?? version;
         continue;
@@ -102,6 +112,21 @@ export const reflect = async <T extends KubeObject>(
       else sink.upsert(sink.enter(event.object));
       version = event.object.metadata?.resourceVersion ?? version;
     }
+  };
+
+  /** Watches once. Silence that lasts too long is no failure, but calls for a list. */
+  const follow = async (started: number): Promise<void> => {
+    const limit = silenceDue === Infinity ? undefined : startTimeLimit(clock, silenceDue - started, signal);
+    try {
+      await watch(limit);
+      if (!signal.aborted && clock.monotonic() - started < shortWatchMilliseconds)
+        await sleep(clock, backoff.next(), limit?.signal ?? signal);
+    } catch (error) {
+      if (limit?.cause() !== 'timeout') throw error;
+    } finally {
+      limit?.release();
+    }
+    if (limit?.cause() === 'timeout') version = undefined;
   };
 
   const recover = async (error: unknown, lasted: number): Promise<void> => {
@@ -122,10 +147,7 @@ export const reflect = async <T extends KubeObject>(
     try {
       if (version === undefined) await list('needed');
       else if (started >= relistDue) await list('safetyNet');
-      else {
-        await watch();
-        if (!signal.aborted && clock.monotonic() - started < shortWatchMilliseconds) await sleep(clock, backoff.next(), signal);
-      }
+      else await follow(started);
     } catch (error) {
       if (signal.aborted) return;
       await recover(error, clock.monotonic() - started);

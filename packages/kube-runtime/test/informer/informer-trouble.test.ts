@@ -34,6 +34,23 @@ describe('§2 §9.f trouble', () => {
     }
   });
 
+  it.each([
+    [true, 2],
+    [false, 1],
+  ])('with relistAfterFailure: %s, silence across two watches leads to %i lists', async (relistAfterFailure, lists) => {
+    const { source, failures, clock, current } = await play([page('10'), page('11')], { relistAfterFailure, idleMilliseconds: 75_000 });
+    await clock.advance(50_000);
+    current().end();
+    await clock.advance(20_000);
+    current().send({ type: 'BOOKMARK', resourceVersion: '11' });
+    await clock.advance(50_000);
+    current().end();
+    await clock.advance(24_999);
+    expect(source.lists).toHaveLength(1);
+    await clock.advance(1);
+    expect([source.lists.length, failures]).toEqual([lists, []]);
+  });
+
   it('an event of another kind stays out of the cache and is reported', async () => {
     const { informer, failures, clock, current } = await play([page('10')]);
     current().send({ type: 'ADDED', object: { kind: 'Status', metadata: { name: 'a', resourceVersion: '99' } } });
