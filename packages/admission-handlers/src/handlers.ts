@@ -14,7 +14,7 @@ import { type AdmissionRequest, allowed, type Handler, type Verdict, withWarning
 
 /** Where `shootHandler` finds CloudProfiles, and how it judges. Default of `now`: the time of each request. */
 export interface ShootHandlerOptions extends ShootOptions {
-  /** Looks up the CloudProfile of a Shoot. If it returns undefined, the Shoot is refused. */
+  /** Looks up the CloudProfile of a Shoot. If it returns undefined, see `shootHandler`. */
   readonly cloudProfileOf: (shoot: Shoot) => CloudProfile | undefined;
   /** For options that change while the webhook runs. Called for each request; its options win, and its rules are added. */
   readonly optionsOf?: () => ShootOptions;
@@ -22,7 +22,7 @@ export interface ShootHandlerOptions extends ShootOptions {
 
 /** `ShootHandlerOptions` with a lookup that may be asynchronous. */
 export interface AsyncShootHandlerOptions extends Omit<ShootHandlerOptions, 'cloudProfileOf'> {
-  /** Looks up the CloudProfile of a Shoot. If the result is undefined, the Shoot is refused. */
+  /** Looks up the CloudProfile of a Shoot. If the result is undefined, see `shootHandler`. */
   readonly cloudProfileOf: (shoot: Shoot) => CloudProfile | undefined | PromiseLike<CloudProfile | undefined>;
 }
 
@@ -38,6 +38,10 @@ const isPromise = (value: unknown): value is PromiseLike<unknown> =>
 /**
  * Judges Shoots in the order of an API server: structure, rules, CloudProfile. Status writes, deletions and other subresources pass. The
  * handler answers synchronously unless `cloudProfileOf` returns a promise. Here `now` defaults to the time of each request.
+ *
+ * If the profile is not found, a Shoot is refused only where something must be looked up in it, such as the image of a new pool or a
+ * changed image. Other changes pass without the profile's checks, even of the Kubernetes version, machine types, zones and sizes. To refuse
+ * those, add a rule.
  *
  * ```ts
  * const handler = shootHandler({ cloudProfileOf, featureGates: { InPlaceNodeUpdates: true }, rules: [ourRule] });

@@ -36,7 +36,7 @@ const reasonOf = (error: unknown): string => {
 };
 
 /** Reads from the server. Requests for the same object share one read. It lists by name, which needs no more rights than the cache. */
-function createLiveReads(client: KubeClient): (name: SourceName, key: Key) => Promise<Objects> {
+function createLiveReads(client: KubeClient, sources: Sources): (name: SourceName, key: Key) => Promise<Objects> {
   const running = new Map<string, Promise<Objects>>();
   const read = async (name: SourceName, selection: object): Promise<Objects> => {
     try {
@@ -44,7 +44,8 @@ function createLiveReads(client: KubeClient): (name: SourceName, key: Key) => Pr
       const { items } = await listAll(client, served[name], options);
       return new Map(items.map((object) => [keyOf(object), object]));
     } catch (error) {
-      if (isKubeError(error) && error.code === 404) return new Map();
+      // A kind that was listed before has not become empty: its API is unavailable.
+      if (isKubeError(error) && error.code === 404 && !sources.informer(name).hasSynced()) return new Map();
       throw error;
     }
   };
@@ -69,7 +70,7 @@ function createLiveReads(client: KubeClient): (name: SourceName, key: Key) => Pr
  * objects are read from the server, and it runs again. A decision that needs no object never waits.
  */
 export function createLookups(client: KubeClient, sources: Sources): WithLookups {
-  const readLive = createLiveReads(client);
+  const readLive = createLiveReads(client, sources);
   return async (decide, refuse) => {
     const live = new Map<SourceName, Map<Key, Objects>>();
     for (;;) {

@@ -8,6 +8,9 @@ export const defaultBodyBytes = 7 * mebibyte;
 
 const heapBytes = (): number => getHeapStatistics().heap_size_limit;
 
+/** An API server opens one connection for each review in progress. With TLS and full headers, one takes about a quarter of this. */
+export const mostConnections = (): number => Math.max(512, Math.floor(heapBytes() / (256 * kibibyte)));
+
 /** One request's part of the memory for all requests in progress. */
 export interface Share {
   /** Sets the size of the share if there is room. `never`: it would not fit even without other requests. */
@@ -18,6 +21,9 @@ export interface Share {
 
 /** A review of a usual Shoot or pod stays far below this. */
 const smallShareBytes = 512 * kibibyte;
+const largePart = 0.75;
+
+const sharedBytes = (): number => Math.min(heapBytes() / 6, 128 * mebibyte);
 
 /**
  * Divides a sixth of the heap among the requests in progress. The rest is for the caches, the one request that is being judged, and
@@ -26,14 +32,14 @@ const smallShareBytes = 512 * kibibyte;
  * @param maximumBodyBytes if the caller has chosen it, a body of this size always fits
  */
 export function createShares(maximumBodyBytes = 0): () => Share {
-  const total = Math.max(Math.min(heapBytes() / 6, 128 * mebibyte), 10 * maximumBodyBytes);
+  const total = Math.max(sharedBytes(), 10 * maximumBodyBytes);
   let used = 0;
   return () => {
     let own = 0;
     let isReleased = false;
     return {
       resize: (bytes) => {
-        const limit = bytes <= smallShareBytes ? total : 0.75 * total;
+        const limit = bytes <= smallShareBytes ? total : largePart * total;
         if (bytes > limit) return 'never';
         if (isReleased || (bytes > own && used - own + bytes > limit)) return 'later';
         used += bytes - own;
@@ -62,6 +68,9 @@ function entriesIn(json: Uint8Array): number {
 /** Measured on `[{},{},…]` and on objects with distinct keys, which are the worst cases. */
 const bytesPerEntry = 80;
 
+/** A single character outside Latin-1 doubles the size of a string. */
+const parsedBytes = (json: Uint8Array): number => 3 * json.length + bytesPerEntry * entriesIn(json);
+
 /**
  * Reads a body, and grows the share to what it will take once parsed. Only bytes that have arrived count, so a slow sender cannot
  * reserve memory. Anything but a string says why reading stopped.
@@ -86,14 +95,22 @@ export async function readBody(request: IncomingMessage, limit: number, share: S
     size += chunk.copy(buffer, size);
   }
   const body = buffer.subarray(0, size);
-  // A single character outside Latin-1 doubles the size of a string.
-  const room = share.resize(3 * size + bytesPerEntry * entriesIn(body));
+  const room = share.resize(parsedBytes(body));
   return room === 'done' ? { text: body.toString('utf8') } : room;
 }
 
 /** Each entry of a list may break several rules, and their errors take far more memory than the entry. */
 const bytesPerJudgedEntry = 8 * kibibyte;
 
-/** Whether the errors that rules could find in these values might not fit in the heap. */
-export const isTooLargeToJudge = (values: unknown): boolean =>
-  entriesIn(Buffer.from(JSON.stringify(values))) * bytesPerJudgedEntry > heapBytes();
+const jsonOf = (value: unknown): Buffer => Buffer.from(JSON.stringify(value ?? null));
+
+export const entriesOf = (value: unknown): number => entriesIn(jsonOf(value));
+
+/** Whether the errors that rules could find in this many entries fit in the heap. */
+export const canJudge = (entries: number): boolean => entries * bytesPerJudgedEntry <= heapBytes();
+
+/** Whether the review of an update fits, which holds the object twice. A small share is left for the rest of it. */
+export function fitsTwice(object: unknown): boolean {
+  const json = jsonOf(object);
+  return 2 * json.length + smallShareBytes <= defaultBodyBytes && 2 * parsedBytes(json) + smallShareBytes <= largePart * sharedBytes();
+}

@@ -45,6 +45,9 @@ const defaultDeadlineMilliseconds = 4000;
 /** Extra time to send a response that was produced just before the deadline. */
 const writingMilliseconds = 1000;
 
+/** A timer with a longer delay than 32 bits hold would fire at once. */
+const after = (milliseconds: number, run: () => void): NodeJS.Timeout => setTimeout(run, Math.min(milliseconds, 2 ** 31 - 1));
+
 /**
  * Serves admission reviews and the scheduler extender. A renewed certificate is loaded without a restart. If it is invalid, the old one
  * stays in use. Requests in progress share a sixth of the heap; one that does not fit gets status 503 and `Retry-After`.
@@ -88,7 +91,7 @@ export async function startAdmissionServer(options: AdmissionServerOptions): Pro
       stopWatching();
       const closed = new Promise<void>((resolve) => server.close(() => resolve()));
       server.closeIdleConnections();
-      const limit = setTimeout(closeConnections, deadlineMilliseconds + writingMilliseconds);
+      const limit = after(deadlineMilliseconds + writingMilliseconds, closeConnections);
       await closed;
       clearTimeout(limit);
     },
@@ -110,7 +113,7 @@ async function serve(
   let timer: NodeJS.Timeout | undefined;
   // The deadline includes reading the body, so it covers slow clients too.
   const late = new Promise<Written>((resolve) => {
-    timer = setTimeout(resolve, deadlineMilliseconds, written(failure(504, 'the request took too long')));
+    timer = after(deadlineMilliseconds, () => resolve(written(failure(504, 'the request took too long'))));
   });
   // Serializing can fail as well: JSON.parse accepts deeper nesting than JSON.stringify.
   const answered = answer(request, options, share)
@@ -124,13 +127,10 @@ async function serve(
   // A route may keep its body after the client has left, and a client may leave the response unread.
   const { socket } = request;
   const closed = new Promise((resolve) => response.once('close', resolve));
-  const limit = setTimeout(
-    () => {
-      if (!response.writableFinished) socket.destroy();
-      share.release();
-    },
-    2 * deadlineMilliseconds + writingMilliseconds,
-  ).unref();
+  const limit = after(2 * deadlineMilliseconds + writingMilliseconds, () => {
+    if (!response.writableFinished) socket.destroy();
+    share.release();
+  }).unref();
   void Promise.all([answered, closed]).then(() => {
     clearTimeout(limit);
     share.release();

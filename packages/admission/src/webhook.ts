@@ -1,5 +1,5 @@
+import { isDeepStrictEqual } from 'node:util';
 import {
-  type AdmissionRequest,
   allowed,
   type Answer,
   cloudProfileHandler,
@@ -16,10 +16,10 @@ import {
 import type { CloudProfile, NamespacedCloudProfile, Node, Shoot } from '@gardener-inplace/api';
 import type { Component, ExtenderFilterResult } from '@gardener-inplace/declared-features';
 import { type KubeClient, type Logger, type Metrics, systemClock } from '@gardener-inplace/kube-runtime';
-import type { ValidationOptions } from '@gardener-inplace/validation';
+import { fieldPath, invalid, type Rule, type ShootUpdate, type ValidationOptions } from '@gardener-inplace/validation';
 import { createLookups, type Lookups } from './lookups.js';
-import { asksForNothing, type GardenerQuestion, judgedAnnotations } from './matching.js';
-import { isTooLargeToJudge } from './memory.js';
+import { asksForNothing, type GardenerQuestion } from './matching.js';
+import { isTooLarge } from './object-size.js';
 import { allQuestions, createQuestionLog, type QuestionState, sourcesOf, stateOf, type WebhookQuestion } from './questions.js';
 import { createSources } from './sources.js';
 
@@ -58,14 +58,18 @@ export interface Webhook {
 /**
  * Starts the CloudProfile and Node caches, and returns the routes that use them. While a cache is stale, requests that need it read from
  * the API server, or are refused with the reason. Updates of Gardener's kinds that keep the spec and ask for no operation always pass.
+ * Other changes of a Shoot's spec are refused if its profile does not exist, unless it is being deleted.
  *
- * @throws TypeError if `questions` is invalid.
+ * @throws TypeError if `questions` is invalid, or a key of `validation` or `server` is misspelt.
  */
 export function startWebhook(
   { client, log, validation = {}, server, clock = () => new Date(), questions: asked, metrics }: WebhookOptions,
   signal: AbortSignal,
 ): Webhook {
   const names = sourcesOf(asked);
+  // Handlers are built for each request. A mistake in their options must stop the start instead.
+  shootHandler({ ...validation, now: new Date().toISOString(), cloudProfileOf: () => undefined });
+  if (server !== undefined) declaredFeaturesHandler({ nodes: new Map(), isReady: () => false, server });
   const tell = createQuestionLog(log);
   let resolveSynced: (isSynced: boolean) => void = () => undefined;
   const synced = new Promise<boolean>((resolve) => {
@@ -102,7 +106,7 @@ export function startWebhook(
   const gardener = (question: GardenerQuestion, handlerOf: (lookups: Lookups) => Handler): Route =>
     review((request) => {
       if (asksForNothing(question, request)) return allowed;
-      return isTooLargeToJudge(judgedLists(question, request)) ? tooLarge : current(handlerOf)(request);
+      return isTooLarge(question, request) ? tooLarge : current(handlerOf)(request);
     });
   const isReady = sources.informer('nodes').hasSynced;
   const filter: Route = async (body) => {
@@ -118,7 +122,9 @@ export function startWebhook(
     routes: {
       '/validate/shoots': ifAnswered(
         'shoots',
-        gardener('shoots', (lookups) => shootHandler({ cloudProfileOf: (shoot) => profileOf(shoot, lookups), optionsOf })),
+        gardener('shoots', (lookups) =>
+          shootHandler({ cloudProfileOf: (shoot) => profileOf(shoot, lookups), optionsOf, rules: [profileExists(lookups)] }),
+        ),
       ),
       '/validate/cloudprofiles': gardener('cloudprofiles', () => cloudProfileHandler(optionsOf)),
       '/validate/namespacedcloudprofiles': ifAnswered(
@@ -138,8 +144,10 @@ export function startWebhook(
   };
 }
 
+const profileNameOf = (spec: Shoot['spec']): string | undefined => spec.cloudProfile?.name ?? spec.cloudProfileName;
+
 function profileOf({ metadata, spec }: Shoot, lookups: Lookups): CloudProfile | undefined {
-  const name = spec.cloudProfile?.name ?? spec.cloudProfileName;
+  const name = profileNameOf(spec);
   if (!name) return undefined;
   if (spec.cloudProfile?.kind !== 'NamespacedCloudProfile') return lookups<CloudProfile>('cloudprofiles').get(name);
   const own = lookups<NamespacedCloudProfile>('namespacedcloudprofiles').get(`${metadata?.namespace ?? ''}/${name}`);
@@ -147,16 +155,21 @@ function profileOf({ metadata, spec }: Shoot, lookups: Lookups): CloudProfile | 
   return merged && { metadata: { name }, spec: merged };
 }
 
+/** Without its profile, `shootHandler` would admit a change that no limit, zone or machine type was checked for. */
+const profileExists = (lookups: Lookups): Rule<ShootUpdate> => ({
+  id: 'PROFILE-01',
+  sentence: 'CloudProfile not found',
+  condition: 'Invalid at spec.cloudProfile when the spec changes and the Shoot is not being deleted.',
+  source: 'startWebhook',
+  check: ({ old, shoot: { object, spec, isInDeletion } }) => {
+    const shoot = object as unknown as Shoot;
+    if (isInDeletion || profileOf(shoot, lookups) || isDeepStrictEqual(old.spec, spec)) return [];
+    return [invalid(fieldPath('spec', 'cloudProfile'), profileNameOf(shoot.spec))];
+  },
+});
+
 const parentOf = ({ spec }: NamespacedCloudProfile, lookups: Lookups): CloudProfile | undefined =>
   lookups<CloudProfile>('cloudprofiles').get(spec?.parent?.name ?? '');
-
-/** The parts in which rules can find an error for each entry. A profile's long lists of machine types and regions are not among them. */
-const judgedLists = (question: GardenerQuestion, { object, oldObject }: AdmissionRequest): unknown =>
-  ([object, oldObject] as readonly (Partial<CloudProfile> | null | undefined)[]).map((each) =>
-    question === 'shoots'
-      ? [each?.spec, judgedAnnotations(question).map((name) => each?.metadata?.annotations?.[name])]
-      : [each?.spec?.machineImages, each?.spec?.kubernetes],
-  );
 
 const refusal = (code: number, reason: string, message: string): Verdict => ({ allowed: false, status: { code, reason, message } });
 

@@ -1,8 +1,9 @@
 import { once } from 'node:events';
-import { request } from 'node:http';
-import { connect, type Socket } from 'node:net';
+import { createServer, request } from 'node:http';
+import { type AddressInfo, connect, type Socket } from 'node:net';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { silentLogger } from '@gardener-inplace/kube-runtime';
+import { limitConnections } from '../src/connections.js';
 import { type AdmissionServer, type AdmissionServerOptions, startAdmissionServer } from '../src/index.js';
 
 let server: AdmissionServer;
@@ -13,8 +14,8 @@ let onHeld = (): void => undefined;
 
 const ok = { code: 200, body: {} };
 const start = async (options: Partial<AdmissionServerOptions> = {}): Promise<void> => {
-  const hold = () => new Promise<typeof ok>((resolve) => (waiting.push(() => resolve(ok)), onHeld()));
-  const routes = { '/answer': () => ok, '/hold': hold };
+  const wait = () => new Promise<typeof ok>((resolve) => (waiting.push(() => resolve(ok)), onHeld()));
+  const routes = { '/answer': () => ok, '/hold': wait };
   server = await startAdmissionServer({ routes, port: 0, log: silentLogger, deadlineMilliseconds: 600_000, ...options });
 };
 const release = (): void => waiting.splice(0).forEach((end) => end());
@@ -57,6 +58,13 @@ const open = async (): Promise<Socket> => {
   await once(socket, 'connect');
   return socket;
 };
+
+/** Resolves once the route has the request. */
+const hold = (socket: Socket): Promise<void> =>
+  new Promise((resolve) => {
+    onHeld = resolve;
+    socket.write('POST /hold HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 2\r\n\r\n{}');
+  });
 
 describe('the memory of requests', () => {
   it('is refused to large ones while others hold it, but not to small ones', async () => {
@@ -108,16 +116,34 @@ describe('the memory of requests', () => {
 });
 
 describe('connections', () => {
-  it('make room for a new one beyond 512, the longest unused first', async () => {
+  it('are not cut while 700 small requests are in progress', async () => {
     await start();
+    const answers: Promise<unknown>[] = [];
+    for (let count = 0; count < 700; count += 1) {
+      const socket = await open();
+      answers.push(new Promise((resolve) => socket.once('data', () => resolve('answered')).once('close', () => resolve('cut'))));
+      await hold(socket);
+    }
+    release();
+    expect(new Set(await Promise.all(answers))).toEqual(new Set(['answered']));
+  });
+
+  it('make room at their limit: idle ones first, and among equals the longest unused', async () => {
+    const limited = createServer(({ url }, response) => (url === '/hold' ? onHeld() : response.end()));
+    const closeAll = limitConnections(limited, 3);
+    await once(limited.listen(0, '127.0.0.1'), 'listening');
+    const stop = async () => void (closeAll(), await once(limited.close(), 'close'));
+    server = { url: '', port: (limited.address() as AddressInfo).port, stop };
+    const busy = await open();
+    await hold(busy);
     const [used, unused] = [await open(), await open()];
-    used.write('GET /healthz HTTP/1.1\r\nHost: a\r\n\r\n');
+    used.write('GET / HTTP/1.1\r\nHost: a\r\n\r\n');
     await once(used, 'data');
-    const closed = once(unused, 'close');
-    for (let count = 2; count < 512; count += 1) await open();
-    expect(await post('/answer', '{}')).toBe('200');
-    await closed;
-    expect(used.destroyed).toBe(false);
+    for (const next of [unused, used, busy]) {
+      const closed = Promise.race([busy, used, unused].map((socket) => once(socket, 'close').then(() => socket)));
+      await hold(await open());
+      expect((await closed) === next).toBe(true);
+    }
   });
 
   it('are closed if requests pile up on them', async () => {

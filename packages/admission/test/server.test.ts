@@ -228,3 +228,17 @@ describe('without a certificate', () => {
     expect(server.url).toMatch(/^http:\/\/127\.0\.0\.1:\d+$/);
   });
 });
+
+describe('a deadline beyond what a timer can hold', () => {
+  it.each([2 ** 31 - 1, Infinity])('%d lets a request end, also while the server stops', async (deadlineMilliseconds) => {
+    let stopped: Promise<void> | undefined;
+    const slow = async () => {
+      stopped = server.stop();
+      await new Promise((resolve) => setTimeout(resolve, 20));
+      return { code: 200, body: {} };
+    };
+    const ca = await start({ routes: { '/slow': slow }, deadlineMilliseconds });
+    expect((await post(ca, '/slow', '{}')).code).toBe(200);
+    await stopped;
+  });
+});

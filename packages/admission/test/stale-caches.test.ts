@@ -96,6 +96,7 @@ describe('with stale caches and no way to read', () => {
   it.each<[string, Fault['effect'], string]>([
     ['401', { type: 'error', code: 401 }, 'answers 401 Unauthorized'],
     ['403', { type: 'error', code: 403 }, 'answers 403 Forbidden'],
+    ['404', { type: 'error', code: 404 }, 'answers 404 NotFound'],
     ['500', { type: 'error', code: 500 }, 'answers 500 InternalError'],
     ['reset connections', { type: 'reset' }, 'does not answer'],
     ['a server that hangs', { type: 'hang' }, 'does not answer'],
@@ -230,9 +231,24 @@ describe('with current caches', () => {
     },
   );
 
-  it('refuses a Shoot whose errors might not fit in memory', async () => {
+  it('refuses a change of the spec if the profile does not exist, unless the Shoot is being deleted', async () => {
     await start();
-    const annotations = { [operations.annotation]: `rollout-workers=${','.repeat(5_000_000)}` };
-    expect(await ask('shoots', { oldObject: old, object: { ...old, metadata: { annotations } } })).toMatch(/^413 /);
+    const stray = { ...old, spec: { ...old.spec, cloudProfile: { name: 'nowhere' } } };
+    const notFound = /^422 .*spec\.cloudProfile: Invalid value: "nowhere": CloudProfile not found$/;
+    const workerless = { ...stray, spec: { ...stray.spec, provider: { type: 'metal' } } };
+    const asking = { ...stray, metadata: { annotations: { [operations.annotation]: 'reconcile' } } };
+    const changed = { ...stray, spec: { ...stray.spec, region: 'elsewhere' } };
+    expect(await ask('shoots', { oldObject: stray, object: changed })).toMatch(notFound);
+    expect(await ask('shoots', { operation: 'CREATE', object: workerless })).toMatch(notFound);
+    expect(await ask('shoots', { oldObject: stray, object: asking })).toBe('allowed');
+    const going = { ...stray, metadata: { deletionTimestamp: '2026-11-30T12:00:00Z' }, spec: { ...stray.spec, extensions: [] } };
+    expect(await ask('shoots', { oldObject: stray, object: going })).toBe('allowed');
+  });
+
+  it('finds no object of a kind that the cluster has never had', async () => {
+    cluster.faults.add({ match: { resource: 'namespacedcloudprofiles' }, effect: { type: 'error', code: 404 } });
+    webhook = startWebhook({ client, log: silentLogger, server: { version: '1.36.2' } }, stopping.signal);
+    await webhook.synced;
+    expect(await ask('shoots', withProfile({ kind: 'NamespacedCloudProfile', name: 'own' }))).toMatch(/^422 /);
   });
 });

@@ -56,6 +56,15 @@ describe('the webhook over a cluster', () => {
     expect(allowed.response).toEqual({ uid: 'request-1', allowed: true });
   });
 
+  it.each([
+    [{ validation: { stict: true } }, /"stict".*"strict"/],
+    [{ server: { version: '1.36.2', featureGate: {} } }, /"featureGate".*"featureGates"/],
+  ])('throws at the start for a misspelt option: %j', async (options, message) => {
+    await start();
+    const all = { client, log: silentLogger, server: { version: '1.36.2' }, ...options } as never;
+    expect(() => startWebhook(all, stopping.controller.signal)).toThrow(message);
+  });
+
   it('tells a scheduler where a pod may run', async () => {
     await start();
     const pod = { spec: { containers: [{ name: 'main', restartPolicyRules: [{ action: 'RestartAllContainers' }] }] } };
