@@ -21,6 +21,7 @@ export interface Progress {
     | 'RETRYING'
     | 'IN_PLACE_UPDATE'
     | 'ROLLING_UPDATE'
+    | 'NODES_OUTDATED'
     | 'CREDENTIALS_ROTATION'
     | 'OPERATION_FAILED'
     | 'HIBERNATED'
@@ -59,6 +60,7 @@ const meanings: Readonly<Record<Code, readonly [Progress['state'], string]>> = {
   RETRYING: ['updating', 'The operation was interrupted, and Gardener will try again.'],
   IN_PLACE_UPDATE: ['updating', 'Nodes are being updated in place.'],
   ROLLING_UPDATE: ['updating', 'Nodes are being replaced.'],
+  NODES_OUTDATED: ['updating', 'Some nodes do not match the spec yet, or are not ready.'],
   CREDENTIALS_ROTATION: ['updating', 'Credentials are being rotated.'],
   OPERATION_FAILED: ['failed', 'The operation failed. Fix the cause, then retry it.'],
   HIBERNATED: ['hibernated', 'The Shoot is hibernated and has no nodes.'],
@@ -97,8 +99,9 @@ function operationCode(shoot: ShootView): Code {
   if (shoot.defects.length + shoot.conflicts.length > 0 || !pendingNames(shoot)) return 'STATUS_UNREADABLE';
   const generation = memberAt(shoot.object, 'metadata', 'generation');
   if (typeof generation !== 'number' || generation !== statusAt(shoot, 'observedGeneration')) return 'STATUS_STALE';
+  const isLeaving = type === 'Migrate' || type === 'LiveMigrate';
+  if (state === 'Processing' ? isLeaving || type === 'Restore' : state === 'Succeeded' && isLeaving) return 'MIGRATING';
   if (state !== 'Succeeded') return (Object.hasOwn(unfinished, state) && unfinished[state]) || 'STATUS_UNREADABLE';
-  if (type === 'Migrate') return 'MIGRATING';
   if (type !== 'Create' && type !== 'Reconcile' && type !== 'Restore') return 'STATUS_UNREADABLE';
   const isAsleep = statusAt(shoot, 'hibernated') === true;
   if (isAsleep !== (memberAt(shoot.spec, 'hibernation', 'enabled') === true)) return 'STATUS_STALE';
@@ -124,10 +127,21 @@ function listedCode(shoot: ShootView, { name, isManual }: Pool): Code | undefine
   return (isManual && isConstrained && manual.length === 0) || pendingNames(shoot)?.includes(name) ? 'NOT_REPORTED' : undefined;
 }
 
+/**
+ * Whether Gardener's health check found nodes behind the spec. It names no pool. This can follow an operation that has succeeded: with the
+ * annotation skip-readiness, that does not wait for the nodes.
+ */
+const hasOutdatedNodes = (shoot: ShootView): boolean =>
+  entriesOf(statusAt(shoot, 'conditions')).some(
+    (each) =>
+      memberAt(each, 'type') === 'EveryNodeReady' &&
+      /^(?:NodesRollOut|OperatingSystemConfigOutdated|KubeletVersionMismatch)/.test(textOf(memberAt(each, 'reason')) ?? ''),
+  );
+
 const hasSucceeded = (code: Code): boolean => code === 'UP_TO_DATE' || code === 'MAINTENANCE_WINDOW';
 
-function poolCode(operation: Code, listed: Code | undefined): Code {
-  if (hasSucceeded(operation)) return listed ?? operation;
+function poolCode(operation: Code, listed: Code | undefined, isOutdated: boolean): Code {
+  if (hasSucceeded(operation)) return listed ?? (isOutdated ? 'NOT_REPORTED' : operation);
   if (!Object.values(unfinished).includes(operation)) return operation;
   // An operation lists its in-place pools only when it gets to them, and most rolled pools never.
   if (listed === undefined) return 'NOT_REPORTED';
@@ -135,11 +149,12 @@ function poolCode(operation: Code, listed: Code | undefined): Code {
 }
 
 /** After an operation has succeeded, the Shoot is as far as its slowest pool. */
-function shootCode(shoot: ShootView, operation: Code, pools: readonly Progress[]): Code {
+function shootCode(shoot: ShootView, operation: Code, pools: readonly Progress[], isOutdated: boolean): Code {
   const first = (state: Progress['state']): Code | undefined => pools.find((pool) => pool.state === state)?.code;
   const isRotating = nodeCredentials.some((credential) => !['', 'Prepared', 'Completed'].includes(rotationPhase(shoot, credential)));
   const rest = pendingNames(shoot)?.length ? 'NOT_REPORTED' : operation;
-  return first('updating') ?? first('waiting') ?? (isRotating ? 'CREDENTIALS_ROTATION' : (first('unknown') ?? rest));
+  const unlisted = isOutdated ? 'NODES_OUTDATED' : (first('unknown') ?? rest);
+  return first('updating') ?? first('waiting') ?? (isRotating ? 'CREDENTIALS_ROTATION' : unlisted);
 }
 
 /**
@@ -153,10 +168,12 @@ function shootCode(shoot: ShootView, operation: Code, pools: readonly Progress[]
  */
 export function updateProgress(shoot: unknown): UpdateProgress {
   const view = readShoot(shoot, 'shipped');
-  const operation = operationCode(view);
-  const pools = view.pools.map((pool) => ({ name: pool.name, ...progressOf(poolCode(operation, listedCode(view, pool))) }));
-  const code = hasSucceeded(operation) ? shootCode(view, operation, pools) : operation;
+  const [operation, isOutdated] = [operationCode(view), hasOutdatedNodes(view)];
+  const pools = view.pools.map((pool) => ({ name: pool.name, ...progressOf(poolCode(operation, listedCode(view, pool), isOutdated)) }));
+  const code = hasSucceeded(operation) ? shootCode(view, operation, pools, isOutdated) : operation;
   const reported = statusAt(view, 'lastOperation', 'progress');
-  const isMeasured = Object.values(unfinished).includes(code) && typeof reported === 'number' && reported >= 0 && reported <= 100;
+  const isMoving = code === 'MIGRATING' && statusAt(view, 'lastOperation', 'state') === 'Processing';
+  const isMeasured =
+    (isMoving || Object.values(unfinished).includes(code)) && typeof reported === 'number' && reported >= 0 && reported <= 100;
   return { ...progressOf(code), percent: code === 'UP_TO_DATE' ? 100 : isMeasured ? reported : undefined, pools };
 }

@@ -8,6 +8,7 @@ const operation = (state: string, type = 'Reconcile') => ({ lastOperation: { typ
 const pending = (lists: unknown) => ({ inPlaceUpdates: { pendingWorkerUpdates: lists } });
 const both = pending({ autoInPlaceUpdate: ['auto'], manualInPlaceUpdate: ['manual'] });
 const rotation = (certificateAuthorities: object) => ({ credentials: { rotation: { certificateAuthorities } } });
+const nodes = (reason: string, status = 'Progressing') => ({ conditions: [{ type: 'EveryNodeReady', status, reason }] });
 const deferred = { pendingWorkersRollouts: [{ name: 'rolled' }] };
 
 /** A Shoot whose last operation succeeded, unless said otherwise. */
@@ -53,6 +54,28 @@ describe('the progress of a Shoot', () => {
     ['a prepared rotation', shoot(rotation({ phase: 'Prepared' })), 'done UP_TO_DATE', 'done done done', 100],
     ['hibernation', shoot({ hibernated: true }, asleep), 'hibernated HIBERNATED', 'hibernated hibernated hibernated'],
     ['half a migration', shoot(operation('Succeeded', 'Migrate')), 'waiting MIGRATING', 'waiting waiting waiting'],
+    ['a running migration', shoot(operation('Processing', 'Migrate')), 'waiting MIGRATING', 'waiting waiting waiting', 40],
+    ['its second half', shoot(operation('Processing', 'Restore')), 'waiting MIGRATING', 'waiting waiting waiting', 40],
+    ['its end', shoot(operation('Succeeded', 'Restore')), 'done UP_TO_DATE', 'done done done', 100],
+    ['a live migration', shoot(operation('Processing', 'LiveMigrate')), 'waiting MIGRATING', 'waiting waiting waiting', 40],
+    [
+      'one that no reconciliation has followed',
+      shoot(operation('Succeeded', 'LiveMigrate')),
+      'waiting MIGRATING',
+      'waiting waiting waiting',
+    ],
+    ['a failed migration', shoot(operation('Failed', 'LiveMigrate')), 'failed OPERATION_FAILED', 'unknown unknown unknown', 40],
+    ['a rollout after the operation', shoot(nodes('NodesRollOutScalingUp')), 'updating NODES_OUTDATED', 'unknown unknown unknown'],
+    ['old nodes that are left', shoot(nodes('NodesRollOutScalingDown')), 'updating NODES_OUTDATED', 'unknown unknown unknown'],
+    ['an old configuration', shoot(nodes('OperatingSystemConfigOutdated', 'False')), 'updating NODES_OUTDATED', 'unknown unknown unknown'],
+    ['an old kubelet', shoot(nodes('KubeletVersionMismatch', 'False')), 'updating NODES_OUTDATED', 'unknown unknown unknown'],
+    [
+      'old nodes of a manual pool',
+      shoot({ ...nodes('OperatingSystemConfigOutdated'), ...pending({ manualInPlaceUpdate: ['manual'] }) }),
+      'waiting MANUAL_SELECTION',
+      'unknown waiting unknown',
+    ],
+    ['autoscaling', shoot(nodes('NodesScalingUp')), 'done UP_TO_DATE', 'done done done', 100],
     ['a deletion', shoot({}, {}, { deletionTimestamp: new Date(0) }), 'deleting DELETING', 'deleting deleting deleting'],
   ])('shows %s', (_, given, overall, ofPools, ...[percent]) => {
     const progress = updateProgress(given);
@@ -82,7 +105,9 @@ describe('the progress of a Shoot', () => {
   it('never throws', () => {
     const property = fc.property(fc.anything(), (value) => {
       updateProgress(value);
-      updateProgress(shoot({ ...pending(value), constraints: value, credentials: value, manualWorkerPoolRollout: value }));
+      updateProgress(
+        shoot({ ...pending(value), conditions: value, constraints: value, credentials: value, manualWorkerPoolRollout: value }),
+      );
     });
     fc.assert(property, { numRuns: 200 });
   });
