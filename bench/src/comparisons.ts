@@ -10,7 +10,7 @@ import { requiredFeatures } from './comparisons/required-features.js';
 import { shootStructure } from './comparisons/shoot-structure.js';
 import { shootUpdate } from './comparisons/shoot-update.js';
 import { updatePath } from './comparisons/update-path.js';
-import { versionChoicesOfPool } from './comparisons/version-choices.js';
+import { kubernetesChoicesOfManyPools, versionChoicesOfPool } from './comparisons/version-choices.js';
 import type { Comparison } from './row.js';
 
 /**
@@ -23,6 +23,7 @@ export function* comparisons(isShort: boolean): Generator<Comparison> {
   yield* poolsLinear();
   yield updatePath();
   yield versionChoicesOfPool();
+  yield kubernetesChoicesOfManyPools();
   yield poolHash();
   yield* poolPlan();
   yield requiredFeatures();

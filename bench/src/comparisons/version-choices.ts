@@ -1,4 +1,4 @@
-import type { CloudProfile } from '@gardener-inplace/api';
+import type { CloudProfile, Shoot } from '@gardener-inplace/api';
 import { judgeShoot, versionChoices } from '@gardener-inplace/validation';
 import type { Comparison } from '../row.js';
 import { cloudProfile as fiveImages, shootOf } from './shoot-update.js';
@@ -21,6 +21,35 @@ export const versionChoicesOfPool = (): Comparison => {
   return {
     name: 'choices of a form',
     input: `${images.length} image and ${controlPlane.length} Kubernetes versions for one of 3 pools, against one judgeShoot`,
+    goal: 20,
+    warmUpMs: 2_000,
+    ours,
+    floor,
+  };
+};
+
+/** The slowest shape: most versions are downgrades, and each of those has a reason for every pool. */
+export const kubernetesChoicesOfManyPools = (): Comparison => {
+  const versions = Array.from({ length: 198 }, (_, index) => ({ version: `1.${30 + (index % 8)}.${Math.floor(index / 8)}` }));
+  const machineImages =
+    fiveImages.spec?.machineImages?.slice(0, 1).map((image) => ({ ...image, versions: image.versions?.slice(0, 2) ?? [] })) ?? [];
+  const profile: CloudProfile = { ...fiveImages, spec: { ...fiveImages.spec, kubernetes: { versions }, machineImages } };
+  const withKubelets = (version: string): Shoot => {
+    const { spec, ...rest } = shootOf(20, version, '1877.0.0');
+    const workers =
+      spec?.provider?.workers?.map((pool) => ({ ...pool, kubernetes: { kubelet: { featureGates: { NodeDeclaredFeatures: true } } } })) ??
+      [];
+    return { ...rest, spec: { ...spec, provider: { type: 'metal', workers } } };
+  };
+  const [old, shoot, options] = [withKubelets('1.35.4'), withKubelets('1.36.2'), { now: '2026-03-01T00:00:00Z' }];
+  const ours = () => versionChoices({ shoot: old, pool: 'pool-0', cloudProfile: profile }, options);
+  const floor = () => judgeShoot({ old, shoot, cloudProfile: profile }, options);
+  const { images, controlPlane } = ours();
+  if (!floor().allowed || !controlPlane.some(({ reasons }) => reasons.length > 40))
+    throw new Error('the update is meant to be allowed, and other versions to be refused for every pool');
+  return {
+    name: 'choices of a form, many pools',
+    input: `${images.length} image and ${controlPlane.length} Kubernetes versions for one of 20 pools, against one judgeShoot`,
     goal: 20,
     warmUpMs: 2_000,
     ours,

@@ -136,8 +136,15 @@ const showOne = (value: unknown): string => {
 /** Strings, numbers and lists of them are shown; other values have no short form. */
 const show = (value: unknown): string => (Array.isArray(value) ? shorten(value.slice(0, 40).map(showOne).join(', ')) : showOne(value));
 
-const fill = (template: string, params: Params): string =>
-  template.replace(/\{([A-Za-z]+)\}/g, (_, name: string) => (Object.hasOwn(params, name) ? show(params[name]) : 'none'));
+/** Messages split into text and, at the odd places, the names of parameters. A form fills the same few in thousands of times. */
+const templates = /* @__PURE__ */ new Map<string, readonly string[]>();
+
+function fill(template: string, params: Params): string {
+  if (templates.size >= 1_000) templates.clear();
+  let parts = templates.get(template);
+  if (!parts) templates.set(template, (parts = template.split(/\{([A-Za-z]+)\}/)));
+  return parts.reduce((text, part, index) => text + (index % 2 === 0 ? part : Object.hasOwn(params, part) ? show(params[part]) : 'none'));
+}
 
 /** Formats the message of a violation. A rule without messages uses its sentence. */
 export function describe(rule: string, params: Params, sentence: string, words: Words = {}): string {
@@ -149,14 +156,10 @@ export function describe(rule: string, params: Params, sentence: string, words: 
 /** Rules that run in order until a decisive one fails. */
 export type Block<Context> = readonly Rule<Context>[];
 
-const toError = <Context>(rule: Rule<Context>, { type, path, value, params }: Finding): FieldError => ({
-  rule: rule.id,
-  type,
-  field: path.toString(),
-  ...(value === undefined ? {} : { value }),
-  detail: describe(rule.id, params, rule.sentence, rule.messages),
-  params,
-});
+function toError<Context>({ id: rule, sentence, messages }: Rule<Context>, { type, path, value, params }: Finding): FieldError {
+  const [field, detail] = [path.toString(), describe(rule, params, sentence, messages)];
+  return value === undefined ? { rule, type, field, detail, params } : { rule, type, field, value, detail, params };
+}
 
 /**
  * Runs built-in or custom rules against a context and returns their errors.

@@ -221,12 +221,13 @@ const keyOf = ({ rule, field, detail }: FieldError): string => `${rule} ${field}
  *
  * @param stored the errors that the stored Shoot has without any change
  */
-export function forAnyRelease(errors: readonly FieldError[], stored: () => readonly FieldError[]): readonly FieldError[] {
+export function forAnyRelease<Found extends FieldError>(errors: readonly Found[], stored: () => readonly FieldError[]): readonly Found[] {
   if (errors.length === 0) return errors;
   const accepted = new Set(
     stored()
       .filter(({ field }) => field.startsWith('spec.'))
       .map(keyOf),
   );
-  return errors.filter((error) => !accepted.has(keyOf(error)) && (error.type !== 'NotSupported' || error.rule === 'V-SHOOT-01'));
+  const isNew = (error: FieldError): boolean => accepted.size === 0 || !accepted.has(keyOf(error));
+  return errors.filter((error) => isNew(error) && (error.type !== 'NotSupported' || error.rule === 'V-SHOOT-01'));
 }

@@ -42,8 +42,9 @@ export function withValueAt(root: unknown, path: readonly string[], value: unkno
   const parent = root ?? {};
   if (!isMembers(parent) || memberAt(parent, ...path) === value) return root;
   const member = withValueAt(memberAt(parent, name), rest, value);
+  if (member !== undefined) return { ...parent, [name]: member };
   const { [name]: _removed, ...others } = parent;
-  return member === undefined ? others : { ...parent, [name]: member };
+  return others;
 }
 
 const poolsPath = ['spec', 'provider', 'workers'];

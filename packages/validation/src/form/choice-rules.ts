@@ -1,6 +1,8 @@
 import type { ProfileAdmission } from '../model/admission.js';
+import { newestMinor } from '../model/feature-history.generated.js';
 import type { ShootUpdate } from '../model/shoot-update.js';
-import type { Block, Rule } from '../rule.js';
+import { minorOf } from '../model/versions.js';
+import { runRules, type Rule } from '../rule.js';
 import { rotationCompletion, rotationStart } from '../rules/shoot/credentials.js';
 import { kubeletImages, kubeletSwap, kubeletValues } from '../rules/shoot/kubelet.js';
 import { featuresOfMinor, fieldsOfMinor } from '../rules/shoot/kubernetes-minors.js';
@@ -34,12 +36,16 @@ import { selfHostedLayout } from '../rules/shoot/self-hosted.js';
 import { pendingLock, pendingLockControlPlaneVersion, pendingLockPoolVersion } from '../rules/shoot/update-strategy.js';
 import { noChangeInDeletion } from '../rules/shoot/whole-shoot.js';
 import { oneVocabulary } from '../rules/structure.js';
+import { reasonOf, type ChoiceReason } from './reasons.js';
 
 /** The kind of version that a form changes. */
 export type Subject = 'image' | 'kubernetes';
 
-/** Blocks of rules in the order of the verdict, each rule with the kinds of version that its answer depends on. */
-export type ChoiceRules<Context> = readonly (readonly (readonly [Rule<Context>, ...Subject[]])[])[];
+/**
+ * Blocks of rules in the order of the verdict, each rule with the kinds of version that its findings depend on. `minor` is for a rule that
+ * decides by the minor of a Kubernetes version, and treats all minors alike that are newer than the known ones.
+ */
+export type ChoiceRules<Context> = readonly (readonly (readonly [Rule<Context>, ...(Subject | 'minor')[]])[])[];
 
 /**
  * The part of `shootUpdateRules` that can refuse a stored Shoot with another version. The other rules compare fields that stay the
@@ -62,21 +68,21 @@ export const updateRulesOfChoices: ChoiceRules<ShootUpdate> = [
   ],
   [
     [knownOperation],
-    [compatibleOperations, 'kubernetes'],
+    [compatibleOperations, 'minor'],
     [operationWhileHibernated],
     [rotationStart],
-    [rotationCompletion, 'kubernetes'],
+    [rotationCompletion, 'minor'],
     [rotateRolloutWorkersOperation],
     [rolloutWorkersOperation],
   ],
   [
     [versionSkew, 'kubernetes'],
     // A pool that gets a version of its own has the kubelet settings that it inherits checked again.
-    [kubeletValues, 'kubernetes'],
-    [kubeletSwap, 'kubernetes'],
-    [kubeletImages, 'kubernetes'],
-    [fieldsOfMinor, 'kubernetes'],
-    [featuresOfMinor, 'kubernetes'],
+    [kubeletValues, 'minor'],
+    [kubeletSwap, 'minor'],
+    [kubeletImages, 'minor'],
+    [fieldsOfMinor, 'minor'],
+    [featuresOfMinor, 'minor'],
     [selfHostedLayout],
   ],
   [
@@ -100,16 +106,38 @@ export const admissionRulesOfChoices: ChoiceRules<ProfileAdmission> = [
     [imageRunsKubelet, 'image', 'kubernetes'],
     [imageHasRuntimes, 'image'],
     [volumeOffered],
-    [reservedBelowCapacity, 'kubernetes'],
+    [reservedBelowCapacity, 'minor'],
   ],
 ];
 
-/** The rules to run for each version of a list. A rule that doesn't depend on that kind of version runs once, on the unchanged Shoot. */
-export const rulesFor = <Context>(subject: Subject, table: ChoiceRules<Context>, unchanged: Context): readonly Block<Context>[] =>
-  table.map((block) =>
-    block.flatMap(([rule, ...subjects]) => {
-      if (subjects.includes(subject)) return [rule];
-      const findings = rule.check(unchanged);
-      return findings.length === 0 ? [] : [{ ...rule, check: () => findings }];
+/** Runs rules on a Shoot with this Kubernetes version in the field of a list. No version stands for the stored Kubernetes versions. */
+export type Runner<Context> = (version: string | undefined, context: Context) => readonly ChoiceReason[];
+
+/**
+ * Does what `runBlocks` does, for the versions of one list. A rule that doesn't depend on their kind runs once, on the unchanged Shoot.
+ * One that depends on the minor runs on the first version of each, unless its errors name that version.
+ */
+export function runnerOf<Context>(subject: Subject, table: ChoiceRules<Context>, unchanged: Context, strict: boolean): Runner<Context> {
+  const blocks = table.map((block) =>
+    block.map(([rule, ...reads]) => {
+      const run = (context: Context): readonly ChoiceReason[] => runRules([rule], context, strict).map(reasonOf);
+      const byMinor =
+        subject === 'kubernetes' && reads.includes('minor') ? new Map<number | undefined, readonly ChoiceReason[]>() : undefined;
+      return { decisive: rule.decisive, run, byMinor, always: byMinor || reads.includes(subject) ? undefined : run(unchanged) };
     }),
   );
+  return (version, context) => {
+    const minor = version === undefined ? undefined : Math.min(minorOf(version), newestMinor + 1);
+    const reasons: ChoiceReason[] = [];
+    for (const block of blocks) {
+      for (const { decisive, run, byMinor, always } of block) {
+        const known = always ?? byMinor?.get(minor);
+        const found = known ?? run(context);
+        if (!known && byMinor && !found.some(({ params }) => 'version' in params)) byMinor.set(minor, found);
+        for (const reason of found) reasons.push(reason);
+        if (decisive && found.length > 0) break;
+      }
+    }
+    return reasons;
+  };
+}

@@ -1,17 +1,17 @@
 import { requireOptions, skipsMinor, toPlain } from '@gardener-inplace/api';
-import { mapPools, withValueAt } from '../defaulting/edits.js';
 import { admissionOf, regionOf } from '../model/admission.js';
 import { isReachableFrom, readImageCatalog, type ImageVersion, type KubernetesOffer } from '../model/cloud-profile.js';
-import { isMembers, memberAt, settingsOf, textOf } from '../model/input.js';
+import { settingsOf } from '../model/input.js';
 import { offersIn, type Offers } from '../model/offers.js';
 import { updateOf } from '../model/shoot-update.js';
 import { readShoot, type Pool, type ShootView } from '../model/shoot.js';
 import { stageOf, type Expirable } from '../model/versions.js';
-import { runBlocks, runRules, type FieldError } from '../rule.js';
-import { referenceOf } from '../rules/shoot/placement.js';
+import { runRules } from '../rule.js';
 import { checkOptions, forAnyRelease, type JudgeShootOptions } from '../verdict.js';
 import { choicesOf, type VersionChoice } from './choice-list.js';
-import { admissionRulesOfChoices, rulesFor, updateRulesOfChoices, type Subject } from './choice-rules.js';
+import { admissionRulesOfChoices, runnerOf, updateRulesOfChoices, type Subject } from './choice-rules.js';
+import { withControlPlaneVersion, withImage, withPoolVersion } from './chosen-shoot.js';
+import { openVersionsOf, problemOf, unreadableOffers } from './problems.js';
 import { reasonOf, type ChoiceReason } from './reasons.js';
 
 export type { VersionChoice };
@@ -30,43 +30,41 @@ export interface VersionChoices {
   readonly kubernetes: readonly VersionChoice[];
   /** For `spec.kubernetes.version`, which also moves every pool that has no version of its own. */
   readonly controlPlane: readonly VersionChoice[];
-  /** Why nothing could be judged. The lists are then empty. */
-  readonly problem: { readonly code: 'SHOOT_UNREADABLE' | 'NO_POOL' | 'NO_PROFILE' | 'WRONG_PROFILE'; readonly detail: string } | undefined;
-}
-
-function problemOf(shoot: ShootView, pool: string, profile: unknown): VersionChoices['problem'] {
-  if (shoot.spec === undefined) return { code: 'SHOOT_UNREADABLE', detail: 'the Shoot is missing or has no spec' };
-  const [defect] = shoot.defects;
-  if (defect) return { code: 'SHOOT_UNREADABLE', detail: `${defect.path.toString()} of the Shoot must be ${defect.expected}` };
-  if (!shoot.poolsByName.has(pool)) return { code: 'NO_POOL', detail: `the Shoot has no pool "${pool}"` };
-  if (!isMembers(memberAt(profile, 'spec'))) return { code: 'NO_PROFILE', detail: 'the CloudProfile is missing or has no spec' };
-  if (memberAt(profile, 'kind') === 'NamespacedCloudProfile')
-    return { code: 'WRONG_PROFILE', detail: 'a NamespacedCloudProfile has only overrides: pass mergeCloudProfile(parent, namespaced)' };
-  const [wanted, given] = [referenceOf(shoot).name, textOf(memberAt(profile, 'metadata', 'name'))];
-  return wanted && given && wanted !== given
-    ? { code: 'WRONG_PROFILE', detail: `the Shoot uses profile ${wanted}, not ${given}` }
-    : undefined;
+  /** Why choices are missing. With `VERSION_OPEN` and `PROFILE_UNREADABLE`, the lists keep what could be judged. Otherwise they are empty. */
+  readonly problem:
+    | {
+        readonly code: 'SHOOT_UNREADABLE' | 'NO_POOL' | 'NO_PROFILE' | 'WRONG_PROFILE' | 'PROFILE_UNREADABLE' | 'VERSION_OPEN';
+        readonly detail: string;
+      }
+    | undefined;
 }
 
 type Options = Pick<JudgeShootOptions, 'now' | 'strict' | 'vocabulary' | 'rules'>;
 
-/** The steps of `judgeShoot` for an update that changes one kind of version. */
-function judgeOf(subject: Subject, stored: ShootView, offers: Offers, options: Options) {
+/** The steps of `judgeShoot` for an update that changes one field. `versionIn` reads that field if it is a Kubernetes version. */
+function judgeOf(
+  subject: Subject,
+  versionIn: (shoot: ShootView) => string | undefined,
+  stored: ShootView,
+  offers: Offers,
+  options: Options,
+) {
   const settings = settingsOf(options);
   const unchanged = updateOf(stored, stored, settings);
-  const updateRules = rulesFor(subject, updateRulesOfChoices, unchanged);
-  const admissionRules = rulesFor(subject, admissionRulesOfChoices, admissionOf(unchanged, offers.cloudProfile, offers));
-  const accepted = new Map<ShootView, readonly FieldError[]>();
-  const errorsOf = (old: ShootView): readonly FieldError[] => {
-    const errors = accepted.get(old) ?? runBlocks(updateRules, updateOf(old, old, settings), settings.strict);
+  const runUpdate = runnerOf(subject, updateRulesOfChoices, unchanged, settings.strict);
+  const runAdmission = runnerOf(subject, admissionRulesOfChoices, admissionOf(unchanged, offers.cloudProfile, offers), settings.strict);
+  const chosenIn = (shoot: ShootView): string | undefined => (shoot === stored ? undefined : versionIn(shoot));
+  const accepted = new Map<ShootView, readonly ChoiceReason[]>();
+  const errorsOf = (old: ShootView): readonly ChoiceReason[] => {
+    const errors = accepted.get(old) ?? runUpdate(chosenIn(old), updateOf(old, old, settings));
     accepted.set(old, errors);
     return errors;
   };
   return (old: ShootView, shoot: ShootView): readonly ChoiceReason[] => {
-    const update = updateOf(old, shoot, settings);
-    const errors = forAnyRelease(runBlocks(updateRules, update, settings.strict), () => errorsOf(old));
-    const refusals = old === shoot ? [] : runBlocks(admissionRules, admissionOf(update, offers.cloudProfile, offers), settings.strict);
-    return [...errors, ...runRules(options.rules ?? [], update, settings.strict), ...refusals].map(reasonOf);
+    const [update, version] = [updateOf(old, shoot, settings), chosenIn(shoot)];
+    const errors = forAnyRelease(runUpdate(version, update), () => errorsOf(old));
+    const refusals = old === shoot ? [] : runAdmission(version, admissionOf(update, offers.cloudProfile, offers));
+    return errors.concat(runRules(options.rules ?? [], update, settings.strict).map(reasonOf), refusals);
   };
 }
 
@@ -75,45 +73,49 @@ function listChoices(stored: ShootView, pool: Pool, cloudProfile: unknown, optio
   const catalog = readImageCatalog(cloudProfile, settings);
   const offers = { ...offersIn(cloudProfile, regionOf(stored)), findImage: catalog.find };
   const common = { stored, classify: (offer: Expirable) => stageOf(offer, settings.now) };
-  const withPool = (path: readonly string[], value: unknown): ShootView =>
-    readShoot(
-      mapPools(stored.object, (worker, index) => (index === pool.index ? withValueAt(worker, path, value) : worker)),
-      settings.vocabulary,
-    );
+  const open = openVersionsOf(stored, pool);
 
   const versions = catalog.versions.filter((offer) => offer.image && offer.version && catalog.find(offer.image, offer.version) === offer);
   const images = choicesOf<ImageVersion, ShootView>({
     ...common,
-    offers: versions,
-    judge: judgeOf('image', stored, offers, options),
+    offers: open.images ? [] : versions,
+    judge: judgeOf('image', () => undefined, stored, offers, options),
     isNear: (from, to) => isReachableFrom(to, from),
     choose: ({ image: name, version }) =>
-      name === pool.image?.name && version === pool.image.version
-        ? stored
-        : withPool(['machine', 'image'], { ...(memberAt(pool.worker, 'machine', 'image') as object), name, version }),
+      name === pool.image?.name && version === pool.image.version ? stored : withImage(stored, pool, name, version),
   });
 
   const listed = new Set(['']);
   const distinct = catalog.kubernetes.filter(({ version }) => listed.size < listed.add(version).size);
-  const judge = judgeOf('kubernetes', stored, offers, options);
-  const kubernetes = (current: string, choose: (version: string) => ShootView): readonly VersionChoice[] =>
+  const kubernetes = (
+    versionIn: (shoot: ShootView) => string | undefined,
+    choose: (version: string) => ShootView,
+  ): readonly VersionChoice[] =>
     choicesOf<KubernetesOffer, ShootView>({
       ...common,
       offers: distinct,
-      judge,
+      judge: judgeOf('kubernetes', versionIn, stored, offers, options),
       isNear: (from, to) => {
         const skips = skipsMinor(from, to.version);
         return skips.ok && !skips.value;
       },
-      choose: ({ version }) => (version === current ? stored : choose(version)),
+      choose: ({ version }) => (version === versionIn(stored) ? stored : choose(version)),
     });
   return {
     images: images.map((choice, index) => ({ name: versions[index]?.image ?? '', ...choice })),
-    kubernetes: kubernetes(pool.version, (version) => withPool(['kubernetes', 'version'], version)),
-    controlPlane: kubernetes(stored.version, (version) =>
-      readShoot(withValueAt(stored.object, ['spec', 'kubernetes', 'version'], version), settings.vocabulary),
-    ),
-    problem: undefined,
+    kubernetes: open.kubernetes
+      ? []
+      : kubernetes(
+          ({ pools }) => pools[pool.index]?.version,
+          (version) => withPoolVersion(stored, pool, version),
+        ),
+    controlPlane: open.controlPlane
+      ? []
+      : kubernetes(
+          ({ version }) => version,
+          (version) => withControlPlaneVersion(stored, version),
+        ),
+    problem: unreadableOffers(catalog) ?? open.images ?? open.kubernetes,
   };
 }
 

@@ -89,13 +89,15 @@ export const poolChanges = (update: ShootUpdate): readonly VersionChange[] => up
 /** The changes other than a step forward by at most one minor. Most pools take the same step, which is compared only once. */
 export function unusualPoolChanges(update: ShootUpdate): readonly VersionChange[] {
   const unusual: VersionChange[] = [];
-  let usual: VersionChange | undefined;
+  let last: VersionChange | undefined;
+  let isUsual = false;
   for (const pair of update.pairs) {
-    if (usual && usual.from === pair.before?.version && usual.to === pair.pool.version) continue;
-    const change = poolChange(update, pair);
-    const [lower, skips] = [isVersionLowerThan(change.to, change.from), skipsMinor(change.from, change.to)];
-    if (lower.ok && !lower.value && skips.ok && !skips.value) usual = change;
-    else unusual.push(change);
+    if (!last || last.from !== pair.before?.version || last.to !== pair.pool.version) {
+      last = poolChange(update, pair);
+      const [lower, skips] = [isVersionLowerThan(last.to, last.from), skipsMinor(last.from, last.to)];
+      isUsual = lower.ok && !lower.value && skips.ok && !skips.value;
+    }
+    if (!isUsual) unusual.push(poolChange(update, pair));
   }
   return unusual;
 }

@@ -146,7 +146,7 @@ const readPools = (shoot: unknown, version: string, read: Reader): readonly Pool
   });
 };
 
-const indexByName = (pools: readonly Pool[]): ReadonlyMap<string, Pool> =>
+export const indexByName = (pools: readonly Pool[]): ReadonlyMap<string, Pool> =>
   pools.reduceRight((byName, pool) => byName.set(pool.name, pool), new Map<string, Pool>());
 
 /** The readers of `api` trust their input, so they are given only what has the right type. */

@@ -1,8 +1,17 @@
+import { deepStrictEqual } from 'node:assert';
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { mapPools, withValueAt } from '../../src/defaulting/edits.js';
 import { admissionRulesOfChoices, updateRulesOfChoices } from '../../src/form/choice-rules.js';
-import { judgeShoot, shootUpdateRules, versionChoices, type VersionChoice, type VersionChoices } from '../../src/index.js';
+import {
+  judgeShoot,
+  shootUpdate,
+  shootUpdateRules,
+  versionChoices,
+  type ShootUpdate,
+  type VersionChoice,
+  type VersionChoices,
+} from '../../src/index.js';
 import { admissionRules } from '../../src/rules/shoot-rules.js';
 import { providerRules } from '../../src/rules/shoot/providers.js';
 import { storedCases } from './stored-shoots.js';
@@ -54,6 +63,20 @@ describe('the choices of a form', () => {
     fc.assert(property, { numRuns: 500 });
     // The cases are varied enough to show every kind of reason.
     expect(codes.size).toBe(15);
+  });
+
+  it('show your own rules the same update as judgeShoot does', () => {
+    const property = fc.property(storedCases, (given) => {
+      const seen: ShootUpdate[] = [];
+      const check = (update: ShootUpdate) => (seen.push(update), []);
+      const rules = [{ id: 'OURS-02', sentence: 'Anything goes.', condition: 'Never.', source: 'this test', check }];
+      const edited = fieldsIn({ ...given, options: { ...given.options, rules } }).map(([{ version, current }, , edit]) =>
+        JSON.stringify(current ? given.shoot : edit(given.shoot, version)),
+      );
+      expect(new Set(seen.map(({ shoot }) => JSON.stringify(shoot.object)))).toEqual(new Set(edited));
+      for (const update of seen) deepStrictEqual(update, shootUpdate(update.old.object, update.shoot.object, given.options));
+    });
+    fc.assert(property, { numRuns: 50 });
   });
 
   it('are allowed as with the defaults of judgeShoot, once the Shoot has those', () => {

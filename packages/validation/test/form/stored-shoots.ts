@@ -24,7 +24,23 @@ const lifeCycle = rarely(
   { fromNewerGardener: true },
 );
 
-const kubernetesVersions = ['1.30.2', '1.31.0', '1.32.1', '1.33.0-rc1', '1.33.0', '1.33.2', '1.34.1', '1.35.0', '1.36.3', 'not.a.version'];
+const kubernetesVersions = [
+  '1.30.2',
+  '1.31.0',
+  '1.32.1',
+  '1.33.0-rc1',
+  '1.33.0',
+  '1.33.2',
+  '1.34.1',
+  '1.34.2',
+  '1.35.0',
+  '1.36.3',
+  '1.37.0',
+  '1.38.0',
+  '1.39.0',
+  '1.40.0',
+  'not.a.version',
+];
 const imageVersions = ['1.0.0', '2.0', '2.0.5', '3.0.0', '4.0.0', '5.0.0', 'latest'];
 
 const imageVersion = (version: string): fc.Arbitrary<object> => {

@@ -114,6 +114,23 @@ describe('what is missing or wrong', () => {
     });
   });
 
+  const open = { machine: { image: { name: 'gardenlinux' } } };
+
+  it.each<[string, ShootPart, object, string | undefined, string, number[]]>([
+    ['an open image version', { pools: [inPlacePool(open)] }, {}, 'VERSION_OPEN', 'workers[0].machine.image.version', [0, 6, 6]],
+    ['an open image version of a rolled pool', { pools: [pool(open)] }, {}, undefined, '', [1, 6, 6]],
+    ['an open Kubernetes version', { version: '' }, {}, 'VERSION_OPEN', 'spec.kubernetes.version', [1, 0, 0]],
+    ['an open version of the pool', { pools: [pool(pinned(''))] }, {}, 'VERSION_OPEN', 'workers[0].kubernetes.version', [1, 0, 6]],
+    ['mistyped images', {}, { machineImages: {} }, 'PROFILE_UNREADABLE', 'spec.machineImages of', [0, 6, 6]],
+    ['mistyped image versions', {}, { machineImages: [{ name: 'x', versions: 1 }] }, 'PROFILE_UNREADABLE', '[0].versions of', [0, 6, 6]],
+    ['mistyped Kubernetes versions', {}, { kubernetes: { versions: '1.34.0' } }, 'PROFILE_UNREADABLE', 'must be a list', [1, 0, 0]],
+    ['one mistyped version', {}, { kubernetes: { versions: [7, { version: '1.34.0' }] } }, undefined, '', [1, 1, 1]],
+  ])('%s leaves the other choices', (_, part, spec, code, place, lengths) => {
+    const { problem, images, kubernetes: ofPool, controlPlane } = choices(part, [{ version: '2.0.0', ...from('1.0.0') }], spec);
+    expect([problem?.code, problem?.detail ?? '']).toEqual([code, expect.stringContaining(place)]);
+    expect([images.length, ofPool.length, controlPlane.length]).toEqual(lengths);
+  });
+
   it('is not a NamespacedCloudProfile that is merged', () => {
     const merged = mergeCloudProfile(named('parent') as never, { metadata: { name: 'ours' }, spec: {} } as never);
     expect(summary(versionChoices({ ...good, cloudProfile: merged }, options).images)).toEqual(['2.0.0']);

@@ -1,0 +1,53 @@
+import type { ImageCatalog } from '../model/cloud-profile.js';
+import { isMembers, memberAt, textOf } from '../model/input.js';
+import { isUnmanaged, type Pool, type ShootView } from '../model/shoot.js';
+import { isTooOpen } from '../model/versions.js';
+import { referenceOf } from '../rules/shoot/placement.js';
+
+/** Why choices are missing. */
+interface Problem<Code> {
+  readonly code: Code;
+  readonly detail: string;
+}
+
+/** What keeps every list empty. */
+export function problemOf(
+  shoot: ShootView,
+  pool: string,
+  profile: unknown,
+): Problem<'SHOOT_UNREADABLE' | 'NO_POOL' | 'NO_PROFILE' | 'WRONG_PROFILE'> | undefined {
+  if (shoot.spec === undefined) return { code: 'SHOOT_UNREADABLE', detail: 'the Shoot is missing or has no spec' };
+  const [defect] = shoot.defects;
+  if (defect) return { code: 'SHOOT_UNREADABLE', detail: `${defect.path.toString()} of the Shoot must be ${defect.expected}` };
+  if (!shoot.poolsByName.has(pool)) return { code: 'NO_POOL', detail: `the Shoot has no pool "${pool}"` };
+  if (!isMembers(memberAt(profile, 'spec'))) return { code: 'NO_PROFILE', detail: 'the CloudProfile is missing or has no spec' };
+  if (memberAt(profile, 'kind') === 'NamespacedCloudProfile')
+    return { code: 'WRONG_PROFILE', detail: 'a NamespacedCloudProfile has only overrides: pass mergeCloudProfile(parent, namespaced)' };
+  const [wanted, given] = [referenceOf(shoot).name, textOf(memberAt(profile, 'metadata', 'name'))];
+  return wanted && given && wanted !== given
+    ? { code: 'WRONG_PROFILE', detail: `the Shoot uses profile ${wanted}, not ${given}` }
+    : undefined;
+}
+
+const holdsVersions = /^spec\.(?:kubernetes|machineImages(?:\[\d+\])?)(?:\.versions)?$/;
+
+/** A mistyped field of the profile that hides a whole list of versions. A single entry that can't be read is just left out. */
+export function unreadableOffers({ defects }: ImageCatalog): Problem<'PROFILE_UNREADABLE'> | undefined {
+  const defect = defects.find(({ path }) => holdsVersions.test(path.toString()));
+  return defect && { code: 'PROFILE_UNREADABLE', detail: `${defect.path.toString()} of the CloudProfile must be ${defect.expected}` };
+}
+
+const ifOpen = (version: string, field: string): Problem<'VERSION_OPEN'> | undefined =>
+  isTooOpen(version)
+    ? { code: 'VERSION_OPEN', detail: `${field} is left open: set it, or pass the Shoot as the server stores it` }
+    : undefined;
+
+/** For each list, the version that its choices are compared with, if a manifest leaves that to the server. */
+export function openVersionsOf(shoot: ShootView, pool: Pool) {
+  const [controlPlane, path] = [ifOpen(shoot.version, 'spec.kubernetes.version'), pool.path.toString()];
+  return {
+    images: pool.isInPlace && !isUnmanaged(shoot) ? ifOpen(pool.image?.version ?? '', `${path}.machine.image.version`) : undefined,
+    kubernetes: controlPlane ?? ifOpen(pool.version, `${path}.kubernetes.version`),
+    controlPlane,
+  };
+}
