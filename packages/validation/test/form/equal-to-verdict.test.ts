@@ -81,7 +81,9 @@ describe('the choices of a form', () => {
 
   it('are allowed as with the defaults of judgeShoot, once the Shoot has those', () => {
     const property = fc.property(storedCases, (manifest) => {
-      const given = { ...manifest, shoot: verdict(manifest, manifest.shoot, manifest.shoot, true).shoot as Case['shoot'] };
+      const { shoot, refusedBy } = verdict(manifest, manifest.shoot, manifest.shoot, true);
+      fc.pre(refusedBy !== 'defaults');
+      const given = { ...manifest, shoot: shoot as Case['shoot'] };
       for (const [{ version, current, allowed }, , edit] of fieldsIn(given))
         if (!current) expect([version, allowed]).toEqual([version, verdict(given, given.shoot, edit(given.shoot, version), true).allowed]);
     });
