@@ -1,5 +1,5 @@
 // The way from a clone into a user's project, for as long as the packages are not on npm.
-import { appendFileSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { noRegistry, pack, published, withDependencies } from '../packages/pack.mjs';
 import { build } from './build.mjs';
@@ -50,14 +50,6 @@ const installUsage = `node CLONE/scripts/install.mjs [--save-dev | --global] PAC
 
 Builds the packages and those they depend on, packs them into ./vendor, and installs them with npm.`;
 
-/** npm would look for our packages in the registry whenever the lock file is missing. */
-const blockRegistry = (npmrc) => {
-  const text = existsSync(npmrc) ? readFileSync(npmrc, 'utf8') : '';
-  if (text.includes(noRegistry.slice(2, noRegistry.indexOf('=')))) return;
-  const lines = ['# These packages come from vendor/. Remove the next line once they are on npm.', noRegistry.slice(2), ''];
-  appendFileSync(npmrc, (/[^\n]$/.test(text) ? '\n' : '') + lines.join('\n'));
-};
-
 /** Installs into the project in `cwd`. If that fails, its tarballs stay those that its lock file knows. */
 const installInto = async (cwd, names, isDev) => {
   const [manifest, vendor] = [join(cwd, 'package.json'), join(cwd, 'vendor')];
@@ -74,7 +66,6 @@ const installInto = async (cwd, names, isDev) => {
       for (const { path, bytes } of earlier) writeFileSync(path, bytes);
       return code;
     }
-    blockRegistry(join(cwd, '.npmrc'));
     // npm has moved these to devDependencies, although the project runs on them.
     const moved = isDev ? packed.filter(({ name }) => name in dependencies) : [];
     return moved.length === 0 ? 0 : install('--save-prod', moved);
