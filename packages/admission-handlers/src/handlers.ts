@@ -3,6 +3,7 @@ import {
   checkStructure,
   type FieldError,
   judgeShoot,
+  semanticallyEqual,
   type StructureKind,
   toStatus,
   validateCloudProfile,
@@ -39,9 +40,7 @@ const isPromise = (value: unknown): value is PromiseLike<unknown> =>
  * Judges Shoots in the order of an API server: structure, rules, CloudProfile. Status writes, deletions and other subresources pass. The
  * handler answers synchronously unless `cloudProfileOf` returns a promise. Here `now` defaults to the time of each request.
  *
- * If the profile is not found, a Shoot is refused only where something must be looked up in it, such as the image of a new pool or a
- * changed image. Other changes pass without the profile's checks, even of the Kubernetes version, machine types, zones and sizes. To refuse
- * those, add a rule.
+ * If the profile is not found, a new Shoot and every change of the spec are refused, unless the Shoot is being deleted.
  *
  * ```ts
  * const handler = shootHandler({ cloudProfileOf, featureGates: { InPlaceNodeUpdates: true }, rules: [ourRule] });
@@ -67,8 +66,7 @@ export function shootHandler(options: AsyncShootHandlerOptions): Handler {
       firstRefusal(request, { kind: 'Shoot', group: 'core.gardener.cloud' }, [() => errors]);
     const judge = (cloudProfile: unknown): Verdict => {
       const { errors, refusedBy, warnings } = judgeShoot({ old, shoot, cloudProfile: cloudProfile ?? {} }, settings);
-      // An unknown profile matters only where an image has to be looked up in it: a Shoot in deletion can still lose its finalizer.
-      const isUnknown = !cloudProfile && refusedBy === 'cloudProfile';
+      const isUnknown = !cloudProfile && (refusedBy === 'cloudProfile' || (refusedBy === undefined && needsProfile(shoot, old)));
       return withWarnings(answer(isUnknown ? [unknownProfile('spec.cloudProfile', profileNameOf(shoot))] : errors), warnings);
     };
     // The lookup may have failed because the Shoot is malformed, which is then the better answer.
@@ -86,6 +84,10 @@ export function shootHandler(options: AsyncShootHandlerOptions): Handler {
     return isPromise(found) ? Promise.resolve(found).then(judge, recover) : judge(found);
   };
 }
+
+/** A Shoot whose profile is gone must still be able to lose its finalizers. */
+const needsProfile = ({ metadata, spec }: Shoot, old: Partial<Shoot> | undefined): boolean =>
+  old === undefined || (!metadata?.deletionTimestamp && !semanticallyEqual(old.spec, spec));
 
 const profileNameOf = ({ spec }: Shoot): string | undefined => spec.cloudProfile?.name ?? spec.cloudProfileName;
 

@@ -48,6 +48,13 @@ describe('the handler for Shoots', () => {
     expect(await refusal({ operation: 'CREATE', object: stray('1443.8.0') }, gated)).toEqual([422, 'spec.cloudProfile']);
   });
 
+  it('refuses any other change of the spec without the CloudProfile, but not a label', async () => {
+    const old = stray('1443.8.0');
+    const upgraded = { ...old, spec: { ...old.spec, kubernetes: { version: '1.36.2' } } };
+    expect(await refusal({ oldObject: old, object: upgraded })).toEqual([422, 'spec.cloudProfile']);
+    expect(await refusal({ oldObject: old, object: { ...old, metadata: { ...old.metadata, labels: { team: 'a' } } } })).toEqual([]);
+  });
+
   it('lets a Shoot whose CloudProfile is gone lose its finalizer', async () => {
     const going = { ...stray('1443.8.0'), metadata: { name: 'demo', deletionTimestamp: '2026-11-30T12:00:00Z', finalizers: ['gardener'] } };
     expect(await refusal({ oldObject: going, object: { ...going, metadata: { ...going.metadata, finalizers: [] } } })).toEqual([]);

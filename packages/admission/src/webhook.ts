@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import {
   allowed,
   type Answer,
@@ -16,7 +15,7 @@ import {
 import type { CloudProfile, NamespacedCloudProfile, Node, Shoot } from '@gardener-inplace/api';
 import type { Component, ExtenderFilterResult } from '@gardener-inplace/declared-features';
 import { type KubeClient, type Logger, type Metrics, systemClock } from '@gardener-inplace/kube-runtime';
-import { fieldPath, invalid, type Rule, type ShootUpdate, type ValidationOptions } from '@gardener-inplace/validation';
+import type { ValidationOptions } from '@gardener-inplace/validation';
 import { createLookups, type Lookups } from './lookups.js';
 import { asksForNothing, type GardenerQuestion } from './matching.js';
 import { isTooLarge } from './object-size.js';
@@ -58,7 +57,6 @@ export interface Webhook {
 /**
  * Starts the CloudProfile and Node caches, and returns the routes that use them. While a cache is stale, requests that need it read from
  * the API server, or are refused with the reason. Updates of Gardener's kinds that keep the spec and ask for no operation always pass.
- * Other changes of a Shoot's spec are refused if its profile does not exist, unless it is being deleted.
  *
  * @throws TypeError if `questions` is invalid, or a key of `validation` or `server` is misspelt.
  */
@@ -122,9 +120,7 @@ export function startWebhook(
     routes: {
       '/validate/shoots': ifAnswered(
         'shoots',
-        gardener('shoots', (lookups) =>
-          shootHandler({ cloudProfileOf: (shoot) => profileOf(shoot, lookups), optionsOf, rules: [profileExists(lookups)] }),
-        ),
+        gardener('shoots', (lookups) => shootHandler({ cloudProfileOf: (shoot) => profileOf(shoot, lookups), optionsOf })),
       ),
       '/validate/cloudprofiles': gardener('cloudprofiles', () => cloudProfileHandler(optionsOf)),
       '/validate/namespacedcloudprofiles': ifAnswered(
@@ -144,29 +140,14 @@ export function startWebhook(
   };
 }
 
-const profileNameOf = (spec: Shoot['spec']): string | undefined => spec.cloudProfile?.name ?? spec.cloudProfileName;
-
 function profileOf({ metadata, spec }: Shoot, lookups: Lookups): CloudProfile | undefined {
-  const name = profileNameOf(spec);
+  const name = spec.cloudProfile?.name ?? spec.cloudProfileName;
   if (!name) return undefined;
   if (spec.cloudProfile?.kind !== 'NamespacedCloudProfile') return lookups<CloudProfile>('cloudprofiles').get(name);
   const own = lookups<NamespacedCloudProfile>('namespacedcloudprofiles').get(`${metadata?.namespace ?? ''}/${name}`);
   const merged = own?.status?.cloudProfileSpec;
   return merged && { metadata: { name }, spec: merged };
 }
-
-/** Without its profile, `shootHandler` would admit a change that no limit, zone or machine type was checked for. */
-const profileExists = (lookups: Lookups): Rule<ShootUpdate> => ({
-  id: 'PROFILE-01',
-  sentence: 'CloudProfile not found',
-  condition: 'Invalid at spec.cloudProfile when the spec changes and the Shoot is not being deleted.',
-  source: 'startWebhook',
-  check: ({ old, shoot: { object, spec, isInDeletion } }) => {
-    const shoot = object as unknown as Shoot;
-    if (isInDeletion || profileOf(shoot, lookups) || isDeepStrictEqual(old.spec, spec)) return [];
-    return [invalid(fieldPath('spec', 'cloudProfile'), profileNameOf(shoot.spec))];
-  },
-});
 
 const parentOf = ({ spec }: NamespacedCloudProfile, lookups: Lookups): CloudProfile | undefined =>
   lookups<CloudProfile>('cloudprofiles').get(spec?.parent?.name ?? '');
