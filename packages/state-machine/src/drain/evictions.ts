@@ -1,7 +1,8 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import { podName } from '../objects/helpers.js';
 import { allowedBy, asksBudgets, blockerOf, budgetName, type DrainBlocker, indexBudgets, passesUnready } from './budgets.js';
 import { indexTiedClaims, type PersistentVolume } from './local-volumes.js';
-import { podName, staysBecause } from './pods.js';
+import { staysBecause } from './pods.js';
 import { claimsOf } from './volumes.js';
 
 /** A pod that a drain evicts, and that a disruption budget has a say about. */

@@ -1,4 +1,4 @@
-import { marks, type Machine, type Node } from '@gardener-inplace/api';
+import { type Machine, marks, type Node } from '@gardener-inplace/api';
 
 /** Why pods are deleted instead of evicted. */
 export type ForceReason = 'asked' | 'deadline' | 'not-ready' | 'read-only';

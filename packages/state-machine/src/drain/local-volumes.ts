@@ -1,5 +1,5 @@
 import type { LabelSelector, Node, Pod } from '@gardener-inplace/api';
-import { list, object, readAs, text } from '../readable/shape.js';
+import { list, object, readAs, text } from '../objects/shape.js';
 import { matches } from './budgets.js';
 
 type Requirements = NonNullable<LabelSelector['matchExpressions']>;

@@ -1,9 +1,8 @@
 import type { Pod } from '@gardener-inplace/api';
-import type { EvictionAnswer } from '../pool/snapshot.js';
-import { own } from '../readable/own.js';
+import { isTerminating, own, podName } from '../objects/helpers.js';
 import { type DrainLimits, evictionIntervalMilliseconds, type ForceReason } from './force.js';
 import { type DrainTime, hasHadItsTime, isDeletedForGood, isEndOverdue, isTimeToEnd } from './grace.js';
-import { isMoving, podName, podsToDrain } from './pods.js';
+import { isMoving, podsToDrain } from './pods.js';
 
 /** What `planDrain` needs to know about one node's drain. */
 export interface DrainInput {
@@ -137,11 +136,19 @@ function isOwedEviction(pod: Pod, input: DrainInput): boolean {
   return intervalsPassed(input) < 1 || (isForgetful !== true && (held?.has(podName(pod)) === true || isEndOverdue(pod, now, time)));
 }
 
-const isTerminating = ({ metadata }: Pod): boolean => metadata?.deletionTimestamp !== undefined;
-
 function whyLeaving(pod: Pod): string | undefined {
   if (!isTerminating(pod)) return isMoving(pod) ? 'its own controller is moving it' : undefined;
   const { finalizers = [] } = pod.metadata ?? {};
   if (finalizers.length === 0) return 'terminating';
   return `${isDeletedForGood(pod) ? 'deleted, and kept' : 'terminating, and kept afterwards'} by its finalizer ${finalizers.join(', ')}, which has to be removed by its owner`;
+}
+
+/** The response to the last eviction of a pod. Keep it in memory; losing it is harmless. */
+export interface EvictionAnswer {
+  readonly outcome: 'accepted' | 'blocked' | 'throttled' | 'several-budgets' | 'forbidden' | 'error';
+  /** Earliest time for the next attempt, RFC 3339. */
+  readonly retryAt: string;
+  readonly detail: string;
+  /** Number of refused evictions, counting at most one per `evictionIntervalMilliseconds`. Default: 0. */
+  readonly attempts?: number;
 }

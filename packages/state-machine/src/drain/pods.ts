@@ -1,4 +1,5 @@
 import type { Pod, Toleration } from '@gardener-inplace/api';
+import { podName } from '../objects/helpers.js';
 
 export const mirrorAnnotation = 'kubernetes.io/config.mirror';
 /** Agreed between the descheduler and those who move a workload in their own time, for example KubeVirt a virtual machine. */
@@ -58,4 +59,16 @@ const byPriority = (a: Pod, b: Pod): number => {
   return podName(a) < podName(b) ? -1 : 1;
 };
 
-export const podName = (pod: Pod): string => `${pod.metadata?.namespace ?? ''}/${pod.metadata?.name ?? ''}`;
+const ownAnnotation = 'inplace.gardener.cloud/do-not-disturb';
+
+const annotations = [
+  [ownAnnotation, 'true'],
+  ['cluster-autoscaler.kubernetes.io/safe-to-evict', 'false'],
+  ['karpenter.sh/do-not-disrupt', 'true'],
+] as const;
+
+/** The annotation by which a pod asks not to be evicted, as `key=value`. */
+export const doNotDisturbMark = ({ metadata }: Pod): string | undefined =>
+  annotations.find(([key, value]) => metadata?.annotations?.[key] === value)?.join('=');
+
+export const hasOwnMark = ({ metadata }: Pod): boolean => metadata?.annotations?.[ownAnnotation] === 'true';

@@ -1,8 +1,7 @@
 import type { Condition, Pod } from '@gardener-inplace/api';
-import { doNotDisturbMark } from '../drain-check/do-not-disturb.js';
-import { type ContainerStatus, isDown, isRejected, lastCrashOf, rejectionPrefix } from '../policy/pod-status.js';
-import { type ObjectInput, readablePod } from '../readable/objects.js';
-import { evictionInProgress, mirrorAnnotation, toleratesCordon } from './pods.js';
+import { type ContainerStatus, isDown, isRejected, lastCrashOf, rejectionPrefix } from '../objects/pod-status.js';
+import { type ObjectInput, readablePod } from '../objects/read.js';
+import { doNotDisturbMark, evictionInProgress, mirrorAnnotation, toleratesCordon } from './pods.js';
 import { isAttachable } from './volumes.js';
 
 /**

@@ -1,6 +1,5 @@
 import type { Node, Pod } from '@gardener-inplace/api';
-import { own } from '../readable/own.js';
-import { podName } from './pods.js';
+import { own, podName } from '../objects/helpers.js';
 
 /** A pod may mount a claim under several names. */
 export const claimsOf = (pod: Pod): readonly string[] => [

@@ -1,5 +1,5 @@
 import { marks, type Node } from '@gardener-inplace/api';
-import { list, object, readAs, text } from '../readable/shape.js';
+import { list, object, readAs, text } from '../objects/shape.js';
 
 /** Something that a node's agent reports as wrong, during an update or outside one. */
 export interface AgentProblem {

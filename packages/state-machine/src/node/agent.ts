@@ -1,7 +1,7 @@
-import { marks, requireOptions, type Input, type Node } from '@gardener-inplace/api';
+import { type Input, marks, type Node, requireOptions } from '@gardener-inplace/api';
+import { readableMetadata } from '../objects/read.js';
 import { type Attempt, formatAttempt } from './attempt.js';
 import { decodeNode, isReadyMarkCurrent } from './decode.js';
-import { readableMetadata } from '../readable/objects.js';
 import { labelsOf, type Result } from './marks.js';
 
 /** What an agent needs to know about its node. */

@@ -1,5 +1,5 @@
-import { marks, toPlain, type Condition, type InPlaceReason, type Input, type Node } from '@gardener-inplace/api';
-import { readableNode } from '../readable/objects.js';
+import { type Condition, type InPlaceReason, type Input, marks, type Node, toPlain } from '@gardener-inplace/api';
+import { readableNode } from '../objects/read.js';
 import { decodeNode } from './decode.js';
 import { inPlaceCondition } from './marks.js';
 import type { Phase } from './phase.js';

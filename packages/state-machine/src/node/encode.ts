@@ -1,9 +1,9 @@
-import { marks, type Condition, type InPlaceReason, type Node, type Taint } from '@gardener-inplace/api';
+import { type Condition, type InPlaceReason, marks, type Node, type Taint } from '@gardener-inplace/api';
 import { inPlaceConditionFor } from './condition.js';
-import { isCordonOfMachineController } from './foreign-cordon.js';
+import { isCordonOfMachineController } from './decode.js';
 import { type Claim, claimId, type NodeMarks } from './marks.js';
 import { type Draft, type NodePatch, patchOf } from './patch.js';
-import { taintsBefore } from '../machine/taints.js';
+import { taintsBefore } from './taints.js';
 import type { Effect } from './transitions.js';
 
 /** The values that `encodeEffects` writes. */

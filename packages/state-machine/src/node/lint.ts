@@ -1,6 +1,5 @@
-import type { Node } from '@gardener-inplace/api';
-import { marks } from '@gardener-inplace/api';
-import type { Leader } from '../pool/leader.js';
+import { marks, type Node } from '@gardener-inplace/api';
+import type { Leader } from '../objects/leader.js';
 import { isReadyMarkCurrent } from './decode.js';
 import { annotationsOf, labelsOf, type NodeMarks, readMarks } from './marks.js';
 

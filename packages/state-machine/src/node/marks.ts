@@ -1,5 +1,6 @@
-import { marks, type Condition, type Node } from '@gardener-inplace/api';
-import { own } from '../readable/own.js';
+import { type Condition, marks, type Node } from '@gardener-inplace/api';
+import { own } from '../objects/helpers.js';
+import { isMoment } from '../objects/time.js';
 import { type Attempt, parseAttempt } from './attempt.js';
 
 /** How an update ended, as the agent's label on the node reports it. */
@@ -42,9 +43,6 @@ export interface Claim {
   readonly since: string;
 }
 
-/** Whether a text is a time that deadlines can be counted from. */
-export const isMoment = (text: string): boolean => !Number.isNaN(Date.parse(text));
-
 const momentOf = (text: unknown): string | undefined => (typeof text === 'string' && isMoment(text) ? text : undefined);
 
 /** Identifies one selection of a node, as `TARGET@SINCE`. A ready mark records it, so that a stale one can be recognised. */
@@ -77,7 +75,7 @@ export function readMarks(node: Node): NodeMarks {
     results: readResults(labels),
     failureMessage: own(annotations, marks.updateFailedReason) ?? own(annotations, marks.updateFailureMessage),
     lastUpdate: own(annotations, marks.lastUpdate),
-    rejectedResults: countOf(own(annotations, marks.rejectedResults)),
+    rejectedResults: parseCount(own(annotations, marks.rejectedResults)),
   };
 }
 
@@ -85,7 +83,7 @@ type Texts = Readonly<Record<string, string>>;
 
 const has = (texts: Texts, key: string): boolean => own(texts, key) !== undefined;
 
-const countOf = (text = ''): number => (/^\d{1,9}$/.test(text) ? Number(text) : 0);
+const parseCount = (text = ''): number => (/^\d{1,9}$/.test(text) ? Number(text) : 0);
 
 function readResults(labels: Texts): readonly Result[] {
   const value = own(labels, marks.updateResult)?.toLowerCase();
@@ -99,3 +97,11 @@ const none: Texts = {};
 
 export const labelsOf = (node: Node): Texts => node.metadata?.labels ?? none;
 export const annotationsOf = (node: Node): Texts => node.metadata?.annotations ?? none;
+
+/**
+ * Whether gardenlet updates this node itself, as it does in Shoots without managed machines: nobody else may touch it meanwhile.
+ *
+ * @source gardener v1.155, pkg/gardenlet/controller/shoot/inplaceupdate
+ */
+export const isUpdatedByGardenlet = ({ metadata }: Node): boolean =>
+  metadata?.annotations?.[marks.gardenletNeedsDrain] !== undefined || metadata?.annotations?.[marks.gardenletDrainStart] !== undefined;

@@ -1,4 +1,5 @@
-import { type Condition, marks, type Node, type Taint } from '@gardener-inplace/api';
+import { type Condition, marks, type Node, resources, type Taint } from '@gardener-inplace/api';
+import type { Write } from '../objects/write.js';
 import { mergeCondition } from './condition.js';
 import { inPlaceCondition } from './marks.js';
 
@@ -54,3 +55,11 @@ function changed(wanted: Readonly<Record<string, string | null>>, have: Readonly
   }
   return different;
 }
+
+export const nodePatch = ({ metadata }: Node, { subresource, body }: NodePatch): Write => {
+  const { nodes: resource } = resources;
+  const object = { name: metadata?.name ?? '' };
+  return subresource === undefined
+    ? { store: 'target', resource, object, verb: 'patch', type: 'merge', body }
+    : { store: 'target', resource, object, verb: 'patch', type: 'strategic', subresource, body };
+};

@@ -1,23 +1,10 @@
-// Times are milliseconds since the epoch. A local time is the reading of a wall clock, counted as if that clock showed UTC.
-
-export const minute = 60_000;
-export const day = 24 * 60 * minute;
+import { day, minute, timestamp } from '../objects/time.js';
 
 /** From, and up to but not including. */
 export type Span = readonly [from: number, to: number];
 
 /** Turns a local time into the moment at which the wall clock shows it. */
 export type TimeZone = (local: number) => number;
-
-/** RFC 3339, with milliseconds only where there are some. */
-export const timestamp = (time: number): string => new Date(time).toISOString().replace('.000Z', 'Z');
-
-/** `1h30m`, rounded to seconds. */
-export function durationText(milliseconds: number): string {
-  const seconds = Math.round(milliseconds / 1000);
-  const parts = [`${Math.floor(seconds / 3600)}h`, `${Math.floor(seconds / 60) % 60}m`, `${seconds % 60}s`];
-  return parts.filter((part) => !part.startsWith('0')).join('') || '0s';
-}
 
 export function isTimeZone(name: string): boolean {
   try {

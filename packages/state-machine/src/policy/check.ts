@@ -1,6 +1,6 @@
 import { durationMilliseconds } from '@gardener-inplace/api';
-import type { PoolPolicy } from '../pool/policy.js';
 import { dayRange, isTimeZone } from './calendar.js';
+import type { PoolPolicy } from './policy.js';
 import { policySchema } from './schema.js';
 import { validate } from './validate.generated.js';
 

@@ -1,7 +1,6 @@
 import { durationMilliseconds } from '@gardener-inplace/api';
-import type { PoolPolicy } from '../pool/policy.js';
 import { checkPolicy } from './check.js';
-import type { RolloutProgress } from './progress.js';
+import type { PoolPolicy } from './policy.js';
 import type { RolloutSchedule } from './schedule.js';
 import { scheduleProperties } from './schema.js';
 
@@ -47,10 +46,6 @@ export function rulesOf(policy: PoolPolicy): Rules {
       policy.mayChange?.some((each) => (each.endsWith('*') ? name.startsWith(each.slice(0, -1)) : name === each)) === true,
   };
 }
-
-/** Each policy measures its own soak from the stored start. */
-export const hasSoaked = ({ soakingSince = '', soakedAt = '' }: RolloutProgress, { soak }: Pick<Rules, 'soak'>): boolean =>
-  Date.parse(soakedAt) - Date.parse(soakingSince) >= soak;
 
 /** Whether the policy depends on what happened earlier in the rollout. */
 export const needsHistory = ({ policy, canary, hasWaves }: Rules): boolean =>

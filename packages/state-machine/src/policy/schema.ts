@@ -1,4 +1,4 @@
-import type { PoolPolicy } from '../pool/policy.js';
+import type { PoolPolicy } from './policy.js';
 
 // A `title` completes the error message "must be ...". After a change, run the `generate` script of tools/generate/schemas.
 const count = { type: 'integer', minimum: 0, maximum: Number.MAX_SAFE_INTEGER, title: 'a whole number, 0 or more' };

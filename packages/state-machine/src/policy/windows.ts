@@ -1,18 +1,7 @@
 import { requireTime } from '@gardener-inplace/api';
-import type { Interval } from '../simulate/forecast.js';
-import {
-  day,
-  dayRange,
-  durationText,
-  joinSpans,
-  minute,
-  type Span,
-  subtractSpans,
-  timestamp,
-  type TimeZone,
-  timeZoneNamed,
-} from './calendar.js';
-import type { GateInput, PolicyBlocker } from './gate-types.js';
+import { day, durationText, type Interval, minute, timestamp } from '../objects/time.js';
+import type { GateInput, PolicyBlocker } from '../rollout/start-types.js';
+import { dayRange, joinSpans, type Span, subtractSpans, type TimeZone, timeZoneNamed } from './calendar.js';
 import { rulesOf } from './rules.js';
 import type { RolloutSchedule, TimeWindow } from './schedule.js';
 import { weekdays } from './schema.js';

@@ -1,20 +1,20 @@
 // The exported forms of functions that the planner also uses: they check the caller's objects, which the planner does not repeat.
 import {
-  requireOptions,
-  requireTimestamp,
-  toPlain,
   type Input,
   type InputOptions,
   type Node,
   type Pod,
   type PodDisruptionBudget,
+  requireOptions,
+  requireTimestamp,
+  toPlain,
 } from '@gardener-inplace/api';
 import * as budgetRules from '../drain/budgets.js';
 import * as force from '../drain/force.js';
 import * as plan from '../drain/plan.js';
 import * as podRules from '../drain/pods.js';
 import * as volumes from '../drain/volumes.js';
-import { type ObjectInput, readableBudget, readableMachine, readableNode, readablePod } from '../readable/objects.js';
+import { type ObjectInput, readableBudget, readableMachine, readableNode, readablePod } from '../objects/read.js';
 
 type Pods = readonly ObjectInput<Pod>[];
 type Budget = ObjectInput<PodDisruptionBudget>;

@@ -1,19 +1,19 @@
 // The exported forms of functions that the planner also uses: they check the caller's objects, which the planner does not repeat.
 import {
-  requireOptions,
-  requireTimestamp,
   type Input,
   type Machine,
   type MachineDeployment,
   type MachineSet,
   type MachineTemplate,
   type Node,
+  requireOptions,
+  requireTimestamp,
 } from '@gardener-inplace/api';
-import * as health from '../machine/health.js';
-import * as preserved from '../machine/preserved.js';
-import * as deletion from '../pool/deletion-order.js';
-import * as record from '../pool/record.js';
-import * as template from '../pool/template.js';
+import * as deletion from '../drivers/machines/deletion-order.js';
+import * as health from '../drivers/machines/health.js';
+import * as preserved from '../drivers/machines/preservation.js';
+import * as record from '../drivers/machines/record.js';
+import * as template from '../drivers/machines/template.js';
 import {
   type ObjectInput,
   plainList,
@@ -23,7 +23,8 @@ import {
   readableNode,
   readableSet,
   readableTemplate,
-} from '../readable/objects.js';
+} from '../objects/read.js';
+import type { PoolRecord } from '../rollout/record.js';
 
 type Deployment = ObjectInput<MachineDeployment>;
 
@@ -96,10 +97,10 @@ export function recordHolder(deployments: readonly Input<MachineDeployment>[]): 
 }
 
 /** Reads the pool record of one deployment. Undefined if it is missing or malformed. For a pool, use `poolRecordOf`. */
-export const readRecord = (deployment: Deployment): record.PoolRecord | undefined => record.readRecord(readableDeployment(deployment));
+export const readRecord = (deployment: Deployment): PoolRecord | undefined => record.readRecord(readableDeployment(deployment));
 
 /** Merges the records of a pool's deployments. If two name the same node, the current holder's entry wins. */
-export const poolRecordOf = (deployments: readonly Deployment[]): record.PoolRecord | undefined =>
+export const poolRecordOf = (deployments: readonly Deployment[]): PoolRecord | undefined =>
   record.poolRecordOf(deployments.map(readableDeployment));
 
 /** The nodes named in a pool's records. Include them in its snapshot even if their machines have left the pool. */

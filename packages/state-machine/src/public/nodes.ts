@@ -1,5 +1,6 @@
 // The exported forms of functions that the planner also uses: they check the caller's objects, which the planner does not repeat.
-import { requireOptions, requireTimestamp, toPlain, type InputOptions, type Machine, type Node } from '@gardener-inplace/api';
+import { type InputOptions, type Machine, type Node, requireOptions, requireTimestamp, toPlain } from '@gardener-inplace/api';
+import * as budgetUse from '../drivers/machines/view.js';
 import * as agent from '../node/agent.js';
 import * as decode from '../node/decode.js';
 import * as encode from '../node/encode.js';
@@ -7,9 +8,8 @@ import * as linter from '../node/lint.js';
 import * as marks from '../node/marks.js';
 import type { NodePatch } from '../node/patch.js';
 import type { Effect } from '../node/transitions.js';
-import * as budgetUse from '../pool/budget-use.js';
-import type { Leader } from '../pool/snapshot.js';
-import { type ObjectInput, readableMachine, readableNode } from '../readable/objects.js';
+import type { Leader } from '../objects/leader.js';
+import { type ObjectInput, readableMachine, readableNode } from '../objects/read.js';
 
 /**
  * Reads the labels, annotations and condition of an in-place update, in either vocabulary. Malformed values count as absent. Prefer

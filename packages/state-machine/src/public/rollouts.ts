@@ -1,21 +1,22 @@
 // Exported functions that serve both planners. They check the caller's objects, which the planners do not repeat.
 import { type Node, type ObjectMeta, requireOptions, requireTimestamp, type Result } from '@gardener-inplace/api';
-import { readConductorRecord } from '../conductor/record.js';
-import type { ConductorSnapshot } from '../conductor/types.js';
-import { leaseWrite } from '../conductor/writes.js';
-import { type NodePool, poolNodeOf } from '../node-pool/node-pool.js';
-import { timestamp } from '../policy/calendar.js';
-import { isReady } from '../policy/health.js';
-import { parseProgress, type RolloutProgress } from '../policy/progress.js';
-import * as aside from '../policy/set-aside.js';
-import { type AwaitedWorkload, workloadsToRead } from '../policy/workloads.js';
-import { deploymentPatch, nameOf } from '../pool/decision.js';
-import type { NamedPool } from '../pool/pool-snapshots.js';
-import { poolRecordOf } from '../pool/record.js';
-import { nodeNameOf, viewPool } from '../pool/view.js';
-import type { Write } from '../pool/write.js';
-import { readableMetadata, readablePod } from '../readable/objects.js';
-import { readSnapshot, type SnapshotInput } from '../readable/snapshot.js';
+import type { NamedPool } from '../drivers/machines/pool-snapshots.js';
+import { poolRecordOf } from '../drivers/machines/record.js';
+import { readSnapshot, type SnapshotInput } from '../drivers/machines/snapshot.js';
+import { nodeNameOf, viewPool } from '../drivers/machines/view.js';
+import { deploymentPatch } from '../drivers/machines/writes.js';
+import type { NodePool } from '../drivers/manual/node-pools.js';
+import { readConductorRecord } from '../drivers/manual/record.js';
+import type { ConductorSnapshot } from '../drivers/manual/types.js';
+import { leaseWrite } from '../drivers/manual/writes.js';
+import { poolNodeOf } from '../node/pool-node.js';
+import { isReady, nameOf } from '../objects/helpers.js';
+import { readableMetadata, readablePod } from '../objects/read.js';
+import { timestamp } from '../objects/time.js';
+import type { Write } from '../objects/write.js';
+import { type AwaitedWorkload, workloadsToRead } from '../rollout/health/workloads.js';
+import { parseProgress, type RolloutProgress } from '../rollout/progress.js';
+import * as aside from '../rollout/set-aside.js';
 
 function conductorProgress(lease: ConductorSnapshot['lease']): RolloutProgress | undefined {
   const stored = readConductorRecord(lease);

@@ -1,7 +1,7 @@
 import { marks, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
 import * as library from '../../src/index.js';
 import type { ConductorSnapshot, NodeReport, PoolPolicy, PoolSnapshot, SetAside, Write } from '../../src/index.js';
-import { mergePatch } from '../../src/pool/merge.js';
+import { mergePatch } from '../../src/objects/merge.js';
 import { poolBeforeUpdate } from '../pool/pool-builder.js';
 
 export const [first, second, third, fourth] = ['node-01', 'node-02', 'node-03', 'node-04'] as const;

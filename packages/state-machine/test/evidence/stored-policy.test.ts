@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from '@jest/globals';
-import { splitPolicy } from '../../src/conductor/record-additions.js';
+import { splitPolicy } from '../../src/drivers/manual/record-additions.js';
 import { policySchema, type PoolPolicy, readConductorRecord, resolvePolicy, runningPolicy } from '../../src/index.js';
 import { Conducted } from './rollouts.js';
 

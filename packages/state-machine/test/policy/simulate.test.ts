@@ -1,7 +1,7 @@
 import type { PodDisruptionBudget } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { planRollout, type PoolPolicy, type PoolSnapshot, type RolloutForecast } from '../../src/index.js';
-import { simulateNodes } from '../../src/simulate/simulate-nodes.js';
+import { simulateNodes } from '../../src/rollout/forecast/simulate.js';
 import { pod, poolBeforeUpdate } from '../pool/pool-builder.js';
 import { drive } from '../pool/pool-driver.js';
 

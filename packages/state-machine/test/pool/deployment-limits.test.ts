@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { explain, planRollout, type PoolPolicy, type PoolSnapshot, resolvePolicy, viewPool } from '../../src/index.js';
-import { deploymentLimits } from '../../src/pool/deployment-limits.js';
+import { deploymentLimits } from '../../src/drivers/machines/deployment-limits.js';
 import { poolBeforeUpdate, type PoolOptions } from './pool-builder.js';
 import { drive, type PoolDriver } from './pool-driver.js';
 

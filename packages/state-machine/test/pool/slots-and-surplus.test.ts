@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { type MachineSet, marks, resources } from '@gardener-inplace/api';
 import { explain, planPool, readiness, readRecord, viewPool } from '../../src/index.js';
-import { judgeHealth } from '../../src/machine/health.js';
+import { judgeHealth } from '../../src/drivers/machines/health.js';
 import { pod, poolBeforeUpdate } from './pool-builder.js';
 import { drive, type PoolDriver } from './pool-driver.js';
 

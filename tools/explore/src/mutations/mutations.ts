@@ -38,9 +38,9 @@ const mutation = (
 /** Which node comes first depends on what was seen of them. */
 const anyTwo: Partial<Configuration> = { nodes: 2, lag: 1, decisions: 'in any order' };
 
-const select = 'pool/steps/select.ts';
-const gate = 'policy/gate.ts';
-const track = 'policy/tracks.ts';
+const select = 'rollout/steps/select.ts';
+const gate = 'rollout/starts.ts';
+const track = 'rollout/health/tracks.ts';
 const encode = 'node/encode.ts';
 
 export const mutations: readonly Mutation[] = [
@@ -49,28 +49,40 @@ export const mutations: readonly Mutation[] = [
   mutation(
     'write the record whatever its version',
     '1 budget',
-    'pool/decision.ts',
+    'drivers/machines/writes.ts',
     [
       'deploymentPatch(holder, { metadata',
       'deploymentPatch({ ...holder, metadata: { name: nameOf(holder), namespace: holder.metadata?.namespace } }, { metadata',
     ],
     { ...anyTwo, faults: 1 },
   ),
-  mutation('count no slots', '1 budget', 'pool/budget.ts', ['lasting - selected - down', 'lasting - down'], { nodes: 2 }),
-  mutation('spend a surplus machine on a slot and delete it', '1 budget', 'pool/budget.ts', ['Math.max(0, spare - leaving)', 'spare'], {
-    nodes: 4,
-    deployments: 2,
-    maxUnavailable: 0,
-    maxSurge: 1,
-    faults: 1,
-    walks: { count: 100, length: 200 },
-  }),
-  mutation('spend a surplus machine in two deployments', '1 budget', 'pool/steps/machines.ts', ['spare -= working(members);', ''], {
-    nodes: 2,
-    deployments: 2,
-    maxUnavailable: 0,
-    maxSurge: 1,
-  }),
+  mutation('count no slots', '1 budget', 'drivers/machines/budget.ts', ['lasting - selected - down', 'lasting - down'], { nodes: 2 }),
+  mutation(
+    'spend a surplus machine on a slot and delete it',
+    '1 budget',
+    'drivers/machines/budget.ts',
+    ['Math.max(0, spare - leaving)', 'spare'],
+    {
+      nodes: 4,
+      deployments: 2,
+      maxUnavailable: 0,
+      maxSurge: 1,
+      faults: 1,
+      walks: { count: 100, length: 200 },
+    },
+  ),
+  mutation(
+    'spend a surplus machine in two deployments',
+    '1 budget',
+    'drivers/machines/steps/machines.ts',
+    ['spare -= working(members);', ''],
+    {
+      nodes: 2,
+      deployments: 2,
+      maxUnavailable: 0,
+      maxSurge: 1,
+    },
+  ),
   mutation(
     'write nodes whatever their version',
     '2 order',
@@ -88,7 +100,7 @@ export const mutations: readonly Mutation[] = [
   mutation(
     'mark ready without a live look at the pods',
     '2 order',
-    'pool/steps/progress.ts',
+    'rollout/steps/update.ts',
     ['checkDrained(nameOf(node!), claim.since),', ''],
     { faults: 1, lag: 1, rarities: true },
   ),
@@ -109,13 +121,19 @@ export const mutations: readonly Mutation[] = [
     ['if (found.cordoned && !isCordonOfMachineController(found)) return;', ''],
     { mode: 'Manual', faults: 1 },
   ),
-  mutation('believe a success for any target', '4 target', 'pool/success.ts', ['attempt.target === claim?.target && (claim', '(claim'], {
-    faults: 2,
-  }),
+  mutation(
+    'believe a success for any target',
+    '4 target',
+    'drivers/machines/success.ts',
+    ['attempt.target === claim?.target && (claim', '(claim'],
+    {
+      faults: 2,
+    },
+  ),
   mutation(
     'add an owner where it should be replaced',
     '5 conservation',
-    'pool/steps/move.ts',
+    'drivers/machines/steps/move.ts',
     ["[ownerReference('MachineSet', to)]", "[ownerReference('MachineSet', from), ownerReference('MachineSet', to)]"],
     {},
   ),
@@ -129,7 +147,7 @@ export const mutations: readonly Mutation[] = [
   mutation(
     'select on although too many failed',
     '6 halt',
-    'pool/budget.ts',
+    'drivers/machines/budget.ts',
     ['undefined : resolve(failureBudget', 'undefined : 1 + resolve(failureBudget'],
     {
       nodes: 3,
@@ -145,7 +163,7 @@ export const mutations: readonly Mutation[] = [
   mutation(
     'select by itself in a manual pool',
     '7 manual',
-    'pool/view.ts',
+    'drivers/machines/view.ts',
     ["isAuto: orchestrationTypeOf(object).value !== 'Manual'", 'isAuto: orchestrationTypeOf(object).value !== undefined'],
     { mode: 'Manual' },
   ),
@@ -162,14 +180,14 @@ export const mutations: readonly Mutation[] = [
   mutation(
     'wait for evictions for ever',
     '9 progress',
-    'pool/node-drain.ts',
+    'rollout/drain.ts',
     ['timeoutOf(machine.spec.drainTimeout, policy.drainTimeoutMilliseconds)', 'Number.MAX_SAFE_INTEGER'],
     { evictions: 'are always refused', deadlines: true },
   ),
   mutation(
     'never give up on an agent',
     '9 progress',
-    'pool/steps/progress.ts',
+    'rollout/steps/update.ts',
     ['const isOver = Date.parse(now) - Date.parse(since) > timeout', 'const isOver = false'],
     { agent: 'silent', deadlines: true, faults: 2 },
   ),
@@ -192,7 +210,7 @@ export const mutations: readonly Mutation[] = [
   mutation(
     'never count a lost node as failed',
     '10 lost: the time',
-    'pool/steps/gate.ts',
+    'rollout/steps/starts.ts',
     ['Date.parse(missingSince) + updateTimeout', 'Date.UTC(2030, 0)'],
     { faults: 1, deadlines: true },
   ),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { explain, planNodeDrain, planPool } from '../../../src/index.js';
-import { orderCandidates } from '../../../src/policy/order.js';
+import { orderCandidates } from '../../../src/rollout/order.js';
 import { pod, poolBeforeUpdate } from '../pool-builder.js';
 import { drive } from '../pool-driver.js';
 

@@ -1,0 +1,103 @@
+import { type Input, type Node, type Pod, requireOptions } from '@gardener-inplace/api';
+import type { NodePool } from '../drivers/manual/node-pools.js';
+import { controllerOf, groupBy, isReady, podName } from '../objects/helpers.js';
+import { indexBudgets, isServing } from './budgets.js';
+import { type NodeObjects, readNodeObjects } from './cluster.js';
+import { indexEvictions } from './evictions.js';
+import { indexLocalClaims, readVolumes } from './local-volumes.js';
+import { podsToDrain } from './pods.js';
+import { checksFor, type DrainFacts, type DrainRisk } from './risks.js';
+
+/** Which nodes `checkDrain` looks at, and what it may assume about their drain. */
+export interface DrainCheckOptions {
+  /** The nodes to check. Each is checked as if it were the only one being drained. */
+  readonly nodeNames: readonly string[];
+  /** Time after which the drain deletes the remaining pods, in milliseconds. Default: unknown. */
+  readonly drainTimeoutMilliseconds?: number | undefined;
+  /** The declared features that a pod needs; see `requiredForScheduling` in `declared-features`. Default: features are not checked. */
+  readonly requiredFeatures?: ((pod: Pod) => readonly string[]) | undefined;
+  /** The cluster's PersistentVolumes, to find pods that are tied to their node. Default: the `volumes` of the objects. */
+  readonly persistentVolumes?: readonly object[] | undefined;
+}
+
+/**
+ * Lists the pods that a drain would disrupt or wait for, each with a reason and a remedy. Pass the objects of the whole cluster, since
+ * replicas and features on other nodes count.
+ *
+ * @throws TypeError if `nodeNames` contains a node that is not among the objects.
+ * @example checkDrain({ nodes, pods, budgets }, { nodeNames: ['worker-1'] }).filter(({ effect }) => effect === 'blocks')
+ */
+export function checkDrain(objects: Input<NodeObjects>, options: DrainCheckOptions): readonly DrainRisk[] {
+  requireOptions('checkDrain', options, ['nodeNames']);
+  requireOptions('checkDrain', objects, ['nodes', 'pods', 'budgets']);
+  const cluster = readNodeObjects('checkDrain', objects);
+  const known = new Set(cluster.nodes.map(({ metadata }) => metadata?.name));
+  const unknown = options.nodeNames.find((name) => !known.has(name));
+  if (unknown !== undefined) throw new TypeError(`checkDrain: node ${JSON.stringify(unknown)} is not among the nodes.`);
+  const facts = drainFacts(cluster, options);
+  const podsByNode = groupBy(cluster.pods, nodeOf);
+  return [...new Set(options.nodeNames)].flatMap((name) => risksOf(podsToDrain(podsByNode.get(name) ?? []), facts));
+}
+
+/** The risks of pods that have to leave their node. */
+export const risksOf = (pods: readonly Pod[], facts: DrainFacts): readonly DrainRisk[] =>
+  pods.flatMap((pod) =>
+    checksFor(pod)
+      .map((check) => check(pod, facts))
+      .filter((risk) => risk !== undefined)
+      .map((risk) => ({ node: nodeOf(pod), pod: podName(pod), ...risk })),
+  );
+
+export function drainFacts(
+  { nodes, pods, budgets, volumes: given = [] }: NodePool['cluster'],
+  { drainTimeoutMilliseconds, requiredFeatures = () => [], persistentVolumes }: Omit<DrainCheckOptions, 'nodeNames'> = {},
+): DrainFacts {
+  const volumes = persistentVolumes === undefined ? given : readVolumes(persistentVolumes);
+  const podsByNode = groupBy(pods, nodeOf);
+  const evictions = indexEvictions({ nodes, podsOn: (name) => podsByNode.get(name) ?? [], budgets, volumes });
+  return {
+    drainTimeoutMilliseconds,
+    budgetsOf: indexBudgets(budgets),
+    deadlockOf: (pod) => (volumes.length === 0 ? undefined : evictions.on(nodeOf(pod)).find((each) => each.pod === pod)?.deadlock),
+    replicasOf: indexReplicas(pods),
+    localClaims: indexLocalClaims(volumes, nodes),
+    missingFeatures: indexFeatures(nodes, requiredFeatures),
+  };
+}
+
+const nodeOf = ({ spec }: Pod): string => spec?.nodeName ?? '';
+
+function indexReplicas(pods: readonly Pod[]): DrainFacts['replicasOf'] {
+  const workloads = [...groupBy(pods.filter(isServing), workloadOf)];
+  const replicas = new Map(workloads.map(([key, own]) => [key, { count: own.length, nodes: new Set(own.map(nodeOf)) }]));
+  return (pod) => (isServing(pod) ? replicas.get(workloadOf(pod) ?? '') : undefined);
+}
+
+/** The ReplicaSets of one Deployment count as one workload; their names differ only in the template hash. */
+function workloadOf(pod: Pod): string | undefined {
+  const owner = controllerOf(pod);
+  if (owner?.name === undefined) return undefined;
+  const suffix = `-${pod.metadata?.labels?.['pod-template-hash'] ?? ''}`;
+  const name = owner.name.endsWith(suffix) ? owner.name.slice(0, -suffix.length) : owner.name;
+  return `${pod.metadata?.namespace ?? ''}/${owner.kind}/${name}`;
+}
+
+function indexFeatures(nodes: readonly Node[], requiredFeatures: (pod: Pod) => readonly string[]): DrainFacts['missingFeatures'] {
+  const available = nodes.filter((node) => isReady(node) && node.spec?.unschedulable !== true);
+  const hostsByFeatures = new Map<string, readonly Node[]>();
+  return (pod) => {
+    const required = requiredFeatures(pod);
+    if (required.length === 0) return [];
+    const key = required.join();
+    const hosts =
+      hostsByFeatures.get(key) ?? available.filter(({ status }) => required.every((name) => status?.declaredFeatures?.includes(name)));
+    hostsByFeatures.set(key, hosts);
+    return hosts.some(({ metadata }) => metadata?.name !== nodeOf(pod)) ? [] : required;
+  };
+}
+
+/** One sentence for each kind of risk, about the first pod that has it. */
+export const notesOf = (risks: readonly DrainRisk[]): readonly string[] =>
+  [...groupBy(risks, ({ kind, help }) => kind + help).values()].flatMap(([first, ...others]) =>
+    first ? [`pod ${first.pod} ${first.detail}${others.length === 0 ? '' : ` (${others.length} more like it)`}; ${first.help}`] : [],
+  );

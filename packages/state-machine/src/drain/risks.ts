@@ -1,0 +1,194 @@
+import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import { controllerOf } from '../objects/helpers.js';
+import { blockerOf, type DrainBlocker, lastingRefusal } from './budgets.js';
+import { graceOf } from './grace.js';
+import { doNotDisturbMark } from './pods.js';
+
+/** A pod that a drain will disrupt, or that will hold the drain up. */
+export interface DrainRisk {
+  /** Name of the node that the pod runs on. */
+  readonly node: string;
+  /** `namespace/name`. */
+  readonly pod: string;
+  /** Stable code of the cause. */
+  readonly kind:
+    | 'IMPOSSIBLE_BUDGET'
+    | 'SEVERAL_BUDGETS'
+    | 'BUDGET_USED_UP'
+    | 'DO_NOT_DISTURB'
+    | 'FINALIZER'
+    | 'LONG_GRACE_PERIOD'
+    | 'BARE_POD'
+    | 'SINGLE_REPLICA'
+    | 'LOCAL_DATA'
+    | 'MISSING_FEATURES';
+  /** `blocks`: waiting does not help. `delays`: the node takes longer. `disrupts`: the workload loses data or availability. */
+  readonly effect: 'blocks' | 'delays' | 'disrupts';
+  /** The reason, as a phrase that follows the pod's name. */
+  readonly detail: string;
+  /** What to do about it. */
+  readonly help: string;
+}
+
+/** What the checks need to know about the rest of the cluster. */
+export interface DrainFacts {
+  readonly drainTimeoutMilliseconds: number | undefined;
+  readonly budgetsOf: (pod: Pod) => readonly PodDisruptionBudget[];
+  /** Set if more pods are tied to the pod's node than its budget ever allows to be away. */
+  readonly deadlockOf: (pod: Pod) => DrainBlocker | undefined;
+  /** Where the ready pods of the pod's workload run. Undefined if not all pods of the cluster are known. */
+  readonly replicasOf: (pod: Pod) => { readonly count: number; readonly nodes: ReadonlySet<string> } | undefined;
+  /** The pod's claims whose volumes no other node can mount. */
+  readonly localClaims: (pod: Pod) => readonly string[];
+  /** The features that the pod needs, if no other available node declares all of them. */
+  readonly missingFeatures: (pod: Pod) => readonly string[];
+}
+
+type Check = (pod: Pod, facts: DrainFacts) => Omit<DrainRisk, 'node' | 'pod'> | undefined;
+
+const budget: Check = (pod, { budgetsOf, deadlockOf }) => {
+  const deadlock = deadlockOf(pod);
+  if (deadlock !== undefined) {
+    const detail = `can only leave by force: ${deadlock.detail} (${deadlock.budgets.join(', ')})`;
+    return { kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks', detail, help: deadlock.help };
+  }
+  const budgets = budgetsOf(pod);
+  const blocker = blockerOf(pod, budgets);
+  if (blocker === undefined) return undefined;
+  const { code: kind, help } = blocker;
+  const names = blocker.budgets.join(', ');
+  if (kind === 'SEVERAL_BUDGETS')
+    return { kind, effect: 'blocks', detail: `is covered by several disruption budgets (${names}), so every eviction fails`, help };
+  const refuses = `is covered by disruption budget ${names}, which allows no eviction`;
+  const [lasting] = budgets.map(lastingRefusal);
+  if (lasting !== undefined) return { kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks', detail: `${refuses} ${lasting.why}`, help };
+  return { kind, effect: 'delays', detail: `${refuses} right now`, help };
+};
+
+const doNotDisturb: Check = (pod) => {
+  const mark = doNotDisturbMark(pod);
+  if (mark === undefined) return undefined;
+  return {
+    kind: 'DO_NOT_DISTURB',
+    effect: 'disrupts',
+    detail: `asks not to be evicted (${mark}), but is evicted after podHoldTimeout at the latest`,
+    help: 'to let it finish, hold the node or set podHoldTimeout',
+  };
+};
+
+/** Every pod of a Job has this finalizer, and the Job controller removes it promptly. */
+const jobTracking = 'batch.kubernetes.io/job-tracking';
+
+const finalizer: Check = ({ metadata }) => {
+  const names = metadata?.finalizers?.filter((name) => name !== jobTracking) ?? [];
+  if (names.length === 0) return undefined;
+  return {
+    kind: 'FINALIZER',
+    effect: 'delays',
+    detail: `cannot be deleted until its finalizers are removed (${names.join(', ')})`,
+    help: 'check that the controller responsible for them is running',
+  };
+};
+
+const longGraceMilliseconds = 10 * 60_000;
+
+const gracePeriod: Check = (pod, { drainTimeoutMilliseconds: timeout }) => {
+  const grace = graceOf(pod);
+  if (timeout !== undefined && grace > timeout) {
+    return {
+      kind: 'LONG_GRACE_PERIOD',
+      effect: 'disrupts',
+      detail: `has a grace period of ${inWords(grace)}, but is killed when the drain times out after ${inWords(timeout)}`,
+      help: 'raise the drain timeout or lower terminationGracePeriodSeconds',
+    };
+  }
+  if (grace <= longGraceMilliseconds) return undefined;
+  return {
+    kind: 'LONG_GRACE_PERIOD',
+    effect: 'delays',
+    detail: `may take up to ${inWords(grace)} to terminate`,
+    help: `allow for that time${timeout === undefined ? " in the pool's drain timeout" : ''}, or lower terminationGracePeriodSeconds`,
+  };
+};
+
+const barePod: Check = (pod) => {
+  if (controllerOf(pod) !== undefined) return undefined;
+  return {
+    kind: 'BARE_POD',
+    effect: 'disrupts',
+    detail: 'has no controller, so it is not recreated after eviction',
+    help: 'save its work, or run it from a Deployment, StatefulSet or Job',
+  };
+};
+
+const singleReplica: Check = (pod, { replicasOf }) => {
+  const [owner, replicas] = [controllerOf(pod), replicasOf(pod)];
+  if (owner === undefined || owner.kind === 'Job' || replicas?.nodes.size !== 1) return undefined;
+  const isAlone = replicas.count === 1;
+  const role = isAlone ? 'is the only ready replica' : 'shares its node with every other ready replica';
+  return {
+    kind: 'SINGLE_REPLICA',
+    effect: 'disrupts',
+    detail: `${role} of ${owner.kind} ${owner.name}, which ${isAlone ? 'is' : 'may be'} down until a replacement is ready`,
+    help: isAlone ? 'add a replica, or plan for the downtime' : 'spread the replicas over several nodes',
+  };
+};
+
+const scratch =
+  (type: 'emptyDir' | 'ephemeral'): Check =>
+  ({ spec }) => {
+    const names = spec?.volumes?.filter((volume) => volume[type] !== undefined).map(({ name }) => name) ?? [];
+    if (names.length === 0) return undefined;
+    return {
+      kind: 'LOCAL_DATA',
+      effect: 'disrupts',
+      detail: `loses the data in its ${type} volumes (${names.join(', ')})`,
+      help: 'copy what you need, or use a persistent volume',
+    };
+  };
+
+const hostPath: Check = ({ spec }) => {
+  const names = spec?.volumes?.filter((volume) => volume['hostPath'] !== undefined).map(({ name }) => name) ?? [];
+  if (names.length === 0) return undefined;
+  return {
+    kind: 'LOCAL_DATA',
+    effect: 'disrupts',
+    detail: `leaves the data in its hostPath volumes (${names.join(', ')}) behind on the node`,
+    help: 'check that it can start elsewhere without that data',
+  };
+};
+
+const localVolume: Check = (pod, { localClaims }) => {
+  const claims = localClaims(pod);
+  if (claims.length === 0) return undefined;
+  return {
+    kind: 'LOCAL_DATA',
+    effect: 'disrupts',
+    detail: `has persistent volumes that no other node can mount (${claims.join(', ')})`,
+    help: 'check that the workload can do without this pod and its data until the node is back',
+  };
+};
+
+const features: Check = (pod, { missingFeatures }) => {
+  const missing = missingFeatures(pod);
+  if (missing.length === 0) return undefined;
+  return {
+    kind: 'MISSING_FEATURES',
+    effect: 'disrupts',
+    detail: `needs ${missing.join(' and ')}, which no other available node declares`,
+    help: 'first update or add another node that declares what it needs',
+  };
+};
+
+const localData = [scratch('emptyDir'), scratch('ephemeral'), hostPath, localVolume];
+const allChecks = [budget, doNotDisturb, finalizer, gracePeriod, barePod, singleReplica, ...localData, features];
+
+/** A drain cannot harm a pod that is already terminating, but still has to wait for it. */
+export const checksFor = ({ metadata }: Pod): readonly Check[] =>
+  metadata?.deletionTimestamp === undefined ? allChecks : [finalizer, gracePeriod];
+
+function inWords(milliseconds: number): string {
+  const seconds = Math.round(milliseconds / 1000);
+  if (seconds === 0 || seconds % 60 !== 0) return `${seconds} s`;
+  return seconds % 3600 === 0 ? `${seconds / 3600} h` : `${seconds / 60} min`;
+}

@@ -1,0 +1,65 @@
+import { type Condition, type Pod, resources } from '@gardener-inplace/api';
+import { nameOf } from '../objects/helpers.js';
+import type { Write } from '../objects/write.js';
+import type { ForceReason } from './force.js';
+import type { DrainPlan } from './plan.js';
+
+const disruptionReason = 'DeletionByNodeDrain';
+
+const whyForced: Readonly<Record<ForceReason, string>> = {
+  asked: 'the machine is labelled for a forced drain',
+  deadline: 'the drain deadline has passed',
+  'not-ready': 'the node has not been ready for five minutes',
+  'read-only': 'the file system of the node has been read-only for five minutes',
+};
+
+/** The requests about pods that empty a node, and why they are made. */
+export function drainWrites(
+  { force, evict, end, remove }: DrainPlan,
+  now: string,
+): { readonly why: string; readonly writes: readonly Write[] } {
+  const why =
+    force !== undefined
+      ? whyForced[force]
+      : end.length > 0
+        ? 'the grace periods of its pods must end before the drain deadline'
+        : 'the node must be empty before it is updated';
+  // After a crash between the condition and the deletion, only the deletion is left to do.
+  const conditionFor = ({ status }: Pod) =>
+    status?.conditions?.some((each) => each.reason === disruptionReason && each.status === 'True')
+      ? {}
+      : { condition: disruption(why, now) };
+  return {
+    why,
+    writes: [
+      ...evict.map((pod): Write => ({ ...about(pod), verb: 'evict' })),
+      ...end.map((pod): Write => ({ ...about(pod), verb: 'delete', ...conditionFor(pod) })),
+      ...remove.map((pod): Write => ({ ...about(pod), verb: 'delete', gracePeriodSeconds: 0, ...conditionFor(pod) })),
+    ],
+  };
+}
+
+/** Goes on only if the node is still empty: what was decided on may be older than the cordon. */
+export const checkDrained = (node: string, cordonedSince: string): Write => ({
+  store: 'target',
+  resource: resources.nodes,
+  object: { name: node },
+  verb: 'check-drained',
+  cordonedSince,
+});
+
+const about = (pod: Pod) => ({
+  store: 'target' as const,
+  resource: resources.pods,
+  object: { namespace: pod.metadata?.namespace, name: nameOf(pod) },
+  uid: pod.metadata?.uid ?? '',
+});
+
+/** Tells Jobs that the pod did not fail by itself (`podFailurePolicy`); an eviction says so by itself. */
+const disruption = (why: string, now: string): Condition => ({
+  type: 'DisruptionTarget',
+  status: 'True',
+  reason: disruptionReason,
+  message: `In-place update of the node: ${why}`,
+  lastTransitionTime: now,
+});

@@ -1,0 +1,64 @@
+import { type Machine, type MachineDeployment, marks } from '@gardener-inplace/api';
+import { isAutoPreserved, isJustMoved, isPreserved, preservedUntil } from './preservation.js';
+import { scaledDownMachines } from './scaled-down.js';
+
+const deletionMark = 'machine.sapcloud.io/marked-for-deletion-time';
+const phaseRank = ['Terminating', 'Failed', 'CrashLoopBackOff', 'Unknown', 'Pending', 'Available', 'Running'];
+
+type Key = (machine: Machine) => number | string;
+
+/**
+ * Machines in the order in which they go when there are too many: not preserved, preserved automatically or not for much longer, chosen by the cluster
+ * autoscaler, lowest priority, marked for deletion earliest, working least, oldest. Machines that are updated in place go last, and those
+ * that were just moved not at all.
+ *
+ * @param deployment theirs: names what the cluster autoscaler chose. Default: nothing is chosen.
+ * @source machine-controller-manager, controller_utils.go
+ */
+export function deletionOrder(machines: readonly Machine[], now: string, deployment?: MachineDeployment): readonly Machine[] {
+  const chosen = deployment === undefined ? new Set<string>() : scaledDownMachines(deployment);
+  const isChosen: Key = ({ metadata }) => (chosen.has(metadata?.name ?? '') ? 0 : 1);
+  const preservation: Key = (machine) => (isPreserved(machine, now) ? (isAutoPreserved(machine) ? 1 : 2) : 0);
+  const keys: readonly Key[] = [
+    preservation,
+    (machine) => preservedUntil(machine, now) ?? 0,
+    isChosen,
+    priorityOf,
+    markedAt,
+    rankOf,
+    ageOf,
+  ];
+  const keyed = machines
+    .filter((machine) => !isJustMoved(machine))
+    .map((machine) => ({ machine, values: keys.map((key) => key(machine)) }));
+  return keyed.sort((a, b) => compare(a.values, b.values)).map(({ machine }) => machine);
+}
+
+function compare(a: readonly (number | string)[], b: readonly (number | string)[]): number {
+  const at = a.findIndex((value, index) => value !== b[index]);
+  return at < 0 ? 0 : a[at]! < b[at]! ? -1 : 1;
+}
+
+const defaultPriority = 3;
+
+const priorityOf = ({ metadata }: Machine): number => {
+  const priority = Number.parseInt(metadata?.annotations?.[marks.machinePriority] ?? '', 10);
+  return Number.isNaN(priority) ? defaultPriority : priority;
+};
+
+/** Whether a person or an autoscaler gave the machine a lower priority than all have: the next one to go when the pool shrinks. */
+export const isMarkedToGo = (machine: Machine): boolean => priorityOf(machine) < defaultPriority;
+
+const markedAt: Key = ({ metadata }) => {
+  const moment = Date.parse(metadata?.annotations?.[deletionMark] ?? '');
+  return Number.isNaN(moment) ? Number.POSITIVE_INFINITY : moment;
+};
+
+const rankOf: Key = ({ status }) => {
+  const { phase = '' } = status?.currentStatus ?? {};
+  // Nothing is known of it, so nothing runs on it.
+  const rank = phase === '' ? 0 : phaseRank.indexOf(phase);
+  return rank < 0 ? phaseRank.length : rank;
+};
+
+const ageOf: Key = ({ metadata }) => `${metadata?.creationTimestamp ?? ''}/${metadata?.name ?? ''}`;

@@ -1,0 +1,71 @@
+import { nameOf } from '../../objects/helpers.js';
+import type { ResolvedPolicy } from '../../policy/policy.js';
+import type { Slot } from '../../rollout/record.js';
+import { budgetOf, isWorking } from './budget.js';
+import { type DeploymentView, hasSlot, leftOut, type Member, nodeNameOf, type PoolView } from './view.js';
+
+/** How much of a MachineDeployment's own limit is in use. */
+export interface DeploymentLimit {
+  /** Its `maxUnavailable` plus its available surge machines. */
+  readonly limit: number;
+  /** Nodes that may start now. */
+  readonly free: number;
+  /** The members that use it up. */
+  readonly away: readonly Member[];
+}
+
+/**
+ * The limits that the automatic deployments of a pool keep beside the pool's. Gardener changes the deployments one after another, so the
+ * first zone would otherwise get every slot. Empty if the policy sets the limit or asks for zone by zone, and for a single deployment,
+ * whose limit is the pool's.
+ *
+ * @param notBack nodes that count as away although they take pods
+ * @source machine-controller-manager, deployment_inplace.go
+ */
+export function deploymentLimits(
+  view: PoolView,
+  policy: ResolvedPolicy,
+  notBack: ReadonlySet<string>,
+): ReadonlyMap<DeploymentView, DeploymentLimit> {
+  if (policy.maxUnavailable !== undefined || policy.order === 'zone-by-zone' || view.deployments.length < 2) return new Map();
+  const aside = leftOut(view);
+  return new Map(
+    view.deployments
+      .filter(({ isAuto }) => isAuto)
+      .map((deployment) => {
+        const own = asPool(view, deployment, notBack);
+        const { maxUnavailable, surge, free } = budgetOf(own, policy);
+        return [
+          deployment,
+          { limit: maxUnavailable + surge, free, away: own.members.filter((member) => !isWorking(own, member) && !aside.includes(member)) },
+        ];
+      }),
+  );
+}
+
+const anySlot: Slot = { uid: '', target: '', since: '' };
+
+/** The deployment as if it were the whole pool, so that percentages, surge and nodes that are down count as they do there. */
+function asPool(view: PoolView, deployment: DeploymentView, notBack: ReadonlySet<string>): PoolView {
+  const { members, replicas } = deployment;
+  const taken = members.filter((member) => hasSlot(view, member) || notBack.has(nodeNameOf(member)));
+  return { ...view, deployments: [deployment], members, replicas, slots: new Map(taken.map((member) => [nodeNameOf(member), anySlot])) };
+}
+
+type Limits = { readonly deploymentLimits: () => ReadonlyMap<DeploymentView, DeploymentLimit> };
+
+/** How many more nodes of a deployment its own limit lets start. */
+export const freeIn = (deployment: DeploymentView, context: Limits): number => context.deploymentLimits().get(deployment)?.free ?? Infinity;
+
+/** So many are named. */
+const namedAtMost = 5;
+
+/** Why no node of the deployment may start although the pool has room. Undefined if one may. */
+export function whyFull(deployment: DeploymentView, context: Limits): string | undefined {
+  const { limit, free, away } = context.deploymentLimits().get(deployment) ?? {};
+  if (free !== 0 || away === undefined) return undefined;
+  const names = away.slice(0, namedAtMost).map(({ node, machine }) => nameOf(node ?? machine));
+  const rest = away.length > namedAtMost ? ` and ${away.length - namedAtMost} more` : '';
+  const users = away.length === 0 ? 'machines that are missing' : `${names.join(', ')}${rest}`;
+  return `the limit of ${limit} of MachineDeployment ${nameOf(deployment.object)} is used up by ${users}; wait for them or repair them, or raise its maxUnavailable`;
+}

@@ -1,0 +1,89 @@
+import type { Input } from '@gardener-inplace/api';
+import { lastUpdateTimes } from '../../node/history.js';
+import { nameOf } from '../../objects/helpers.js';
+import { day, timestamp } from '../../objects/time.js';
+import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
+import { rulesOf } from '../../policy/rules.js';
+import { gateNodes } from '../../rollout/facts.js';
+import { assume, type Assumed, type RolloutAssumptions } from '../../rollout/forecast/assumptions.js';
+import { ForecastRecorder, nextChance } from '../../rollout/forecast/recorder.js';
+import type { RolloutForecast } from '../../rollout/forecast/types.js';
+import { verdictText } from '../../rollout/health/tracks.js';
+import { maxUnavailableOf } from './budget.js';
+import { contextOf } from './create-context.js';
+import { explain } from './explain.js';
+import { awaitsAgent, SimulatedCluster } from './simulated-cluster.js';
+import { readSnapshot, type SnapshotInput } from './snapshot.js';
+import { type PoolView, viewPool } from './view.js';
+
+/**
+ * Simulates the rest of a rollout: runs `planPool` on a simulated clock, with agents that succeed and pods that leave when they are
+ * evicted. Nodes that are being updated come back; nodes that have failed stay failed. Prefer `forecastPool`, which calls this for pools
+ * without a conductor.
+ *
+ * @example planRollout(snapshot, { canary: 1, soak: '1h' }, { now: '2026-11-30T12:00:00Z' }).endsAt // '2026-11-30T13:40:00Z'
+ */
+export function planRollout(start: SnapshotInput, policy: PoolPolicy, assumptions: Input<RolloutAssumptions>): RolloutForecast {
+  const first = readSnapshot(start);
+  const view = viewPool(first);
+  // The component that removes this taint is not simulated.
+  const resolved = resolvePolicy({ ...policy, taintAfterUpdate: false });
+  const rules = rulesOf(resolved);
+  const assumed = assume('planRollout', assumptions, { rules, durations: measuredDurations(view), size: view.members.length });
+  const recorder = new ForecastRecorder(assumed, rules);
+  const { last, now } = view.isUnclear ? { last: first, now: timestamp(assumed.begun) } : play(view, resolved, assumed, recorder);
+
+  const final = viewPool(last);
+  const known = new Set(view.snapshot.nodes.map(nameOf));
+  const reasons = new Map(explain(last, resolved, now).nodes.map(({ node, detail }) => [node, detail]));
+  const verdicts = [...contextOf(last, resolved, now).gate().verdicts];
+  const nodes = gateNodes(final, final.members).filter(({ node }) => known.has(nameOf(node)));
+  const lost = verdicts.filter(([name]) => !nodes.some(({ node }) => nameOf(node) === name));
+  const forecast = recorder.forecast({
+    nodes: [...nodes, ...lost.map(([name]) => ({ node: { metadata: { name } }, state: 'failed' as const }))],
+    failures: new Map(verdicts.map(([name, verdict]) => [name, verdictText(name, verdict)])),
+    limit: maxUnavailableOf(view, resolved),
+    shootInfo: view.snapshot.shootInfo,
+    whyLeft: (node) => reasons.get(node),
+  });
+  return { ...forecast, isComplete: forecast.isComplete && !view.isUnclear && final.members.length > 0 };
+}
+
+/** The default policy stores no measurements, but the nodes that this rollout has updated show their own. */
+const measuredDurations = ({ record, members }: PoolView): readonly number[] =>
+  (record?.progress?.expected === undefined ? undefined : record.progress.durations) ??
+  members
+    .flatMap(({ isUpdated, state }) => (isUpdated && state?.phase === 'Idle' ? (lastUpdateTimes(state.marks) ?? []) : []))
+    .map(({ begun, ended }) => ended - begun)
+    .filter((duration) => duration > 0 && duration < day);
+
+function play(start: PoolView, policy: PoolPolicy, assumed: Assumed, recorder: ForecastRecorder) {
+  const cluster = new SimulatedCluster(contextOf(start.snapshot, policy, timestamp(assumed.begun)), policy);
+  /** What agents and the provider are working on, by machine. */
+  const pending = new Map<string, { readonly end: number; readonly finish: (now: string) => void }>();
+  const underWay = new Map(
+    start.members
+      .filter(({ holdsSlot, phase }) => holdsSlot && phase !== 'Failed')
+      .map(({ machine, state }) => [nameOf(machine), state?.marks]),
+  );
+  let now = timestamp(assumed.begun);
+  for (let round = 0, time = assumed.begun; round < assumed.maximumRounds && time < assumed.horizon; round += 1) {
+    now = timestamp(time);
+    for (const [machine, { end, finish }] of pending) if (end <= time && pending.delete(machine)) finish(now);
+    cluster.settle(now);
+    const { view, gate } = contextOf(cluster.snapshot(), policy, now);
+    for (const { machine, node, phase, machinePhase, isUpdated } of view.members) {
+      const key = nameOf(machine);
+      if (pending.has(key) || phase === 'Failed') continue;
+      if (node === undefined && isUpdated && (machinePhase === '' || machinePhase === 'Pending'))
+        pending.set(key, { end: time + assumed.perNode, finish: (at) => cluster.join(key, at) });
+      if (node === undefined || phase === 'Idle' || !awaitsAgent(node)) continue;
+      const earlier = round === 0 ? underWay.get(key) : undefined;
+      const end = earlier ? recorder.resume(nameOf(node), earlier.claim?.since ?? earlier.reasonSince) : recorder.start(nameOf(node), time);
+      pending.set(key, { end, finish: (at) => cluster.succeed(nameOf(node), at) });
+    }
+    recorder.note(gate());
+    time = Math.min(nextChance(gate(), pending.size > 0), ...[...pending.values()].map(({ end }) => end));
+  }
+  return { last: cluster.snapshot(), now };
+}

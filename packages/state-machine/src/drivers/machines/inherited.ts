@@ -1,0 +1,49 @@
+import { compareQuantities, type MachineConfiguration, type MachineSpec, parseDuration } from '@gardener-inplace/api';
+import { patchBetween } from '../../objects/merge.js';
+
+type Inherited = keyof MachineConfiguration | 'nodeTemplate';
+type Same = (a: unknown, b: unknown) => boolean;
+
+const sameDuration: Same = (a, b) => {
+  if (a === b) return true;
+  const [one, other] = [a, b].map((text) => parseDuration(text as string));
+  return one?.ok === true && other?.ok === true && one.value === other.value;
+};
+
+const quantityMaps: readonly string[] = ['capacity', 'virtualCapacity'];
+
+const sameQuantity: Same = (a, b) => {
+  const order = compareQuantities(a as string, b as string);
+  return order.ok && order.value === 0;
+};
+
+/** In a node template text is text, and amounts of resources are compared as such. */
+const sameTemplate = (a: unknown, b: unknown, within: string): boolean => a === b || (quantityMaps.includes(within) && sameQuantity(a, b));
+
+/** How each setting is compared: a server, or another controller, writes `1h0m0s` where a person wrote `60m`. */
+const fields: Readonly<Record<Inherited, Same>> = {
+  drainTimeout: sameDuration,
+  healthTimeout: sameDuration,
+  creationTimeout: sameDuration,
+  inPlaceUpdateTimeout: sameDuration,
+  machinePreserveTimeout: sameDuration,
+  disableHealthTimeout: Object.is,
+  maxEvictRetries: Object.is,
+  nodeConditions: Object.is,
+  nodeTemplate: (a, b) => patchBetween(a, b, sameTemplate) === undefined,
+};
+
+/** The settings that a template states. */
+export const statedBy = (parent: MachineSpec): readonly Inherited[] =>
+  (Object.keys(fields) as readonly Inherited[]).filter((field) => (parent[field] ?? undefined) !== undefined);
+
+/** What a merge patch must say so that `spec` inherits from `parent`; undefined where it already does. What the parent leaves open stays. */
+export function inheritedChange(spec: MachineSpec, parent: MachineSpec, stated = statedBy(parent)): object | undefined {
+  // As text first: nearly always nothing differs, and that is told fastest so.
+  const isSameText = (field: Inherited): boolean => JSON.stringify(spec[field]) === JSON.stringify(parent[field]);
+  const differing = stated.filter((field) => !isSameText(field) && !fields[field](spec[field], parent[field]));
+  if (differing.length === 0) return undefined;
+  return Object.fromEntries(
+    differing.map((field) => [field, field === 'nodeTemplate' ? patchBetween(spec[field], parent[field], sameTemplate) : parent[field]]),
+  );
+}

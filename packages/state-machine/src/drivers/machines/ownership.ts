@@ -1,0 +1,41 @@
+import type { LabelSelector, Machine, MachineDeployment, MachineSet, ObjectMeta } from '@gardener-inplace/api';
+import { matches } from '../../drain/budgets.js';
+import { isTerminating } from '../../objects/helpers.js';
+
+interface Owned {
+  readonly metadata?: ObjectMeta;
+}
+
+/** The one that machine-controller-manager uses, so that either program can finish a deletion. */
+export const finalizer = 'machine.sapcloud.io/machine-controller-manager';
+
+export const hasFinalizer = ({ metadata }: Owned, name = finalizer): boolean => metadata?.finalizers?.includes(name) === true;
+
+/** Whether a deployment or set waits for its machines to be deleted. `kubectl delete --cascade=orphan` asks to keep them. */
+export const isDeleted = (object: MachineDeployment | MachineSet): boolean =>
+  isTerminating(object) && hasFinalizer(object) && !hasFinalizer(object, 'orphan');
+
+/** The UID of the owner that controls an object. */
+export const controllerUidOf = ({ metadata }: Owned): string | undefined =>
+  metadata?.ownerReferences?.find(({ controller }) => controller)?.uid;
+
+export const ownerReference = (kind: 'MachineDeployment' | 'MachineSet', { metadata }: Owned) => ({
+  apiVersion: 'machine.sapcloud.io/v1alpha1',
+  kind,
+  name: metadata?.name ?? '',
+  uid: metadata?.uid ?? '',
+  controller: true,
+  blockOwnerDeletion: true,
+});
+
+/** Whether an object has no controller and matches the owner's selector, as after a restore from a backup. */
+export const mayAdopt = (owner: MachineDeployment | MachineSet, object: MachineSet | Machine): boolean =>
+  controllerUidOf(object) === undefined &&
+  !isTerminating(object) &&
+  !isTerminating(owner) &&
+  object.metadata?.namespace === owner.metadata?.namespace &&
+  selects(owner.spec.selector, object.metadata?.labels ?? {});
+
+/** An empty selector selects nothing here. */
+const selects = (selector: LabelSelector = {}, labels: Readonly<Record<string, string>>): boolean =>
+  Object.keys(selector.matchLabels ?? {}).length + (selector.matchExpressions?.length ?? 0) > 0 && matches(selector, labels);

@@ -1,0 +1,39 @@
+import { type Machine, type MachineDeployment, marks } from '@gardener-inplace/api';
+import { nameOf } from '../../objects/helpers.js';
+import type { Decision } from '../../objects/write.js';
+import { deploymentPatch } from './writes.js';
+
+const entriesOf = ({ metadata }: MachineDeployment): readonly string[] => metadata?.annotations?.[marks.triggerDeletion]?.split(',') ?? [];
+
+/** The time is when the autoscaler decided; machine-controller-manager also takes names without one. */
+const machineOf = (entry: string): string => entry.split('~', 1)[0]!.trim();
+
+/**
+ * Names of the machines that the cluster autoscaler chose for deletion. It writes them and the lower `replicas` in one update, so they
+ * go even where `replicas` was raised again since.
+ *
+ * @source machine-controller-manager, computeMachineTriggerDeletionData; gardener/autoscaler, scaleDownMachineDeployment
+ */
+export const scaledDownMachines = (deployment: MachineDeployment): ReadonlySet<string> =>
+  new Set(entriesOf(deployment).map(machineOf).filter(Boolean));
+
+/** Takes machines that are gone or on their way off the list: it is cleaned by whoever deletes them. */
+export function forgetDeleted(
+  deployment: MachineDeployment,
+  members: readonly { readonly machine: Machine; readonly isGoing: boolean }[],
+): readonly Decision[] {
+  const entries = entriesOf(deployment);
+  if (entries.length === 0) return [];
+  const living = new Set(members.filter(({ isGoing }) => !isGoing).map(({ machine }) => nameOf(machine)));
+  const left = entries.filter((entry) => living.has(machineOf(entry)));
+  if (left.length === entries.length) return [];
+  const value = left.length === 0 ? null : left.join(',');
+  return [
+    {
+      kind: 'record',
+      subject: `MachineDeployment/${nameOf(deployment)}`,
+      why: 'the cluster autoscaler selected these machines for deletion',
+      writes: [deploymentPatch(deployment, { metadata: { annotations: { [marks.triggerDeletion]: value } } })],
+    },
+  ];
+}

@@ -1,0 +1,160 @@
+import { type MachineSet, marks, resources } from '@gardener-inplace/api';
+import { isTerminating, nameOf } from '../../../objects/helpers.js';
+import type { Decision } from '../../../objects/write.js';
+import { isEmpty, numberOwned } from '../budget.js';
+import type { StepContext } from '../context.js';
+import { ownerReference } from '../ownership.js';
+import { hashOfSet, isGrowthOff, revisionOf, setNameOf, templateHashOf, wantedNote, wantedOf } from '../template.js';
+import type { DeploymentView } from '../view.js';
+import { deletion, isNotedOtherwise, setPatch, setSize } from '../writes.js';
+
+/**
+ * Sets follow templates: growth off on old sets, then the set of a new template; growth on again for a set whose template came
+ * back; empty old sets go once nothing is left in them.
+ *
+ * @source machine-controller-manager, deployment_inplace.go
+ */
+export function planSets({ view, now }: StepContext): readonly Decision[] {
+  const checksum = view.snapshot.expected?.checksum;
+  const note = (revision: string): Readonly<Record<string, string>> => wantedNote(revision, now, checksum);
+  return view.deployments.flatMap((deployment) => [
+    ...(isNameTaken(deployment, view.snapshot.machineSets) ? [] : start(deployment, note)),
+    ...regrow(deployment, note),
+    ...(checksum === undefined ? [] : noteUnnoted(deployment, note)),
+    ...removeEmpty(deployment),
+  ]);
+}
+
+/** A deleted set keeps its name until its last machine is gone. */
+const isNameTaken = ({ object, newSet }: DeploymentView, sets: readonly MachineSet[]): boolean =>
+  newSet === undefined && sets.some((set) => isTerminating(set) && nameOf(set) === setNameOf(object));
+
+/** What is noted on a set of this revision that is wanted from now on. */
+type Note = (revision: string) => Readonly<Record<string, string>>;
+
+function start(deployment: DeploymentView, note: Note): readonly Decision[] {
+  const { object, newSet, oldSets } = deployment;
+  if (object.metadata?.deletionTimestamp !== undefined || object.spec.paused === true) return [];
+  const growing = oldSets.filter((set) => !isGrowthOff(set));
+  const growthOff = growing.map((set) => setPatch(set, { metadata: { labels: { [marks.scaleUpDisabled]: 'true' } } }));
+  if (newSet === undefined) {
+    return [
+      {
+        kind: 'start',
+        subject: `MachineDeployment/${nameOf(object)}`,
+        why: oldSets.length === 0 ? 'the deployment has no machines yet' : 'the template changed',
+        writes: [
+          ...growthOff,
+          {
+            store: 'control',
+            verb: 'create',
+            resource: resources.machineSets,
+            object: { namespace: object.metadata?.namespace, name: setNameOf(object) },
+            body: newSetOf(deployment, note),
+          },
+        ],
+      },
+    ];
+  }
+  return growthOff.length === 0
+    ? []
+    : [{ kind: 'start', subject: `MachineDeployment/${nameOf(object)}`, why: 'old sets must not create new machines', writes: growthOff }];
+}
+
+function newSetOf({ object: deployment, oldSets }: DeploymentView, note: Note): object {
+  const revision = String(1 + highestRevision(oldSets));
+  const hash = templateHashOf(deployment);
+  const { template, selector, minReadySeconds, autoPreserveFailedMachineMax } = deployment.spec;
+  const labels = { ...template.metadata?.labels, [marks.templateHash]: hash };
+  return {
+    apiVersion: 'machine.sapcloud.io/v1alpha1',
+    kind: 'MachineSet',
+    metadata: {
+      name: setNameOf(deployment),
+      namespace: deployment.metadata?.namespace,
+      labels,
+      annotations: { [marks.revision]: revision, ...note(revision) },
+      ownerReferences: [ownerReference('MachineDeployment', deployment)],
+    },
+    spec: {
+      // Sizes follow the machines: a set is born empty and grows as its machines are made or moved in.
+      replicas: 0,
+      selector: { ...selector, matchLabels: { ...selector?.matchLabels, [marks.templateHash]: hash } },
+      template: { ...template, metadata: { ...template.metadata, labels } },
+      machineClass: template.spec.class,
+      ...(minReadySeconds === undefined ? {} : { minReadySeconds }),
+      ...(autoPreserveFailedMachineMax === undefined ? {} : { autoPreserveFailedMachineMax }),
+    },
+  };
+}
+
+const highestRevision = (sets: readonly MachineSet[]): number =>
+  Math.max(0, ...sets.map((set) => Number.parseInt(set.metadata?.annotations?.[marks.revision] ?? '0', 10) || 0));
+
+/** A template that is wanted again is the newest revision, so that "the previous one" is the one before. */
+function regrow({ newSet, oldSets }: DeploymentView, note: Note): readonly Decision[] {
+  if (newSet === undefined || !isGrowthOff(newSet)) return [];
+  const revision = String(1 + highestRevision(oldSets));
+  const metadata = { labels: { [marks.scaleUpDisabled]: null }, annotations: { [marks.revision]: revision, ...note(revision) } };
+  return [
+    {
+      kind: 'start',
+      subject: `MachineSet/${nameOf(newSet)}`,
+      why: 'the deployment returned to the template of this set',
+      writes: [setPatch(newSet, { metadata })],
+    },
+  ];
+}
+
+/** A set that another program made, or made grow again: it may have become wanted just now. */
+const noteUnnoted = ({ newSet }: DeploymentView, note: Note): readonly Decision[] =>
+  newSet === undefined || isGrowthOff(newSet) || wantedOf(newSet) !== undefined
+    ? []
+    : [
+        {
+          kind: 'start',
+          subject: `MachineSet/${nameOf(newSet)}`,
+          why: 'the time of the template change is not recorded yet',
+          writes: [setPatch(newSet, { metadata: { annotations: note(revisionOf(newSet)) } })],
+        },
+      ];
+
+/**
+ * Old sets are kept for a rollback as far as the deployment's history limit says; without a limit all are kept. So is one whose template a
+ * node is updated to: its machine may be on its way there.
+ */
+function removeEmpty(deployment: DeploymentView): readonly Decision[] {
+  const { object, oldSets, members, newSet } = deployment;
+  const { revisionHistoryLimit } = object.spec;
+  if (revisionHistoryLimit === undefined || newSet === undefined) return [];
+  const claimed = new Set(members.map(({ state }) => state?.marks.claim?.target));
+  const empty = oldSets.filter((set) => isEmpty(deployment, set) && !claimed.has(hashOfSet(set)));
+  return empty.slice(0, Math.max(0, empty.length - revisionHistoryLimit)).map((set) => ({
+    kind: 'delete-set' as const,
+    subject: `MachineSet/${nameOf(set)}`,
+    why: 'it is empty and exceeds revisionHistoryLimit',
+    writes: [deletion(resources.machineSets, set)],
+  }));
+}
+
+/**
+ * Sizes are absolute: the machines a set owns. They are healed here when a move, a creation or a deletion was cut short, and so is the
+ * number noted on a set that has machines and keeps its size while the deployment is scaled.
+ */
+export function planSizes({ view }: StepContext): readonly Decision[] {
+  return view.deployments.flatMap((deployment) =>
+    deployment.sets.flatMap((set) => {
+      const owned = numberOwned(deployment, set);
+      const isSized = (set.spec.replicas ?? 0) === owned;
+      if (isSized && (owned === 0 || !isNotedOtherwise(set, deployment.replicas))) return [];
+      return [
+        {
+          kind: 'size' as const,
+          subject: `MachineSet/${nameOf(set)}`,
+          why: isSized ? `the deployment wants ${deployment.replicas} machines` : `the set owns ${owned} machines`,
+          writes: [setSize(set, owned, deployment.replicas)],
+        },
+      ];
+    }),
+  );
+}

@@ -1,0 +1,142 @@
+import { marks, requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import { drainFacts, notesOf, risksOf } from '../../drain/check.js';
+import { isMoving, podsToDrain } from '../../drain/pods.js';
+import { agentProblemsOf } from '../../node/agent-problems.js';
+import { lint } from '../../node/lint.js';
+import { holdsSlot } from '../../node/phase.js';
+import type { PoolNode } from '../../node/pool-node.js';
+import { podName } from '../../objects/helpers.js';
+import { readableMetadata } from '../../objects/read.js';
+import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
+import { failingPods, startMilliseconds } from '../../rollout/health/nothing-starts.js';
+import { isAboutHealth } from '../../rollout/policy-gates.js';
+import { parseProgress } from '../../rollout/progress.js';
+import { lostNodeReport, type NodeReport } from '../../rollout/report.js';
+import { isLeftOut, setAsideNodes } from '../../rollout/set-aside.js';
+import { nothingStarts, type PoolWarning, setAsideWarnings, storedPolicyUnreadable } from '../machines/warnings.js';
+import type { NodePool } from './node-pools.js';
+import { planConductor } from './plan.js';
+import { hasVerdict, isOutdated, isTimedOut, type ReasonContext, reasonOf } from './reasons.js';
+import { readConductorRecord } from './record.js';
+import type { ConductorPlan, ConductorSnapshot } from './types.js';
+
+/** Options of `explainNodePool`. */
+export interface ExplainNodePoolOptions extends Partial<Pick<ConductorSnapshot, 'lease' | 'shootInfo' | 'replicas'>> {
+  /** The current time. */
+  readonly now: string | Date;
+  /** Default: the policy that a conductor recorded in the Lease, if any. */
+  readonly policy?: PoolPolicy | undefined;
+}
+
+/** The state of a pool as far as its nodes show it. */
+export interface NodePoolReport {
+  /** Number of nodes whose update has finished. */
+  readonly updated: number;
+  /** Number of nodes that count as failed or are overdue, without those that were set aside. */
+  readonly failed: number;
+  /** Nodes that are unavailable for any reason. */
+  readonly away: number;
+  /** Nodes need an update or are being updated, or a conducted rollout has not ended. */
+  readonly isRolling: boolean;
+  /** The pool has had an in-place update, no node needs another, and the last ones have passed the conductor's checks. */
+  readonly isComplete: boolean;
+  /** Maximum number of unavailable nodes, if a conductor or the policy sets one. */
+  readonly limit: number | undefined;
+  /** What only the Shoot and its machines would show. */
+  readonly unknown: readonly ('strategy' | 'limit' | 'targetVersion' | 'timeouts')[];
+  /** Settings and states that need attention. */
+  readonly warnings: readonly PoolWarning[];
+  /** One entry for each node, followed by those that were lost during their update. */
+  readonly nodes: readonly NodeReport[];
+}
+
+/**
+ * Like `explain`, for a pool whose machines are not visible. Every node gets one sentence with the cause and what to do.
+ *
+ * @example nodePools({ nodes, pods, budgets }).map((pool) => explainNodePool(pool, { now: new Date() }))
+ */
+export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions): NodePoolReport {
+  requireOptions('explainNodePool', options, ['now']);
+  const now = requireTimestamp(options.now, 'explainNodePool: now');
+  const { members, cluster } = pool;
+  const stored = readConductorRecord(options.lease);
+  const record = stored.ok && stored.value?.endedAt === undefined ? stored.value : undefined;
+  const policy = { ...(record && { maxUnavailable: record.maxUnavailable }), ...(options.policy ?? record?.policy) };
+  const { lease, shootInfo, replicas } = options;
+  const plan =
+    pool.isRolling || record ? planConductor({ ...cluster, pool: pool.name, lease, shootInfo, replicas }, policy, now) : undefined;
+  const policyError = options.policy === undefined ? record?.policyError : undefined;
+  const isRolling = pool.isRolling || policyError !== undefined || (plan !== undefined && plan.state !== 'done');
+  const setAside = setAsideNodes([readableMetadata(lease)], cluster.nodes, parseProgress(record?.progress));
+  const limit = policy.maxUnavailable === undefined ? undefined : plan?.maxUnavailable;
+  const { isDrainTimeoutStated, drainTimeoutMilliseconds, updateTimeoutMilliseconds } = resolvePolicy(policy);
+  const context: ReasonContext = {
+    facts: drainFacts(cluster, isDrainTimeoutStated ? { drainTimeoutMilliseconds } : {}),
+    blocker: plan && currentBlocker(plan, limit),
+    conducted: new Map(plan?.nodes.map((node) => [node.name, node])),
+    unproven: new Set(isAboutHealth(plan?.blocker) && plan?.nodes.every(({ state }) => state === 'done') ? plan?.reliesOn : []),
+    setAside,
+    updateTimeoutMilliseconds,
+    isRolling,
+    now,
+  };
+  const isInPlace = isRolling || members.some(({ updatedAt }) => updatedAt !== undefined);
+  const names = members.map(({ name }) => name);
+  const judged = plan?.nodes.filter(hasVerdict) ?? [];
+  const nodes = [
+    ...members.map((member) => nodeReport(member, isInPlace, context)),
+    ...judged
+      .filter(({ name }) => !names.includes(name))
+      .map(({ name, blocker }) => lostNodeReport(name, [blocker!.code, blocker!.detail])),
+  ];
+  const counted = (found: readonly string[]): number => new Set(found.filter((name) => !isLeftOut(setAside, name))).size;
+  const failed = nodes.filter(({ phase, waitsFor }) => phase === 'Failed' || waitsFor === 'OVERDUE').map(({ node }) => node);
+  return {
+    updated: nodes.filter(({ isUpdated }) => isUpdated).length,
+    failed: counted([...failed, ...judged.filter(({ state }) => state === 'failed').map(({ name }) => name)]),
+    away: counted([...members.filter(({ away }) => away !== undefined), ...judged].map(({ name }) => name)),
+    isRolling,
+    isComplete: !isRolling && nodes.every(({ isUpdated }) => isUpdated),
+    limit,
+    unknown: ['strategy', ...(limit === undefined ? ['limit' as const] : []), 'targetVersion', 'timeouts'],
+    warnings: [
+      ...members.flatMap((member) => warningsOn(member, pool, now)),
+      ...setAsideWarnings(setAside, names),
+      ...(policyError === undefined ? [] : [storedPolicyUnreadable(policyError)]),
+    ],
+    nodes,
+  };
+}
+
+/** A plan describes the pool after its writes, under a default limit of 1. Neither may be reported as a fact. */
+function currentBlocker({ blocker, writes }: ConductorPlan, limit: number | undefined): ConductorPlan['blocker'] {
+  const isAboutLimit = blocker?.code === 'NO_FREE_SLOT' || blocker?.code === 'NODES_FAILED';
+  return writes.some(({ purpose }) => purpose === 'select') || (isAboutLimit && limit === undefined) ? undefined : blocker;
+}
+
+function nodeReport(member: PoolNode, isInPlace: boolean, context: ReasonContext): NodeReport {
+  const { name, zone, node, pods, phase } = member;
+  const [waitsFor, detail] = reasonOf(member, context);
+  const agentProblems = agentProblemsOf(node);
+  const isUpdated = isInPlace && phase === 'Idle' && !isOutdated(member) && waitsFor !== 'NODE_WORSE' && waitsFor !== 'NODE_LOST';
+  return {
+    node: name,
+    machine: node.metadata?.labels?.[marks.nodeMachineName] ?? '',
+    zone,
+    phase,
+    isUpdated,
+    waitsFor,
+    detail,
+    ...(isTimedOut(member, context) && { isTimedOut: true }),
+    evacuations: holdsSlot(phase) ? [] : pods.filter(isMoving).map(podName),
+    findings: lint(node),
+    ...(agentProblems.length > 0 && { agentProblems }),
+    notes: isUpdated ? [] : notesOf(risksOf(podsToDrain(pods), context.facts)),
+  };
+}
+
+function warningsOn({ name, pods, updatedAt }: PoolNode, { cluster }: NodePool, now: string): readonly PoolWarning[] {
+  const isOld = (time = now): boolean => Date.parse(now) - Date.parse(time) >= startMilliseconds;
+  const failing = isOld(updatedAt) ? failingPods(pods, cluster.pods) : [];
+  return failing.some(({ metadata }) => isOld(metadata?.creationTimestamp)) ? [nothingStarts({ node: name, pods: failing.length })] : [];
+}

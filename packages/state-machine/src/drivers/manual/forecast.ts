@@ -1,0 +1,30 @@
+import { type Input, requireTimestamp } from '@gardener-inplace/api';
+import type { PoolPolicy } from '../../policy/policy.js';
+import { withPodHold } from '../../policy/rules.js';
+import type { RolloutAssumptions } from '../../rollout/forecast/assumptions.js';
+import { simulateNodes } from '../../rollout/forecast/simulate.js';
+import type { RolloutForecast } from '../../rollout/forecast/types.js';
+import { findObstacles } from './obstacles.js';
+import type { ConductorSnapshot } from './types.js';
+import { gateFacts, viewConductor } from './view.js';
+
+/**
+ * Predicts the rest of a conducted rollout, assuming that every update succeeds. The time per node comes from the nodes that have finished,
+ * unless `assumptions.minutesPerNode` is given. Prefer `forecastPool`, which calls this for pools with a conductor.
+ *
+ * @example forecastConductor(snapshot, { maxUnavailable: 2 }, { now: new Date() }).endsAt
+ */
+export function forecastConductor(
+  snapshot: ConductorSnapshot,
+  policy: PoolPolicy,
+  assumptions: Omit<Input<RolloutAssumptions>, 'now'> & { readonly now: string | Date },
+): RolloutForecast {
+  const now = requireTimestamp(assumptions?.now, 'forecastConductor: now');
+  const view = viewConductor('forecastConductor', snapshot, policy, now);
+  const { budgets, volumes, maxUnavailable } = view;
+  // The simulation has its own model of disruption budgets, in which they recover.
+  const { byNode } = findObstacles(view.nodes, { pods: [], budgets: [], tracked: view.tracked }, policy);
+  const started = new Map([...view.started].map(([name, slot]) => [name, { ...slot, isSuperseded: false }]));
+  const facts = gateFacts({ ...view, started }, snapshot, (name) => byNode.has(name));
+  return simulateNodes({ ...facts, budgets, volumes, policy: { ...withPodHold(policy), maxUnavailable } }, { ...assumptions, now });
+}

@@ -1,0 +1,33 @@
+import { type Input, marks } from '@gardener-inplace/api';
+import { type NodeObjects, readNodeObjects } from '../../drain/cluster.js';
+import { type PoolNode, poolNodeOf } from '../../node/pool-node.js';
+import { byName, groupBy } from '../../objects/helpers.js';
+
+/** The nodes that share a value of the label `worker.gardener.cloud/pool`. */
+export interface NodePool {
+  /** Value of the nodes' label `worker.gardener.cloud/pool`. */
+  readonly name: string;
+  /** Sorted by name. */
+  readonly members: readonly PoolNode[];
+  /** At least one node is waiting for an in-place update or is in the middle of one. */
+  readonly isRolling: boolean;
+  /** Everything that was read, including other pools: workloads and disruption budgets span pools. */
+  readonly cluster: NodeObjects & Required<Pick<NodeObjects, 'pods' | 'budgets'>>;
+}
+
+/**
+ * Groups nodes into pools, sorted by name, without needing Machine objects. Nodes without the pool label are left out. Nodes do not
+ * show a pool's update strategy, so pools with rolling updates are included; they never have candidates.
+ *
+ * @example nodePools({ nodes, pods, budgets }).filter(({ isRolling }) => isRolling)
+ */
+export function nodePools(objects: Input<NodeObjects>): readonly NodePool[] {
+  const cluster = readNodeObjects('nodePools', objects);
+  const podsByNode = groupBy(cluster.pods, ({ spec }) => spec?.nodeName);
+  return [...groupBy(cluster.nodes, ({ metadata }) => metadata?.labels?.[marks.pool])]
+    .map(([name, nodes]) => {
+      const members = nodes.map((node) => poolNodeOf(node, podsByNode.get(node.metadata?.name ?? ''))).sort(byName);
+      return { name, members, isRolling: members.some(({ phase }) => phase !== 'Idle'), cluster };
+    })
+    .sort(byName);
+}

@@ -1,0 +1,75 @@
+import type { Node } from '@gardener-inplace/api';
+import type { Phase } from '../../node/phase.js';
+import { type AwayReason, poolNodeOf } from '../../node/pool-node.js';
+import { removalTaints } from '../../node/taints.js';
+
+/** What a node's own labels, conditions and taints say about its update. */
+export interface ObservedNode {
+  readonly node: Node;
+  readonly name: string;
+  readonly zone: string | undefined;
+  readonly isCandidate: boolean;
+  /** Labelled as selected without being a candidate. It would be drained as soon as the next rollout begins. */
+  readonly hasStraySelection: boolean;
+  /** The step of a running update. */
+  readonly step: 'selected' | 'draining' | 'updating' | undefined;
+  /** When a running update last entered a step. A retry renews it. */
+  readonly stepSince: string | undefined;
+  readonly failure: string | undefined;
+  /** Why the node takes no pods, apart from a running update. */
+  readonly outOfService: string | undefined;
+  /** Identifies the last success. The condition stays for ever, so only a change of this value shows a new one. */
+  readonly success: string | undefined;
+  readonly succeededAt: string | undefined;
+  /** An autoscaler or machine-controller-manager is removing the node. */
+  readonly isLeaving: boolean;
+}
+
+const steps: Readonly<Record<Phase, ObservedNode['step']>> = {
+  Idle: undefined,
+  Candidate: undefined,
+  Selected: 'selected',
+  Draining: 'draining',
+  Ready: 'updating',
+  Updating: 'updating',
+  Succeeded: 'updating',
+  Failed: 'updating',
+};
+
+export const outages: Readonly<Partial<Record<AwayReason, string>>> = {
+  'not-ready': 'not Ready',
+  cordoned: 'cordoned',
+  starting: 'waiting for its critical components',
+};
+
+export function observeNode(node: Node): ObservedNode {
+  const { name, zone, phase, away, isFailed, hasStraySelection, marks } = poolNodeOf(node);
+  const succeededAt = marks.reason === 'UpdateSuccessful' ? marks.reasonSince : undefined;
+  return {
+    node,
+    name,
+    zone: zone || undefined,
+    isCandidate: marks.candidate,
+    hasStraySelection,
+    step: steps[phase],
+    stepSince: marks.claim?.since ?? (succeededAt === undefined ? marks.reasonSince : undefined),
+    failure: isFailed ? marks.failureMessage || 'the node agent reported a failure' : undefined,
+    outOfService: node.metadata?.deletionTimestamp === undefined ? away && outages[away] : 'being deleted',
+    success: succeededAt ?? marks.lastUpdate,
+    succeededAt,
+    isLeaving: isMarkedForRemoval(node),
+  };
+}
+
+/** machine-controller-manager sets the condition before it drains a machine that is being deleted (machine_util.go). */
+const isMarkedForRemoval = ({ metadata, spec, status }: Node): boolean =>
+  metadata?.deletionTimestamp !== undefined ||
+  spec?.taints?.some(({ key }) => removalTaints.includes(key)) === true ||
+  status?.conditions?.some(({ type, status: is, reason }) => type === 'Terminating' && is === 'True' && reason !== 'Unhealthy') === true;
+
+/** Whether the node counts against the limit, with or without a slot. */
+export const isAway = ({ step, outOfService, hasStraySelection }: ObservedNode): boolean =>
+  step !== undefined || outOfService !== undefined || hasStraySelection;
+
+/** Whether the node needs an update that has not started. */
+export const isWaiting = ({ isCandidate, step }: ObservedNode): boolean => isCandidate && step === undefined;

@@ -1,0 +1,98 @@
+import { requireTimestamp } from '@gardener-inplace/api';
+import { readableMetadata } from '../../objects/read.js';
+import { timestamp } from '../../objects/time.js';
+import type { PoolPolicy } from '../../policy/policy.js';
+import { withPodHold } from '../../policy/rules.js';
+import { formatProgress, hasSoaked } from '../../rollout/progress.js';
+import type { GateResult } from '../../rollout/start-types.js';
+import { gateRollout } from '../../rollout/starts.js';
+import { isWaiting, type ObservedNode } from './observe.js';
+import { findObstacles } from './obstacles.js';
+import type { ConductorRecord } from './record.js';
+import { withSettings } from './running-policy.js';
+import { deadlineOf, newSlot, quietMilliseconds, seemsAutomatic } from './slots.js';
+import { nodeStatuses, poolStatus } from './status.js';
+import type { ConductorBlocker, ConductorPlan, ConductorSnapshot } from './types.js';
+import { type ConductorView, gateFacts, takesSlot, viewConductor } from './view.js';
+import { autoscalerWrite, labelWrite, recordWrite } from './writes.js';
+
+/**
+ * Decides which nodes of a manual pool to select next, from nodes, pods and disruption budgets alone. No node is selected while
+ * `policy.maxUnavailable` nodes (default 1, at most 200) are away for any reason. That holds with several callers at once and with callers
+ * that die between two writes, provided each reads the Lease before the nodes and stops at its first failed write. It is for owners of a
+ * Shoot; a controller with access to Machines uses `planPool`.
+ *
+ * @throws TypeError if a field of the snapshot is missing, or the policy or the time is invalid
+ * @example
+ * const plan = planConductor({ pool: 'gpu', lease, nodes, pods, budgets }, { maxUnavailable: 2, canary: 1, soak: '1h' }, new Date());
+ * for (const write of plan.writes) await send(write);
+ */
+export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, time: string | Date): ConductorPlan {
+  const now = requireTimestamp(time, 'planConductor: now');
+  const view = viewConductor('planConductor', snapshot, policy, now);
+  const { maxUnavailable, pending, stored } = view;
+  const stop = stopReason(view, now);
+  const obstacles = findObstacles(view.nodes, view, policy);
+  const away = view.nodes.filter((seen) => takesSlot(view, seen));
+  // A pending node may be selected at any moment by a late patch. Until that is settled, only the pending nodes may start.
+  const isBlocked = (name: string): boolean => obstacles.byNode.has(name) || (pending.size > 0 && !pending.has(name));
+  const gate = gateRollout({
+    ...gateFacts(view, snapshot, isBlocked),
+    policy: withPodHold(policy),
+    freeSlots: stop === undefined ? maxUnavailable - away.length : -1,
+    admit: obstacles.admit,
+    now,
+  });
+
+  const starting = view.nodes.filter(({ name }) => gate.start.includes(name));
+  const record = nextRecord(view, starting, gate, policy, now);
+  const isChanged = record !== undefined && stored.ok && record !== stored.value;
+  // By the stored soak, so that conductors with different ones don't undo each other's writes.
+  const isSoaking = gate.progress !== undefined && !hasSoaked(gate.progress, { soak: record?.canary?.soakMilliseconds ?? 0 });
+  const soaking = isSoaking ? gate.progress.canaries : [];
+  const writes = [
+    ...view.nodes.filter((seen) => seen.hasStraySelection).map((seen) => labelWrite('remove-stray-selection', seen)),
+    ...(isChanged ? [recordWrite(snapshot.pool, snapshot.lease ? readableMetadata(snapshot.lease) : undefined, record)] : []),
+    ...starting.map((seen) => labelWrite('select', seen)),
+    // A write to a waiting node would make its selection fail.
+    ...view.nodes.flatMap((seen) => (stored.ok && !isWaiting(seen) ? autoscalerWrite(seen, soaking.includes(seen.name)) : [])),
+  ];
+  const nodes = nodeStatuses(view, gate, obstacles.byNode);
+  const status = stop === undefined ? poolStatus(nodes, maxUnavailable, gate.blocker) : { state: 'stopped' as const, blocker: stop };
+  return { ...status, writes, nodes, maxUnavailable, record, reliesOn: gate.reliesOn, requeueAt: requeueAt(view, gate, now) };
+}
+
+function stopReason({ stored, record }: ConductorView, now: string): ConductorBlocker | undefined {
+  if (!stored.ok) return { code: 'RECORD_UNREADABLE', detail: stored.error.detail };
+  if (record === undefined || record.endedAt !== undefined || !seemsAutomatic(record, now)) return undefined;
+  return { code: 'POOL_SEEMS_AUTOMATIC', detail: 'something else keeps selecting nodes, so the pool seems to be automatic' };
+}
+
+/** Returns the stored record itself if nothing has to be written. */
+function nextRecord(
+  view: ConductorView,
+  starting: readonly ObservedNode[],
+  gate: GateResult,
+  policy: PoolPolicy,
+  now: string,
+): ConductorRecord | undefined {
+  const { record, stored, maxUnavailable } = view;
+  if (record === undefined || !stored.ok) return undefined;
+  const slots = [...record.slots.filter(({ node }) => !gate.start.includes(node)), ...starting.map((seen) => newSlot(seen, now))].map(
+    (slot) => (gate.progress?.canaries.includes(slot.node) ? { ...slot, isCanary: true } : slot),
+  );
+  const endedAt = record.endedAt ?? (slots.length === 0 && gate.progress === undefined ? now : undefined);
+  const next = { ...record, slots, endedAt, progress: gate.progress && formatProgress(gate.progress) };
+  if (JSON.stringify(next) === JSON.stringify(stored.value)) return stored.value;
+  // Settings are for readers only. They cause no write of their own, or conductors with different ones would overwrite each other.
+  return withSettings(next, policy, maxUnavailable);
+}
+
+function requeueAt({ started, deadlineMilliseconds, record }: ConductorView, gate: GateResult, now: string): string | undefined {
+  const times = [
+    Date.parse(gate.requeueAt ?? ''),
+    ...[...started.values()].map((slot) => deadlineOf(slot, deadlineMilliseconds)),
+    ...(record !== undefined && seemsAutomatic(record, now) ? [Date.parse(now) + quietMilliseconds] : []),
+  ].filter((each) => each > Date.parse(now));
+  return times.length === 0 ? undefined : timestamp(Math.min(...times));
+}

@@ -1,0 +1,158 @@
+import type { Input, ObjectMeta, Result } from '@gardener-inplace/api';
+import { parseJson } from '../../objects/helpers.js';
+import type { PoolPolicy } from '../../policy/policy.js';
+import { joinPolicy, joinProgress, splitPolicy, splitProgress } from './record-additions.js';
+
+/** The update of one node, as a conductor saw it. Times are RFC 3339. */
+export interface ConductedUpdate {
+  readonly node: string;
+  readonly zone?: string | undefined;
+  /** When the node got its slot. */
+  readonly startedAt: string;
+  /** When the node reported success. */
+  readonly updatedAt?: string | undefined;
+  /** When a conductor first saw the node back in service. */
+  readonly endedAt?: string | undefined;
+  /** When a conductor first saw the failure. Kept if the node succeeds later. */
+  readonly failedAt?: string | undefined;
+  readonly failure?: string | undefined;
+  readonly isCanary?: boolean | undefined;
+  /** Set if something else selected the node: 1 for the first such nodes, 2 for those that followed them, and so on. */
+  readonly foreignRound?: number | undefined;
+}
+
+/** An update that counts against the limit: about to start, running or failed. */
+export interface ConductorSlot extends ConductedUpdate {
+  readonly uid?: string | undefined;
+  /** The only version of the node that the selecting patch applies to. */
+  readonly resourceVersion?: string | undefined;
+  /** The success that the node showed before this update. It proves nothing about this one. */
+  readonly earlierSuccess?: string | undefined;
+  /** The update started before the pool was changed again, so it does not count for the current rollout. */
+  readonly isSuperseded?: boolean | undefined;
+  /** When a failed update was last retried. Restarts the deadline. */
+  readonly retriedAt?: string | undefined;
+  /** Set once the node has been overdue. It only moves forward, so that conductors with different timeouts or clocks agree. */
+  readonly deadline?: string | undefined;
+}
+
+/** The current or last rollout of a manual pool, as stored in the pool's Lease. */
+export interface ConductorRecord {
+  readonly version: 1;
+  readonly startedAt: string;
+  /** If the pool was changed before a rollout had ended: when the first of these rollouts began. */
+  readonly firstStartedAt?: string | undefined;
+  readonly endedAt?: string | undefined;
+  /** The limit of the conductor that wrote last, in nodes. */
+  readonly maxUnavailable: number;
+  readonly canary?: { readonly nodes: number; readonly soakMilliseconds: number } | undefined;
+  /** The policy of the conductor that wrote last. Absent if this version does not accept it. `planConductor` never reads it. */
+  readonly policy?: PoolPolicy | undefined;
+  /** Why this version does not accept the stored policy. */
+  readonly policyError?: string | undefined;
+  readonly slots: readonly ConductorSlot[];
+  /** Oldest first. At most 500: a long rollout keeps its first 100 and its latest updates. */
+  readonly finished: readonly ConductedUpdate[];
+  readonly finishedCount: number;
+  /** State of the rollout policy: canaries, waves and durations. Opaque. */
+  readonly progress?: string | undefined;
+}
+
+/** The part of a Lease that a conductor reads. */
+export interface ConductorLease {
+  readonly metadata?: ObjectMeta;
+}
+
+export const recordAnnotation = 'inplace.gardener.cloud/conductor-record';
+
+/** The API server allows 256 KiB of annotations on an object. These limits keep a record below that. */
+export const maxSlots = 200;
+const maxFinished = 500;
+const keptFromStart = 100;
+const maxCharacters = 150_000;
+
+/**
+ * Namespace and name of the Lease that holds the slots of a pool.
+ *
+ * @example conductorLease('gpu') // { namespace: 'kube-system', name: 'inplace-conductor-gpu' }
+ */
+export const conductorLease = (pool: string): { readonly namespace: string; readonly name: string } => ({
+  namespace: 'kube-system',
+  name: `inplace-conductor-${pool}`,
+});
+
+type Check = (value: unknown) => boolean;
+
+const isString: Check = (value) => typeof value === 'string';
+const isBoolean: Check = (value) => typeof value === 'boolean';
+const isTime: Check = (value) => typeof value === 'string' && !Number.isNaN(Date.parse(value));
+const isCount: Check = (value) => typeof value === 'number' && Number.isFinite(value) && value >= 0;
+const objectWith =
+  (required: Readonly<Record<string, Check>>, optional: Readonly<Record<string, Check>> = {}): Check =>
+  (value) => {
+    if (typeof value !== 'object' || value === null) return false;
+    const fields = value as Readonly<Record<string, unknown>>;
+    return (
+      Object.entries(required).every(([key, check]) => check(fields[key])) &&
+      Object.entries(optional).every(([key, check]) => fields[key] === undefined || check(fields[key]))
+    );
+  };
+
+const isUpdate = objectWith(
+  { node: isString, startedAt: isTime },
+  {
+    zone: isString,
+    updatedAt: isTime,
+    endedAt: isTime,
+    failedAt: isTime,
+    failure: isString,
+    isCanary: isBoolean,
+    foreignRound: isCount,
+    uid: isString,
+    resourceVersion: isString,
+    earlierSuccess: isString,
+    isSuperseded: isBoolean,
+    retriedAt: isTime,
+    deadline: isTime,
+  },
+);
+const areUpdates: Check = (value) => Array.isArray(value) && value.every(isUpdate);
+const isConductorRecord = objectWith(
+  {
+    version: (value) => value === 1,
+    startedAt: isTime,
+    maxUnavailable: isCount,
+    slots: areUpdates,
+    finished: areUpdates,
+    finishedCount: isCount,
+  },
+  { firstStartedAt: isTime, endedAt: isTime, canary: objectWith({ nodes: isCount, soakMilliseconds: isCount }), progress: isString },
+);
+
+/**
+ * Reads the record from a pool's Lease. The value is `undefined` if there is no Lease, or no rollout was conducted yet.
+ *
+ * @returns the error `RECORD_UNREADABLE` for a record that is damaged or has a newer format
+ */
+export function readConductorRecord(lease: Input<ConductorLease> | undefined): Result<ConductorRecord | undefined> {
+  const text: unknown = lease?.metadata?.annotations?.[recordAnnotation];
+  if (text === undefined) return { ok: true, value: undefined };
+  const value = typeof text === 'string' ? parseJson(text) : undefined;
+  if (isConductorRecord(value)) {
+    const { morePolicy, moreProgress, ...record } = value as ConductorRecord & Readonly<Record<'morePolicy' | 'moreProgress', unknown>>;
+    return { ok: true, value: { ...record, ...joinPolicy(record.policy, morePolicy), ...joinProgress(record.progress, moreProgress) } };
+  }
+  const detail = `the annotation ${recordAnnotation} is damaged or was written by a newer version`;
+  return { ok: false, error: { code: 'RECORD_UNREADABLE', value: text, detail } };
+}
+
+export const formatRecord = ({ policyError: _, ...record }: ConductorRecord): string =>
+  JSON.stringify({ ...record, ...splitPolicy(record.policy), ...splitProgress(record.progress) });
+
+/** Drops finished updates from the middle until the record fits into an annotation. */
+export function trimRecord(record: ConductorRecord, room = maxFinished): ConductorRecord {
+  const { finished } = record;
+  const head = Math.min(keptFromStart, Math.floor(room / 2));
+  const trimmed = finished.length <= room ? record : { ...record, finished: [...finished.slice(0, head), ...finished.slice(head - room)] };
+  return room < 10 || JSON.stringify(trimmed).length <= maxCharacters ? trimmed : trimRecord(trimmed, Math.floor(room / 2));
+}

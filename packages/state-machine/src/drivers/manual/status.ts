@@ -1,0 +1,96 @@
+import { byName } from '../../objects/helpers.js';
+import { verdictText } from '../../rollout/health/tracks.js';
+import { isAboutHealth } from '../../rollout/policy-gates.js';
+import type { GateResult } from '../../rollout/start-types.js';
+import type { ObservedNode } from './observe.js';
+import { failureOf } from './slots.js';
+import type { ConductorBlocker, ConductorNode, ConductorPlan } from './types.js';
+import { type ConductorView, takesSlot } from './view.js';
+
+/** Every node as it will be once the plan is applied, and those that have disappeared with their slot. */
+export function nodeStatuses(
+  view: ConductorView,
+  gate: GateResult,
+  obstacles: ReadonlyMap<string, ConductorBlocker>,
+): readonly ConductorNode[] {
+  const nodes = new Map(
+    view.nodes.map((seen) => [seen.name, nodeStatus(view, seen, firstCause(gate.skipped.get(seen.name), obstacles.get(seen.name)))]),
+  );
+  for (const [name, { code, cause, isFailed }] of gate.verdicts) {
+    const state = isFailed ? 'failed' : code === 'NODE_WORSE' ? 'returning' : 'updating';
+    nodes.set(name, {
+      name,
+      zone: nodes.get(name)?.zone,
+      state,
+      isAway: true,
+      detail: `it ${cause}`,
+      blocker: { code, detail: verdictText(name, gate.verdicts.get(name)!) },
+    });
+  }
+  for (const name of gate.start) nodes.set(name, { name, zone: nodes.get(name)?.zone, state: 'selected', isAway: true });
+  return [...nodes.values()].sort(byName);
+}
+
+/** A pod's mark expires, and removing it does not help a node that is blocked for another reason too. */
+const firstCause = (skipped: ConductorBlocker | undefined, obstacle: ConductorBlocker | undefined): ConductorBlocker | undefined =>
+  skipped?.code === 'HELD_BY_POD' ? (obstacle ?? skipped) : (skipped ?? obstacle);
+
+function nodeStatus(view: ConductorView, seen: ObservedNode, blocker: ConductorBlocker | undefined): ConductorNode {
+  const { name, zone, step, isCandidate, outOfService } = seen;
+  const slot = view.started.get(name);
+  const base = { name, zone, isAway: takesSlot(view, seen) };
+  if (blocker?.code === 'SET_ASIDE') return { ...base, state: 'waiting', blocker };
+  const failure = failureOf(slot, seen);
+  if (failure !== undefined) return { ...base, state: 'failed', detail: failure };
+  if (step !== undefined) return { ...base, state: step };
+  if (slot !== undefined) return { ...base, state: isCandidate ? 'selected' : 'returning', detail: outOfService };
+  return isCandidate ? { ...base, state: 'waiting', detail: outOfService, blocker } : { ...base, state: 'done', detail: outOfService };
+}
+
+const needsPerson: ReadonlySet<ConductorBlocker['code']> = new Set([
+  'TOO_MANY_FAILURES',
+  'CANARY_FAILED',
+  'WINDOW_UNKNOWN',
+  'WINDOW_TOO_SHORT',
+]);
+
+/** Sums the nodes up. `byPolicy` is why the rollout policy lets no node start. */
+export function poolStatus(
+  nodes: readonly ConductorNode[],
+  limit: number,
+  byPolicy: ConductorBlocker | undefined,
+): Pick<ConductorPlan, 'state' | 'blocker'> {
+  const open = nodes.filter(({ state }) => state !== 'done');
+  if (open.length === 0) return { state: byPolicy === undefined ? 'done' : 'waiting', blocker: byPolicy };
+  const waiting = open.filter(({ state }) => state === 'waiting');
+  const failed = open.filter(({ state }) => state === 'failed');
+  const blocker = byPolicy ?? (waiting.length === 0 ? undefined : (noFreeSlot(nodes, limit) ?? skipped(waiting)));
+  if (open.length > waiting.length + failed.length) return { state: 'rolling', blocker };
+
+  const areAllHeld = waiting.every((node) => node.blocker?.code === 'HELD' || node.blocker?.code === 'SET_ASIDE');
+  if (areAllHeld && failed.length === 0)
+    return isAboutHealth(byPolicy) ? { state: 'waiting', blocker } : { state: 'held', blocker: skipped(waiting) };
+  if (blocker !== undefined && needsPerson.has(blocker.code)) return { state: 'stopped', blocker };
+  if (!areAllHeld && failed.length < Math.max(1, limit)) return { state: 'waiting', blocker };
+  const judged = failed.every((node) => node.blocker !== undefined) ? failed[0]?.blocker : undefined;
+  return { state: 'stopped', blocker: judged ?? { code: 'NODES_FAILED', detail: `the update failed on ${describe(failed)}` } };
+}
+
+function noFreeSlot(nodes: readonly ConductorNode[], limit: number): ConductorBlocker | undefined {
+  const away = nodes.filter((node) => node.isAway);
+  if (limit === 0) return { code: 'NO_FREE_SLOT', detail: 'the limit is 0; raise maxUnavailable' };
+  return away.length < limit ? undefined : { code: 'NO_FREE_SLOT', detail: `the limit of ${limit} is reached by ${describe(away)}` };
+}
+
+function skipped(waiting: readonly ConductorNode[]): ConductorBlocker | undefined {
+  if (waiting.some(({ blocker }) => blocker === undefined)) return undefined;
+  const causes = waiting.filter(({ blocker }) => blocker?.code !== 'OTHER_ZONE_FIRST');
+  return causes.length === 0 ? undefined : { code: 'NODES_SKIPPED', detail: `no node can start: ${describe(causes)}` };
+}
+
+const maxNamed = 3;
+
+function describe(nodes: readonly ConductorNode[]): string {
+  const named = nodes.slice(0, maxNamed).map(({ name, state, detail, blocker }) => `${name} (${detail ?? blocker?.detail ?? state})`);
+  return named.join(', ') + (nodes.length > maxNamed ? ` and ${nodes.length - maxNamed} more` : '');
+}

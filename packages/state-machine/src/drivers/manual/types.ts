@@ -1,0 +1,89 @@
+import type { Input, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import type { Write } from '../../objects/write.js';
+import type { PolicyBlocker } from '../../rollout/start-types.js';
+import type { ConductorLease, ConductorRecord } from './record.js';
+
+/** What a conductor reads from the cluster. */
+export interface ConductorSnapshot {
+  /** Value of the node label `worker.gardener.cloud/pool`. */
+  readonly pool: string;
+  /** The Lease named by `conductorLease`, or `undefined` if it does not exist. */
+  readonly lease: Input<ConductorLease> | undefined;
+  /**
+   * To apply a plan, list the pool's nodes from the API server after reading the Lease, not from a cache. Add those of other pools: their
+   * drains use the same disruption budgets.
+   */
+  readonly nodes: readonly Input<Node>[];
+  /** Pods of all nodes. May come from a cache, except those on the nodes that the plan `reliesOn`. */
+  readonly pods: readonly Input<Pod>[];
+  /** May come from a cache. */
+  readonly budgets: readonly Input<PodDisruptionBudget>[];
+  /** PersistentVolumes, to skip a node whose drain can only end by force. May come from a cache. Default: not checked. */
+  readonly volumes?: readonly object[] | undefined;
+  /** The `data` of the ConfigMap `kube-system/shoot-info`. Needed for `window: shoot`. */
+  readonly shootInfo?: Readonly<Record<string, string>> | undefined;
+  /** For `waitForPods`: the desired replicas of the `awaitedWorkloads` that could be read, by UID. 0 for one that is gone. */
+  readonly replicas?: Readonly<Record<string, number>> | undefined;
+  /**
+   * Set it after a start or an outage, until a plan has been applied. A canary that disappeared during its soak then counts as lost,
+   * because its health was not observed. Default: false.
+   */
+  readonly isAfterGap?: boolean | undefined;
+}
+
+/** Why a pool or a node waits. */
+export interface ConductorBlocker extends Omit<PolicyBlocker, 'code'> {
+  readonly code:
+    | PolicyBlocker['code']
+    | 'NO_FREE_SLOT'
+    | 'NODES_FAILED'
+    | 'NODES_SKIPPED'
+    | 'POOL_SEEMS_AUTOMATIC'
+    | 'RECORD_UNREADABLE'
+    | 'OUT_OF_SERVICE'
+    | 'MANAGED_ELSEWHERE'
+    | 'DRAIN_IMPOSSIBLE'
+    | 'BUDGET_IN_USE';
+}
+
+/** A node of the pool, as it will be once the plan is applied. */
+export interface ConductorNode {
+  readonly name: string;
+  readonly zone: string | undefined;
+  /** `returning`: updated, but not yet taking pods, or worse than before. `done`: needs no update. */
+  readonly state: 'waiting' | 'selected' | 'draining' | 'updating' | 'returning' | 'failed' | 'done';
+  /** Whether the node counts against the limit. */
+  readonly isAway: boolean;
+  /** Why the node failed or takes no pods. */
+  readonly detail?: string | undefined;
+  /** Why a waiting node is skipped. */
+  readonly blocker?: ConductorBlocker | undefined;
+}
+
+/** Creates or merge-patches one object. A patch carries the `resourceVersion` that it was decided on. */
+export type ConductorWrite = Extract<Write, { readonly verb: 'create' | 'patch' }> & {
+  readonly purpose: 'record' | 'select' | 'remove-stray-selection' | 'autoscaler';
+};
+
+/** What a conductor does next, and why. */
+export interface ConductorPlan {
+  /**
+   * `done`: no node needs an update, and the last ones have passed all checks. `rolling`: nodes are being updated. `waiting`: nothing runs, but that may change by itself.
+   * `held`: only held nodes are left. `stopped`: a person has to act.
+   */
+  readonly state: 'done' | 'rolling' | 'waiting' | 'held' | 'stopped';
+  /** Apply in order. If one fails, drop the rest, read again and plan again. */
+  readonly writes: readonly ConductorWrite[];
+  /** Why no further node starts. */
+  readonly blocker: ConductorBlocker | undefined;
+  /** Sorted by name. Includes nodes that have disappeared and still hold a slot. */
+  readonly nodes: readonly ConductorNode[];
+  /** Nodes whose health the plan rests on. Before you apply it or take it as final, list their pods from the server and plan again. */
+  readonly reliesOn?: readonly string[];
+  /** The limit, in nodes. */
+  readonly maxUnavailable: number;
+  /** The record once the plan is applied. */
+  readonly record: ConductorRecord | undefined;
+  /** When to plan again even if no object changes, RFC 3339. */
+  readonly requeueAt: string | undefined;
+}

@@ -1,0 +1,67 @@
+import { type Input, type Node, requireTime, timeOf } from '@gardener-inplace/api';
+import { timestamp } from '../objects/time.js';
+import type { PolicyBlocker } from '../rollout/start-types.js';
+
+export const holdAnnotation = 'inplace.gardener.cloud/hold';
+
+const longestReason = 500;
+
+/** A request to leave a node out of rollouts. It does not stop an update that has begun. */
+export interface Hold {
+  /** RFC 3339. Default: until it is released. */
+  readonly until?: string;
+  /** Shown wherever the hold is, up to 500 characters. */
+  readonly reason?: string;
+}
+
+/**
+ * The hold on a node; undefined if there is none or it has expired. An annotation that cannot be read holds the node until it is
+ * released, with its text as the reason: a typing error must not restart a node that someone wanted to protect.
+ *
+ * @example holdOf(node, new Date()) // { until: '2026-12-02T12:00:00Z', reason: 'exam' }
+ */
+export function holdOf(node: Input<Node>, now: string | Date): Hold | undefined {
+  const time = requireTime(now, 'holdOf: now');
+  const text = node?.metadata?.annotations?.[holdAnnotation];
+  if (typeof text !== 'string') return undefined;
+  const hold = parseHold(text) ?? { reason: text.slice(0, longestReason) };
+  return hold.until !== undefined && Date.parse(hold.until) <= time ? undefined : hold;
+}
+
+function parseHold(text: string): Hold | undefined {
+  try {
+    const { until, reason } = JSON.parse(text) as Record<string, unknown>;
+    const end = typeof until === 'string' ? timeOf(until) : undefined;
+    if (until !== undefined && end === undefined) return undefined;
+    return {
+      ...(end !== undefined && { until: timestamp(end) }),
+      ...(typeof reason === 'string' && { reason: reason.slice(0, longestReason) }),
+    };
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * The merge patch that holds a node, or releases it if `hold` is undefined.
+ *
+ * @example holdPatch({ until: '2026-12-02T12:00:00Z', reason: 'exam' })
+ */
+export function holdPatch(hold: Input<Hold> | undefined): {
+  readonly metadata: { readonly annotations: Readonly<Record<string, string | null>> };
+} {
+  const until = hold?.until === undefined ? undefined : timestamp(requireTime(hold.until, 'holdPatch: until'));
+  return { metadata: { annotations: { [holdAnnotation]: hold === undefined ? null : JSON.stringify({ until, reason: hold.reason }) } } };
+}
+
+export function holdBlocker(node: Node, now: string): PolicyBlocker | undefined {
+  const hold = node.metadata?.annotations?.[holdAnnotation] === undefined ? undefined : holdOf(node, now);
+  if (hold === undefined) return undefined;
+  const { until, reason } = hold;
+  const cause = `held until ${until ?? 'it is released'}${reason ? ` (${reason})` : ''}`;
+  return {
+    code: 'HELD',
+    detail: `${cause}; to end the hold, run kubectl inplace release ${node.metadata?.name ?? ''}`,
+    ...(until !== undefined && { until }),
+  };
+}

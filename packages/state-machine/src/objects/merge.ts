@@ -1,0 +1,50 @@
+import { isRecord } from '@gardener-inplace/api';
+import { own } from './helpers.js';
+
+/** RFC 7386: null removes, objects merge, everything else replaces. Neither argument is changed. */
+export function mergePatch(target: unknown, patch: unknown): unknown {
+  if (!isRecord(patch)) return patch;
+  const merged: Record<string, unknown> = { ...(isRecord(target) ? target : {}) };
+  for (const [key, value] of Object.entries(patch)) {
+    if (value === null) delete merged[key];
+    else merged[key] = mergePatch(merged[key], value);
+  }
+  return merged;
+}
+
+type SameScalar = (before: unknown, after: unknown, within: string) => boolean;
+
+const isEmpty = (value: unknown): boolean =>
+  value === undefined || value === null || (typeof value === 'object' && Object.values(value).every(isEmpty));
+
+/**
+ * What a merge patch must say so that one value becomes the other; undefined where both say the same. Absent, null and empty members are
+ * the same, the order of members plays no part, and lists change as a whole.
+ *
+ * @param same compares two values that are no objects, given the name of the object they are in.
+ */
+export function patchBetween(before: unknown, after: unknown, same: SameScalar = Object.is, name = '', within = ''): unknown {
+  if (isEmpty(before) && isEmpty(after)) return undefined;
+  if (Array.isArray(before) && Array.isArray(after)) {
+    const isSame =
+      before.length === after.length && before.every((item, at) => patchBetween(item, after[at], same, name, within) === undefined);
+    return isSame ? undefined : after;
+  }
+  if (!isRecord(after)) return same(before, after, within) ? undefined : (after ?? null);
+  if (!isRecord(before)) return after;
+  const changes = [...new Set([...Object.keys(before), ...Object.keys(after)])].flatMap((key) => {
+    const change = patchBetween(own(before, key), own(after, key), same, key, name);
+    return change === undefined ? [] : [[key, change] as const];
+  });
+  return changes.length === 0 ? undefined : Object.fromEntries(changes);
+}
+
+/** As a merge patch, but conditions merge by type, as the API server does for nodes. */
+export function strategicPatch(target: object, patch: object): object {
+  const merged = mergePatch(target, patch) as { status?: { conditions?: readonly { readonly type: string }[] } };
+  const before = (target as typeof merged).status?.conditions ?? [];
+  const wanted = (patch as typeof merged).status?.conditions;
+  if (wanted === undefined) return merged;
+  const conditions = [...before.filter(({ type }) => !wanted.some((condition) => condition.type === type)), ...wanted];
+  return { ...merged, status: { ...merged.status, conditions } };
+}

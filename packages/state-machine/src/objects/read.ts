@@ -1,0 +1,103 @@
+import {
+  type Input,
+  type Machine,
+  type MachineDeployment,
+  type MachineSet,
+  type MachineTemplate,
+  type Node,
+  type ObjectMeta,
+  type Pod,
+  type PodDisruptionBudget,
+  toPlain,
+} from '@gardener-inplace/api';
+import { readAs, type Reading, type Unreadable } from './shape.js';
+import { metadata, shapes, template } from './shapes.js';
+
+/** The kinds that a snapshot holds. */
+export interface Kinds {
+  readonly MachineDeployment: MachineDeployment;
+  readonly MachineSet: MachineSet;
+  readonly Machine: Machine;
+  readonly Node: Node;
+  readonly Pod: Pod;
+  readonly PodDisruptionBudget: PodDisruptionBudget;
+}
+
+/** JSON cannot forge a symbol, and the ESM and CommonJS builds share a registered one. */
+const checkedAs: unique symbol = Symbol.for('gardener-inplace.checked-object');
+
+/** The result of {@link readObject}. */
+export interface CheckedObject<T> extends Reading<T> {
+  readonly [checkedAs]: keyof Kinds;
+  /** The readable metadata. It is there even if the object as a whole is unreadable, so a cache can always file it. */
+  readonly metadata: ObjectMeta;
+}
+
+/** An object as a client provides it, or one that {@link readObject} has already checked. */
+export type ObjectInput<T> = Input<T> | CheckedObject<T>;
+
+const checkedKindOf = (found: unknown): string | undefined => (found as Partial<CheckedObject<unknown>> | undefined)?.[checkedAs];
+
+/**
+ * Checks one object, for example when an informer delivers it. `readSnapshot` accepts the result in place of the object and does not
+ * check it again. Do not modify the object afterwards.
+ *
+ * @example informer.on('update', (node) => nodes.set(node.metadata.name, readObject('Node', node)));
+ */
+export function readObject<Kind extends keyof Kinds>(kind: Kind, found: ObjectInput<Kinds[Kind]>): CheckedObject<Kinds[Kind]> {
+  if (!Object.hasOwn(shapes, kind)) throw new TypeError(`readObject: kind must be one of ${Object.keys(shapes).join(', ')}`);
+  const { value, problems } = readingOf(kind, found);
+  return { value, problems, metadata: value?.metadata ?? readableMetadata(found), [checkedAs]: kind };
+}
+
+function readingOf<Kind extends keyof Kinds>(kind: Kind, found: unknown): Reading<Kinds[Kind]> {
+  if (found === undefined || found === null)
+    return { value: undefined, problems: [{ path: '', detail: 'expected an object, found nothing' }] };
+  const checked = checkedKindOf(found);
+  if (checked === undefined) return readAs(found, shapes[kind]);
+  if (checked !== kind) throw new TypeError(`Expected a ${kind}, but the object was read as a ${checked}`);
+  return found as Reading<Kinds[Kind]>;
+}
+
+/** The readable objects of a list, and what was left out. `name` is how a message refers to the list. */
+export function readList<Kind extends keyof Kinds>(
+  kind: Kind,
+  found: readonly ObjectInput<Kinds[Kind]>[] | undefined = [],
+  name: string = kind,
+): { readonly objects: readonly Kinds[Kind][]; readonly unreadable: readonly Unreadable[] } {
+  if (!Array.isArray(found)) return { objects: [], unreadable: [{ object: name, path: '', detail: 'expected a list' }] };
+  const objects: Kinds[Kind][] = [];
+  const unreadable: Unreadable[] = [];
+  for (let index = 0; index < found.length; index += 1) {
+    const { value, problems } = readingOf(kind, found[index]);
+    if (value !== undefined) objects.push(value);
+    if (problems.length === 0) continue;
+    const object = `${kind}/${readableMetadata(found[index]).name ?? index}`;
+    for (const problem of problems) unreadable.push({ object, ...problem });
+  }
+  return { objects, unreadable };
+}
+
+export const readableMetadata = (found: unknown): ObjectMeta =>
+  readAs<ObjectMeta>((found as { readonly metadata?: unknown } | undefined)?.metadata, metadata).value ?? {};
+
+/** For exported functions that take single objects: an object that cannot be read at all counts as an empty one. */
+const readableOr =
+  <Kind extends keyof Kinds>(kind: Kind, empty: Kinds[Kind]) =>
+  (found: ObjectInput<Kinds[Kind]>): Kinds[Kind] =>
+    readingOf(kind, found).value ?? { ...empty, metadata: readableMetadata(found) };
+
+const emptyTemplate: MachineTemplate = { spec: { class: {} } };
+
+export const readableNode = readableOr('Node', {});
+export const readablePod = readableOr('Pod', {});
+export const readableBudget = readableOr('PodDisruptionBudget', {});
+export const readableMachine = readableOr('Machine', { spec: { class: {} } });
+export const readableSet = readableOr('MachineSet', { spec: {} });
+export const readableDeployment = readableOr('MachineDeployment', { spec: { template: emptyTemplate } });
+export const readableTemplate = (found: Input<MachineTemplate>): MachineTemplate =>
+  readAs<MachineTemplate>(found, template).value ?? emptyTemplate;
+
+/** Objects that are returned to the caller: Dates become strings, and unreadable parts stay so that a later plan reports them. */
+export const plainList = <T>(kind: keyof Kinds, objects: readonly Input<T>[] | undefined): readonly T[] =>
+  Array.isArray(objects) ? objects.map((each: Input<T>) => (shapes[kind].fits(each) ? (each as T) : toPlain<T>(each))) : [];

@@ -1,0 +1,89 @@
+import type { Condition, ResourceType } from '@gardener-inplace/api';
+
+/** Names the object that a write is about. */
+export interface ObjectName {
+  readonly namespace?: string | undefined;
+  readonly name: string;
+}
+
+/** Which API server holds the object: machines live in the control cluster, nodes and pods in the target cluster. */
+export type Store = 'control' | 'target';
+
+interface Addressed {
+  /** The API server to send it to: `control` has the machines, `target` the nodes and pods. */
+  readonly store: Store;
+  readonly resource: ResourceType;
+  readonly object: ObjectName;
+}
+
+/** One API request. Send the writes of a decision in order. If one fails, drop the rest and plan again; never resend it. */
+export type Write =
+  | (Addressed & { readonly verb: 'create'; readonly body: object })
+  | (Addressed & { readonly verb: 'patch'; readonly type: 'merge' | 'strategic'; readonly subresource?: 'status'; readonly body: object })
+  | (Addressed & {
+      readonly verb: 'delete';
+      readonly uid: string;
+      readonly resourceVersion?: string;
+      readonly gracePeriodSeconds?: number;
+      /** Says why the object is deleted. Write it to the status first, if permitted. */
+      readonly condition?: Condition;
+    })
+  | (Addressed & { readonly verb: 'evict'; readonly uid: string })
+  /** Read the object from the server, and continue only if its version is unchanged. */
+  | (Addressed & { readonly verb: 'check-unchanged'; readonly resourceVersion: string })
+  /** Read the object from the server, and continue only if none with this UID exists. */
+  | (Addressed & { readonly verb: 'check-gone'; readonly uid: string })
+  /** List the node's pods from the server, and continue only if `podsToDrain` returns none for this time. */
+  | (Addressed & { readonly verb: 'check-drained'; readonly cordonedSince?: string });
+
+/** The step of a rollout that a decision takes, such as `select` or `drain`. */
+export type DecisionKind =
+  | 'start'
+  | 'size'
+  | 'create-machine'
+  | 'delete-surplus'
+  | 'delete-set'
+  | 'candidate'
+  | 'select'
+  | 'repair'
+  | 'drain'
+  | 'give-up'
+  | 'mark-ready'
+  | 'fail-overdue'
+  | 'acknowledge'
+  | 'move'
+  | 'release'
+  | 'rollback'
+  | 'judge'
+  | 'replace'
+  | 'record'
+  | 'configure'
+  | 'status';
+
+/** What to do now, and why. */
+export interface Decision {
+  /** The step that it takes, such as `select` or `drain`. */
+  readonly kind: DecisionKind;
+  /** The object it is about, as `kind/name`. */
+  readonly subject: string;
+  /** The reason in words, for a log or an Event. */
+  readonly why: string;
+  /** The requests to send, in order. `applyDecision` in `@gardener-inplace/controller` sends them. */
+  readonly writes: readonly Write[];
+  /** Nodes whose health the decision rests on. If they or their pods came from a cache, read them from the server and plan again. */
+  readonly reliesOn?: readonly string[];
+}
+
+/** A decision where something is to be written, none otherwise. */
+export const decide = (kind: Decision['kind'], subject: string, why: string, writes: Decision['writes']): Decision | undefined =>
+  writes.length === 0 ? undefined : { kind, subject, why, writes };
+
+/** What is decided about each, at most one thing. */
+export function decideEach<T>(items: readonly T[], decideOn: (item: T) => Decision | undefined): readonly Decision[] {
+  const decisions: Decision[] = [];
+  for (const item of items) {
+    const decision = decideOn(item);
+    if (decision !== undefined) decisions.push(decision);
+  }
+  return decisions;
+}

@@ -1,0 +1,97 @@
+import { marks, type Node, requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import { withStatus } from '../drain/budgets.js';
+import { type NodeObjects, readNodeObjects } from '../drain/cluster.js';
+import { isBudgetRaised } from '../drivers/machines/budget.js';
+import { planRollout } from '../drivers/machines/forecast.js';
+import type { NamedPool } from '../drivers/machines/pool-snapshots.js';
+import { type PoolView, viewPool } from '../drivers/machines/view.js';
+import type { ExplainNodePoolOptions } from '../drivers/manual/explain.js';
+import { forecastConductor } from '../drivers/manual/forecast.js';
+import type { NodePool } from '../drivers/manual/node-pools.js';
+import { readConductorRecord } from '../drivers/manual/record.js';
+import { runningPolicy } from '../drivers/manual/running-policy.js';
+import { timeoutOf } from '../objects/time.js';
+import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
+import type { RolloutAssumptions } from '../rollout/forecast/assumptions.js';
+import type { RolloutForecast } from '../rollout/forecast/types.js';
+
+/** Options of `forecastPool`. */
+export interface ForecastPoolOptions extends ExplainNodePoolOptions, Omit<RolloutAssumptions, 'now'> {
+  /** Keys that override those of the given or recorded policy. Default: none. */
+  readonly changes?: PoolPolicy | undefined;
+  /** Whether to assume a conductor for a manual pool that has no Lease yet. Default: only if its machines are not visible. */
+  readonly assumeConductor?: boolean | undefined;
+  /** The pods of the whole cluster, since disruption budgets span pools. Default: those that the pool came with. */
+  readonly pods?: NodeObjects['pods'] | undefined;
+}
+
+/** A forecast, and what it is based on. */
+export interface PoolForecast {
+  /** When each node is updated, and when the rollout ends. */
+  readonly rollout: RolloutForecast;
+  /** Whether it assumes that a conductor selects the nodes. */
+  readonly isConducted: boolean;
+  /** The policy that was simulated, with `changes` applied. */
+  readonly policy: PoolPolicy;
+  /** Undefined if neither machines nor the policy show it. */
+  readonly drainTimeoutMilliseconds: number | undefined;
+  /** Why the rollout may differ from the forecast, or from what was asked for. */
+  readonly caveats: readonly ('POLICY_IGNORED' | 'POLICY_UNKNOWN' | 'BUDGET_RAISED' | 'RECORD_UNREADABLE')[];
+}
+
+/**
+ * Forecasts the rollout of any pool: with `forecastConductor` if a conductor selects its nodes, otherwise with `planRollout`. Use it to
+ * tell when a rollout will end, or to try a policy.
+ *
+ * @example nodePools({ nodes, pods, budgets }).map((pool) => forecastPool(pool, { now: new Date() }).rollout.endsAt)
+ */
+export function forecastPool(pool: NamedPool | NodePool, options: ForecastPoolOptions): PoolForecast {
+  requireOptions('forecastPool', options, ['now']);
+  const now = requireTimestamp(options.now, 'forecastPool: now');
+  if (!('snapshot' in pool)) return conducted(pool.name, pool.cluster, options);
+  const view = viewPool(pool.snapshot);
+  const { pods } = readNodeObjects('forecastPool', { nodes: [], pods: options.pods ?? view.snapshot.pods ?? [] });
+  const budgets = (view.snapshot.budgets ?? []).map((budget) => withStatus(budget, pods));
+  const drainTimeout = (policy: PoolPolicy): number =>
+    timeoutOf(view.members[0]?.machine.spec.drainTimeout, resolvePolicy(policy).drainTimeoutMilliseconds);
+
+  if ((options.assumeConductor || options.lease !== undefined) && !view.isAuto && !view.isPaused && !view.isUnclear) {
+    const forecast = conducted(
+      pool.name,
+      { nodes: labelledNodes(pool.name, view), pods, budgets, volumes: view.snapshot.volumes ?? [] },
+      options,
+    );
+    return { ...forecast, drainTimeoutMilliseconds: drainTimeout(forecast.policy) };
+  }
+  const policy = { ...options.policy, ...options.changes };
+  const rollout = planRollout({ ...pool.snapshot, budgets }, policy, { ...options, now });
+  return { rollout, isConducted: false, policy, drainTimeoutMilliseconds: drainTimeout(policy), caveats: caveatsOf(view, policy, options) };
+}
+
+function caveatsOf(view: PoolView, policy: PoolPolicy, options: ForecastPoolOptions): PoolForecast['caveats'] {
+  const raised = view.isAuto && isBudgetRaised(view, resolvePolicy(policy)) ? ['BUDGET_RAISED' as const] : [];
+  if (view.isAuto && view.snapshot.leader === 'machine-controller-manager') return ['POLICY_IGNORED', ...raised];
+  return view.record?.progress?.expected !== undefined && options.policy === undefined ? ['POLICY_UNKNOWN', ...raised] : raised;
+}
+
+/** The machines tell which nodes are about to become candidates. */
+const labelledNodes = (pool: string, { members }: PoolView): readonly Node[] =>
+  members.flatMap(({ node, isUpdated }) => {
+    const labels = { ...node?.metadata?.labels, [marks.pool]: pool, ...(!isUpdated && { [marks.candidate]: 'true' }) };
+    return node === undefined ? [] : [{ ...node, metadata: { ...node.metadata, labels } }];
+  });
+
+function conducted(pool: string, objects: NodePool['cluster'], options: ForecastPoolOptions): PoolForecast {
+  const { lease, shootInfo, changes } = options;
+  const stored = readConductorRecord(lease);
+  const isReadable = stored.ok && (stored.value?.policyError === undefined || stored.value.endedAt !== undefined);
+  const policy = options.policy === undefined && isReadable ? runningPolicy(lease, changes) : { ...options.policy, ...changes };
+  const { isDrainTimeoutStated, drainTimeoutMilliseconds } = resolvePolicy(policy);
+  return {
+    rollout: forecastConductor({ ...objects, pool, lease, shootInfo }, policy, options),
+    isConducted: true,
+    policy,
+    drainTimeoutMilliseconds: isDrainTimeoutStated ? drainTimeoutMilliseconds : undefined,
+    caveats: isReadable ? [] : ['RECORD_UNREADABLE'],
+  };
+}

@@ -1,0 +1,50 @@
+import { type Input, type Node, type Pod, requireTime } from '@gardener-inplace/api';
+import { day, minute } from '../../objects/time.js';
+import type { Rules } from '../../policy/rules.js';
+
+/** What a simulation cannot read from the objects. */
+export interface RolloutAssumptions {
+  /** Start, RFC 3339. */
+  readonly now: string;
+  /**
+   * Minutes from the start of a node's drain until it is back. Default: the median of the nodes measured so far, or else the policy's
+   * `expectedNodeDuration`, which defaults to 10 minutes.
+   */
+  readonly minutesPerNode?: number;
+  /** Maximum number of steps of the simulated clock. Default: 10,000 plus four for each node. */
+  readonly maximumRounds?: number;
+}
+
+/** Times are milliseconds. */
+export interface Assumed {
+  readonly begun: number;
+  readonly perNode: number;
+  readonly maximumRounds: number;
+  /** What would start later than this is reported as left. */
+  readonly horizon: number;
+}
+
+export function assume(
+  caller: string,
+  assumptions: Input<RolloutAssumptions>,
+  known: { readonly rules: Rules; readonly durations: readonly number[]; readonly size: number },
+): Assumed {
+  const begun = requireTime(assumptions?.now, `${caller}: now`);
+  const { minutesPerNode, maximumRounds = 10_000 + 4 * known.size } = assumptions;
+  if (minutesPerNode !== undefined && !(minutesPerNode >= 0 && minutesPerNode < 1e9))
+    throw new TypeError(`${caller}: minutesPerNode must be a number of minutes, such as 10.`);
+  const median = known.durations.toSorted((a, b) => a - b)[Math.floor(known.durations.length / 2)];
+  const perNode = Math.round(minutesPerNode === undefined ? (median ?? known.rules.expected) : minutesPerNode * minute);
+  return { begun, perNode, maximumRounds, horizon: begun + 36_500 * day };
+}
+
+/** When a node that started at `since` is back. One that is overdue is given a tenth of the usual time. */
+export const endOf = ({ begun, perNode }: Assumed, since: number): number => Math.max(since + perNode, begun + Math.round(perNode / 10));
+
+/** Workloads are assumed to recover: a simulation cannot know when they will. */
+export const healthyPod = (pod: Pod): Pod => ({
+  ...pod,
+  status: { ...pod.status, conditions: [{ type: 'Ready', status: 'True' }], containerStatuses: [], initContainerStatuses: [] },
+});
+
+export const healthyNode = (node: Node): Node => ({ ...node, spec: {}, status: { conditions: [{ type: 'Ready', status: 'True' }] } });

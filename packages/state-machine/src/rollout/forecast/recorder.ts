@@ -1,0 +1,124 @@
+import { groupBy, nameOf, zoneOf } from '../../objects/helpers.js';
+import { type Interval, minute, timestamp } from '../../objects/time.js';
+import { joinSpans, type Span } from '../../policy/calendar.js';
+import type { Rules } from '../../policy/rules.js';
+import { windowIntervals } from '../../policy/windows.js';
+import type { GateInput, GateNode, GateResult } from '../start-types.js';
+import { type Assumed, endOf } from './assumptions.js';
+import type { NodeForecast, RolloutForecast, Wave } from './types.js';
+
+/** The pool at the end of a simulation. */
+interface Outcome extends Pick<GateInput, 'nodes' | 'shootInfo'> {
+  readonly limit: number;
+  /** Why nodes count as failed although their update did not fail, by name. */
+  readonly failures: ReadonlyMap<string, string>;
+  readonly whyLeft: (node: string) => string | undefined;
+}
+
+/** Only the total time of a node is measured. This share of it is shown as the drain. */
+const drainShare = 0.3;
+
+const interval = ([from, to]: Span): Interval => ({ from: timestamp(from), to: timestamp(to) });
+
+/** Collects what happens during a simulation, and turns it into a forecast. */
+export class ForecastRecorder {
+  private readonly updates = new Map<string, { readonly span: Span; readonly isNew: boolean }>();
+  private readonly canaries = new Set<string>();
+  private readonly waits: Readonly<Record<'soak' | 'pause', Span[]>> = { soak: [], pause: [] };
+
+  constructor(
+    private readonly assumed: Assumed,
+    private readonly rules: Rules,
+  ) {}
+
+  /** Returns when the node will be back. */
+  start(node: string, time: number): number {
+    const end = endOf(this.assumed, time);
+    this.updates.set(node, { span: [time, end], isNew: true });
+    return end;
+  }
+
+  /** The same for an update that began before the simulation. */
+  resume(node: string, since: string | undefined): number {
+    const time = Math.min(Date.parse(since ?? '') || Infinity, this.assumed.begun);
+    const end = endOf(this.assumed, time);
+    this.updates.set(node, { span: [time, end], isNew: false });
+    return end;
+  }
+
+  note({ blocker, progress }: Pick<GateResult, 'blocker' | 'progress'>): void {
+    for (const name of progress?.canaries ?? []) this.canaries.add(name);
+    const kind = blocker?.code === 'SOAKING' ? 'soak' : blocker?.code === 'PAUSE_BETWEEN_WAVES' ? 'pause' : undefined;
+    const until = Date.parse(blocker?.until ?? '');
+    if (kind !== undefined) this.waits[kind].push([until - this.rules[kind], until]);
+  }
+
+  forecast(outcome: Outcome): RolloutForecast {
+    const { begun, perNode } = this.assumed;
+    const nodes = outcome.nodes.map((node) => this.nodeForecast(node, outcome));
+    const left = nodes.filter((node) => node.outcome === 'left' || node.outcome === 'failed').map(({ name }) => name);
+    // A node that a disruption budget kept from being drained has started, but was given back.
+    for (const name of left) this.updates.delete(name);
+    const end = [...this.updates.values()].reduce((latest, { span }) => Math.max(latest, span[1]), begun);
+    return {
+      waves: this.waves(),
+      isComplete: left.length === 0,
+      left,
+      now: timestamp(begun),
+      ...(this.updates.size > 0 && { endsAt: timestamp(end) }),
+      limit: outcome.limit,
+      minutesPerNode: perNode / minute,
+      nodes,
+      bands: this.bands(end, outcome),
+    };
+  }
+
+  private nodeForecast({ node, state }: GateNode, { whyLeft, failures }: Outcome): NodeForecast {
+    const name = nameOf(node);
+    const facts = { name, zone: zoneOf(node), isCanary: this.canaries.has(name), phases: [] };
+    if (failures.has(name)) return { ...facts, outcome: 'failed', reason: failures.get(name)! };
+    if (state === 'failed')
+      return { ...facts, outcome: 'failed', reason: `its update failed; fix the cause, then run kubectl inplace retry ${name}` };
+    if (state !== 'done') return { ...facts, outcome: 'left', reason: whyLeft(name) ?? 'the simulation ended before its turn' };
+    const update = this.updates.get(name);
+    if (update === undefined) return { ...facts, outcome: 'done' };
+    const [from, to] = update.span;
+    const drained = from + Math.round(this.assumed.perNode * drainShare);
+    const phases = [
+      { phase: 'Draining', ...interval([from, drained]) },
+      { phase: 'Updating', ...interval([drained, to]) },
+    ] as const;
+    return { ...facts, outcome: 'updated', phases };
+  }
+
+  private waves(): readonly Wave[] {
+    const byStart = groupBy([...this.updates], ([, { span, isNew }]) => (isNew ? String(span[0]) : undefined));
+    return [...byStart]
+      .map(([time, updates]) => ({ afterMinutes: (Number(time) - this.assumed.begun) / minute, nodes: updates.map(([name]) => name) }))
+      .sort((a, b) => a.afterMinutes - b.afterMinutes);
+  }
+
+  private bands(end: number, { shootInfo }: Outcome): RolloutForecast['bands'] {
+    const canary = [...this.canaries].map((name) => this.updates.get(name)?.span).filter((span) => span !== undefined);
+    const spans = { canary, ...this.waits };
+    const start = [...this.updates.values()].reduce((earliest, { span }) => Math.min(earliest, span[0]), this.assumed.begun);
+    const open = windowIntervals(this.rules.policy, interval([start, end]), shootInfo);
+    return [
+      ...(['canary', 'soak', 'pause'] as const).flatMap((kind) =>
+        joinSpans(spans[kind].filter(([from]) => from < end)).map((span) => ({ kind, ...interval(span) })),
+      ),
+      ...open.map((each) => ({ kind: 'window' as const, ...each })),
+    ];
+  }
+}
+
+/**
+ * The next time at which the policy lets something start. The end of a hold is not waited for: a node that is still held when all
+ * others are done is reported as left, so that one long hold does not hide how long the rest takes.
+ */
+export function nextChance({ blocker, skipped }: Pick<GateResult, 'blocker' | 'skipped'>, isBusy: boolean): number {
+  return [blocker, ...skipped.values()].reduce(
+    (next, each) => (each?.until === undefined || (each.code === 'HELD' && !isBusy) ? next : Math.min(next, Date.parse(each.until))),
+    Infinity,
+  );
+}

@@ -1,0 +1,86 @@
+import { nameOf } from '../../objects/helpers.js';
+import { timestamp } from '../../objects/time.js';
+import { hasSoaked, type RolloutProgress } from '../progress.js';
+import type { GateContext } from '../start-types.js';
+import { canaryProblem, isActive, isOfDaemonSet, isUnready, problemOf, type Trouble, troublesOf } from './pods.js';
+import { canaryOf, judgedPods, type Tracking } from './tracks.js';
+
+const longestCause = 500;
+
+/** Brings the canaries and their soak up to date. */
+export function observeCanaries(context: GateContext, progress: RolloutProgress, tracking: Tracking): RolloutProgress {
+  const { rules, nodeNamed, time, now } = context;
+  // A canary that was removed or given back has proved nothing. A node that someone else started serves as well as one of ours.
+  const serves = (name: string): boolean =>
+    tracking.tracks.has(name) && !context.setAside?.has(name) && nodeNamed(name)?.state !== 'waiting';
+  const kept = progress.canaries.filter(serves);
+  if (hasSoaked(progress, rules) && (context.isTargetKnown === true || kept.length > 0)) return { ...progress, canaries: kept };
+  const canaries = [...new Set([...kept, ...progress.running.map(({ name }) => name).filter(serves)])].slice(0, rules.canary);
+  const areBack = canaries.length > 0 && !areMoreDue(context, canaries) && canaries.every((name) => nodeNamed(name)?.state === 'done');
+  const problem = unhealthyCanary(context, { ...progress, canaries }, tracking);
+  if (!areBack || problem !== undefined) {
+    const left = progress.canaries.find((name) => !canaries.includes(name));
+    const cause = problem ?? (left === undefined ? 'another canary was added' : `${left} is no longer a canary`);
+    const restartedBy = progress.soakingSince === undefined ? progress.restartedBy : cause.slice(0, longestCause);
+    return { ...progress, canaries, soakingSince: undefined, soakedAt: undefined, traces: undefined, restartedBy };
+  }
+  const traces = progress.soakingSince !== undefined && canaries.join() === progress.canaries.join() ? progress.traces : undefined;
+  const soaking = { ...progress, canaries, ...followTroubles(context, { ...progress, canaries, traces }, tracking) };
+  const isOver = time >= Date.parse(soaking.soakingSince) + rules.soak && startingDaemon(context, soaking, tracking) === undefined;
+  return isOver ? { ...soaking, soakedAt: now } : soaking;
+}
+
+/** Whether the policy asks for more canaries, and a node is left that could be one. */
+export const areMoreDue = ({ rules, nodes, setAside }: GateContext, canaries: readonly string[]): boolean =>
+  canaries.length < rules.canary && nodes.some(({ state, node }) => state === 'waiting' && !setAside?.has(nameOf(node)));
+
+/** Names a DaemonSet pod that is starting on a canary. That does not restart the soak, but its outcome is waited for. */
+export function startingDaemon(context: GateContext, progress: RolloutProgress, { tracks }: Tracking): string | undefined {
+  const compared = progress.canaries.filter((name) => tracks.get(name)?.baseline?.node !== undefined && context.rules.isCompared);
+  const pod = compared
+    .filter((name) => context.nodeNamed(name)?.state === 'done')
+    .flatMap((name) => judgedPods(context, progress, name, tracks.get(name)))
+    .find((each) => isOfDaemonSet(each) && isActive(each) && isUnready(each));
+  return pod && `on canary ${pod.spec?.nodeName}, ${problemOf(pod)}`;
+}
+
+/**
+ * Moves the start of the soak past any trouble that was missed. Its time comes from the node's clock, so trouble that is new but lies
+ * outside the soak counts from now.
+ */
+function followTroubles(context: GateContext, progress: RolloutProgress, { tracks }: Tracking) {
+  const { time, now } = context;
+  const { canaries, soakingSince = now, traces: before } = progress;
+  const isWithin = ({ time: at }: Trouble): boolean => at > Date.parse(soakingSince) && at <= time;
+  const found = canaries.map((name) => ({ name, ...troublesOf(canaryOf(context, progress, tracks.get(name)!)) }));
+  const [missed] = found
+    .flatMap(({ name, outage, others }, index) => {
+      const [readyAt = outage.time, latest = Infinity] = before?.[index] ?? [];
+      const unknown = [...(outage.time === readyAt ? [] : [outage]), ...others.filter((each) => each.time > latest)];
+      const dated = [
+        ...[outage, ...others].filter(isWithin),
+        ...unknown.filter((each) => !isWithin(each)).map((each) => ({ ...each, time })),
+      ];
+      return dated.map((each) => ({ time: each.time, cause: `on ${name}, ${each.cause}` }));
+    })
+    .sort((a, b) => b.time - a.time);
+  const traces = found.map(({ outage, others }, index) => [
+    outage.time,
+    Math.max(before?.[index]?.[1] ?? 0, ...others.map((each) => each.time)),
+  ]);
+  if (missed === undefined) return { soakingSince, traces };
+  return { soakingSince: timestamp(missed.time), traces, soakedAt: undefined, restartedBy: missed.cause.slice(0, longestCause) };
+}
+
+/** Names the first updated canary that is not healthy, and why. */
+export function unhealthyCanary(context: GateContext, progress: RolloutProgress, { tracks, verdicts }: Tracking): string | undefined {
+  for (const name of progress.canaries) {
+    const [found, track, verdict] = [context.nodeNamed(name), tracks.get(name), verdicts.get(name)];
+    if (verdict !== undefined) return `canary ${name} ${verdict.cause}`;
+    if (found?.state !== 'done' || track === undefined) continue;
+    const cordon = found.node.spec?.unschedulable === true ? 'the node is cordoned' : undefined;
+    const problem = canaryProblem(canaryOf(context, progress, track), context.time) ?? cordon;
+    if (problem !== undefined) return `canary ${name} is unhealthy: ${problem}`;
+  }
+  return undefined;
+}

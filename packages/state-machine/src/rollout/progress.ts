@@ -1,0 +1,195 @@
+import { isRecord } from '@gardener-inplace/api';
+import type { Rules } from '../policy/rules.js';
+
+/** What a node was like before its update. */
+export interface Baseline {
+  /** Absent if the policy turned the comparison off. */
+  readonly node?: {
+    /** Allocatable devices and huge pages. */
+    readonly devices: Readonly<Record<string, string>>;
+    /** Taints that keep pods off, as `key:effect`. */
+    readonly taints: readonly string[];
+    /** Whether each condition was true. */
+    readonly conditions: Readonly<Record<string, boolean>>;
+  };
+  /** DaemonSets whose pod was not ready, as `namespace/name`. */
+  readonly unready: readonly string[];
+}
+
+const trackStates = ['updating', 'worse', 'back', 'unhealthy', 'lost', 'lost-later', 'waiting'] as const;
+
+/** A node whose update the rollout has to account for, even if the node disappears. */
+export interface TrackedNode<BaselineType = number> {
+  readonly name: string;
+  readonly uid: string;
+  readonly startedAt: string;
+  /**
+   * How it was last seen. `worse`: updated, but worse than its baseline. `unhealthy`: back, but not ready or an unhealthy canary. `lost`:
+   * disappeared during its update. `lost-later`: disappeared afterwards. `waiting`: had a version that the pool has left, and needs another update.
+   */
+  readonly state: (typeof trackStates)[number];
+  /** Since when it has been worse or lost. */
+  readonly since?: string | undefined;
+  readonly hasFailed?: boolean | undefined;
+  /** An index into `baselines`. Absent if the update was first seen after its drain. */
+  readonly baseline?: BaselineType | undefined;
+}
+
+/** More about a workload that lost a pod. */
+export interface WorkloadFacts {
+  /** As `kind/namespace/name`. */
+  readonly owner?: string | undefined;
+  /** Its pods that were crash-looping before. Default: 0. */
+  readonly crashing?: number | undefined;
+  /** Its pods run to completion, so they may never be replaced. */
+  readonly isFinite?: boolean | undefined;
+}
+
+/** What `gateRollout` remembers between calls. It is plain JSON: store it and hand it back unchanged. Times are RFC 3339. */
+export interface RolloutProgress {
+  /** Nodes that are being updated. `since` is absent where the time would say nothing about other nodes, as after a failure. */
+  readonly running: readonly { readonly name: string; readonly since?: string }[];
+  /** The nodes that finished last, at most 100, and when the last one did. */
+  readonly lastWave: readonly string[];
+  readonly lastEndedAt?: string | undefined;
+  /** Milliseconds that the last five nodes took. */
+  readonly durations: readonly number[];
+  /** The policy's `expectedNodeDuration` while they were measured, in milliseconds. */
+  readonly expected?: number | undefined;
+  readonly canaries: readonly string[];
+  /** Since when all canaries have been updated and healthy. */
+  readonly soakingSince?: string | undefined;
+  /** Until when they are known to have stayed so. Set when a soak ends; a policy with a longer soak goes on from there. */
+  readonly soakedAt?: string | undefined;
+  /** For each soaking canary: when it became ready, and its latest other trouble, in milliseconds by its own clock. */
+  readonly traces?: readonly (readonly number[])[] | undefined;
+  /** What last made the soak start again. */
+  readonly restartedBy?: string | undefined;
+  /** The zone whose turn it is. */
+  readonly zone?: string | undefined;
+  /** Since when only nodes with do-not-disturb pods have been left to start. */
+  readonly podHoldSince?: string | undefined;
+  /** The controllers of the pods that the last wave evicted, by UID, each with its number of ready pods before. */
+  readonly workloads: readonly (readonly [uid: string, ready: number])[];
+  /** One entry for each of the first `workloads`. */
+  readonly workloadFacts?: readonly WorkloadFacts[] | undefined;
+  /** Since when the wave has waited only for missing pods of workloads that cannot be read. */
+  readonly unseenSince?: string | undefined;
+  /** Workloads and pods that were broken on nodes of the old version, as `namespace/name`. */
+  readonly broken?: readonly string[] | undefined;
+  readonly tracked?: readonly TrackedNode[] | undefined;
+  /** Nodes of one pool are mostly alike, so equal baselines are stored once. */
+  readonly baselines?: readonly Baseline[] | undefined;
+  /** The template hash of each MachineDeployment that takes part. A conductor knows none. */
+  readonly targets?: Readonly<Record<string, string>> | undefined;
+  /** Since when some of these have had another template, and others not. */
+  readonly changingSince?: string | undefined;
+}
+
+export const noProgress: RolloutProgress = { running: [], lastWave: [], durations: [], canaries: [], workloads: [] };
+
+export type Track = TrackedNode<Baseline>;
+
+export const tracksOf = ({ tracked = [], baselines = [] }: RolloutProgress): readonly Track[] =>
+  tracked.map((each) => ({ ...each, baseline: baselines[each.baseline ?? -1] }));
+
+/** The inverse of `tracksOf`. Equal tracks give equal JSON. */
+export function packTracks(tracks: readonly Track[]): Pick<RolloutProgress, 'tracked' | 'baselines'> {
+  const indexes = new Map<string, number>();
+  const baselines: Baseline[] = [];
+  const indexOf = (baseline: Baseline): number => {
+    const text = JSON.stringify(baseline);
+    if (!indexes.has(text)) indexes.set(text, baselines.push(baseline) - 1);
+    return indexes.get(text)!;
+  };
+  const tracked = tracks
+    .toSorted((a, b) => (a.name < b.name ? -1 : 1))
+    .map(({ name, uid, startedAt, state, since, hasFailed, baseline }) => {
+      return { name, uid, startedAt, state, since, hasFailed: hasFailed || undefined, baseline: baseline && indexOf(baseline) };
+    });
+  return { tracked: tracked.length > 0 ? tracked : undefined, baselines: baselines.length > 0 ? baselines : undefined };
+}
+
+type Check = (value: unknown) => boolean;
+
+const isText: Check = (value) => typeof value === 'string';
+const isFlag: Check = (value) => typeof value === 'boolean';
+const isTime: Check = (value) => typeof value === 'string' && /^\d{4}-/.test(value) && !Number.isNaN(Date.parse(value));
+const isCount: Check = (value) => typeof value === 'number' && value >= 0 && value < 1e13;
+const optional =
+  (check: Check): Check =>
+  (value) =>
+    value === undefined || check(value);
+const listOf =
+  (check: Check): Check =>
+  (value) =>
+    Array.isArray(value) && value.every(check);
+const mapOf =
+  (check: Check): Check =>
+  (value) =>
+    isRecord(value) && Object.values(value).every(check);
+const objectOf =
+  (checks: Readonly<Record<string, Check>>): Check =>
+  (value) =>
+    isRecord(value) && Object.entries(checks).every(([key, check]) => check(value[key]));
+
+const isTrackedNode = objectOf({
+  name: isText,
+  uid: isText,
+  startedAt: isTime,
+  state: (value) => trackStates.some((state) => state === value),
+  since: optional(isTime),
+  hasFailed: optional(isFlag),
+  baseline: optional(isCount),
+});
+
+const isBaseline = objectOf({
+  node: optional(objectOf({ devices: mapOf(isText), taints: listOf(isText), conditions: mapOf(isFlag) })),
+  unready: listOf(isText),
+});
+
+const fields: Readonly<Record<keyof RolloutProgress, Check>> = {
+  running: listOf(objectOf({ name: isText, since: optional(isTime) })),
+  lastWave: listOf(isText),
+  lastEndedAt: optional(isTime),
+  durations: (value) => Array.isArray(value) && value.length <= 100 && value.every(isCount),
+  expected: optional(isCount),
+  canaries: listOf(isText),
+  soakingSince: optional(isTime),
+  soakedAt: optional(isTime),
+  traces: optional(listOf(listOf((value) => typeof value === 'number'))),
+  restartedBy: optional(isText),
+  zone: optional(isText),
+  podHoldSince: optional(isTime),
+  workloads: listOf((value) => Array.isArray(value) && isText(value[0]) && isCount(value[1])),
+  workloadFacts: optional(listOf(objectOf({ owner: optional(isText), crashing: optional(isCount), isFinite: optional(isFlag) }))),
+  unseenSince: optional(isTime),
+  broken: optional(listOf(isText)),
+  tracked: optional(listOf(isTrackedNode)),
+  baselines: optional(listOf(isBaseline)),
+  targets: optional(mapOf(isText)),
+  changingSince: optional(isTime),
+};
+
+/** The same progress always gives the same text. */
+export function formatProgress(progress: RolloutProgress): string {
+  const known = Object.fromEntries(Object.keys(fields).map((key) => [key, progress[key as keyof RolloutProgress]]));
+  return JSON.stringify({ ...known, running: progress.running.map(({ name, since }) => ({ name, since })) });
+}
+
+/** Undefined if the text is damaged. The rollout then continues with new canaries. */
+export function parseProgress(text: string | undefined): RolloutProgress | undefined {
+  if (text === undefined) return undefined;
+  try {
+    return readProgress(JSON.parse(text));
+  } catch {
+    return undefined;
+  }
+}
+
+export const readProgress = (value: unknown): RolloutProgress | undefined =>
+  objectOf(fields)(value) ? (value as RolloutProgress) : undefined;
+
+/** Each policy measures its own soak from the stored start. */
+export const hasSoaked = ({ soakingSince = '', soakedAt = '' }: RolloutProgress, { soak }: Pick<Rules, 'soak'>): boolean =>
+  Date.parse(soakedAt) - Date.parse(soakingSince) >= soak;

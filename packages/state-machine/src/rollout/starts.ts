@@ -1,0 +1,182 @@
+import type { Node, Pod } from '@gardener-inplace/api';
+import { holdBlocker } from '../node/hold.js';
+import { groupBy, isReady, nameOf, zoneOf } from '../objects/helpers.js';
+import { rulesOf } from '../policy/rules.js';
+import { type Observation, observe, rememberedNodes } from './health/observe.js';
+import { createRoomCheck, newTrack } from './health/tracks.js';
+import { brokenBefore, workloadsOf } from './health/workloads.js';
+import { orderCandidates } from './order.js';
+import { markedPod, podBlocker, podHoldStart } from './pod-marks.js';
+import { failureBlocker, poolBlocker, proofBlocker, timeBlocker, verdictBlocker } from './policy-gates.js';
+import { hasSoaked, noProgress, packTracks, type RolloutProgress, type Track } from './progress.js';
+import { setAsideBlocker } from './set-aside.js';
+import type { GateContext, GateInput, GateNode, GateResult, PolicyBlocker } from './start-types.js';
+
+/**
+ * Applies a policy to a pool: which nodes may start now and in which order, why the others may not, and when to ask again. The
+ * controller, the conductor and the simulation all decide through it. The limit and its slots are the caller's.
+ */
+export const gateRollout = (input: GateInput): GateResult => decideStarts(gateContext(input));
+
+export function gateContext(input: GateInput): GateContext {
+  // Under the default policy, most calls need neither index.
+  let nodes: ReadonlyMap<string, GateNode> | undefined;
+  let pods: ReadonlyMap<string, readonly Pod[]> | undefined;
+  return {
+    ...input,
+    rules: rulesOf(input.policy),
+    time: Date.parse(input.now),
+    nodeNamed: (name) => (nodes ??= new Map(input.nodes.map((each) => [nameOf(each.node), each]))).get(name),
+    podsOn: (name) => (pods ??= groupBy(input.pods ?? [], ({ spec }) => spec?.nodeName)).get(name) ?? [],
+  };
+}
+
+const isDone = ({ state }: GateNode): boolean => state === 'done';
+
+export function decideStarts(given: GateContext): GateResult {
+  const nothing = { start: [], blocker: undefined, skipped: new Map(), verdicts: new Map(), soaking: [], requeueAt: undefined };
+  if (given.progress === undefined && given.nodes.every(isDone)) return { ...nothing, reliesOn: [], progress: undefined };
+  const seen = observe(given);
+  const { context, progress: observed, verdicts } = seen;
+  const reliesOn = judgedNodes(given);
+  const waiting = context.nodes.filter(({ state }) => state === 'waiting');
+  const free = given.freeSlots - slotsOfVerdicts(given, seen);
+  const byPolicy = waiting.length > 0 ? poolBlocker(seen) : lastWaveBlocker(seen);
+  const blocker = byPolicy ?? (waiting.length === 0 || free <= 0 ? verdictBlocker(seen) : undefined);
+  if (blocker === undefined && context.nodes.every(isDone)) return { ...nothing, reliesOn, progress: undefined };
+
+  const holds = sift(waiting, (node) => setAsideBlocker(context.setAside, nameOf(node)) ?? holdBlocker(node, context.now));
+  const usualRoom = blocker === undefined ? Math.min(free, roomOfPolicy(seen)) : 0;
+  const repairs = usualRoom > 0 ? [] : repairsAmong(holds.passed, seen, free);
+  const room = repairs.length === 0 ? usualRoom : Math.min(free || repairs.length, roomOfPolicy(seen));
+  const eligible = (nodes: readonly GateNode[]) => (repairs.length === 0 ? nodes : nodes.filter((each) => repairs.includes(each)));
+  const zone = currentZone(context, observed, eligible(holds.passed));
+  const zones = sift(holds.passed, (node) => zoneBlocker(node, zone));
+  const podHoldSince = podHoldStart(context, eligible(zones.passed), zone === observed.zone ? observed.podHoldSince : undefined, room);
+  const podMarks = sift(zones.passed, (node) => podBlocker(context, node, podHoldSince));
+
+  const again = free < 0 ? [] : restarts(given, seen);
+  const picked = again.length > 0 ? [] : pick(seen, eligible(podMarks.passed), room);
+  const progress = recordStarts(seen, { ...observed, zone, podHoldSince }, picked, blocker?.code === 'PODS_NOT_READY');
+  const skipped = new Map([...holds.skipped, ...zones.skipped, ...podMarks.skipped]);
+  const ends = [blocker, ...skipped.values(), ...verdicts.values()].flatMap((each) => each?.until ?? []);
+  const [requeueAt] = ends.sort((a, b) => Date.parse(a) - Date.parse(b));
+  const soaking = hasSoaked(progress, context.rules) ? [] : progress.canaries;
+  return { start: [...again, ...picked.map(({ name }) => name)], blocker, skipped, verdicts, reliesOn, soaking, requeueAt, progress };
+}
+
+/** The updated nodes whose health is looked at. */
+function judgedNodes({ progress = noProgress, policy, nodeNamed }: GateContext): readonly string[] {
+  const { tracked = [], running, canaries, lastWave } = progress;
+  const names = [...[...tracked, ...running].map(({ name }) => name), ...canaries, ...(policy.waitForPods === true ? lastWave : [])];
+  return [...new Set(names)].filter((name) => nodeNamed(name)?.state === 'done');
+}
+
+/** While updates run there is nothing to prove yet. */
+const lastWaveBlocker = (seen: Observation): PolicyBlocker | undefined =>
+  seen.context.nodes.every((each) => isDone(each) || seen.verdicts.has(nameOf(each.node))) ? proofBlocker(seen) : undefined;
+
+/** Slots that verdicts keep, apart from those that the caller has counted. */
+function slotsOfVerdicts({ nodeNamed, countedMissing = 0 }: GateContext, { verdicts }: Observation): number {
+  const found = [...verdicts.keys()].map(nodeNamed);
+  const missing = found.filter((each) => each === undefined).length;
+  return found.filter((each) => each !== undefined && each.isAway !== true).length + Math.max(0, missing - countedMissing);
+}
+
+/** Lost nodes that have registered again and need the update. They use the slot that they have kept. */
+function restarts(given: GateContext, seen: Observation): readonly string[] {
+  const { verdicts, progress } = seen;
+  const nodes = [...verdicts.keys()]
+    .flatMap((name) => given.nodeNamed(name) ?? [])
+    .filter(({ node, state, isBlocked }) => state === 'waiting' && isBlocked !== true && holdBlocker(node, given.now) === undefined)
+    .map(({ node }) => node);
+  if (nodes.length === 0 || (failureBlocker(seen) ?? timeBlocker(given, progress)) !== undefined) return [];
+  return [...(given.admit?.(nodes) ?? nodes)].map(nameOf);
+}
+
+/** Whether the node still has a version that the pool has left in the middle of its rollout. */
+const isLeftBehind = ({ tracks }: Observation, node: Node): boolean => tracks.get(nameOf(node))?.state === 'waiting';
+
+/** Only another update helps a node that the last version broke. So it waits neither for the pods that it lost nor for its own slot. */
+function repairsAmong(candidates: readonly GateNode[], seen: Observation, free: number): readonly GateNode[] {
+  const hasSlot = ({ node, isAway }: GateNode): boolean => isAway === true && isReady(node) && node.spec?.unschedulable !== true;
+  const nodes = free < 0 ? [] : candidates.filter((each) => isLeftBehind(seen, each.node) && (free > 0 || hasSlot(each)));
+  return nodes.length > 0 && poolBlocker({ ...seen, recovery: undefined }) === undefined ? nodes : [];
+}
+
+function sift(nodes: readonly GateNode[], blockerOf: (node: Node) => PolicyBlocker | undefined) {
+  const passed: GateNode[] = [];
+  const skipped: [string, PolicyBlocker][] = [];
+  for (const each of nodes) {
+    const blocker = blockerOf(each.node);
+    if (blocker === undefined) passed.push(each);
+    else skipped.push([nameOf(each.node), blocker]);
+  }
+  return { passed, skipped };
+}
+
+/** Undefined if the rollout is past its canaries or has none. */
+const missingCanaries = ({ rules }: GateContext, progress: RolloutProgress): number | undefined =>
+  rules.canary === 0 || hasSoaked(progress, rules) ? undefined : rules.canary - progress.canaries.length;
+
+const roomOfPolicy = ({ context, progress }: Observation): number =>
+  Math.min(
+    missingCanaries(context, progress) ?? Infinity,
+    context.policy.waitForPods === true ? Math.max(1, rememberedNodes - progress.running.length) : Infinity,
+  );
+
+/** A zone keeps its turn until all its nodes are done, failed or held. */
+function currentZone({ policy, nodes }: GateContext, { zone }: RolloutProgress, waiting: readonly GateNode[]): string | undefined {
+  if (policy.order !== 'zone-by-zone') return undefined;
+  const updating = nodes.filter(({ state }) => state === 'updating');
+  const zones = [...new Set((updating.length > 0 ? updating : waiting).map(({ node }) => zoneOf(node)))];
+  return zone !== undefined && zones.includes(zone) ? zone : zones.sort()[0];
+}
+
+function zoneBlocker(node: Node, zone: string | undefined): PolicyBlocker | undefined {
+  if (zone === undefined || zoneOf(node) === zone) return undefined;
+  return { code: 'OTHER_ZONE_FIRST', detail: `the nodes ${zone === '' ? 'without a zone' : `in zone ${zone}`} are updated first` };
+}
+
+/** Nodes that were left behind go first: little is lost on them, and they show whether this version is the fix. */
+function pick({ context, tracks }: Observation, candidates: readonly GateNode[], room: number): readonly Track[] {
+  if (room <= 0) return [];
+  const ordered = orderCandidates(
+    candidates.filter(({ isBlocked }) => isBlocked !== true).map(({ node }) => node),
+    context,
+  );
+  const rankOf = (node: Node): number => (markedPod(context, node) === undefined ? (tracks.has(nameOf(node)) ? 0 : 1) : 2);
+  const ranked = [0, 1, 2].flatMap((rank) => ordered.filter((node) => rankOf(node) === rank));
+  const hasRoom = createRoomCheck(tracks.values());
+  const picked: Track[] = [];
+  for (const node of context.admit?.(ranked) ?? ranked) {
+    const track = newTrack(context, context.nodeNamed(nameOf(node))!, tracks.get(nameOf(node)));
+    if (!hasRoom(track) && (picked.length > 0 || context.nodes.some(({ state }) => state === 'updating'))) break;
+    if (picked.push(track) >= room) break;
+  }
+  return picked;
+}
+
+function recordStarts(seen: Observation, progress: RolloutProgress, picked: readonly Track[], arePodsMissed: boolean): RolloutProgress {
+  const { context, tracks } = seen;
+  const { rules, policy, podsOn, pods = [], now } = context;
+  const start = picked.map(({ name }) => name);
+  // Sorted, so that the order of a list from the server causes no write.
+  const running = [...progress.running, ...start.map((name) => ({ name, since: now }))].sort((a, b) => (a.name < b.name ? -1 : 1));
+  if (start.length === 0) return { ...progress, running };
+  const canaries = missingCanaries(context, progress) === undefined ? progress.canaries : [...progress.canaries, ...start];
+  const kept = [...tracks.values()].filter(({ name, state }) => !start.includes(name) && (state !== 'back' || canaries.includes(name)));
+  const isWaitedFor = policy.waitForPods === true;
+  const old = context.nodes.filter(({ state, node }) => state === 'waiting' && !isLeftBehind(seen, node)).map(({ node }) => nameOf(node));
+  return {
+    ...progress,
+    running,
+    canaries,
+    // Without waves, one finished node is kept to recognise a new rollout by.
+    lastWave: rules.hasWaves ? [] : progress.lastWave.slice(-1),
+    ...workloadsOf(isWaitedFor ? start.flatMap(podsOn) : [], isWaitedFor ? pods : [], arePodsMissed ? progress : noProgress),
+    unseenSince: undefined,
+    broken: isWaitedFor || rules.canary > 0 ? brokenBefore(context, old, start, progress.broken) : undefined,
+    ...packTracks([...kept, ...picked]),
+  };
+}
