@@ -98,6 +98,8 @@ export const marks = {
   attempt: 'inplace.gardener.cloud/attempt',
   /** Left behind by the last slot, updated or given up: `<target>@<since>`. A record entry of that slot is over. */
   lastUpdate: 'inplace.gardener.cloud/last-update',
+  /** On a node without a Machine: the target that its last update reached. */
+  reachedTarget: 'inplace.gardener.cloud/reached-target',
   /** How often in a row a success was reported for another target than the claimed one. */
   rejectedResults: 'inplace.gardener.cloud/rejected-results',
   /** When a node was given back because its pods could not leave, and why: an RFC 3339 time, a blank, the reason. */

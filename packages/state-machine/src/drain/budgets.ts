@@ -22,13 +22,13 @@ export const causeOf = ({ pod, detail, budgets }: DrainBlocker): string => `pod 
 export const drainBlockers = (pods: readonly Pod[], budgets: readonly PodDisruptionBudget[]): readonly DrainBlocker[] => {
   const budgetsOf = indexBudgets(budgets);
   return pods.flatMap((pod) => {
-    const blocker = blockerOf(pod, budgetsOf(pod));
+    const blocker = evictionBlocker(pod, budgetsOf(pod));
     return blocker === undefined || blocker.code === 'BUDGET_USED_UP' ? [] : [blocker];
   });
 };
 
 /** Why the API evicts a pod neither now nor after a while of waiting; undefined where it may. `budgets` are those that cover it. */
-export function blockerOf(pod: Pod, budgets: readonly PodDisruptionBudget[]): DrainBlocker | undefined {
+export function evictionBlocker(pod: Pod, budgets: readonly PodDisruptionBudget[]): DrainBlocker | undefined {
   if (budgets.length === 0 || !asksBudgets(pod)) return undefined;
   const about = { pod: podName(pod), budgets: budgets.map(budgetName) };
   if (budgets.length > 1) {

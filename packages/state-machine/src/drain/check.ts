@@ -1,5 +1,4 @@
 import { type Input, type Node, type Pod, requireOptions } from '@gardener-inplace/api';
-import type { NodePool } from '../drivers/manual/node-pools.js';
 import { controllerOf, groupBy, isReady, podName } from '../objects/helpers.js';
 import { indexBudgets, isServing } from './budgets.js';
 import { type NodeObjects, readNodeObjects } from './cluster.js';
@@ -49,7 +48,7 @@ export const risksOf = (pods: readonly Pod[], facts: DrainFacts): readonly Drain
   );
 
 export function drainFacts(
-  { nodes, pods, budgets, volumes: given = [] }: NodePool['cluster'],
+  { nodes, pods, budgets, volumes: given = [] }: NodeObjects & Required<Pick<NodeObjects, 'pods' | 'budgets'>>,
   { drainTimeoutMilliseconds, requiredFeatures = () => [], persistentVolumes }: Omit<DrainCheckOptions, 'nodeNames'> = {},
 ): DrainFacts {
   const volumes = persistentVolumes === undefined ? given : readVolumes(persistentVolumes);

@@ -1,5 +1,5 @@
 import { type Input, type Node, type Pod, type PodDisruptionBudget, requireOptions } from '@gardener-inplace/api';
-import { readableBudget, readableNode, readablePod } from '../objects/read.js';
+import { inOrder, readableBudget, readableNode, readablePod } from '../objects/read.js';
 import { withStatus } from './budgets.js';
 import { readVolumes } from './local-volumes.js';
 
@@ -24,9 +24,9 @@ export function readNodeObjects(caller: string, objects: Input<NodeObjects>): Re
   }
   const allPods = distinct(pods.map(readablePod));
   return {
-    nodes: distinct(nodes.map(readableNode).filter(({ metadata }) => metadata?.name)),
+    nodes: inOrder(distinct(nodes.map(readableNode).filter(({ metadata }) => metadata?.name))),
     pods: allPods,
-    budgets: distinct(budgets.map(readableBudget)).map((budget) => withStatus(budget, allPods)),
+    budgets: inOrder(distinct(budgets.map(readableBudget))).map((budget) => withStatus(budget, allPods)),
     volumes: readVolumes(volumes),
   };
 }

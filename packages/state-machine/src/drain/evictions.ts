@@ -1,6 +1,6 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { podName } from '../objects/helpers.js';
-import { allowedBy, asksBudgets, blockerOf, budgetName, type DrainBlocker, indexBudgets, passesUnready } from './budgets.js';
+import { allowedBy, asksBudgets, budgetName, type DrainBlocker, evictionBlocker, indexBudgets, passesUnready } from './budgets.js';
 import { indexTiedClaims, type PersistentVolume } from './local-volumes.js';
 import { staysBecause } from './pods.js';
 import { claimsOf } from './volumes.js';
@@ -53,7 +53,7 @@ export function indexEvictions({ nodes, podsOn, budgets, volumes = [], drainSinc
       among.filter(({ pod, budgets: own }) => own.includes(budget) && isTied(pod)).length;
     return asking.map(({ pod, budgets: own }) => {
       const [budget] = own as [PodDisruptionBudget];
-      const eviction = { pod, budgets: own, blocker: blockerOf(pod, own), deadlock: undefined, room: 1 };
+      const eviction = { pod, budgets: own, blocker: evictionBlocker(pod, own), deadlock: undefined, room: 1 };
       const most = own.length === 1 && isTied(pod) ? mostAway(budget) : undefined;
       if (most === undefined) return eviction;
       const left = drainSince?.(name) === undefined ? 0 : tiedPodsThatLeft(pod, budget, claims, covered);

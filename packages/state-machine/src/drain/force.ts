@@ -1,11 +1,12 @@
-import { type Machine, marks, type Node } from '@gardener-inplace/api';
+import type { Node } from '@gardener-inplace/api';
 
 /** Why pods are deleted instead of evicted. */
 export type ForceReason = 'asked' | 'deadline' | 'not-ready' | 'read-only';
 
 /** What `forceReason` needs to know about a node and its drain. */
-export interface ForceInput {
-  readonly machine: Machine;
+export interface ForceFacts {
+  /** A person asked for a forced drain. */
+  readonly isRequested: boolean;
   readonly node: Node;
   /** Start of the current drain, RFC 3339. */
   readonly since: string;
@@ -36,8 +37,8 @@ const outOfServiceTaint = 'node.kubernetes.io/out-of-service';
  *
  * @source machine-controller-manager, machine_util.go
  */
-export function forceReason({ machine, node, since, now, timeoutMilliseconds, isMeltdown }: ForceInput): ForceReason | undefined {
-  if (machine.metadata?.labels?.[marks.forceDrain]?.toLowerCase() === 'true') return 'asked';
+export function forceReason({ isRequested, node, since, now, timeoutMilliseconds, isMeltdown }: ForceFacts): ForceReason | undefined {
+  if (isRequested) return 'asked';
   if (isUnreachable(node)) return undefined;
   const elapsed = (moment: string | undefined): number => (moment === undefined ? 0 : Date.parse(now) - Date.parse(moment));
   if (elapsed(since) > timeoutMilliseconds) return 'deadline';

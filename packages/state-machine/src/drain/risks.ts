@@ -1,6 +1,6 @@
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { controllerOf } from '../objects/helpers.js';
-import { blockerOf, type DrainBlocker, lastingRefusal } from './budgets.js';
+import { type DrainBlocker, evictionBlocker, lastingRefusal } from './budgets.js';
 import { graceOf } from './grace.js';
 import { doNotDisturbMark } from './pods.js';
 
@@ -53,7 +53,7 @@ const budget: Check = (pod, { budgetsOf, deadlockOf }) => {
     return { kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks', detail, help: deadlock.help };
   }
   const budgets = budgetsOf(pod);
-  const blocker = blockerOf(pod, budgets);
+  const blocker = evictionBlocker(pod, budgets);
   if (blocker === undefined) return undefined;
   const { code: kind, help } = blocker;
   const names = blocker.budgets.join(', ');

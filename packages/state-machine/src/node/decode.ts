@@ -72,7 +72,7 @@ export const isOrderOfOthers = ({ reason, reasonSince, claim, readyFor, readySin
   (readyFor === undefined || (readySince !== undefined && isBefore(readySince, reasonSince)));
 
 /** Since when the agent is waited for; undefined where nothing tells. */
-export const toldSince = (found: NodeMarks): string | undefined => (isOrderOfOthers(found) ? found.reasonSince : found.readySince);
+export const readyMarkSince = (found: NodeMarks): string | undefined => (isOrderOfOthers(found) ? found.reasonSince : found.readySince);
 
 /** Whether a run that the claim ordered has ended. */
 export const isRunOver = ({ attempt, claim }: NodeMarks): boolean =>

@@ -1,5 +1,4 @@
 import { marks, type Node } from '@gardener-inplace/api';
-import type { Member } from '../drivers/machines/view.js';
 import { isMoment, isoTime } from '../objects/time.js';
 import type { NodeMarks } from './marks.js';
 
@@ -55,11 +54,10 @@ export const restsUntil = ({ at, count }: Refusal): number =>
   Date.parse(at) + Math.min(longestPauseMilliseconds, shortestPauseMilliseconds * 2 ** (Math.min(count, 20) - 1));
 
 /**
- * From when on a node is claimed: from now, or from the end of its last run and its last slot where the clock of whoever wrote those is
- * ahead. A claim that looks older than they are would count as over at once, and be made a second time.
+ * The time of a new claim: now, or the end of the node's last run or slot if the clock that wrote those is ahead. A claim that looks older
+ * than they are would count as over at once, and be made a second time.
  */
-export function claimTime({ state }: Pick<Member, 'state'>, now: string): string {
-  const { attempt, lastUpdate = '' } = state?.marks ?? {};
+export function claimTime({ attempt, lastUpdate = '' }: NodeMarks, now: string): string {
   const ended = Date.parse(attempt?.ended ?? '');
   const lastSlot = Date.parse(lastUpdate.slice(lastUpdate.lastIndexOf('@') + 1)) + 1;
   const latest = Math.max(...[ended, lastSlot].filter(Number.isFinite), 0);

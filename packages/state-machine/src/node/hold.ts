@@ -1,6 +1,7 @@
 import { type Input, type Node, requireTime, timeOf } from '@gardener-inplace/api';
+import { blocked, type Blocker } from '../objects/blocker.js';
+import { nameOf } from '../objects/helpers.js';
 import { timestamp } from '../objects/time.js';
-import type { PolicyBlocker } from '../rollout/start-types.js';
 
 export const holdAnnotation = 'inplace.gardener.cloud/hold';
 
@@ -54,14 +55,10 @@ export function holdPatch(hold: Input<Hold> | undefined): {
   return { metadata: { annotations: { [holdAnnotation]: hold === undefined ? null : JSON.stringify({ until, reason: hold.reason }) } } };
 }
 
-export function holdBlocker(node: Node, now: string): PolicyBlocker | undefined {
+export function holdBlocker(node: Node, now: string): Blocker<'HELD'> | undefined {
   const hold = node.metadata?.annotations?.[holdAnnotation] === undefined ? undefined : holdOf(node, now);
   if (hold === undefined) return undefined;
   const { until, reason } = hold;
   const cause = `held until ${until ?? 'it is released'}${reason ? ` (${reason})` : ''}`;
-  return {
-    code: 'HELD',
-    detail: `${cause}; to end the hold, run kubectl inplace release ${node.metadata?.name ?? ''}`,
-    ...(until !== undefined && { until }),
-  };
+  return blocked('HELD', cause, { help: 'to end the hold, release the node', until, action: { type: 'release', node: nameOf(node) } });
 }

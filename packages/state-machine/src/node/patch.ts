@@ -63,3 +63,12 @@ export const nodePatch = ({ metadata }: Node, { subresource, body }: NodePatch):
     ? { store: 'target', resource, object, verb: 'patch', type: 'merge', body }
     : { store: 'target', resource, object, verb: 'patch', type: 'strategic', subresource, body };
 };
+
+/** Sets or removes annotations, if the node is still what was decided on. */
+export function annotateNode(node: Node, annotations: Readonly<Record<string, string | null>>): Write {
+  const { resourceVersion } = node.metadata ?? {};
+  return nodePatch(node, {
+    subresource: undefined,
+    body: { metadata: { ...(resourceVersion !== undefined && { resourceVersion }), annotations } },
+  });
+}

@@ -1,4 +1,5 @@
-import { type MachineDeployment, marks, type Node, type Taint } from '@gardener-inplace/api';
+import { marks, type Node, type Taint } from '@gardener-inplace/api';
+import { findCondition, isReady, isTerminating } from '../objects/helpers.js';
 import { updateTimes } from './history.js';
 import type { NodeMarks } from './marks.js';
 
@@ -34,13 +35,12 @@ export const taintsBefore = (node: Node): string =>
 const timeoutMilliseconds = 60 * 60_000;
 
 /**
- * A taint that came to a node with its update and that its deployment does not ask for: nothing may land there yet, so the next node has to
+ * A taint that came to a node with its update and that is not among the `wanted`: nothing may land there yet, so the next node has to
  * wait, for an hour at most.
  */
-export function taintOfUpdate(node: Node, found: NodeMarks, { spec }: MachineDeployment, now: string): string | undefined {
+export function taintOfUpdate(node: Node, found: NodeMarks, wanted: unknown, now: string): string | undefined {
   const updated = updateTimes(found, found.claim?.since)?.ended;
   if (updated === undefined || !(Date.parse(now) - updated < timeoutMilliseconds)) return undefined;
-  const wanted: unknown = spec.template.spec.nodeTemplate?.spec?.taints;
   // An update that an earlier release began has no such note: which of the others came with it can't be told.
   const before = node.metadata?.annotations?.[marks.taintsBefore];
   const known = new Set([
@@ -49,3 +49,23 @@ export function taintOfUpdate(node: Node, found: NodeMarks, { spec }: MachineDep
   ]);
   return node.spec?.taints?.find((taint) => isHard(taint) && !known.has(taint.key) && (before !== undefined || isPassing(taint)))?.key;
 }
+
+/** What shows that the node is being removed. machine-controller-manager sets the condition before it drains a deleted machine. */
+export function whyBeingRemoved(node: Node): string | undefined {
+  const taint = node.spec?.taints?.find(({ key }) => removalTaints.includes(key));
+  if (taint !== undefined) return `its taint ${taint.key} says that the node is being removed`;
+  const { status, reason } = findCondition(node, 'Terminating') ?? {};
+  return isTerminating(node) || (status === 'True' && reason !== 'Unhealthy') ? 'the node is being deleted' : undefined;
+}
+
+/** @source machine-controller-manager, machine_util.go */
+const usualProblems: readonly string[] = ['KernelDeadlock', 'ReadonlyFilesystem', 'DiskPressure', 'NetworkUnavailable'];
+
+/** The conditions that make a node unhealthy when they are true, from a list that is separated by commas. */
+export const problemConditionsOf = (stated: string | undefined): readonly string[] =>
+  stated?.split(',').map((type) => type.trim()) ?? usualProblems;
+
+export const isHealthyNode = (node: Node, problemConditions: string | undefined): boolean =>
+  !isTerminating(node) &&
+  isReady(node) &&
+  problemConditionsOf(problemConditions).every((type) => (findCondition(node, type)?.status ?? 'False') === 'False');

@@ -101,3 +101,15 @@ export const readableTemplate = (found: Input<MachineTemplate>): MachineTemplate
 /** Objects that are returned to the caller: Dates become strings, and unreadable parts stay so that a later plan reports them. */
 export const plainList = <T>(kind: keyof Kinds, objects: readonly Input<T>[] | undefined): readonly T[] =>
   Array.isArray(objects) ? objects.map((each: Input<T>) => (shapes[kind].fits(each) ? (each as T) : toPlain<T>(each))) : [];
+
+type Named = { readonly metadata?: ObjectMeta };
+
+const compare = (a = '', b = ''): number => (a === b ? 0 : a < b ? -1 : 1);
+const byNamespaceAndName = ({ metadata: a }: Named, { metadata: b }: Named): number =>
+  compare(a?.namespace, b?.namespace) || compare(a?.name, b?.name);
+
+/** Sorted as the API server lists them. A cache has another order, and that must not change a plan. */
+export const inOrder = <T extends Named>(objects: readonly T[]): readonly T[] =>
+  objects.every((each, index) => index === 0 || byNamespaceAndName(objects[index - 1]!, each) <= 0)
+    ? objects
+    : objects.toSorted(byNamespaceAndName);

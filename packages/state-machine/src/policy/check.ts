@@ -1,6 +1,6 @@
 import { durationMilliseconds } from '@gardener-inplace/api';
 import { dayRange, isTimeZone } from './calendar.js';
-import type { PoolPolicy } from './policy.js';
+import type { PoolPolicy, ResolvedPolicy } from './policy.js';
 import { policySchema } from './schema.js';
 import { validate } from './validate.generated.js';
 
@@ -71,4 +71,11 @@ function* errorsOfMeaning(policy: Partial<Record<keyof PoolPolicy, unknown>>): G
     if (policy[key] !== undefined && policy[`${key}Milliseconds`] !== undefined)
       yield invalid(key, `is also given as ${key}Milliseconds; remove one of the two`);
   }
+}
+
+/** A misspelt key would drop a window or a soak without notice. `resolvePolicy` checks the timeouts, and its result is accepted too. */
+export function requireValidPolicy(caller: string, policy: PoolPolicy & Pick<ResolvedPolicy, 'isDrainTimeoutStated'>): void {
+  const { order, drainTimeout: _drain, updateTimeout: _update, healthTimeout: _health, isDrainTimeoutStated: _stated, ...rest } = policy;
+  const checked = checkPolicy(typeof order === 'function' ? rest : { ...rest, order });
+  if (!checked.ok) throw new TypeError(`${caller}: ${checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; ')}`);
 }

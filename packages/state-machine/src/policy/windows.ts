@@ -1,10 +1,13 @@
 import { requireTime } from '@gardener-inplace/api';
+import { blocked, type Blocker } from '../objects/blocker.js';
 import { day, durationText, type Interval, minute, timestamp } from '../objects/time.js';
-import type { GateInput, PolicyBlocker } from '../rollout/start-types.js';
 import { dayRange, joinSpans, type Span, subtractSpans, type TimeZone, timeZoneNamed } from './calendar.js';
 import { rulesOf } from './rules.js';
 import type { RolloutSchedule, TimeWindow } from './schedule.js';
 import { weekdays } from './schema.js';
+
+/** The `data` of the ConfigMap `kube-system/shoot-info`. */
+type ShootInfo = Readonly<Record<string, string>> | undefined;
 
 /** The spans of a range in which nodes may be away. */
 type OpenSpans = (range: Span) => readonly Span[];
@@ -33,7 +36,7 @@ const isAlwaysOpen = (schedule: RolloutSchedule): boolean => schedule.window ===
 export function windowIntervals(
   policy: RolloutSchedule,
   range: { readonly from: string | Date; readonly to: string | Date },
-  shootInfo?: GateInput['shootInfo'],
+  shootInfo?: ShootInfo,
 ): readonly Interval[] {
   const start = requireTime(range?.from, 'windowIntervals: from');
   const end = Math.min(requireTime(range.to, 'windowIntervals: to'), start + longestRange);
@@ -43,18 +46,15 @@ export function windowIntervals(
 
 /** Why a node that takes `needed` milliseconds may not start now. */
 export function windowBlocker(
-  { policy, shootInfo, now }: Pick<GateInput, 'policy' | 'shootInfo' | 'now'>,
+  { policy, shootInfo, now }: { readonly policy: RolloutSchedule; readonly shootInfo?: ShootInfo; readonly now: string },
   needed: number,
-): PolicyBlocker | undefined {
+): Blocker<'WINDOW_CLOSED' | 'WINDOW_TOO_SHORT' | 'WINDOW_UNKNOWN'> | undefined {
   if (isAlwaysOpen(policy)) return undefined;
   const within = openSpans(policy, shootInfo);
-  if (within === undefined) {
-    return {
-      code: 'WINDOW_UNKNOWN',
-      detail:
-        'no maintenance window could be read from the ConfigMap kube-system/shoot-info; provide it, or write the window into the policy',
-    };
-  }
+  if (within === undefined)
+    return blocked('WINDOW_UNKNOWN', 'no maintenance window could be read from the ConfigMap kube-system/shoot-info', {
+      help: 'provide it, or write the window into the policy',
+    });
   const time = Date.parse(now);
   const estimate = `a node is expected to take ${durationText(needed)}`;
   for (const days of searchDays) {
@@ -66,21 +66,20 @@ export function windowBlocker(
     const [from, to] = spans[0] ?? next;
     const cause = from === time ? `the window closes at ${timestamp(to)} and ${estimate}` : 'the window is closed';
     const until = timestamp(next[0]);
-    return { code: 'WINDOW_CLOSED', detail: `${cause}; the next node can start at ${until}`, until };
+    return blocked('WINDOW_CLOSED', cause, { help: `the next node can start at ${until}`, until });
   }
   const withoutExclusions = openSpans(
     { ...policy, excludedDays: [] },
     shootInfo,
   )?.([time, time + Math.min(needed + 15 * day, longestRange)]);
   if (withoutExclusions?.some(([from, to]) => to - from > needed))
-    return { code: 'WINDOW_TOO_SHORT', detail: 'excludedDays leaves no time for an update in the next two years; exclude fewer days' };
-  return {
-    code: 'WINDOW_TOO_SHORT',
-    detail: `${estimate}, and no window in the next two years is long enough; widen the window or change expectedNodeDuration`,
-  };
+    return blocked('WINDOW_TOO_SHORT', 'excludedDays leaves no time for an update in the next two years', { help: 'exclude fewer days' });
+  return blocked('WINDOW_TOO_SHORT', `${estimate}, and no window in the next two years is long enough`, {
+    help: 'widen the window or change expectedNodeDuration',
+  });
 }
 
-function openSpans(schedule: RolloutSchedule, shootInfo: GateInput['shootInfo']): OpenSpans | undefined {
+function openSpans(schedule: RolloutSchedule, shootInfo: ShootInfo): OpenSpans | undefined {
   const zone = timeZoneNamed(schedule.timeZone ?? 'UTC');
   const recurrences =
     schedule.window === 'shoot'
@@ -113,7 +112,7 @@ function timeOfDay(text: string): number {
 }
 
 /** gardenlet copies the Shoot's `spec.maintenance.timeWindow` into these keys, in the form `220000+0100`. */
-function maintenanceWindow(shootInfo: GateInput['shootInfo']): readonly Recurrence[] | undefined {
+function maintenanceWindow(shootInfo: ShootInfo): readonly Recurrence[] | undefined {
   const [start = Number.NaN, end = Number.NaN] = [shootInfo?.['maintenanceBegin'], shootInfo?.['maintenanceEnd']].map((text) => {
     const parts = typeof text === 'string' ? /^(\d\d)(\d\d)(\d\d[+-]\d\d)(\d\d)$/.exec(text) : null;
     return parts === null ? Number.NaN : Date.parse(`2000-01-01T${parts.slice(1).join(':')}`) % day;

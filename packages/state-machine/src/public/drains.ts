@@ -2,6 +2,7 @@
 import {
   type Input,
   type InputOptions,
+  type Machine,
   type Node,
   type Pod,
   type PodDisruptionBudget,
@@ -14,6 +15,7 @@ import * as force from '../drain/force.js';
 import * as plan from '../drain/plan.js';
 import * as podRules from '../drain/pods.js';
 import * as volumes from '../drain/volumes.js';
+import { isDrainForced } from '../drivers/machines/context.js';
 import { type ObjectInput, readableBudget, readableMachine, readableNode, readablePod } from '../objects/read.js';
 
 type Pods = readonly ObjectInput<Pod>[];
@@ -50,15 +52,26 @@ export const isImpossible = (budget: Budget): boolean => budgetRules.isImpossibl
 export const drainBlockers = (pods: Pods, budgets: readonly Budget[]): readonly budgetRules.DrainBlocker[] =>
   budgetRules.drainBlockers(pods.map(readablePod), budgets.map(readableBudget));
 
+/** What `forceReason` needs to know about a node and its drain. */
+export interface ForceInput extends Omit<force.ForceFacts, 'isRequested'> {
+  readonly machine: Machine;
+}
+
 /**
  * Why a drain deletes pods instead of evicting them: a user asked for it, the drain timed out, or the node has been unhealthy for five
  * minutes. An unreachable node is forced only on request. Undefined if the drain is not forced.
  */
-export function forceReason(input: Input<force.ForceInput>): force.ForceReason | undefined {
+export function forceReason(input: Input<ForceInput>): force.ForceReason | undefined {
   requireOptions('forceReason', input, ['timeoutMilliseconds', 'isMeltdown'], ['machine', 'node', 'since']);
   const now = requireTimestamp(input.now, 'forceReason: now');
   const since = timestampOf(input.since) ?? now;
-  return force.forceReason({ ...input, machine: readableMachine(input.machine), node: readableNode(input.node), since, now });
+  return force.forceReason({
+    ...input,
+    isRequested: isDrainForced(readableMachine(input.machine)),
+    node: readableNode(input.node),
+    since,
+    now,
+  });
 }
 
 /**

@@ -1,41 +1,44 @@
-import { type Node, requireTimestamp } from '@gardener-inplace/api';
+import type { Node } from '@gardener-inplace/api';
 import { causeOf } from '../drain/budgets.js';
+import { type BlockedPod, blockedPodOf } from '../drain/disruptions.js';
 import type { Eviction } from '../drain/evictions.js';
 import { drainLimits, evictionIntervalMilliseconds, forceReason, isUnreachable } from '../drain/force.js';
 import { lastingBlocker } from '../drain/override.js';
 import { type DrainPlan, type EvictionAnswer, type Hold, planDrain } from '../drain/plan.js';
 import { isMoving } from '../drain/pods.js';
 import { leftAttached, leftInUse } from '../drain/volumes.js';
-import type { StepContext } from '../drivers/machines/context.js';
-import { contextOf } from '../drivers/machines/create-context.js';
-import type { SnapshotInput } from '../drivers/machines/snapshot.js';
-import type { Member } from '../drivers/machines/view.js';
 import type { Attempt } from '../node/attempt.js';
-import { findCondition, nameOf, own, podName } from '../objects/helpers.js';
+import { findCondition, own, podName } from '../objects/helpers.js';
 import { isoTime, isTimeoutStated, timeoutOf } from '../objects/time.js';
-import type { PoolPolicy } from '../policy/policy.js';
-import { type BlockedPod, blockedPodOf } from './disruptions.js';
+import type { RolloutContext, RolloutNode } from './types.js';
 
-/** Longest wait for volumes after a drain's deadline: a node that is down may never say that they are gone. */
+/** The longest wait for volumes after a drain's deadline. A node that is down may never report that they are gone. */
 const detachMilliseconds = 2 * 60_000;
-/** So long a node is kept cordoned for a budget that allows nothing, where nobody stated a drain timeout. */
+/** How long a node stays cordoned for a budget that allows nothing, unless a drain timeout is stated. */
 const askMilliseconds = 15 * 60_000;
 
-/** What is to be done about the pods of a member that holds a slot; undefined where it has no node or was not selected. */
-export function drainOf(context: StepContext, { node, state, machine }: Member): DrainPlan | undefined {
-  const { view, policy, now, isMeltdown, disruptions } = context;
-  const claim = state?.marks.claim;
-  if (node === undefined || claim === undefined) return undefined;
-  const { evictions = {}, attachedNames = {} } = view.snapshot;
+/** What to do next about the pods of a node. Undefined if it has no claim. */
+export function drainOf(
+  { cluster, podsOn, policy, now, isMeltdown, disruptions }: RolloutContext,
+  each: RolloutNode,
+): DrainPlan | undefined {
+  const {
+    name,
+    node,
+    settings,
+    marks: { claim, attempt },
+  } = each;
+  if (claim === undefined) return undefined;
+  const { evictions = {}, attachedNames = {} } = cluster;
   const { since } = claim;
-  const pods = view.podsOf(nameOf(node));
-  const timeoutMilliseconds = timeoutOf(machine.spec.drainTimeout, policy.drainTimeoutMilliseconds);
-  const isStated = policy.isDrainTimeoutStated === true || isTimeoutStated(machine.spec.drainTimeout);
+  const pods = podsOn(name);
+  const timeoutMilliseconds = timeoutOf(settings.drainTimeout, policy.drainTimeoutMilliseconds);
+  const isStated = policy.isDrainTimeoutStated === true || isTimeoutStated(settings.drainTimeout);
   const waitsForVolumes = !(Date.parse(now) - Date.parse(since) > timeoutMilliseconds + detachMilliseconds);
-  const force = forceReason({ machine, node, since, now, timeoutMilliseconds, isMeltdown });
-  // Whoever states how often a pod is asked wants it to go after that.
-  const isLimitStated = isStated || machine.spec.maxEvictRetries !== undefined;
-  const holds = (force === 'asked' ? [] : disruptions.on(nameOf(node))).map((eviction) => {
+  const force = forceReason({ isRequested: settings.isDrainForced === true, node, since, now, timeoutMilliseconds, isMeltdown });
+  // A stated number of evictions means that the pod is to go after them.
+  const isLimitStated = isStated || settings.maxEvictRetries !== undefined;
+  const holds = (force === 'asked' ? [] : disruptions.on(name)).map((eviction) => {
     const facts = { since, isLimitStated, isStanding: disruptions.standing(eviction) !== undefined };
     return { eviction, hold: holdOf(eviction, facts) };
   });
@@ -43,16 +46,16 @@ export function drainOf(context: StepContext, { node, state, machine }: Member):
     pods,
     evictions,
     force,
-    limits: drainLimits(force, timeoutMilliseconds, machine.spec.maxEvictRetries),
+    limits: drainLimits(force, timeoutMilliseconds, settings.maxEvictRetries),
     now,
     maximumParallel: policy.maximumParallelEvictions,
     volumes: waitsForVolumes ? [...new Set([...leftAttached(node, pods, attachedNames), ...leftInUse(node, pods)])] : [],
     time: { since, timeoutMilliseconds },
-    isForgetful: view.snapshot.evictions === undefined,
+    isForgetful: cluster.evictions === undefined,
     held: new Map(holds.map(({ eviction, hold }) => [podName(eviction.pod), hold])),
   });
   // An update may have broken the kubelet. The agent can repair that, but only after a ready mark.
-  const isRepairable = plan.isDrained && wasLostDuring(node, state?.marks.attempt);
+  const isRepairable = plan.isDrained && wasLostDuring(node, attempt);
   if (isUnreachable(node) && !isRepairable)
     return { ...plan, isDrained: false, evict: [], end: [], remove: force === 'asked' ? plan.remove : [], isUnreachable: true };
   // Even the shortest timeout leaves time to ask once.
@@ -110,18 +113,6 @@ function holdOf(
   return { isGuarded: !isLimitStated, isAskedFirst: Date.parse(blockedPodOf(eviction)?.since ?? '') < Date.parse(since) };
 }
 
-/** Since when a pod has been asked in vain, in milliseconds: a budget that allowed something in between starts anew. */
+/** Since when evictions of a pod have been refused, in milliseconds. A budget that opened in between restarts that. */
 const askedSince = ({ since }: BlockedPod, drainSince: string): number =>
   Math.max(Date.parse(drainSince), Date.parse(since ?? drainSince) || 0);
-
-/**
- * The next step in the drain of one node, as `planPool` decides it. To see what a drain would do before it starts, use `checkDrain`.
- *
- * @example planNodeDrain(snapshot, {}, now, 'node-1')?.waiting
- */
-export function planNodeDrain(snapshot: SnapshotInput, policy: PoolPolicy, time: string | Date, node: string): DrainPlan | undefined {
-  const now = requireTimestamp(time, 'planNodeDrain: now');
-  const context = contextOf(snapshot, policy, now);
-  const member = context.view.members.find((each) => each.node?.metadata?.name === node);
-  return member && drainOf(context, member);
-}

@@ -1,17 +1,30 @@
-import { budgetOf, isFailureBudgetSpent, isLeaving, isRolling, numberLiving, surgeOf, wantedMachines } from '../drivers/machines/budget.js';
-import { isFailedAndKept, type StepContext } from '../drivers/machines/context.js';
-import { freeIn } from '../drivers/machines/deployment-limits.js';
-import { whyPreserved } from '../drivers/machines/preservation.js';
-import { type DeploymentView, hasSlot, leftOut, type Member, type PoolView, setAsideOf } from '../drivers/machines/view.js';
+import { isRecord, type Node, requireTimestamp } from '@gardener-inplace/api';
+import { doNotDisturbMark } from '../drain/pods.js';
 import { holdBlocker } from '../node/hold.js';
-import { isUpdatedByGardenlet } from '../node/marks.js';
-import { removalTaints } from '../node/taints.js';
-import { isReady, nameOf, own } from '../objects/helpers.js';
-import { heldByBudget, nextAsked } from './budget-turns.js';
-import { barrenNodes } from './health/nothing-starts.js';
-import { isAboutHealth } from './policy-gates.js';
-import { setAsideBlocker } from './set-aside.js';
-import type { PolicyBlocker } from './start-types.js';
+import { isUpdatedByGardenlet, readMarks } from '../node/marks.js';
+import { startingTaint, whyBeingRemoved } from '../node/taints.js';
+import { blocked, type Blocker, type BlockerCode, blockerOf, retryAdvice } from '../objects/blocker.js';
+import { isReady, nameOf, podName, zoneOf } from '../objects/helpers.js';
+import { timestamp } from '../objects/time.js';
+import type { PoolPolicy } from '../policy/policy.js';
+import { podsNotStarting } from './health/nothing-starts.js';
+import type { Observation } from './health/observe.js';
+import { isFailureBudgetSpent, noFreeSlot } from './limit.js';
+import { markedPod } from './pod-marks.js';
+import { canariesUnproven, outsideWindow, pauseBetweenWaves, podsNotReady, tooManyFailures, waveUpdating } from './policy-gates.js';
+import { reasons } from './reasons.js';
+import { setAsideBlocker, type SetAsideNodes } from './set-aside.js';
+import type { PolicyBlocker, StartContext } from './start-types.js';
+import type { Gate, GateFacts, RolloutContext, RolloutNode } from './types.js';
+
+export interface NodeFacts extends GateFacts {
+  readonly policy: PoolPolicy;
+  readonly setAside?: SetAsideNodes | undefined;
+  /** `handed-over`: we select the node, and machine-controller-manager does the rest. That cannot be taken back. */
+  readonly selection: 'ours' | 'handed-over' | 'by-person';
+  /** The record still follows its last update. */
+  readonly isTracked: boolean;
+}
 
 /** Why no further node of the pool is selected at the moment. */
 export type SelectionStop =
@@ -25,103 +38,110 @@ export type SelectionStop =
   | 'MANUAL'
   | 'NOTHING_TO_SELECT';
 
-/** The members of automatic deployments that could begin now, if the rollout policy agrees. */
-export const selectable = (context: StepContext): readonly Member[] =>
-  context.view.members.filter(
-    (member) => member.deployment.isAuto && (member.phase === 'Candidate' || member.phase === 'Selected') && mayBegin(member, context),
-  );
+/** 1. The state of the pool. `candidates` have passed the gates of lists 3 to 5. A conductor knows only the limit. */
+const poolGates: readonly ((rollout: RolloutContext, candidates: readonly RolloutNode[]) => Blocker<BlockerCode> | undefined)[] = [
+  ({ driver }) => driver.unreadable,
+  ({ isPaused }) => (isPaused ? reasons.paused : undefined),
+  ({ isAuto }) => (isAuto ? undefined : reasons.manual),
+  (rollout) => (isFailureBudgetSpent(rollout) ? blocked('FAILURE_BUDGET_SPENT', 'too many nodes failed', retryAdvice()) : undefined),
+  ({ driver }) => driver.prerequisite?.(),
+  (_, candidates) => (candidates.length === 0 ? reasons.nothingToSelect : undefined),
+  noFreeSlot,
+  podsNotStarting,
+];
 
-export const mayBegin = (member: Member, context: StepContext): boolean =>
-  isWaiting(member, context) && (obstacleOf(member, context) ?? heldByBudget(member, context)) === undefined;
+/** 2. The rollout policy. What needs a person comes first. */
+const policyGates: readonly ((seen: Observation) => PolicyBlocker | undefined)[] = [
+  tooManyFailures,
+  canariesUnproven,
+  waveUpdating,
+  podsNotReady,
+  pauseBetweenWaves,
+  ({ context, progress }) => outsideWindow(context, progress),
+];
 
-/** Without the set that its machine is to be moved to, a pause would leave the node waiting. */
-const isWaiting = (member: Member, { view }: StepContext): boolean =>
-  member.deployment.newSet !== undefined && !member.isUpdated && !member.isGoing && !isLeaving(member.deployment) && !hasSlot(view, member);
+/** 3. What people asked for. The driver's own objection comes before these, and the caller's gates after them. */
+export const requestGate = (node: Node, { setAside, now }: Pick<NodeFacts, 'setAside' | 'now'>): PolicyBlocker | undefined =>
+  setAsideBlocker(setAside, nameOf(node)) ?? holdBlocker(node, now);
 
-/** The node whose turn it is to be emptied although a disruption budget allows nothing. */
-export const memberToAsk = (context: StepContext): Member | undefined =>
-  nextAsked(
-    context,
-    context.view.members.filter(
-      (member) =>
-        (member.phase === 'Selected' || (member.phase === 'Candidate' && member.deployment.isAuto)) &&
-        isWaiting(member, context) &&
-        freeIn(member.deployment, context) > 0 &&
-        member.zone === (context.view.record?.progress?.zone ?? member.zone) &&
-        obstacleOf(member, context) === undefined,
-    ),
-  );
+/** 4. The state of the node. */
+const nodeGates: readonly Gate<NodeFacts>[] = [
+  (node) => (isUpdatedByGardenlet(node) ? { code: 'GARDENLET', cause: 'gardenlet updates this node itself' } : undefined),
 
-/** Why the pool selects no node right now. For `POLICY`, `context.gate().blocker` has the details. */
-export function selectionStop(context: StepContext): SelectionStop | undefined {
-  const stop = stopBeforePolicy(context, selectable(context));
-  if (stop !== undefined && stop !== 'NO_FREE_SLOT' && stop !== 'NOTHING_TO_SELECT') return stop;
-  const { blocker, start, skipped } = context.gate();
-  // A node that is still coming up counts as away anyway.
-  if (stop === 'NO_FREE_SLOT' && blocker?.code === 'NODE_WORSE' && blocker.until !== undefined) return stop;
-  if (blocker !== undefined && (stop !== 'NOTHING_TO_SELECT' || isAboutHealth(blocker))) return 'POLICY';
-  return stop ?? (start.length === 0 && skipped.size > 0 ? 'NOTHING_TO_SELECT' : undefined);
+  (node) => {
+    const cause = whyBeingRemoved(node);
+    return cause === undefined ? undefined : { code: 'SCALED_DOWN', cause };
+  },
+
+  // machine-controller-manager uncordons every node that it has updated, so a conductor leaves all cordoned nodes alone.
+  (node, { selection, policy }) => {
+    const { skipForeignCordons, owner } = policy;
+    const isForeign = selection === 'ours' ? skipForeignCordons && readMarks(node).cordonOwner !== owner : selection === 'handed-over';
+    return isForeign && node.spec?.unschedulable === true
+      ? { code: 'FOREIGN_CORDON', cause: 'someone else cordoned the node', help: 'uncordon it to let it be updated' }
+      : undefined;
+  },
+
+  (node, { selection }) =>
+    selection === 'by-person' || isReady(node)
+      ? undefined
+      : { code: 'NOT_READY', cause: 'the node is not ready, so its agent cannot update it', help: 'repair or replace the node' },
+
+  // If the last update keeps its critical components from starting, only the next one helps.
+  (node, { selection, isTracked }) => {
+    const taint = selection === 'handed-over' && !isTracked ? startingTaint(node) : undefined;
+    return taint === undefined
+      ? undefined
+      : { code: 'NODE_TAINTED', cause: `the node is waiting for its critical components (${taint})`, help: 'it is updated once they run' };
+  },
+];
+
+// 5. The disruption budgets of its pods: budget-gate.ts.
+
+/** 6. Whose turn it is: `zone` is the one being updated, and a pod's mark delays its node from `podHoldSince` on. */
+export const zoneGate = (node: Node, zone: string | undefined): PolicyBlocker | undefined =>
+  zone === undefined || zoneOf(node) === zone
+    ? undefined
+    : blocked('OTHER_ZONE_FIRST', `the nodes ${zone === '' ? 'without a zone' : `in zone ${zone}`} are updated first`);
+
+export function podMarkGate(context: StartContext, node: Node, podHoldSince: string | undefined): PolicyBlocker | undefined {
+  const pod = markedPod(context, node);
+  if (pod === undefined) return undefined;
+  const cause = `pod ${podName(pod)} is marked ${doNotDisturbMark(pod) ?? ''}`;
+  if (podHoldSince === undefined)
+    return blocked('HELD_BY_POD', `${cause}, so other nodes go first`, { help: 'remove the mark to change that' });
+  const end = Date.parse(podHoldSince) + context.rules.podHold;
+  if (context.time >= end) return undefined;
+  const until = timestamp(end);
+  return blocked('HELD_BY_POD', cause, { help: `the node waits for it to finish or lose the mark, until ${until} at most`, until });
 }
 
-export function stopBeforePolicy(context: StepContext, candidates: readonly Member[]): SelectionStop | undefined {
-  const { view, policy } = context;
-  if (view.isUnclear) return 'UNREADABLE';
-  if (view.isPaused) return 'PAUSED';
-  if (!view.isAuto) return 'MANUAL';
-  if (isFailureBudgetSpent(view, policy)) return 'FAILURE_BUDGET_SPENT';
-  if (view.deployments.some((deployment) => isWaitingForSurge(view, deployment))) return 'WAITING_FOR_SURGE';
-  if (candidates.length === 0) return 'NOTHING_TO_SELECT';
-  if (budgetOf(view, policy).free === 0 || candidates.every(({ deployment }) => freeIn(deployment, context) === 0)) return 'NO_FREE_SLOT';
-  return barrenNodes(view, context.now).some(({ waitsUntil }) => waitsUntil !== undefined) ? 'PODS_NOT_STARTING' : undefined;
+export const poolBlocker = (rollout: RolloutContext, candidates: readonly RolloutNode[]) => firstOf(poolGates, rollout, candidates);
+
+export const policyBlocker = (seen: Observation) => firstOf(policyGates, seen);
+
+export function nodeBlocker(node: Node, facts: NodeFacts): Blocker | undefined {
+  const cause = firstOf(nodeGates, node, facts);
+  return cause && blockerOf(cause);
 }
 
-/** Surge comes first: machines of the new template that were made for it must be up before an old one is taken. */
-function isWaitingForSurge(view: PoolView, deployment: DeploymentView): boolean {
-  if (surgeOf(deployment) === 0 || !isRolling(deployment)) return false;
-  return (
-    numberLiving(deployment) < wantedMachines(deployment) ||
-    deployment.members.some((member) => member.isUpdated && !member.isAvailable && !member.holdsSlot && !leftOut(view).includes(member))
-  );
+/** An answer that is not a blocker, such as a promise or `false`, must not pass for consent. */
+export function callerBlocker(gates: readonly Gate[], node: Node, { pods, now }: GateFacts): Blocker | undefined {
+  const found: unknown = firstOf(gates, node, { pods, now });
+  if (found === undefined) return undefined;
+  const { code, cause, help, until } = isRecord(found) ? found : {};
+  if (typeof code !== 'string' || typeof cause !== 'string' || (help !== undefined && typeof help !== 'string'))
+    throw new TypeError('A gate must return undefined or { code, cause }, and must not be async.');
+  return blockerOf({ code, cause, help, until: until === undefined ? undefined : requireTimestamp(until, "A gate's until") });
 }
 
-/** Why a node that could be selected is not, known before anything is cordoned. */
-export const passedOver = (member: Member, context: StepContext): PassedOver | undefined =>
-  obstacleOf(member, context) ?? heldByBudget(member, context) ?? (member.node && context.gate().skipped.get(nameOf(member.node)));
-
-function obstacleOf(member: Member, context: StepContext): PassedOver | undefined {
-  const { node, state, deployment, isScaledDown } = member;
-  const { view, policy, now } = context;
-  if (node === undefined || state === undefined) return undefined;
-  if (isScaledDown) return { code: 'SCALED_DOWN', detail: 'the cluster autoscaler chose its machine for deletion' };
-  if (deployment.isAuto && isFailedAndKept(context, member)) return { code: 'PRESERVED', detail: whyPreserved(member) };
-  const hold = setAsideBlocker(setAsideOf(view), nameOf(node)) ?? holdBlocker(node, now);
-  if (hold !== undefined) return hold;
-  const { cordoned, cordonOwner } = state.marks;
-  const blocker = own(view.snapshot.blockers, nameOf(node));
-  if (blocker !== undefined) return { code: 'BLOCKED', detail: blocker };
-  if (isUpdatedByGardenlet(node)) return { code: 'GARDENLET', detail: 'gardenlet updates this node itself' };
-  const removal = node.spec?.taints?.find(({ key }) => removalTaints.includes(key));
-  if (removal !== undefined) return { code: 'SCALED_DOWN', detail: `its taint ${removal.key} says that the node is being removed` };
-  if (deployment.isAuto && policy.skipForeignCordons && cordoned && cordonOwner !== policy.owner) {
-    return { code: 'FOREIGN_CORDON', detail: 'someone else cordoned the node; uncordon it to let it be updated' };
-  }
-  if (deployment.isAuto && !isReady(node)) {
-    return { code: 'NOT_READY', detail: 'the node is not ready, so its agent cannot update it; repair the node or delete its machine' };
+function firstOf<Arguments extends unknown[], Result>(
+  gates: readonly ((...given: Arguments) => Result | undefined)[],
+  ...given: Arguments
+): Result | undefined {
+  for (const gate of gates) {
+    const found = gate(...given);
+    if (found !== undefined) return found;
   }
   return undefined;
-}
-
-/** Why a node is skipped. */
-export interface PassedOver {
-  readonly code:
-    | 'FOREIGN_CORDON'
-    | 'NOT_READY'
-    | 'DRAIN_IMPOSSIBLE'
-    | 'BUDGET_IN_USE'
-    | 'BLOCKED'
-    | 'SCALED_DOWN'
-    | 'PRESERVED'
-    | 'GARDENLET'
-    | PolicyBlocker['code'];
-  readonly detail: string;
 }

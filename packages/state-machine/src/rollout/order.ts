@@ -1,7 +1,7 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { nameOf, zoneOf } from '../objects/helpers.js';
 import type { CandidateView } from '../policy/policy.js';
-import type { GateContext } from './start-types.js';
+import type { StartContext } from './start-types.js';
 
 type Comparator = (a: CandidateView, b: CandidateView) => number;
 
@@ -13,7 +13,7 @@ const oldest: Comparator = (a, b) => compare(age(a), age(b));
 const fewestPods: Comparator = (a, b) => a.pods - b.pods;
 
 /** Candidates in the order in which they get slots. The name decides last, so the order is total. */
-export function orderCandidates(candidates: readonly Node[], context: Pick<GateContext, 'nodes' | 'policy' | 'podsOn'>): readonly Node[] {
+export function orderCandidates(candidates: readonly Node[], context: Pick<StartContext, 'nodes' | 'policy' | 'podsOn'>): readonly Node[] {
   const { order = 'zone-balanced' } = context.policy;
   const inFlight = new Map<string, number>();
   for (const { node, state } of context.nodes)

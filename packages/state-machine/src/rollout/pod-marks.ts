@@ -1,16 +1,15 @@
 import type { Node, Pod } from '@gardener-inplace/api';
 import { doNotDisturbMark, hasOwnMark, staysBecause } from '../drain/pods.js';
-import { nameOf, podName } from '../objects/helpers.js';
-import { timestamp } from '../objects/time.js';
+import { nameOf } from '../objects/helpers.js';
 import type { Rules } from '../policy/rules.js';
-import type { GateContext, GateNode, PolicyBlocker } from './start-types.js';
+import type { NodeProgress, StartContext } from './start-types.js';
 
 /** Marks that were set for an autoscaler must not slow down a pool whose owner has not asked for that. */
 const asksToStay = (pod: Pod, { policy }: Rules): boolean =>
   policy.podHoldTimeout === undefined ? hasOwnMark(pod) : doNotDisturbMark(pod) !== undefined;
 
 /** A pod that the drain would evict although it asks not to be. */
-export const markedPod = ({ podsOn, rules }: GateContext, node: Node): Pod | undefined =>
+export const markedPod = ({ podsOn, rules }: StartContext, node: Node): Pod | undefined =>
   rules.podHold === 0
     ? undefined
     : podsOn(nameOf(node)).find(
@@ -19,26 +18,15 @@ export const markedPod = ({ podsOn, rules }: GateContext, node: Node): Pod | und
 
 /** The timeout starts when the marks begin to cost time. Counted from the start of the rollout, it could pass before a window opens. */
 export function podHoldStart(
-  context: GateContext,
-  waiting: readonly GateNode[],
+  context: StartContext,
+  waiting: readonly NodeProgress[],
   since: string | undefined,
   room: number,
 ): string | undefined {
-  const isMarked = ({ node }: GateNode): boolean => markedPod(context, node) !== undefined;
+  const isMarked = ({ node }: NodeProgress): boolean => markedPod(context, node) !== undefined;
   if (since !== undefined) return waiting.some(isMarked) ? since : undefined;
   const startable = waiting.filter(({ isBlocked }) => isBlocked !== true);
   // While an update runs, a blocked node may only be waiting for its end.
   const others = context.nodes.some(({ state }) => state === 'updating') ? waiting : startable;
   return room > 0 && startable.length > 0 && others.every(isMarked) ? context.now : undefined;
-}
-
-export function podBlocker(context: GateContext, node: Node, since: string | undefined): PolicyBlocker | undefined {
-  const pod = markedPod(context, node);
-  if (pod === undefined) return undefined;
-  const cause = `pod ${podName(pod)} is marked ${doNotDisturbMark(pod) ?? ''}`;
-  if (since === undefined) return { code: 'HELD_BY_POD', detail: `${cause}, so other nodes go first; remove the mark to change that` };
-  const end = Date.parse(since) + context.rules.podHold;
-  if (context.time >= end) return undefined;
-  const until = timestamp(end);
-  return { code: 'HELD_BY_POD', detail: `${cause}; the node waits for it to finish or lose the mark, until ${until} at most`, until };
 }

@@ -1,27 +1,19 @@
-import { resolveIntOrPercent } from '@gardener-inplace/api';
+import { because, blocked, retryAdvice } from '../objects/blocker.js';
 import { listed, nameOf } from '../objects/helpers.js';
 import { minute, timestamp } from '../objects/time.js';
 import { windowBlocker } from '../policy/windows.js';
 import type { Observation } from './health/observe.js';
 import { areMoreDue, startingDaemon, unhealthyCanary } from './health/soak.js';
-import { verdictText } from './health/tracks.js';
+import { verdictBlocker } from './health/tracks.js';
+import { resolveLimit } from './limit.js';
 import { hasSoaked, type RolloutProgress } from './progress.js';
-import type { GateContext, PolicyBlocker } from './start-types.js';
+import type { PolicyBlocker, StartContext } from './start-types.js';
 
 /** How long missing pods are waited for if their workload cannot be read. */
 const unseenWait = 60 * minute;
 
-/** Why no node of the pool may start. What needs a person comes first. */
-export const poolBlocker = (seen: Observation): PolicyBlocker | undefined =>
-  failureBlocker(seen) ??
-  canaryBlocker(seen) ??
-  waveBlocker(seen) ??
-  podsBlocker(seen) ??
-  pauseBlocker(seen) ??
-  timeBlocker(seen.context, seen.progress);
-
 /** Why a rollout without a node left to start is not over. Its last wave has to pass what a further wave would wait for. */
-export const proofBlocker = (seen: Observation): PolicyBlocker | undefined => canaryBlocker(seen) ?? podsBlocker(seen);
+export const proofBlocker = (seen: Observation): PolicyBlocker | undefined => canariesUnproven(seen) ?? podsNotReady(seen);
 
 const healthCodes = ['SOAKING', 'CANARY_UNHEALTHY', 'CANARY_FAILED', 'PODS_NOT_READY', 'NODE_WORSE', 'NODE_LOST'];
 
@@ -29,14 +21,14 @@ const healthCodes = ['SOAKING', 'CANARY_UNHEALTHY', 'CANARY_FAILED', 'PODS_NOT_R
 export const isAboutHealth = (blocker: { readonly code: string } | undefined): boolean => healthCodes.includes(blocker?.code ?? '');
 
 /** The first node that keeps its slot by a verdict, failed ones first. */
-export function verdictBlocker({ verdicts }: Observation): PolicyBlocker | undefined {
-  const [name, verdict] = [...verdicts].find(([, { isFailed }]) => isFailed) ?? [...verdicts][0] ?? [];
-  return verdict && { code: verdict.code, detail: verdictText(name!, verdict), ...(verdict.until && { until: verdict.until }) };
+export function firstVerdict({ verdicts }: Observation): PolicyBlocker | undefined {
+  const found = [...verdicts].find(([, { isFailed }]) => isFailed) ?? [...verdicts][0];
+  return found && verdictBlocker(...found);
 }
 
 /** One update that fits no window, among others that do, is an outlier. No newer measurement could ever replace it. */
-export function timeBlocker(
-  context: Pick<GateContext, 'policy' | 'rules' | 'shootInfo' | 'now'>,
+export function outsideWindow(
+  context: Pick<StartContext, 'policy' | 'rules' | 'shootInfo' | 'now'>,
   { durations }: RolloutProgress,
 ): PolicyBlocker | undefined {
   const [longest = context.rules.expected, next = longest] = durations.toSorted((a, b) => b - a);
@@ -44,19 +36,19 @@ export function timeBlocker(
   return blocker?.code === 'WINDOW_TOO_SHORT' && next < longest ? windowBlocker(context, next) : blocker;
 }
 
-export function failureBlocker({ context: { nodes, policy }, verdicts }: Observation): PolicyBlocker | undefined {
+export function tooManyFailures({ context: { nodes, policy }, verdicts }: Observation): PolicyBlocker | undefined {
   const { stopAfterFailures = Infinity, failureBudget } = policy;
   const failed = nodes.filter(({ state }) => state === 'failed').map(({ node }) => nameOf(node));
-  const budget = failureBudget === undefined ? undefined : resolveIntOrPercent(failureBudget, nodes.length, 'down');
-  const limit = Math.min(stopAfterFailures, budget?.ok ? budget.value + 1 : Infinity);
+  const limit = Math.min(stopAfterFailures, failureBudget === undefined ? Infinity : resolveLimit(failureBudget, nodes.length) + 1);
   if (failed.length < limit) return undefined;
   const cause = `${listed(failed, 3)} failed, and the policy stops after ${limit === 1 ? 'the first failure' : `${limit} failures`}`;
   const judged = failed.find((name) => verdicts.has(name));
-  const rest = judged === undefined ? '; fix the cause, then run kubectl inplace retry' : `: ${verdictText(judged, verdicts.get(judged)!)}`;
-  return { code: 'TOO_MANY_FAILURES', detail: cause + rest };
+  if (judged === undefined) return blocked('TOO_MANY_FAILURES', cause, retryAdvice());
+  const verdict = verdictBlocker(judged, verdicts.get(judged)!);
+  return because('TOO_MANY_FAILURES', `${cause}: ${verdict.cause}`, verdict);
 }
 
-function canaryBlocker(seen: Observation): PolicyBlocker | undefined {
+export function canariesUnproven(seen: Observation): PolicyBlocker | undefined {
   const { context, progress, verdicts } = seen;
   const { rules, nodeNamed } = context;
   const { canaries, soakingSince, restartedBy } = progress;
@@ -65,43 +57,42 @@ function canaryBlocker(seen: Observation): PolicyBlocker | undefined {
   const judged = failed ?? canaries.find((name) => verdicts.has(name));
   if (judged !== undefined) {
     const verdict = verdicts.get(judged);
-    const text =
-      verdict === undefined ? `${judged} failed; fix the cause, then run kubectl inplace retry ${judged}` : verdictText(judged, verdict);
-    return { code: failed === undefined ? 'CANARY_UNHEALTHY' : 'CANARY_FAILED', detail: `canary ${text}` };
+    const found = verdict === undefined ? blocked('FAILED', `${judged} failed`, retryAdvice(judged)) : verdictBlocker(judged, verdict);
+    return because(failed === undefined ? 'CANARY_UNHEALTHY' : 'CANARY_FAILED', `canary ${found.cause}`, found);
   }
   const isOver = hasSoaked(progress, rules);
   const problem = unhealthyCanary(context, progress, seen);
   const next = isOver ? 'the rollout goes on' : 'the soak starts again';
-  if (problem !== undefined) return { code: 'CANARY_UNHEALTHY', detail: `${problem}; ${next} once that is fixed` };
+  if (problem !== undefined) return blocked('CANARY_UNHEALTHY', problem, { help: `${next} once that is fixed` });
   const starting = startingDaemon(context, progress, seen);
-  if (starting !== undefined) return { code: 'CANARY_UNHEALTHY', detail: `${starting}; no node starts before it is` };
+  if (starting !== undefined) return blocked('CANARY_UNHEALTHY', starting, { help: 'no node starts before it is' });
   if (isOver || areMoreDue(context, canaries) || canaries.length === 0) return undefined;
-  if (soakingSince === undefined) return { code: 'CANARY_UPDATING', detail: `waiting for the canary update of ${listed(canaries, 3)}` };
+  if (soakingSince === undefined) return blocked('CANARY_UPDATING', `waiting for the canary update of ${listed(canaries, 3)}`);
   const until = timestamp(Date.parse(soakingSince) + rules.soak);
   const restart = restartedBy === undefined ? '' : ` (it started again: ${restartedBy})`;
-  return { code: 'SOAKING', detail: `the soak of ${listed(canaries, 3)} lasts until ${until}${restart}`, until };
+  return blocked('SOAKING', `the soak of ${listed(canaries, 3)} lasts until ${until}${restart}`, { until });
 }
 
-function waveBlocker({ context: { rules, nodeNamed }, progress, verdicts }: Observation): PolicyBlocker | undefined {
+export function waveUpdating({ context: { rules, nodeNamed }, progress, verdicts }: Observation): PolicyBlocker | undefined {
   const updating = rules.hasWaves ? progress.running.map(({ name }) => name).filter((name) => nodeNamed(name)?.state === 'updating') : [];
   if (updating.length === 0) return undefined;
   const judged = updating.find((name) => verdicts.has(name));
-  if (judged !== undefined) return { code: verdicts.get(judged)!.code, detail: verdictText(judged, verdicts.get(judged)!) };
-  return { code: 'WAVE_UPDATING', detail: `waiting for the current wave: ${listed(updating, 3)}` };
+  if (judged !== undefined) return verdictBlocker(judged, verdicts.get(judged)!);
+  return blocked('WAVE_UPDATING', `waiting for the current wave: ${listed(updating, 3)}`);
 }
 
-function podsBlocker({ context, progress: { unseenSince }, recovery }: Observation): PolicyBlocker | undefined {
+export function podsNotReady({ context, progress: { unseenSince }, recovery }: Observation): PolicyBlocker | undefined {
   if (recovery === undefined) return undefined;
   const code = 'PODS_NOT_READY';
   if (recovery.missing !== 'unseen' || unseenSince === undefined)
-    return { code, detail: `${recovery.cause}; the rollout goes on once the workload has recovered` };
+    return blocked(code, recovery.cause, { help: 'the rollout goes on once the workload has recovered' });
   const until = timestamp(Date.parse(unseenSince) + unseenWait);
-  const detail = `${recovery.cause}, and cannot be read to see if it was scaled down; the rollout waits until ${until} at most`;
-  return context.time < Date.parse(until) ? { code, detail, until } : undefined;
+  const cause = `${recovery.cause}, and cannot be read to see if it was scaled down`;
+  return context.time < Date.parse(until) ? blocked(code, cause, { help: `the rollout waits until ${until} at most`, until }) : undefined;
 }
 
-function pauseBlocker({ context: { rules, time }, progress: { lastEndedAt } }: Observation): PolicyBlocker | undefined {
+export function pauseBetweenWaves({ context: { rules, time }, progress: { lastEndedAt } }: Observation): PolicyBlocker | undefined {
   if (!rules.hasWaves || lastEndedAt === undefined || time >= Date.parse(lastEndedAt) + rules.pause) return undefined;
   const until = timestamp(Date.parse(lastEndedAt) + rules.pause);
-  return { code: 'PAUSE_BETWEEN_WAVES', detail: `pausing between waves until ${until}`, until };
+  return blocked('PAUSE_BETWEEN_WAVES', `pausing between waves until ${until}`, { until });
 }

@@ -1,74 +1,97 @@
+import { causeOf } from '../drain/budgets.js';
+import { lastingBlocker } from '../drain/override.js';
+import type { EvictionAnswer } from '../drain/plan.js';
+import { holdBlocker } from '../node/hold.js';
 import type { NodeMarks } from '../node/marks.js';
-import type { WaitsFor } from './waits-for.js';
+import { because, blocked, type Blocker, type BlockerCode, retryAdvice } from '../objects/blocker.js';
+import { own } from '../objects/helpers.js';
+import { drainOf } from './drain.js';
+import { isDrainedElsewhere } from './nodes.js';
+import type { RolloutContext, RolloutNode } from './types.js';
 
-/** A stable code, and one sentence with the cause and what to do. */
-export type Reason = readonly [code: WaitsFor, detail: string];
+// What a node waits for at the steps that look the same under every orchestrator.
 
-/** Reasons that are the same under every orchestrator. */
+const nothing = { help: 'nothing to do' };
+const select = { help: 'select it, or start a conductor', action: { type: 'select' } } as const;
+
 export const reasons = {
-  deleted: ['DELETION', 'its machine is being deleted; nothing to do'],
-  gardenlet: ['GARDENLET', 'gardenlet updates this node itself; no action needed'],
-  paused: ['PAUSED', 'the pool is paused; run kubectl inplace resume'],
-  manual: ['MANUAL', 'waiting to be selected; use kubectl inplace roll or select'],
-  machineController: ['MACHINE_CONTROLLER', 'the machine controller is draining it; if that stalls, run kubectl inplace drain-check'],
-  drained: ['READY', 'drained, and the update starts next; no action needed'],
-  notReady: ['NODE_NOT_READY', 'updated but not Ready, so it keeps its slot; check its kubelet'],
-  move: ['MOVE', 'updated, and about to return to service; no action needed'],
-} as const satisfies Record<string, Reason>;
+  deleted: blocked('DELETION', 'its machine is being deleted', nothing),
+  gardenlet: blocked('GARDENLET', 'gardenlet updates this node itself'),
+  paused: blocked('PAUSED', 'the pool is paused', { help: 'resume it', action: { type: 'resume' } }),
+  manual: blocked('MANUAL', 'waiting to be selected', select),
+  nothingToSelect: blocked('NOTHING_TO_SELECT', 'no node can be selected now'),
+  noLimit: blocked('NO_FREE_SLOT', 'the limit is 0', { help: 'raise maxUnavailable' }),
+  machineController: blocked('MACHINE_CONTROLLER', 'the machine controller is draining it', { action: { type: 'check-drain' } }),
+  drained: blocked('READY', 'drained, and the update starts next'),
+  notReady: blocked('NODE_NOT_READY', 'updated but not Ready, so it keeps its slot'),
+  move: blocked('MOVE', 'updated, and about to return to service'),
+};
 
 /** gardener-node-agent does not record when it starts, so a node in phase `Ready` may already be updating. */
-export function agentReason(phase: 'Ready' | 'Updating', { attempt }: NodeMarks): Reason {
-  const cause =
-    phase === 'Updating' && attempt ? `the node agent has been updating since ${attempt.started}` : 'waiting for the node agent';
-  return ['AGENT', `${cause}; if this takes too long, check its log on the node`];
-}
+export const agentReason = (phase: 'Ready' | 'Updating', { attempt }: NodeMarks): Blocker =>
+  blocked(
+    'AGENT',
+    phase === 'Updating' && attempt ? `the node agent has been updating since ${attempt.started}` : 'waiting for the node agent',
+  );
 
-export const failureReason = (message = 'the update did not finish in time'): Reason => [
-  'FAILED',
-  `${message}; fix the cause, then run kubectl inplace retry`,
-];
+export const failureReason = (name: string, message = 'the update did not finish in time'): Blocker =>
+  blocked('FAILED', message, retryAdvice(name));
 
 /** Why the pool starts no node, as the reason of one that waits. It is not the waiting node that is worse or lost. */
-export const waitReason = ({ code, detail }: { readonly code: WaitsFor; readonly detail: string }): Reason => [
-  code === 'NODE_WORSE' || code === 'NODE_LOST' ? 'NO_FREE_SLOT' : code,
-  detail,
-];
+export const waitReason = (blocker: Blocker): Blocker =>
+  blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST' ? { ...blocker, code: 'NO_FREE_SLOT' } : blocker;
 
-const wait = 'no action needed';
+/** What a node waits for while we drain it. What does not move is named before what does. */
+export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker {
+  if (isDrainedElsewhere(rollout, each)) return reasons.machineController;
+  const plan = drainOf(rollout, each);
+  if (plan === undefined) return blocked('SLOT', 'its slot is recorded next');
+  if (plan.isUnreachable)
+    return blocked('NODE_UNREACHABLE', 'the node is unreachable, and its pods may still be running', {
+      help: 'repair it, or power it off and add the taint node.kubernetes.io/out-of-service',
+    });
+  if (plan.givenUp !== undefined) return blocked('DRAIN_GIVEN_UP', plan.givenUp);
+  const [stuck] = rollout.disruptions.blockedOn(each.name);
+  if (stuck !== undefined && plan.force === undefined) {
+    const { blocker } = stuck;
+    const end = plan.asksUntil === undefined ? 'the drain deadline' : `${plan.asksUntil}, when the node is given back`;
+    return blocked(blocker.code, `${causeOf(blocker)}; retried until ${end}`, { help: blocker.help });
+  }
+  const refused = plan.waiting.find(({ answer }) => answer !== undefined && answer !== 'accepted');
+  if (refused !== undefined) return blocked(own(refusals, refused.answer!) ?? refusals.error, `pod ${refused.pod}: ${refused.why}`);
+  if (plan.evict.length > 0) return blocked('DRAIN', `${podsAre(plan.evict.length)} evicted next`);
+  const deleted = plan.end.length + plan.remove.length;
+  if (deleted > 0) return blocked('DRAIN', `${podsAre(deleted)} deleted next`);
+  const [leaving] = plan.waiting;
+  if (leaving !== undefined) return blocked('PODS_LEAVING', `pod ${leaving.pod}: ${leaving.why}`);
+  if (plan.isDrained) return reasons.drained;
+  const [volume = ''] = plan.volumes;
+  return blocked('VOLUMES', `volume ${volume} is still ${each.node.status?.volumesInUse?.includes(volume) ? 'in use' : 'attached'}`);
+}
 
-/** What to do, for causes that are also shown without advice, in events and progress lines. */
-const remedies: ReadonlyMap<string, string> = new Map(
-  Object.entries({
-    BLOCKED: 'resolve that to let the update start',
-    BUDGET_IN_USE: 'wait for its other pods to be ready',
-    CANARY_UPDATING: wait,
-    DELETION: wait,
-    DRAIN: wait,
-    MANAGED_ELSEWHERE: wait,
-    MIN_READY: wait,
-    MOVE: wait,
-    NO_FREE_SLOT: 'wait for a free slot, or raise the limit',
-    NODE_MISSING: 'if this lasts, check the status of the Machine',
-    NODES_FAILED: 'fix the cause, then run kubectl inplace retry',
-    NOTHING_TO_SELECT: 'if this lasts, check that the controller is running',
-    OTHER_ZONE_FIRST: wait,
-    PAUSE_BETWEEN_WAVES: wait,
-    PODS_LEAVING: 'if this lasts, check the pod',
-    POOL_SEEMS_AUTOMATIC: "check the pool's updateStrategy in the Shoot",
-    RECORD_UNREADABLE: "upgrade kubectl inplace, or stop all conductors and remove the annotation from the pool's Lease",
-    REPLACEMENT_BLOCKED: 'wait, or repair the node',
-    SCALED_DOWN: wait,
-    SLOT: wait,
-    SOAKING: wait,
-    START: wait,
-    VOLUMES: 'if this lasts, check the CSI driver',
-    WAITING_FOR_SURGE: wait,
-    WAVE_UPDATING: wait,
-  }),
-);
+/** Throttling and missing permissions must not be blamed on a disruption budget. */
+const refusals: Readonly<Record<Exclude<EvictionAnswer['outcome'], 'accepted'>, BlockerCode>> = {
+  blocked: 'EVICTION_BLOCKED',
+  throttled: 'EVICTION_THROTTLED',
+  'several-budgets': 'SEVERAL_BUDGETS',
+  forbidden: 'EVICTION_FORBIDDEN',
+  error: 'EVICTION_ERROR',
+};
 
-/** Adds what to do, unless the sentence already has that second half. */
-export const withRemedy = ([code, detail]: Reason): Reason => [
-  code,
-  remedies.has(code) && !detail.includes('; ') ? `${detail}; ${remedies.get(code)}` : detail,
-];
+const podsAre = (count: number): string => (count === 1 ? '1 pod is' : `${count} pods are`);
+
+/** A disruption budget that blocks the node's drain however long it waits. */
+export function budgetReason({ disruptions }: RolloutContext, name: string): Blocker | undefined {
+  const found = disruptions.on(name).map(lastingBlocker).find(Boolean);
+  return found && blocked(found.code, causeOf(found), { help: found.help });
+}
+
+/** A node that is up to date, with whatever would get in the way of its next update. */
+export function doneReason(rollout: RolloutContext, { name, node }: RolloutNode): Blocker {
+  const hold = holdBlocker(node, rollout.now);
+  if (hold !== undefined) return because('DONE', `up to date, and ${hold.cause}`, hold);
+  const stall = budgetReason(rollout, name);
+  return stall === undefined
+    ? blocked('DONE', 'up to date')
+    : because('DONE', `up to date, but its next drain will stall on ${stall.cause}`, stall);
+}

@@ -1,4 +1,7 @@
-import { formatProgress, type RolloutProgress } from './progress.js';
+import { isRecord, marks, type Node } from '@gardener-inplace/api';
+import type { NodeMarks } from '../node/marks.js';
+import { nameOf } from '../objects/helpers.js';
+import { formatProgress, readProgress, type RolloutProgress } from './progress.js';
 
 /** A slot held by a node. */
 export interface Slot {
@@ -21,7 +24,7 @@ export interface PoolRecord {
   readonly progress?: RolloutProgress;
 }
 
-export const isSlot = (value: unknown): value is Slot => {
+const isSlot = (value: unknown): value is Slot => {
   if (typeof value !== 'object' || value === null) return false;
   const { uid, target, since } = value as Record<string, unknown>;
   return typeof uid === 'string' && typeof target === 'string' && typeof since === 'string';
@@ -38,3 +41,36 @@ export const formatRecord = ({ templateHash, selected, progress }: PoolRecord): 
     ),
     progress: progress && (JSON.parse(formatProgress(progress)) as unknown),
   });
+
+/** Undefined if the value is not a record. A damaged slot or progress is left out. */
+export function recordOf(value: unknown): PoolRecord | undefined {
+  const { templateHash, selected, progress: stored } = isRecord(value) ? value : {};
+  if (typeof templateHash !== 'string' || typeof selected !== 'object' || selected === null) return undefined;
+  const slots = Object.entries(selected).filter((entry): entry is [string, Slot] => isSlot(entry[1]));
+  const progress = readProgress(stored);
+  return { templateHash, selected: Object.fromEntries(slots), ...(progress && { progress }) };
+}
+
+/**
+ * The slots in the record that their nodes do not show as finished, and the slots on the nodes. One without a claim was granted by someone
+ * else, and counts all the same.
+ *
+ * @param holders the nodes whose phase holds a slot
+ */
+export function slotsOf(
+  record: PoolRecord | undefined,
+  nodeNamed: (name: string) => Node | undefined,
+  holders: readonly { readonly node: Node; readonly marks: NodeMarks; readonly target: string }[],
+): ReadonlyMap<string, Slot> {
+  const isFinished = (name: string, slot: Slot): boolean => nodeNamed(name)?.metadata?.annotations?.[marks.lastUpdate] === slotId(slot);
+  const slots = new Map(Object.entries(record?.selected ?? {}).filter(([name, slot]) => !isFinished(name, slot)));
+  for (const {
+    node,
+    marks: { claim },
+    target,
+  } of holders) {
+    const since = claim?.since ?? slots.get(nameOf(node))?.since ?? '';
+    slots.set(nameOf(node), { uid: node.metadata?.uid ?? '', target: claim?.target ?? target, since });
+  }
+  return slots;
+}

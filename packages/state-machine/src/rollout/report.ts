@@ -1,8 +1,14 @@
-import type { AgentProblem } from '../node/agent-problems.js';
-import type { Finding } from '../node/lint.js';
-import type { Phase } from '../node/phase.js';
-import type { Reason } from './reasons.js';
-import type { WaitsFor } from './waits-for.js';
+import type { Node, Pod } from '@gardener-inplace/api';
+import { isMoving } from '../drain/pods.js';
+import { type AgentProblem, agentProblemsOf } from '../node/agent-problems.js';
+import { type Finding, lint } from '../node/lint.js';
+import { holdsSlot, type Phase } from '../node/phase.js';
+import { type Blocker, sentenceOf } from '../objects/blocker.js';
+import { nameOf, podName, zoneOf } from '../objects/helpers.js';
+import type { Leader } from '../objects/leader.js';
+import { nodesWithoutRunningPods, nothingRuns, type SilentNode } from './health/nothing-starts.js';
+import { type SetAsideNodes, setAsideText } from './set-aside.js';
+import type { RolloutContext } from './types.js';
 
 /** The state of one node and what it is waiting for. */
 export interface NodeReport {
@@ -14,9 +20,11 @@ export interface NodeReport {
   readonly phase: Phase;
   readonly isUpdated: boolean;
   /** Stable code of what it waits for. Later releases may add codes. */
-  readonly waitsFor: WaitsFor | (string & {});
-  /** One sentence with the cause and what to do, for users of the command line. A web page can choose its words by `waitsFor`. */
+  readonly waitsFor: Blocker['code'];
+  /** The cause and the help of `blocker` in one sentence. */
   readonly detail: string;
+  /** What it waits for, in parts. */
+  readonly blocker: Blocker;
   /** Only from `explainNodePool`: the agent has not reported within the policy's `updateTimeout`, so the update may be retried. */
   readonly isTimedOut?: boolean;
   /** Pods, as `namespace/name`, that their own controllers are still moving although the node is not being drained. */
@@ -28,16 +36,54 @@ export interface NodeReport {
   readonly notes: readonly string[];
 }
 
-/** The line of a node that no longer exists. */
-export const lostNodeReport = (node: string, [waitsFor, detail]: Reason): NodeReport => ({
-  node,
-  machine: '',
-  zone: '',
-  phase: 'Idle',
-  isUpdated: false,
-  waitsFor,
-  detail,
-  evacuations: [],
-  findings: [],
-  notes: [],
+interface ReportFacts extends Pick<NodeReport, 'machine' | 'phase' | 'isUpdated' | 'blocker' | 'notes'> {
+  readonly pods: readonly Pod[];
+  readonly leader?: Leader | undefined;
+}
+
+export function nodeReport(node: Node, { machine, phase, isUpdated, blocker, notes, pods, leader }: ReportFacts): NodeReport {
+  const agentProblems = agentProblemsOf(node);
+  return {
+    node: nameOf(node),
+    machine,
+    zone: zoneOf(node),
+    phase,
+    isUpdated,
+    waitsFor: blocker.code,
+    detail: sentenceOf(blocker),
+    blocker,
+    evacuations: holdsSlot(phase) ? [] : pods.filter(isMoving).map(podName),
+    findings: lint(node, leader),
+    ...(agentProblems.length > 0 && { agentProblems }),
+    notes,
+  };
+}
+
+/** The line of a node that does not exist. */
+export const absentNodeReport = (name: string, blocker: Blocker): NodeReport =>
+  nodeReport({ metadata: { name } }, { machine: '', phase: 'Idle', isUpdated: false, blocker, notes: [], pods: [] });
+
+/** A setting or state of a pool that needs attention. */
+export interface PoolWarning {
+  readonly code: 'BUDGET_RAISED' | 'LIMIT_UNREADABLE' | 'NOBODY_LEADS' | 'NOTHING_STARTS' | 'POLICY_UNKNOWN' | 'SET_ASIDE';
+  readonly detail: string;
+  readonly help: string;
+}
+
+export const nothingStarts = (found: Pick<SilentNode, 'node' | 'pods'>): PoolWarning => ({
+  code: 'NOTHING_STARTS',
+  detail: nothingRuns(found),
+  help: 'check their events, and stop the rollout if the update is the cause',
 });
+
+/** Nodes that are set aside and no longer exist have no line of their own in a report. */
+export function setAsideWarnings(setAside: SetAsideNodes, shown: readonly string[]): readonly PoolWarning[] {
+  const absent = [...setAside].filter(([name]) => !shown.includes(name)).map(([name, entry]) => `${name}, ${setAsideText(entry)}`);
+  const help = 'to stop showing a node, undo the decision';
+  return absent.length === 0 ? [] : [{ code: 'SET_ASIDE', detail: `set aside: ${absent.join('; ')}`, help }];
+}
+
+export const lastingSilence = (rollout: RolloutContext): readonly PoolWarning[] =>
+  nodesWithoutRunningPods(rollout)
+    .filter(({ isLasting }) => isLasting)
+    .map(nothingStarts);

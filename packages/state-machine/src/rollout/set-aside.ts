@@ -1,5 +1,6 @@
 import { isRecord, type Node, type ObjectMeta } from '@gardener-inplace/api';
 import { poolNodeOf } from '../node/pool-node.js';
+import { blocked, type Blocker } from '../objects/blocker.js';
 import type { RolloutProgress } from './progress.js';
 
 /** On the pool's Lease, or on its MachineDeployments if it is automatic: a node that no longer exists cannot carry it. */
@@ -23,7 +24,7 @@ export interface StoredSetAside extends SetAside {
   readonly updatedAt?: string | undefined;
 }
 
-export type SetAsideNodes = ReadonlyMap<string, StoredSetAside>;
+export type SetAsideNodes = ReadonlyMap<string, SetAside & { readonly at?: string }>;
 
 const isStored = (value: unknown): value is StoredSetAside =>
   isRecord(value) &&
@@ -54,7 +55,7 @@ export function setAsideNodes(
   holders: readonly (ObjectMeta | undefined)[],
   nodes: readonly Node[],
   progress: RolloutProgress | undefined,
-): SetAsideNodes {
+): ReadonlyMap<string, StoredSetAside> {
   const applies = ([name, { as, uid, updatedAt }]: readonly [string, StoredSetAside]): boolean => {
     if (as === 'repair') return true;
     const node = nodes.find(({ metadata }) => metadata?.name === name);
@@ -70,11 +71,11 @@ export function setAsideNodes(
 export const isLeftOut = (setAside: SetAsideNodes | undefined, name: string): boolean =>
   (setAside?.get(name)?.as ?? 'accepted') !== 'accepted';
 
-export const setAsideText = ({ as, reason, at }: StoredSetAside): string =>
-  `${setAsideKinds[as]} since ${at}${reason ? ` (${reason})` : ''}`;
+export const setAsideText = ({ as, reason, at }: SetAside & { readonly at?: string }): string =>
+  `${setAsideKinds[as]}${at === undefined ? '' : ` since ${at}`}${reason ? ` (${reason})` : ''}`;
 
-export function setAsideBlocker(setAside: SetAsideNodes | undefined, name: string) {
+export function setAsideBlocker(setAside: SetAsideNodes | undefined, name: string): Blocker<'SET_ASIDE'> | undefined {
   const entry = setAside?.get(name);
-  const help = `to end that, run kubectl inplace set-aside ${name} --undo`;
-  return entry && { code: 'SET_ASIDE' as const, detail: `set aside, ${setAsideText(entry)}; ${help}` };
+  const advice = { help: 'to end that, undo the decision', action: { type: 'undo-set-aside', node: name } } as const;
+  return entry && blocked('SET_ASIDE', `set aside, ${setAsideText(entry)}`, advice);
 }

@@ -1,11 +1,12 @@
 import type { Node, Pod } from '@gardener-inplace/api';
+import type { Blocker } from '../objects/blocker.js';
 import type { PoolPolicy } from '../policy/policy.js';
 import type { Rules } from '../policy/rules.js';
 import type { RolloutProgress } from './progress.js';
 import type { SetAsideNodes } from './set-aside.js';
 
 /** A node of the pool and how far the rollout has come with it. */
-export interface GateNode {
+export interface NodeProgress {
   readonly node: Node;
   /**
    * `waiting`: needs the update and has no slot. `updating`: from the moment its slot is stored until it takes pods again. `failed`: its
@@ -52,9 +53,9 @@ export interface Verdict {
   readonly until?: string;
 }
 
-export interface GateInput {
+export interface StartInput {
   /** Every node of the pool. */
-  readonly nodes: readonly GateNode[];
+  readonly nodes: readonly NodeProgress[];
   /** Pods of the pool's nodes. With `waitForPods`, also the other pods of their workloads, wherever they run. */
   readonly pods?: readonly Pod[] | undefined;
   readonly policy: PoolPolicy;
@@ -84,43 +85,38 @@ export interface GateInput {
 }
 
 /** The gate's input, indexed. */
-export interface GateContext extends GateInput {
+export interface StartContext extends StartInput {
   readonly rules: Rules;
   /** `now` in milliseconds. */
   readonly time: number;
-  readonly nodeNamed: (name: string) => GateNode | undefined;
+  readonly nodeNamed: (name: string) => NodeProgress | undefined;
   readonly podsOn: (node: string) => readonly Pod[];
 }
 
 /** Why the policy makes a pool or a node wait. */
-export interface PolicyBlocker {
-  readonly code:
-    | 'TOO_MANY_FAILURES'
-    | 'CANARY_FAILED'
-    | 'CANARY_UPDATING'
-    | 'CANARY_UNHEALTHY'
-    | 'SOAKING'
-    | 'MIN_READY'
-    | 'POOL_CHANGING'
-    | 'WAVE_UPDATING'
-    | 'PODS_NOT_READY'
-    | 'PAUSE_BETWEEN_WAVES'
-    | 'WINDOW_CLOSED'
-    | 'WINDOW_TOO_SHORT'
-    | 'WINDOW_UNKNOWN'
-    | 'NODE_WORSE'
-    | 'NODE_LOST'
-    | 'SET_ASIDE'
-    | 'HELD'
-    | 'HELD_BY_POD'
-    | 'OTHER_ZONE_FIRST';
-  /** The cause, and the cure if there is one. */
-  readonly detail: string;
-  /** When the wait ends by itself, RFC 3339. */
-  readonly until?: string;
-}
+export type PolicyBlocker = Blocker<
+  | 'TOO_MANY_FAILURES'
+  | 'CANARY_FAILED'
+  | 'CANARY_UPDATING'
+  | 'CANARY_UNHEALTHY'
+  | 'SOAKING'
+  | 'MIN_READY'
+  | 'POOL_CHANGING'
+  | 'WAVE_UPDATING'
+  | 'PODS_NOT_READY'
+  | 'PAUSE_BETWEEN_WAVES'
+  | 'WINDOW_CLOSED'
+  | 'WINDOW_TOO_SHORT'
+  | 'WINDOW_UNKNOWN'
+  | 'NODE_WORSE'
+  | 'NODE_LOST'
+  | 'SET_ASIDE'
+  | 'HELD'
+  | 'HELD_BY_POD'
+  | 'OTHER_ZONE_FIRST'
+>;
 
-export interface GateResult {
+export interface Starts {
   /** Names of the nodes to start now, in order. */
   readonly start: readonly string[];
   /** Why no node of the pool may start, or why it is not finished. A lack of free slots is reported only if verdicts cause it. */

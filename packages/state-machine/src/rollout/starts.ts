@@ -1,39 +1,37 @@
-import type { Node, Pod } from '@gardener-inplace/api';
+import type { Node } from '@gardener-inplace/api';
+import { indexPods } from '../drain/disruptions.js';
 import { holdBlocker } from '../node/hold.js';
-import { groupBy, isReady, nameOf, zoneOf } from '../objects/helpers.js';
+import { isReady, nameOf, zoneOf } from '../objects/helpers.js';
 import { rulesOf } from '../policy/rules.js';
+import { podMarkGate, policyBlocker, requestGate, zoneGate } from './gates.js';
 import { type Observation, observe, rememberedNodes } from './health/observe.js';
 import { createRoomCheck, newTrack } from './health/tracks.js';
 import { brokenBefore, workloadsOf } from './health/workloads.js';
 import { orderCandidates } from './order.js';
-import { markedPod, podBlocker, podHoldStart } from './pod-marks.js';
-import { failureBlocker, poolBlocker, proofBlocker, timeBlocker, verdictBlocker } from './policy-gates.js';
+import { markedPod, podHoldStart } from './pod-marks.js';
+import { firstVerdict, outsideWindow, proofBlocker, tooManyFailures } from './policy-gates.js';
 import { hasSoaked, noProgress, packTracks, type RolloutProgress, type Track } from './progress.js';
-import { setAsideBlocker } from './set-aside.js';
-import type { GateContext, GateInput, GateNode, GateResult, PolicyBlocker } from './start-types.js';
+import type { NodeProgress, PolicyBlocker, StartContext, StartInput, Starts } from './start-types.js';
 
-/**
- * Applies a policy to a pool: which nodes may start now and in which order, why the others may not, and when to ask again. The
- * controller, the conductor and the simulation all decide through it. The limit and its slots are the caller's.
- */
-export const gateRollout = (input: GateInput): GateResult => decideStarts(gateContext(input));
-
-export function gateContext(input: GateInput): GateContext {
-  // Under the default policy, most calls need neither index.
-  let nodes: ReadonlyMap<string, GateNode> | undefined;
-  let pods: ReadonlyMap<string, readonly Pod[]> | undefined;
+export function startContext(input: StartInput): StartContext {
+  // Under the default policy, most calls need no index.
+  let nodes: ReadonlyMap<string, NodeProgress> | undefined;
   return {
     ...input,
     rules: rulesOf(input.policy),
     time: Date.parse(input.now),
     nodeNamed: (name) => (nodes ??= new Map(input.nodes.map((each) => [nameOf(each.node), each]))).get(name),
-    podsOn: (name) => (pods ??= groupBy(input.pods ?? [], ({ spec }) => spec?.nodeName)).get(name) ?? [],
+    podsOn: indexPods(input.pods ?? []),
   };
 }
 
-const isDone = ({ state }: GateNode): boolean => state === 'done';
+const isDone = ({ state }: NodeProgress): boolean => state === 'done';
 
-export function decideStarts(given: GateContext): GateResult {
+/**
+ * Applies a policy to a pool: which nodes start now and in which order, why the others do not, and when to ask again. Every driver and the
+ * forecast decide through it. The limit and its slots are the caller's.
+ */
+export function decideStarts(given: StartContext): Starts {
   const nothing = { start: [], blocker: undefined, skipped: new Map(), verdicts: new Map(), soaking: [], requeueAt: undefined };
   if (given.progress === undefined && given.nodes.every(isDone)) return { ...nothing, reliesOn: [], progress: undefined };
   const seen = observe(given);
@@ -41,19 +39,19 @@ export function decideStarts(given: GateContext): GateResult {
   const reliesOn = judgedNodes(given);
   const waiting = context.nodes.filter(({ state }) => state === 'waiting');
   const free = given.freeSlots - slotsOfVerdicts(given, seen);
-  const byPolicy = waiting.length > 0 ? poolBlocker(seen) : lastWaveBlocker(seen);
-  const blocker = byPolicy ?? (waiting.length === 0 || free <= 0 ? verdictBlocker(seen) : undefined);
+  const byPolicy = waiting.length > 0 ? policyBlocker(seen) : lastWaveBlocker(seen);
+  const blocker = byPolicy ?? (waiting.length === 0 || free <= 0 ? firstVerdict(seen) : undefined);
   if (blocker === undefined && context.nodes.every(isDone)) return { ...nothing, reliesOn, progress: undefined };
 
-  const holds = sift(waiting, (node) => setAsideBlocker(context.setAside, nameOf(node)) ?? holdBlocker(node, context.now));
+  const holds = sift(waiting, (node) => requestGate(node, context));
   const usualRoom = blocker === undefined ? Math.min(free, roomOfPolicy(seen)) : 0;
   const repairs = usualRoom > 0 ? [] : repairsAmong(holds.passed, seen, free);
   const room = repairs.length === 0 ? usualRoom : Math.min(free || repairs.length, roomOfPolicy(seen));
-  const eligible = (nodes: readonly GateNode[]) => (repairs.length === 0 ? nodes : nodes.filter((each) => repairs.includes(each)));
+  const eligible = (nodes: readonly NodeProgress[]) => (repairs.length === 0 ? nodes : nodes.filter((each) => repairs.includes(each)));
   const zone = currentZone(context, observed, eligible(holds.passed));
-  const zones = sift(holds.passed, (node) => zoneBlocker(node, zone));
+  const zones = sift(holds.passed, (node) => zoneGate(node, zone));
   const podHoldSince = podHoldStart(context, eligible(zones.passed), zone === observed.zone ? observed.podHoldSince : undefined, room);
-  const podMarks = sift(zones.passed, (node) => podBlocker(context, node, podHoldSince));
+  const podMarks = sift(zones.passed, (node) => podMarkGate(context, node, podHoldSince));
 
   const again = free < 0 ? [] : restarts(given, seen);
   const picked = again.length > 0 ? [] : pick(seen, eligible(podMarks.passed), room);
@@ -66,7 +64,7 @@ export function decideStarts(given: GateContext): GateResult {
 }
 
 /** The updated nodes whose health is looked at. */
-function judgedNodes({ progress = noProgress, policy, nodeNamed }: GateContext): readonly string[] {
+function judgedNodes({ progress = noProgress, policy, nodeNamed }: StartContext): readonly string[] {
   const { tracked = [], running, canaries, lastWave } = progress;
   const names = [...[...tracked, ...running].map(({ name }) => name), ...canaries, ...(policy.waitForPods === true ? lastWave : [])];
   return [...new Set(names)].filter((name) => nodeNamed(name)?.state === 'done');
@@ -77,20 +75,20 @@ const lastWaveBlocker = (seen: Observation): PolicyBlocker | undefined =>
   seen.context.nodes.every((each) => isDone(each) || seen.verdicts.has(nameOf(each.node))) ? proofBlocker(seen) : undefined;
 
 /** Slots that verdicts keep, apart from those that the caller has counted. */
-function slotsOfVerdicts({ nodeNamed, countedMissing = 0 }: GateContext, { verdicts }: Observation): number {
+function slotsOfVerdicts({ nodeNamed, countedMissing = 0 }: StartContext, { verdicts }: Observation): number {
   const found = [...verdicts.keys()].map(nodeNamed);
   const missing = found.filter((each) => each === undefined).length;
   return found.filter((each) => each !== undefined && each.isAway !== true).length + Math.max(0, missing - countedMissing);
 }
 
 /** Lost nodes that have registered again and need the update. They use the slot that they have kept. */
-function restarts(given: GateContext, seen: Observation): readonly string[] {
+function restarts(given: StartContext, seen: Observation): readonly string[] {
   const { verdicts, progress } = seen;
   const nodes = [...verdicts.keys()]
     .flatMap((name) => given.nodeNamed(name) ?? [])
     .filter(({ node, state, isBlocked }) => state === 'waiting' && isBlocked !== true && holdBlocker(node, given.now) === undefined)
     .map(({ node }) => node);
-  if (nodes.length === 0 || (failureBlocker(seen) ?? timeBlocker(given, progress)) !== undefined) return [];
+  if (nodes.length === 0 || (tooManyFailures(seen) ?? outsideWindow(given, progress)) !== undefined) return [];
   return [...(given.admit?.(nodes) ?? nodes)].map(nameOf);
 }
 
@@ -98,17 +96,17 @@ function restarts(given: GateContext, seen: Observation): readonly string[] {
 const isLeftBehind = ({ tracks }: Observation, node: Node): boolean => tracks.get(nameOf(node))?.state === 'waiting';
 
 /** Only another update helps a node that the last version broke. So it waits neither for the pods that it lost nor for its own slot. */
-function repairsAmong(candidates: readonly GateNode[], seen: Observation, free: number): readonly GateNode[] {
-  const hasSlot = ({ node, isAway }: GateNode): boolean => isAway === true && isReady(node) && node.spec?.unschedulable !== true;
+function repairsAmong(candidates: readonly NodeProgress[], seen: Observation, free: number): readonly NodeProgress[] {
+  const hasSlot = ({ node, isAway }: NodeProgress): boolean => isAway === true && isReady(node) && node.spec?.unschedulable !== true;
   const nodes = free < 0 ? [] : candidates.filter((each) => isLeftBehind(seen, each.node) && (free > 0 || hasSlot(each)));
-  return nodes.length > 0 && poolBlocker({ ...seen, recovery: undefined }) === undefined ? nodes : [];
+  return nodes.length > 0 && policyBlocker({ ...seen, recovery: undefined }) === undefined ? nodes : [];
 }
 
-function sift(nodes: readonly GateNode[], blockerOf: (node: Node) => PolicyBlocker | undefined) {
-  const passed: GateNode[] = [];
+function sift(nodes: readonly NodeProgress[], gate: (node: Node) => PolicyBlocker | undefined) {
+  const passed: NodeProgress[] = [];
   const skipped: [string, PolicyBlocker][] = [];
   for (const each of nodes) {
-    const blocker = blockerOf(each.node);
+    const blocker = gate(each.node);
     if (blocker === undefined) passed.push(each);
     else skipped.push([nameOf(each.node), blocker]);
   }
@@ -116,7 +114,7 @@ function sift(nodes: readonly GateNode[], blockerOf: (node: Node) => PolicyBlock
 }
 
 /** Undefined if the rollout is past its canaries or has none. */
-const missingCanaries = ({ rules }: GateContext, progress: RolloutProgress): number | undefined =>
+const missingCanaries = ({ rules }: StartContext, progress: RolloutProgress): number | undefined =>
   rules.canary === 0 || hasSoaked(progress, rules) ? undefined : rules.canary - progress.canaries.length;
 
 const roomOfPolicy = ({ context, progress }: Observation): number =>
@@ -126,20 +124,15 @@ const roomOfPolicy = ({ context, progress }: Observation): number =>
   );
 
 /** A zone keeps its turn until all its nodes are done, failed or held. */
-function currentZone({ policy, nodes }: GateContext, { zone }: RolloutProgress, waiting: readonly GateNode[]): string | undefined {
+function currentZone({ policy, nodes }: StartContext, { zone }: RolloutProgress, waiting: readonly NodeProgress[]): string | undefined {
   if (policy.order !== 'zone-by-zone') return undefined;
   const updating = nodes.filter(({ state }) => state === 'updating');
   const zones = [...new Set((updating.length > 0 ? updating : waiting).map(({ node }) => zoneOf(node)))];
   return zone !== undefined && zones.includes(zone) ? zone : zones.sort()[0];
 }
 
-function zoneBlocker(node: Node, zone: string | undefined): PolicyBlocker | undefined {
-  if (zone === undefined || zoneOf(node) === zone) return undefined;
-  return { code: 'OTHER_ZONE_FIRST', detail: `the nodes ${zone === '' ? 'without a zone' : `in zone ${zone}`} are updated first` };
-}
-
 /** Nodes that were left behind go first: little is lost on them, and they show whether this version is the fix. */
-function pick({ context, tracks }: Observation, candidates: readonly GateNode[], room: number): readonly Track[] {
+function pick({ context, tracks }: Observation, candidates: readonly NodeProgress[], room: number): readonly Track[] {
   if (room <= 0) return [];
   const ordered = orderCandidates(
     candidates.filter(({ isBlocked }) => isBlocked !== true).map(({ node }) => node),

@@ -19,7 +19,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
       pool.after(0);
       lose(pool);
       expect([pool.after(1), pool.after(600), pool.report().failed]).toEqual([1, 1, 1]);
-      expect(pool.said()).toMatch(/NODE_LOST: node-01 disappeared .*set-aside node-01/);
+      expect(pool.said()).toMatch(/NODE_LOST: node-01 disappeared .*set it aside as (gone|accepted)/);
       expect(pool.setAside(first, { as: 'gone', reason: 'burnt' })).toBeUndefined();
       expect([pool.after(0), pool.report().failed]).toEqual([2, 0]);
       expect(pool.said()).toMatch(/gone for good since .* \(burnt\)/);

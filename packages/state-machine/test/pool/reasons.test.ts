@@ -23,10 +23,10 @@ describe('why a node waits', () => {
       'node-01': 'AGENT: waiting for the node agent; if this takes too long, check its log on the node',
       'node-02':
         'NO_FREE_SLOT: manualMaximumParallel is 1, and these nodes are being updated: node-01; wait for a free slot, or raise the limit',
-      'node-03': 'MANUAL: waiting to be selected; use kubectl inplace roll or select',
+      'node-03': 'MANUAL: waiting to be selected; select it, or start a conductor',
     });
     pool.patchDeployment({ spec: { paused: true } });
-    expect(reasonsOf(pool, policy)['node-02']).toBe('PAUSED: the pool is paused; run kubectl inplace resume');
+    expect(reasonsOf(pool, policy)['node-02']).toBe('PAUSED: the pool is paused; resume it');
   });
 
   it('in a deployment that leaves the choice to people, although another of the pool does not', () => {
@@ -35,7 +35,7 @@ describe('why a node waits', () => {
     pool.settle();
     expect(reasonsOf(pool)).toEqual({
       'node-01': 'AGENT: waiting for the node agent; if this takes too long, check its log on the node',
-      'node-02': 'MANUAL: waiting to be selected; use kubectl inplace roll or select',
+      'node-02': 'MANUAL: waiting to be selected; select it, or start a conductor',
     });
   });
 
@@ -43,7 +43,7 @@ describe('why a node waits', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.patchDeployment({ spec: { paused: true } });
     pool.settle();
-    expect(reasonsOf(pool)).toEqual({ 'node-01': 'PAUSED: the pool is paused; run kubectl inplace resume' });
+    expect(reasonsOf(pool)).toEqual({ 'node-01': 'PAUSED: the pool is paused; resume it' });
   });
 });
 

@@ -1,30 +1,11 @@
-import { type IntOrString, type MachineSet, resolveIntOrPercent } from '@gardener-inplace/api';
+import type { MachineSet } from '@gardener-inplace/api';
 import { countOf } from '../../objects/helpers.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
+import { resolveLimit, useOfLimit } from '../../rollout/limit.js';
+import type { Budget } from '../../rollout/types.js';
 import { atLeastOne, type Fenceposts, limitsOf } from './fenceposts.js';
 import { isDeleted } from './ownership.js';
 import { type DeploymentView, hasSlot, leftOut, type Member, type PoolView } from './view.js';
-
-/** How many nodes may be away, and how many are. */
-export interface Budget {
-  /** Desired number of machines. */
-  readonly replicas: number;
-  /** Resolved maxUnavailable of the pool. */
-  readonly maxUnavailable: number;
-  /** Machines beyond `replicas` that are available. */
-  readonly surge: number;
-  /** Nodes that hold a slot, whatever their target. */
-  readonly selected: number;
-  /** Nodes that are unavailable without holding a slot. */
-  readonly down: number;
-  /** Slots that may be granted now. */
-  readonly free: number;
-}
-
-const resolve = (value: IntOrString | undefined, total: number, round: 'up' | 'down'): number => {
-  const resolved = resolveIntOrPercent(value ?? 0, total, round);
-  return resolved.ok ? Math.max(0, resolved.value) : 0;
-};
 
 /** Number of extra machines that a deployment gets during an update, rounded up. Always 0 in manual pools. */
 export const surgeOf = ({ object: deployment }: DeploymentView): number => limitsOf(deployment)?.surge ?? 0;
@@ -80,47 +61,21 @@ function limitsOfPool(view: PoolView, policy: ResolvedPolicy): Fenceposts | unde
   const unavailable =
     policy.maxUnavailable === undefined
       ? limits.reduce((sum, each) => sum + each.unavailable, 0)
-      : resolve(policy.maxUnavailable, view.replicas, 'down');
+      : resolveLimit(policy.maxUnavailable, view.replicas);
   return { surge: limits.reduce((sum, each) => sum + each.surge, 0), unavailable };
 }
 
 /** The budget of a pool. Nodes that are down or being updated use it up, and available surge machines add to it. */
 export function budgetOf(view: PoolView, policy: ResolvedPolicy): Budget {
-  const maxUnavailable = maxUnavailableOf(view, policy);
   const aside = leftOut(view);
-  const available = countOf(view.members, (member) => isWorking(view, member) || aside.includes(member));
-  const selected = view.slots.size - countOf(aside, (member) => hasSlot(view, member));
-  // Machines that a smaller number of replicas leaves over are no surge: they are about to go.
-  const wantedSurge = view.deployments.reduce((sum, deployment) => sum + surgeOf(deployment), 0);
-  const spare = Math.max(0, available + selected - view.replicas);
-  const surge = Math.min(wantedSurge, spare);
-  const down = Math.max(0, view.replicas - available - selected);
-  // What a deployment has too many may be deleted in the same plan: no slot is granted on its account.
-  const leaving = view.deployments.reduce((sum, deployment) => sum + Math.max(0, numberLiving(deployment) - wantedMachines(deployment)), 0);
-  const lasting = Math.min(surge, Math.max(0, spare - leaving));
-  const free = Math.max(0, maxUnavailable + lasting - selected - down);
-  return { replicas: view.replicas, maxUnavailable, surge, selected, down, free };
+  const sum = (count: (deployment: DeploymentView) => number): number => view.deployments.reduce((total, each) => total + count(each), 0);
+  return useOfLimit({
+    replicas: view.replicas,
+    maxUnavailable: maxUnavailableOf(view, policy),
+    available: countOf(view.members, (member) => isWorking(view, member) || aside.includes(member)),
+    selected: view.slots.size - countOf(aside, (member) => hasSlot(view, member)),
+    // Machines that a lower number of replicas leaves over are not surge: they are about to go.
+    wantedSurge: sum(surgeOf),
+    leaving: sum((deployment) => Math.max(0, numberLiving(deployment) - wantedMachines(deployment))),
+  });
 }
-
-/** Whether so many nodes failed that no more may be selected. */
-export function isFailureBudgetSpent(view: PoolView, policy: ResolvedPolicy): boolean {
-  if (policy.failureBudget === undefined) return false;
-  const aside = leftOut(view);
-  return countOf(view.members, (member) => member.phase === 'Failed' && !aside.includes(member)) > failureBudgetOf(view, policy)!;
-}
-
-/** The failure budget in nodes. A percentage is a share of the replicas. */
-export const failureBudgetOf = (view: PoolView, { failureBudget }: ResolvedPolicy): number | undefined =>
-  failureBudget === undefined ? undefined : resolve(failureBudget, view.replicas, 'down');
-
-/**
- * Whether more nodes are down at once than a rollout could account for: a zone or a network is out, and whatever is done to a single
- * node because of its state makes it worse. Nodes that the agent restarts don't count.
- */
-export function isMeltdown(view: PoolView, policy: ResolvedPolicy): boolean {
-  const { maxUnavailable } = budgetOf(view, policy);
-  const down = countOf(view.members, ({ node, phase, isReady }) => node !== undefined && !isReady && !isRestarting(phase));
-  return down > Math.max(1, maxUnavailable);
-}
-
-const isRestarting = (phase: string): boolean => phase === 'Ready' || phase === 'Updating' || phase === 'Succeeded' || phase === 'Failed';

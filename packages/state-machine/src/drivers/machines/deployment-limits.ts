@@ -1,6 +1,8 @@
-import { nameOf } from '../../objects/helpers.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
+import { countOf, listed, nameOf } from '../../objects/helpers.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
 import type { Slot } from '../../rollout/record.js';
+import type { NodeGroup } from '../../rollout/types.js';
 import { budgetOf, isWorking } from './budget.js';
 import { type DeploymentView, hasSlot, leftOut, type Member, nodeNameOf, type PoolView } from './view.js';
 
@@ -52,20 +54,25 @@ function asPool(view: PoolView, deployment: DeploymentView, notBack: ReadonlySet
   return { ...view, deployments: [deployment], members, replicas, slots: new Map(taken.map((member) => [nodeNameOf(member), anySlot])) };
 }
 
-type Limits = { readonly deploymentLimits: () => ReadonlyMap<DeploymentView, DeploymentLimit> };
+/** The deployments as the core's groups. With surge, the last old machines of each are deleted instead of updated. */
+export function deploymentGroups(
+  view: PoolView,
+  policy: ResolvedPolicy,
+  notBack: ReadonlySet<string>,
+): ReadonlyMap<DeploymentView, NodeGroup> {
+  const limits = deploymentLimits(view, policy, notBack);
+  return new Map(
+    view.deployments.map((deployment) => {
+      const limit = limits.get(deployment);
+      const remaining = deployment.replicas - countOf(deployment.members, (member) => member.isUpdated || hasSlot(view, member));
+      return [deployment, { free: limit?.free ?? Infinity, remaining, blocker: limit?.free === 0 ? usedUp(deployment, limit) : undefined }];
+    }),
+  );
+}
 
-/** How many more nodes of a deployment its own limit lets start. */
-export const freeIn = (deployment: DeploymentView, context: Limits): number => context.deploymentLimits().get(deployment)?.free ?? Infinity;
-
-/** So many are named. */
-const namedAtMost = 5;
-
-/** Why no node of the deployment may start although the pool has room. Undefined if one may. */
-export function whyFull(deployment: DeploymentView, context: Limits): string | undefined {
-  const { limit, free, away } = context.deploymentLimits().get(deployment) ?? {};
-  if (free !== 0 || away === undefined) return undefined;
-  const names = away.slice(0, namedAtMost).map(({ node, machine }) => nameOf(node ?? machine));
-  const rest = away.length > namedAtMost ? ` and ${away.length - namedAtMost} more` : '';
-  const users = away.length === 0 ? 'machines that are missing' : `${names.join(', ')}${rest}`;
-  return `the limit of ${limit} of MachineDeployment ${nameOf(deployment.object)} is used up by ${users}; wait for them or repair them, or raise its maxUnavailable`;
+function usedUp({ object }: DeploymentView, { limit, away }: DeploymentLimit): Blocker {
+  const users = listed(away.map(({ node, machine }) => nameOf(node ?? machine))) || 'machines that are missing';
+  return blocked('NO_FREE_SLOT', `the limit of ${limit} of MachineDeployment ${nameOf(object)} is used up by ${users}`, {
+    help: 'wait for them or repair them, or raise its maxUnavailable',
+  });
 }

@@ -1,13 +1,12 @@
 import { marks } from '@gardener-inplace/api';
 import { holdBlocker } from '../../node/hold.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
 import { countOf, nameOf } from '../../objects/helpers.js';
 import type { SelectionStop } from '../../rollout/gates.js';
-import { agentReason, failureReason, type Reason, reasons } from '../../rollout/reasons.js';
-import { whyNoNode } from './away.js';
+import { agentReason, budgetReason, doneReason, failureReason, reasons } from '../../rollout/reasons.js';
 import type { StepContext } from './context.js';
-import { budgetReason, doneReason } from './explain.js';
 import { atLeastOne, limitsOf } from './fenceposts.js';
-import type { DeploymentView, Member, PoolView } from './view.js';
+import { type DeploymentView, type Member, nodeNameOf, type PoolView } from './view.js';
 
 const isSelected = ({ node }: Member): boolean => node?.metadata?.labels?.[marks.selected] !== undefined;
 const isRunning = ({ machinePhase }: Member): boolean => machinePhase === 'Running' || machinePhase === 'Available';
@@ -33,7 +32,7 @@ export function numberManagerSelects({ object: deployment, replicas, newSet, old
   return Math.max(0, Math.min(spare, replicas - updated, waiting));
 }
 
-/** Why machine-controller-manager selects nobody right now; undefined where it goes on. */
+/** Why machine-controller-manager selects no node right now. Undefined if it does. */
 export function managerStop(view: PoolView): SelectionStop | undefined {
   if (view.isUnclear) return 'UNREADABLE';
   if (view.isPaused) return 'PAUSED';
@@ -42,38 +41,44 @@ export function managerStop(view: PoolView): SelectionStop | undefined {
   return view.members.some(({ phase }) => phase === 'Candidate') ? 'NO_FREE_SLOT' : 'NOTHING_TO_SELECT';
 }
 
-/** What a node waits for where machine-controller-manager leads. */
-export function managerReason(member: Member, context: StepContext): Reason {
-  const { phase, deployment, isUpdated, state, node } = member;
-  if (node === undefined || state === undefined) return whyNoNode(member);
-  if (member.isGoing) return reasons.deleted;
+export const whyNoNode = (member: Member): Blocker =>
+  blocked(
+    'NODE_MISSING',
+    nodeNameOf(member) === '' ? 'the machine has no node yet' : `the Node object ${nodeNameOf(member)} was not found`,
+  );
+
+/** What a node waits for under machine-controller-manager. */
+export function managerReason(member: Member, context: StepContext): Blocker {
+  const each = context.nodeOf(member);
+  if (each === undefined) return whyNoNode(member);
+  const { name, node, marks: found, phase, isUpdated, isAuto } = each;
+  if (each.isGoing) return reasons.deleted;
   const isWaiting = phase === 'Candidate' || (phase === 'Idle' && !isUpdated);
   const hold = isWaiting ? holdBlocker(node, context.now) : undefined;
-  if (hold !== undefined && !deployment.isAuto) return [hold.code, hold.detail];
   if (hold !== undefined)
-    return ['HOLD_IGNORED', 'held, but machine-controller-manager ignores holds in automatic pools; pause the pool instead'];
-  const blocked = isWaiting || phase === 'Draining' ? budgetReason(node, context) : undefined;
-  if (blocked !== undefined) return blocked;
+    return isAuto ? blocked('HOLD_IGNORED', 'held, but machine-controller-manager ignores holds in automatic pools') : hold;
+  const stall = isWaiting || phase === 'Draining' ? budgetReason(context, name) : undefined;
+  if (stall !== undefined) return stall;
   switch (phase) {
     case 'Idle':
-      if (isUpdated) return doneReason(node, context);
-      return deployment.object.spec.paused === true ? reasons.paused : ['START', 'machine-controller-manager makes it a candidate next'];
+      if (isUpdated) return doneReason(context, each);
+      return each.isPaused ? reasons.paused : blocked('START', 'machine-controller-manager makes it a candidate next');
     case 'Candidate':
-      if (!deployment.isAuto) return reasons.manual;
-      return numberManagerSelects(deployment) > 0
-        ? ['SLOT', 'machine-controller-manager may select it next']
-        : ['NO_FREE_SLOT', whoIsInTheWay(deployment)];
+      if (!isAuto) return reasons.manual;
+      return numberManagerSelects(member.deployment) > 0
+        ? blocked('SLOT', 'machine-controller-manager may select it next')
+        : blocked('NO_FREE_SLOT', whoIsInTheWay(member.deployment));
     case 'Selected':
-      return ['SLOT', 'the machine controller drains it next'];
+      return blocked('SLOT', 'the machine controller drains it next');
     case 'Draining':
       return reasons.machineController;
     case 'Ready':
     case 'Updating':
-      return agentReason(phase, state.marks);
+      return agentReason(phase, found);
     case 'Failed':
-      return failureReason(state.marks.failureMessage);
+      return failureReason(name, found.failureMessage);
     case 'Succeeded':
-      return ['MOVE', 'machine-controller-manager moves its machine next'];
+      return blocked('MOVE', 'machine-controller-manager moves its machine next');
   }
 }
 

@@ -4,13 +4,13 @@ import { nameOf } from '../../objects/helpers.js';
 import { day, timestamp } from '../../objects/time.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { rulesOf } from '../../policy/rules.js';
-import { gateNodes } from '../../rollout/facts.js';
 import { assume, type Assumed, type RolloutAssumptions } from '../../rollout/forecast/assumptions.js';
 import { ForecastRecorder, nextChance } from '../../rollout/forecast/recorder.js';
 import type { RolloutForecast } from '../../rollout/forecast/types.js';
-import { verdictText } from '../../rollout/health/tracks.js';
+import { verdictBlocker } from '../../rollout/health/tracks.js';
+import { progressOfNodes } from '../../rollout/steps/starts.js';
 import { maxUnavailableOf } from './budget.js';
-import { contextOf } from './create-context.js';
+import { contextOf } from './driver.js';
 import { explain } from './explain.js';
 import { awaitsAgent, SimulatedCluster } from './simulated-cluster.js';
 import { readSnapshot, type SnapshotInput } from './snapshot.js';
@@ -33,20 +33,20 @@ export function planRollout(start: SnapshotInput, policy: PoolPolicy, assumption
   const recorder = new ForecastRecorder(assumed, rules);
   const { last, now } = view.isUnclear ? { last: first, now: timestamp(assumed.begun) } : play(view, resolved, assumed, recorder);
 
-  const final = viewPool(last);
+  const final = contextOf(last, resolved, now);
   const known = new Set(view.snapshot.nodes.map(nameOf));
-  const reasons = new Map(explain(last, resolved, now).nodes.map(({ node, detail }) => [node, detail]));
-  const verdicts = [...contextOf(last, resolved, now).gate().verdicts];
-  const nodes = gateNodes(final, final.members).filter(({ node }) => known.has(nameOf(node)));
+  const reasons = new Map(explain(last, resolved, now).nodes.map(({ node, blocker }) => [node, blocker]));
+  const verdicts = [...final.starts().verdicts];
+  const nodes = progressOfNodes(final, final.nodes).filter(({ node }) => known.has(nameOf(node)));
   const lost = verdicts.filter(([name]) => !nodes.some(({ node }) => nameOf(node) === name));
   const forecast = recorder.forecast({
     nodes: [...nodes, ...lost.map(([name]) => ({ node: { metadata: { name } }, state: 'failed' as const }))],
-    failures: new Map(verdicts.map(([name, verdict]) => [name, verdictText(name, verdict)])),
+    failures: new Map(verdicts.map(([name, verdict]) => [name, verdictBlocker(name, verdict)])),
     limit: maxUnavailableOf(view, resolved),
     shootInfo: view.snapshot.shootInfo,
     whyLeft: (node) => reasons.get(node),
   });
-  return { ...forecast, isComplete: forecast.isComplete && !view.isUnclear && final.members.length > 0 };
+  return { ...forecast, isComplete: forecast.isComplete && !view.isUnclear && final.view.members.length > 0 };
 }
 
 /** The default policy stores no measurements, but the nodes that this rollout has updated show their own. */
@@ -71,7 +71,7 @@ function play(start: PoolView, policy: PoolPolicy, assumed: Assumed, recorder: F
     now = timestamp(time);
     for (const [machine, { end, finish }] of pending) if (end <= time && pending.delete(machine)) finish(now);
     cluster.settle(now);
-    const { view, gate } = contextOf(cluster.snapshot(), policy, now);
+    const { view, starts } = contextOf(cluster.snapshot(), policy, now);
     for (const { machine, node, phase, machinePhase, isUpdated } of view.members) {
       const key = nameOf(machine);
       if (pending.has(key) || phase === 'Failed') continue;
@@ -82,8 +82,8 @@ function play(start: PoolView, policy: PoolPolicy, assumed: Assumed, recorder: F
       const end = earlier ? recorder.resume(nameOf(node), earlier.claim?.since ?? earlier.reasonSince) : recorder.start(nameOf(node), time);
       pending.set(key, { end, finish: (at) => cluster.succeed(nameOf(node), at) });
     }
-    recorder.note(gate());
-    time = Math.min(nextChance(gate(), pending.size > 0), ...[...pending.values()].map(({ end }) => end));
+    recorder.note(starts());
+    time = Math.min(nextChance(starts(), pending.size > 0), ...[...pending.values()].map(({ end }) => end));
   }
   return { last: cluster.snapshot(), now };
 }

@@ -1,20 +1,12 @@
 import type { Machine, MachineLastOperation, MachinePhase, Node } from '@gardener-inplace/api';
 import { decodeNode } from '../../node/decode.js';
+import { isHealthyNode } from '../../node/taints.js';
 import { timeoutOf } from '../../objects/time.js';
 import { isPreserved } from './preservation.js';
 
-/** Conditions that make a machine unhealthy where it names none itself. @source machine-controller-manager, machine_util.go */
-const listedByDefault = 'KernelDeadlock,ReadonlyFilesystem,DiskPressure,NetworkUnavailable';
-
-export const problemConditionsOf = ({ spec }: Machine): readonly string[] =>
-  (spec.nodeConditions ?? listedByDefault).split(',').map((type) => type.trim());
-
 /** Whether a node is ready and shows none of the conditions that its machine lists as trouble. */
-export function isHealthy(machine: Machine, node: Node | undefined): boolean {
-  if (node === undefined || node.metadata?.deletionTimestamp !== undefined) return false;
-  const status = (type: string): string | undefined => node.status?.conditions?.find((condition) => condition.type === type)?.status;
-  return status('Ready') === 'True' && problemConditionsOf(machine).every((type) => (status(type) ?? 'False') === 'False');
-}
+export const isHealthy = ({ spec }: Machine, node: Node | undefined): boolean =>
+  node !== undefined && isHealthyNode(node, spec.nodeConditions);
 
 /** What `judgeHealth` needs to know about a machine and its pool. */
 export interface HealthInput {

@@ -1,4 +1,5 @@
 import { type Machine, marks, type Node } from '@gardener-inplace/api';
+import type { Cause } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import type { Decision } from '../../objects/write.js';
 import { deletionOrder } from './deletion-order.js';
@@ -112,8 +113,12 @@ export function planPreservation({ preservation }: { readonly preservation: Pres
 }
 
 /** What `explain` says about a failed machine that is kept. */
-export function whyPreserved({ machine, node }: Member): string {
+export function whyPreserved({ machine, node }: Member): Cause {
   const until = machine.status?.currentStatus?.preserveExpiryTime;
   const object = node === undefined ? 'Machine' : 'Node';
-  return `its machine failed and is preserved${until === undefined ? '' : ` until ${until}`}; repair it, or annotate the ${object} with ${marks.preserve}=false to have it replaced`;
+  return {
+    code: 'PRESERVED',
+    cause: `its machine failed and is preserved${until === undefined ? '' : ` until ${until}`}`,
+    help: `repair it, or annotate the ${object} with ${marks.preserve}=false to have it replaced`,
+  };
 }

@@ -1,6 +1,6 @@
 import { type MachineDeployment, marks } from '@gardener-inplace/api';
-import { readProgress } from '../../rollout/progress.js';
-import { isSlot, type PoolRecord, type Slot } from '../../rollout/record.js';
+import { parseJson } from '../../objects/helpers.js';
+import { type PoolRecord, recordOf } from '../../rollout/record.js';
 
 /** The deployment that holds the pool's record: the one whose name sorts first of those that stay. */
 export const recordHolder = (deployments: readonly MachineDeployment[]): MachineDeployment | undefined =>
@@ -12,20 +12,11 @@ function rankOf(deployment: MachineDeployment): string {
   return `${deletionTimestamp === undefined ? 0 : 1} ${name}`;
 }
 
-/** Reads the record; undefined where it is missing or not one. */
-export function readRecord(deployment: MachineDeployment): PoolRecord | undefined {
-  const text = deployment.metadata?.annotations?.[marks.poolRecord];
-  if (text === undefined) return undefined;
-  try {
-    const { templateHash, selected, progress: stored } = JSON.parse(text) as Record<string, unknown>;
-    if (typeof templateHash !== 'string' || typeof selected !== 'object' || selected === null) return undefined;
-    const slots = Object.entries(selected).filter((entry): entry is [string, Slot] => isSlot(entry[1]));
-    const progress = readProgress(stored);
-    return { templateHash, selected: Object.fromEntries(slots), ...(progress && { progress }) };
-  } catch {
-    return undefined;
-  }
-}
+/** Undefined if the record is missing or malformed. */
+export const readRecord = ({ metadata }: MachineDeployment): PoolRecord | undefined => {
+  const text = metadata?.annotations?.[marks.poolRecord];
+  return text === undefined ? undefined : recordOf(parseJson(text));
+};
 
 /**
  * What the records of a pool grant together. One that an earlier holder left behind counts until it is taken over; where two name the

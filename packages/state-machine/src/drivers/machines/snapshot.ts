@@ -11,7 +11,7 @@ import {
 import { volumeList } from '../../drain/local-volumes.js';
 import type { EvictionAnswer } from '../../drain/plan.js';
 import type { Leader } from '../../objects/leader.js';
-import { type ObjectInput, readList } from '../../objects/read.js';
+import { inOrder, type ObjectInput, readList } from '../../objects/read.js';
 import { flag, integer, list, map, object, readAs, type Shape, text, type Unreadable } from '../../objects/shape.js';
 
 /** The objects of one pool. They may come from a cache, because every write has a precondition. */
@@ -139,13 +139,13 @@ export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
   const rest = readFacts(found);
   return new CheckedSnapshot(
     {
-      deployments: deployments.objects,
-      machineSets: machineSets.objects,
-      machines: machines.objects,
-      nodes: nodes.objects,
+      deployments: inOrder(deployments.objects),
+      machineSets: inOrder(machineSets.objects),
+      machines: inOrder(machines.objects),
+      nodes: inOrder(nodes.objects),
       pods: pods.objects,
       ...(otherPods.objects.length > 0 && { otherPods: otherPods.objects }),
-      budgets: budgets.objects,
+      budgets: inOrder(budgets.objects),
       ...rest.values,
     },
     [deployments, rest, machineSets, machines, nodes, pods, otherPods, budgets].flatMap(({ unreadable }) => unreadable),

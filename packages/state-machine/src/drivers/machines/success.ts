@@ -1,20 +1,11 @@
 import { marks, type ObjectMeta } from '@gardener-inplace/api';
 import type { NodeMarks } from '../../node/marks.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
 import { readableMetadata } from '../../objects/read.js';
+import type { Success } from '../../rollout/types.js';
 import type { PoolSnapshot } from './snapshot.js';
 import { isGrowthOff, wantedOf } from './template.js';
 import type { Member } from './view.js';
-
-/** What a node's success is worth. */
-export type Success =
-  /** The node reached the template with this hash. */
-  | { readonly is: 'confirmed'; readonly target: string }
-  /** Its agent recorded that it updated the node to something else than was claimed. */
-  | { readonly is: 'for another target' }
-  /** It was for a template that is not wanted any more, as far as can be told. */
-  | { readonly is: 'outdated' }
-  /** Nothing tells yet. */
-  | { readonly is: 'unconfirmed' };
 
 /**
  * Judges a success. An agent that records its attempt is believed for the target it recorded; of one that records none, as Gardener's, only
@@ -35,7 +26,7 @@ export function judgeSuccess(member: Member, snapshot: PoolSnapshot, now: string
   // Our agent ends its attempt in the write that reports the result. Otherwise another agent has replaced it, and the checksum decides.
   const isOfAnotherAgent = isApplied !== undefined && (attempt?.ended === undefined || isOfEarlierClaim(state.marks));
   if (attempt?.target !== undefined && !isOfAnotherAgent && !(isApplied === true && isLeftBehind)) return { is: 'for another target' };
-  if (looks === true && (claimed === deployment.hash || hasWantedConfiguration(member, snapshot, now)))
+  if (looks === true && (claimed === deployment.hash || appliedConfiguration(member, snapshot, now) === 'wanted'))
     return { is: 'confirmed', target: deployment.hash };
   // Our agent under another orchestrator: it recorded its end but no target, and nothing contradicts it.
   if (looks === undefined && attempt?.ended !== undefined && !isLeftBehind) return { is: 'confirmed', target: claimed };
@@ -72,15 +63,21 @@ const hasExpectedVersion = ({ node }: Member, { expected }: PoolSnapshot): boole
 const unchangedMilliseconds = 10 * 60_000;
 
 /**
- * Whether a node applied already what the wanted template asks for, so that an order would never be answered. The configuration comes from
- * another component, maybe much later than the template: until it changes, or ten minutes have passed, nodes are asked.
+ * Whether a node has already applied the pool's configuration, so that its agent would not answer a ready mark. gardenlet may write that
+ * configuration much later than the template: until it changes, or ten minutes have passed, it may be that of the former template.
  */
-export const hasWantedConfiguration = (member: Member, snapshot: PoolSnapshot, now: string): boolean =>
-  isUpToDate(member, snapshot) && isConfigurationOfTemplate(member, snapshot, now) === true;
+export function appliedConfiguration(member: Member, snapshot: PoolSnapshot, now: string): 'wanted' | 'stale' | 'doubtful' | undefined {
+  if (!isUpToDate(member, snapshot)) return undefined;
+  const isOfTemplate = isConfigurationOfTemplate(member, snapshot, now);
+  return isOfTemplate === undefined ? 'doubtful' : isOfTemplate ? 'wanted' : 'stale';
+}
 
-/** Whether a node's agent can't answer yet, as the configuration that it follows may still be that of the former template. */
-export const isConfigurationAwaited = (member: Member, snapshot: PoolSnapshot, now: string): boolean =>
-  isUpToDate(member, snapshot) && isConfigurationOfTemplate(member, snapshot, now) === false;
+export const whyUnconfirmed = ({ expected }: PoolSnapshot): Blocker =>
+  expected === undefined
+    ? blocked('UNCONFIRMED', "its success cannot be confirmed without the Secret that holds the pool's configuration", {
+        help: 'check that the Secret exists and is readable',
+      })
+    : blocked('UNCONFIRMED', 'it reported success but does not look updated yet');
 
 /** Undefined where nothing will tell. */
 function isConfigurationOfTemplate({ deployment, node }: Member, { expected }: PoolSnapshot, now: string): boolean | undefined {
@@ -99,7 +96,7 @@ function isConfigurationOfTemplate({ deployment, node }: Member, { expected }: P
 const plainVersion = (version: string): string => version.replace(/^v/, '').replace(/[-+].*$/, '');
 
 /** Whether a node runs the configuration that the pool's agents follow. An attempt at another one that ended may have left it half done. */
-export function isUpToDate(member: Member, snapshot: PoolSnapshot): boolean {
+function isUpToDate(member: Member, snapshot: PoolSnapshot): boolean {
   const tried = member.state?.marks.attempt?.checksum;
   return hasExpectedChecksum(member, snapshot) === true && (tried === undefined || tried === snapshot.expected?.checksum);
 }

@@ -1,18 +1,13 @@
+import { blocked } from '../../objects/blocker.js';
 import { nameOf, own } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import type { Rules } from '../../policy/rules.js';
-import type { RolloutProgress } from '../../rollout/progress.js';
-import type { GateInput, PolicyBlocker } from '../../rollout/start-types.js';
+import type { Targets } from '../../rollout/types.js';
 import { isLeaving } from './budget.js';
 import type { DeploymentView, Member, PoolView } from './view.js';
 
 /** Gardener writes the deployments of a pool within seconds. After this time, those that have not changed are taken to stay. */
 const changeAllowance = 2 * minute;
-
-interface Targets extends Pick<GateInput, 'progress' | 'isNewRollout'>, Pick<RolloutProgress, 'targets'> {
-  /** Set while no node may start, because it could get the version that the pool is leaving. */
-  readonly changing?: { readonly since: string; readonly blocker: PolicyBlocker };
-}
 
 /**
  * Ties the stored progress to the templates that it is about. Gardener changes the deployments of a pool one after another, so one that
@@ -34,8 +29,8 @@ export function followTargets({ deployments, record }: PoolView, { canary }: Rul
   const until = unproven === undefined ? timestamp(Date.parse(since) + changeAllowance) : undefined;
   if (behind[0] !== undefined && (until === undefined || Date.parse(now) < Date.parse(until))) {
     const cause = `the pool has a new target, but MachineDeployment ${nameOf((unproven ?? behind[0]).object)} still has its old template`;
-    const detail = `${cause}; ${until === undefined ? 'if this lasts, change it too' : `the rollout waits until ${until} at most`}`;
-    return { targets: stored, progress, changing: { since, blocker: { code: 'POOL_CHANGING', detail, ...(until && { until }) } } };
+    const help = until === undefined ? 'if this lasts, change it too' : `the rollout waits until ${until} at most`;
+    return { targets: stored, progress, changing: { since, blocker: blocked('POOL_CHANGING', cause, { help, until }) } };
   }
   const rolling = deployments.filter((each) => each.isAuto && (storedOf(each) !== undefined || each.members.some(isInRollout)));
   const targets = Object.fromEntries(

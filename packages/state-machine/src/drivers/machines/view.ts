@@ -8,12 +8,13 @@ import {
   orchestrationTypeOf,
   type Pod,
 } from '@gardener-inplace/api';
+import { indexPods } from '../../drain/disruptions.js';
 import { decodeNode, decodeUnclaimed, type NodeState } from '../../node/decode.js';
 import { holdsSlot, type Phase } from '../../node/phase.js';
 import { startingTaint } from '../../node/taints.js';
 import { countOf, groupBy, isReady, isTerminating } from '../../objects/helpers.js';
 import type { Unreadable } from '../../objects/shape.js';
-import { type PoolRecord, type Slot, slotId } from '../../rollout/record.js';
+import { type PoolRecord, type Slot, slotsOf } from '../../rollout/record.js';
 import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../rollout/set-aside.js';
 import { controllerUidOf, isDeleted } from './ownership.js';
 import { isJustMoved } from './preservation.js';
@@ -148,7 +149,9 @@ export function viewPool(found: SnapshotInput): PoolView {
   const orphanedNodes = snapshot.nodes.filter((node) => !memberNodes.has(node));
   const holder = recordHolder(snapshot.deployments);
   const record = poolRecordOf(snapshot.deployments);
-  const podsByNode = groupBy(snapshot.pods ?? [], (pod) => pod.spec?.nodeName ?? '');
+  const holders = members.flatMap(({ node, state, holdsSlot: holds, deployment }) =>
+    holds && node && state ? [{ node, marks: state.marks, target: deployment.hash }] : [],
+  );
   return {
     snapshot,
     deployments,
@@ -163,8 +166,8 @@ export function viewPool(found: SnapshotInput): PoolView {
     record,
     orphanedNodes,
     strays: orphanedNodes,
-    slots: slotsOf(record, members, nodes),
-    podsOf: (node) => podsByNode.get(node) ?? [],
+    slots: slotsOf(record, (name) => nodes.get(name), holders),
+    podsOf: indexPods(snapshot.pods ?? []),
   };
 }
 
@@ -240,21 +243,4 @@ function viewMember(
     holdsSlot: holdsSlot(phase),
     zone: node?.metadata?.labels?.[marks.zone] ?? '',
   };
-}
-
-function slotsOf(record: PoolRecord | undefined, members: readonly Member[], nodes: ReadonlyMap<string, Node>): ReadonlyMap<string, Slot> {
-  // By node: slots that were granted together have the same id.
-  const finished = (name: string): string | undefined => nodes.get(name)?.metadata?.annotations?.[marks.lastUpdate];
-  const slots = new Map<string, Slot>(Object.entries(record?.selected ?? {}).filter(([name, slot]) => finished(name) !== slotId(slot)));
-  for (const { node, state, holdsSlot: holds, deployment } of members) {
-    if (node === undefined || state === undefined || !holds) continue;
-    const { claim } = state.marks;
-    // A slot without a claim was granted by someone else; it counts all the same.
-    slots.set(node.metadata?.name ?? '', {
-      uid: node.metadata?.uid ?? '',
-      target: claim?.target ?? deployment.hash,
-      since: claim?.since ?? slots.get(node.metadata?.name ?? '')?.since ?? '',
-    });
-  }
-  return slots;
 }

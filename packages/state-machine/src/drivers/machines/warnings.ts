@@ -2,23 +2,25 @@ import { type IntOrString, resolveIntOrPercent } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
 import { needsHistory, rulesOf } from '../../policy/rules.js';
-import { type BarrenNode, barrenNodes } from '../../rollout/health/nothing-starts.js';
-import { type SetAsideNodes, setAsideText } from '../../rollout/set-aside.js';
+import { lastingSilence, type PoolWarning } from '../../rollout/report.js';
 import { isBudgetRaised } from './budget.js';
+import type { StepContext } from './context.js';
 import { statedLimitsOf } from './fenceposts.js';
 import type { PoolView } from './view.js';
 
-/** A setting or state of a pool that needs attention. */
-export interface PoolWarning {
-  readonly code: 'BUDGET_RAISED' | 'LIMIT_UNREADABLE' | 'NOBODY_LEADS' | 'NOTHING_STARTS' | 'POLICY_UNKNOWN' | 'SET_ASIDE';
-  readonly detail: string;
-  readonly help: string;
-}
+export const warningsOf = (context: StepContext): readonly PoolWarning[] => [
+  ...lastingSilence(context),
+  ...settingWarnings(context),
+  ...(context.view.snapshot.leader === 'nobody' ? [nobodyLeads] : []),
+];
 
-export const warningsOf = (view: PoolView, policy: ResolvedPolicy, now: string): readonly PoolWarning[] => [
-  ...barrenNodes(view, now)
-    .filter(({ isLasting }) => isLasting)
-    .map(nothingStarts),
+const nobodyLeads: PoolWarning = {
+  code: 'NOBODY_LEADS',
+  detail: 'neither gardener-inplace-controller nor machine-controller-manager is running, so the rollout cannot progress',
+  help: 'start one of them',
+};
+
+const settingWarnings = ({ view, policy }: StepContext): readonly PoolWarning[] => [
   ...(isPolicyMissing(view, policy) ? [policyUnknown] : []),
   ...(view.isAuto && isBudgetRaised(view, policy) ? [budgetRaised] : []),
   ...view.deployments.flatMap(({ object: deployment }) => {
@@ -31,33 +33,14 @@ export const warningsOf = (view: PoolView, policy: ResolvedPolicy, now: string):
   ...unreadable({ maxUnavailable: policy.maxUnavailable }).map((limit) => limitUnreadable(`${limit} of the policy`, 'it counts')),
 ];
 
-export const nothingStarts = ({ node, pods }: Pick<BarrenNode, 'node' | 'pods'>): PoolWarning => ({
-  code: 'NOTHING_STARTS',
-  detail: `none of the ${pods} pods on node ${node} has become ready since its update`,
-  help: 'check their events, and stop the rollout if the update is the cause',
-});
-
 /** The controller stores progress that the given policy would not. */
 export const isPolicyMissing = ({ record }: PoolView, policy: ResolvedPolicy): boolean =>
   record?.progress?.expected !== undefined && record.progress.podHoldSince === undefined && !needsHistory(rulesOf(policy));
 
-/** Nodes that are set aside and no longer exist have no line of their own in a report. */
-export function setAsideWarnings(setAside: SetAsideNodes, shown: readonly string[]): readonly PoolWarning[] {
-  const absent = [...setAside].filter(([name]) => !shown.includes(name)).map(([name, entry]) => `${name}, ${setAsideText(entry)}`);
-  const help = 'to stop showing a node, run kubectl inplace set-aside NODE --undo';
-  return absent.length === 0 ? [] : [{ code: 'SET_ASIDE', detail: `set aside: ${absent.join('; ')}`, help }];
-}
-
-export const storedPolicyUnreadable = (error: string): PoolWarning => ({
-  code: 'POLICY_UNKNOWN',
-  detail: `the policy of the running rollout cannot be read: ${error}`,
-  help: 'upgrade kubectl-inplace, or pass a policy with --policy',
-});
-
 const policyUnknown: PoolWarning = {
   code: 'POLICY_UNKNOWN',
   detail: 'the controller follows a rollout policy, so nodes may wait for reasons that are not shown here',
-  help: "pass the controller's configuration with --policy",
+  help: "pass the controller's policy",
 };
 
 const budgetRaised: PoolWarning = {

@@ -1,19 +1,14 @@
 import { marks, requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import { drainFacts, notesOf, risksOf } from '../../drain/check.js';
-import { isMoving, podsToDrain } from '../../drain/pods.js';
-import { agentProblemsOf } from '../../node/agent-problems.js';
-import { lint } from '../../node/lint.js';
-import { holdsSlot } from '../../node/phase.js';
+import { podsToDrain } from '../../drain/pods.js';
 import type { PoolNode } from '../../node/pool-node.js';
-import { podName } from '../../objects/helpers.js';
 import { readableMetadata } from '../../objects/read.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { failingPods, startMilliseconds } from '../../rollout/health/nothing-starts.js';
 import { isAboutHealth } from '../../rollout/policy-gates.js';
 import { parseProgress } from '../../rollout/progress.js';
-import { lostNodeReport, type NodeReport } from '../../rollout/report.js';
+import { absentNodeReport, type NodeReport, nodeReport, nothingStarts, type PoolWarning, setAsideWarnings } from '../../rollout/report.js';
 import { isLeftOut, setAsideNodes } from '../../rollout/set-aside.js';
-import { nothingStarts, type PoolWarning, setAsideWarnings, storedPolicyUnreadable } from '../machines/warnings.js';
 import type { NodePool } from './node-pools.js';
 import { planConductor } from './plan.js';
 import { hasVerdict, isOutdated, isTimedOut, type ReasonContext, reasonOf } from './reasons.js';
@@ -84,10 +79,8 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
   const names = members.map(({ name }) => name);
   const judged = plan?.nodes.filter(hasVerdict) ?? [];
   const nodes = [
-    ...members.map((member) => nodeReport(member, isInPlace, context)),
-    ...judged
-      .filter(({ name }) => !names.includes(name))
-      .map(({ name, blocker }) => lostNodeReport(name, [blocker!.code, blocker!.detail])),
+    ...members.map((member) => memberReport(member, isInPlace, context)),
+    ...judged.filter(({ name }) => !names.includes(name)).map(({ name, blocker }) => absentNodeReport(name, blocker!)),
   ];
   const counted = (found: readonly string[]): number => new Set(found.filter((name) => !isLeftOut(setAside, name))).size;
   const failed = nodes.filter(({ phase, waitsFor }) => phase === 'Failed' || waitsFor === 'OVERDUE').map(({ node }) => node);
@@ -114,26 +107,23 @@ function currentBlocker({ blocker, writes }: ConductorPlan, limit: number | unde
   return writes.some(({ purpose }) => purpose === 'select') || (isAboutLimit && limit === undefined) ? undefined : blocker;
 }
 
-function nodeReport(member: PoolNode, isInPlace: boolean, context: ReasonContext): NodeReport {
-  const { name, zone, node, pods, phase } = member;
-  const [waitsFor, detail] = reasonOf(member, context);
-  const agentProblems = agentProblemsOf(node);
-  const isUpdated = isInPlace && phase === 'Idle' && !isOutdated(member) && waitsFor !== 'NODE_WORSE' && waitsFor !== 'NODE_LOST';
+function memberReport(member: PoolNode, isInPlace: boolean, context: ReasonContext): NodeReport {
+  const { node, pods, phase } = member;
+  const blocker = reasonOf(member, context);
+  const isUpdated = isInPlace && phase === 'Idle' && !isOutdated(member) && blocker.code !== 'NODE_WORSE' && blocker.code !== 'NODE_LOST';
+  const machine = node.metadata?.labels?.[marks.nodeMachineName] ?? '';
+  const notes = isUpdated ? [] : notesOf(risksOf(podsToDrain(pods), context.facts));
   return {
-    node: name,
-    machine: node.metadata?.labels?.[marks.nodeMachineName] ?? '',
-    zone,
-    phase,
-    isUpdated,
-    waitsFor,
-    detail,
+    ...nodeReport(node, { machine, phase, isUpdated, blocker, notes, pods }),
     ...(isTimedOut(member, context) && { isTimedOut: true }),
-    evacuations: holdsSlot(phase) ? [] : pods.filter(isMoving).map(podName),
-    findings: lint(node),
-    ...(agentProblems.length > 0 && { agentProblems }),
-    notes: isUpdated ? [] : notesOf(risksOf(podsToDrain(pods), context.facts)),
   };
 }
+
+const storedPolicyUnreadable = (error: string): PoolWarning => ({
+  code: 'POLICY_UNKNOWN',
+  detail: `the policy of the running rollout cannot be read: ${error}`,
+  help: 'upgrade, or pass a policy',
+});
 
 function warningsOn({ name, pods, updatedAt }: PoolNode, { cluster }: NodePool, now: string): readonly PoolWarning[] {
   const isOld = (time = now): boolean => Date.parse(now) - Date.parse(time) >= startMilliseconds;

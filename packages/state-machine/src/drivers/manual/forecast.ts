@@ -4,9 +4,8 @@ import { withPodHold } from '../../policy/rules.js';
 import type { RolloutAssumptions } from '../../rollout/forecast/assumptions.js';
 import { simulateNodes } from '../../rollout/forecast/simulate.js';
 import type { RolloutForecast } from '../../rollout/forecast/types.js';
-import { findObstacles } from './obstacles.js';
 import type { ConductorSnapshot } from './types.js';
-import { gateFacts, viewConductor } from './view.js';
+import { gateFacts, obstaclesOf, viewConductor } from './view.js';
 
 /**
  * Predicts the rest of a conducted rollout, assuming that every update succeeds. The time per node comes from the nodes that have finished,
@@ -23,8 +22,8 @@ export function forecastConductor(
   const view = viewConductor('forecastConductor', snapshot, policy, now);
   const { budgets, volumes, maxUnavailable } = view;
   // The simulation has its own model of disruption budgets, in which they recover.
-  const { byNode } = findObstacles(view.nodes, { pods: [], budgets: [], tracked: view.tracked }, policy);
+  const obstacles = obstaclesOf(view, policy, now);
   const started = new Map([...view.started].map(([name, slot]) => [name, { ...slot, isSuperseded: false }]));
-  const facts = gateFacts({ ...view, started }, snapshot, (name) => byNode.has(name));
+  const facts = gateFacts({ ...view, started }, snapshot, (name) => obstacles.has(name));
   return simulateNodes({ ...facts, budgets, volumes, policy: { ...withPodHold(policy), maxUnavailable } }, { ...assumptions, now });
 }

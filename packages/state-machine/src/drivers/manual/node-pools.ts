@@ -1,7 +1,8 @@
 import { type Input, marks } from '@gardener-inplace/api';
 import { type NodeObjects, readNodeObjects } from '../../drain/cluster.js';
+import { indexPods } from '../../drain/disruptions.js';
 import { type PoolNode, poolNodeOf } from '../../node/pool-node.js';
-import { byName, groupBy } from '../../objects/helpers.js';
+import { byName, groupBy, nameOf } from '../../objects/helpers.js';
 
 /** The nodes that share a value of the label `worker.gardener.cloud/pool`. */
 export interface NodePool {
@@ -23,10 +24,10 @@ export interface NodePool {
  */
 export function nodePools(objects: Input<NodeObjects>): readonly NodePool[] {
   const cluster = readNodeObjects('nodePools', objects);
-  const podsByNode = groupBy(cluster.pods, ({ spec }) => spec?.nodeName);
+  const podsOn = indexPods(cluster.pods);
   return [...groupBy(cluster.nodes, ({ metadata }) => metadata?.labels?.[marks.pool])]
     .map(([name, nodes]) => {
-      const members = nodes.map((node) => poolNodeOf(node, podsByNode.get(node.metadata?.name ?? ''))).sort(byName);
+      const members = nodes.map((node) => poolNodeOf(node, podsOn(nameOf(node))));
       return { name, members, isRolling: members.some(({ phase }) => phase !== 'Idle'), cluster };
     })
     .sort(byName);

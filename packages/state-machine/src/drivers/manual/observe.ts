@@ -1,7 +1,7 @@
 import type { Node } from '@gardener-inplace/api';
 import type { Phase } from '../../node/phase.js';
 import { type AwayReason, poolNodeOf } from '../../node/pool-node.js';
-import { removalTaints } from '../../node/taints.js';
+import { whyBeingRemoved } from '../../node/taints.js';
 
 /** What a node's own labels, conditions and taints say about its update. */
 export interface ObservedNode {
@@ -36,11 +36,13 @@ const steps: Readonly<Record<Phase, ObservedNode['step']>> = {
   Failed: 'updating',
 };
 
-export const outages: Readonly<Partial<Record<AwayReason, string>>> = {
+const outages: Readonly<Partial<Record<AwayReason, string>>> = {
   'not-ready': 'not Ready',
   cordoned: 'cordoned',
   starting: 'waiting for its critical components',
 };
+
+const longestSuccess = 200;
 
 export function observeNode(node: Node): ObservedNode {
   const { name, zone, phase, away, isFailed, hasStraySelection, marks } = poolNodeOf(node);
@@ -55,17 +57,12 @@ export function observeNode(node: Node): ObservedNode {
     stepSince: marks.claim?.since ?? (succeededAt === undefined ? marks.reasonSince : undefined),
     failure: isFailed ? marks.failureMessage || 'the node agent reported a failure' : undefined,
     outOfService: node.metadata?.deletionTimestamp === undefined ? away && outages[away] : 'being deleted',
-    success: succeededAt ?? marks.lastUpdate,
+    // It goes into the Lease, and a kubelet can write an annotation of any length.
+    success: (succeededAt ?? marks.lastUpdate)?.slice(0, longestSuccess),
     succeededAt,
-    isLeaving: isMarkedForRemoval(node),
+    isLeaving: whyBeingRemoved(node) !== undefined,
   };
 }
-
-/** machine-controller-manager sets the condition before it drains a machine that is being deleted (machine_util.go). */
-const isMarkedForRemoval = ({ metadata, spec, status }: Node): boolean =>
-  metadata?.deletionTimestamp !== undefined ||
-  spec?.taints?.some(({ key }) => removalTaints.includes(key)) === true ||
-  status?.conditions?.some(({ type, status: is, reason }) => type === 'Terminating' && is === 'True' && reason !== 'Unhealthy') === true;
 
 /** Whether the node counts against the limit, with or without a slot. */
 export const isAway = ({ step, outOfService, hasStraySelection }: ObservedNode): boolean =>

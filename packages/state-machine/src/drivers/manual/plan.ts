@@ -1,19 +1,19 @@
 import { requireTimestamp } from '@gardener-inplace/api';
+import { blocked } from '../../objects/blocker.js';
 import { readableMetadata } from '../../objects/read.js';
 import { timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { withPodHold } from '../../policy/rules.js';
 import { formatProgress, hasSoaked } from '../../rollout/progress.js';
-import type { GateResult } from '../../rollout/start-types.js';
-import { gateRollout } from '../../rollout/starts.js';
+import type { Starts } from '../../rollout/start-types.js';
+import { decideStarts, startContext } from '../../rollout/starts.js';
 import { isWaiting, type ObservedNode } from './observe.js';
-import { findObstacles } from './obstacles.js';
 import type { ConductorRecord } from './record.js';
 import { withSettings } from './running-policy.js';
 import { deadlineOf, newSlot, quietMilliseconds, seemsAutomatic } from './slots.js';
 import { nodeStatuses, poolStatus } from './status.js';
 import type { ConductorBlocker, ConductorPlan, ConductorSnapshot } from './types.js';
-import { type ConductorView, gateFacts, takesSlot, viewConductor } from './view.js';
+import { type ConductorView, disruptionsOfConductor, gateFacts, obstaclesOf, takesSlot, viewConductor } from './view.js';
 import { autoscalerWrite, labelWrite, recordWrite } from './writes.js';
 
 /**
@@ -32,17 +32,19 @@ export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, t
   const view = viewConductor('planConductor', snapshot, policy, now);
   const { maxUnavailable, pending, stored } = view;
   const stop = stopReason(view, now);
-  const obstacles = findObstacles(view.nodes, view, policy);
+  const disruptions = disruptionsOfConductor(view, policy);
+  const obstacles = obstaclesOf(view, policy, now, disruptions);
   const away = view.nodes.filter((seen) => takesSlot(view, seen));
   // A pending node may be selected at any moment by a late patch. Until that is settled, only the pending nodes may start.
-  const isBlocked = (name: string): boolean => obstacles.byNode.has(name) || (pending.size > 0 && !pending.has(name));
-  const gate = gateRollout({
+  const isBlocked = (name: string): boolean => obstacles.has(name) || (pending.size > 0 && !pending.has(name));
+  const input = startContext({
     ...gateFacts(view, snapshot, isBlocked),
     policy: withPodHold(policy),
     freeSlots: stop === undefined ? maxUnavailable - away.length : -1,
-    admit: obstacles.admit,
+    admit: (ordered) => disruptions.reservations().admit(ordered),
     now,
   });
+  const gate = decideStarts(input);
 
   const starting = view.nodes.filter(({ name }) => gate.start.includes(name));
   const record = nextRecord(view, starting, gate, policy, now);
@@ -57,22 +59,22 @@ export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, t
     // A write to a waiting node would make its selection fail.
     ...view.nodes.flatMap((seen) => (stored.ok && !isWaiting(seen) ? autoscalerWrite(seen, soaking.includes(seen.name)) : [])),
   ];
-  const nodes = nodeStatuses(view, gate, obstacles.byNode);
+  const nodes = nodeStatuses(view, gate, obstacles);
   const status = stop === undefined ? poolStatus(nodes, maxUnavailable, gate.blocker) : { state: 'stopped' as const, blocker: stop };
   return { ...status, writes, nodes, maxUnavailable, record, reliesOn: gate.reliesOn, requeueAt: requeueAt(view, gate, now) };
 }
 
 function stopReason({ stored, record }: ConductorView, now: string): ConductorBlocker | undefined {
-  if (!stored.ok) return { code: 'RECORD_UNREADABLE', detail: stored.error.detail };
+  if (!stored.ok) return blocked('RECORD_UNREADABLE', stored.error.detail);
   if (record === undefined || record.endedAt !== undefined || !seemsAutomatic(record, now)) return undefined;
-  return { code: 'POOL_SEEMS_AUTOMATIC', detail: 'something else keeps selecting nodes, so the pool seems to be automatic' };
+  return blocked('POOL_SEEMS_AUTOMATIC', 'something else keeps selecting nodes, so the pool seems to be automatic');
 }
 
 /** Returns the stored record itself if nothing has to be written. */
 function nextRecord(
   view: ConductorView,
   starting: readonly ObservedNode[],
-  gate: GateResult,
+  gate: Starts,
   policy: PoolPolicy,
   now: string,
 ): ConductorRecord | undefined {
@@ -88,7 +90,7 @@ function nextRecord(
   return withSettings(next, policy, maxUnavailable);
 }
 
-function requeueAt({ started, deadlineMilliseconds, record }: ConductorView, gate: GateResult, now: string): string | undefined {
+function requeueAt({ started, deadlineMilliseconds, record }: ConductorView, gate: Starts, now: string): string | undefined {
   const times = [
     Date.parse(gate.requeueAt ?? ''),
     ...[...started.values()].map((slot) => deadlineOf(slot, deadlineMilliseconds)),

@@ -1,15 +1,16 @@
 import { marks } from '@gardener-inplace/api';
 import { risksOf } from '../../drain/check.js';
 import { podsToDrain } from '../../drain/pods.js';
-import type { DrainFacts } from '../../drain/risks.js';
-import { toldSince } from '../../node/decode.js';
+import type { DrainFacts, DrainRisk } from '../../drain/risks.js';
+import { readyMarkSince } from '../../node/decode.js';
 import { holdBlocker } from '../../node/hold.js';
 import { isUpdatedByGardenlet } from '../../node/marks.js';
 import type { PoolNode } from '../../node/pool-node.js';
 import { startingTaint } from '../../node/taints.js';
+import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
 import { podName } from '../../objects/helpers.js';
 import { durationText } from '../../objects/time.js';
-import { agentReason, failureReason, type Reason, reasons, waitReason, withRemedy } from '../../rollout/reasons.js';
+import { agentReason, failureReason, reasons, waitReason } from '../../rollout/reasons.js';
 import { setAsideBlocker, type SetAsideNodes } from '../../rollout/set-aside.js';
 import type { ConductorNode, ConductorPlan } from './types.js';
 
@@ -30,33 +31,35 @@ export interface ReasonContext {
 export const hasVerdict = ({ blocker }: Partial<ConductorNode> = {}): boolean =>
   blocker?.code === 'NODE_WORSE' || blocker?.code === 'NODE_LOST';
 
-/** What a node is waiting for, and what to do about it. */
-export function reasonOf(member: PoolNode, context: ReasonContext): Reason {
+/** What a node is waiting for, as far as the nodes show it. */
+export function reasonOf(member: PoolNode, context: ReasonContext): Blocker {
   if (isUpdatedByGardenlet(member.node)) return reasons.gardenlet;
   const conducted = context.conducted.get(member.name);
   const judged = hasVerdict(conducted) ? conducted?.blocker : context.unproven.has(member.name) ? context.blocker : undefined;
   const recorded = setAsideBlocker(context.setAside, member.name) ?? judged;
-  if (recorded !== undefined) return withRemedy([recorded.code, recorded.detail]);
-  const [code, detail] = withRemedy(reasonByPhase(member, context));
+  if (recorded !== undefined) return recorded;
+  const found = reasonByPhase(member, context);
   const isOverdue = !member.isFailed && conducted?.state === 'failed';
-  return isOverdue ? ['OVERDUE', `past the conductor's deadline: ${detail}`] : [code, detail];
+  return isOverdue
+    ? blocked('OVERDUE', `past the conductor's deadline: ${found.cause}`, { help: found.help, action: found.action })
+    : found;
 }
 
-function reasonByPhase(member: PoolNode, context: ReasonContext): Reason {
+function reasonByPhase(member: PoolNode, context: ReasonContext): Blocker {
   switch (member.phase) {
     case 'Idle':
       return idleReason(member, context);
     case 'Candidate':
       return candidateReason(member, context);
     case 'Selected':
-      return ['SLOT', "selected, and the drain starts next; if it does not, check the Shoot's status"];
+      return blocked('SLOT', 'selected, and the drain starts next', { help: "if it does not, check the Shoot's status" });
     case 'Draining':
       return drainingReason(member, context);
     case 'Ready':
     case 'Updating':
-      return isTimedOut(member, context) ? timeoutReason(context) : agentReason(member.phase, member.marks);
+      return isTimedOut(member, context) ? timeoutReason(member, context) : agentReason(member.phase, member.marks);
     case 'Failed':
-      return failureReason(member.marks.failureMessage ?? 'the node agent reported a failure');
+      return failureReason(member.name, member.marks.failureMessage ?? 'the node agent reported a failure');
     case 'Succeeded':
       return member.isReady ? reasons.move : reasons.notReady;
   }
@@ -68,49 +71,55 @@ export const isTimedOut = (
   { conducted, updateTimeoutMilliseconds, now }: ReasonContext,
 ): boolean =>
   (phase === 'Ready' || phase === 'Updating') &&
-  (conducted.get(name)?.state === 'failed' || Date.parse(now) - Date.parse(toldSince(found) ?? now) > updateTimeoutMilliseconds);
+  (conducted.get(name)?.state === 'failed' || Date.parse(now) - Date.parse(readyMarkSince(found) ?? now) > updateTimeoutMilliseconds);
 
-const timeoutReason = ({ updateTimeoutMilliseconds }: ReasonContext): Reason => [
-  'AGENT',
-  `no result from the node agent in time (assuming ${durationText(updateTimeoutMilliseconds)}); check its log, then wait or run kubectl inplace retry`,
-];
+const timeoutReason = ({ name }: PoolNode, { updateTimeoutMilliseconds }: ReasonContext): Blocker =>
+  blocked('AGENT', `no result from the node agent in time (assuming ${durationText(updateTimeoutMilliseconds)})`, {
+    help: 'check its log, then wait or retry the update',
+    action: { type: 'retry', node: name },
+  });
 
 /** machine-controller-manager taints the nodes of old MachineSets before it labels them, in rolling updates too. */
 export const isOutdated = ({ node }: PoolNode): boolean => node.spec?.taints?.some(({ key }) => key === marks.preferNoSchedule) === true;
 
-function idleReason(member: PoolNode, { facts, isRolling, now }: ReasonContext): Reason {
+function idleReason(member: PoolNode, { facts, isRolling, now }: ReasonContext): Blocker {
   const { name, node, away, updatedAt } = member;
-  if (member.hasStraySelection) {
-    const command = `kubectl label node ${name} ${marks.selected}-`;
-    return ['SELECTED_WITHOUT_CANDIDATE', `selected with no update pending, so the next rollout drains it at once; run ${command}`];
-  }
-  if (away === 'not-ready') return ['NOT_READY', 'not Ready, so it counts as unavailable; check its kubelet'];
-  if (away === 'cordoned') return ['FOREIGN_CORDON', 'cordoned, so it counts as unavailable; uncordon it when it can take pods'];
+  if (member.hasStraySelection)
+    return blocked('SELECTED_WITHOUT_CANDIDATE', 'selected with no update pending, so the next rollout drains it at once', {
+      action: { type: 'deselect', node: name },
+    });
+  if (away === 'not-ready') return blocked('NOT_READY', 'not Ready, so it counts as unavailable');
+  if (away === 'cordoned')
+    return blocked('FOREIGN_CORDON', 'cordoned, so it counts as unavailable', { help: 'uncordon it when it can take pods' });
   if (away === 'starting')
-    return ['NODE_TAINTED', `the taint ${startingTaint(node)} keeps pods off; if it stays, check the node's DaemonSet pods`];
+    return blocked('NODE_TAINTED', `the taint ${startingTaint(node)} keeps pods off`, {
+      help: "if it stays, check the node's DaemonSet pods",
+    });
   const hold = holdBlocker(node, now);
-  if (hold !== undefined) return [hold.code, hold.detail];
+  if (hold !== undefined) return hold;
   const risk = isRolling ? undefined : risksOf(podsToDrain(member.pods), facts).find(({ effect }) => effect === 'blocks');
-  if (risk !== undefined) return [risk.kind, `the next update will stall because pod ${risk.pod} ${risk.detail}; ${risk.help}`];
-  if (isOutdated(member)) return ['START', 'outdated; it becomes a candidate next, or is replaced if the pool uses rolling updates'];
-  return updatedAt === undefined ? ['IDLE', 'no in-place update is pending; nothing to do'] : ['DONE', 'updated; nothing to do'];
+  if (risk !== undefined) return riskReason(risk, 'the next update will stall because ');
+  if (isOutdated(member))
+    return blocked('START', 'outdated', { help: 'it becomes a candidate next, or is replaced if the pool uses rolling updates' });
+  return updatedAt === undefined ? blocked('IDLE', 'no in-place update is pending') : blocked('DONE', 'updated');
 }
 
-function candidateReason({ name, node }: PoolNode, { conducted, blocker, now }: ReasonContext): Reason {
-  const planned = conducted.get(name);
-  const found = holdBlocker(node, now) ?? planned?.blocker ?? blocker;
-  if (found === undefined) return ['SELECTION', 'waiting to be selected; in a manual pool, use kubectl inplace roll or select'];
-  return waitReason(found);
+const riskReason = ({ kind, pod, detail, help }: DrainRisk, lead = ''): Blocker =>
+  blockerOf({ code: kind, cause: `${lead}pod ${pod} ${detail}`, help });
+
+function candidateReason({ name, node }: PoolNode, { conducted, blocker, now }: ReasonContext): Blocker {
+  const found = holdBlocker(node, now) ?? conducted.get(name)?.blocker ?? blocker;
+  return found === undefined ? blocked('SELECTION', 'waiting to be selected', { action: { type: 'select' } }) : waitReason(found);
 }
 
-function drainingReason({ pods, marks: found }: PoolNode, { facts }: ReasonContext): Reason {
+function drainingReason({ pods, marks: found }: PoolNode, { facts }: ReasonContext): Blocker {
   if (found.reason === 'DrainSuccessful') return reasons.drained;
   const leaving = podsToDrain(pods, found.claim?.since ?? found.reasonSince);
   const risks = risksOf(leaving, facts);
   const risk = risks.find(({ effect }) => effect === 'blocks') ?? risks.find(({ effect }) => effect === 'delays');
-  if (risk !== undefined) return [risk.kind, `pod ${risk.pod} ${risk.detail}; ${risk.help}`];
+  if (risk !== undefined) return riskReason(risk);
   const [first] = leaving;
-  if (first === undefined) return ['DRAIN', 'being drained; no action needed'];
+  if (first === undefined) return blocked('DRAIN', 'being drained');
   const others = leaving.length > 1 ? ` and ${leaving.length - 1} more` : '';
-  return ['PODS_LEAVING', `waiting for pod ${podName(first)}${others} to leave; no action needed`];
+  return blocked('PODS_LEAVING', `waiting for pod ${podName(first)}${others} to leave`, { help: 'no action needed' });
 }

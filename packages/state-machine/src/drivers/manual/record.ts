@@ -65,8 +65,7 @@ export interface ConductorLease {
 
 export const recordAnnotation = 'inplace.gardener.cloud/conductor-record';
 
-/** The API server allows 256 KiB of annotations on an object. These limits keep a record below that. */
-export const maxSlots = 200;
+/** The API server allows 256 KiB of annotations on an object. `maxSlots` and these limits keep a record below that. */
 const maxFinished = 500;
 const keptFromStart = 100;
 const maxCharacters = 150_000;

@@ -1,7 +1,8 @@
 import { timestamp } from '../../objects/time.js';
+import { maxSlots } from '../../rollout/limit.js';
 import { isLeftOut, type SetAsideNodes } from '../../rollout/set-aside.js';
 import { isAway, isWaiting, type ObservedNode } from './observe.js';
-import { type ConductedUpdate, type ConductorRecord, type ConductorSlot, maxSlots } from './record.js';
+import type { ConductedUpdate, ConductorRecord, ConductorSlot } from './record.js';
 
 interface Settings {
   readonly now: string;

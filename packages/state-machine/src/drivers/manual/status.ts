@@ -1,7 +1,9 @@
-import { byName } from '../../objects/helpers.js';
-import { verdictText } from '../../rollout/health/tracks.js';
+import { blocked, needsPerson } from '../../objects/blocker.js';
+import { byName, listed } from '../../objects/helpers.js';
+import { verdictBlocker } from '../../rollout/health/tracks.js';
 import { isAboutHealth } from '../../rollout/policy-gates.js';
-import type { GateResult } from '../../rollout/start-types.js';
+import { reasons } from '../../rollout/reasons.js';
+import type { Starts } from '../../rollout/start-types.js';
 import type { ObservedNode } from './observe.js';
 import { failureOf } from './slots.js';
 import type { ConductorBlocker, ConductorNode, ConductorPlan } from './types.js';
@@ -10,7 +12,7 @@ import { type ConductorView, takesSlot } from './view.js';
 /** Every node as it will be once the plan is applied, and those that have disappeared with their slot. */
 export function nodeStatuses(
   view: ConductorView,
-  gate: GateResult,
+  gate: Starts,
   obstacles: ReadonlyMap<string, ConductorBlocker>,
 ): readonly ConductorNode[] {
   const nodes = new Map(
@@ -24,7 +26,7 @@ export function nodeStatuses(
       state,
       isAway: true,
       detail: `it ${cause}`,
-      blocker: { code, detail: verdictText(name, gate.verdicts.get(name)!) },
+      blocker: verdictBlocker(name, gate.verdicts.get(name)!),
     });
   }
   for (const name of gate.start) nodes.set(name, { name, zone: nodes.get(name)?.zone, state: 'selected', isAway: true });
@@ -47,13 +49,6 @@ function nodeStatus(view: ConductorView, seen: ObservedNode, blocker: ConductorB
   return isCandidate ? { ...base, state: 'waiting', detail: outOfService, blocker } : { ...base, state: 'done', detail: outOfService };
 }
 
-const needsPerson: ReadonlySet<ConductorBlocker['code']> = new Set([
-  'TOO_MANY_FAILURES',
-  'CANARY_FAILED',
-  'WINDOW_UNKNOWN',
-  'WINDOW_TOO_SHORT',
-]);
-
 /** Sums the nodes up. `byPolicy` is why the rollout policy lets no node start. */
 export function poolStatus(
   nodes: readonly ConductorNode[],
@@ -70,27 +65,31 @@ export function poolStatus(
   const areAllHeld = waiting.every((node) => node.blocker?.code === 'HELD' || node.blocker?.code === 'SET_ASIDE');
   if (areAllHeld && failed.length === 0)
     return isAboutHealth(byPolicy) ? { state: 'waiting', blocker } : { state: 'held', blocker: skipped(waiting) };
-  if (blocker !== undefined && needsPerson.has(blocker.code)) return { state: 'stopped', blocker };
+  if (blocker !== undefined && needsPerson(blocker)) return { state: 'stopped', blocker };
   if (!areAllHeld && failed.length < Math.max(1, limit)) return { state: 'waiting', blocker };
   const judged = failed.every((node) => node.blocker !== undefined) ? failed[0]?.blocker : undefined;
-  return { state: 'stopped', blocker: judged ?? { code: 'NODES_FAILED', detail: `the update failed on ${describe(failed)}` } };
+  return {
+    state: 'stopped',
+    blocker: judged ?? blocked('NODES_FAILED', `the update failed on ${describe(failed)}`, { action: { type: 'retry' } }),
+  };
 }
 
 function noFreeSlot(nodes: readonly ConductorNode[], limit: number): ConductorBlocker | undefined {
   const away = nodes.filter((node) => node.isAway);
-  if (limit === 0) return { code: 'NO_FREE_SLOT', detail: 'the limit is 0; raise maxUnavailable' };
-  return away.length < limit ? undefined : { code: 'NO_FREE_SLOT', detail: `the limit of ${limit} is reached by ${describe(away)}` };
+  if (limit === 0) return reasons.noLimit;
+  return away.length < limit ? undefined : blocked('NO_FREE_SLOT', `the limit of ${limit} is reached by ${describe(away)}`);
 }
 
 function skipped(waiting: readonly ConductorNode[]): ConductorBlocker | undefined {
   if (waiting.some(({ blocker }) => blocker === undefined)) return undefined;
   const causes = waiting.filter(({ blocker }) => blocker?.code !== 'OTHER_ZONE_FIRST');
-  return causes.length === 0 ? undefined : { code: 'NODES_SKIPPED', detail: `no node can start: ${describe(causes)}` };
+  return causes.length === 0
+    ? undefined
+    : blocked('NODES_SKIPPED', `no node can start: ${describe(causes)}`, { action: causes[0]!.blocker?.action });
 }
 
-const maxNamed = 3;
-
-function describe(nodes: readonly ConductorNode[]): string {
-  const named = nodes.slice(0, maxNamed).map(({ name, state, detail, blocker }) => `${name} (${detail ?? blocker?.detail ?? state})`);
-  return named.join(', ') + (nodes.length > maxNamed ? ` and ${nodes.length - maxNamed} more` : '');
-}
+const describe = (nodes: readonly ConductorNode[]): string =>
+  listed(
+    nodes.map(({ name, state, detail, blocker }) => `${name} (${detail ?? blocker?.detail ?? state})`),
+    3,
+  );

@@ -1,4 +1,5 @@
 import type { Input, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import type { Blocker } from '../../objects/blocker.js';
 import type { Write } from '../../objects/write.js';
 import type { PolicyBlocker } from '../../rollout/start-types.js';
 import type { ConductorLease, ConductorRecord } from './record.js';
@@ -31,20 +32,19 @@ export interface ConductorSnapshot {
   readonly isAfterGap?: boolean | undefined;
 }
 
-/** Why a pool or a node waits. */
-export interface ConductorBlocker extends Omit<PolicyBlocker, 'code'> {
-  readonly code:
-    | PolicyBlocker['code']
-    | 'NO_FREE_SLOT'
-    | 'NODES_FAILED'
-    | 'NODES_SKIPPED'
-    | 'POOL_SEEMS_AUTOMATIC'
-    | 'RECORD_UNREADABLE'
-    | 'OUT_OF_SERVICE'
-    | 'MANAGED_ELSEWHERE'
-    | 'DRAIN_IMPOSSIBLE'
-    | 'BUDGET_IN_USE';
-}
+/** Why a pool or a node waits under a conductor. */
+export type ConductorBlocker = Blocker<
+  | PolicyBlocker['code']
+  | 'NO_FREE_SLOT'
+  | 'NODES_FAILED'
+  | 'NODES_SKIPPED'
+  | 'POOL_SEEMS_AUTOMATIC'
+  | 'RECORD_UNREADABLE'
+  | 'OUT_OF_SERVICE'
+  | 'MANAGED_ELSEWHERE'
+  | 'DRAIN_IMPOSSIBLE'
+  | 'BUDGET_IN_USE'
+>;
 
 /** A node of the pool, as it will be once the plan is applied. */
 export interface ConductorNode {

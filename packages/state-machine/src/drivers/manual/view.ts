@@ -1,17 +1,21 @@
-import { marks, type Node, type Pod, type PodDisruptionBudget, requireOptions, resolveIntOrPercent } from '@gardener-inplace/api';
+import { marks, type Node, type Pod, type PodDisruptionBudget, requireOptions } from '@gardener-inplace/api';
 import { readNodeObjects } from '../../drain/cluster.js';
+import { type Disruptions, disruptionsOf, indexPods } from '../../drain/disruptions.js';
 import type { PersistentVolume } from '../../drain/local-volumes.js';
 import { isReady } from '../../objects/helpers.js';
 import { readableMetadata } from '../../objects/read.js';
-import { checkPolicy } from '../../policy/check.js';
-import { type PoolPolicy, type ResolvedPolicy, resolvePolicy } from '../../policy/policy.js';
+import { requireValidPolicy } from '../../policy/check.js';
+import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
+import { budgetBlockerOfHandOver } from '../../rollout/budget-gate.js';
+import { nodeBlocker, type NodeFacts } from '../../rollout/gates.js';
+import { limitOfPolicy } from '../../rollout/limit.js';
 import { parseProgress, type RolloutProgress } from '../../rollout/progress.js';
 import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../rollout/set-aside.js';
-import type { GateInput, GateNode } from '../../rollout/start-types.js';
-import { isAway, type ObservedNode, observeNode } from './observe.js';
-import { type ConductedUpdate, type ConductorRecord, type ConductorSlot, maxSlots, readConductorRecord } from './record.js';
+import type { NodeProgress, StartInput } from '../../rollout/start-types.js';
+import { isAway, isWaiting, type ObservedNode, observeNode } from './observe.js';
+import { type ConductedUpdate, type ConductorRecord, type ConductorSlot, readConductorRecord } from './record.js';
 import { failureOf, hasSucceeded, isPending, syncRecord } from './slots.js';
-import type { ConductorSnapshot } from './types.js';
+import type { ConductorBlocker, ConductorSnapshot } from './types.js';
 
 /** A checked snapshot, with its record brought up to date. */
 export interface ConductorView {
@@ -38,17 +42,14 @@ export interface ConductorView {
 
 export function viewConductor(caller: string, snapshot: ConductorSnapshot, policy: PoolPolicy, now: string): ConductorView {
   requireOptions(caller, snapshot, ['pool', 'nodes', 'pods', 'budgets'], ['lease']);
-  requireValid(caller, policy);
+  requireValidPolicy(caller, policy);
   const { nodes: all, pods, budgets, volumes } = readNodeObjects(caller, snapshot);
   const otherNodes = all.filter(({ metadata }) => metadata?.labels?.[marks.pool] !== snapshot.pool);
-  const nodes = all
-    .filter(({ metadata }) => metadata?.labels?.[marks.pool] === snapshot.pool)
-    .map(observeNode)
-    .sort((a, b) => (a.name < b.name ? -1 : 1));
+  const nodes = all.filter(({ metadata }) => metadata?.labels?.[marks.pool] === snapshot.pool).map(observeNode);
   const byName = new Map(nodes.map((seen) => [seen.name, seen]));
   const { drainTimeoutMilliseconds, updateTimeoutMilliseconds } = resolvePolicy(policy);
   const limits = {
-    maxUnavailable: limitOf(caller, policy, nodes.length),
+    maxUnavailable: Math.min(limitOfPolicy(policy, nodes.length), policy.manualMaximumParallel ?? Infinity),
     deadlineMilliseconds: drainTimeoutMilliseconds + updateTimeoutMilliseconds,
   };
   const stored = readConductorRecord(snapshot.lease);
@@ -67,13 +68,6 @@ export function viewConductor(caller: string, snapshot: ConductorSnapshot, polic
   return { nodes, byName, setAside, tracked, pods, budgets, volumes, otherNodes, ...limits, stored, record, started, pending };
 }
 
-/** A misspelt key would drop a window or a soak without notice. `resolvePolicy` checks the timeouts, and its result is accepted too. */
-function requireValid(caller: string, policy: PoolPolicy & Pick<ResolvedPolicy, 'isDrainTimeoutStated'>): void {
-  const { order, drainTimeout: _drain, updateTimeout: _update, healthTimeout: _health, isDrainTimeoutStated: _stated, ...rest } = policy;
-  const checked = checkPolicy(typeof order === 'function' ? rest : { ...rest, order });
-  if (!checked.ok) throw new TypeError(`${caller}: ${checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; ')}`);
-}
-
 /** What the rollout policy needs to know about the pool, apart from the policy and the free slots. */
 export function gateFacts(view: ConductorView, snapshot: ConductorSnapshot, isBlocked: (name: string) => boolean) {
   const { stored, record, setAside, deadlineMilliseconds, byName } = view;
@@ -90,7 +84,7 @@ export function gateFacts(view: ConductorView, snapshot: ConductorSnapshot, isBl
     setAside,
     removalOf: (name, uid) => (byName.has(name) ? (isRemovedOnPurpose(byName.get(name)!, uid) ? 'intended' : undefined) : absence),
     deadlineOf: (startedAt) => Date.parse(startedAt) + deadlineMilliseconds,
-  } satisfies Partial<GateInput>;
+  } satisfies Partial<StartInput>;
 }
 
 const isRemovedOnPurpose = ({ isLeaving, step, node }: ObservedNode, uid: string): boolean =>
@@ -112,22 +106,14 @@ function gateProgress(before: ConductorRecord, { record, byName }: ConductorView
   };
 }
 
-/** A percentage is rounded down, but not to zero: the pool would never move. */
-function limitOf(caller: string, { manualMaximumParallel, maxUnavailable = 1 }: PoolPolicy, nodes: number): number {
-  const limit = resolveIntOrPercent(maxUnavailable, nodes, 'down');
-  if (!limit.ok) throw new TypeError(`${caller}: policy.maxUnavailable must be an integer or a percentage such as "25%"`);
-  const atLeast = Number.parseInt(String(maxUnavailable), 10) > 0 ? 1 : 0;
-  return Math.min(Math.max(atLeast, limit.value), manualMaximumParallel ?? maxSlots, maxSlots);
-}
-
 /** Whether the node counts against the limit by its marks or its slot. */
 export const takesSlot = ({ started, setAside }: ConductorView, seen: ObservedNode): boolean =>
   (isAway(seen) || started.has(seen.name)) && !isLeftOut(setAside, seen.name);
 
 /** The nodes as the rollout policy sees them. */
-function gateNodes(view: ConductorView, isBlocked: (name: string) => boolean): readonly GateNode[] {
+function gateNodes(view: ConductorView, isBlocked: (name: string) => boolean): readonly NodeProgress[] {
   const ends = new Map(view.record?.finished.map((update) => [update.node, endOf(update)]));
-  return view.nodes.map((seen): GateNode => {
+  return view.nodes.map((seen): NodeProgress => {
     const { node, name, step } = seen;
     const slot = view.started.get(name);
     const base = { node, isAway: takesSlot(view, seen) };
@@ -153,3 +139,44 @@ const longestReturnMilliseconds = 10 * 60_000;
 /** If no conductor was running, the end is seen hours late. Taken as the duration of an update, that would fit into no window. */
 const endOf = ({ endedAt = '', updatedAt = endedAt }: ConductedUpdate): string =>
   Date.parse(endedAt) - Date.parse(updatedAt) > longestReturnMilliseconds ? updatedAt : endedAt;
+
+/** The drains of other pools use the same disruption budgets. */
+export function disruptionsOfConductor(
+  { nodes, otherNodes, pods, budgets, volumes, record }: ConductorView,
+  policy: PoolPolicy,
+): Disruptions {
+  const all = [...nodes, ...(budgets.length === 0 ? [] : otherNodes.map(observeNode))];
+  // Updates that began before the pool was changed again count too.
+  const starts = record && [record.firstStartedAt ?? record.startedAt, ...record.slots.map(({ startedAt }) => startedAt)].map(Date.parse);
+  return disruptionsOf({
+    nodes: all.map(({ node }) => node),
+    podsOn: indexPods(pods),
+    budgets,
+    volumes,
+    draining: all.filter(({ step }) => step === 'selected' || step === 'draining').map(({ name }) => name),
+    override: { budgets: policy.drainDespiteImpossibleBudgets, rolloutStart: starts && Math.min(...starts) },
+    canGiveBack: false,
+  });
+}
+
+/** A conductor has always reported these gates under two codes of its own. */
+const renamed: ReadonlySet<string> = new Set(['GARDENLET', 'SCALED_DOWN', 'FOREIGN_CORDON', 'NOT_READY', 'NODE_TAINTED']);
+
+/** What the gates for the state of a node say about each waiting node, and its disruption budgets if they are given. */
+export function obstaclesOf(
+  view: ConductorView,
+  policy: PoolPolicy,
+  now: string,
+  disruptions?: Disruptions,
+): ReadonlyMap<string, ConductorBlocker> {
+  const podsOn = indexPods(view.pods);
+  const found = new Map<string, ConductorBlocker>();
+  for (const { name, node, outOfService } of view.nodes.filter(isWaiting)) {
+    const facts: NodeFacts = { pods: podsOn(name), now, policy, selection: 'handed-over', isTracked: view.tracked.has(name) };
+    const blocker = nodeBlocker(node, facts) ?? (disruptions && budgetBlockerOfHandOver(disruptions, name));
+    if (blocker === undefined) continue;
+    const code = !renamed.has(blocker.code) ? blocker.code : outOfService === undefined ? 'MANAGED_ELSEWHERE' : 'OUT_OF_SERVICE';
+    found.set(name, { ...blocker, code } as ConductorBlocker);
+  }
+  return found;
+}

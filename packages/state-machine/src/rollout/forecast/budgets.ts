@@ -1,14 +1,16 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { causeOf, lastingRefusal } from '../../drain/budgets.js';
+import { indexPods } from '../../drain/disruptions.js';
 import { indexEvictions, Reservations } from '../../drain/evictions.js';
 import type { PersistentVolume } from '../../drain/local-volumes.js';
 import { lastingBlocker, type Override, standingBlocker } from '../../drain/override.js';
-import { groupBy, nameOf } from '../../objects/helpers.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
+import { nameOf } from '../../objects/helpers.js';
 
 /** How disruption budgets limit a simulated rollout. */
 export interface BudgetModel {
   /** Why the node can never be drained. `drainDespiteImpossibleBudgets` does not overrule a budget that cannot be computed. */
-  readonly impossible: (node: string, chosen: Override['budgets']) => string | undefined;
+  readonly impossible: (node: string, chosen: Override['budgets']) => Blocker | undefined;
   /** The pods that leave only because of `drainDespiteImpossibleBudgets`. */
   readonly overridden: (chosen: Override['budgets']) => readonly Pod[];
   /** Those of the nodes, in order, that can start together while the nodes `away` are being updated. */
@@ -26,14 +28,13 @@ export function modelBudgets(
   budgets: readonly PodDisruptionBudget[],
   { nodes = [], volumes }: Surroundings = {},
 ): BudgetModel {
-  const podsByNode = groupBy(pods, ({ spec }) => spec?.nodeName);
-  const evictions = indexEvictions({ nodes, podsOn: (name) => podsByNode.get(name) ?? [], budgets, volumes });
+  const evictions = indexEvictions({ nodes, podsOn: indexPods(pods), budgets, volumes });
   return {
     impossible(node, chosen) {
       for (const eviction of evictions.on(node)) {
         const isStuck = eviction.blocker?.code === 'BUDGET_USED_UP' && eviction.budgets.some(lastingRefusal);
         const blocker = isStuck ? eviction.blocker : standingBlocker(eviction, { budgets: chosen });
-        if (blocker !== undefined) return `${causeOf(blocker)}; ${blocker.help}`;
+        if (blocker !== undefined) return blocked('DRAIN_IMPOSSIBLE', causeOf(blocker), { help: blocker.help });
       }
       return undefined;
     },

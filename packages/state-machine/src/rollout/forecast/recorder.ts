@@ -1,18 +1,20 @@
+import { blocked, type Blocker, sentenceOf } from '../../objects/blocker.js';
 import { groupBy, nameOf, zoneOf } from '../../objects/helpers.js';
 import { type Interval, minute, timestamp } from '../../objects/time.js';
 import { joinSpans, type Span } from '../../policy/calendar.js';
 import type { Rules } from '../../policy/rules.js';
 import { windowIntervals } from '../../policy/windows.js';
-import type { GateInput, GateNode, GateResult } from '../start-types.js';
+import { failureReason } from '../reasons.js';
+import type { NodeProgress, StartInput, Starts } from '../start-types.js';
 import { type Assumed, endOf } from './assumptions.js';
 import type { NodeForecast, RolloutForecast, Wave } from './types.js';
 
 /** The pool at the end of a simulation. */
-interface Outcome extends Pick<GateInput, 'nodes' | 'shootInfo'> {
+interface Outcome extends Pick<StartInput, 'nodes' | 'shootInfo'> {
   readonly limit: number;
   /** Why nodes count as failed although their update did not fail, by name. */
-  readonly failures: ReadonlyMap<string, string>;
-  readonly whyLeft: (node: string) => string | undefined;
+  readonly failures: ReadonlyMap<string, Blocker>;
+  readonly whyLeft: (node: string) => Blocker | undefined;
 }
 
 /** Only the total time of a node is measured. This share of it is shown as the drain. */
@@ -46,7 +48,7 @@ export class ForecastRecorder {
     return end;
   }
 
-  note({ blocker, progress }: Pick<GateResult, 'blocker' | 'progress'>): void {
+  note({ blocker, progress }: Pick<Starts, 'blocker' | 'progress'>): void {
     for (const name of progress?.canaries ?? []) this.canaries.add(name);
     const kind = blocker?.code === 'SOAKING' ? 'soak' : blocker?.code === 'PAUSE_BETWEEN_WAVES' ? 'pause' : undefined;
     const until = Date.parse(blocker?.until ?? '');
@@ -73,13 +75,17 @@ export class ForecastRecorder {
     };
   }
 
-  private nodeForecast({ node, state }: GateNode, { whyLeft, failures }: Outcome): NodeForecast {
+  private nodeForecast({ node, state }: NodeProgress, { whyLeft, failures }: Outcome): NodeForecast {
     const name = nameOf(node);
     const facts = { name, zone: zoneOf(node), isCanary: this.canaries.has(name), phases: [] };
-    if (failures.has(name)) return { ...facts, outcome: 'failed', reason: failures.get(name)! };
-    if (state === 'failed')
-      return { ...facts, outcome: 'failed', reason: `its update failed; fix the cause, then run kubectl inplace retry ${name}` };
-    if (state !== 'done') return { ...facts, outcome: 'left', reason: whyLeft(name) ?? 'the simulation ended before its turn' };
+    const stays = (outcome: 'failed' | 'left', blocker: Blocker): NodeForecast => ({
+      ...facts,
+      outcome,
+      reason: sentenceOf(blocker),
+      blocker,
+    });
+    if (failures.has(name) || state === 'failed') return stays('failed', failures.get(name) ?? failureReason(name, 'its update failed'));
+    if (state !== 'done') return stays('left', whyLeft(name) ?? blocked('SLOT', 'the simulation ended before its turn'));
     const update = this.updates.get(name);
     if (update === undefined) return { ...facts, outcome: 'done' };
     const [from, to] = update.span;
@@ -116,7 +122,7 @@ export class ForecastRecorder {
  * The next time at which the policy lets something start. The end of a hold is not waited for: a node that is still held when all
  * others are done is reported as left, so that one long hold does not hide how long the rest takes.
  */
-export function nextChance({ blocker, skipped }: Pick<GateResult, 'blocker' | 'skipped'>, isBusy: boolean): number {
+export function nextChance({ blocker, skipped }: Pick<Starts, 'blocker' | 'skipped'>, isBusy: boolean): number {
   return [blocker, ...skipped.values()].reduce(
     (next, each) => (each?.until === undefined || (each.code === 'HELD' && !isBusy) ? next : Math.min(next, Date.parse(each.until))),
     Infinity,

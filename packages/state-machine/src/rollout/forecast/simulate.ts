@@ -1,22 +1,25 @@
-import { type Input, type IntOrString, type Node, type PodDisruptionBudget, resolveIntOrPercent } from '@gardener-inplace/api';
+import type { Input, Node, PodDisruptionBudget } from '@gardener-inplace/api';
 import type { PersistentVolume } from '../../drain/local-volumes.js';
 import { holdBlocker } from '../../node/hold.js';
-import { groupBy, isReady, nameOf, zoneOf } from '../../objects/helpers.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
+import { groupBy, isReady, listed, nameOf, zoneOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { observe } from '../health/observe.js';
-import { verdictText } from '../health/tracks.js';
+import { verdictBlocker } from '../health/tracks.js';
+import { resolveLimit } from '../limit.js';
 import { orderCandidates } from '../order.js';
 import { markedPod } from '../pod-marks.js';
+import { reasons } from '../reasons.js';
 import { isLeftOut, setAsideBlocker } from '../set-aside.js';
-import type { GateContext, GateInput, GateNode, GateResult } from '../start-types.js';
-import { decideStarts, gateContext } from '../starts.js';
+import type { NodeProgress, StartContext, StartInput, Starts } from '../start-types.js';
+import { decideStarts, startContext } from '../starts.js';
 import { assume, healthyNode, healthyPod, type RolloutAssumptions } from './assumptions.js';
 import { type BudgetModel, modelBudgets, recovered } from './budgets.js';
 import { ForecastRecorder, nextChance } from './recorder.js';
 import type { RolloutForecast } from './types.js';
 
 /** A pool without Machine objects. A node with `isBlocked` stays blocked, so leave disruption budgets to `budgets`. */
-export interface NodeRollout extends Omit<GateInput, 'freeSlots' | 'admit' | 'now'> {
+export interface NodeRollout extends Omit<StartInput, 'freeSlots' | 'admit' | 'now'> {
   readonly budgets?: readonly PodDisruptionBudget[] | undefined;
   readonly volumes?: readonly PersistentVolume[] | undefined;
 }
@@ -47,12 +50,15 @@ export function simulateNodes(input: NodeRollout, assumptions: Input<RolloutAssu
 }
 
 /** Pods and nodes that are worse than before are assumed to recover, unless their time is up. A lost node does not come back. */
-function startingPoint(input: NodeRollout, now: string): { readonly context: GateContext; readonly failures: ReadonlyMap<string, string> } {
-  const actual = gateContext({ ...input, freeSlots: 0, now });
+function startingPoint(
+  input: NodeRollout,
+  now: string,
+): { readonly context: StartContext; readonly failures: ReadonlyMap<string, Blocker> } {
+  const actual = startContext({ ...input, freeSlots: 0, now });
   const seen = observe(actual);
   const lasting = [...seen.verdicts].filter(([name, { isFailed }]) => isFailed || actual.nodeNamed(name) === undefined);
-  const failures = new Map(lasting.map(([name, verdict]) => [name, verdictText(name, verdict)]));
-  const nodes = seen.context.nodes.map((each): GateNode => (failures.has(nameOf(each.node)) ? { ...each, state: 'failed' } : each));
+  const failures = new Map(lasting.map(([name, verdict]) => [name, verdictBlocker(name, verdict)]));
+  const nodes = seen.context.nodes.map((each): NodeProgress => (failures.has(nameOf(each.node)) ? { ...each, state: 'failed' } : each));
   const { tracked, canaries } = seen.progress;
   // The soak is judged on simulated pods. What is stored stays, so that it does not start again.
   const soak = { soakingSince: seen.progress.soakingSince ?? (input.isNewRollout ? undefined : input.progress?.soakingSince) };
@@ -60,38 +66,33 @@ function startingPoint(input: NodeRollout, now: string): { readonly context: Gat
   const policy = { ...input.policy, compareWithBaseline: false };
   const { shootInfo, setAside } = input;
   const pods = input.pods?.map(healthyPod);
-  return { context: gateContext({ nodes, pods, policy, progress, shootInfo, setAside, freeSlots: 0, now }), failures };
+  return { context: startContext({ nodes, pods, policy, progress, shootInfo, setAside, freeSlots: 0, now }), failures };
 }
 
-function resolveShare(share: IntOrString, size: number): number {
-  const resolved = resolveIntOrPercent(share, size, 'down');
-  return resolved.ok ? resolved.value : 0;
-}
-
-const isOutOfService = ({ node, state }: GateNode): boolean =>
+const isOutOfService = ({ node, state }: NodeProgress): boolean =>
   state === 'failed' || (state !== 'updating' && (!isReady(node) || node.spec?.unschedulable === true));
 
 class SimulatedPool {
-  readonly nodes = new Map<string, GateNode>();
+  readonly nodes = new Map<string, NodeProgress>();
   /** When each node that is being updated will be back. */
   readonly ends = new Map<string, number>();
   readonly limit: number;
   /** Nodes that use up a slot throughout. */
   private readonly down: readonly string[];
   /** Why a waiting node can never start. */
-  private readonly obstacles = new Map<string, string>();
+  private readonly obstacles = new Map<string, Blocker>();
   /** Waiting nodes that the policy treats alike, in order. The gate sees only the head of each, or 5,000 nodes would take minutes. */
   private readonly queues: readonly Set<Node>[];
-  private context: GateContext;
+  private context: StartContext;
 
   constructor(
-    context: GateContext,
+    context: StartContext,
     private readonly budgets: BudgetModel,
   ) {
     const { nodes, policy, now } = context;
-    const failureBudget = resolveShare(policy.failureBudget ?? '100%', nodes.length);
+    const failureBudget = resolveLimit(policy.failureBudget ?? '100%', nodes.length);
     this.context = { ...context, pods: [], policy: { ...policy, failureBudget }, nodeNamed: (name) => this.nodes.get(name) };
-    this.limit = resolveShare(policy.maxUnavailable ?? 1, nodes.length);
+    this.limit = resolveLimit(policy.maxUnavailable ?? 1, nodes.length);
     this.down = nodes
       .filter(isOutOfService)
       .map(({ node }) => nameOf(node))
@@ -117,7 +118,7 @@ class SimulatedPool {
   }
 
   /** Brings back the nodes that are due, and asks the gate. */
-  advance(time: number): GateResult {
+  advance(time: number): Starts {
     for (const [name, end] of this.ends) {
       if (end > time) continue;
       this.nodes.set(name, { node: healthyNode(this.nodes.get(name)!.node), state: 'done' });
@@ -132,16 +133,17 @@ class SimulatedPool {
     return decided;
   }
 
-  whyLeft(failures: ReadonlyMap<string, string>): (name: string) => string | undefined {
+  whyLeft(failures: ReadonlyMap<string, Blocker>): (name: string) => Blocker | undefined {
     const { blocker, skipped } = decideStarts({ ...this.context, nodes: [...this.nodes.values()] });
-    const usedUp = this.down.length < this.limit ? undefined : `unavailable nodes use up the limit: ${this.down.slice(0, 5).join(', ')}`;
-    const noSlot = this.limit === 0 ? 'the limit is 0; raise maxUnavailable' : usedUp;
+    const usedUp =
+      this.down.length < this.limit ? undefined : blocked('NO_FREE_SLOT', `unavailable nodes use up the limit: ${listed(this.down)}`);
+    const noSlot = this.limit === 0 ? reasons.noLimit : usedUp;
     // The simulation knows these nodes only as failed, and would advise a retry.
     const isAboutFailure = blocker?.code === 'CANARY_FAILED' || blocker?.code === 'TOO_MANY_FAILURES';
     const [judged] = isAboutFailure ? failures.values() : [];
     return (name) => {
       const own = skipped.get(name);
-      return own?.code === 'HELD' ? own.detail : (this.obstacles.get(name) ?? judged ?? blocker?.detail ?? noSlot ?? own?.detail);
+      return own?.code === 'HELD' ? own : (this.obstacles.get(name) ?? judged ?? blocker ?? noSlot ?? own);
     };
   }
 
@@ -152,11 +154,12 @@ class SimulatedPool {
     return head.map(nameOf);
   }
 
-  private obstacleOf(waiting: GateNode): string | undefined {
+  private obstacleOf(waiting: NodeProgress): Blocker | undefined {
     const name = nameOf(waiting.node);
-    if (isLeftOut(this.context.setAside, name)) return setAsideBlocker(this.context.setAside, name)?.detail;
-    if (isOutOfService(waiting)) return 'the node is cordoned or not ready; it is updated once it is back in service';
+    if (isLeftOut(this.context.setAside, name)) return setAsideBlocker(this.context.setAside, name);
+    if (isOutOfService(waiting))
+      return blocked('OUT_OF_SERVICE', 'the node is cordoned or not ready', { help: 'it is updated once it is back in service' });
     const impossible = this.budgets.impossible(name, this.context.policy.drainDespiteImpossibleBudgets);
-    return impossible ?? (waiting.isBlocked === true ? `the node cannot be selected; see kubectl inplace explain ${name}` : undefined);
+    return impossible ?? (waiting.isBlocked === true ? blocked('BLOCKED', 'the node cannot be selected') : undefined);
   }
 }

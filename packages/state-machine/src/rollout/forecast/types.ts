@@ -1,3 +1,4 @@
+import type { Blocker } from '../../objects/blocker.js';
 import type { Interval } from '../../objects/time.js';
 
 /** What a simulation expects for one node. */
@@ -9,6 +10,8 @@ export interface NodeForecast {
   readonly outcome: 'done' | 'updated' | 'failed' | 'left';
   /** Why it failed or is left. */
   readonly reason?: string;
+  /** The same in parts. */
+  readonly blocker?: Blocker;
   readonly isCanary: boolean;
   /** Empty unless the outcome is `updated`. For a node that is already being updated, the first phase begins in the past. */
   readonly phases: readonly (Interval & { readonly phase: 'Draining' | 'Updating' })[];

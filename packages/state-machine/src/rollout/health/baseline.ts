@@ -3,7 +3,7 @@ import { removalTaints } from '../../node/taints.js';
 import { isReady, own, podName } from '../../objects/helpers.js';
 import type { Rules } from '../../policy/rules.js';
 import type { Baseline } from '../progress.js';
-import type { GateNode } from '../start-types.js';
+import type { NodeProgress } from '../start-types.js';
 import { isOfDaemonSet, lastingNameOf } from './pods.js';
 
 /** For each list of a baseline. That is about 100 names; real nodes have a dozen. */
@@ -90,7 +90,7 @@ export const notReady = 'the node is not ready';
 /** In what an updated node is worse than its baseline. Empty if it is not, or is not compared. */
 export function differences(
   { node: before, unready }: Baseline,
-  { node, wantedTaints, problemConditions }: GateNode,
+  { node, wantedTaints, problemConditions }: NodeProgress,
   pods: readonly Pod[],
   { isCompared, mayChange }: Rules,
 ): readonly string[] {

@@ -1,54 +1,52 @@
 import type { Pod } from '@gardener-inplace/api';
 import { staysBecause } from '../../drain/pods.js';
-import type { PoolView } from '../../drivers/machines/view.js';
 import { lastUpdateTimes } from '../../node/history.js';
-import { findCondition, nameOf } from '../../objects/helpers.js';
-import { isoTime } from '../../objects/time.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
+import { controllerOf, findCondition } from '../../objects/helpers.js';
+import { isoTime, minute } from '../../objects/time.js';
+import type { RolloutContext } from '../types.js';
 
-/** So long after an update the next node waits for pods to run on the updated one. */
-const timeoutMilliseconds = 30 * 60_000;
-/** Pods that are younger may still be pulling their images: that holds the next node up, and is no news for people. */
-export const startMilliseconds = 5 * 60_000;
+/** How long after an update the next node waits for pods to run on the updated one. */
+const timeoutMilliseconds = 30 * minute;
 
-/** An updated node whose pods can't run there. */
-export interface BarrenNode {
+/** Younger pods may still be pulling their images. That holds up the next node, but is not worth a warning. */
+export const startMilliseconds = 5 * minute;
+
+/** An updated node on which pods do not run. */
+export interface SilentNode {
   readonly node: string;
   readonly pods: number;
-  /** Until when the next node waits, RFC 3339; undefined where that time is over. */
+  /** Until when the next node waits, RFC 3339. Undefined once that time has passed. */
   readonly waitsUntil: string | undefined;
-  /** For long enough to tell people. */
+  /** It has lasted for long enough to warn about it. */
   readonly isLasting: boolean;
 }
 
-/**
- * Updated nodes on which nothing runs although pods were sent there: the runtime, an image's architecture or a kernel module may be wrong,
- * and the next node would end the same way.
- */
-export const barrenNodes = (view: PoolView, now: string): readonly BarrenNode[] =>
-  view.members.flatMap((member) => {
-    if (!member.isUpdated || member.phase !== 'Idle' || member.node === undefined) return [];
-    const updated = member.state && lastUpdateTimes(member.state.marks)?.ended;
-    const pods = updated === undefined ? [] : failingPods(view.podsOf(nameOf(member.node)), view.snapshot.pods ?? []);
+/** The runtime, an image's architecture or a kernel module may be wrong on such nodes, and the next node would end the same way. */
+export const nodesWithoutRunningPods = ({ nodes, podsOn, cluster, now }: RolloutContext): readonly SilentNode[] =>
+  nodes.flatMap(({ name, marks: found, phase, isUpdated }) => {
+    const updated = isUpdated && phase === 'Idle' ? lastUpdateTimes(found)?.ended : undefined;
+    const pods = updated === undefined ? [] : failingPods(podsOn(name), cluster.pods ?? []);
     if (updated === undefined || pods.length === 0) return [];
     const end = updated + timeoutMilliseconds;
     const oldest = Math.min(...pods.map(({ metadata }) => Date.parse(metadata?.creationTimestamp ?? now)));
-    return [
-      {
-        node: nameOf(member.node),
-        pods: pods.length,
-        waitsUntil: Date.parse(now) < end ? isoTime(end) : undefined,
-        isLasting: Date.parse(now) - Math.max(oldest, updated) >= startMilliseconds,
-      },
-    ];
+    const isLasting = Date.parse(now) - Math.max(oldest, updated) >= startMilliseconds;
+    return [{ node: name, pods: pods.length, waitsUntil: Date.parse(now) < end ? isoTime(end) : undefined, isLasting }];
   });
 
-/** For which node the next one waits, and until when. */
-export function whoseAreNotStarting(view: PoolView, now: string): string {
-  const { node, pods, waitsUntil } = barrenNodes(view, now).find((each) => each.waitsUntil !== undefined) ?? {};
-  return `none of the ${pods} pods on node ${node} has become ready since its update; the next node waits until one does, and at most until ${waitsUntil}`;
+export const nothingRuns = ({ node, pods }: Pick<SilentNode, 'node' | 'pods'>): string =>
+  `none of the ${pods} pods on node ${node} has become ready since its update`;
+
+export function podsNotStarting(rollout: RolloutContext): Blocker<'PODS_NOT_STARTING'> | undefined {
+  const found = nodesWithoutRunningPods(rollout).find(({ waitsUntil }) => waitsUntil !== undefined);
+  const until = found?.waitsUntil;
+  return (
+    found &&
+    blocked('PODS_NOT_STARTING', nothingRuns(found), { help: `the next node waits until one does, and at most until ${until}`, until })
+  );
 }
 
-/** The pods that tell that a node is at fault: all of it, or all that could run elsewhere too. One broken application is no sign of that. */
+/** The pods that show that a node is at fault: all its pods, or all that could run elsewhere too. One broken application shows nothing. */
 export function failingPods(onNode: readonly Pod[], all: readonly Pod[]): readonly Pod[] {
   const pods = onNode.filter((pod) => isExpected(pod));
   if (!pods.some(isRunning)) return pods;
@@ -70,4 +68,4 @@ function isRunning(pod: Pod): boolean {
   return ready === undefined ? pod.status?.phase !== 'Pending' : ready.status === 'True';
 }
 
-const ownerOf = ({ metadata }: Pod): string => metadata?.ownerReferences?.find(({ controller }) => controller)?.uid ?? metadata?.uid ?? '';
+const ownerOf = (pod: Pod): string => controllerOf(pod)?.uid ?? pod.metadata?.uid ?? '';

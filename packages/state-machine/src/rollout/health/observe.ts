@@ -3,7 +3,7 @@ import { nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { noProgress, packTracks, type RolloutProgress, type Track, tracksOf } from '../progress.js';
 import { isLeftOut } from '../set-aside.js';
-import type { GateContext, GateNode } from '../start-types.js';
+import type { NodeProgress, StartContext } from '../start-types.js';
 import { observeCanaries } from './soak.js';
 import { judgedPods, type Tracking, trackNodes } from './tracks.js';
 import { type RecoveryProblem, recoveryProblem } from './workloads.js';
@@ -11,7 +11,7 @@ import { type RecoveryProblem, recoveryProblem } from './workloads.js';
 /** What the objects prove about a rollout. */
 export interface Observation extends Tracking {
   /** With every node that has a verdict as `updating` or `failed`, even if it no longer exists. */
-  readonly context: GateContext;
+  readonly context: StartContext;
   readonly progress: RolloutProgress;
   /** Why the last wave has not recovered, with `waitForPods`. */
   readonly recovery: RecoveryProblem | undefined;
@@ -22,7 +22,7 @@ const measuredNodes = 5;
 export const rememberedNodes = 100;
 
 /** Brings the stored progress up to date with what the nodes show. */
-export function observe(given: GateContext): Observation {
+export function observe(given: StartContext): Observation {
   const { progress: stored = noProgress, rules, policy, now } = given;
   const isNew = given.isNewRollout === true || wasChangedAgain(given, stored);
   const durations = stored.expected === rules.expected ? stored.durations : [];
@@ -50,20 +50,20 @@ export function observe(given: GateContext): Observation {
 }
 
 /** A node that had finished needs an update again, so the pool was changed once more. */
-const wasChangedAgain = ({ nodeNamed }: GateContext, { lastWave, canaries, running }: RolloutProgress): boolean =>
+const wasChangedAgain = ({ nodeNamed }: StartContext, { lastWave, canaries, running }: RolloutProgress): boolean =>
   [...lastWave, ...canaries].some((name) => nodeNamed(name)?.state === 'waiting' && !running.some((each) => each.name === name));
 
 /** A new target ends what was held against the old one. Baselines stay: the next version must undo the damage, not match it. */
-const withoutVerdicts = ({ nodeNamed }: GateContext, progress: RolloutProgress): readonly Track[] =>
+const withoutVerdicts = ({ nodeNamed }: StartContext, progress: RolloutProgress): readonly Track[] =>
   tracksOf(progress).flatMap((track) => {
     const found = nodeNamed(track.name);
     const uid = found?.node.metadata?.uid ?? '';
     return found === undefined ? [] : [{ ...track, uid, state: 'waiting' as const, since: undefined, hasFailed: false }];
   });
 
-function withVerdicts(context: GateContext, { tracks, verdicts }: Tracking, zone: string | undefined): GateContext {
+function withVerdicts(context: StartContext, { tracks, verdicts }: Tracking, zone: string | undefined): StartContext {
   if (verdicts.size === 0 && (context.setAside?.size ?? 0) === 0) return context;
-  const changed = new Map<string, GateNode>();
+  const changed = new Map<string, NodeProgress>();
   for (const name of context.setAside?.keys() ?? []) {
     const found = context.nodeNamed(name);
     const isOpen = found?.state !== 'done' || (tracks.get(name)?.state ?? 'back') !== 'back';
@@ -78,7 +78,7 @@ function withVerdicts(context: GateContext, { tracks, verdicts }: Tracking, zone
   return { ...context, nodes, nodeNamed: (name) => changed.get(name) ?? context.nodeNamed(name) };
 }
 
-function observeNodes({ nodes, nodeNamed, time }: GateContext, progress: RolloutProgress): RolloutProgress {
+function observeNodes({ nodes, nodeNamed, time }: StartContext, progress: RolloutProgress): RolloutProgress {
   const started = new Map(progress.running.map((each) => [each.name, each]));
   const running = nodes
     .filter(({ state }) => state === 'updating' || state === 'failed')

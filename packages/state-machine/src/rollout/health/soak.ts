@@ -1,14 +1,14 @@
 import { nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { hasSoaked, type RolloutProgress } from '../progress.js';
-import type { GateContext } from '../start-types.js';
+import type { StartContext } from '../start-types.js';
 import { canaryProblem, isActive, isOfDaemonSet, isUnready, problemOf, type Trouble, troublesOf } from './pods.js';
 import { canaryOf, judgedPods, type Tracking } from './tracks.js';
 
 const longestCause = 500;
 
 /** Brings the canaries and their soak up to date. */
-export function observeCanaries(context: GateContext, progress: RolloutProgress, tracking: Tracking): RolloutProgress {
+export function observeCanaries(context: StartContext, progress: RolloutProgress, tracking: Tracking): RolloutProgress {
   const { rules, nodeNamed, time, now } = context;
   // A canary that was removed or given back has proved nothing. A node that someone else started serves as well as one of ours.
   const serves = (name: string): boolean =>
@@ -31,11 +31,11 @@ export function observeCanaries(context: GateContext, progress: RolloutProgress,
 }
 
 /** Whether the policy asks for more canaries, and a node is left that could be one. */
-export const areMoreDue = ({ rules, nodes, setAside }: GateContext, canaries: readonly string[]): boolean =>
+export const areMoreDue = ({ rules, nodes, setAside }: StartContext, canaries: readonly string[]): boolean =>
   canaries.length < rules.canary && nodes.some(({ state, node }) => state === 'waiting' && !setAside?.has(nameOf(node)));
 
 /** Names a DaemonSet pod that is starting on a canary. That does not restart the soak, but its outcome is waited for. */
-export function startingDaemon(context: GateContext, progress: RolloutProgress, { tracks }: Tracking): string | undefined {
+export function startingDaemon(context: StartContext, progress: RolloutProgress, { tracks }: Tracking): string | undefined {
   const compared = progress.canaries.filter((name) => tracks.get(name)?.baseline?.node !== undefined && context.rules.isCompared);
   const pod = compared
     .filter((name) => context.nodeNamed(name)?.state === 'done')
@@ -48,7 +48,7 @@ export function startingDaemon(context: GateContext, progress: RolloutProgress, 
  * Moves the start of the soak past any trouble that was missed. Its time comes from the node's clock, so trouble that is new but lies
  * outside the soak counts from now.
  */
-function followTroubles(context: GateContext, progress: RolloutProgress, { tracks }: Tracking) {
+function followTroubles(context: StartContext, progress: RolloutProgress, { tracks }: Tracking) {
   const { time, now } = context;
   const { canaries, soakingSince = now, traces: before } = progress;
   const isWithin = ({ time: at }: Trouble): boolean => at > Date.parse(soakingSince) && at <= time;
@@ -73,7 +73,7 @@ function followTroubles(context: GateContext, progress: RolloutProgress, { track
 }
 
 /** Names the first updated canary that is not healthy, and why. */
-export function unhealthyCanary(context: GateContext, progress: RolloutProgress, { tracks, verdicts }: Tracking): string | undefined {
+export function unhealthyCanary(context: StartContext, progress: RolloutProgress, { tracks, verdicts }: Tracking): string | undefined {
   for (const name of progress.canaries) {
     const [found, track, verdict] = [context.nodeNamed(name), tracks.get(name), verdicts.get(name)];
     if (verdict !== undefined) return `canary ${name} ${verdict.cause}`;

@@ -1,8 +1,9 @@
 import type { Pod } from '@gardener-inplace/api';
+import { blocked, type Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { hasSoaked, type RolloutProgress, type Track } from '../progress.js';
-import type { GateContext, GateNode, Verdict } from '../start-types.js';
+import type { NodeProgress, StartContext, Verdict } from '../start-types.js';
 import { baselineOf, differences, notReady } from './baseline.js';
 import { type Canary, canaryProblem, isActive, isBroken, lastingNameOf } from './pods.js';
 
@@ -18,10 +19,10 @@ export interface Tracking {
 
 type Outcome = readonly [track?: Track, verdict?: Verdict];
 
-const uidOf = ({ node }: GateNode): string => node.metadata?.uid ?? '';
+const uidOf = ({ node }: NodeProgress): string => node.metadata?.uid ?? '';
 
 /** Follows each node from its slot until it is back and no worse than before. */
-export function trackNodes(context: GateContext, progress: RolloutProgress, stored: readonly Track[]): Tracking {
+export function trackNodes(context: StartContext, progress: RolloutProgress, stored: readonly Track[]): Tracking {
   const tracks = new Map<string, Track>();
   const verdicts = new Map<string, Verdict>();
   for (const before of [...stored, ...adopt(context, progress, stored)]) {
@@ -33,7 +34,7 @@ export function trackNodes(context: GateContext, progress: RolloutProgress, stor
 }
 
 /** The track of a node that gets its slot. One that is still worse from an earlier update keeps the baseline from before that. */
-export function newTrack({ podsOn, rules, now }: GateContext, found: GateNode, earlier?: Track): Track {
+export function newTrack({ podsOn, rules, now }: StartContext, found: NodeProgress, earlier?: Track): Track {
   const name = nameOf(found.node);
   const baseline = earlier?.baseline ?? baselineOf(found.node, podsOn(name), rules);
   return { name, uid: uidOf(found), startedAt: now, state: 'updating', baseline };
@@ -54,10 +55,10 @@ export function createRoomCheck(tracks: Iterable<Track>): (track: Track) => bool
 }
 
 /** Tracks for updates that something else started, or an earlier release, and for updated nodes that are no longer ready. */
-function adopt(context: GateContext, { canaries }: RolloutProgress, stored: readonly Track[]): readonly Track[] {
+function adopt(context: StartContext, { canaries }: RolloutProgress, stored: readonly Track[]): readonly Track[] {
   const known = new Set(stored.map(({ name }) => name));
-  const unknown = (nodes: readonly GateNode[]) => nodes.filter(({ node }) => !known.has(nameOf(node)) && known.add(nameOf(node)));
-  const trackOf = (found: GateNode, state: Track['state']): Track =>
+  const unknown = (nodes: readonly NodeProgress[]) => nodes.filter(({ node }) => !known.has(nameOf(node)) && known.add(nameOf(node)));
+  const trackOf = (found: NodeProgress, state: Track['state']): Track =>
     found.isUntouched === true ? newTrack(context, found) : { name: nameOf(found.node), uid: uidOf(found), startedAt: context.now, state };
   const back = canaries.flatMap((name) => context.nodeNamed(name) ?? []).filter(({ state }) => state === 'done');
   const running = context.nodes.filter(({ state }) => state === 'updating' || state === 'failed');
@@ -73,7 +74,7 @@ function adopt(context: GateContext, { canaries }: RolloutProgress, stored: read
   return adopted.length === 0 ? [] : adopted.filter(createRoomCheck(stored));
 }
 
-function follow(context: GateContext, progress: RolloutProgress, track: Track): Outcome {
+function follow(context: StartContext, progress: RolloutProgress, track: Track): Outcome {
   const { name, state, hasFailed } = track;
   const removal = context.removalOf?.(name, track.uid);
   const isWell = state === 'back' || state === 'waiting' || (state === 'updating' && hasFailed !== true);
@@ -110,7 +111,7 @@ function follow(context: GateContext, progress: RolloutProgress, track: Track): 
 }
 
 /** An updated node that goes down later counts as away, which holds up further starts. With none left, it holds up the end instead. */
-function worseIn({ podsOn, rules, nodes, time }: GateContext, { name, state, baseline }: Track, found: GateNode): readonly string[] {
+function worseIn({ podsOn, rules, nodes, time }: StartContext, { name, state, baseline }: Track, found: NodeProgress): readonly string[] {
   // Once the node has been well, a pod may be starting because its DaemonSet was changed.
   const counts = (pod: Pod): boolean => (state !== 'back' && state !== 'unhealthy') || !isActive(pod) || isBroken(pod, time);
   if (baseline !== undefined) return differences(baseline, found, podsOn(name).filter(counts), rules);
@@ -119,7 +120,7 @@ function worseIn({ podsOn, rules, nodes, time }: GateContext, { name, state, bas
 }
 
 /** The tracked node does not exist. `successor` has its name, but nothing shows that it has the update. */
-function followAbsent(context: GateContext, progress: RolloutProgress, track: Track, successor?: GateNode): Outcome {
+function followAbsent(context: StartContext, progress: RolloutProgress, track: Track, successor?: NodeProgress): Outcome {
   if (track.state === 'waiting' || (track.state === 'back' && !isMissed(context, progress, track, successor))) return [];
   const state = track.state === 'updating' || track.state === 'lost' ? 'lost' : 'lost-later';
   const since = track.since ?? context.now;
@@ -133,10 +134,10 @@ function followAbsent(context: GateContext, progress: RolloutProgress, track: Tr
 
 /** Whether a node that was healthy when it was last seen counts as lost all the same. */
 function isMissed(
-  { removalOf, nodes, rules }: GateContext,
+  { removalOf, nodes, rules }: StartContext,
   progress: RolloutProgress,
   { name, uid }: Track,
-  successor?: GateNode,
+  successor?: NodeProgress,
 ): boolean {
   const removal = removalOf?.(name, uid);
   if (removal === 'unexplained') return true;
@@ -146,27 +147,28 @@ function isMissed(
   return others.length === 0 || others.some(({ state }) => state !== 'done');
 }
 
-const verdictAt = ({ time }: GateContext, code: Verdict['code'], cause: string, end: number): Verdict =>
+const verdictAt = ({ time }: StartContext, code: Verdict['code'], cause: string, end: number): Verdict =>
   time >= end ? { code, cause, isFailed: true } : { code, cause, isFailed: false, until: timestamp(end) };
 
 /** The pods on an updated node, without those that were broken before the update or that the policy lets change. */
-export function judgedPods({ podsOn, rules }: GateContext, { broken = [] }: RolloutProgress, name: string, track?: Track): readonly Pod[] {
+export function judgedPods({ podsOn, rules }: StartContext, { broken = [] }: RolloutProgress, name: string, track?: Track): readonly Pod[] {
   const excused = new Set([...broken, ...(track?.baseline?.unready ?? [])]);
   return podsOn(name).filter((pod) => !excused.has(lastingNameOf(pod)) && !rules.mayChange(lastingNameOf(pod)));
 }
 
-export const canaryOf = (context: GateContext, progress: RolloutProgress, track: Track): Canary => ({
+export const canaryOf = (context: StartContext, progress: RolloutProgress, track: Track): Canary => ({
   node: context.nodeNamed(track.name)!.node,
   pods: judgedPods(context, progress, track.name, track),
   startedAt: Date.parse(track.startedAt),
 });
 
-/** One sentence about a node: the cause, and what happens next or what to do. */
-export function verdictText(name: string, { code, cause, until, isAbsent }: Verdict): string {
-  if (until !== undefined) return `${name} ${cause}; it keeps its slot, and counts as failed from ${until}`;
-  const help =
+export function verdictBlocker(name: string, { code, cause, until, isAbsent }: Verdict): Blocker<Verdict['code']> {
+  if (until !== undefined)
+    return blocked(code, `${name} ${cause}`, { help: `it keeps its slot, and counts as failed from ${until}`, until });
+  const others =
     code === 'NODE_WORSE'
       ? 'repair it, give the pool another version, name the change under mayChange in the policy, or'
       : 'to go on all the same,';
-  return `${name} ${cause}; ${help} run kubectl inplace set-aside ${name} --because ${isAbsent === true ? 'gone' : 'accepted'}`;
+  const help = `${others} set it aside as ${isAbsent === true ? 'gone' : 'accepted'}`;
+  return blocked(code, `${name} ${cause}`, { help, action: { type: isAbsent === true ? 'give-up' : 'accept', node: name } });
 }

@@ -1,8 +1,9 @@
 import { type Pod, resources, type ResourceType } from '@gardener-inplace/api';
 import { staysBecause } from '../../drain/pods.js';
 import { controllerOf, countOf, groupBy, isReady, own } from '../../objects/helpers.js';
+import { inOrder } from '../../objects/read.js';
 import type { RolloutProgress, WorkloadFacts } from '../progress.js';
-import type { GateContext } from '../start-types.js';
+import type { StartContext } from '../start-types.js';
 import { bounded } from './baseline.js';
 import {
   isActive,
@@ -65,7 +66,7 @@ export function workloadsOf(onNodes: readonly Pod[], all: readonly Pod[], earlie
  * @param waiting the nodes that have the old version
  */
 export function brokenBefore(
-  { podsOn, pods = [], time }: GateContext,
+  { podsOn, pods = [], time }: StartContext,
   waiting: readonly string[],
   start: readonly string[],
   known: readonly string[] = [],
@@ -79,7 +80,7 @@ export function brokenBefore(
 
 function evictedWorkloads({ workloads, workloadFacts = [] }: RolloutProgress, all: readonly Pod[]) {
   const byWorkload = groupBy(workloads.length === 0 ? [] : all.filter(isActive), workloadOf);
-  return workloads.map(([uid, before], index) => ({ uid, before, pods: byWorkload.get(uid) ?? [], ...workloadFacts[index] }));
+  return workloads.map(([uid, before], index) => ({ uid, before, pods: inOrder(byWorkload.get(uid) ?? []), ...workloadFacts[index] }));
 }
 
 /** A workload whose desired number of replicas a plan needs. */
@@ -109,7 +110,7 @@ export interface RecoveryProblem {
 
 /** A workload has recovered when it has as many ready pods as before, or as it wants now, and no more crash loops than before. */
 export function recoveryProblem(
-  { pods: all = [], replicas }: GateContext,
+  { pods: all = [], replicas }: StartContext,
   progress: RolloutProgress,
   onNodes: readonly Pod[],
 ): RecoveryProblem | undefined {

@@ -1,47 +1,29 @@
-import { isLeaving } from '../../drivers/machines/budget.js';
-import { isDrainedElsewhere, markNode, staysProtected, type StepContext } from '../../drivers/machines/context.js';
 import { isTakenUpElsewhere } from '../../node/decode.js';
-import { transitionFor } from '../../node/transitions.js';
-import { nameOf } from '../../objects/helpers.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
+import { isDrainedElsewhere, markNode, transition } from '../nodes.js';
+import type { RolloutContext } from '../types.js';
+import { staysProtected } from './release.js';
 
 /**
- * Nodes whose machine belongs to an old template become candidates, one patch each; nodes whose machine has the wanted template and
- * that were not told to update are let go.
+ * Makes outdated nodes candidates, and lets those go that turn out to need no update before theirs has started.
  *
  * @source machine-controller-manager, deployment_inplace.go
  */
-export function planCandidates(context: StepContext): readonly Decision[] {
-  return decideEach(context.view.members, (member) => {
-    const { node, state, phase, isUpdated, deployment } = member;
-    if (node === undefined || state === undefined || deployment.newSet === undefined) return undefined;
-    if (!isUpdated && phase === 'Idle' && deployment.object.spec.paused !== true && !isLeaving(deployment)) {
-      const row = transitionFor('Idle', 'template-changed', 'orchestrator')!;
-      return decide('candidate', `Node/${nameOf(node)}`, row.why, markNode(context, member, row.then));
-    }
-    const isUntold = phase === 'Candidate' || phase === 'Selected' || phase === 'Draining';
-    if (isUpdated && isUntold && state.marks.claim?.target !== deployment.hash) {
-      // A drain that a machine controller has begun can't be taken back; one that it left must not begin again on a node without an update.
-      if (isDrainedElsewhere(context, member)) return undefined;
-      if (isTakenUpElsewhere(state.marks))
-        return decide(
-          'repair',
-          `Node/${nameOf(node)}`,
-          'the machine controller would otherwise keep draining the node',
-          markNode(context, member, ['cordon', 'start over']),
-        );
-      const row = transitionFor(phase, 'template-reverted', 'orchestrator')!;
-      return decide('release', `Node/${nameOf(node)}`, row.why, markNode(context, member, row.then));
-    }
-    // machine-controller-manager protects nodes of every set; what it left behind goes with the rollout.
-    if (isUpdated && phase === 'Idle' && !staysProtected(context, member)) {
-      return decide(
-        'release',
-        `Node/${nameOf(node)}`,
-        'the node is no longer being updated',
-        markNode(context, member, ['release autoscaler']),
-      );
-    }
-    return undefined;
+export const planCandidates = (rollout: RolloutContext): readonly Decision[] =>
+  decideEach(rollout.nodes, (each) => {
+    const { name, marks: found, phase, target } = each;
+    if (target === undefined) return undefined;
+    if (!each.isUpdated)
+      return phase === 'Idle' && !each.isPaused && !each.isLeaving
+        ? transition(rollout, each, ['candidate', 'template-changed'])
+        : undefined;
+    // machine-controller-manager protects updated nodes from the autoscaler too. What it left behind goes with the rollout.
+    if (phase === 'Idle' && !staysProtected(rollout, each))
+      return decide('release', `Node/${name}`, 'the node is no longer being updated', markNode(rollout, each, ['release autoscaler']));
+    const hasNotStarted = phase === 'Candidate' || phase === 'Selected' || phase === 'Draining';
+    // A drain that a machine controller has begun cannot be called off.
+    if (!hasNotStarted || found.claim?.target === target || isDrainedElsewhere(rollout, each)) return undefined;
+    if (!isTakenUpElsewhere(found)) return transition(rollout, each, ['release', 'template-reverted']);
+    const why = 'the machine controller would otherwise keep draining the node';
+    return decide('repair', `Node/${name}`, why, markNode(rollout, each, ['cordon', 'start over']));
   });
-}

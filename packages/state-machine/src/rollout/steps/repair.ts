@@ -1,30 +1,20 @@
-import { markNode, type StepContext } from '../../drivers/machines/context.js';
-import { hasSlot, type Member } from '../../drivers/machines/view.js';
-import { isClaimOver, isReadyMarkCurrent, isTakenUpElsewhere, toldSince } from '../../node/decode.js';
+import { isClaimOver, isReadyMarkCurrent, isTakenUpElsewhere, readyMarkSince } from '../../node/decode.js';
 import type { Effect } from '../../node/transitions.js';
-import { nameOf } from '../../objects/helpers.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
+import { hasSlot, markNode } from '../nodes.js';
+import type { RolloutContext, RolloutNode } from '../types.js';
 
-/**
- * Undoes what others did to a node in our hands, before anything else is decided on it: an open gate of an earlier update, a lost
- * cordon, a lost candidate label, a cordon of ours that nothing else tells of any more.
- */
-export function planRepairs(context: StepContext): readonly Decision[] {
-  return decideEach(context.view.members, (member) => {
-    const repair = repairOf(context, member);
-    if (repair === undefined) return undefined;
-    const [why, effects] = repair;
-    return decide('repair', `Node/${nameOf(member.node!)}`, why, markNode(context, member, effects));
+/** Undoes what others did to a node that we drive: a stale ready mark, a lost cordon or label, or a cordon of ours without a slot. */
+export const planRepairs = (rollout: RolloutContext): readonly Decision[] =>
+  decideEach(rollout.nodes, (each) => {
+    const [why = '', effects = []] = repairOf(rollout, each) ?? [];
+    return effects.length === 0 ? undefined : decide('repair', `Node/${each.name}`, why, markNode(rollout, each, effects));
   });
-}
 
 type Repair = readonly [why: string, effects: readonly Effect[]];
 
-function repairOf(context: StepContext, member: Member): Repair | undefined {
-  const { view, policy } = context;
-  const { node, state, phase, isUpdated, deployment } = member;
-  if (node === undefined || state === undefined) return undefined;
-  const { marks: found } = state;
+function repairOf(rollout: RolloutContext, each: RolloutNode): Repair | undefined {
+  const { marks: found, phase, isUpdated } = each;
   if (isClaimOver(found)) {
     return ['machine-controller-manager finished the update', ['remember update', 'drop claim', 'uncordon']];
   }
@@ -34,14 +24,14 @@ function repairOf(context: StepContext, member: Member): Repair | undefined {
   if (found.reason === 'ReadyForUpdate' && (phase === 'Idle' || phase === 'Candidate' || phase === 'Selected')) {
     return ['the node has a ready mark but no slot', ['close gate']];
   }
-  if ((phase === 'Ready' || phase === 'Updating') && Number.isNaN(Date.parse(toldSince(found) ?? ''))) {
+  if ((phase === 'Ready' || phase === 'Updating') && Number.isNaN(Date.parse(readyMarkSince(found) ?? ''))) {
     return ['the ready mark has no timestamp', ['add ready']];
   }
-  if (deployment.isAuto && found.selected && mayUnselect(context, member)) {
+  if (each.isAuto && found.selected && mayUnselect(rollout, each)) {
     return ['the selected label would make the machine controller drain the node', ['start over']];
   }
-  const isGivenUp = (phase === 'Idle' || phase === 'Candidate') && found.claim === undefined && !hasSlot(view, { node });
-  if (isGivenUp && found.cordonOwner === policy.owner) {
+  const isGivenUp = (phase === 'Idle' || phase === 'Candidate') && found.claim === undefined && !hasSlot(rollout, each);
+  if (isGivenUp && found.cordonOwner === rollout.policy.owner) {
     return ['the node is still cordoned although it is not being updated', ['uncordon']];
   }
   if (phase === 'Ready' && found.claim !== undefined && !found.cordoned) {
@@ -56,12 +46,8 @@ function repairOf(context: StepContext, member: Member): Repair | undefined {
   return undefined;
 }
 
-/**
- * Whether the selected label can be taken off a node of an automatic pool. What a machine controller has begun it finishes; where none
- * runs, a person's choice may wait for its slot.
- */
-function mayUnselect({ view }: StepContext, { phase, state }: Member): boolean {
-  const isRunning = view.snapshot.isMachineControllerRunning === true;
-  if (phase === 'Selected') return isRunning;
-  return phase === 'Draining' && state?.marks.claim !== undefined && !(isRunning && isTakenUpElsewhere(state.marks));
+/** Whether the selected label can be taken off. A machine controller finishes what it has begun; without one, the label may stay. */
+function mayUnselect({ driver: { hasMachineController = false } }: RolloutContext, { phase, marks: found }: RolloutNode): boolean {
+  if (phase === 'Selected') return hasMachineController;
+  return phase === 'Draining' && found.claim !== undefined && !(hasMachineController && isTakenUpElsewhere(found));
 }

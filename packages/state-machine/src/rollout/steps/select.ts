@@ -1,168 +1,155 @@
-import { marks, resources } from '@gardener-inplace/api';
-import { isDrainedElsewhere, markNode, type StepContext } from '../../drivers/machines/context.js';
-import { formerHolders } from '../../drivers/machines/record.js';
-import type { Member, PoolView } from '../../drivers/machines/view.js';
-import { recordPatch } from '../../drivers/machines/writes.js';
+import { marks, type Node, resources } from '@gardener-inplace/api';
 import { isOrderOfOthers } from '../../node/decode.js';
 import { claimTime } from '../../node/history.js';
 import { holdBlocker } from '../../node/hold.js';
-import { isUpdatedByGardenlet } from '../../node/marks.js';
-import { holdsSlot, type Phase } from '../../node/phase.js';
-import { type Effect, transitionFor } from '../../node/transitions.js';
+import { isUpdatedByGardenlet, readMarks } from '../../node/marks.js';
+import { annotateNode } from '../../node/patch.js';
+import { holdsSlot } from '../../node/phase.js';
+import { transitionFor } from '../../node/transitions.js';
 import { nameOf, own } from '../../objects/helpers.js';
 import { isMoment } from '../../objects/time.js';
-import type { Decision, Write } from '../../objects/write.js';
+import type { Write } from '../../objects/write.js';
 import { rulesOf } from '../../policy/rules.js';
-import { fitting } from '../disruptions.js';
-import { minReadyWaits } from '../facts.js';
-import { mayBegin } from '../gates.js';
-import { verdictText } from '../health/tracks.js';
-import { timeBlocker } from '../policy-gates.js';
-import { formatRecord, type Slot, slotId } from '../record.js';
-import type { GateResult } from '../start-types.js';
-import { type Grant, isPending, nextRecord } from './next-record.js';
+import { fitting } from '../budget-gate.js';
+import { callerBlocker } from '../gates.js';
+import { verdictBlocker } from '../health/tracks.js';
+import { minReadyWaits } from '../limit.js';
+import { isDrainedElsewhere, markNode } from '../nodes.js';
+import { outsideWindow } from '../policy-gates.js';
+import type { RolloutProgress } from '../progress.js';
+import { type PoolRecord, type Slot, slotId } from '../record.js';
+import type { Starts } from '../start-types.js';
+import type { Pool, RolloutContext, RolloutNode } from '../types.js';
+import { mayBegin } from './starts.js';
 
-/** The pool record first, then the nodes: a crash in between leaves a slot that is taken up again, never one that nobody knows of. */
-export function planSelection(context: StepContext): readonly Decision[] {
-  const { view } = context;
-  if (view.holder === undefined) return [];
-  const former = formerHolders(view.snapshot.deployments);
-  // Who still decides by a former holder's record must fail on it first: two records grant more than the budget.
-  const pending = former.length > 0 ? [] : grantsPending(context);
-  const withdrawn = new Set(pending.map(({ member }) => member).filter((member) => isTooLate(member, context)));
-  const grants = former.length > 0 ? [] : [...pending.filter(({ member }) => !withdrawn.has(member)), ...newGrants(context)];
-  const claims = claimsOf(context, grants);
-  const { selected, before } = nextRecord(view, grants, withdrawn);
-  const gate = former.length === 0 && needsGate(context) ? context.gate() : undefined;
-  const progress = gate === undefined ? view.record?.progress : gate.progress;
-  const text = formatRecord({ templateHash: view.deployments[0]?.hash ?? '', selected, ...(progress && { progress }) });
-  // Compared as text, so that one that nobody can read is replaced too.
-  const standing = view.holder.metadata?.annotations?.[marks.poolRecord];
-  const isStale = standing === undefined ? Object.keys(selected).length > 0 || progress !== undefined : standing !== text;
-  const record: readonly Write[] = [
-    ...before,
-    ...(isStale ? [recordPatch(view.holder, text)] : []),
-    ...former.map((deployment) => recordPatch(deployment, null)),
-  ];
-  if (record.length === 0 && claims.length === 0) return [];
-  const failures = newFailures(view, gate);
-  const names = grants.map(({ member }) => nameOf(member.node!));
-  return [
-    {
-      kind: names.length > 0 ? 'select' : failures.length > 0 ? 'judge' : 'record',
-      subject: `MachineDeployment/${nameOf(view.holder)}`,
-      why: [...(names.length > 0 ? [`slots for ${names.join(', ')}`] : []), ...failures].join('; ') || 'the pool record is out of date',
-      writes: [...record, ...claims],
-      ...(gate !== undefined && gate.reliesOn.length > 0 && { reliesOn: gate.reliesOn }),
-    },
-  ];
+/** A slot that is granted now, with the write that claims its node. */
+export interface Grant<N extends RolloutNode = RolloutNode> {
+  readonly node: N;
+  readonly slot: Slot;
+  readonly writes: readonly Write[];
 }
 
-/** Verdicts that become failures with this write. */
-function newFailures({ record }: PoolView, gate: GateResult | undefined): readonly string[] {
-  const known = new Set(record?.progress?.tracked?.filter(({ hasFailed }) => hasFailed).map(({ name }) => name));
-  const failed = [...(gate?.verdicts ?? [])].filter(([name, { isFailed }]) => isFailed && !known.has(name));
-  return failed.slice(0, 3).map(([name, verdict]) => verdictText(name, verdict));
+/**
+ * What the driver has to store, and whom to claim afterwards. In that order, a crash leaves a slot that the next plan takes up, and never
+ * a claim that no record knows.
+ */
+export interface Selection<N extends RolloutNode = RolloutNode> {
+  /** Slots that may leave the record once their write has succeeded, by node name. */
+  readonly closing: ReadonlyMap<string, Write>;
+  /** The slots that stay, and the new ones. */
+  readonly selected: PoolRecord['selected'];
+  readonly progress: RolloutProgress | undefined;
+  readonly grants: readonly Grant<N>[];
+  /** Verdicts that become failures with this record. */
+  readonly failures: readonly string[];
+  readonly reliesOn: readonly string[];
 }
 
-const newGrants = (context: StepContext): readonly Grant[] =>
-  context.view.isPaused ? [] : [...grantsToPeople(context), ...grantsByPolicy(context)];
+/** @param mayGrant false to bring the record up to date and nothing else */
+export function selectNodes<N extends RolloutNode>(rollout: RolloutContext<N>, mayGrant = true): Selection<N> {
+  const isGranting = mayGrant && !rollout.isPaused;
+  const pending = isGranting ? rollout.nodes.flatMap((each) => pendingGrant(rollout, each) ?? []) : [];
+  const withdrawn = new Set(pending.map(({ node }) => node).filter((each) => isTooLate(rollout, each)));
+  const starts = mayGrant && needsStarts(rollout) ? rollout.starts() : undefined;
+  const added = isGranting ? [...selectedByPeople(rollout), ...nodesNamed(rollout, starts?.start ?? [])] : [];
+  const grants = [
+    ...pending.filter(({ node }) => !withdrawn.has(node)),
+    ...added.map((each) => grant(rollout, each, claimTime(each.marks, rollout.now))),
+  ];
+  const { kept, closing } = reviewSlots(rollout, withdrawn);
+  return {
+    closing,
+    selected: Object.fromEntries([...kept, ...grants.map(({ node, slot }) => [node.name, slot] as const)]),
+    progress: starts === undefined ? rollout.record?.progress : starts.progress,
+    grants,
+    failures: starts === undefined ? [] : newFailures(rollout, starts),
+    reliesOn: starts?.reliesOn ?? [],
+  };
+}
+
+const needsStarts = ({ record, nodes }: RolloutContext): boolean =>
+  record?.progress !== undefined || nodes.some(({ phase, isAuto }) => isAuto && phase !== 'Idle');
+
+function nodesNamed<N extends RolloutNode>({ nodes }: Pool<N>, names: readonly string[]): readonly N[] {
+  const byName = new Map(names.length === 0 ? [] : nodes.map((each) => [each.name, each]));
+  return names.flatMap((name) => byName.get(name) ?? []);
+}
+
+/** In a manual pool, people set the limit, unless the policy does. */
+function selectedByPeople<N extends RolloutNode>(rollout: RolloutContext<N>): readonly N[] {
+  const { nodes, slots, policy } = rollout;
+  const chosen = fitting(
+    rollout,
+    nodes.filter((each) => !each.isAuto && each.phase === 'Selected' && mayBegin(rollout, each)),
+  );
+  return chosen.slice(0, Math.max(0, (policy.manualMaximumParallel ?? Infinity) - slots.size - minReadyWaits(rollout).length));
+}
+
+function grant<N extends RolloutNode>(rollout: RolloutContext<N>, each: N, since: string): Grant<N> {
+  const claim = { target: each.target!, since };
+  // A drain that its controller has left starts again from the beginning.
+  const phase =
+    each.phase === 'Draining' && !isDrainedElsewhere(rollout, each) ? 'Selected' : each.phase === 'Updating' ? 'Ready' : each.phase;
+  const effects = transitionFor(phase, holdsSlot(phase) ? 'taken-over' : 'slot-granted', 'orchestrator')?.then ?? [];
+  return { node: each, slot: { uid: each.node.metadata?.uid ?? '', ...claim }, writes: markNode(rollout, each, effects, { claim }) };
+}
+
+/** A slot that the record grants and the node does not show yet, or an update that another orchestrator began. */
+function pendingGrant<N extends RolloutNode>(rollout: RolloutContext<N>, each: N): Grant<N> | undefined {
+  const { name, node, marks: found, phase } = each;
+  // A success without a claim no longer needs one.
+  if (phase === 'Idle' || phase === 'Succeeded' || found.claim !== undefined) return undefined;
+  if (each.isUpdated || each.target === undefined || each.isGoing || isUpdatedByGardenlet(node)) return undefined;
+  const slot = own(rollout.record?.selected, name);
+  const isRecorded =
+    slot !== undefined && slot.uid === node.metadata?.uid && found.lastUpdate !== slotId(slot) && isUnused(rollout, each, slot);
+  // A claim that is younger than the other orchestrator's ready mark would revoke it.
+  const ordered = (phase === 'Ready' || phase === 'Updating') && isOrderOfOthers(found) ? found.reasonSince : undefined;
+  const isTakenUp = phase === 'Draining' || phase === 'Failed' || ordered !== undefined;
+  if (!isTakenUp && (!isRecorded || holdsSlot(phase))) return undefined;
+  return grant(rollout, each, ordered ?? (slot !== undefined && isMoment(slot.since) ? slot.since : claimTime(found, rollout.now)));
+}
+
+/** A slot for a target that the driver does not know is a leftover. */
+const isUnused = ({ driver }: RolloutContext, each: RolloutNode, { target }: Slot): boolean =>
+  !each.isUpdated && (target === each.target || driver.isKnownTarget?.(each, target) === true);
 
 /** A crash or a pause can leave a slot unused for hours. By then the node may be held, the window closed or a canary unhealthy. */
-function isTooLate({ node, phase, deployment }: Member, { view, policy, now, gate }: StepContext): boolean {
+function isTooLate({ driver, cluster, policy, podsOn, starts, now }: RolloutContext, { name, node, phase, isAuto }: RolloutNode): boolean {
   if (holdsSlot(phase)) return false;
-  if (holdBlocker(node!, now) !== undefined) return true;
-  const { progress, blocker } = deployment.isAuto ? gate() : {};
-  if (blocker?.code === 'CANARY_UNHEALTHY' || blocker?.code === 'CANARY_FAILED') return !progress?.canaries.includes(nameOf(node!));
+  if ((holdBlocker(node, now) ?? callerBlocker(driver.gates, node, { pods: podsOn(name), now })) !== undefined) return true;
+  const { progress, blocker } = isAuto ? starts() : {};
+  if (blocker?.code === 'CANARY_UNHEALTHY' || blocker?.code === 'CANARY_FAILED') return !progress?.canaries.includes(name);
   return (
-    progress !== undefined &&
-    timeBlocker({ policy, rules: rulesOf(policy), shootInfo: view.snapshot.shootInfo, now }, progress) !== undefined
+    progress !== undefined && outsideWindow({ policy, rules: rulesOf(policy), shootInfo: cluster.shootInfo, now }, progress) !== undefined
   );
 }
 
-function claimsOf(context: StepContext, grants: readonly Grant[]): readonly Write[] {
-  const writes = grants.flatMap(({ member, slot }) => claim(context, member, slot));
-  return writes.length === 0 ? [] : [...othersUnchanged(context.view, grants), ...writes];
+/** A slot that is not in use leaves the record only after a write or a live read has shown that its claim cannot arrive any more. */
+function reviewSlots(rollout: RolloutContext, withdrawn: ReadonlySet<RolloutNode>) {
+  const members = new Map(nodesNamed(rollout, [...rollout.slots.keys()]).map((each) => [each.name, each]));
+  const kept = new Map<string, Slot>();
+  const closing = new Map<string, Write>();
+  for (const [name, slot] of rollout.slots) {
+    const member = members.get(name);
+    const node = member?.node ?? rollout.cluster.nodes.find((each) => nameOf(each) === name);
+    const isInUse =
+      member === undefined ? node && readMarks(node).claim !== undefined : holdsSlot(member.phase) || isUnused(rollout, member, slot);
+    if (node === undefined)
+      closing.set(name, { store: 'target', resource: resources.nodes, object: { name }, verb: 'check-gone', uid: slot.uid });
+    else if (member !== undefined && withdrawn.has(member)) closing.set(name, closeSlot(node, slot));
+    else if (node.metadata?.uid !== slot.uid) continue;
+    else if (isInUse || isUpdatedByGardenlet(node)) kept.set(name, slot);
+    else closing.set(name, closeSlot(node, slot));
+  }
+  return { kept, closing };
 }
 
-/** The record's version tells nothing about the other deployments: whether one of theirs was paused meanwhile, a live read does. */
-const othersUnchanged = ({ deployments, holder }: PoolView, grants: readonly Grant[]): readonly Write[] =>
-  deployments
-    .filter((deployment) => deployment.object !== holder && grants.some(({ member }) => member.deployment === deployment))
-    .map(({ object: deployment }) => ({
-      store: 'control',
-      verb: 'check-unchanged',
-      resource: resources.machineDeployments,
-      object: { namespace: deployment.metadata?.namespace, name: nameOf(deployment) },
-      resourceVersion: deployment.metadata?.resourceVersion ?? '',
-    }));
+/** The claim may still be on its way from a former leader. Any write to the node makes it fail. */
+const closeSlot = (node: Node, slot: Slot): Write => annotateNode(node, { [marks.lastUpdate]: slotId(slot) });
 
-function claim(context: StepContext, member: Member, { target, since }: Slot): readonly Write[] {
-  const { phase } = member;
-  if (phase === 'Draining' && !isDrainedElsewhere(context, member))
-    // What is drained by nobody any more is drained from the start.
-    return markNode(context, member, grantedTo('Selected'), { claim: { target, since } });
-  const effects = holdsSlot(phase)
-    ? transitionFor(phase === 'Updating' ? 'Ready' : phase, 'taken-over', 'orchestrator')?.then
-    : grantedTo(phase);
-  return markNode(context, member, effects ?? [], { claim: { target, since } });
+function newFailures({ record }: Pool, { verdicts }: Starts): readonly string[] {
+  const known = new Set(record?.progress?.tracked?.filter(({ hasFailed }) => hasFailed).map(({ name }) => name));
+  const failed = [...verdicts].filter(([name, { isFailed }]) => isFailed && !known.has(name));
+  return failed.slice(0, 3).map(([name, verdict]) => verdictBlocker(name, verdict).detail);
 }
-
-const grantedTo = (phase: Phase): readonly Effect[] => transitionFor(phase, 'slot-granted', 'orchestrator')?.then ?? [];
-
-/** Since when a node has the order of another orchestrator: a claim that is younger would take it back. */
-const orderedSince = ({ state }: Member): string | undefined =>
-  state && isOrderOfOthers(state.marks) ? state.marks.reasonSince : undefined;
-
-/** Slots that the record grants and whose node does not show it yet; also nodes that another orchestrator took up. */
-function grantsPending({ view, now }: StepContext): readonly Grant[] {
-  if (view.isPaused) return [];
-  return view.members.flatMap((member) => {
-    const { node, state, phase, deployment, isUpdated } = member;
-    // A success without a claim needs none any more.
-    if (phase === 'Idle' || phase === 'Succeeded') return [];
-    if (node === undefined || state === undefined || state.marks.claim !== undefined || isUpdated || deployment.newSet === undefined)
-      return [];
-    if (member.isGoing || isUpdatedByGardenlet(node)) return [];
-    const slot = own(view.record?.selected, nameOf(node));
-    const isRecorded =
-      slot !== undefined && slot.uid === node.metadata?.uid && state.marks.lastUpdate !== slotId(slot) && isPending(slot, member);
-    const ordered = phase === 'Ready' || phase === 'Updating' ? orderedSince(member) : undefined;
-    const isTakenUp = phase === 'Draining' || phase === 'Failed' || ordered !== undefined;
-    if (!isTakenUp && (!isRecorded || holdsSlot(phase))) return [];
-    const since = ordered ?? (slot !== undefined && isMoment(slot.since) ? slot.since : claimTime(member, now));
-    return [
-      {
-        member,
-        slot: { uid: node.metadata?.uid ?? '', target: deployment.hash, since },
-      },
-    ];
-  });
-}
-
-/** In a manual pool the person is the budget; a bound of one's own may be set. */
-function grantsToPeople(context: StepContext): readonly Grant[] {
-  const { view, policy, now } = context;
-  const selected = view.members.filter((member) => !member.deployment.isAuto && member.phase === 'Selected' && mayBegin(member, context));
-  const chosen = fitting(context, selected);
-  const room =
-    policy.manualMaximumParallel === undefined
-      ? chosen.length
-      : Math.max(0, policy.manualMaximumParallel - view.slots.size - minReadyWaits(context).length);
-  return chosen.slice(0, room).map((member) => grant(member, now));
-}
-
-function grantsByPolicy(context: StepContext): readonly Grant[] {
-  const start = needsGate(context) ? context.gate().start : [];
-  if (start.length === 0) return [];
-  const members = new Map(context.view.members.map((member) => [member.node?.metadata?.name, member]));
-  return start.flatMap((name) => members.get(name) ?? []).map((member) => grant(member, context.now));
-}
-
-const needsGate = ({ view }: StepContext): boolean =>
-  view.record?.progress !== undefined || view.members.some(({ phase, deployment }) => deployment.isAuto && phase !== 'Idle');
-
-const grant = (member: Member, now: string): Grant => ({
-  member,
-  slot: { uid: member.node?.metadata?.uid ?? '', target: member.deployment.hash, since: claimTime(member, now) },
-});

@@ -91,7 +91,7 @@ describe('budgets', () => {
       ...Array.from({ length: 3 }, () => 'NO_FREE_SLOT'),
     ]);
     expect(report.nodes[0]?.detail).toBe(
-      'the budget of 1 is used up by node-07 (not ready); repair the nodes that are down, set them aside, delete their machines, or raise maxUnavailable',
+      'the budget of 1 is used up by node-07 (not ready); repair the nodes that are down, set them aside, replace them, or raise maxUnavailable',
     );
     const { deployments } = poolBeforeUpdate({ nodes: 10, maxUnavailable: 2 });
     expect(explain({ ...pool.world.snapshot(), deployments }, {}, pool.now()).selection).toBeUndefined();
@@ -107,7 +107,7 @@ describe('budgets', () => {
     pool.settle();
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes.find(({ node }) => node === 'node-02')?.detail).toBe(
       'the budget of 4 is used up by node-01 (failed), node-06 (cordoned), node-07 (cordoned), node-08 (not ready), machine-09 (no node yet)' +
-        '; repair the nodes that are down, set them aside, delete their machines, or raise maxUnavailable',
+        '; repair the nodes that are down, set them aside, replace them, or raise maxUnavailable',
     );
   });
 
@@ -130,7 +130,9 @@ describe('budgets', () => {
     const [surge] = pool.world.snapshot().nodes.filter(({ metadata }) => metadata?.name?.startsWith('node-of-'));
     pool.patchNode(surge?.metadata?.name ?? '', { spec: { unschedulable: true } });
     pool.settle();
-    expect(told()).toContain(`WAITING_FOR_SURGE: surge machines come first; not available: ${surge?.metadata?.name} (cordoned)`);
+    expect(told()).toContain(
+      `WAITING_FOR_SURGE: surge machines come first; not available: ${surge?.metadata?.name} (cordoned); if this lasts, repair them`,
+    );
   });
 
   it('a rollout whose updated nodes do not come back stops where its budget is used up, and says so', () => {

@@ -138,7 +138,7 @@ describe('states', () => {
     expect(readiness(pool.world.snapshot().nodes[0]!).ready).toBe(false);
     expect(explain(pool.world.snapshot(), { vocabulary }, pool.now()).nodes[0]).toMatchObject({
       waitsFor: 'FAILED',
-      detail: expect.stringMatching(/^The agent keeps reporting success for another instead of \w+; .* retry$/),
+      detail: expect.stringMatching(/^The agent keeps reporting success for another instead of \w+; .* retry the update$/),
     });
   });
 

@@ -25,7 +25,7 @@ describe('draining', () => {
     const second = { ...budget({ disruptionsAllowed: 1 }), metadata: { name: 'also-web', namespace: 'default', generation: 1 } };
     const pool = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods: [web('node-01')], budgets: [budget({ disruptionsAllowed: 1 }), second] });
     pool.settle();
-    expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]?.detail).toContain('default/web, default/also-web');
+    expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]?.detail).toContain('default/also-web, default/web');
   });
 
   it('2: a node is told ready only when it is empty', () => {

@@ -1,5 +1,5 @@
 import { countOf } from '../../../objects/helpers.js';
-import { isFitForRelease } from '../../../rollout/facts.js';
+import { isFitForRelease } from '../../../rollout/steps/release.js';
 import { isWorking, numberUpdated, surgeOf } from '../budget.js';
 import type { StepContext } from '../context.js';
 import { deletionOrder, isMarkedToGo } from '../deletion-order.js';
@@ -35,7 +35,8 @@ export function surplusOf(
   const isTaken = (member: Member): boolean => member.holdsSlot || hasSlot(view, member);
   // Hibernation must not wait for a node that never comes back from its update.
   const isStuck = (member: Member): boolean =>
-    member.phase === 'Failed' || (deployment.replicas === 0 && member.phase === 'Succeeded' && !isFitForRelease(view, member));
+    member.phase === 'Failed' ||
+    (deployment.replicas === 0 && member.phase === 'Succeeded' && !isFitForRelease(context, context.nodeOf(member)!));
   const idle = living.filter((member) => !member.isScaledDown && (!isTaken(member) || isStuck(member)));
   const chosen: Member[] = [];
   // With surge, an old machine that stays would be replaced by a new one, and be surplus again.
@@ -71,8 +72,8 @@ export function surplusOf(
 }
 
 /** With surge, the last old machines are deleted instead of updated. That evicts their pods too, so holds and windows apply. */
-function isKeptByPolicy({ node, deployment, isUpdated, isReady, phase }: Member, { gate }: StepContext): boolean {
+function isKeptByPolicy({ node, deployment, isUpdated, isReady, phase }: Member, { starts }: StepContext): boolean {
   if (isUpdated || !isReady || phase === 'Failed' || surgeOf(deployment) === 0 || numberUpdated(deployment) < deployment.replicas)
     return false;
-  return gate().blocker !== undefined || gate().skipped.has(node?.metadata?.name ?? '');
+  return starts().blocker !== undefined || starts().skipped.has(node?.metadata?.name ?? '');
 }

@@ -1,0 +1,151 @@
+import { isRecord, marks, type Node } from '@gardener-inplace/api';
+import { readNodeObjects } from '../../drain/cluster.js';
+import { indexPods } from '../../drain/disruptions.js';
+import { decodeNode, type NodeState } from '../../node/decode.js';
+import { holdsSlot, type Phase } from '../../node/phase.js';
+import { poolNodeOf } from '../../node/pool-node.js';
+import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
+import { blocked } from '../../objects/blocker.js';
+import { countOf, isReady, isTerminating, nameOf, parseJson } from '../../objects/helpers.js';
+import { isMoment } from '../../objects/time.js';
+import type { PoolPolicy, ResolvedPolicy } from '../../policy/policy.js';
+import { createRollout } from '../../rollout/create.js';
+import { limitOfPolicy, outageOf, useOfLimit } from '../../rollout/limit.js';
+import { hasSlot, removalOfLeaving } from '../../rollout/nodes.js';
+import { formatRecord, type PoolRecord, recordOf, slotsOf } from '../../rollout/record.js';
+import { isLeftOut } from '../../rollout/set-aside.js';
+import type { Budget, Driver, Pool, RolloutNode, Success } from '../../rollout/types.js';
+import type { NodesOptions, NodesSnapshot } from './types.js';
+
+/** The pool record of this driver. Its `templateHash` is the target. */
+export interface NodesRecord extends PoolRecord {
+  /** When the rollout began. A new target in the middle continues it. */
+  readonly startedAt?: string | undefined;
+}
+
+export const formatNodesRecord = ({ startedAt, ...record }: NodesRecord): string =>
+  JSON.stringify({ version: 1, startedAt, ...(JSON.parse(formatRecord(record)) as object) });
+
+/** Undefined if any part is damaged: going on without it would forget a soak or a lost node. */
+function parseNodesRecord(text: string): NodesRecord | undefined {
+  const value = parseJson(text);
+  const record = recordOf(value);
+  if (record === undefined || !isRecord(value) || value['version'] !== 1) return undefined;
+  const { startedAt, progress, selected } = value;
+  const isWhole =
+    (progress === undefined || record.progress !== undefined) &&
+    Object.keys(selected as object).length === Object.keys(record.selected).length;
+  return isWhole ? { ...record, startedAt: typeof startedAt === 'string' && isMoment(startedAt) ? startedAt : undefined } : undefined;
+}
+
+const damagedRecord = blocked('RECORD_UNREADABLE', 'the record is damaged or was written by a newer version');
+
+/** The rollout of a pool of nodes without Machines. */
+export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, now: string, options: NodesOptions) {
+  const { target, evictions, replicas } = snapshot;
+  const { nodes: members, pods, budgets, volumes } = readNodeObjects('planNodes', snapshot);
+  const names = new Set(members.map(nameOf));
+  const others = readNodeObjects('planNodes', { nodes: snapshot.otherNodes ?? [] }).nodes.filter((node) => !names.has(nameOf(node)));
+  const byName = new Map([...members, ...others].map((node) => [nameOf(node), node]));
+  const record = snapshot.record === undefined ? undefined : parseNodesRecord(snapshot.record);
+  const states = members.map((node) => ({ node, target, ...decodeNode(node) }));
+  const slots = slotsOf(
+    record,
+    (name) => byName.get(name),
+    states.filter(({ phase }) => holdsSlot(phase)),
+  );
+  const nodes = states.map((state) => rolloutNodeOf(state, slots, options));
+  const awayElsewhere = others.filter((node) => isUpdating(poolNodeOf(node).phase)).map(nameOf);
+  const pool: Pool = {
+    nodes,
+    size: nodes.length,
+    isAuto: true,
+    isPaused: false,
+    record,
+    slots,
+    setAside: new Map(Object.entries(snapshot.setAside ?? {})),
+    cluster: { nodes: [...byName.values()], pods, budgets, volumes, awayElsewhere, evictions, replicas },
+    podsOn: indexPods(pods),
+  };
+  const driver: Driver = {
+    limit: limitOf(pool, policy),
+    unreadable: snapshot.record !== undefined && record === undefined ? damagedRecord : undefined,
+    gates: options.gates ?? [],
+    unavailable: () =>
+      nodes.filter((each) => !each.isAvailable && !hasSlot(pool, each)).map(({ name, node }) => `${name} (${outageOf(node)})`),
+
+    followTargets: () => ({ progress: record?.progress, isNewRollout: record !== undefined && record.templateHash !== target }),
+    startedAt: Date.parse(record?.startedAt ?? now),
+
+    judgeSuccess: (each) => judgeSuccess(each, options),
+    whyUnconfirmed: ({ marks: { attempt } }) =>
+      blocked(
+        'UNCONFIRMED',
+        `it reported success ${attempt?.ended === undefined ? 'without naming its target' : 'but does not run the target yet'}`,
+      ),
+    hasStored: ({ node }, reached) => reachedTargetOf(node) === reached,
+    removalOf(name, uid) {
+      const node = byName.get(name);
+      if (node === undefined) return undefined;
+      if (!names.has(name)) return node.metadata?.uid === uid ? 'elsewhere' : undefined;
+      return whyBeingRemoved(node) === undefined ? undefined : removalOfLeaving(node, decodeNode(node), uid);
+    },
+  };
+  return { rollout: createRollout(pool, driver, policy, now), record, others };
+}
+
+const isUpdating = (phase: Phase): boolean => holdsSlot(phase) && phase !== 'Failed';
+
+const reachedTargetOf = ({ metadata }: Node): string | undefined => metadata?.annotations?.[marks.reachedTarget];
+
+function rolloutNodeOf(
+  { node, target, phase, marks: found }: NodeState & { readonly node: Node; readonly target: string },
+  slots: Pool['slots'],
+  { isUpdated }: NodesOptions,
+): RolloutNode {
+  const name = nameOf(node);
+  const isGoing = isTerminating(node);
+  const isAvailable = !isGoing && isReady(node) && !found.cordoned && startingTaint(node) === undefined && !holdsSlot(phase);
+  // An attempt at another target may have left the node half updated.
+  const isNoted = reachedTargetOf(node) === target && (found.attempt?.target ?? target) === target;
+  // Once a node is claimed for the target, only its agent's success can end the update.
+  const hasToReport = holdsSlot(phase) && found.claim?.target === target && phase !== 'Succeeded';
+  return {
+    name,
+    node,
+    marks: found,
+    phase,
+    target,
+    isUpdated: !hasToReport && (isUpdated === undefined ? isNoted : isUpdated(node) === true),
+    isAuto: true,
+    isOverdue: false,
+    isPaused: false,
+    isLeaving: false,
+    isGoing,
+    isReady: !isGoing && isReady(node),
+    isAvailable,
+    isWorking: isAvailable && !slots.has(name),
+    settings: {},
+  };
+}
+
+function limitOf({ nodes, size, slots, setAside }: Pool, policy: PoolPolicy): Budget {
+  const isAside = (name: string): boolean => isLeftOut(setAside, name);
+  return useOfLimit({
+    // A lost node keeps its slot by a verdict, which the core counts.
+    replicas: size,
+    maxUnavailable: limitOfPolicy(policy, size),
+    available: countOf(nodes, ({ name, isWorking }) => isWorking || isAside(name)),
+    selected: countOf(nodes, ({ name }) => slots.has(name) && !isAside(name)),
+  });
+}
+
+/** A success counts for the target that the agent's attempt names. Without an attempt, only the caller can confirm it. */
+function judgeSuccess({ node, target, marks: { attempt, claim } }: RolloutNode, { isUpdated }: NodesOptions): Success {
+  const claimed = claim?.target ?? target!;
+  const isReported = attempt?.ended !== undefined && !(Date.parse(attempt.ended) < Date.parse(claim?.since ?? ''));
+  if (isReported && attempt.target !== undefined && attempt.target !== claimed) return { is: 'for another target' };
+  const isNamed = isReported && attempt.target === claimed;
+  if (claimed !== target) return isNamed ? { is: 'confirmed', target: claimed } : { is: 'outdated' };
+  return (isUpdated === undefined ? isNamed : isUpdated(node) === true) ? { is: 'confirmed', target: claimed } : { is: 'unconfirmed' };
+}

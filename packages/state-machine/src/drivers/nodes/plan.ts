@@ -1,0 +1,130 @@
+import { marks, type Node, requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import { claimId, readMarks } from '../../node/marks.js';
+import { annotateNode } from '../../node/patch.js';
+import { nameOf, own } from '../../objects/helpers.js';
+import { decide, decideEach, type Decision } from '../../objects/write.js';
+import { requireValidPolicy } from '../../policy/check.js';
+import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
+import { compatible, requeueDelay } from '../../rollout/create.js';
+import { notesOn, phaseReason, recordedReason, selectionStop } from '../../rollout/explain.js';
+import { verdictBlocker } from '../../rollout/health/tracks.js';
+import { isAboutHealth } from '../../rollout/policy-gates.js';
+import { slotId } from '../../rollout/record.js';
+import { absentNodeReport, lastingSilence, nodeReport, type NodeReport, setAsideWarnings } from '../../rollout/report.js';
+import { isLeftOut, setAsideKinds } from '../../rollout/set-aside.js';
+import { planCandidates } from '../../rollout/steps/candidates.js';
+import { giveBack, planReleases, reachedTarget } from '../../rollout/steps/release.js';
+import { planRepairs } from '../../rollout/steps/repair.js';
+import { type Selection, selectNodes } from '../../rollout/steps/select.js';
+import { planGivenUp, planUpdates } from '../../rollout/steps/update.js';
+import type { RolloutContext, RolloutNode } from '../../rollout/types.js';
+import { formatNodesRecord, rolloutOfNodes } from './driver.js';
+import type { NodesOptions, NodesPlan, NodesSnapshot } from './types.js';
+
+/**
+ * Decides what to do next in a pool of nodes that have no Machine: which nodes to drain, when their agents may start, and when they return
+ * to service. It follows the same policy, gates and health checks as `planPool`. `maxUnavailable` is 1 by default, and 200 at most.
+ *
+ * @throws TypeError if a field of the snapshot is missing, or the target, the policy, the time or the answer of a gate is invalid
+ * @example
+ * const plan = planNodes({ nodes, pods, budgets, target: '1.36.2', record }, { canary: 1, soak: '1h' }, new Date());
+ * await store(plan.record);
+ * for (const { writes } of plan.decisions) await send(writes);
+ */
+export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: string | Date, options: NodesOptions = {}): NodesPlan {
+  const now = requireTimestamp(time, 'planNodes: now');
+  requireArguments(snapshot, options);
+  requireValidPolicy('planNodes', policy);
+  const { rollout, record, others } = rolloutOfNodes(snapshot, resolvePolicy(policy), now, options);
+  const { unreadable } = rollout.driver;
+  const selection = selectNodes(rollout, unreadable === undefined);
+  const report = reportOn(rollout);
+  const isOver = report.isComplete && rollout.slots.size === 0;
+  // A closed slot stays until its node shows that, because the caller stores the record before the write that closes it.
+  const closed = [...rollout.slots].filter(([name]) => selection.closing.get(name)?.verb === 'patch');
+  const next = formatNodesRecord({
+    templateHash: snapshot.target,
+    selected: { ...Object.fromEntries(closed), ...selection.selected },
+    ...(selection.progress && { progress: selection.progress }),
+    startedAt: isOver ? undefined : (record?.startedAt ?? now),
+  });
+  return {
+    ...report,
+    record: unreadable === undefined ? next : snapshot.record!,
+    decisions: unreadable === undefined ? decisionsOf(rollout, selection, others) : [],
+    reliesOn: selection.reliesOn,
+    requeueAfter: requeueDelay(rollout.cluster, !isOver, now),
+  };
+}
+
+function requireArguments(snapshot: NodesSnapshot, options: NodesOptions): void {
+  requireOptions('planNodes', snapshot, ['nodes', 'pods', 'budgets', 'target'], ['record']);
+  const { target, record, setAside = {} } = snapshot;
+  if (typeof target !== 'string' || !/^\S{1,200}$/.test(target))
+    throw new TypeError('planNodes: "target" must be a string of 1 to 200 characters without spaces.');
+  if (record !== undefined && typeof record !== 'string') throw new TypeError('planNodes: "record" must be the string of the last plan.');
+  if (!Object.values(setAside).every((entry) => Object.hasOwn(setAsideKinds, entry?.as)))
+    throw new TypeError(`planNodes: each entry of "setAside" needs "as", one of ${Object.keys(setAsideKinds).join(', ')}.`);
+  // A misspelt option would drop the caller's gates without notice.
+  const unknown = Object.keys(options).find((key) => key !== 'gates' && key !== 'isUpdated');
+  if (unknown !== undefined) throw new TypeError(`planNodes: "${unknown}" is not an option; the options are gates and isUpdated.`);
+}
+
+function decisionsOf(rollout: RolloutContext, { closing, grants }: Selection, others: readonly Node[]): readonly Decision[] {
+  const hasLeft = (node: Node): boolean => {
+    const [slot, { claim }] = [own(rollout.record?.selected, nameOf(node)), readMarks(node)];
+    return slot !== undefined && claim !== undefined && slotId(slot) === claimId(claim);
+  };
+  return compatible(rollout, [
+    ...planRepairs(rollout),
+    ...decideEach(others.filter(hasLeft), (node) => giveBack(rollout, node, 'the node left the pool')),
+    ...planGivenUp(rollout),
+    ...planUpdates(rollout),
+    ...decideEach(rollout.nodes, (each) => noteTarget(rollout, each)),
+    ...planReleases(rollout),
+    ...planCandidates(rollout),
+    ...decideEach([...closing], ([name, write]) =>
+      decide('record', `Node/${name}`, 'its slot is not used', write.verb === 'patch' ? [write] : []),
+    ),
+    ...decideEach(grants, ({ node, writes }) => decide('select', `Node/${node.name}`, 'the node has a slot', writes)),
+  ]);
+}
+
+/** The note outlives the claim, and is how the next plans know that the node is updated. */
+function noteTarget(rollout: RolloutContext, each: RolloutNode): Decision | undefined {
+  const target = each.isGoing ? undefined : reachedTarget(rollout, each);
+  if (target === undefined || rollout.driver.hasStored(each, target)) return undefined;
+  return decide('move', `Node/${each.name}`, `the node has reached ${target}`, [
+    annotateNode(each.node, { [marks.reachedTarget]: target }),
+  ]);
+}
+
+function reportOn(rollout: RolloutContext): Pick<NodesPlan, 'isComplete' | 'blocker' | 'nodes' | 'warnings'> {
+  const { nodes, setAside, podsOn, driver } = rollout;
+  const starts = rollout.starts();
+  const stop = selectionStop(rollout)?.blocker;
+  const names = nodes.map(({ name }) => name);
+  const reports = nodes.map((each) => {
+    const { name, node, phase } = each;
+    const blocker = driver.unreadable ?? recordedReason(rollout, starts, name, each) ?? phaseReason(rollout, each, stop);
+    const isUpdated = each.isUpdated && phase === 'Idle' && !starts.verdicts.has(name);
+    return nodeReport(node, { machine: '', phase, isUpdated, blocker, notes: notesOn(rollout, each), pods: podsOn(name) });
+  });
+  const lost = [...starts.verdicts]
+    .filter(([name]) => !names.includes(name))
+    .map(([name, verdict]) => absentNodeReport(name, verdictBlocker(name, verdict)));
+  const isDone = ({ node, isUpdated }: NodeReport): boolean => isUpdated || isLeftOut(setAside, node);
+  const isComplete = driver.unreadable === undefined && !isAboutHealth(starts.blocker) && [...reports, ...lost].every(isDone);
+  // With nothing to select, the blockers of the nodes say why.
+  const isVague = stop?.code === 'NOTHING_TO_SELECT';
+  return {
+    isComplete: isComplete && nodes.length > 0,
+    blocker: isComplete
+      ? undefined
+      : isVague
+        ? reports.find(({ phase, node }) => phase === 'Candidate' && !isLeftOut(setAside, node))?.blocker
+        : stop,
+    nodes: [...reports, ...lost].sort((a, b) => (a.node < b.node ? -1 : 1)),
+    warnings: [...lastingSilence(rollout), ...setAsideWarnings(setAside, names)],
+  };
+}

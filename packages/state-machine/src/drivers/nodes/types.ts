@@ -1,0 +1,65 @@
+import type { Input, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import type { EvictionAnswer } from '../../drain/plan.js';
+import type { Blocker } from '../../objects/blocker.js';
+import type { Decision } from '../../objects/write.js';
+import type { NodeReport, PoolWarning } from '../../rollout/report.js';
+import type { SetAside } from '../../rollout/set-aside.js';
+import type { Gate } from '../../rollout/types.js';
+
+/** A pool of nodes without Machines. The objects may come from any client or cache. */
+export interface NodesSnapshot {
+  /** The nodes of the pool. One that is missing during or after its update counts as lost. */
+  readonly nodes: readonly Input<Node>[];
+  /** Pods of all nodes and namespaces. */
+  readonly pods: readonly Input<Pod>[];
+  /** PodDisruptionBudgets of all namespaces. */
+  readonly budgets: readonly Input<PodDisruptionBudget>[];
+  /** What the nodes are to run, such as a version or a hash: 1 to 200 characters without spaces. Agents read it from the node's claim. */
+  readonly target: string;
+  /** The `record` of the last plan. Undefined only before the first. */
+  readonly record: string | undefined;
+  /** The other nodes of the cluster. Their drains use the same budgets, and a node that left the pool is given back. Default: none. */
+  readonly otherNodes?: readonly Input<Node>[] | undefined;
+  /** The last eviction responses, by pod UID. Without them, a refused eviction is repeated with every plan. */
+  readonly evictions?: Readonly<Record<string, EvictionAnswer>> | undefined;
+  /** PersistentVolumes, to skip a node whose drain can only end by force. Default: not checked. */
+  readonly volumes?: readonly object[] | undefined;
+  /** For `waitForPods`: the desired replicas of the `awaitedWorkloads` that could be read, by UID. 0 for one that is gone. */
+  readonly replicas?: Readonly<Record<string, number>> | undefined;
+  /** Nodes that the rollout goes on without, by name. Each entry applies for as long as you pass it. Default: none. */
+  readonly setAside?: Readonly<Record<string, SetAside>> | undefined;
+}
+
+/** What `planNodes` cannot read from the objects. */
+export interface NodesOptions {
+  /** Your own reasons to keep a node from starting. They are asked after holds, and before our other gates. Default: none. */
+  readonly gates?: readonly Gate[] | undefined;
+  /**
+   * Whether a node runs the target, for example by its kubelet version. A success counts only once this is true. Default: whether a plan
+   * has noted the target on the node, so that a node which joins the pool is updated once.
+   */
+  readonly isUpdated?: ((node: Node) => boolean) | undefined;
+}
+
+/** What to do next in a pool of nodes without Machines, and why. */
+export interface NodesPlan {
+  /**
+   * Slots, canaries and baselines, at most about 200 kB. If it differs from the last one, store it before you send any write, with a
+   * precondition if a second process may be running. If that fails, drop the plan.
+   */
+  readonly record: string;
+  /** Independent of each other. Send the writes of each in order, and stop at the first that fails. */
+  readonly decisions: readonly Decision[];
+  /** Every node runs the target and is back in service, and the last ones have passed all checks. Nodes that are set aside do not count. */
+  readonly isComplete: boolean;
+  /** Why no further node starts, or why the rollout is not complete although none is left to start. */
+  readonly blocker: Blocker | undefined;
+  /** What each node waits for, sorted by name. Includes nodes that were lost. */
+  readonly nodes: readonly NodeReport[];
+  /** Settings and states that need attention. */
+  readonly warnings: readonly PoolWarning[];
+  /** Nodes whose health the plan rests on. A watch can be silent for minutes, so read them and their pods from the server, and plan again. */
+  readonly reliesOn: readonly string[];
+  /** When to plan again even if no object changes, in milliseconds. Undefined if only a change can make a difference. */
+  readonly requeueAfter: number | undefined;
+}

@@ -1,0 +1,106 @@
+/** What a blocker's code means. */
+export interface BlockerCodeEntry {
+  /** `wait`: it can end by itself. `person`: it lasts until a person acts. `none`: nothing is pending. */
+  readonly needs: 'wait' | 'person' | 'none';
+  /** One phrase, as in the manual. */
+  readonly meaning: string;
+  /** What to do, unless the blocker has more specific advice. */
+  readonly help: string;
+}
+
+const wait = (meaning: string, help = 'no action needed'): BlockerCodeEntry => ({ needs: 'wait', meaning, help });
+const person = (meaning: string, help: string): BlockerCodeEntry => ({ needs: 'person', meaning, help });
+const none = (meaning: string): BlockerCodeEntry => ({ needs: 'none', meaning, help: 'nothing to do' });
+
+const retry = 'fix the cause, then retry the update';
+const select = 'select the node, or start a conductor';
+
+/**
+ * Every code that a `Blocker` of ours can have, with its meaning and default help. Later releases may add codes.
+ *
+ * @example blockerCodes.SOAKING.needs // 'wait'
+ */
+export const blockerCodes = {
+  // No node of the pool starts.
+  UNREADABLE: person('a MachineDeployment of the pool is malformed', 'fix the field listed under "unreadable"'),
+  RECORD_UNREADABLE: person('the record of the rollout is damaged or has a newer format', 'upgrade, or remove the record'),
+  PAUSED: person('the pool is paused', 'resume it'),
+  MANUAL: person('the pool is manual, and the node has not been selected', select),
+  SELECTION: wait('the node is a candidate, and its pool may be manual or automatic', `in a manual pool, ${select}`),
+  POOL_SEEMS_AUTOMATIC: person('a conductor found that something else selects nodes', "check the pool's updateStrategy in the Shoot"),
+  FAILURE_BUDGET_SPENT: person('more nodes failed than the policy allows', retry),
+  TOO_MANY_FAILURES: person('as many nodes failed as the policy allows', retry),
+  NODES_FAILED: person('failed nodes hold every slot, or are all that is left', retry),
+  NODES_SKIPPED: wait('every waiting node has a blocker of its own', 'see what these nodes wait for'),
+  NOTHING_TO_SELECT: wait('no node can be selected now', 'if this lasts, check that the controller is running'),
+  WAITING_FOR_SURGE: wait('surge machines are not available yet'),
+  NO_FREE_SLOT: wait('as many nodes are away as the limit allows', 'wait for a free slot, or raise the limit'),
+  MIN_READY: wait('an updated node counts as away for its minReadySeconds'),
+  PODS_NOT_STARTING: wait('no pod has become ready on an updated node', 'check the events of its pods'),
+  POOL_CHANGING: wait('only some MachineDeployments of the pool have the new template'),
+  POLICY: wait('the rollout policy lets no node start', 'wait, or change the policy'),
+  CANARY_UPDATING: wait('the canaries are being updated'),
+  CANARY_UNHEALTHY: wait('an updated canary is not healthy', 'check the node and its pods'),
+  CANARY_FAILED: person('a canary failed', retry),
+  SOAKING: wait('the canaries have to stay healthy for the soak'),
+  WAVE_UPDATING: wait('the current wave has not finished'),
+  PODS_NOT_READY: wait('pods that the last wave evicted are not ready again', 'check their workload'),
+  PAUSE_BETWEEN_WAVES: wait('the pause after a wave has not ended'),
+  WINDOW_CLOSED: wait('no window is open for long enough'),
+  WINDOW_TOO_SHORT: person('no window is ever long enough for a node', 'widen the window'),
+  WINDOW_UNKNOWN: person("the Shoot's maintenance window cannot be read", 'write the window into the policy'),
+
+  // One node does not start.
+  SET_ASIDE: person('a person has set the node aside', 'undo that'),
+  HELD: person('a person holds the node', 'release it'),
+  HOLD_IGNORED: person('the node is held, but machine-controller-manager ignores that', 'pause the pool instead'),
+  BLOCKED: wait("a check of the caller's refuses the node", 'resolve that to let the update start'),
+  GARDENLET: wait('gardenlet updates the node itself'),
+  SCALED_DOWN: wait('the node is being removed'),
+  MANAGED_ELSEWHERE: wait('with a conductor: gardenlet updates the node, or it is being removed'),
+  PRESERVED: person('its machine failed and is kept for inspection', 'repair it'),
+  FOREIGN_CORDON: person('someone else cordoned the node', 'uncordon it to let it be updated'),
+  NOT_READY: wait('the node is not ready', 'check its kubelet'),
+  OUT_OF_SERVICE: wait('with a conductor: the node is not ready, cordoned or still starting', 'bring it back into service'),
+  DRAIN_IMPOSSIBLE: person('a disruption budget never lets one of its pods leave', 'change the disruption budget'),
+  BUDGET_IN_USE: wait('a disruption budget of its pods has no room now', 'wait for its other pods to be ready'),
+  OTHER_ZONE_FIRST: wait('another zone is updated first'),
+  HELD_BY_POD: wait('a pod on the node asks not to be disturbed', 'remove the mark to let the node start'),
+  SELECTED_WITHOUT_CANDIDATE: person('the node is labelled as selected, but needs no update', 'remove the label'),
+
+  // The drain.
+  MACHINE_CONTROLLER: wait("the provider's machine controller is draining the node", 'if that stalls, check its pods'),
+  DRAIN: wait('pods are being evicted'),
+  PODS_LEAVING: wait('evicted pods are terminating', 'if this lasts, check the pod'),
+  VOLUMES: wait('volumes are still attached or in use', 'if this lasts, check the CSI driver'),
+  BUDGET_USED_UP: wait('a disruption budget allows no further eviction now', 'get the other pods of the budget ready again'),
+  IMPOSSIBLE_BUDGET: person('a disruption budget never allows the eviction', 'change the disruption budget'),
+  SEVERAL_BUDGETS: person('several disruption budgets cover a pod', 'change the selectors so that only one budget covers the pod'),
+  EVICTION_BLOCKED: wait('the API server refused an eviction', 'the eviction is retried until the drain deadline'),
+  EVICTION_THROTTLED: wait('the API server asked to slow down', 'the eviction is retried after the delay that the server requested'),
+  EVICTION_FORBIDDEN: person('the controller may not evict pods', 'allow the controller to create pods/eviction'),
+  EVICTION_ERROR: wait('an eviction failed for another reason', 'the eviction is retried'),
+  FINALIZER: wait('a finalizer keeps a pod', 'check that the controller responsible for it is running'),
+  LONG_GRACE_PERIOD: wait('a pod may take long to terminate', 'allow for that time'),
+  NODE_UNREACHABLE: person('the node does not respond, so its pods may still be running', 'repair it, or power it off'),
+  DRAIN_GIVEN_UP: wait('pods could not leave in time', 'the node is given back next'),
+
+  // The update and what follows it.
+  START: wait('the node is outdated, and becomes a candidate next'),
+  SLOT: wait('the node gets its slot next'),
+  READY: wait('the node is drained, and its update starts next'),
+  AGENT: wait('the node agent has not reported a result', 'if this takes too long, check its log on the node'),
+  FAILED: person('the update failed', retry),
+  OVERDUE: person("the node is not back by the conductor's deadline", 'check the node, then wait or retry the update'),
+  UNCONFIRMED: wait('the node reported success, but nothing confirms it', 'if this lasts, check the log of the node agent'),
+  NODE_NOT_READY: wait('the node is updated, but not healthy', 'check its kubelet'),
+  NODE_TAINTED: wait('a taint keeps pods off the node', 'check the component that set the taint'),
+  MOVE: wait('the node is updated, and returns to service next'),
+  NODE_WORSE: wait('the node is worse than before its update', 'repair it'),
+  NODE_LOST: wait('the node disappeared during or after its update', 'bring it back, or set it aside'),
+  NODE_MISSING: wait('the machine has no node', 'if this lasts, check the status of the Machine'),
+  REPLACEMENT_BLOCKED: wait('the machine is unhealthy, but is not replaced yet', 'wait, or repair the node'),
+  DELETION: wait('its machine or deployment is being deleted'),
+  DONE: none('the node is up to date'),
+  IDLE: none('no in-place update is pending'),
+} as const satisfies Readonly<Record<string, BlockerCodeEntry>>;

@@ -1,0 +1,76 @@
+import { type BlockerCodeEntry, blockerCodes } from './blocker-codes.js';
+import { own } from './helpers.js';
+
+export type BlockerCode = keyof typeof blockerCodes;
+
+/** Why a pool or a node waits, and what to do about it. */
+export interface Blocker<Code extends string = BlockerCode | (string & {})> {
+  /** Stable, and listed in `blockerCodes` unless a gate of yours returned it. Later releases may add codes. */
+  readonly code: Code;
+  /** What is in the way, as a phrase. */
+  readonly cause: string;
+  /** What to do, or what happens next. It names no tool. */
+  readonly help: string;
+  /** When the wait ends by itself, RFC 3339. Absent if that is not known. */
+  readonly until?: string;
+  /** What `help` asks a person to do, for a tool that has a command or a button for it. */
+  readonly action?: BlockerAction;
+  /** `cause`, followed by `help` if that says more than the code's default. */
+  readonly detail: string;
+}
+
+/** Something that a person can do about a blocker. Later releases may add types. */
+export interface BlockerAction {
+  /** `give-up` sets a node aside as gone, and `accept` as it is. `inspect` is to look at the node, `check-drain` at its pods. */
+  readonly type:
+    | 'retry'
+    | 'resume'
+    | 'release'
+    | 'select'
+    | 'deselect'
+    | 'give-up'
+    | 'accept'
+    | 'undo-set-aside'
+    | 'inspect'
+    | 'check-drain';
+  /** Absent if it is about the whole pool, or about several nodes. */
+  readonly node?: string;
+}
+
+/** A blocker as a gate states it. The code's entry in `blockerCodes` fills in the rest. */
+export interface Cause<Code extends string = BlockerCode> {
+  readonly code: Code;
+  readonly cause: string;
+  readonly help?: string | undefined;
+  readonly until?: string | undefined;
+  readonly action?: BlockerAction | undefined;
+}
+
+export const blockerOf = <Code extends string>({ code, cause, help, until, action }: Cause<Code>): Blocker<Code> => ({
+  code,
+  cause,
+  help: help ?? own<BlockerCodeEntry>(blockerCodes, code)?.help ?? blockerCodes.BLOCKED.help,
+  ...(until !== undefined && { until }),
+  ...(action !== undefined && { action }),
+  detail: help === undefined ? cause : `${cause}; ${help}`,
+});
+
+/** The blocker with one of our codes. */
+export const blocked = <Code extends BlockerCode>(code: Code, cause: string, more?: Omit<Cause, 'code' | 'cause'>): Blocker<Code> =>
+  blockerOf({ ...more, code, cause });
+
+/** A blocker that follows from another one, and keeps its advice. */
+export const because = <Code extends BlockerCode>(
+  code: Code,
+  cause: string,
+  { cause: stated, help, detail, action }: Blocker,
+): Blocker<Code> => blockerOf({ code, cause, help: detail === stated ? undefined : help, action });
+
+/** Cause and help in one sentence. */
+export const sentenceOf = ({ cause, help }: Blocker): string => `${cause}; ${help}`;
+
+export const needsPerson = ({ code }: Blocker): boolean => own<BlockerCodeEntry>(blockerCodes, code)?.needs === 'person';
+
+/** The advice for an update that failed. */
+export const retryAdvice = (node?: string) =>
+  ({ help: blockerCodes.FAILED.help, action: { type: 'retry', ...(node !== undefined && { node }) } }) as const;
