@@ -11,7 +11,7 @@ import {
   svgDiagram,
   type Write,
 } from '../src/index.js';
-import { poolBeforeUpdate } from './pool/pool-builder.js';
+import { poolBeforeUpdate } from './support/pool-builder.js';
 
 const said: unknown[] = [];
 const console = { log: (line: unknown) => void said.push(line) };

@@ -2,7 +2,7 @@ import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { checkDrain, type DrainCheckOptions, type NodeObjects } from '../../src/index.js';
 import { modelBudgets } from '../../src/rollout/forecast/budgets.js';
-import { budget, node, type NodeTraits, ownedBy, pod, since } from '../node-pool/builders.js';
+import { budget, node, type NodeTraits, ownedBy, pod, since } from '../support/builders.js';
 
 const check = (objects: Partial<NodeObjects>, options?: Partial<DrainCheckOptions>) =>
   checkDrain({ nodes: [node('a'), node('b')], pods: [pod('a'), pod('b')], budgets: [], ...objects }, { nodeNames: ['a'], ...options }).map(

@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Pod } from '@gardener-inplace/api';
 import { drainBlockers, staysBecause } from '../../src/index.js';
-import { poolBeforeUpdate } from '../pool/pool-builder.js';
-import { drive } from '../pool/pool-driver.js';
+import { poolBeforeUpdate } from '../support/pool-builder.js';
+import { drive } from '../support/pool-driver.js';
 
 const cordoned = '2026-11-30T12:00:00.200Z';
 const made = (creationTimestamp: string, tolerations: NonNullable<Pod['spec']>['tolerations']): Pod => ({

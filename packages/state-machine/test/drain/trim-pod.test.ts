@@ -1,8 +1,8 @@
 import { expect, it } from '@jest/globals';
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { planPool, type PoolPolicy, trimPod } from '../../src/index.js';
-import { pod, poolBeforeUpdate } from '../pool/pool-builder.js';
-import { drive } from '../pool/pool-driver.js';
+import { pod, poolBeforeUpdate } from '../support/pool-builder.js';
+import { drive } from '../support/pool-driver.js';
 
 const noon = '2026-11-30T12:00:00Z';
 const ownedBy = (kind: string) => ({ ownerReferences: [{ apiVersion: 'apps/v1', kind, name: 'web', uid: 'web', controller: true }] });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { checkPolicy, holdOf, holdPatch, planRollout, resolvePolicy } from '../../src/index.js';
-import { poolBeforeUpdate } from '../pool/pool-builder.js';
+import { poolBeforeUpdate } from '../support/pool-builder.js';
 
 const now = '2026-11-30T12:00:00Z';
 
