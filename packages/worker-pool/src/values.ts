@@ -1,4 +1,5 @@
 import type { Result } from '@gardener-inplace/api';
+import { sameContent as sameJson } from '@gardener-inplace/api/helpers';
 import { fail, ok } from './result.js';
 
 /** JSON has two ways to say that something isn't there. @internal */
@@ -58,36 +59,8 @@ export function textOf(value: unknown): Result<string> {
 export const shown = (value: unknown): string =>
   typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value).slice(0, 200) : 'a non-string value';
 
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> => typeof value === 'object' && value !== null;
+const isEmpty = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null ? (Array.isArray(value) ? value : Object.keys(value)).length === 0 : isAbsent(value);
 
-/** Members that say something: absent, null and empty lists and objects say the same, nothing. */
-const isSaying = (value: unknown): boolean =>
-  isObject(value) ? (Array.isArray(value) ? value.length > 0 : Object.keys(value).length > 0) : value !== undefined && value !== null;
-
-type Pair = readonly [unknown, unknown];
-
-/** What has to mean the same below two values; undefined when they differ already. */
-function below([a, b]: Pair): readonly Pair[] | undefined {
-  if (a === b) return [];
-  if (!isObject(a) || !isObject(b) || Array.isArray(a) !== Array.isArray(b)) return isSaying(a) || isSaying(b) ? undefined : [];
-  if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length ? a.map((item, at): Pair => [item, b[at]]) : undefined;
-  return [...new Set([...Object.keys(a), ...Object.keys(b)])].map((key): Pair => [entryOf(a, key), entryOf(b, key)]);
-}
-
-/** Whether two JSON values mean the same, cyclic and very deep ones too. A member that is empty counts as absent. @internal */
-export function sameContent(a: unknown, b: unknown): boolean {
-  const compared = new Map<unknown, Set<unknown>>();
-  const pending: Pair[] = [[a, b]];
-  for (let pair = pending.pop(); pair; pair = pending.pop()) {
-    const [left, right] = pair;
-    if (isObject(left)) {
-      const partners = compared.get(left) ?? new Set();
-      if (partners.has(right)) continue;
-      compared.set(left, partners.add(right));
-    }
-    const next = below(pair);
-    if (!next) return false;
-    for (const each of next) pending.push(each);
-  }
-  return true;
-}
+/** Whether two JSON values mean the same. An empty list or object counts as absent. @internal */
+export const sameContent = (a: unknown, b: unknown): boolean => sameJson(a, b, isEmpty);

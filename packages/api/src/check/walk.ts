@@ -1,3 +1,4 @@
+import { own } from '../helpers/json.js';
 import { formatDate, timeOf } from '../input/time.js';
 import { parseDuration } from '../values/duration.js';
 import { longestText } from '../values/longest-text.js';
@@ -31,9 +32,6 @@ const maxValues = 5_000_000;
 const maxProblems = 1_000;
 
 type Parent = Readonly<Record<string | number, unknown>>;
-
-/** Inherited members, such as those of a polluted prototype, are not part of an object. */
-const own = (parent: Parent, key: string | number): unknown => (Object.hasOwn(parent, key) ? parent[key] : undefined);
 
 /** One pass over an object: tracks the path, collects what the validators find, and stops at the limits. */
 export class Walk {

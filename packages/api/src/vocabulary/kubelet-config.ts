@@ -1,7 +1,7 @@
+import { sameContent } from '../helpers/json.js';
 import { toPlain, type Input } from '../input/input.js';
 import type { KubeletConfig } from '../kinds/kubelet.js';
 import type { WorkerPool } from '../kinds/worker.js';
-import { sameContent } from './same-content.js';
 import { disagreement, type Reading, type Vocabulary } from './vocabulary.js';
 
 /**

@@ -1,3 +1,4 @@
+import { sameContent } from '../helpers/json.js';
 import { toPlain, type Input } from '../input/input.js';
 import type {
   OperatingSystemConfig,
@@ -5,7 +6,6 @@ import type {
   OperatingSystemConfigSpec,
   OSUpdate,
 } from '../kinds/operating-system-config.js';
-import { sameContent } from './same-content.js';
 import { disagreement, type Reading, type Vocabulary } from './vocabulary.js';
 
 /** Where GEP-0031 puts each field of the shipped section: directly in `spec`. */

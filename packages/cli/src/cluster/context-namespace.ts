@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { isRecord } from '@gardener-inplace/api';
 import { parseDocument } from 'yaml';
 import type { Call } from '../command-line/command.js';
 import { decodeText } from '../files/decode-text.js';
@@ -27,7 +28,7 @@ export async function contextNamespace({ flags, env }: Pick<Call, 'flags' | 'env
 async function readConfig(path: string): Promise<Readonly<Record<string, unknown>>> {
   try {
     const value: unknown = parseDocument(decodeText(path, await readFile(path)), { merge: true }).toJS({ maxAliasCount: 100 });
-    return typeof value === 'object' && value !== null ? (value as Readonly<Record<string, unknown>>) : {};
+    return isRecord(value) ? value : {};
   } catch {
     return {};
   }

@@ -1,4 +1,5 @@
 import { type Node, orderVersions } from '@gardener-inplace/api';
+import { groupBy, nameOf } from '@gardener-inplace/api/helpers';
 
 /** Nodes and the features they have, or lack, in common. */
 export interface Group {
@@ -8,18 +9,11 @@ export interface Group {
 
 /** Nodes that declare the same, largest group first. */
 export function groupsOf(nodes: readonly Node[]): readonly Group[] {
-  const groups = new Map<string, { readonly features: readonly string[]; readonly nodes: string[] }>();
-  for (const node of nodes) {
-    const features = [...new Set(node.status?.declaredFeatures ?? [])].sort();
-    const key = features.join(',');
-    const group = groups.get(key) ?? { features, nodes: [] };
-    group.nodes.push(nameOf(node));
-    groups.set(key, group);
-  }
-  return [...groups.values()].sort((a, b) => b.nodes.length - a.nodes.length || (a.features.join() < b.features.join() ? -1 : 1));
+  const featuresOf = ({ status }: Node): readonly string[] => [...new Set(status?.declaredFeatures ?? [])].sort();
+  return [...groupBy(nodes, (node) => featuresOf(node).join()).values()]
+    .map((same) => ({ features: featuresOf(same[0]), nodes: same.map(nameOf) }))
+    .sort((a, b) => b.nodes.length - a.nodes.length || (a.features.join() < b.features.join() ? -1 : 1));
 }
-
-export const nameOf = (node: Node): string => node.metadata?.name ?? '';
 
 /** The control plane is never older than the newest kubelet. */
 export const newestKubelet = (nodes: readonly Node[]): string | undefined =>

@@ -1,10 +1,11 @@
+import { nameOf } from '@gardener-inplace/api/helpers';
 import { createNodeFeatureIndex, requiredForScheduling } from '@gardener-inplace/declared-features';
 import type { Call } from '../command-line/command.js';
 import { readPod } from '../files/read-pod.js';
 import { print } from '../output/print.js';
 import { nodesAndPods } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
-import { type Group, nameOf, newestKubelet } from './groups.js';
+import { type Group, newestKubelet } from './groups.js';
 
 /** The nodes that declare what a pod needs, and what the others lack; exit code 1 where there are none. */
 export async function whereItRuns(call: Call, file: string): Promise<number> {

@@ -1,4 +1,5 @@
 import { resources } from '@gardener-inplace/api';
+import { editDistance } from '@gardener-inplace/api/helpers';
 import { checkStructure, type FieldError, type StructureKind } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { tell } from '../output/harmless.js';
@@ -32,13 +33,8 @@ function candidatesFor({ apiVersion, kind: stated }: Plain): typeof known {
 }
 
 /** Equal but for letter case, blanks around it, and one letter added, dropped, replaced or swapped. */
-function isNear(typed: string, name: string): boolean {
-  const [a, b] = [typed.normalize('NFKC').trim().toLowerCase(), name.toLowerCase()];
-  let same = 0;
-  while (same < a.length && a[same] === b[same]) same += 1;
-  const [left, right] = [a.slice(same), b.slice(same)];
-  return [left.slice(1), `${right[0]}${left}`, `${right[0]}${left.slice(1)}`, `${left[1]}${left[0]}${left.slice(2)}`].includes(right);
-}
+const isNear = (typed: string, name: string): boolean =>
+  editDistance(typed.normalize('NFKC').trim().toLowerCase(), name.toLowerCase()) <= 1;
 
 /** The kind of an object, if its structure is known here. */
 export const kindOf = (object: Plain): StructureKind | undefined =>

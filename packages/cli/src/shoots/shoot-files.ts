@@ -1,4 +1,5 @@
 import type { Shoot } from '@gardener-inplace/api';
+import { listed } from '@gardener-inplace/api/helpers';
 import type { Call } from '../command-line/command.js';
 import { ofKind } from '../files/kinds.js';
 import type { FileObject } from '../files/read-objects.js';
@@ -49,7 +50,7 @@ export function earlierShoot({ flags }: Call, objects: readonly FileObject[], sh
 
 /** What a verdict without a CloudProfile leaves open. */
 export function withoutProfile(unresolved: readonly string[]): string {
-  const fields = `${unresolved.slice(0, 3).join(', ')}${unresolved.length > 3 ? ` and ${unresolved.length - 3} more` : ''}`;
+  const fields = listed(unresolved, 3);
   const filled = unresolved.length === 0 ? '' : `the server completes ${fields} from the CloudProfile; `;
   return `${filled}add --cloudprofile to check that the versions, images and machine types are offered`;
 }

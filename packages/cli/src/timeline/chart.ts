@@ -1,3 +1,4 @@
+import { groupBy } from '@gardener-inplace/api/helpers';
 import type { Timeline } from '@gardener-inplace/state-machine';
 import { htmlText } from '../output/html.js';
 import type { Scale } from './scale.js';
@@ -21,11 +22,7 @@ const maxExpandedNodes = 100;
 
 /** The chart of one pool: time axis, bands, unavailable nodes against the limit, and the nodes by zone. */
 export function chartHtml(timeline: Timeline, scale: Scale, idOf: (node: TimelineNode) => string): string {
-  const zones = new Map<string, TimelineNode[]>();
-  for (const node of [...timeline.nodes].sort(byZoneAndStart)) {
-    if (!zones.has(node.zone)) zones.set(node.zone, []);
-    zones.get(node.zone)?.push(node);
-  }
+  const zones = groupBy(timeline.nodes.toSorted(byZoneAndStart), ({ zone }) => zone);
   const open = timeline.nodes.length <= maxExpandedNodes ? ' open' : '';
   const domain = sharedDomain(timeline.nodes);
   const sections = [...zones].map(

@@ -1,3 +1,4 @@
+import { groupBy } from '@gardener-inplace/api/helpers';
 import { createLedger, type Kind, type Ledger, type Move } from './ledger.js';
 
 /** A node that changes, in terms of pod classes (numbered from 0, in rising order). */
@@ -68,15 +69,9 @@ const kindsOf = (steps: readonly Step[]): readonly Kind[] => {
     sets.set(list, set);
     return set;
   };
-  const kinds = new Map<string, Step[]>();
-  for (const step of steps) {
-    const key = [step.loses, step.gains, step.displaces].map(numberOf).join();
-    const known = kinds.get(key);
-    if (known) known.push(step);
-    else kinds.set(key, [step]);
-  }
+  const kinds = groupBy(steps, (step) => [step.loses, step.gains, step.displaces].map(numberOf).join());
   return [...kinds.values()].map((members) => {
-    const { loses = [], gains = [], displaces = [] } = members[0] ?? {};
+    const [{ loses, gains, displaces }] = members;
     const lost = setOf(loses);
     return { nodes: members.map(({ node }) => node), loses, gains, displaces: displaces.filter((id) => !lost.has(id)) };
   });

@@ -1,4 +1,4 @@
-import type { Input, Node, Pod } from '@gardener-inplace/api';
+import { type Input, isRecord, type Node, type Pod } from '@gardener-inplace/api';
 import { nameOf, reasonOf, withoutDates } from '../reading.js';
 import { textOf } from '../text.js';
 import { filter } from './filter.js';
@@ -88,8 +88,6 @@ const answer = (args: Input<ExtenderArgs>, scheduler: Scheduler, known: InputLoo
     FailedAndUnresolvableNodes: Object.fromEntries(unfit),
   };
 };
-
-const isRecord = (value: unknown): value is object => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const noFailure = { FailedNodes: {}, FailedAndUnresolvableNodes: {}, Error: '' };
 

@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { type Clock } from '../clock/clock.js';
 import { startTimeLimit, type TimeLimit } from '../clock/time-limit.js';
+import { isRecord } from '../record.js';
 import type { Access } from './access/access.js';
 import { KubeError } from './error.js';
 import type { CallOptions } from './port.js';
@@ -55,7 +56,7 @@ const defaultMaximumBytes = 256 * 1024 * 1024;
 const parse = (answer: Answer, what: string): object => {
   try {
     const value: unknown = JSON.parse(answer.text);
-    if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value;
+    if (isRecord(value)) return value;
   } catch {
     // Said below: the parser's words quote the answer.
   }

@@ -1,12 +1,12 @@
+import { isRecord } from '../record.js';
 import type { KubeClient, KubeObject, Resource, Subresource, WriteOptions } from './port.js';
 
 type Json = Readonly<Record<string, unknown>>;
-const isObject = (value: unknown): value is Json => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const isEqual = (a: unknown, b: unknown): boolean => {
   if (Object.is(a, b)) return true;
   if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((item, index) => isEqual(item, b[index]));
-  if (!isObject(a) || !isObject(b)) return false;
+  if (!isRecord(a) || !isRecord(b)) return false;
   return [...new Set([...Object.keys(a), ...Object.keys(b)])].every((key) => isEqual(own(a, key), own(b, key)));
 };
 
@@ -31,7 +31,7 @@ const difference = (before: Json, after: Json): Json =>
       const [old, wanted] = [own(before, key), own(after, key)];
       if (isEqual(old, wanted)) return [];
       if (wanted === undefined) return [[key, null]];
-      return [[key, isObject(wanted) ? difference(isObject(old) ? old : {}, wanted) : wanted]];
+      return [[key, isRecord(wanted) ? difference(isRecord(old) ? old : {}, wanted) : wanted]];
     }),
   );
 
@@ -57,6 +57,6 @@ export const patchIfChanged = async <T extends KubeObject>(
   const patch = mergePatchOf(before, after);
   if (patch === undefined) return before;
   const { name = '', namespace, resourceVersion } = before.metadata ?? {};
-  const metadata = { ...(isObject(patch['metadata']) ? patch['metadata'] : {}), resourceVersion };
+  const metadata = { ...(isRecord(patch['metadata']) ? patch['metadata'] : {}), resourceVersion };
   return client.patch<T>(resource, { name, namespace }, { type: 'merge', body: { ...patch, metadata } }, options);
 };

@@ -1,3 +1,4 @@
+import { isRecord } from '../record.js';
 import { KubeError } from './error.js';
 import type { KubeObject, Patch, Resource } from './port.js';
 import { withKind } from './watch.js';
@@ -6,7 +7,7 @@ const unsendable = (message: string): KubeError => new KubeError({ code: 0, reas
 
 /** Prepares a whole object for sending. The server requires apiVersion and kind, which the resource provides. */
 export const wholeObject = (resource: Resource, object: unknown): KubeObject => {
-  if (typeof object === 'object' && object !== null && !Array.isArray(object)) return withKind(resource, object);
+  if (isRecord(object)) return withKind(resource, object);
   throw unsendable(`the ${resource.kind} to write must be an object`);
 };
 

@@ -1,7 +1,8 @@
 import { ConfigError, type ConfigProblem } from '../program/config-error.js';
-import { isRecord, parseYaml } from '../program/config-file.js';
+import { parseYaml } from '../program/config-file.js';
 import type { ConfigSchema } from '../program/config-schema.js';
 import { defineConfig } from '../program/define-config.js';
+import { isRecord } from '../record.js';
 
 /**
  * Whether a value is valid for a field.

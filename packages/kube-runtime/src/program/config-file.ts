@@ -63,6 +63,3 @@ export function isYamlTooDeep(text: string): boolean {
   }
   return false;
 }
-
-export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);

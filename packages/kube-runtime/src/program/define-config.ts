@@ -1,6 +1,7 @@
 import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv';
+import { isRecord } from '../record.js';
 import { ConfigError, type ConfigProblem } from './config-error.js';
-import { isRecord, parseYaml } from './config-file.js';
+import { parseYaml } from './config-file.js';
 import type { ConfigSchema } from './config-schema.js';
 
 /** Checks configurations of one kind. `object` names the configuration in errors; it is usually the file. */

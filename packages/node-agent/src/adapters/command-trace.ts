@@ -1,6 +1,8 @@
 import { readFile, rm } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { compileFunction } from 'node:vm';
+import { isRecord } from '@gardener-inplace/api';
+import { parseJson } from '@gardener-inplace/api/helpers';
 import type { CommandTrace } from '../ports.js';
 import { replaceFile } from './rooted-files.js';
 
@@ -78,18 +80,9 @@ export async function unsupervised(traceFile: string, attempt: string): Promise<
 
 /** What was recorded for that attempt; undefined if it never started. */
 export async function readTrace(file: string, attempt: string): Promise<CommandTrace | undefined> {
-  const note = parsed(await readFile(file, 'utf8').catch(() => ''));
-  if (note?.['attempt'] !== attempt) return undefined;
+  const note = parseJson(await readFile(file, 'utf8').catch(() => ''));
+  if (!isRecord(note) || note['attempt'] !== attempt) return undefined;
   const { exitCode, problem } = note;
   if (typeof exitCode === 'number') return { result: { exitCode, output: '' } };
   return typeof problem === 'string' ? { result: { exitCode: undefined, output: '', problem } } : {};
-}
-
-function parsed(text: string): Readonly<Record<string, unknown>> | undefined {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === 'object' && value !== null ? (value as Readonly<Record<string, unknown>>) : undefined;
-  } catch {
-    return undefined;
-  }
 }

@@ -1,8 +1,7 @@
 import { resolve } from 'node:path';
+import { isRecord } from '@gardener-inplace/api';
 import { loadYamlParser } from '../yaml.js';
 import { belowRoot } from './below-root.js';
-
-type Fields = Readonly<Record<string, unknown>>;
 
 const paths = ['certificate-authority', 'client-certificate', 'client-key', 'tokenFile'];
 
@@ -21,9 +20,9 @@ export async function kubeconfigBelowRoot(root: string, text: string, folder = '
     // The client says what is wrong with it.
     return text;
   }
-  if (!isFields(value)) return text;
+  if (!isRecord(value)) return text;
   const moved = async (entry: unknown): Promise<unknown> => {
-    if (!isFields(entry)) return entry;
+    if (!isRecord(entry)) return entry;
     const fields = Object.entries(entry).map(async ([name, found]) => {
       const isPath = paths.includes(name) && typeof found === 'string' && found !== '';
       return [name, isPath ? await belowRoot(root, resolve(folder, found), 'followed') : found] as const;
@@ -32,9 +31,7 @@ export async function kubeconfigBelowRoot(root: string, text: string, folder = '
   };
   const entries = (list: unknown, key: string): unknown =>
     Array.isArray(list)
-      ? Promise.all(list.map(async (entry: unknown) => (isFields(entry) ? { ...entry, [key]: await moved(entry[key]) } : entry)))
+      ? Promise.all(list.map(async (entry: unknown) => (isRecord(entry) ? { ...entry, [key]: await moved(entry[key]) } : entry)))
       : list;
   return JSON.stringify({ ...value, clusters: await entries(value['clusters'], 'cluster'), users: await entries(value['users'], 'user') });
 }
-
-const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);

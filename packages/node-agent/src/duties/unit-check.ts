@@ -1,4 +1,5 @@
 import { resources } from '@gardener-inplace/api';
+import { findCondition } from '@gardener-inplace/api/helpers';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
 import { isBusy } from '../decide/unit-job.js';
 import { monotonic } from '../monotonic.js';
@@ -83,7 +84,7 @@ export function unitCheck(
 async function writeCondition(client: KubeClient, findings: readonly Finding[], { ports, signal }: DutyContext): Promise<void> {
   const node = await currentNode(ports);
   const name = node?.metadata?.name;
-  const before = node?.status?.conditions?.find((condition) => condition.type === type);
+  const before = findCondition(node, type);
   const { status, reason, message } = conditionOf(findings);
   if (name === undefined || (before?.status === status && before.reason === reason && before.message === message)) return;
   const now = new Date(ports.clock.now()).toISOString().replace(/\.\d+/u, '');

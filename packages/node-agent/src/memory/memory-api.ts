@@ -1,6 +1,6 @@
 import type { Node, Pod, Secret } from '@gardener-inplace/api';
+import { mergePatch } from '@gardener-inplace/api/helpers';
 import type { NodeApi } from '../ports.js';
-import { mergePatch } from './merge-patch.js';
 
 interface Cluster {
   readonly node?: Node | undefined;

@@ -1,3 +1,4 @@
+import { isRecord } from '@gardener-inplace/api';
 import { isKubeError, type KubeClient, type KubeObject, type Resource } from '@gardener-inplace/kube-runtime';
 
 /** Creates an object, or patches it where it differs from what is wanted. Returns what then stands. */
@@ -32,13 +33,10 @@ export async function find<T extends KubeObject>(
   }
 }
 
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 /** Whether everything wanted stands already; members that are only present are someone else's. */
 function covers(present: unknown, wanted: unknown): boolean {
   if (wanted === undefined) return true;
-  if (isObject(wanted)) return isObject(present) && Object.entries(wanted).every(([key, value]) => covers(present[key], value));
+  if (isRecord(wanted)) return isRecord(present) && Object.entries(wanted).every(([key, value]) => covers(present[key], value));
   if (Array.isArray(wanted))
     return Array.isArray(present) && present.length === wanted.length && wanted.every((value, index) => covers(present[index], value));
   return present === wanted;

@@ -1,4 +1,5 @@
 import { type Node, type Pod, resources, type Taint } from '@gardener-inplace/api';
+import { findCondition, isReady } from '@gardener-inplace/api/helpers';
 import { createInformer, type ReconcileResult, systemClock } from '@gardener-inplace/kube-runtime';
 import { asInformers, startActor, type SimulationOptions, unlessGone } from '../actor/actor.js';
 import { leaseNamespace, type NodeLease } from './leases.js';
@@ -75,9 +76,9 @@ export function startNodeLifecycle(options: NodeLifecycleOptions, signal: AbortS
       return;
     }
     await setTaint(node, true, abort);
-    for (const { metadata, status } of pods.byIndex('node', name)) {
-      if (status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True') !== true) continue;
-      const at = { namespace: metadata?.namespace, name: metadata?.name ?? '' };
+    for (const pod of pods.byIndex('node', name)) {
+      if (!isReady(pod)) continue;
+      const at = { namespace: pod.metadata?.namespace, name: pod.metadata?.name ?? '' };
       const body = { status: { conditions: [conditionOf('False', 'NodeNotReady', clock.now())] } };
       await unlessGone(client.patch(resources.pods, at, { type: 'strategic', body }, { signal: abort, subresource: 'status' }));
     }
@@ -104,9 +105,9 @@ export function startNodeLifecycle(options: NodeLifecycleOptions, signal: AbortS
 }
 
 const readyTimeOf = (node: Node | undefined): string | undefined =>
-  node?.status?.conditions?.find(({ type, status }) => type === 'Ready' && status === 'True')?.lastTransitionTime;
+  isReady(node) ? findCondition(node, 'Ready')?.lastTransitionTime : undefined;
 
-const readinessOf = ({ status }: Node): string | undefined => status?.conditions?.find(({ type }) => type === 'Ready')?.status;
+const readinessOf = (node: Node): string | undefined => findCondition(node, 'Ready')?.status;
 
 const conditionOf = (status: 'Unknown' | 'False', reason: string, now: number) => ({
   type: 'Ready',

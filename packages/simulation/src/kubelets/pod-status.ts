@@ -1,4 +1,5 @@
 import type { Pod } from '@gardener-inplace/api';
+import { isReady } from '@gardener-inplace/api/helpers';
 import type { HostFacts } from './host.js';
 
 type Behavior = Exclude<ReturnType<NonNullable<HostFacts['podBehavior']>>, 'rejected'>;
@@ -20,9 +21,6 @@ interface ContainerStatus {
   readonly state?: { readonly waiting?: object };
   readonly lastState?: { readonly terminated?: { readonly finishedAt?: string } };
 }
-
-const isReady = ({ status }: Pod): boolean =>
-  status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True') === true;
 
 const conditions = (types: readonly string[], isTrue: boolean, now: number) =>
   types.map((type) => ({

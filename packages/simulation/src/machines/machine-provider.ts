@@ -1,4 +1,5 @@
 import { type Machine, type MachineClass, marks, type Node, resources } from '@gardener-inplace/api';
+import { isReady } from '@gardener-inplace/api/helpers';
 import { createInformer, type KubeClient, keyOf, type ReconcileResult, systemClock } from '@gardener-inplace/kube-runtime';
 import { asInformers, startActor, type SimulationOptions, unlessGone } from '../actor/actor.js';
 import { demandGiven, isClient, isList, isLog, isText } from '../actor/demand-given.js';
@@ -70,9 +71,8 @@ export function startMachineProvider(
     if (nodeName === undefined) return provision(key, machine, abort);
     const phase = machine.status?.currentStatus?.phase ?? '';
     const node = nodes.get(nodeName);
-    const isReady = node?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
-    if (isReady && (phase === '' || phase === 'Pending' || phase === 'Unknown')) await report(machine, 'Running', abort);
-    if (!isReady && phase === 'Running') await report(machine, 'Unknown', abort);
+    if (isReady(node) && (phase === '' || phase === 'Pending' || phase === 'Unknown')) await report(machine, 'Running', abort);
+    if (!isReady(node) && phase === 'Running') await report(machine, 'Unknown', abort);
   };
 
   /** The last warning about each Machine, so that retries don't repeat it. */

@@ -1,6 +1,7 @@
+import { isReady } from '@gardener-inplace/api/helpers';
 import { poolOfWrite } from './pool-of-write.js';
 import { programOf } from './programs.js';
-import { isReady, isTaken, type Observed, type ObservedWrite, ownerOf, poolOf, type World } from './world.js';
+import { isTaken, type Observed, type ObservedWrite, ownerOf, poolOf, type World } from './world.js';
 
 /** What happened to one pool, in numbers. */
 export interface PoolFigures {

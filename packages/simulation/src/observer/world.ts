@@ -1,3 +1,6 @@
+import { isRecord } from '@gardener-inplace/api';
+import { parseJson } from '@gardener-inplace/api/helpers';
+
 /** One stored write, as in an audit log. */
 export interface ObservedWrite {
   readonly verb: string;
@@ -84,8 +87,6 @@ const prefix = 'inplace.gardener.cloud';
 
 /** A node that the orchestrator took into its hands: it carries a target. */
 export const isTaken = (node: Observed | undefined): boolean => annotation(node, `${prefix}/target`) !== undefined;
-export const isReady = (node: Observed | undefined): boolean =>
-  node?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
 export const mayBegin = (node: Observed | undefined): boolean =>
   node?.status?.conditions?.some(({ type, reason }) => type === 'InPlaceUpdate' && reason === 'ReadyForUpdate') === true ||
   label(node, 'node.machine.sapcloud.io/ready-for-update') !== undefined;
@@ -132,10 +133,6 @@ export const attemptOf = (node: Observed | undefined): ObservedAttempt | undefin
   parsed(annotation(node, `${prefix}/attempt`)) as ObservedAttempt | undefined;
 
 function parsed(text: string | undefined): object | undefined {
-  try {
-    const value: unknown = JSON.parse(text ?? 'null');
-    return typeof value === 'object' && value !== null ? value : undefined;
-  } catch {
-    return undefined;
-  }
+  const value = parseJson(text);
+  return isRecord(value) ? value : undefined;
 }

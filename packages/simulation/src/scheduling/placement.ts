@@ -1,13 +1,13 @@
 import type { Node, Pod, Taint, Toleration } from '@gardener-inplace/api';
+import { isReady } from '@gardener-inplace/api/helpers';
 
 /** Whether node and pod agree, features aside: schedulable, selected, tolerated. */
 export function accepts(node: Node, pod: Pod): boolean {
   const labels = node.metadata?.labels ?? {};
-  const isReady = node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
   const isSelected = Object.entries(pod.spec?.nodeSelector ?? {}).every(([key, value]) => labels[key] === value);
   const taints = [...(node.spec?.taints ?? []), ...(node.spec?.unschedulable ? [cordon] : [])];
   return (
-    isReady &&
+    isReady(node) &&
     isSelected &&
     node.metadata?.deletionTimestamp === undefined &&
     taints.every((taint) => isHarmless(taint, pod.spec?.tolerations ?? []))

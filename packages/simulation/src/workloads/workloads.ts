@@ -1,4 +1,5 @@
 import { type LabelSelector, type Node, type ObjectMeta, type Pod, type PodSpec, resources } from '@gardener-inplace/api';
+import { isReady } from '@gardener-inplace/api/helpers';
 import { createInformer, keyOf, type ReconcileResult, systemClock } from '@gardener-inplace/kube-runtime';
 import { asInformers, startActor, type SimulationOptions, unlessGone, waking } from '../actor/actor.js';
 import { createFailedPodBackoff } from './failed-pods.js';
@@ -94,9 +95,6 @@ export function startWorkloads(
   });
   return { stopped: actor.stopped };
 }
-
-const isReady = (node: Node): boolean =>
-  node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
 
 const podFrom = ({ apiVersion = 'apps/v1', kind = '', metadata, spec }: Workload, nodeName: string | undefined): Pod => ({
   apiVersion: 'v1',

@@ -1,4 +1,5 @@
 import { type Condition, type LabelSelector, type Pod, type PodDisruptionBudget, resolveIntOrPercent } from '@gardener-inplace/api';
+import { groupBy } from '@gardener-inplace/api/helpers';
 import { own, podName } from '../objects/helpers.js';
 import { staysBecause } from './pods.js';
 
@@ -108,13 +109,7 @@ export const budgetName = ({ metadata }: PodDisruptionBudget): string => `${meta
 
 /** The budgets that cover a pod. */
 export function indexBudgets(budgets: readonly PodDisruptionBudget[]): (pod: Pod) => readonly PodDisruptionBudget[] {
-  const byNamespace = new Map<string, PodDisruptionBudget[]>();
-  for (const budget of budgets) {
-    const namespace = budget.metadata?.namespace ?? '';
-    const others = byNamespace.get(namespace);
-    if (others === undefined) byNamespace.set(namespace, [budget]);
-    else others.push(budget);
-  }
+  const byNamespace = groupBy(budgets, ({ metadata }) => metadata?.namespace ?? '');
   return (pod) => (byNamespace.get(pod.metadata?.namespace ?? '') ?? []).filter((budget) => covers(budget, pod));
 }
 

@@ -1,4 +1,5 @@
-import { requireOptions, toPlain } from '@gardener-inplace/api';
+import { isRecord, requireOptions, toPlain } from '@gardener-inplace/api';
+import { parseJson } from '../objects/helpers.js';
 
 /**
  * One run of the agent, with its target and boot ID. A success counts only for that target.
@@ -22,15 +23,9 @@ const text = (value: unknown): string | undefined => (typeof value === 'string' 
 
 /** Parses an attempt annotation. Undefined if it is absent or malformed. */
 export function parseAttempt(annotation: string | undefined): Attempt | undefined {
-  if (annotation === undefined) return undefined;
-  let value: unknown;
-  try {
-    value = JSON.parse(annotation);
-  } catch {
-    return undefined;
-  }
-  if (typeof value !== 'object' || value === null) return undefined;
-  const { target, checksum, bootID, started, ended } = value as Record<string, unknown>;
+  const value = parseJson(annotation);
+  if (!isRecord(value)) return undefined;
+  const { target, checksum, bootID, started, ended } = value;
   const boot = text(bootID);
   const begun = text(started);
   if (boot === undefined || begun === undefined) return undefined;

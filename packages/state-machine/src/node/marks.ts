@@ -1,5 +1,5 @@
 import { type Condition, marks, type Node } from '@gardener-inplace/api';
-import { own } from '../objects/helpers.js';
+import { findCondition, own } from '../objects/helpers.js';
 import { isMoment } from '../objects/time.js';
 import { type Attempt, parseAttempt } from './attempt.js';
 
@@ -49,8 +49,7 @@ const momentOf = (text: unknown): string | undefined => (typeof text === 'string
 export const claimId = (claim: Claim): string => `${claim.target}@${claim.since}`;
 
 /** The node's `InPlaceUpdate` condition. Where several stand, the first counts, as for every reader upstream. */
-export const inPlaceCondition = (node: Node): Condition | undefined =>
-  node.status?.conditions?.find(({ type }) => type === marks.inPlaceCondition);
+export const inPlaceCondition = (node: Node): Condition | undefined => findCondition(node, marks.inPlaceCondition);
 
 /** Reads every mark in either vocabulary. */
 export function readMarks(node: Node): NodeMarks {

@@ -1,5 +1,5 @@
-import { marks, type Node, type Pod } from '@gardener-inplace/api';
-import { isReady } from '../objects/helpers.js';
+import type { Node, Pod } from '@gardener-inplace/api';
+import { isReady, nameOf, zoneOf } from '../objects/helpers.js';
 import { decodeNode } from './decode.js';
 import { lastUpdateTimes } from './history.js';
 import type { NodeMarks } from './marks.js';
@@ -37,8 +37,8 @@ export function poolNodeOf(node: Node, pods: readonly Pod[] = []): PoolNode {
   const away = awayReason(node, phase, found);
   const updatedAt = phase === 'Idle' ? lastSuccess(found) : undefined;
   return {
-    name: node.metadata?.name ?? '',
-    zone: node.metadata?.labels?.[marks.zone] ?? '',
+    name: nameOf(node),
+    zone: zoneOf(node),
     node,
     pods,
     marks: found,

@@ -1,16 +1,7 @@
 import { isRecord } from '@gardener-inplace/api';
-import { own } from './helpers.js';
+import { mergePatch, own } from '@gardener-inplace/api/helpers';
 
-/** RFC 7386: null removes, objects merge, everything else replaces. Neither argument is changed. */
-export function mergePatch(target: unknown, patch: unknown): unknown {
-  if (!isRecord(patch)) return patch;
-  const merged: Record<string, unknown> = { ...(isRecord(target) ? target : {}) };
-  for (const [key, value] of Object.entries(patch)) {
-    if (value === null) delete merged[key];
-    else merged[key] = mergePatch(merged[key], value);
-  }
-  return merged;
-}
+export { mergePatch };
 
 type SameScalar = (before: unknown, after: unknown, within: string) => boolean;
 

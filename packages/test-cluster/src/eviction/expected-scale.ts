@@ -1,4 +1,5 @@
 import type { OwnerReference } from '@gardener-inplace/api';
+import { controllerOf } from '@gardener-inplace/api/helpers';
 import { objectAt } from '../json/json-object.js';
 import type { KubeObject } from '../kube-object.js';
 import type { ServedResources } from '../served/served-resources.js';
@@ -7,9 +8,6 @@ import type { ExpectedScale } from './budget-arithmetic.js';
 
 /** Kinds that have a scale: what they want is in `spec.replicas`. */
 const scalable: ReadonlySet<string> = new Set(['ReplicaSet', 'Deployment', 'StatefulSet', 'MachineSet', 'MachineDeployment']);
-
-const controllerOf = (object: KubeObject): OwnerReference | undefined =>
-  object.metadata.ownerReferences?.find(({ controller }) => controller);
 
 /** Sums what the controllers of the pods want; a ReplicaSet of a Deployment stands for the Deployment. Pods without a controller don't count. */
 export const expectedScaleFrom =

@@ -1,9 +1,11 @@
+import { isRecord } from '@gardener-inplace/api';
+
 /** A JSON object as it came off the wire: nothing is known of its fields. */
 export interface JsonObject {
   readonly [field: string]: unknown;
 }
 
-export const isJsonObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);
+export const isJsonObject: (value: unknown) => value is JsonObject = isRecord;
 
 /** The object at a field, or an empty one. */
 export const objectAt = (object: JsonObject | undefined, field: string): JsonObject => {

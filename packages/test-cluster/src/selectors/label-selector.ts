@@ -1,3 +1,4 @@
+import { own } from '@gardener-inplace/api/helpers';
 import { arrayAt, isJsonObject, objectAt, stringAt, type JsonObject } from '../json/json-object.js';
 import type { KubeObject } from '../kube-object.js';
 import { int64, labelTermsOf, type LabelTerm } from './parse-label-selector.js';
@@ -19,32 +20,29 @@ function requirementOf({ key, operator, values }: LabelTerm): Requirement {
     case 'notin':
       return isNotIn(key, values);
     case '>':
-      return (labels) => wholeNumberOf(valueOf(labels, key)) > Number(values[0]);
+      return (labels) => wholeNumberOf(own(labels, key)) > Number(values[0]);
     case '<':
-      return (labels) => wholeNumberOf(valueOf(labels, key)) < Number(values[0]);
+      return (labels) => wholeNumberOf(own(labels, key)) < Number(values[0]);
     case 'exists':
-      return (labels) => valueOf(labels, key) !== undefined;
+      return (labels) => own(labels, key) !== undefined;
     case 'absent':
-      return (labels) => valueOf(labels, key) === undefined;
+      return (labels) => own(labels, key) === undefined;
   }
 }
 
 /** Compares with nothing where the label is no whole number. */
 const wholeNumberOf = (label: string | undefined): number => (label !== undefined && int64.test(label) ? Number(label) : Number.NaN);
 
-/** What every object inherits, such as `constructor`, is no label. */
-const valueOf = (labels: Labels, key: string): string | undefined => (Object.hasOwn(labels, key) ? labels[key] : undefined);
-
 const isOneOf = (value: string | undefined, values: readonly string[]): boolean => value !== undefined && values.includes(value);
 
 const isIn =
   (key: string, values: readonly string[]): Requirement =>
   (labels) =>
-    isOneOf(valueOf(labels, key), values);
+    isOneOf(own(labels, key), values);
 const isNotIn =
   (key: string, values: readonly string[]): Requirement =>
   (labels) =>
-    !isOneOf(valueOf(labels, key), values);
+    !isOneOf(own(labels, key), values);
 
 /** Reads a `LabelSelector` field: absent selects nothing, an empty one everything. */
 export function labelSelectorOf(selector: unknown): (labels: Labels) => boolean {
@@ -65,9 +63,9 @@ function expression(requirement: JsonObject): Requirement {
     case 'NotIn':
       return isNotIn(key, values);
     case 'Exists':
-      return (labels) => valueOf(labels, key) !== undefined;
+      return (labels) => own(labels, key) !== undefined;
     case 'DoesNotExist':
-      return (labels) => valueOf(labels, key) === undefined;
+      return (labels) => own(labels, key) === undefined;
     default:
       return () => false;
   }

@@ -1,9 +1,9 @@
+import { mergePatch } from '@gardener-inplace/api/helpers';
 import { ApiError, badRequest, invalid, invalidValue, unsupportedMediaType } from '../errors/api-error.js';
 import type { Answer, ApiRequest } from '../http/api-request.js';
 import { isJsonObject, type JsonObject } from '../json/json-object.js';
 import { decodeObject } from '../objects/decode-object.js';
 import { jsonPatch } from '../patch/json-patch.js';
-import { mergePatch } from '../patch/merge-patch.js';
 import { strategicMergePatch } from '../patch/strategic-merge-patch.js';
 import { apiVersionOf, type ResourceDefinition } from '../served/resource-definition.js';
 import type { ServerContext } from '../server-context.js';
@@ -36,7 +36,7 @@ function patcherFor(resource: ResourceDefinition, contentType: string, body: () 
     }
     case 'application/merge-patch+json': {
       const changes = body();
-      return (target) => mergePatch(target, objectOf(changes));
+      return (target) => mergePatch(target, objectOf(changes)) as JsonObject;
     }
     case 'application/strategic-merge-patch+json': {
       if (!resource.isBuiltIn) throw refusedMediaType(contentType, resource);

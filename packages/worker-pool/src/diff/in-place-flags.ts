@@ -1,4 +1,4 @@
-import { inPlaceSpecOf, type OperatingSystemConfig, type Result } from '@gardener-inplace/api';
+import { inPlaceSpecOf, isRecord, type OperatingSystemConfig, type Result } from '@gardener-inplace/api';
 import { fromBase64 } from '../encoding.js';
 import { kubeletConfigPath } from '../node-config/kubelet-files.js';
 import { all, fail, ok } from '../result.js';
@@ -117,7 +117,7 @@ function kubeletConfigOf(osc: OperatingSystemConfig, { parse = JSON.parse }: Nod
   if (!text.ok) return text;
   try {
     const config = parse(text.value);
-    if (typeof config === 'object' && config !== null && !Array.isArray(config)) return ok(config as KubeletConfiguration);
+    if (isRecord(config)) return ok(config as KubeletConfiguration);
   } catch (error) {
     return fail('KUBELET_CONFIG_UNREADABLE', text.value, `${kubeletConfigPath} can't be read: ${firstLineOf(error)}`);
   }

@@ -1,4 +1,5 @@
 import { type CloudProfile, type Input, type Shoot, type ShootWorker, toPlain } from '@gardener-inplace/api';
+import { groupBy } from '@gardener-inplace/api/helpers';
 import { admitShoot, validateShootUpdate, type FieldError, type ValidationOptions } from '@gardener-inplace/validation';
 import { isAbsent } from '../values.js';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
@@ -85,17 +86,8 @@ function withoutRefused({ providerDecides, shrinks, ...effect }: PoolEffect, err
 }
 
 /** Errors by the path of the pool that they are about, or that something in is. */
-function byPool(errors: readonly FieldError[]): ReadonlyMap<string, readonly FieldError[]> {
-  const found = new Map<string, FieldError[]>();
-  for (const error of errors) {
-    const path = /^spec\.provider\.workers\[\d+\](?=\.|$)/.exec(error.field)?.[0];
-    if (path === undefined) continue;
-    const others = found.get(path);
-    if (others) others.push(error);
-    else found.set(path, [error]);
-  }
-  return found;
-}
+const byPool = (errors: readonly FieldError[]): ReadonlyMap<string, readonly FieldError[]> =>
+  groupBy(errors, ({ field }) => /^spec\.provider\.workers\[\d+\](?=\.|$)/.exec(field)?.[0]);
 
 /** Entries that are not there have no pool, but still a place. */
 const placed = (shoot: Shoot): readonly PlacedPool[] => {

@@ -1,19 +1,18 @@
+import { isRecord } from '../../record.js';
 import { KubeError } from '../error.js';
 
-type Fields = Readonly<Record<string, unknown>>;
 interface Kind {
   readonly is: (value: unknown) => boolean;
   readonly name: string;
 }
 
-const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);
 const isText = (value: unknown): boolean => typeof value === 'string';
 const text: Kind = { is: isText, name: 'a string' };
 const truth: Kind = { is: (value) => typeof value === 'boolean', name: 'true or false' };
 const isTexts = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
 const texts: Kind = { is: isTexts, name: 'a list of strings' };
-const listsByName: Kind = { is: (value) => isFields(value) && Object.values(value).every(isTexts), name: 'a map of string lists' };
-const object: Kind = { is: isFields, name: 'an object' };
+const listsByName: Kind = { is: (value) => isRecord(value) && Object.values(value).every(isTexts), name: 'a map of string lists' };
+const object: Kind = { is: isRecord, name: 'an object' };
 
 const clusterFields: Readonly<Record<string, Kind>> = {
   server: text,
@@ -22,7 +21,7 @@ const clusterFields: Readonly<Record<string, Kind>> = {
   'insecure-skip-tls-verify': truth,
   'tls-server-name': text,
   'proxy-url': text,
-  extensions: { is: (value) => Array.isArray(value) && value.every(isFields), name: 'a list of objects' },
+  extensions: { is: (value) => Array.isArray(value) && value.every(isRecord), name: 'a list of objects' },
 };
 
 const userFields: Readonly<Record<string, Kind>> = {
@@ -44,7 +43,7 @@ const userFields: Readonly<Record<string, Kind>> = {
 
 /** A variable without a value is empty, as in kubectl. */
 const isVariable = (entry: unknown): boolean =>
-  isFields(entry) && isText(entry['name']) && entry['name'] !== '' && isText(entry['value'] ?? '');
+  isRecord(entry) && isText(entry['name']) && entry['name'] !== '' && isText(entry['value'] ?? '');
 const pluginFields: Readonly<Record<string, Kind>> = {
   apiVersion: text,
   command: text,

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { parse } from 'yaml';
 import { isYamlTooDeep } from '../../program/config-file.js';
+import { isRecord } from '../../record.js';
 import { isKubeError, KubeError } from '../error.js';
 import { checkTarget } from './check-target.js';
 import type { ExecPlugin } from './exec-plugin.js';
@@ -56,7 +57,6 @@ export interface KubeconfigTarget {
 const unusable = (message: string): KubeError => new KubeError({ code: 0, reason: 'ClientConfiguration', message });
 
 type Fields = Readonly<Record<string, unknown>>;
-const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Empty fields count as absent, as in kubectl. */
 const withoutEmpty = (fields: Fields): Fields =>
@@ -66,8 +66,8 @@ const withoutEmpty = (fields: Fields): Fields =>
 const named = <T>(list: unknown, key: string): ReadonlyMap<string, T> => {
   const entries = new Map<string, T>();
   for (const entry of Array.isArray(list) ? list : []) {
-    if (!isFields(entry) || typeof entry['name'] !== 'string' || entries.has(entry['name'])) continue;
-    entries.set(entry['name'], withoutEmpty(isFields(entry[key]) ? entry[key] : {}) as T);
+    if (!isRecord(entry) || typeof entry['name'] !== 'string' || entries.has(entry['name'])) continue;
+    entries.set(entry['name'], withoutEmpty(isRecord(entry[key]) ? entry[key] : {}) as T);
   }
   return entries;
 };
@@ -109,7 +109,7 @@ const parseYaml = (text: string): Fields => {
   if (typeof text === 'string' && isYamlTooDeep(text)) throw unusable('the kubeconfig is nested too deeply');
   try {
     const document: unknown = parse(text, { logLevel: 'error', merge: true, uniqueKeys: false });
-    if (document === null || isFields(document)) return document ?? {};
+    if (document === null || isRecord(document)) return document ?? {};
   } catch {
     // The parser's message quotes the text, which holds credentials.
   }

@@ -1,4 +1,5 @@
-import { isReady, isTaken, poolOf } from '../world.js';
+import { isReady } from '@gardener-inplace/api/helpers';
+import { isTaken, poolOf } from '../world.js';
 import { type Invariant, isNode } from './invariant.js';
 
 export const budget: Invariant = {

@@ -1,5 +1,6 @@
 import type { Machine, MachineLastOperation, MachinePhase, Node } from '@gardener-inplace/api';
 import { decodeNode } from '../../node/decode.js';
+import { findCondition } from '../../objects/helpers.js';
 import { timeoutOf } from '../../objects/time.js';
 import { isPreserved } from './preservation.js';
 
@@ -12,7 +13,7 @@ export const problemConditionsOf = ({ spec }: Machine): readonly string[] =>
 /** Whether a node is ready and shows none of the conditions that its machine lists as trouble. */
 export function isHealthy(machine: Machine, node: Node | undefined): boolean {
   if (node === undefined || node.metadata?.deletionTimestamp !== undefined) return false;
-  const status = (type: string): string | undefined => node.status?.conditions?.find((condition) => condition.type === type)?.status;
+  const status = (type: string): string | undefined => findCondition(node, type)?.status;
   return status('Ready') === 'True' && problemConditionsOf(machine).every((type) => (status(type) ?? 'False') === 'False');
 }
 

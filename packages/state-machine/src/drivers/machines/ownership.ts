@@ -1,6 +1,6 @@
 import type { LabelSelector, Machine, MachineDeployment, MachineSet, ObjectMeta } from '@gardener-inplace/api';
 import { matches } from '../../drain/budgets.js';
-import { isTerminating } from '../../objects/helpers.js';
+import { controllerOf, isTerminating } from '../../objects/helpers.js';
 
 interface Owned {
   readonly metadata?: ObjectMeta;
@@ -16,8 +16,7 @@ export const isDeleted = (object: MachineDeployment | MachineSet): boolean =>
   isTerminating(object) && hasFinalizer(object) && !hasFinalizer(object, 'orphan');
 
 /** The UID of the owner that controls an object. */
-export const controllerUidOf = ({ metadata }: Owned): string | undefined =>
-  metadata?.ownerReferences?.find(({ controller }) => controller)?.uid;
+export const controllerUidOf = (object: Owned): string | undefined => controllerOf(object)?.uid;
 
 export const ownerReference = (kind: 'MachineDeployment' | 'MachineSet', { metadata }: Owned) => ({
   apiVersion: 'machine.sapcloud.io/v1alpha1',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { sameContent } from '../../src/vocabulary/same-content.js';
+import { sameContent } from '../../src/helpers.js';
 
 describe('sameContent', () => {
   it.each([

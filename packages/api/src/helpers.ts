@@ -1,0 +1,4 @@
+export { controllerOf, findCondition, isReady, nameOf } from './helpers/objects.js';
+export { groupBy, listed } from './helpers/lists.js';
+export { mergePatch, own, parseJson, sameContent } from './helpers/json.js';
+export { editDistance } from './input/near-misses.js';
