@@ -3,7 +3,7 @@ import { groupBy } from '@gardener-inplace/api/helpers';
 import { own, podName } from '../objects/helpers.js';
 import { staysBecause } from './pods.js';
 
-/** A pod that the API does not evict, and why. */
+/** A pod that the API server refuses to evict, and why. */
 export interface DrainBlocker {
   readonly code: 'IMPOSSIBLE_BUDGET' | 'SEVERAL_BUDGETS' | 'BUDGET_USED_UP';
   readonly pod: string;
@@ -15,8 +15,8 @@ export interface DrainBlocker {
 export const causeOf = ({ pod, detail, budgets }: DrainBlocker): string => `pod ${pod}: ${detail} (${budgets.join(', ')})`;
 
 /**
- * Pods that the API will not evict however long one waits, unless somebody changes their budget. Pods that stay on the node, and those
- * that the API evicts without asking a budget, are none.
+ * The pods that cannot be evicted until their disruption budgets are changed. Ignores pods that stay on the node, and those that the API
+ * server evicts without checking a budget.
  *
  * @source machine-controller-manager, drain.go
  */
@@ -28,7 +28,7 @@ export const drainBlockers = (pods: readonly Pod[], budgets: readonly PodDisrupt
   });
 };
 
-/** Why the API evicts a pod neither now nor after a while of waiting; undefined where it may. `budgets` are those that cover it. */
+/** Why the API server refuses to evict a pod. Undefined if nothing is known to prevent it. `budgets` are those that cover the pod. */
 export function blockerOf(pod: Pod, budgets: readonly PodDisruptionBudget[]): DrainBlocker | undefined {
   if (budgets.length === 0 || !asksBudgets(pod)) return undefined;
   const about = { pod: podName(pod), budgets: budgets.map(budgetName) };
@@ -65,44 +65,15 @@ export function lastingRefusal(budget: PodDisruptionBudget): { readonly why: str
   return { why: 'even with all pods healthy', help: 'lower minAvailable, raise maxUnavailable or add replicas' };
 }
 
-/** kube-apiserver evicts what is not started yet, over or on its way out without asking (`canIgnorePDB`, eviction.go). */
+/** kube-apiserver evicts pending, finished and terminating pods without checking their budgets (`canIgnorePDB`, eviction.go). */
 export const asksBudgets = (pod: Pod, cordonedSince?: string): boolean =>
   pod.metadata?.deletionTimestamp === undefined && pod.status?.phase !== 'Pending' && staysBecause(pod, cordonedSince) === undefined;
 
-/** A pod that serves nobody may go while its budget is met, and with `AlwaysAllow` in any case. */
+/** An unready pod can be evicted while its budget has enough healthy pods, and always under the policy `AlwaysAllow`. */
 export function passesUnready({ status: pod }: Pod, { spec, status = {} }: PodDisruptionBudget): boolean {
   if (!pod?.conditions?.some(({ type, status: is }) => type === 'Ready' && is !== 'True')) return false;
   const { currentHealthy = 0, desiredHealthy = 0 } = status;
   return spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow' || (desiredHealthy > 0 && currentHealthy >= desiredHealthy);
-}
-
-/** Set if the disruption controller cannot compute the budget. It then allows no eviction and leaves `observedGeneration` as it was. */
-const syncFailure = (status: PodDisruptionBudget['status']): Condition | undefined =>
-  status?.conditions?.find(({ reason }) => reason === 'SyncFailed');
-
-/** Evictions that a budget allows now; undefined where it was not computed since it changed. */
-export function allowedBy({ metadata, status }: PodDisruptionBudget): number | undefined {
-  if (syncFailure(status) !== undefined) return 0;
-  const isCurrent = status?.observedGeneration !== undefined && status.observedGeneration === metadata?.generation;
-  return isCurrent ? status.disruptionsAllowed : undefined;
-}
-
-/** Since when a budget allows no eviction, as the disruption controller notes it; undefined where that is not known. */
-export const exhaustedSince = ({ status }: PodDisruptionBudget): string | undefined =>
-  status?.conditions?.find((each) => each.type === 'DisruptionAllowed' && each.status === 'False')?.lastTransitionTime;
-
-/**
- * All pods are healthy, none is being disrupted, and still nothing is allowed: waiting changes nothing. A budget that could not be
- * computed says nothing about that.
- *
- * @source machine-controller-manager, drain.go
- */
-export function isImpossible({ metadata, status }: PodDisruptionBudget): boolean {
-  const { expectedPods = 0, currentHealthy = 0, disruptionsAllowed = 0, disruptedPods = {}, observedGeneration } = status ?? {};
-  const isCurrent = observedGeneration !== undefined && observedGeneration === metadata?.generation;
-  const isDisrupting = Object.keys(disruptedPods).length > 0;
-  const isUnknown = syncFailure(status) !== undefined;
-  return isCurrent && expectedPods > 0 && currentHealthy >= expectedPods && !isDisrupting && disruptionsAllowed === 0 && !isUnknown;
 }
 
 export const budgetName = ({ metadata }: PodDisruptionBudget): string => `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`;
@@ -113,7 +84,7 @@ export function indexBudgets(budgets: readonly PodDisruptionBudget[]): (pod: Pod
   return (pod) => (byNamespace.get(pod.metadata?.namespace ?? '') ?? []).filter((budget) => covers(budget, pod));
 }
 
-/** Whether a budget counts a pod: an absent selector selects nothing, an empty one everything in the namespace. */
+/** Whether a budget selects a pod. An absent selector selects nothing, an empty one the whole namespace. */
 export const covers = (budget: PodDisruptionBudget, pod: Pod): boolean =>
   (budget.metadata?.namespace ?? '') === (pod.metadata?.namespace ?? '') &&
   budget.spec?.selector !== undefined &&
@@ -129,13 +100,34 @@ export const matches = (selector: LabelSelector, labels: Readonly<Record<string,
     return operator === 'NotIn' ? value === undefined || !values.includes(value) : false;
   });
 
-export const isServing = ({ metadata, status }: Pod): boolean =>
-  metadata?.deletionTimestamp === undefined &&
-  (status?.phase ?? 'Running') === 'Running' &&
-  status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status !== 'True') !== true;
+/** The evictions that a budget allows now. Undefined if its status is older than its spec. */
+export function allowedBy({ metadata, status }: PodDisruptionBudget): number | undefined {
+  if (syncFailure(status) !== undefined) return 0;
+  const isCurrent = status?.observedGeneration !== undefined && status.observedGeneration === metadata?.generation;
+  return isCurrent ? status.disruptionsAllowed : undefined;
+}
 
-const isExpected = ({ metadata, status }: Pod): boolean =>
-  metadata?.deletionTimestamp === undefined && status?.phase !== 'Succeeded' && status?.phase !== 'Failed';
+/** Set if the disruption controller cannot compute the budget. It then allows no eviction and leaves `observedGeneration` as it was. */
+const syncFailure = (status: PodDisruptionBudget['status']): Condition | undefined =>
+  status?.conditions?.find(({ reason }) => reason === 'SyncFailed');
+
+/** Since when a budget has allowed no eviction, according to its condition. Undefined if that is unknown. */
+export const exhaustedSince = ({ status }: PodDisruptionBudget): string | undefined =>
+  status?.conditions?.find((each) => each.type === 'DisruptionAllowed' && each.status === 'False')?.lastTransitionTime;
+
+/**
+ * Whether a budget allows no eviction although all its pods are healthy and none is being evicted, so that waiting does not help. False if
+ * its status is stale or could not be computed.
+ *
+ * @source machine-controller-manager, drain.go
+ */
+export function isImpossible({ metadata, status }: PodDisruptionBudget): boolean {
+  const { expectedPods = 0, currentHealthy = 0, disruptionsAllowed = 0, disruptedPods = {}, observedGeneration } = status ?? {};
+  const isCurrent = observedGeneration !== undefined && observedGeneration === metadata?.generation;
+  const isDisrupting = Object.keys(disruptedPods).length > 0;
+  const isUnknown = syncFailure(status) !== undefined;
+  return isCurrent && expectedPods > 0 && currentHealthy >= expectedPods && !isDisrupting && disruptionsAllowed === 0 && !isUnknown;
+}
 
 /**
  * The budget with a current status. One from a manifest has none, and would seem to allow everything. The disruption controller
@@ -157,3 +149,11 @@ export function withStatus(budget: PodDisruptionBudget, pods: readonly Pod[]): P
     status: { observedGeneration: generation, expectedPods: covered.length, desiredHealthy, currentHealthy, disruptionsAllowed },
   };
 }
+
+export const isServing = ({ metadata, status }: Pod): boolean =>
+  metadata?.deletionTimestamp === undefined &&
+  (status?.phase ?? 'Running') === 'Running' &&
+  status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status !== 'True') !== true;
+
+const isExpected = ({ metadata, status }: Pod): boolean =>
+  metadata?.deletionTimestamp === undefined && status?.phase !== 'Succeeded' && status?.phase !== 'Failed';

@@ -5,7 +5,7 @@ import { indexTiedClaims, type PersistentVolume } from './local-volumes.js';
 import { staysBecause } from './pods.js';
 import { claimsOf } from './volumes.js';
 
-/** A pod that a drain evicts, and that a disruption budget has a say about. */
+/** A pod that a drain evicts and that a disruption budget protects. */
 export interface Eviction {
   readonly pod: Pod;
   readonly budgets: readonly PodDisruptionBudget[];
@@ -26,14 +26,14 @@ export interface EvictionFacts {
   readonly drainSince?: (node: string) => string | undefined;
 }
 
-/** What draining a node asks of disruption budgets. */
+/** The evictions that each node's drain needs from disruption budgets. */
 export interface Evictions {
   readonly on: (node: string) => readonly Eviction[];
   /** Whether a budget covers more pods of the node, ready or not, than it allows to leave now. */
   readonly exceedsBudget: (node: string) => boolean;
 }
 
-/** Each node is looked at once, when it is first asked for. */
+/** Computes a node's evictions on first use, and caches them. */
 export function indexEvictions({ nodes, podsOn, budgets, volumes = [], drainSince }: EvictionFacts): Evictions {
   if (budgets.length === 0) return { on: () => [], exceedsBudget: () => false };
   const budgetsOf = indexBudgets(budgets);
@@ -79,7 +79,10 @@ export function indexEvictions({ nodes, podsOn, budgets, volumes = [], drainSinc
 /** Rook replaces this budget after the first eviction by ones that let the rest of the node go (rook, ceph-managed-disruptionbudgets.md). */
 const liftedAfterFirstEviction = 'rook-ceph-osd';
 
-/** The evictions that a budget allows with all its pods healthy. Undefined if that is none, is not known, or does not last. */
+/**
+ * The evictions that a budget allows when all its pods are healthy. Undefined if it allows none, has no current status, or is about to be
+ * replaced.
+ */
 function mostAway(budget: PodDisruptionBudget): number | undefined {
   const { expectedPods = 0, desiredHealthy } = budget.status ?? {};
   if (desiredHealthy === undefined || allowedBy(budget) === undefined || budget.metadata?.name === liftedAfterFirstEviction)
@@ -88,8 +91,8 @@ function mostAway(budget: PodDisruptionBudget): number | undefined {
 }
 
 /**
- * An evicted pod is on no node. It shows as a pod that its budget misses, and an unused claim on this node that is named like a claim of
- * the remaining pod, apart from its numbers.
+ * Estimates how many tied pods this drain has already evicted. Each leaves two traces: its budget lacks a healthy pod, and the node has an
+ * unused claim whose name differs from the remaining pod's only in its digits.
  */
 function tiedPodsThatLeft(
   pod: Pod,
@@ -112,7 +115,7 @@ const deadlockOf = (pod: Pod, budget: PodDisruptionBudget, tied: number, most: n
   help: 'allow that many disruptions, or move some of these pods and their data to other nodes',
 });
 
-/** Why a node is short of room although no other is being drained. It follows the budget's name. */
+/** Why a node must wait although no other is being drained. In a message it follows the budget's name. */
 export const tooLittleRoom = 'does not allow all the pods that are tied to the node to leave now';
 
 /** The evictions that nodes which are being drained, or are about to be, still need from their budgets. */
@@ -131,7 +134,10 @@ export class Reservations {
       for (const budget of budgets) this.reserved.set(budget, (this.reserved.get(budget) ?? 0) + 1);
   }
 
-  /** A pod of the node whose budget has no room beside the reservations. A budget that allows nothing shows in `blocker` instead. */
+  /**
+   * A pod of the node whose budget has too few evictions left after the reservations. A budget that allows none is reported by `blocker`
+   * instead.
+   */
   shortage(node: string): { readonly pod: string; readonly budget: string } | undefined {
     for (const { pod, budgets, room } of this.evictionsOn(node)) {
       const short = budgets.find((budget) => (this.reserved.get(budget) ?? 0) + room > Math.max(1, allowedBy(budget) ?? 1));
@@ -140,7 +146,7 @@ export class Reservations {
     return undefined;
   }
 
-  /** Those of the nodes, in order, that can be drained together. They are reserved as they are taken. */
+  /** Yields, in order, the nodes that can be drained together, and reserves their evictions. */
   *admit(nodes: Iterable<Node>): Iterable<Node> {
     for (const node of nodes) {
       const name = node.metadata?.name ?? '';

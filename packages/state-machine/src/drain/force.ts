@@ -16,23 +16,23 @@ export interface ForceInput {
   readonly isMeltdown: boolean;
 }
 
-/** A node that has been ill for longer than this answers no eviction. */
-const illnessMilliseconds = 5 * 60_000;
+/** A node that has been unhealthy for longer than this is not expected to complete evictions. */
+const unhealthyMilliseconds = 5 * 60_000;
 
 /**
- * Whether nobody knows what runs on a node: its kubelet has stopped answering, and no one has said that the machine is off. Its machine
- * is kept and not fenced, so a pod deleted by force may go on writing to a volume beside its successor.
+ * Whether the kubelet has stopped reporting and the node is not marked out of service. Its pods may still be running, since the machine is
+ * not fenced. A force-deleted pod could then write to a volume at the same time as its replacement.
  */
 export const isUnreachable = ({ spec, status }: Node): boolean =>
   status?.conditions?.some((each) => each.type === 'Ready' && each.status === 'Unknown') === true &&
   spec?.taints?.some(({ key }) => key === outOfServiceTaint) !== true;
 
-/** Set by a person, or by what fences machines, once a node is off for certain. */
+/** Set by an operator or a fencing controller once the node is certainly off. */
 const outOfServiceTaint = 'node.kubernetes.io/out-of-service';
 
 /**
- * Why a drain is forced, if it is: a person asked, its deadline passed, or the node has been ill for five minutes. On a node that does
- * not answer only a person's word counts.
+ * Why a drain is forced: a user asked for it, the drain timed out, or the node has been unhealthy for five minutes. An unreachable node is
+ * forced only on request. Undefined if the drain is not forced.
  *
  * @source machine-controller-manager, machine_util.go
  */
@@ -42,12 +42,12 @@ export function forceReason({ machine, node, since, now, timeoutMilliseconds, is
   const elapsed = (moment: string | undefined): number => (moment === undefined ? 0 : Date.parse(now) - Date.parse(moment));
   if (elapsed(since) > timeoutMilliseconds) return 'deadline';
   if (isMeltdown) return undefined;
-  const isIll = (type: string, well: string): boolean =>
+  const isUnhealthy = (type: string, healthy: string): boolean =>
     node.status?.conditions?.some(
-      (each) => each.type === type && each.status !== well && elapsed(each.lastTransitionTime) > illnessMilliseconds,
+      (each) => each.type === type && each.status !== healthy && elapsed(each.lastTransitionTime) > unhealthyMilliseconds,
     ) === true;
-  if (isIll('Ready', 'True')) return 'not-ready';
-  return isIll('ReadonlyFilesystem', 'False') ? 'read-only' : undefined;
+  if (isUnhealthy('Ready', 'True')) return 'not-ready';
+  return isUnhealthy('ReadonlyFilesystem', 'False') ? 'read-only' : undefined;
 }
 
 /** The limits of one drain. */

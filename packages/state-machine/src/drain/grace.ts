@@ -9,18 +9,18 @@ export interface DrainTime {
 
 /** Kubernetes' own default. */
 const usualGraceSeconds = 30;
-/** A pool is looked at every 15 s; two looks must fit. */
+/** A draining pool is reconciled every 15 s. This leaves time for two reconciles. */
 const marginMilliseconds = 30_000;
 
-/** The grace period of a pod: of its deletion where that has begun, else its own. Milliseconds. */
+/** A pod's grace period in milliseconds. For a terminating pod it is that of the deletion. */
 export const graceOf = ({ metadata, spec }: Pod): number =>
   1000 * (metadata?.deletionGracePeriodSeconds ?? spec?.terminationGracePeriodSeconds ?? usualGraceSeconds);
 
-/** Whether a pod was deleted without grace already: another deletion changes nothing, only its finalizers keep it. */
+/** Whether a pod was already deleted with a grace period of 0. Only its finalizers keep it, so deleting it again has no effect. */
 export const isDeletedForGood = ({ metadata }: Pod): boolean =>
   metadata?.deletionTimestamp !== undefined && metadata.deletionGracePeriodSeconds === 0;
 
-/** Whether a pod that terminates has had its grace period, which counts up to the length of the drain. */
+/** Whether a terminating pod's grace period is over. The period is capped at the drain timeout. */
 export function hasHadItsTime(pod: Pod, now: string, time: DrainTime | undefined): boolean {
   const end = Date.parse(pod.metadata?.deletionTimestamp ?? '');
   if (time === undefined || Number.isNaN(end)) return true;
@@ -28,7 +28,7 @@ export function hasHadItsTime(pod: Pod, now: string, time: DrainTime | undefined
   return Date.parse(now) >= end - grace + Math.min(grace, time.timeoutMilliseconds);
 }
 
-/** Whether a pod that would not leave has to be deleted now, so that its grace period is over before the drain is. */
+/** Whether a pod that was not evicted must be deleted now, so that its grace period ends before the drain times out. */
 export function isTimeToEnd(pod: Pod, now: string, time: DrainTime | undefined): boolean {
   if (time === undefined) return false;
   const { since, timeoutMilliseconds } = time;
@@ -36,7 +36,10 @@ export function isTimeToEnd(pod: Pod, now: string, time: DrainTime | undefined):
   return Date.parse(now) >= Date.parse(since) + timeoutMilliseconds - ahead;
 }
 
-/** Whether a pod stands untouched although the drain and another grace period are over: nobody deletes what the plan says to end. */
+/**
+ * Whether the drain timeout and one more grace period have passed. If the pod is still running then, the caller is ignoring the plan's
+ * `end` list.
+ */
 export function isEndOverdue(pod: Pod, now: string, time: DrainTime | undefined): boolean {
   if (time === undefined) return true;
   const { since, timeoutMilliseconds } = time;

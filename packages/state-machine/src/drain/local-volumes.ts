@@ -9,7 +9,7 @@ interface NodeSelectorTerm {
   readonly matchFields?: Requirements;
 }
 
-/** The fields of a PersistentVolume that say whose it is and where it can be mounted. */
+/** The fields of a PersistentVolume that give its claim and the nodes that can mount it. */
 export interface PersistentVolume {
   readonly spec?: {
     readonly claimRef?: { readonly namespace?: string; readonly name?: string };

@@ -2,7 +2,7 @@ import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { budgetName, type DrainBlocker, exhaustedSince } from './budgets.js';
 import type { Eviction } from './evictions.js';
 
-/** Which disruption budgets that never allow a drain a person has chosen to override. */
+/** The disruption budgets that the user chose to override because they never allow a drain. */
 export interface Override {
   /** The policy's `drainDespiteImpossibleBudgets`. */
   readonly budgets: boolean | readonly string[] | undefined;

@@ -17,7 +17,7 @@ export interface DrainInput {
   /** RFC 3339. */
   readonly now: string;
   readonly maximumParallel: number;
-  /** Volumes of pods that left, still attached: `leftAttached`. */
+  /** Volumes that are still attached after their pods have left: the result of `leftAttached`. */
   readonly volumes?: readonly string[];
   /** Start and timeout of this drain. If given, grace periods end before the timeout, and pods that returned after the cordon stay. */
   readonly time?: DrainTime;
@@ -27,11 +27,11 @@ export interface DrainInput {
   readonly held?: ReadonlyMap<string, Hold>;
 }
 
-/** How a budget's refusal is taken. */
+/** How the drain treats a pod that a disruption budget covers. */
 export interface Hold {
   /** The deadline of the drain does not override the budget. */
   readonly isGuarded: boolean;
-  /** The budget allowed nothing before the drain began: until it does the other pods are left alone, since the node may be given back. */
+  /** The budget allowed no eviction even before the drain. Other pods stay until this one can leave, since the drain may be abandoned. */
   readonly isAskedFirst: boolean;
 }
 
@@ -72,8 +72,8 @@ export interface WaitingPod {
 type Step = 'evict' | 'end' | 'remove' | Omit<WaitingPod, 'pod'>;
 
 /**
- * What to do next to empty a node: evict what may be asked for now, wait for what is on its way out or was refused for a while, delete
- * what must go by force.
+ * The next step of a drain. Evicts the pods that are due, waits for those that are terminating or were just refused, and deletes those that
+ * must be forced.
  *
  * @source machine-controller-manager, drain.go
  */
@@ -87,7 +87,7 @@ export function planDrain(input: DrainInput): DrainPlan {
   const steps = remaining.map((pod) => [pod, stepFor(pod, input, first)] as const);
   const podsFor = (step: Step): readonly Pod[] => steps.filter(([, each]) => each === step).map(([pod]) => pod);
   const waiting = steps.flatMap(([pod, step]) => (typeof step === 'string' ? [] : [{ pod: podName(pod), ...step }]));
-  // A pod that terminates costs the API nothing more; one that its own controller moves does (for example a migration).
+  // A pod that is being moved, such as a migrating virtual machine, counts as a running eviction. A terminating one does not.
   const free = Math.max(0, maximumParallel - remaining.filter((pod) => !isTerminating(pod) && isMoving(pod)).length);
   return {
     ...nothing,
@@ -116,7 +116,7 @@ function stepFor(pod: Pod, input: DrainInput, first: readonly Pod[]): Step {
   if (first.length > 0 && !first.includes(pod)) return { why: `stays until pod ${podName(first[0]!)} may leave`, answer: undefined };
   if (answer === undefined) return 'evict';
   if (Date.parse(now) < Date.parse(answer.retryAt)) return { why: answer.detail, answer: answer.outcome };
-  // A server that has too much to do, or fails, has not said no to the pod.
+  // Throttling and server errors are not refusals, so they never lead to a deletion here.
   const isAnswered = answer.outcome === 'blocked' || answer.outcome === 'accepted';
   // The count may include refusals from an earlier drain of the node.
   const attempts = Math.min(answer.attempts ?? 0, intervalsPassed(input));
@@ -128,8 +128,8 @@ const intervalsPassed = ({ now, time }: DrainInput): number =>
   time === undefined ? Infinity : Math.floor((Date.parse(now) - Date.parse(time.since)) / evictionIntervalMilliseconds);
 
 /**
- * However short the timeout, a pod is evicted once before it is deleted. A caller without a memory gets one interval to do that. Later,
- * deleting a pod that has no budget with its grace period does what an eviction would.
+ * However short the timeout, a pod is evicted once before it is deleted. A caller that keeps no responses gets one interval for that. After
+ * it, a pod without a budget is deleted with its grace period, which has the same effect as an eviction.
  */
 function isOwedEviction(pod: Pod, input: DrainInput): boolean {
   const { isForgetful, held, now, time } = input;

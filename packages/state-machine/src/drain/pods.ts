@@ -2,17 +2,17 @@ import type { Pod, Toleration } from '@gardener-inplace/api';
 import { podName } from '../objects/helpers.js';
 
 export const mirrorAnnotation = 'kubernetes.io/config.mirror';
-/** Agreed between the descheduler and those who move a workload in their own time, for example KubeVirt a virtual machine. */
+/** The descheduler's annotation for a pod whose own controller is moving it, as KubeVirt does when it migrates a virtual machine. */
 export const evictionInProgress = 'descheduler.alpha.kubernetes.io/eviction-in-progress';
 const cordonTaint = 'node.kubernetes.io/unschedulable';
 
-/** Why a pod does not have to leave its node before the update. `returned`: it tolerates the cordon and was made after it. */
+/** Why a pod may stay on its node during the update. `returned`: it tolerates the cordon and was created after it. */
 export type StayReason = 'mirror' | 'daemon-set' | 'finished' | 'returned';
 
 /**
- * Why a pod does not have to leave before the node is updated; undefined if it must.
+ * Why a pod may stay on its node during the update. Undefined if it must leave.
  *
- * @param cordonedSince RFC 3339; with it pods that came back although the node is cordoned stay.
+ * @param cordonedSince RFC 3339. If given, pods that tolerate the cordon and were created after it may stay.
  */
 export function staysBecause(pod: Pod, cordonedSince?: string): StayReason | undefined {
   if (pod.metadata?.annotations?.[mirrorAnnotation] !== undefined) return 'mirror';
@@ -21,10 +21,10 @@ export function staysBecause(pod: Pod, cordonedSince?: string): StayReason | und
   return cordonedSince !== undefined && hasReturned(pod, cordonedSince) ? 'returned' : undefined;
 }
 
-/** The server states whole seconds, by its own clock. */
+/** Allows for clock skew, and for the API server's timestamps being whole seconds. */
 export const clocksDifferByMilliseconds = 5000;
 
-/** Evicted again it would only come back again, as often as it is asked. */
+/** Such a pod would come back after every eviction. */
 const hasReturned = ({ metadata, spec }: Pod, cordonedSince: string): boolean =>
   Date.parse(metadata?.creationTimestamp ?? '') > Date.parse(cordonedSince) - clocksDifferByMilliseconds &&
   spec?.tolerations?.some(toleratesCordon) === true;
@@ -34,24 +34,15 @@ export const toleratesCordon = ({ key = '', operator = 'Equal', value = '', effe
   (operator === 'Exists' ? key === '' || key === cordonTaint : key === cordonTaint && value === '');
 
 /**
- * The pods that must leave a node before it may be updated, highest priority first, then by namespace and name. Pods that are already
- * terminating are among them: the node is not empty until they are gone.
+ * The pods that must leave a node before its update, highest priority first, then by namespace and name. Includes terminating pods: the
+ * node is not empty until they are gone.
  *
- * @param cordonedSince RFC 3339; with it pods that came back although the node is cordoned are left out.
+ * @param cordonedSince RFC 3339. If given, pods that tolerate the cordon and were created after it are left out.
  * @source machine-controller-manager, drain.go
  */
 export function podsToDrain(pods: readonly Pod[], cordonedSince?: string): readonly Pod[] {
-  return pods
-
-    .filter((pod) => staysBecause(pod, cordonedSince) === undefined)
-    .sort(byPriority);
+  return pods.filter((pod) => staysBecause(pod, cordonedSince) === undefined).sort(byPriority);
 }
-
-/**
- * Whether the pod's own controller has begun to move it away. An eviction that is refused meanwhile is no failure, and another one may
- * begin a second move.
- */
-export const isMoving = ({ metadata }: Pod): boolean => metadata?.annotations?.[evictionInProgress] !== undefined;
 
 const byPriority = (a: Pod, b: Pod): number => {
   const difference = (b.spec?.priority ?? 0) - (a.spec?.priority ?? 0);
@@ -59,16 +50,22 @@ const byPriority = (a: Pod, b: Pod): number => {
   return podName(a) < podName(b) ? -1 : 1;
 };
 
-const ownAnnotation = 'inplace.gardener.cloud/do-not-disturb';
+/**
+ * Whether the pod's own controller has started to move it. A refused eviction is expected meanwhile, and another eviction might start a
+ * second move.
+ */
+export const isMoving = ({ metadata }: Pod): boolean => metadata?.annotations?.[evictionInProgress] !== undefined;
 
-const annotations = [
-  [ownAnnotation, 'true'],
+const doNotDisturb = 'inplace.gardener.cloud/do-not-disturb';
+
+const doNotDisturbAnnotations = [
+  [doNotDisturb, 'true'],
   ['cluster-autoscaler.kubernetes.io/safe-to-evict', 'false'],
   ['karpenter.sh/do-not-disrupt', 'true'],
 ] as const;
 
 /** The annotation by which a pod asks not to be evicted, as `key=value`. */
 export const doNotDisturbMark = ({ metadata }: Pod): string | undefined =>
-  annotations.find(([key, value]) => metadata?.annotations?.[key] === value)?.join('=');
+  doNotDisturbAnnotations.find(([key, value]) => metadata?.annotations?.[key] === value)?.join('=');
 
-export const hasOwnMark = ({ metadata }: Pod): boolean => metadata?.annotations?.[ownAnnotation] === 'true';
+export const hasOwnMark = ({ metadata }: Pod): boolean => metadata?.annotations?.[doNotDisturb] === 'true';

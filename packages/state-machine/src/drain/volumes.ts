@@ -11,8 +11,8 @@ export const claimsOf = (pod: Pod): readonly string[] => [
 ];
 
 /**
- * Claims that one pod of a node uses alone, as `namespace/name`, by pod. A volume that two pods share is not detached when one of
- * them leaves, so nobody waits for it.
+ * By pod, the claims (`namespace/name`) that no other pod in the list uses. A shared volume is not detached when one pod leaves, so the
+ * drain does not wait for it.
  *
  * @source machine-controller-manager, drain.go
  * @example exclusiveClaims([web, database]) // Map { 'default/database' => ['default/data'] }
@@ -28,21 +28,16 @@ export function exclusiveClaims(pods: readonly Pod[]): ReadonlyMap<string, reado
 }
 
 /**
- * Volumes that are still attached to a node although no pod on it uses them: they are on their way out. `attachedNames` tells the
- * name under which the node lists the volume of a claim.
+ * Volumes that are still attached to a node although none of its pods uses them. `attachedNames` maps a claim to the volume's name in the
+ * node's status.
  */
 export function leftAttached(node: Node, pods: readonly Pod[], attachedNames: Readonly<Record<string, string>>): readonly string[] {
-  const used = new Set(
-    pods
-
-      .flatMap(claimsOf)
-      .map((claim) => own(attachedNames, claim)),
-  );
+  const used = new Set(pods.flatMap(claimsOf).map((claim) => own(attachedNames, claim)));
   const known = new Set(Object.values(attachedNames));
   return (node.status?.volumesAttached ?? []).map(({ name }) => name).filter((name) => known.has(name) && !used.has(name));
 }
 
-/** Volume sources that are attached to a node, beside claims: those that its `volumesInUse` can name. */
+/** The volume sources that can appear in a node's `volumesInUse`. */
 const attachable = [
   'persistentVolumeClaim',
   'ephemeral',
@@ -61,15 +56,14 @@ export const isAttachable = (volume: Readonly<Record<string, unknown>>): boolean
   attachable.some((source) => volume[source] !== undefined);
 
 /**
- * Volumes that a node's kubelet has still in use although their pods have left: a restart now could damage them. Which volume belongs to
- * which claim is not known here, so as many are left out as the pods that stay may use.
+ * The kubelet's volumes in use, if there are more than the remaining pods account for. A restart could then damage one that is still being
+ * unmounted. Volumes cannot be matched to claims here, so only their numbers are compared.
  */
 export function leftInUse(node: Node, pods: readonly Pod[]): readonly string[] {
   const { volumesInUse = [] } = node.status ?? {};
   if (volumesInUse.length === 0) return [];
-  // The kubelet lets go of the volumes of pods that are over.
+  // The kubelet unmounts the volumes of finished pods.
   const mounts = pods
-
     .filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed')
     .flatMap((pod) => (pod.spec?.volumes ?? []).filter(isAttachable).map((volume) => [pod, volume] as const));
   const claims = new Set(

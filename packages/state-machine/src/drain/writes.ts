@@ -13,7 +13,7 @@ const whyForced: Readonly<Record<ForceReason, string>> = {
   'read-only': 'the file system of the node has been read-only for five minutes',
 };
 
-/** The requests about pods that empty a node, and why they are made. */
+/** The evictions and deletions of a drain plan, and the reason for them. */
 export function drainWrites(
   { force, evict, end, remove }: DrainPlan,
   now: string,
@@ -39,7 +39,7 @@ export function drainWrites(
   };
 }
 
-/** Goes on only if the node is still empty: what was decided on may be older than the cordon. */
+/** Continues only if the node is still empty. The cached pods may predate the cordon. */
 export const checkDrained = (node: string, cordonedSince: string): Write => ({
   store: 'target',
   resource: resources.nodes,
@@ -55,7 +55,7 @@ const about = (pod: Pod) => ({
   uid: pod.metadata?.uid ?? '',
 });
 
-/** Tells Jobs that the pod did not fail by itself (`podFailurePolicy`); an eviction says so by itself. */
+/** Lets a Job's `podFailurePolicy` see that the pod was disrupted and did not fail. For evictions the API server sets this condition. */
 const disruption = (why: string, now: string): Condition => ({
   type: 'DisruptionTarget',
   status: 'True',

@@ -19,7 +19,7 @@ export interface Readiness {
 }
 
 /**
- * Reads the orchestrator's word to the agent, from either vocabulary.
+ * Whether the agent may start, and for which claim. Reads either vocabulary.
  *
  * @source GEP-0031 "Gardener Node Agent"
  * @example if (readiness(node).ready) await update();
@@ -49,7 +49,7 @@ export type Outcome =
   | { readonly result: 'successful'; readonly attempt: Attempt }
   | { readonly result: 'failed'; readonly attempt: Attempt; readonly message: string };
 
-/** Longest failure message that is written: annotations share 256 KiB with everyone else. */
+/** Maximum length of a failure message. All annotations of a node share 256 KiB. */
 const messageLimit = 4096;
 
 /**

@@ -14,8 +14,10 @@ const messages: Readonly<Record<InPlaceReason, string>> = {
 };
 
 /**
- * The condition of the shipped vocabulary, without its times. `detail` is the reason of a failure. @source machine-controller-manager,
- * machine_util.go To derive it from a node, use `conditionOf`.
+ * The condition of the shipped vocabulary, without its times. `detail` is the reason of a failure. To derive the condition from a node, use
+ * `conditionOf`.
+ *
+ * @source machine-controller-manager, machine_util.go
  */
 export const inPlaceConditionFor = (reason: InPlaceReason, detail = ''): Condition => ({
   type: marks.inPlaceCondition,
@@ -37,8 +39,8 @@ const reasons: Readonly<Record<Exclude<Phase, 'Idle'>, InPlaceReason>> = {
 /** The reason of the `InPlaceUpdate` condition that corresponds to a phase. */
 export const conditionReasonOf = (phase: Exclude<Phase, 'Idle'>): InPlaceReason => reasons[phase];
 
-/** A result that stands before the node was told anything belongs to an earlier update; a failure is told all the same. */
-const isUntold = (phase: Phase, reason: string | undefined): boolean =>
+/** A result written before this update was ordered is stale. Once the node is selected, a failure is reported anyway. */
+const isResultStale = (phase: Phase, reason: string | undefined): boolean =>
   reason === 'CandidateForUpdate' || (reason === 'SelectedForUpdate' && phase === 'Succeeded');
 
 /**
@@ -50,10 +52,11 @@ const isUntold = (phase: Phase, reason: string | undefined): boolean =>
 export function conditionOf(input: Input<Node>): Condition | undefined {
   const node = readableNode(input);
   const { phase, marks: found } = decodeNode(node);
-  const standing = inPlaceCondition(node);
-  if (phase === 'Idle') return standing;
-  if (phase === 'Draining' && standing?.reason === 'DrainSuccessful') return standing;
-  if ((phase === 'Succeeded' || phase === 'Failed') && isUntold(phase, standing?.reason)) return inPlaceConditionFor('SelectedForUpdate');
+  const existing = inPlaceCondition(node);
+  if (phase === 'Idle') return existing;
+  if (phase === 'Draining' && existing?.reason === 'DrainSuccessful') return existing;
+  if ((phase === 'Succeeded' || phase === 'Failed') && isResultStale(phase, existing?.reason))
+    return inPlaceConditionFor('SelectedForUpdate');
   return inPlaceConditionFor(conditionReasonOf(phase), found.failureMessage);
 }
 
@@ -63,10 +66,10 @@ export function conditionOf(input: Input<Node>): Condition | undefined {
  *
  * @source machine-controller-manager, machine_util.go
  */
-export function mergeCondition(standingInput: Input<Condition> | undefined, wantedInput: Input<Condition>): Condition | undefined {
-  const standing = toPlain<Condition | undefined>(standingInput);
+export function mergeCondition(existingInput: Input<Condition> | undefined, wantedInput: Input<Condition>): Condition | undefined {
+  const existing = toPlain<Condition | undefined>(existingInput);
   const wanted = toPlain<Condition>(wantedInput);
-  if (!wanted.type || !wanted.status) return standing;
-  const isSame = standing?.status === wanted.status && standing.reason === wanted.reason;
-  return isSame && standing.lastTransitionTime !== undefined ? { ...wanted, lastTransitionTime: standing.lastTransitionTime } : wanted;
+  if (!wanted.type || !wanted.status) return existing;
+  const isSame = existing?.status === wanted.status && existing.reason === wanted.reason;
+  return isSame && existing.lastTransitionTime !== undefined ? { ...wanted, lastTransitionTime: existing.lastTransitionTime } : wanted;
 }

@@ -10,10 +10,7 @@ export interface NodeState {
   readonly marks: NodeMarks;
 }
 
-/**
- * The one phase that a node's marks mean. Total: every combination of marks means exactly one phase; combinations that nobody
- * writes on purpose are reported by `lint`.
- */
+/** The phase of a node. Every combination of marks maps to exactly one phase; `lint` reports the inconsistent ones. */
 export const decodeNode = (node: Node): NodeState => stateOf(readMarks(node));
 
 /** A node as machine-controller-manager sees it, which ignores our claims. */
@@ -36,8 +33,8 @@ function phaseOf(found: NodeMarks): Phase {
 }
 
 /**
- * Whether machine-controller-manager finished the update: it removes its own labels and cordon, tells the success, and knows
- * nothing of claims.
+ * Whether machine-controller-manager finished the claimed update. It removes its labels and the cordon and reports success, but leaves our
+ * claim behind.
  */
 export const isClaimOver = ({ claim, candidate, selected, cordoned, results, reason, reasonSince }: NodeMarks): boolean =>
   claim !== undefined &&
@@ -50,8 +47,8 @@ export const isClaimOver = ({ claim, candidate, selected, cordoned, results, rea
   !isBefore(reasonSince, claim.since);
 
 /**
- * A ready mark left over from an earlier claim must never let an agent act before this drain is over, nor one whose run is over and
- * whose result was taken away again: only another order counts.
+ * Whether the ready mark belongs to the current update. A mark from an earlier claim is stale: the agent must not start before this drain
+ * ends. So is a mark whose attempt has ended and whose result was removed: the agent must wait for a new one.
  */
 export function isReadyMarkCurrent(found: NodeMarks): boolean {
   if (!found.ready) return false;
@@ -62,8 +59,9 @@ export function isReadyMarkCurrent(found: NodeMarks): boolean {
 }
 
 /**
- * Whether the condition `ReadyForUpdate` was written by machine-controller-manager or a provider's machine controller, which record no
- * claim: ours comes with the annotations of its claim, so a younger one is not ours, and one older than the claim is nobody's order.
+ * Whether machine-controller-manager or a provider's machine controller wrote the condition `ReadyForUpdate`. We write ours together with
+ * the annotations `ready-for` and `ready-since`, so a condition without them, or newer than them, is theirs. One that is older than the
+ * claim is stale.
  */
 export const isOrderOfOthers = ({ reason, reasonSince, claim, readyFor, readySince }: NodeMarks): boolean =>
   reason === 'ReadyForUpdate' &&
@@ -71,23 +69,23 @@ export const isOrderOfOthers = ({ reason, reasonSince, claim, readyFor, readySin
   (claim === undefined || !isBefore(reasonSince, claim.since)) &&
   (readyFor === undefined || (readySince !== undefined && isBefore(readySince, reasonSince)));
 
-/** Since when the agent is waited for; undefined where nothing tells. */
+/** When the node was marked ready for its agent. Undefined if that is unknown. */
 export const toldSince = (found: NodeMarks): string | undefined => (isOrderOfOthers(found) ? found.reasonSince : found.readySince);
 
-/** Whether a run that the claim ordered has ended. */
+/** Whether an attempt has ended since the node was claimed. */
 export const isRunOver = ({ attempt, claim }: NodeMarks): boolean =>
   attempt?.ended !== undefined && claim !== undefined && Date.parse(attempt.ended) > Date.parse(claim.since);
 
-/** An agent that began under another orchestrator knows no target. */
+/** An attempt that began under another orchestrator has no target. */
 const isAttemptRunning = ({ attempt, claim }: NodeMarks): boolean =>
   attempt !== undefined && attempt.ended === undefined && (attempt.target === undefined || attempt.target === claim?.target);
 
-/** machine-controller-manager tells its own progress by the condition alone. */
+/** machine-controller-manager reports its progress only in the condition. */
 export const isTakenUpElsewhere = ({ reason }: NodeMarks): boolean => reason === 'SelectedForUpdate' || reason === 'DrainSuccessful';
 
 /**
- * Whether a provider's machine controller, if one runs, drains the node: it takes up what bears both labels, and goes on while the
- * condition says so, whatever the labels.
+ * Whether a provider's machine controller, if one is running, drains the node. It starts on a node that has both labels. From then on it
+ * follows the condition, even if the labels are removed.
  *
  * @source machine-controller-manager, machine_util.go (updateNodeConditionBasedOnLabel, inPlaceUpdate)
  */
@@ -99,12 +97,12 @@ export const isDrainedByMachineController = (found: NodeMarks): boolean =>
       found.reason === 'CandidateForUpdate' ||
       (found.reason === 'UpdateSuccessful' && found.results.length === 0)));
 
-/** Conditions are stored with whole seconds, claims with more. */
+/** Compares whole seconds, because conditions store no fractions. */
 const isBefore = (a: string, b: string): boolean => Math.floor(Date.parse(a) / 1000) < Math.floor(Date.parse(b) / 1000);
 
 /**
- * A machine controller cordons what it drains, and machine-controller-manager undoes that whoever made it. Without a claim of ours only
- * what it says about the node tells of it.
+ * Whether the cordon comes from a provider's machine controller. It cordons the nodes that it drains without recording an owner, so only
+ * the condition shows this. machine-controller-manager removes the cordon after the update, no matter who set it.
  */
 export const isCordonOfMachineController = ({ cordoned, cordonOwner, claim, candidate, selected, reason, results }: NodeMarks): boolean =>
   cordoned &&

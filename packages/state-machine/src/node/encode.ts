@@ -25,9 +25,8 @@ export interface EncodeContext {
 }
 
 /**
- * Turns the effects of one transition into one patch, or undefined where the node already carries them. A ready mark (condition
- * and annotations) goes to the status subresource; everything else to the node itself. Where both a condition and a cordon are
- * due, the condition goes first: the planner sees the missing cordon and asks for it again.
+ * Turns the effects of one transition into one patch. Undefined if the node already has them. A patch that changes the condition goes to
+ * the status subresource. If a cordon is due as well, the condition goes first; the next plan adds the missing cordon.
  */
 export function encodeEffects(node: Node, before: NodeMarks, effects: readonly Effect[], context: EncodeContext): NodePatch | undefined {
   const draft: Draft = { labels: {}, annotations: {}, unschedulable: undefined, taints: undefined, condition: undefined };
@@ -36,7 +35,7 @@ export function encodeEffects(node: Node, before: NodeMarks, effects: readonly E
 }
 
 const resultLabels = [marks.updateResult, marks.updateSuccessful, marks.updateFailed];
-/** With the last one standing, Gardener's own agent takes the next run for a failed one and doesn't start it. */
+/** If the last of these stays, Gardener's agent treats the next update as failed and does not start it. */
 const resultTexts = [marks.updateFailedReason, marks.updateFailureMessage, marks.updatingOsVersion];
 
 const isSoftTaint = ({ key, value, effect }: Taint): boolean =>
@@ -51,7 +50,7 @@ const writers: Readonly<Record<Effect, Writer>> = {
   'protect from autoscaler': (draft, _, __, node) => {
     const { annotations = {} } = node.metadata ?? {};
     if (annotations[marks.autoscalerScaleDownDisabledByUs] !== undefined) return;
-    // What stood before ours must stand again afterwards.
+    // Save the previous value, to restore it after the update.
     const previous = annotations[marks.autoscalerScaleDownDisabled];
     draft.annotations[marks.autoscalerScaleDownDisabled] = 'true';
     draft.annotations[marks.autoscalerScaleDownDisabledByUs] = 'true';
@@ -89,7 +88,7 @@ const writers: Readonly<Record<Effect, Writer>> = {
     draft.annotations[marks.rejectedResults] = String(found.rejectedResults + 1);
   },
   cordon: (draft, found, { owner }) => {
-    // A cordon that stood before ours belongs to someone else: it is kept, and survives us.
+    // An existing cordon belongs to someone else, and stays after the update.
     if (found.cordoned && !isCordonOfMachineController(found)) return;
     draft.unschedulable = true;
     draft.annotations[marks.cordonOwner] = owner;
@@ -103,7 +102,7 @@ const writers: Readonly<Record<Effect, Writer>> = {
     if (found.claim !== undefined) draft.annotations[marks.readyFor] = claimId(found.claim);
     draft.annotations[marks.readySince] = now;
     if (vocabulary === 'gep') draft.labels[marks.readyForUpdate] = 'true';
-    else draft.condition = told('ReadyForUpdate', now);
+    else draft.condition = conditionAt('ReadyForUpdate', now);
   },
   'close gate': (draft, found, { vocabulary, now }) => {
     draft.labels[marks.readyForUpdate] = null;
@@ -115,16 +114,16 @@ const writers: Readonly<Record<Effect, Writer>> = {
   'start over': (draft, found, { vocabulary, now, keepsSelection = false }) => {
     for (const label of [marks.readyForUpdate, marks.readyToUpdate]) draft.labels[label] = null;
     for (const annotation of [marks.readyFor, marks.readySince]) draft.annotations[annotation] = null;
-    // Both labels beside this condition make a machine controller drain the node, which is ours to do in an automatic pool.
+    // With both labels and this condition, a machine controller would drain the node. In an automatic pool we do that.
     if (!keepsSelection) draft.labels[marks.selected] = null;
     if (vocabulary === 'shipped' && found.reason !== undefined && !isWaiting.has(found.reason))
-      draft.condition = told('CandidateForUpdate', now);
+      draft.condition = conditionAt('CandidateForUpdate', now);
   },
   'add success': (draft, _, { vocabulary, now }) => {
     if (vocabulary === 'gep') draft.labels[marks.updateSuccessful] = 'true';
     else {
       draft.labels[marks.updateResult] = 'successful';
-      draft.condition = told('UpdateSuccessful', now);
+      draft.condition = conditionAt('UpdateSuccessful', now);
     }
   },
   'remove result': (draft) => {
@@ -146,15 +145,15 @@ const writers: Readonly<Record<Effect, Writer>> = {
     for (const effect of ['remove selected', 'drop claim', 'remove result'] as const) writers[effect](draft, found, context, node);
     draft.labels[marks.readyForUpdate] = null;
     draft.labels[marks.readyToUpdate] = null;
-    // Where machine-controller-manager began the rollout.
-    const standing = node.spec?.taints ?? [];
-    if (standing.some(isSoftTaint)) draft.taints = standing.filter((taint) => !isSoftTaint(taint));
+    // machine-controller-manager sets this taint when it starts a rollout.
+    const existing = node.spec?.taints ?? [];
+    if (existing.some(isSoftTaint)) draft.taints = existing.filter((taint) => !isSoftTaint(taint));
   },
-  // Beside the uncordon, so that no pod lands between the two; once, however often it is asked for.
+  // Goes into the same patch as the uncordon, so that no pod is scheduled in between. The taint is never added twice.
   taint: (draft, _, __, node) => {
-    const standing = draft.taints ?? node.spec?.taints ?? [];
-    if (standing.some(({ key }) => key === marks.criticalComponentsTaint)) return;
-    draft.taints = [...standing, { key: marks.criticalComponentsTaint, effect: 'NoSchedule' }];
+    const existing = draft.taints ?? node.spec?.taints ?? [];
+    if (existing.some(({ key }) => key === marks.criticalComponentsTaint)) return;
+    draft.taints = [...existing, { key: marks.criticalComponentsTaint, effect: 'NoSchedule' }];
   },
   'remember update': (draft, found) => {
     if (found.claim !== undefined) draft.annotations[marks.lastUpdate] = claimId(found.claim);
@@ -165,22 +164,22 @@ const writers: Readonly<Record<Effect, Writer>> = {
   'written by its actor': () => undefined,
 };
 
-/** Reasons beside which nothing happens to a node that is not labelled as selected. */
+/** With these reasons, machine controllers leave a node alone unless it has the selected label. */
 const isWaiting: ReadonlySet<string> = new Set(['CandidateForUpdate', 'UpdateSuccessful']);
 
-const told = (reason: InPlaceReason, now: string, detail?: string): Condition => ({
+const conditionAt = (reason: InPlaceReason, now: string, detail?: string): Condition => ({
   ...inPlaceConditionFor(reason, detail),
   lastTransitionTime: now,
 });
 
 /**
- * What the condition says once the gate is closed; what this patch does to the result counts. Never `SelectedForUpdate`: a provider's
- * machine controller drains every node that says so, whatever its labels (`inPlaceUpdate`, machine_util.go).
+ * The condition that replaces `ReadyForUpdate`. It reflects the result as this patch leaves it. It is never `SelectedForUpdate`: a
+ * provider's machine controller drains every node with that reason, whatever its labels (`inPlaceUpdate`, machine_util.go).
  */
 function verdict({ labels, annotations }: Draft, { results, failureMessage }: NodeMarks, now: string): Condition {
   const written = labels[marks.updateResult];
-  if (written === 'failed') return told('UpdateFailed', now, annotations[marks.updateFailedReason] ?? undefined);
-  if (written === null) return told('CandidateForUpdate', now);
-  if (results.includes('failed')) return told('UpdateFailed', now, failureMessage);
-  return told(results.includes('successful') ? 'UpdateSuccessful' : 'CandidateForUpdate', now);
+  if (written === 'failed') return conditionAt('UpdateFailed', now, annotations[marks.updateFailedReason] ?? undefined);
+  if (written === null) return conditionAt('CandidateForUpdate', now);
+  if (results.includes('failed')) return conditionAt('UpdateFailed', now, failureMessage);
+  return conditionAt(results.includes('successful') ? 'UpdateSuccessful' : 'CandidateForUpdate', now);
 }

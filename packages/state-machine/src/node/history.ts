@@ -20,43 +20,12 @@ export function updateTimes({ attempt, reason, reasonSince }: NodeMarks, since: 
   return { begun, ended: Math.max(begun, ...ends) };
 }
 
-/** The same for the last update of a node that was given back. */
+/** The same for the last update of a node that has been released. */
 export const lastUpdateTimes = (found: NodeMarks): UpdateTimes | undefined => updateTimes(found, found.lastUpdate?.split('@').at(-1));
 
-/** That a node was given back because its pods could not leave. */
-export interface Refusal {
-  /** RFC 3339. */
-  readonly at: string;
-  /** How often in a row. */
-  readonly count: number;
-  readonly reason: string;
-}
-
-const shortestPauseMilliseconds = 30 * 60_000;
-const longestPauseMilliseconds = 8 * 60 * 60_000;
-
-/** Reads what `formatRefusal` wrote behind the time; undefined where no refusal stands. */
-export function refusalOf(node: Node | undefined): Refusal | undefined {
-  const [at = '', ...words] = (node?.metadata?.annotations?.[marks.drainRefused] ?? '').split(' ');
-  if (!isMoment(at)) return undefined;
-  const text = words.join(' ');
-  const [head = '', count = '1'] = /^asked (\d{1,6}) times: /.exec(text) ?? [];
-  return { at, count: Number(count), reason: text.slice(head.length) };
-}
-
-/** The text of another refusal, for the mark `drain-refused`. */
-export function formatRefusal(former: Refusal | undefined, reason: string): string {
-  const count = (former?.count ?? 0) + 1;
-  return count === 1 ? reason : `asked ${count} times: ${reason}`;
-}
-
-/** When a node is asked again, in milliseconds: the pause doubles with every refusal, from half an hour to eight hours. */
-export const restsUntil = ({ at, count }: Refusal): number =>
-  Date.parse(at) + Math.min(longestPauseMilliseconds, shortestPauseMilliseconds * 2 ** (Math.min(count, 20) - 1));
-
 /**
- * From when on a node is claimed: from now, or from the end of its last run and its last slot where the clock of whoever wrote those is
- * ahead. A claim that looks older than they are would count as over at once, and be made a second time.
+ * The start time of a new claim. Usually now, but never before the end of the last attempt or the start of the last claim, whose clocks may
+ * have been ahead. An older claim would count as finished at once, and the node would be claimed again.
  */
 export function claimTime({ state }: Pick<Member, 'state'>, now: string): string {
   const { attempt, lastUpdate = '' } = state?.marks ?? {};
@@ -65,3 +34,34 @@ export function claimTime({ state }: Pick<Member, 'state'>, now: string): string
   const latest = Math.max(...[ended, lastSlot].filter(Number.isFinite), 0);
   return latest > Date.parse(now) ? isoTime(latest) : now;
 }
+
+/** Records that a drain was abandoned because the node's pods could not be evicted. */
+export interface Refusal {
+  /** RFC 3339. */
+  readonly at: string;
+  /** Number of consecutive abandoned drains. */
+  readonly count: number;
+  readonly reason: string;
+}
+
+const shortestPauseMilliseconds = 30 * 60_000;
+const longestPauseMilliseconds = 8 * 60 * 60_000;
+
+/** Parses the annotation `drain-refused`: a time, then the text of `formatRefusal`. Undefined if it is missing or malformed. */
+export function refusalOf(node: Node | undefined): Refusal | undefined {
+  const [at = '', ...words] = (node?.metadata?.annotations?.[marks.drainRefused] ?? '').split(' ');
+  if (!isMoment(at)) return undefined;
+  const text = words.join(' ');
+  const [head = '', count = '1'] = /^asked (\d{1,6}) times: /.exec(text) ?? [];
+  return { at, count: Number(count), reason: text.slice(head.length) };
+}
+
+/** The text for the annotation `drain-refused` after one more abandoned drain. */
+export function formatRefusal(former: Refusal | undefined, reason: string): string {
+  const count = (former?.count ?? 0) + 1;
+  return count === 1 ? reason : `asked ${count} times: ${reason}`;
+}
+
+/** When the drain may be retried, in milliseconds since the epoch. The backoff doubles each time, from half an hour up to eight hours. */
+export const restsUntil = ({ at, count }: Refusal): number =>
+  Date.parse(at) + Math.min(longestPauseMilliseconds, shortestPauseMilliseconds * 2 ** (Math.min(count, 20) - 1));

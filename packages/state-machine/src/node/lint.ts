@@ -142,8 +142,8 @@ const takenUp: readonly string[] = ['SelectedForUpdate', 'DrainSuccessful', 'Rea
 export function lint(node: Node, leader?: Leader): readonly Finding[] {
   const state = readMarks(node);
   const here = leader === undefined ? undefined : leader === 'machine-controller-manager' ? 'managed' : 'unmanaged';
-  return checks.filter(({ where, finding, found }) => isAsked(where, here, finding) && found(state, node)).map(({ finding }) => finding);
+  return checks.filter(({ where, finding, found }) => applies(where, here, finding) && found(state, node)).map(({ finding }) => finding);
 }
 
-const isAsked = (where: Check['where'], here: Check['where'], { code }: Finding): boolean =>
+const applies = (where: Check['where'], here: Check['where'], { code }: Finding): boolean =>
   where === undefined || where === here || (here === undefined && code !== 'CLAIM_LEFT_BEHIND' && code !== 'TAKEN_UP_ELSEWHERE');

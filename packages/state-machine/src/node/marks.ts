@@ -35,7 +35,7 @@ export interface NodeMarks {
   readonly rejectedResults: number;
 }
 
-/** A node's slot in the budget, with its target and start time. */
+/** A node's slot in the rollout, with its target and start time. */
 export interface Claim {
   /** Template hash the node is to reach. */
   readonly target: string;
@@ -48,7 +48,7 @@ const momentOf = (text: unknown): string | undefined => (typeof text === 'string
 /** Identifies one selection of a node, as `TARGET@SINCE`. A ready mark records it, so that a stale one can be recognised. */
 export const claimId = (claim: Claim): string => `${claim.target}@${claim.since}`;
 
-/** The node's `InPlaceUpdate` condition. Where several stand, the first counts, as for every reader upstream. */
+/** The node's `InPlaceUpdate` condition. */
 export const inPlaceCondition = (node: Node): Condition | undefined => findCondition(node, marks.inPlaceCondition);
 
 /** Reads every mark in either vocabulary. */
@@ -61,7 +61,7 @@ export function readMarks(node: Node): NodeMarks {
   return {
     candidate: has(labels, marks.candidate),
     selected: has(labels, marks.selected),
-    // Without a moment to count from, no deadline of the claim would ever pass.
+    // Without a valid start time, the claim's deadlines would never pass.
     claim: target && since && isMoment(since) ? { target, since } : undefined,
     cordoned: node.spec?.unschedulable === true,
     cordonOwner: own(annotations, marks.cordonOwner),
@@ -98,7 +98,8 @@ export const labelsOf = (node: Node): Texts => node.metadata?.labels ?? none;
 export const annotationsOf = (node: Node): Texts => node.metadata?.annotations ?? none;
 
 /**
- * Whether gardenlet updates this node itself, as it does in Shoots without managed machines: nobody else may touch it meanwhile.
+ * Whether gardenlet is updating this node itself, as it does in Shoots without managed machines. Other controllers must leave the node
+ * alone meanwhile.
  *
  * @source gardener v1.155, pkg/gardenlet/controller/shoot/inplaceupdate
  */

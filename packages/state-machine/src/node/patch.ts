@@ -10,7 +10,7 @@ export interface NodePatch {
   readonly body: object;
 }
 
-/** What effects want of a node, before it is compared with what the node has. */
+/** The changes that effects ask for, before they are compared with the node. */
 export interface Draft {
   readonly labels: Record<string, string | null>;
   readonly annotations: Record<string, string | null>;
@@ -19,12 +19,12 @@ export interface Draft {
   condition: Condition | undefined;
 }
 
-/** Only what differs from the node is written; a patch that would change nothing is none. */
+/** The patch for the changes that the node does not have yet. Undefined if there are none. */
 export function patchOf(node: Node, draft: Draft): NodePatch | undefined {
   const spec = specOf(node, draft);
   const hasSpec = spec !== undefined;
   const hasCondition = draft.condition !== undefined && draft.condition.reason !== inPlaceCondition(node)?.reason;
-  // The status subresource drops spec: nobody may own a cordon that was not written.
+  // The status subresource ignores `spec`, so the cordon is not written and must not get an owner.
   if (hasCondition && hasSpec) delete draft.annotations[marks.cordonOwner];
   const labels = changed(draft.labels, node.metadata?.labels ?? {});
   const annotations = changed(draft.annotations, node.metadata?.annotations ?? {});

@@ -19,5 +19,5 @@ export const phaseMeanings: Readonly<Record<Phase, string>> = {
   Failed: 'the agent gave up, or its deadline passed; keeps its slot until it succeeds, is retried or the template changes',
 };
 
-/** Phases in which a node occupies a slot of the budget. */
+/** Whether a node in this phase takes one of the pool's slots. */
 export const holdsSlot = (phase: Phase): boolean => phase !== 'Idle' && phase !== 'Candidate' && phase !== 'Selected';

@@ -2,28 +2,29 @@ import { type MachineDeployment, marks, type Node, type Taint } from '@gardener-
 import { updateTimes } from './history.js';
 import type { NodeMarks } from './marks.js';
 
-/** Kubernetes' own taints repeat what the node's conditions and its cordon say. */
-const repeating = 'node.kubernetes.io/';
+/** Kubernetes' own taints only mirror the node's conditions and its cordon. */
+const builtInPrefix = 'node.kubernetes.io/';
 
 /** Set by autoscalers on nodes that they are about to delete. */
 export const removalTaints: readonly string[] = ['ToBeDeletedByClusterAutoscaler', 'karpenter.sh/disrupted', 'karpenter.sh/disruption'];
 
-/** Whether a taint keeps pods off and tells something new. */
-const isHard = ({ key, effect }: Taint): boolean => (effect === 'NoSchedule' || effect === 'NoExecute') && !key.startsWith(repeating);
+/** Whether a taint keeps pods off and is not one of Kubernetes' own. */
+const isHard = ({ key, effect }: Taint): boolean => (effect === 'NoSchedule' || effect === 'NoExecute') && !key.startsWith(builtInPrefix);
 
 /**
- * Taints that something on the node takes away once it works: Gardener's for critical components, those of Cilium, CSI drivers and cloud
- * controllers, and startup taints of the cluster autoscaler.
+ * Startup taints, which a component removes once it is running: those of Gardener's critical components, Cilium, CSI drivers, cloud
+ * controllers and the cluster autoscaler.
  */
-const isPassing = ({ key }: Taint): boolean =>
+const isStartupTaint = ({ key }: Taint): boolean =>
   key === marks.criticalComponentsTaint ||
   key.startsWith('startup-taint.cluster-autoscaler.kubernetes.io/') ||
   /(^|[./-])(not-ready|uninitialized|unregistered)$/.test(key);
 
-/** The taint by which a node says that it takes no pods yet; it counts as unavailable. */
-export const startingTaint = (node: Node): string | undefined => node.spec?.taints?.find((taint) => isHard(taint) && isPassing(taint))?.key;
+/** The key of a startup taint that still keeps pods off the node. Such a node counts as unavailable. */
+export const startingTaint = (node: Node): string | undefined =>
+  node.spec?.taints?.find((taint) => isHard(taint) && isStartupTaint(taint))?.key;
 
-/** Keys of the taints that a node bears when its update begins, as they are noted on it. */
+/** The value of the annotation that records which taints a node had when its update began. */
 export const taintsBefore = (node: Node): string =>
   (node.spec?.taints ?? [])
     .filter(isHard)
@@ -47,5 +48,5 @@ export function taintOfUpdate(node: Node, found: NodeMarks, { spec }: MachineDep
     ...(before ?? '').split(','),
     ...(Array.isArray(wanted) ? wanted.map((taint: Partial<Taint> | null) => taint?.key) : []),
   ]);
-  return node.spec?.taints?.find((taint) => isHard(taint) && !known.has(taint.key) && (before !== undefined || isPassing(taint)))?.key;
+  return node.spec?.taints?.find((taint) => isHard(taint) && !known.has(taint.key) && (before !== undefined || isStartupTaint(taint)))?.key;
 }

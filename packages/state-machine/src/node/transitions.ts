@@ -1,6 +1,6 @@
 import type { Phase } from './phase.js';
 
-/** One change of a node's marks. A codec turns effects into patches. */
+/** One change of a node's marks. `encodeEffects` turns effects into a patch. */
 export type Effect =
   | 'add candidate'
   | 'protect from autoscaler'
@@ -35,7 +35,7 @@ interface Row<Event extends string, By extends string> {
   readonly to: Phase;
   /** The changes of the node's marks. `encodeEffects` turns them into a patch. */
   readonly then: readonly Effect[];
-  /** Why it is so; printed by `explain`, the docs and the diagram. */
+  /** The reason for the transition, as `explain` and the manual show it. */
   readonly why: string;
 }
 

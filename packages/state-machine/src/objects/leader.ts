@@ -14,7 +14,7 @@ export interface LeaseFacts {
 /** The Leases that `leadersOf` reads, in the namespace of the machines. */
 export const leaderLeases = ['gardener-inplace-controller', 'machine-controller-manager', 'machine-controller'] as const;
 
-/** Clocks of people's computers and of servers differ. */
+/** Allows for clock skew between a user's computer and the cluster. */
 const toleranceMilliseconds = 60_000;
 
 /**
@@ -42,10 +42,10 @@ export function leadersOf(
     });
   const leaders = ['machine-controller-manager', 'gardener-inplace-controller'] as const;
   if (!leases.some(({ metadata }) => leaders.some((name) => name === metadata?.name))) return {};
-  // One that was killed leaves its Lease as it was; whoever took over renews another.
+  // A killed controller does not release its Lease. If both seem held, the one that was renewed last wins.
   const renewedAt = (name: string): number => Date.parse(leases.find(({ metadata }) => metadata?.name === name)?.spec?.renewTime ?? '');
   const [held] = leaders.filter(isHeld).sort((one, other) => renewedAt(other) - renewedAt(one));
-  // Without leader election our controller has no Lease, so that only an expired one of its own tells that it is down.
+  // Without leader election our controller has no Lease. So only an expired Lease shows that it is down, not a missing one.
   const isOursKnown = leases.some(({ metadata }) => metadata?.name === 'gardener-inplace-controller');
   const leader = held ?? (isOursKnown ? 'nobody' : undefined);
   return { ...(leader === undefined ? {} : { leader }), isMachineControllerRunning: isHeld('machine-controller') };

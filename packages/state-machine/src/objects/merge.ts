@@ -9,10 +9,10 @@ const isEmpty = (value: unknown): boolean =>
   value === undefined || value === null || (typeof value === 'object' && Object.values(value).every(isEmpty));
 
 /**
- * What a merge patch must say so that one value becomes the other; undefined where both say the same. Absent, null and empty members are
- * the same, the order of members plays no part, and lists change as a whole.
+ * The merge patch that turns one value into the other. Undefined if they are equal. Absent, null and empty fields are equal, the order of
+ * fields does not matter, and lists are replaced as a whole.
  *
- * @param same compares two values that are no objects, given the name of the object they are in.
+ * @param same compares two values that are not objects. It also gets the name of the object that contains them.
  */
 export function patchBetween(before: unknown, after: unknown, same: SameScalar = Object.is, name = '', within = ''): unknown {
   if (isEmpty(before) && isEmpty(after)) return undefined;

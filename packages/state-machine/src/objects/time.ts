@@ -1,11 +1,27 @@
+import { durationMilliseconds } from '@gardener-inplace/api';
+
 // Times are milliseconds since the epoch. A local time is the reading of a wall clock, counted as if that clock showed UTC.
 
 export const minute = 60_000;
 
 export const day = 24 * 60 * minute;
 
-/** RFC 3339, with milliseconds only where there are some. */
+/** A span of time in RFC 3339. The end is exclusive. */
+export interface Interval {
+  readonly from: string;
+  readonly to: string;
+}
+
+/** Whether a string is a valid time. */
+export const isMoment = (text: string): boolean => !Number.isNaN(Date.parse(text));
+
+/** RFC 3339. Milliseconds are left out if they are 0. */
 export const timestamp = (time: number): string => new Date(time).toISOString().replace('.000Z', 'Z');
+
+const lastTime = 8.64e15;
+
+/** RFC 3339 with milliseconds. Caps the time, because a deadline counted from an absurd timestamp may not fit into a Date. */
+export const isoTime = (milliseconds: number): string => new Date(Math.min(milliseconds, lastTime)).toISOString();
 
 /** `1h30m`, rounded to seconds. */
 export function durationText(milliseconds: number): string {
@@ -14,26 +30,11 @@ export function durationText(milliseconds: number): string {
   return parts.filter((part) => !part.startsWith('0')).join('') || '0s';
 }
 
-const lastTime = 8.64e15;
-
-/** A time as a string. A deadline counted from an absurd time in an object may lie beyond what a Date can hold. */
-export const isoTime = (milliseconds: number): string => new Date(Math.min(milliseconds, lastTime)).toISOString();
-import { durationMilliseconds } from '@gardener-inplace/api';
-
-/** Whether a machine states a duration that can be read. */
+/** Whether a duration is set and valid. */
 export const isTimeoutStated = (stated: string | undefined): boolean => stated !== undefined && durationMilliseconds(stated).ok;
 
-/** A machine's own duration where it states one that can be read. */
+/** A duration in milliseconds, or the fallback if it is missing or malformed. */
 export const timeoutOf = (stated: string | undefined, fallback: number): number => {
   const parsed = stated === undefined ? undefined : durationMilliseconds(stated);
   return parsed?.ok ? parsed.value : fallback;
 };
-
-/** Whether a text is a time that deadlines can be counted from. */
-export const isMoment = (text: string): boolean => !Number.isNaN(Date.parse(text));
-
-/** A span of time in RFC 3339, without its end. */
-export interface Interval {
-  readonly from: string;
-  readonly to: string;
-}

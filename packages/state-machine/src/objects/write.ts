@@ -74,11 +74,11 @@ export interface Decision {
   readonly reliesOn?: readonly string[];
 }
 
-/** A decision where something is to be written, none otherwise. */
+/** Makes a decision, unless there is nothing to write. */
 export const decide = (kind: Decision['kind'], subject: string, why: string, writes: Decision['writes']): Decision | undefined =>
   writes.length === 0 ? undefined : { kind, subject, why, writes };
 
-/** What is decided about each, at most one thing. */
+/** Collects at most one decision per item. */
 export function decideEach<T>(items: readonly T[], decideOn: (item: T) => Decision | undefined): readonly Decision[] {
   const decisions: Decision[] = [];
   for (const item of items) {

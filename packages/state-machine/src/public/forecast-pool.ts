@@ -74,7 +74,7 @@ function caveatsOf(view: PoolView, policy: PoolPolicy, options: ForecastPoolOpti
   return view.record?.progress?.expected !== undefined && options.policy === undefined ? ['POLICY_UNKNOWN', ...raised] : raised;
 }
 
-/** The machines tell which nodes are about to become candidates. */
+/** The machines show which nodes are about to become candidates. */
 const labelledNodes = (pool: string, { members }: PoolView): readonly Node[] =>
   members.flatMap(({ node, isUpdated }) => {
     const labels = { ...node?.metadata?.labels, [marks.pool]: pool, ...(!isUpdated && { [marks.candidate]: 'true' }) };

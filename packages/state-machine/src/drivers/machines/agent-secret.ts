@@ -26,7 +26,7 @@ export function agentSecretOf(pool: SnapshotInput): ObjectName | undefined {
  */
 export function needsChecksum(pool: SnapshotInput): boolean {
   const snapshot = readPartOf(pool);
-  return snapshot.nodes.some(isWitnessNeeded) || isTemplateNew(snapshot);
+  return snapshot.nodes.some(needsChecksumToConfirm) || isTemplateNew(snapshot);
 }
 
 /** Machines and pods do not matter here, so callers may leave them out. */
@@ -38,13 +38,11 @@ const readPartOf = (pool: SnapshotInput): PoolSnapshot =>
 const isTemplateNew = ({ deployments, machineSets }: PoolSnapshot): boolean =>
   deployments.some((deployment) => {
     const { metadata, spec } = deployment;
-    const sets = machineSets
-
-      .filter((set) => set.metadata?.ownerReferences?.some(({ uid }) => uid === metadata?.uid));
+    const sets = machineSets.filter((set) => set.metadata?.ownerReferences?.some(({ uid }) => uid === metadata?.uid));
     return !sets.some((set) => !isGrowthOff(set) && set.spec.template !== undefined && isSameTemplate(set.spec.template, spec.template));
   });
 
-function isWitnessNeeded(node: Node): boolean {
+function needsChecksumToConfirm(node: Node): boolean {
   const { claim, candidate, selected, attempt, results } = readMarks(node);
   const isTaken = claim !== undefined || (candidate && selected);
   const isFinishedByAnotherAgent = results.includes('successful') && attempt?.ended === undefined;

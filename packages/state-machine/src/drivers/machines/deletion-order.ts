@@ -8,11 +8,11 @@ const phaseRank = ['Terminating', 'Failed', 'CrashLoopBackOff', 'Unknown', 'Pend
 type Key = (machine: Machine) => number | string;
 
 /**
- * Machines in the order in which they go when there are too many: not preserved, preserved automatically or not for much longer, chosen by the cluster
- * autoscaler, lowest priority, marked for deletion earliest, working least, oldest. Machines that are updated in place go last, and those
- * that were just moved not at all.
+ * Sorts machines in the order in which a scale-down deletes them. The criteria, in order: not preserved, preserved automatically,
+ * preservation ends soonest, chosen by the cluster autoscaler, lowest priority, marked for deletion first, least healthy, oldest. A machine
+ * that is being updated ranks as the healthiest. Those that were just moved are left out.
  *
- * @param deployment theirs: names what the cluster autoscaler chose. Default: nothing is chosen.
+ * @param deployment the machines' deployment, which lists the autoscaler's choices. Default: none were chosen.
  * @source machine-controller-manager, controller_utils.go
  */
 export function deletionOrder(machines: readonly Machine[], now: string, deployment?: MachineDeployment): readonly Machine[] {
@@ -46,7 +46,7 @@ const priorityOf = ({ metadata }: Machine): number => {
   return Number.isNaN(priority) ? defaultPriority : priority;
 };
 
-/** Whether a person or an autoscaler gave the machine a lower priority than all have: the next one to go when the pool shrinks. */
+/** Whether a user or an autoscaler set the machine's priority below the default, so that it goes first in a scale-down. */
 export const isMarkedToGo = (machine: Machine): boolean => priorityOf(machine) < defaultPriority;
 
 const markedAt: Key = ({ metadata }) => {
@@ -56,7 +56,7 @@ const markedAt: Key = ({ metadata }) => {
 
 const rankOf: Key = ({ status }) => {
   const { phase = '' } = status?.currentStatus ?? {};
-  // Nothing is known of it, so nothing runs on it.
+  // A machine without a phase runs nothing yet.
   const rank = phase === '' ? 0 : phaseRank.indexOf(phase);
   return rank < 0 ? phaseRank.length : rank;
 };

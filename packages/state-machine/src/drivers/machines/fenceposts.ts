@@ -37,7 +37,7 @@ export function resolveFenceposts(limits: StatedLimits): Result<Fenceposts> {
   return { ok: true, value: { ...resolved.value, unavailable: atLeastOne(resolved.value) } };
 }
 
-/** What may be away, raised to 1 where neither limit lets a rollout move. */
+/** `maxUnavailable`, raised to 1 if both limits are 0, since the rollout could not start otherwise. */
 export const atLeastOne = ({ surge, unavailable }: Fenceposts): number => (surge === 0 && unavailable === 0 ? 1 : unavailable);
 
 function resolveLimits({ replicas, maxSurge = 0, maxUnavailable = 0 }: StatedLimits): Result<Fenceposts> {
@@ -48,17 +48,14 @@ function resolveLimits({ replicas, maxSurge = 0, maxUnavailable = 0 }: StatedLim
   return { ok: true, value: { surge: Math.max(0, surge.value), unavailable: Math.max(0, unavailable.value) } };
 }
 
-/** What a deployment says of its limits; undefined where its strategy knows none. */
+/** A deployment's limits as written. Undefined for the strategy `Recreate`, which has none. */
 export function statedLimitsOf({ spec: { strategy, replicas = 0 } }: MachineDeployment): StatedLimits | undefined {
   if (strategy?.type === 'Recreate') return undefined;
   const stated = strategy?.type === 'RollingUpdate' ? strategy.rollingUpdate : strategy?.inPlaceUpdate;
   return { replicas: Math.max(0, replicas), maxSurge: stated?.maxSurge, maxUnavailable: stated?.maxUnavailable };
 }
 
-/**
- * The limits that a deployment states, before the raise to 1. People are no reason to make machines: a manual pool has no surge.
- * Undefined where its strategy knows no limits.
- */
+/** A deployment's limits as numbers, before `atLeastOne`. A manual pool has no surge. Undefined for the strategy `Recreate`. */
 export function limitsOf(deployment: MachineDeployment): Fenceposts | undefined {
   const stated = statedLimitsOf(deployment);
   if (stated === undefined) return undefined;

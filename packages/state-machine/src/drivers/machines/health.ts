@@ -4,13 +4,13 @@ import { findCondition } from '../../objects/helpers.js';
 import { timeoutOf } from '../../objects/time.js';
 import { isPreserved } from './preservation.js';
 
-/** Conditions that make a machine unhealthy where it names none itself. @source machine-controller-manager, machine_util.go */
-const listedByDefault = 'KernelDeadlock,ReadonlyFilesystem,DiskPressure,NetworkUnavailable';
+/** The default of a machine's `nodeConditions`. @source machine-controller-manager, machine_util.go */
+const defaultNodeConditions = 'KernelDeadlock,ReadonlyFilesystem,DiskPressure,NetworkUnavailable';
 
 export const problemConditionsOf = ({ spec }: Machine): readonly string[] =>
-  (spec.nodeConditions ?? listedByDefault).split(',').map((type) => type.trim());
+  (spec.nodeConditions ?? defaultNodeConditions).split(',').map((type) => type.trim());
 
-/** Whether a node is ready and shows none of the conditions that its machine lists as trouble. */
+/** Whether a node is ready and has none of the conditions listed in its machine's `nodeConditions`. */
 export function isHealthy(machine: Machine, node: Node | undefined): boolean {
   if (node === undefined || node.metadata?.deletionTimestamp !== undefined) return false;
   const status = (type: string): string | undefined => findCondition(node, type)?.status;
@@ -42,11 +42,11 @@ export interface HealthVerdict {
 }
 
 /**
- * Judges a machine that is not well: one that reported success and never became healthy turns `Unknown`; one that failed to update,
- * or that has been `Unknown` for too long, turns `Failed` and is replaced. Undefined while its time runs.
+ * What happens to a machine whose health timeout has expired; undefined until then. A machine that was updated but never became healthy
+ * turns `Unknown`. One whose update failed, or that stayed `Unknown`, turns `Failed` and is replaced.
  *
- * Replaced is one machine after another, and none while nodes melt down together. Machines that are updated in place are not being
- * replaced, so they hold nobody up.
+ * Machines are replaced one at a time, and not at all during a meltdown. A machine that is being updated in place does not delay a
+ * replacement.
  *
  * @source machine-controller-manager, machine_util.go
  */
@@ -58,7 +58,7 @@ export function judgeHealth(input: HealthInput): HealthVerdict | undefined {
   if (!isOver || machine.spec.disableHealthTimeout === true || lastUpdateTime === undefined) return undefined;
   if (phase === 'InPlaceUpdateFailed' && node !== undefined && decodeNode(node).phase === 'Succeeded') return undefined;
   const timeout = timeoutOf(machine.spec.healthTimeout, healthTimeoutMilliseconds);
-  // A time that can't be read is no time that is over.
+  // A malformed time never counts as expired.
   if (!(Date.parse(now) - Date.parse(lastUpdateTime) > timeout)) return undefined;
   const operation = {
     type: 'HealthCheck',

@@ -17,10 +17,10 @@ const sameQuantity: Same = (a, b) => {
   return order.ok && order.value === 0;
 };
 
-/** In a node template text is text, and amounts of resources are compared as such. */
+/** In a node template, resource amounts are compared as quantities and all other values literally. */
 const sameTemplate = (a: unknown, b: unknown, within: string): boolean => a === b || (quantityMaps.includes(within) && sameQuantity(a, b));
 
-/** How each setting is compared: a server, or another controller, writes `1h0m0s` where a person wrote `60m`. */
+/** How each setting is compared. Another controller may write `1h0m0s` where a user wrote `60m`. */
 const fields: Readonly<Record<Inherited, Same>> = {
   drainTimeout: sameDuration,
   healthTimeout: sameDuration,
@@ -33,13 +33,15 @@ const fields: Readonly<Record<Inherited, Same>> = {
   nodeTemplate: (a, b) => patchBetween(a, b, sameTemplate) === undefined,
 };
 
-/** The settings that a template states. */
+/** The inherited settings that a template sets. */
 export const statedBy = (parent: MachineSpec): readonly Inherited[] =>
   (Object.keys(fields) as readonly Inherited[]).filter((field) => (parent[field] ?? undefined) !== undefined);
 
-/** What a merge patch must say so that `spec` inherits from `parent`; undefined where it already does. What the parent leaves open stays. */
+/**
+ * The merge patch that copies the parent's settings to `spec`. Undefined if it has them already. Settings that the parent omits are kept.
+ */
 export function inheritedChange(spec: MachineSpec, parent: MachineSpec, stated = statedBy(parent)): object | undefined {
-  // As text first: nearly always nothing differs, and that is told fastest so.
+  // Compare the JSON first. That is fast, and nearly always equal.
   const isSameText = (field: Inherited): boolean => JSON.stringify(spec[field]) === JSON.stringify(parent[field]);
   const differing = stated.filter((field) => !isSameText(field) && !fields[field](spec[field], parent[field]));
   if (differing.length === 0) return undefined;

@@ -6,7 +6,7 @@ interface Owned {
   readonly metadata?: ObjectMeta;
 }
 
-/** The one that machine-controller-manager uses, so that either program can finish a deletion. */
+/** The same finalizer as machine-controller-manager's, so that either controller can finish a deletion. */
 export const finalizer = 'machine.sapcloud.io/machine-controller-manager';
 
 export const hasFinalizer = ({ metadata }: Owned, name = finalizer): boolean => metadata?.finalizers?.includes(name) === true;

@@ -6,10 +6,14 @@ import { isDeleted } from './ownership.js';
 import type { Member, PoolView } from './view.js';
 import { machinePatch } from './writes.js';
 
-/** Whether a machine is kept for a person to look at: nothing deletes it before the time is up. @source machine-controller-manager, machine_util.go */
+/**
+ * Whether a machine is kept for inspection: its `preserveExpiryTime` has not passed yet.
+ *
+ * @source machine-controller-manager, machine_util.go
+ */
 export const isPreserved = (machine: Machine, now: string): boolean => preservedUntil(machine, now) !== undefined;
 
-/** Until when it is kept, in milliseconds; undefined where it is not. */
+/** When a machine's preservation ends, in milliseconds since the epoch. Undefined if it is not preserved. */
 export const preservedUntil = (machine: Machine, now: string): number | undefined => {
   const until = machine.status?.currentStatus?.preserveExpiryTime;
   const moment = until === undefined ? Number.NaN : Date.parse(until);
@@ -50,8 +54,8 @@ export const mayBeAutoPreserved = (machine: Machine, node: Node | undefined): bo
   ![...requests, 'false'].includes(requestOn(machine));
 
 /**
- * Whether machine-controller-manager marked the machine as just moved. Until the mark is gone the machine belongs to no surplus: its
- * set may not count it yet.
+ * Whether machine-controller-manager marked the machine as just moved. It is never surplus while it has that label, because its new set may
+ * not count it yet.
  *
  * @source machine-controller-manager, machineset.go
  */

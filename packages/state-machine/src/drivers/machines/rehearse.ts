@@ -33,9 +33,9 @@ export interface Rehearsal {
 /** Creates an in-memory pool from a snapshot, which is not modified. To simulate a whole rollout, use `forecastPool`. */
 export function rehearse(found: Input<PoolSnapshot>): Rehearsal {
   const { snapshot: read, isUnclear } = readSnapshot(found);
-  // Whoever leads: what is rehearsed is our decider.
+  // A rehearsal always runs our planner, whichever controller manages the real pool.
   const { leader: _, ...snapshot } = read;
-  // A deployment that can't be read stays as it is, so that nothing is decided here either.
+  // An unreadable deployment is kept as it is, so that it blocks the plan here as it does in the cluster.
   const start = isUnclear ? { ...snapshot, deployments: toPlain<readonly MachineDeployment[]>(found.deployments) } : snapshot;
   const tables = new Map<string, Map<string, Stored>>([
     ['machinedeployments', table(start.deployments)],

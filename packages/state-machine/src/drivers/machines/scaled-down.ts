@@ -5,19 +5,19 @@ import { deploymentPatch } from './writes.js';
 
 const entriesOf = ({ metadata }: MachineDeployment): readonly string[] => metadata?.annotations?.[marks.triggerDeletion]?.split(',') ?? [];
 
-/** The time is when the autoscaler decided; machine-controller-manager also takes names without one. */
+/** An entry is `name~time`, with the time of the autoscaler's decision. machine-controller-manager also accepts a name alone. */
 const machineOf = (entry: string): string => entry.split('~', 1)[0]!.trim();
 
 /**
- * Names of the machines that the cluster autoscaler chose for deletion. It writes them and the lower `replicas` in one update, so they
- * go even where `replicas` was raised again since.
+ * Names of the machines that the cluster autoscaler chose for deletion. It writes them and the lower `replicas` in one update, so they are
+ * deleted even if `replicas` has been raised again since.
  *
  * @source machine-controller-manager, computeMachineTriggerDeletionData; gardener/autoscaler, scaleDownMachineDeployment
  */
 export const scaledDownMachines = (deployment: MachineDeployment): ReadonlySet<string> =>
   new Set(entriesOf(deployment).map(machineOf).filter(Boolean));
 
-/** Takes machines that are gone or on their way off the list: it is cleaned by whoever deletes them. */
+/** Removes deleted and terminating machines from the autoscaler's list. That is the job of the controller that deletes them. */
 export function forgetDeleted(
   deployment: MachineDeployment,
   members: readonly { readonly machine: Machine; readonly isGoing: boolean }[],

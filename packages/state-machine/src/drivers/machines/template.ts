@@ -1,21 +1,10 @@
 import { type MachineDeployment, type MachineSet, type MachineTemplate, marks } from '@gardener-inplace/api';
 
-/** Text with sorted keys; absent, null and empty members are the same. */
-function canonical(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(canonical).join(',')}]`;
-  if (typeof value === 'object' && value !== null) {
-    const members = Object.entries(value)
-      .map(([key, entry]) => [key, canonical(entry)] as const)
-      .filter(([, text]) => text !== 'null' && text !== '{}' && text !== '[]')
-      .sort(([a], [b]) => (a < b ? -1 : 1));
-    return `{${members.map(([key, text]) => `${JSON.stringify(key)}:${text}`).join(',')}}`;
-  }
-  return value === undefined ? 'null' : JSON.stringify(value);
-}
+export const isSameTemplate = (a: MachineTemplate, b: MachineTemplate): boolean => identityOf(a) === identityOf(b);
 
 /**
- * What makes a template another template: labels (without the hash label) and class. Node template, machine configuration and the
- * kind of the class are copied to existing machines and never start an update.
+ * The fields whose change starts an update: labels (except the hash), annotations, provider ID and class. The node template and the machine
+ * configuration are copied to existing machines instead, and the kind of the class is ignored.
  *
  * @source machine-controller-manager, deployment_util.go
  */
@@ -30,7 +19,69 @@ function identityOf(template: MachineTemplate): string {
   });
 }
 
-export const isSameTemplate = (a: MachineTemplate, b: MachineTemplate): boolean => identityOf(a) === identityOf(b);
+/** The hash of a deployment's current template. */
+export const templateHashOf = (deployment: MachineDeployment): string => {
+  const { spec, status } = deployment;
+  return safeName(fnv32a(identityOf(spec.template) + (status?.collisionCount ?? '')));
+};
+
+export const setNameOf = (deployment: MachineDeployment): string =>
+  `${deployment.metadata?.name}-${templateHashOf(deployment).slice(0, 5)}`;
+
+/** The name of a set's nth machine. It is deterministic, so a repeated create fails instead of making a second machine. */
+export function machineNameOf(set: MachineSet, ordinal: number): string {
+  const { name, uid } = set.metadata ?? {};
+  return `${name}-${safeName(fnv32a(`${uid}/${ordinal}`))
+    .padEnd(5, 'b')
+    .slice(0, 5)}`;
+}
+
+/** The template hash of a set, or its name if the label is missing. */
+export const hashOfSet = ({ metadata }: MachineSet): string => metadata?.labels?.[marks.templateHash] ?? metadata?.name ?? '';
+
+/** The pool label of the deployment or its template, or else the deployment's name. */
+export const poolNameOf = ({ metadata, spec }: MachineDeployment): string =>
+  metadata?.labels?.[marks.pool] ?? spec.template.metadata?.labels?.[marks.pool] ?? metadata?.name ?? '';
+
+/** When a set's template became the current one. */
+export interface Wanted {
+  /** RFC 3339. */
+  readonly since: string;
+  /** Checksum of the agents' configuration at that time. Undefined if it was unknown. */
+  readonly checksum: string | undefined;
+}
+
+/** The annotation `wanted-since` for a set that gets this revision. */
+export const wantedNote = (revision: string, since: string, checksum: string | undefined): Readonly<Record<string, string>> => ({
+  [marks.wantedSince]: [revision, since, ...(checksum === undefined ? [] : [checksum])].join(' '),
+});
+
+export const revisionOf = ({ metadata }: MachineSet): string => metadata?.annotations?.[marks.revision] || '0';
+
+/**
+ * Parses the annotation `wanted-since`. Undefined if it belongs to another revision: when a template returns, machine-controller-manager
+ * raises the revision but does not update the annotation.
+ */
+export function wantedOf(set: MachineSet): Wanted | undefined {
+  const [revision, since = '', checksum] = set.metadata?.annotations?.[marks.wantedSince]?.split(' ') ?? [];
+  return revision !== revisionOf(set) || Number.isNaN(Date.parse(since)) ? undefined : { since, checksum };
+}
+
+/** Scale-up is disabled on old sets. When a template returns, it is enabled in the patch that renews `wanted-since`. */
+export const isGrowthOff = (set: MachineSet): boolean => set.metadata?.labels?.[marks.scaleUpDisabled] !== undefined;
+
+/** JSON with sorted keys, and without null or empty fields. */
+function canonical(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(canonical).join(',')}]`;
+  if (typeof value === 'object' && value !== null) {
+    const members = Object.entries(value)
+      .map(([key, entry]) => [key, canonical(entry)] as const)
+      .filter(([, text]) => text !== 'null' && text !== '{}' && text !== '[]')
+      .sort(([a], [b]) => (a < b ? -1 : 1));
+    return `{${members.map(([key, text]) => `${JSON.stringify(key)}:${text}`).join(',')}}`;
+  }
+  return value === undefined ? 'null' : JSON.stringify(value);
+}
 
 /** 32-bit FNV-1a over UTF-8. */
 function fnv32a(text: string): number {
@@ -51,61 +102,10 @@ function* utf8(text: string): Generator<number> {
 
 const safeLetters = 'bcdfghjklmnpqrstvwxz2456789';
 
-/** A number as letters that spell no words and fit into names and labels. */
+/** Encodes a number for names and labels. The alphabet has no vowels, so it spells no words. */
 function safeName(value: number): string {
   let text = '';
   for (let rest = value; text === '' || rest > 0; rest = Math.floor(rest / safeLetters.length))
     text += safeLetters[rest % safeLetters.length]!;
   return text;
 }
-
-/** The hash under which machines of the deployment's current template are known; deterministic. */
-export const templateHashOf = (deployment: MachineDeployment): string => {
-  const { spec, status } = deployment;
-  return safeName(fnv32a(identityOf(spec.template) + (status?.collisionCount ?? '')));
-};
-
-export const setNameOf = (deployment: MachineDeployment): string =>
-  `${deployment.metadata?.name}-${templateHashOf(deployment).slice(0, 5)}`;
-
-/** Names of machines are deterministic too: a second create of the same machine conflicts instead of making two. */
-export function machineNameOf(set: MachineSet, ordinal: number): string {
-  const { name, uid } = set.metadata ?? {};
-  return `${name}-${safeName(fnv32a(`${uid}/${ordinal}`))
-    .padEnd(5, 'b')
-    .slice(0, 5)}`;
-}
-
-/** The hash that a set carries. */
-export const hashOfSet = ({ metadata }: MachineSet): string => metadata?.labels?.[marks.templateHash] ?? metadata?.name ?? '';
-
-/** The pool label of the deployment or its template, or else the deployment's name. */
-export const poolNameOf = ({ metadata, spec }: MachineDeployment): string =>
-  metadata?.labels?.[marks.pool] ?? spec.template.metadata?.labels?.[marks.pool] ?? metadata?.name ?? '';
-
-/** Since when a set's template is the wanted one. */
-export interface Wanted {
-  /** RFC 3339. */
-  readonly since: string;
-  /** Checksum of the configuration that the pool's agents followed then; undefined where nobody could tell. */
-  readonly checksum: string | undefined;
-}
-
-/** The note for a set that gets this revision. */
-export const wantedNote = (revision: string, since: string, checksum: string | undefined): Readonly<Record<string, string>> => ({
-  [marks.wantedSince]: [revision, since, ...(checksum === undefined ? [] : [checksum])].join(' '),
-});
-
-export const revisionOf = ({ metadata }: MachineSet): string => metadata?.annotations?.[marks.revision] || '0';
-
-/**
- * What is noted on a set. A template that is wanted again gets a new revision, also from machine-controller-manager, which writes no note:
- * one of another revision says nothing.
- */
-export function wantedOf(set: MachineSet): Wanted | undefined {
-  const [revision, since = '', checksum] = set.metadata?.annotations?.[marks.wantedSince]?.split(' ') ?? [];
-  return revision !== revisionOf(set) || Number.isNaN(Date.parse(since)) ? undefined : { since, checksum };
-}
-
-/** Old sets must not grow; one whose template is wanted again does not until it is noted. */
-export const isGrowthOff = (set: MachineSet): boolean => set.metadata?.labels?.[marks.scaleUpDisabled] !== undefined;

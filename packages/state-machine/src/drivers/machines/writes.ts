@@ -7,13 +7,13 @@ const control = <T extends Machine | MachineSet | MachineDeployment>(resource: (
   object: { namespace: object.metadata?.namespace, name: object.metadata?.name ?? '' },
 });
 
-/** Goes on only if the object is still what was decided on. */
+/** Continues only if the object has not changed since it was read. */
 export const unchanged = (
   resource: typeof resources.machineSets | typeof resources.machineDeployments,
   object: MachineSet | MachineDeployment,
 ): Write => ({ ...control(resource, object), verb: 'check-unchanged', resourceVersion: object.metadata?.resourceVersion ?? '' });
 
-/** Deletes the object only if it is still what was decided on. */
+/** Deletes the object only if it has not changed since it was read. */
 export const deletion = (resource: typeof resources.machineSets | typeof resources.machines, object: MachineSet | Machine): Write => ({
   ...control(resource, object),
   verb: 'delete',
@@ -59,23 +59,25 @@ export const setStatus = (set: MachineSet, status: object): Write => ({
   body: { metadata: versioned(set), status },
 });
 
-const numberNotes: readonly string[] = [marks.desiredReplicas, marks.maxReplicas];
+const replicaAnnotations: readonly string[] = [marks.desiredReplicas, marks.maxReplicas];
 
-/** Where machine-controller-manager noted on a set for which number of the deployment it was sized, and what it noted. */
-const numbersNoted = ({ metadata }: MachineSet): readonly (readonly [string, string])[] =>
-  Object.entries(metadata?.annotations ?? {}).filter(([key]) => numberNotes.includes(key));
-
-/** Whether another number than the deployment wants is noted: to machine-controller-manager, should it take over, a scaling event. */
-export const isNotedOtherwise = (set: MachineSet, wanted: number): boolean =>
-  numbersNoted(set).some(([, number]) => number !== String(wanted));
+/** The annotations in which machine-controller-manager recorded the deployment's replicas when it sized the set. */
+const replicaAnnotationsOf = ({ metadata }: MachineSet): readonly (readonly [string, string])[] =>
+  Object.entries(metadata?.annotations ?? {}).filter(([key]) => replicaAnnotations.includes(key));
 
 /**
- * Sizes a set of a deployment that wants so many machines. The note of that number follows where there is one.
+ * Whether those annotations differ from the deployment's replicas. If machine-controller-manager took over, it would see a scaling event.
+ */
+export const isNotedOtherwise = (set: MachineSet, wanted: number): boolean =>
+  replicaAnnotationsOf(set).some(([, number]) => number !== String(wanted));
+
+/**
+ * Sets the size of a set, and updates the replica annotations that it has. `wanted` is the deployment's replicas.
  *
  * @source machine-controller-manager, deployment_sync.go
  */
 export const setSize = (set: MachineSet, replicas: number, wanted: number): Write => {
-  const noted = numbersNoted(set).map(([key]) => [key, String(wanted)] as const);
+  const noted = replicaAnnotationsOf(set).map(([key]) => [key, String(wanted)] as const);
   return setPatch(set, { ...(noted.length === 0 ? {} : { metadata: { annotations: Object.fromEntries(noted) } }), spec: { replicas } });
 };
 
@@ -94,6 +96,6 @@ export const deploymentPatch = (deployment: MachineDeployment, body: { readonly 
   body: { ...body, metadata: versioned(deployment, body.metadata) },
 });
 
-/** Without a record: the deployment holds it no more. */
+/** Writes the pool record to a deployment. Null removes it. */
 export const recordPatch = (holder: MachineDeployment, record: string | null): Write =>
   deploymentPatch(holder, { metadata: { annotations: { [marks.poolRecord]: record } } });

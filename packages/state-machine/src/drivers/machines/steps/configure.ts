@@ -7,8 +7,8 @@ import type { DeploymentView } from '../view.js';
 import { machinePatch, setPatch } from '../writes.js';
 
 /**
- * Configuration that starts no update is copied down: from the deployment to the set of its template, from every set to its machines.
- * Marks that machine-controller-manager left on machines it moved go too.
+ * Copies settings that start no update from a deployment to its current set, and from every set to its machines. Also removes the label
+ * that machine-controller-manager leaves on a machine that it has moved.
  *
  * @source machine-controller-manager, machineset.go
  */

@@ -57,7 +57,10 @@ export function planDeletion({ view }: StepContext): readonly Decision[] {
 
 const owns = ({ metadata }: MachineDeployment, set: MachineSet): boolean => controllerUidOf(set) === metadata?.uid;
 
-/** The set is written first: that is refused if it has lost its owner meanwhile, and machine-controller-manager would not refill it. */
+/**
+ * Writes the set first. That conflicts if the set was orphaned meanwhile, and a size of 0 keeps machine-controller-manager from refilling
+ * it.
+ */
 function deleteMachines({ snapshot }: PoolView, set: MachineSet): readonly Decision[] {
   const living = snapshot.machines.filter((machine) => controllerUidOf(machine) === set.metadata?.uid && !isTerminating(machine));
   if (living.length === 0) return [];

@@ -5,7 +5,9 @@ import { type HealthVerdict, judgeHealth } from '../health.js';
 import type { Member } from '../view.js';
 import { machineStatus } from '../writes.js';
 
-/** What becomes of a member whose time to be healthy is over; undefined where it runs, or where the policy keeps machines as they are. */
+/**
+ * What happens to a member whose health timeout has expired. Undefined until then, or if the policy does not replace unhealthy machines.
+ */
 export function healthOf({ view, policy, now, isMeltdown }: StepContext, { machine, node }: Member): HealthVerdict | undefined {
   if (!policy.replaceUnhealthy || !mayBeOver(machine.status?.currentStatus?.phase)) return undefined;
   const missing = view.replicas - view.members.length;
@@ -24,7 +26,8 @@ const mayBeOver = (phase: string | undefined): boolean =>
   phase === 'InPlaceUpdateFailed' || phase === 'InPlaceUpdateSuccessful' || phase === 'Unknown';
 
 /**
- * Marks machines whose time to be healthy is over, one at a time. Only where the policy asks for it; otherwise they wait for a person.
+ * Updates the phase of machines whose health timeout has expired; at most one per plan turns `Failed`. Without `replaceUnhealthy` they are
+ * left to an operator.
  *
  * @source machine-controller-manager, machine_util.go
  */

@@ -11,15 +11,15 @@ import { deletion, setSize, unchanged } from '../writes.js';
 import { countsAsUp, mayBeDeleted, surplusOf } from './surplus.js';
 
 /**
- * Creates machines that are missing and deletes those that failed for good, were scaled down or are too many. Nothing is created or deleted while the
- * size of a set differs from the machines it owns: a move may be in flight. For the same reason machines that were just moved are no
- * surplus.
+ * Creates missing machines, and deletes those that failed permanently, were scaled down or are surplus. Does nothing while a set's size
+ * differs from the number of machines it owns, because a move may be in progress. For the same reason, a machine that was just moved is
+ * never surplus.
  *
  * @source machine-controller-manager, deployment_inplace.go
  */
 export function planMachines(context: StepContext): readonly Decision[] {
   const { view, policy } = context;
-  // Of the pool, not of each deployment: what one of them gives up, another can't give up too.
+  // Counted for the whole pool, so that two deployments cannot both use the same allowance.
   const working = (members: readonly Member[]): number => countOf(members, (member) => countsAsUp(member, context));
   let spare = working(view.members) - (view.replicas - maxUnavailableOf(view, policy));
   const given = (
@@ -42,7 +42,7 @@ export function planMachines(context: StepContext): readonly Decision[] {
     const scaledDown = distinct(deployment.members.filter((member) => member.isScaledDown && mayBeDeleted(member, context)));
     if (scaledDown.length > 0) return given(deployment, 'delete-surplus', scaledDown, 'chosen by the cluster autoscaler');
     const wanted = isAtRest(deployment) ? deployment.replicas : wantedMachines(deployment);
-    // However large the surge, a template never has more machines than are wanted.
+    // However large the surge, one template never has more machines than `replicas`.
     const missing = Math.min(
       wanted - numberLiving(deployment),
       deployment.replicas - numberOwned(deployment, growing ?? deployment.newSet),
@@ -51,7 +51,7 @@ export function planMachines(context: StepContext): readonly Decision[] {
     const isRemovable = ({ isGoing, isJustMoved }: Member): boolean => !isGoing && !isJustMoved;
     if (countOf(deployment.members, isRemovable) <= wanted) return [];
     const removable = distinct(deployment.members.filter(isRemovable));
-    // What was scaled down and can't go yet goes later: no other machine goes in its stead.
+    // A machine that the autoscaler chose but that cannot go yet is deleted later. No other machine is deleted in its place.
     const surplus = removable.length - wanted - countOf(removable, ({ isScaledDown }) => isScaledDown);
     const chosen = surplus > 0 ? surplusOf(context, deployment, removable, surplus, spare) : [];
     return given(deployment, 'delete-surplus', chosen, 'surplus to the desired replicas');
@@ -59,23 +59,23 @@ export function planMachines(context: StepContext): readonly Decision[] {
   return view.deployments.flatMap((deployment) => [...decideOn(deployment), ...forgetDeleted(deployment.object, deployment.members)]);
 }
 
-/** A machine that a list names twice is no surplus. */
+/** A machine that is listed twice must not look like a surplus. */
 const distinct = (members: readonly Member[]): readonly Member[] => [
   ...new Map(members.map((member) => [member.machine.metadata?.uid ?? member.machine, member])).values(),
 ];
 
-/** Failed for good, and neither kept for a person, nor just moved, nor in the hands of the agent. */
+/** Whether a machine failed permanently and may be replaced: it is not being updated, not preserved and was not just moved. */
 const isLost = (member: Member, { preservation }: StepContext): boolean =>
   member.machinePhase === 'Failed' && member.phase !== 'Updating' && !preservation.kept.has(member) && !member.isJustMoved;
 
 /** A cached node may not show yet that its owner asked to preserve it. */
 const nodesOf = (members: readonly Member[]): readonly string[] => members.map(nodeNameOf).filter(Boolean);
 
-/** A pause stops rollouts, and no deployment whose machines all have one template, even a former one, from following its number. */
+/** Whether a deployment is paused with all its machines in one set, even an old one. It still scales then: a pause only stops rollouts. */
 const isAtRest = ({ object: deployment, members }: DeploymentView): boolean =>
   deployment.spec.paused === true && members.every(({ set }) => set === members[0]?.set);
 
-/** The set in which missing machines are made; none while a rollout is paused. */
+/** The set in which missing machines are created. Undefined while a rollout is paused. */
 function growingSet(deployment: DeploymentView): MachineSet | undefined {
   if (isAtRest(deployment)) return deployment.members[0]?.set ?? deployment.newSet ?? deployment.sets.findLast(mayGrow);
   return deployment.object.spec.paused === true ? undefined : deployment.newSet;
@@ -87,9 +87,9 @@ const mayGrow = ({ metadata }: MachineSet): boolean =>
 const hasMoveInFlight = (deployment: DeploymentView): boolean =>
   deployment.sets.some((set) => (set.spec.replicas ?? 0) !== numberOwned(deployment, set));
 
-/** The size first: it is refused where the machines were counted on an older version, so that nobody makes a machine twice. */
+/** Writes the set's size first. That conflicts if the machines were counted from a stale cache, so no machine is created twice. */
 function create(deployment: DeploymentView, set: MachineSet, count: number): readonly Decision[] {
-  // A new machine must not bear the name of one that is still listed as scaled down.
+  // A new machine must not reuse a name that is still on the autoscaler's deletion list.
   const taken = new Set([...deployment.members.map(({ machine }) => nameOf(machine)), ...deployment.scaledDown]);
   const names: string[] = [];
   for (let ordinal = 0; names.length < count; ordinal += 1) {
@@ -137,8 +137,8 @@ function machineOf({ object }: DeploymentView, set: MachineSet, name: string): M
 }
 
 /**
- * The own size first, then a live look at the other sets: of two orchestrators that count on different versions, whichever set each
- * chose, at least one finds the other's size and stops. One set at a time, so that a plan never stops itself.
+ * Writes the set's size first, then checks on the server that the other sets are unchanged. If two orchestrators race, at least one sees
+ * the other's write and stops, whichever sets they chose. Deletes from one set only, so that a plan never fails its own check.
  */
 function deleteFrom(deployment: DeploymentView, kind: 'delete-surplus' | 'replace', members: readonly Member[], why: string): Decision {
   const { set } = members[0]!;
@@ -158,7 +158,7 @@ function deleteFrom(deployment: DeploymentView, kind: 'delete-surplus' | 'replac
 const othersUnchanged = ({ sets }: DeploymentView, set: MachineSet): readonly Write[] =>
   sets.filter((other) => other !== set).map((other) => unchanged(resources.machineSets, other));
 
-/** Labels of the template that a machine reached, without those of its former one, for a move. */
+/** The label patch for a move: removes the labels of the old set, and adds those of the new one. */
 export const labelsAfterMove = (from: MachineSet, to: MachineSet): Readonly<Record<string, string | null>> => ({
   ...Object.fromEntries(
     [...Object.keys(from.spec.selector?.matchLabels ?? {}), ...Object.keys(from.spec.template?.metadata?.labels ?? {})].map((key) => [

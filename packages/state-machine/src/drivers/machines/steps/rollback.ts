@@ -7,8 +7,8 @@ import type { DeploymentView } from '../view.js';
 import { deploymentPatch } from '../writes.js';
 
 /**
- * A wanted rollback: the template of an earlier revision becomes the wanted one, and the request is cleared in the same patch. A
- * revision that is not known, or that is wanted already, only clears the request.
+ * Handles `rollbackTo`: restores the template of an earlier revision, and clears the request in the same patch. If the revision is unknown
+ * or already current, only the request is cleared.
  *
  * @source machine-controller-manager, deployment_rollback.go
  */
@@ -32,13 +32,13 @@ export function planRollbacks({ view }: StepContext): readonly Decision[] {
 
 const revisionOf = ({ metadata }: MachineSet): number => Number.parseInt(metadata?.annotations?.[marks.revision] ?? '0', 10) || 0;
 
-/** Revision 0 is the newest but the present one. */
+/** Revision 0 means the newest one other than the current. */
 function findRevision({ sets, newSet }: DeploymentView, revision: number): MachineSet | undefined {
   if (revision > 0) return sets.find((set) => revisionOf(set) === revision);
   return sets.filter((set) => set !== newSet).sort((a, b) => revisionOf(b) - revisionOf(a))[0];
 }
 
-/** A merge patch that leaves exactly this template: what only the present one has is removed. */
+/** A merge patch that replaces the template, and removes the fields that only the current one has. */
 function replacing({ spec }: MachineDeployment, template: MachineTemplate): object {
   const { [marks.templateHash]: _, ...labels } = template.metadata?.labels ?? {};
   return over(spec.template, { ...template, metadata: { ...template.metadata, labels } }) as object;

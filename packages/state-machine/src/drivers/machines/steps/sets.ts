@@ -9,8 +9,8 @@ import type { DeploymentView } from '../view.js';
 import { deletion, isNotedOtherwise, setPatch, setSize } from '../writes.js';
 
 /**
- * Sets follow templates: growth off on old sets, then the set of a new template; growth on again for a set whose template came
- * back; empty old sets go once nothing is left in them.
+ * Keeps the sets in line with the template: disables scale-up on old sets, creates the set for a new template, enables scale-up again when
+ * a template returns, and deletes empty old sets.
  *
  * @source machine-controller-manager, deployment_inplace.go
  */
@@ -20,7 +20,7 @@ export function planSets({ view, now }: StepContext): readonly Decision[] {
   return view.deployments.flatMap((deployment) => [
     ...(isNameTaken(deployment, view.snapshot.machineSets) ? [] : start(deployment, note)),
     ...regrow(deployment, note),
-    ...(checksum === undefined ? [] : noteUnnoted(deployment, note)),
+    ...(checksum === undefined ? [] : annotateCurrentSet(deployment, note)),
     ...removeEmpty(deployment),
   ]);
 }
@@ -29,7 +29,7 @@ export function planSets({ view, now }: StepContext): readonly Decision[] {
 const isNameTaken = ({ object, newSet }: DeploymentView, sets: readonly MachineSet[]): boolean =>
   newSet === undefined && sets.some((set) => isTerminating(set) && nameOf(set) === setNameOf(object));
 
-/** What is noted on a set of this revision that is wanted from now on. */
+/** The annotations for a set that becomes the current one with this revision. */
 type Note = (revision: string) => Readonly<Record<string, string>>;
 
 function start(deployment: DeploymentView, note: Note): readonly Decision[] {
@@ -77,7 +77,7 @@ function newSetOf({ object: deployment, oldSets }: DeploymentView, note: Note): 
       ownerReferences: [ownerReference('MachineDeployment', deployment)],
     },
     spec: {
-      // Sizes follow the machines: a set is born empty and grows as its machines are made or moved in.
+      // A set starts empty, and grows as machines are created in it or moved to it.
       replicas: 0,
       selector: { ...selector, matchLabels: { ...selector?.matchLabels, [marks.templateHash]: hash } },
       template: { ...template, metadata: { ...template.metadata, labels } },
@@ -89,9 +89,9 @@ function newSetOf({ object: deployment, oldSets }: DeploymentView, note: Note): 
 }
 
 const highestRevision = (sets: readonly MachineSet[]): number =>
-  Math.max(0, ...sets.map((set) => Number.parseInt(set.metadata?.annotations?.[marks.revision] ?? '0', 10) || 0));
+  Math.max(0, ...sets.map((set) => Number.parseInt(revisionOf(set), 10) || 0));
 
-/** A template that is wanted again is the newest revision, so that "the previous one" is the one before. */
+/** A template that returns gets the newest revision, so that a rollback leads to the template before it. */
 function regrow({ newSet, oldSets }: DeploymentView, note: Note): readonly Decision[] {
   if (newSet === undefined || !isGrowthOff(newSet)) return [];
   const revision = String(1 + highestRevision(oldSets));
@@ -106,8 +106,8 @@ function regrow({ newSet, oldSets }: DeploymentView, note: Note): readonly Decis
   ];
 }
 
-/** A set that another program made, or made grow again: it may have become wanted just now. */
-const noteUnnoted = ({ newSet }: DeploymentView, note: Note): readonly Decision[] =>
+/** Annotates a current set that another controller created or enabled again. The template may have changed just now. */
+const annotateCurrentSet = ({ newSet }: DeploymentView, note: Note): readonly Decision[] =>
   newSet === undefined || isGrowthOff(newSet) || wantedOf(newSet) !== undefined
     ? []
     : [
@@ -120,8 +120,8 @@ const noteUnnoted = ({ newSet }: DeploymentView, note: Note): readonly Decision[
       ];
 
 /**
- * Old sets are kept for a rollback as far as the deployment's history limit says; without a limit all are kept. So is one whose template a
- * node is updated to: its machine may be on its way there.
+ * Deletes empty old sets beyond `revisionHistoryLimit`; without a limit all are kept. A set also stays while a node is being updated to its
+ * template, because the machine may yet move there.
  */
 function removeEmpty(deployment: DeploymentView): readonly Decision[] {
   const { object, oldSets, members, newSet } = deployment;
@@ -138,8 +138,8 @@ function removeEmpty(deployment: DeploymentView): readonly Decision[] {
 }
 
 /**
- * Sizes are absolute: the machines a set owns. They are healed here when a move, a creation or a deletion was cut short, and so is the
- * number noted on a set that has machines and keeps its size while the deployment is scaled.
+ * Sets the size of each set to the number of machines it owns. This repairs an interrupted move, creation or deletion. It also updates the
+ * replica annotations of a non-empty set after its deployment was scaled.
  */
 export function planSizes({ view }: StepContext): readonly Decision[] {
   return view.deployments.flatMap((deployment) =>

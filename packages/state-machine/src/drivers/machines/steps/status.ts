@@ -7,7 +7,7 @@ import { isAutoPreserved } from '../preservation.js';
 import type { DeploymentView, Member } from '../view.js';
 import { deploymentStatus, setStatus } from '../writes.js';
 
-/** Counts and conditions as readers of machine-controller-manager's objects expect them; written only where they differ. */
+/** Writes the status of sets and deployments as machine-controller-manager would, but only if it has changed. */
 export function planStatus(context: StepContext): readonly Decision[] {
   return context.view.deployments.flatMap((deployment) => [
     ...deployment.sets.flatMap((set) => setDecision(context, deployment, set)),
@@ -26,7 +26,7 @@ interface Counts {
 
 const countsOf = (replicas: number, running: number): Counts => ({ replicas, readyReplicas: running, availableReplicas: running });
 
-/** Counts that are usually 0, and then are left out unless they replace another number. */
+/** Counts that are usually 0. A 0 is written only if the status already has the field. */
 const rareCounts = (counts: Readonly<Record<string, number>>, status: object | undefined): Readonly<Record<string, number>> =>
   Object.fromEntries(Object.entries(counts).filter(([key, count]) => count > 0 || (status !== undefined && key in status)));
 
@@ -82,11 +82,11 @@ function deploymentDecision(context: StepContext, deployment: DeploymentView): r
   ];
   const merged = mergeConditions(deployment, conditions, now, object.status?.updatedReplicas !== updatedReplicas);
   const failed = failedMachines(members.filter((member) => !isFailedAndKept(context, member)));
-  const isTold = textOf(failed) === textOf(object.status?.failedMachines ?? []);
-  if (isSubset(numbers, object.status) && merged === undefined && isTold) return [];
+  const areFailuresCurrent = textOf(failed) === textOf(object.status?.failedMachines ?? []);
+  if (isSubset(numbers, object.status) && merged === undefined && areFailuresCurrent) return [];
   const status = {
     ...numbers,
-    ...(isTold ? {} : { failedMachines: failed.length === 0 ? null : failed }),
+    ...(areFailuresCurrent ? {} : { failedMachines: failed.length === 0 ? null : failed }),
     conditions: merged ?? object.status?.conditions,
   };
   return [
@@ -111,26 +111,26 @@ function failedMachines(members: readonly Member[]): readonly FailedMachine[] {
   return failed.sort((a, b) => ((a.name ?? '') < (b.name ?? '') ? -1 : 1));
 }
 
-/** What distinguishes one failure from another; a server may drop what its schema does not know. */
+/** The fields by which failures are compared. The API server may prune others that its schema lacks. */
 const textOf = (failures: readonly FailedMachine[]): string =>
   JSON.stringify(failures.map(({ name, ownerRef, lastOperation }) => [name, ownerRef, lastOperation?.type, lastOperation?.description]));
 
 const paused = 'DeploymentPaused';
 
 /**
- * Whether the progress deadline has passed since the last machine was updated. People take the time they need: in a manual pool the
- * deadline does not run; it starts anew when a pause ends.
+ * Whether the progress deadline has passed since the last machine was updated. It does not apply to a manual pool, where users set the
+ * pace. It restarts when a pause ends.
  *
  * @source machine-controller-manager, deployment_progress.go
  */
 function isLate({ object: deployment, isAuto }: DeploymentView, updatedReplicas: number, now: string): boolean {
   const { progressDeadlineSeconds } = deployment.spec;
-  const standing = deployment.status?.conditions?.find(({ type }) => type === 'Progressing');
-  if (progressDeadlineSeconds === undefined || !isAuto || standing?.lastUpdateTime === undefined) return false;
-  if (standing.reason === 'NewMachineSetAvailable' || standing.reason === paused || deployment.status?.updatedReplicas !== updatedReplicas)
+  const existing = deployment.status?.conditions?.find(({ type }) => type === 'Progressing');
+  if (progressDeadlineSeconds === undefined || !isAuto || existing?.lastUpdateTime === undefined) return false;
+  if (existing.reason === 'NewMachineSetAvailable' || existing.reason === paused || deployment.status?.updatedReplicas !== updatedReplicas)
     return false;
   return (
-    standing.reason === 'ProgressDeadlineExceeded' || Date.parse(now) - Date.parse(standing.lastUpdateTime) > progressDeadlineSeconds * 1000
+    existing.reason === 'ProgressDeadlineExceeded' || Date.parse(now) - Date.parse(existing.lastUpdateTime) > progressDeadlineSeconds * 1000
   );
 }
 
@@ -141,7 +141,9 @@ const condition = (type: string, status: Condition['status'], reason: string, me
   message,
 });
 
-/** The whole list where something differs, undefined otherwise. Conditions of others stay. Progress restarts the clock of its deadline. */
+/**
+ * The new list of conditions, or undefined if nothing changes. Keeps conditions of other types. Progress restarts the progress deadline.
+ */
 function mergeConditions(
   deployment: DeploymentView,
   wanted: readonly Condition[],
@@ -149,11 +151,12 @@ function mergeConditions(
   hasProgressed: boolean,
 ): readonly Condition[] | undefined {
   const found = deployment.object.status?.conditions ?? [];
-  // machine-controller-manager could not create or delete a machine. Gardener takes the pool for unhealthy while the condition stays.
+  // machine-controller-manager sets this if it cannot create or delete a machine. Gardener treats the pool as unhealthy until it is
+  // removed.
   const present = found.filter(({ type }) => type !== 'ReplicaFailure' || numberLiving(deployment) !== deployment.replicas);
-  const standing = (type: string): Condition | undefined => present.find((each) => each.type === type);
+  const existing = (type: string): Condition | undefined => present.find((each) => each.type === type);
   const stays = (condition: Condition): boolean => {
-    const before = standing(condition.type);
+    const before = existing(condition.type);
     return (
       before?.status === condition.status && before.reason === condition.reason && !(hasProgressed && condition.type === 'Progressing')
     );
@@ -163,7 +166,7 @@ function mergeConditions(
   return [
     ...others,
     ...wanted.map((condition) => {
-      const before = standing(condition.type);
+      const before = existing(condition.type);
       if (stays(condition)) return before!;
       const lastTransitionTime = before?.status === condition.status ? (before.lastTransitionTime ?? now) : now;
       return { ...condition, lastTransitionTime, lastUpdateTime: now };

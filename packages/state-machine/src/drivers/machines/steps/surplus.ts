@@ -5,7 +5,10 @@ import type { StepContext } from '../context.js';
 import { deletionOrder, isMarkedToGo } from '../deletion-order.js';
 import { type DeploymentView, hasSlot, type Member } from '../view.js';
 
-/** Whether a machine that the autoscaler chose can go now: the agent is not at work on it, no move is in flight, and it is not preserved, unless all machines go. */
+/**
+ * Whether a machine that the autoscaler chose can be deleted now. It stays while it is being updated or moved, and while it is preserved,
+ * unless the deployment is scaled to 0.
+ */
 export const mayBeDeleted = (member: Member, { preservation }: StepContext): boolean =>
   !member.isGoing &&
   !member.isJustMoved &&
@@ -17,9 +20,9 @@ export const countsAsUp = (member: Member, { view, preservation }: StepContext):
   isWorking(view, member) || preservation.kept.has(member);
 
 /**
- * What is marked to go first does, then what failed, old machines that nothing has begun on, and those that work least. A machine that is
- * being updated is never taken, and of the available, unmarked ones only as many as the pool can spare. A preserved machine
- * goes only if the others are too few, even counting those that cannot go yet.
+ * Chooses up to `count` machines to delete: first those with a low priority, then failed ones, then the rest in `deletionOrder`. Old
+ * machines go before updated ones, and a machine that is being updated is never chosen. Available machines of normal priority go only as
+ * far as the pool can spare them. A preserved machine goes only if there are too few others, even counting those that cannot go yet.
  */
 export function surplusOf(
   context: StepContext,
@@ -41,9 +44,9 @@ export function surplusOf(
   // With surge, an old machine that stays would be replaced by a new one, and be surplus again.
   const mayStay = (member: Member): boolean => member.isUpdated || (isKept(member) && surgeOf(deployment) === 0);
   const old = idle.filter((member) => !mayStay(member));
-  // A new machine goes only where there are more of them than are wanted: in an old one's stead it would be made again.
+  // An updated machine is deleted only if there are more of them than `replicas`. Otherwise it would be created again.
   let spare = countOf(living, mayStay) - deployment.replicas;
-  // With surge only: without, nothing is made in its stead, and the choice counts during a rollout too.
+  // That also limits low-priority machines, but only with surge. Without surge nothing replaces them, so their priority always counts.
   const isMarked = (member: Member): boolean =>
     isMarkedToGo(member.machine) && !isKept(member) && (!member.isUpdated || spare > 0 || surgeOf(deployment) === 0);
   const marked = idle.filter(isMarked);

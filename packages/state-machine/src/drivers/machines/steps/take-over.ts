@@ -48,8 +48,9 @@ function adopt<T extends MachineSet | Machine>(
 }
 
 /**
- * Ends a freeze that machine-controller-manager began when a set had too many machines. A frozen set creates none, and Gardener takes a
- * frozen deployment for unhealthy. The condition goes last: it tells such a freeze from a label that a person set.
+ * Ends a freeze that machine-controller-manager began when a set had too many machines. A frozen set creates no machines, and Gardener
+ * treats a frozen deployment as unhealthy. The condition is removed last, because it distinguishes such a freeze from a label that a user
+ * set.
  *
  * @source machine-controller-manager, machine_safety.go
  */
