@@ -11,7 +11,7 @@ import {
 } from '@gardener-inplace/api';
 import * as deletion from '../drivers/machines/deletion-order.js';
 import * as health from '../drivers/machines/health.js';
-import * as preserved from '../drivers/machines/preservation.js';
+import * as preserved from '../drivers/machines/preserved.js';
 import * as record from '../drivers/machines/record.js';
 import * as template from '../drivers/machines/template.js';
 import {

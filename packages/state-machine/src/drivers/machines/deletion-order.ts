@@ -1,5 +1,5 @@
 import { type Machine, type MachineDeployment, marks } from '@gardener-inplace/api';
-import { isAutoPreserved, isJustMoved, isPreserved, preservedUntil } from './preservation.js';
+import { isAutoPreserved, isJustMoved, isPreserved, preservedUntil } from './preserved.js';
 import { scaledDownMachines } from './scaled-down.js';
 
 const deletionMark = 'machine.sapcloud.io/marked-for-deletion-time';

@@ -2,7 +2,7 @@ import type { Machine, MachineLastOperation, MachinePhase, Node } from '@gardene
 import { decodeNode } from '../../node/decode.js';
 import { findCondition } from '../../objects/helpers.js';
 import { timeoutOf } from '../../objects/time.js';
-import { isPreserved } from './preservation.js';
+import { isPreserved } from './preserved.js';
 
 /** The default of a machine's `nodeConditions`. @source machine-controller-manager, machine_util.go */
 const defaultNodeConditions = 'KernelDeadlock,ReadonlyFilesystem,DiskPressure,NetworkUnavailable';

@@ -16,7 +16,7 @@ import type { Unreadable } from '../../objects/shape.js';
 import { type PoolRecord, type Slot, slotId } from '../../rollout/record.js';
 import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../rollout/set-aside.js';
 import { controllerUidOf, isDeleted } from './ownership.js';
-import { isJustMoved } from './preservation.js';
+import { isJustMoved } from './preserved.js';
 import { poolRecordOf, recordHolder } from './record.js';
 import { scaledDownMachines } from './scaled-down.js';
 import { type PoolSnapshot, readSnapshot, type SnapshotInput } from './snapshot.js';

@@ -3,7 +3,7 @@ import { countOf, nameOf } from '../../../objects/helpers.js';
 import type { Decision } from '../../../objects/write.js';
 import { maxUnavailableOf, numberLiving, numberOwned, numberUpdated } from '../budget.js';
 import { isFailedAndKept, type StepContext } from '../context.js';
-import { isAutoPreserved } from '../preservation.js';
+import { isAutoPreserved } from '../preserved.js';
 import type { DeploymentView, Member } from '../view.js';
 import { deploymentStatus, setStatus } from '../writes.js';
 
