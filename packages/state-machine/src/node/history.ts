@@ -1,5 +1,4 @@
 import { marks, type Node } from '@gardener-inplace/api';
-import type { Member } from '../drivers/machines/view.js';
 import { isMoment, isoTime } from '../objects/time.js';
 import type { NodeMarks } from './marks.js';
 
@@ -27,7 +26,7 @@ export const lastUpdateTimes = (found: NodeMarks): UpdateTimes | undefined => up
  * The start time of a new claim. Usually now, but never before the end of the last attempt or the start of the last claim, whose clocks may
  * have been ahead. An older claim would count as finished at once, and the node would be claimed again.
  */
-export function claimTime({ state }: Pick<Member, 'state'>, now: string): string {
+export function claimTime({ state }: { readonly state: { readonly marks: NodeMarks } | undefined }, now: string): string {
   const { attempt, lastUpdate = '' } = state?.marks ?? {};
   const ended = Date.parse(attempt?.ended ?? '');
   const lastSlot = Date.parse(lastUpdate.slice(lastUpdate.lastIndexOf('@') + 1)) + 1;
