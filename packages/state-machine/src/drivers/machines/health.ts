@@ -2,7 +2,7 @@ import type { Machine, MachineLastOperation, MachinePhase, Node } from '@gardene
 import { decodeNode } from '../../node/decode.js';
 import { isHealthyNode } from '../../node/taints.js';
 import { timeoutOf } from '../../objects/time.js';
-import { isPreserved } from './preservation.js';
+import { isPreserved } from './preserved.js';
 
 /** Whether a node is ready and shows none of the conditions that its machine lists as trouble. */
 export const isHealthy = ({ spec }: Machine, node: Node | undefined): boolean =>
@@ -33,11 +33,11 @@ export interface HealthVerdict {
 }
 
 /**
- * Judges a machine that is not well: one that reported success and never became healthy turns `Unknown`; one that failed to update,
- * or that has been `Unknown` for too long, turns `Failed` and is replaced. Undefined while its time runs.
+ * What happens to a machine whose health timeout has expired; undefined until then. A machine that was updated but never became healthy
+ * turns `Unknown`. One whose update failed, or that stayed `Unknown`, turns `Failed` and is replaced.
  *
- * Replaced is one machine after another, and none while nodes melt down together. Machines that are updated in place are not being
- * replaced, so they hold nobody up.
+ * Machines are replaced one at a time, and not at all during a meltdown. A machine that is being updated in place does not delay a
+ * replacement.
  *
  * @source machine-controller-manager, machine_util.go
  */
@@ -49,7 +49,7 @@ export function judgeHealth(input: HealthInput): HealthVerdict | undefined {
   if (!isOver || machine.spec.disableHealthTimeout === true || lastUpdateTime === undefined) return undefined;
   if (phase === 'InPlaceUpdateFailed' && node !== undefined && decodeNode(node).phase === 'Succeeded') return undefined;
   const timeout = timeoutOf(machine.spec.healthTimeout, healthTimeoutMilliseconds);
-  // A time that can't be read is no time that is over.
+  // A malformed time never counts as expired.
   if (!(Date.parse(now) - Date.parse(lastUpdateTime) > timeout)) return undefined;
   const operation = {
     type: 'HealthCheck',
