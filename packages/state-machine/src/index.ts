@@ -101,7 +101,7 @@ export { checkPolicy, type PolicyError } from './policy/check.js';
 export type { PolicyBlocker } from './rollout/start-types.js';
 export { holdOf, holdPatch, type Hold } from './node/hold.js';
 export type { SetAside } from './rollout/set-aside.js';
-export type { RolloutSchedule, TimeWindow } from './policy/schedule.js';
+export { policyWarnings, type RolloutSchedule, type TimeWindow } from './policy/policy.js';
 export { policySchema } from './policy/schema.js';
 export { windowIntervals } from './policy/windows.js';
 export type { RolloutAssumptions } from './rollout/forecast/assumptions.js';

@@ -17,7 +17,7 @@ import { conduct, type Conductor, decide, send } from '../conductor/conductor.js
 import { readLease, withPoolReader } from '../conductor/pool-reader.js';
 import { type OnPass, withProbes } from '../conductor/probes.js';
 import { Reporter } from '../conductor/reporter.js';
-import { readPolicy } from '../files/read-policy.js';
+import { readPolicy, warnOfIgnoredKeys } from '../files/read-policy.js';
 import { tell } from '../output/harmless.js';
 import { counted, someOf } from '../output/summarize.js';
 import { textOf } from '../output/text.js';
@@ -37,6 +37,7 @@ async function start(call: Call, onPass: OnPass): Promise<number> {
   const given = await readPolicy(call);
   return withCluster(call, async (cluster) => {
     const policy = await continuedPolicy(call, cluster, pool, given);
+    warnOfIgnoredKeys(call, policy);
     const needsShootInfo = policy.window === 'shoot';
     if (dryRun !== 'client') {
       await requireAccess(cluster.target, clusterRules, cluster.options);

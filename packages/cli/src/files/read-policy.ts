@@ -1,6 +1,7 @@
-import { checkPolicy, type PoolPolicy } from '@gardener-inplace/state-machine';
+import { checkPolicy, policyWarnings, type PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { policyFlags } from '../command-line/flags.js';
+import { tell } from '../output/harmless.js';
 import { Problem } from '../problem/problem.js';
 import { documentsOf } from './documents.js';
 import { type FileObject, objectsIn, onlyObject } from './read-objects.js';
@@ -26,6 +27,11 @@ export async function readPolicy(call: Source): Promise<PoolPolicy> {
     { ...file, ...withoutSoak, ...overrides },
     (field) => `--${given.find((flag) => field.startsWith(keyOf(flag))) ?? 'policy'}`,
   );
+}
+
+/** Prints a warning for each key that has no effect for the conductor. */
+export function warnOfIgnoredKeys({ stderr }: Pick<Call, 'stderr'>, policy: PoolPolicy): void {
+  for (const { detail, help } of policyWarnings(policy, 'manual')) tell(stderr, `warning: ${detail}; ${help}`);
 }
 
 async function policyInFile(call: Source, path: string): Promise<PoolPolicy> {

@@ -3,7 +3,7 @@ import { conductorLease, type PoolPolicy } from '@gardener-inplace/state-machine
 import { stringify } from 'yaml';
 import type { Call } from '../command-line/command.js';
 import { clusterRules, optionalRules, systemRules, workloadRules } from '../conductor/access.js';
-import { readPolicy } from '../files/read-policy.js';
+import { readPolicy, warnOfIgnoredKeys } from '../files/read-policy.js';
 import { locatingProblems, mebibytesOf } from './programs.js';
 
 interface Options {
@@ -32,6 +32,7 @@ export async function conductor(call: Call): Promise<readonly Manifest[]> {
   const given = { image, namespace, pools: pools?.split(','), memoryMebibytes: mebibytesOf(memory) };
   const options = locatingProblems(call, undefined, () => format.check(given, 'conductor'));
   const policy = await readPolicy(call);
+  warnOfIgnoredKeys(call, policy);
   return [...new Set(options.pools)].flatMap((pool) => poolManifests(pool, policy, options));
 }
 

@@ -65,7 +65,7 @@ function withConductor(report: PoolReport, conducted: NodePoolReport): PoolRepor
     updated: report.updated - worse.length,
     failed: Math.max(report.failed, conducted.failed),
     isComplete: report.isComplete && !conducted.isRolling,
-    warnings: [...report.warnings, ...conducted.warnings.filter(({ code }) => code === 'SET_ASIDE')],
+    warnings: [...report.warnings, ...conducted.warnings.filter(({ code }) => code === 'SET_ASIDE' || code === 'KEY_IGNORED')],
     nodes: [...nodes, ...lost],
   };
 }

@@ -1,7 +1,7 @@
-import { durationMilliseconds } from '@gardener-inplace/api';
+import { durationMilliseconds, nearestName } from '@gardener-inplace/api';
 import { dayRange, isTimeZone } from './calendar.js';
-import type { PoolPolicy } from './policy.js';
-import { policySchema } from './schema.js';
+import { type KeyName, keyRows, policyKeys } from './keys.js';
+import { type PoolPolicy, twoSpellings } from './policy.js';
 import { validate } from './validate.generated.js';
 
 /** One thing that is wrong with a policy. */
@@ -45,30 +45,43 @@ export function checkPolicy(value: unknown):
   return errors.length === 0 ? { ok: true, value: value as PoolPolicy } : { ok: false, errors };
 }
 
+/**
+ * For planners: a misspelt key would drop a window or a soak without notice. A comparator and the result of `resolvePolicy` are accepted.
+ * The timeouts that have two spellings are left to `resolvePolicy`.
+ */
+export function requireValidPolicy(caller: string, policy: PoolPolicy): void {
+  const isChecked = ([key, value]: readonly [string, unknown]): boolean =>
+    key !== 'isDrainTimeoutStated' && !twoSpellings.has(key as KeyName) && !(key === 'order' && typeof value === 'function');
+  const checked = checkPolicy(Object.fromEntries(Object.entries(policy).filter(isChecked)));
+  if (!checked.ok) throw new TypeError(`${caller}: ${checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; ')}`);
+}
+
+const isRecommended = (name: string): boolean => !keyRows.some(([each, { deprecated }]) => each === name && deprecated !== undefined);
+
 const invalid = (field: string, detail: string): PolicyError => ({ code: 'POLICY_INVALID', field, detail });
 
 function describe({ instancePath, params: { additionalProperty, missingProperty }, parentSchema }: SchemaError): PolicyError {
   const path = instancePath.replace(/\/(\d+)/g, '[$1]').replaceAll('/', '.');
   if (missingProperty !== undefined) return invalid(`${path}.${missingProperty}`.slice(1), 'is required');
   if (additionalProperty === undefined) return invalid(path.slice(1), `must be ${parentSchema.title}`);
+  const written = additionalProperty.slice(0, 100);
   const known = Object.keys(parentSchema.properties ?? {});
-  const similar = known.filter((key) => key.toLowerCase().startsWith(additionalProperty.slice(0, 4).toLowerCase()));
-  const advice = similar.length > 0 ? `did you mean ${similar.join(' or ')}?` : `the keys are ${known.join(', ')}`;
-  return invalid(`${path}.${additionalProperty.slice(0, 100)}`.slice(1), `is not a known key; ${advice}`);
+  const meant = nearestName(written, known);
+  const advice = meant === undefined ? `the keys are ${known.filter(isRecommended).join(', ')}` : `did you mean ${meant}?`;
+  return invalid(`${path}.${written}`.slice(1), `is not a known key; ${advice}`);
 }
 
 /** What a schema cannot express. */
 function* errorsOfMeaning(policy: Partial<Record<keyof PoolPolicy, unknown>>): Generator<PolicyError> {
   const { timeZone, excludedDays, canary, soak } = policy;
-  if (typeof timeZone === 'string' && !isTimeZone(timeZone)) yield invalid('timeZone', `must be ${policySchema.properties.timeZone.title}`);
+  if (typeof timeZone === 'string' && !isTimeZone(timeZone)) yield invalid('timeZone', `must be ${policyKeys.timeZone.value.schema.title}`);
   for (const [index, days] of (Array.isArray(excludedDays) ? (excludedDays as unknown[]) : []).entries()) {
     if (typeof days === 'string' && dayRange(days) === undefined)
       yield invalid(`excludedDays[${index}]`, 'must be a date that exists, or two of them with the earlier one first');
   }
   const soakTime = typeof soak === 'string' ? durationMilliseconds(soak) : undefined;
   if (canary === 0 && soakTime?.ok && soakTime.value > 0) yield invalid('soak', 'needs a canary; raise canary or set soak to 0s');
-  for (const key of ['drainTimeout', 'updateTimeout', 'healthTimeout'] as const) {
-    if (policy[key] !== undefined && policy[`${key}Milliseconds`] !== undefined)
-      yield invalid(key, `is also given as ${key}Milliseconds; remove one of the two`);
+  for (const [key, other] of twoSpellings) {
+    if (policy[key] !== undefined && policy[other] !== undefined) yield invalid(key, `is also given as ${other}; remove one of the two`);
   }
 }

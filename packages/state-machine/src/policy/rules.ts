@@ -1,8 +1,6 @@
-import { durationMilliseconds } from '@gardener-inplace/api';
 import { checkPolicy } from './check.js';
-import type { PoolPolicy } from './policy.js';
-import type { RolloutSchedule } from './schedule.js';
-import { scheduleProperties } from './schema.js';
+import { type KeyName, scheduleKeys } from './keys.js';
+import { millisecondsOf, type PoolPolicy, settingOf } from './policy.js';
 
 /** A checked schedule with its defaults. Durations are milliseconds. */
 export interface Rules {
@@ -19,29 +17,27 @@ export interface Rules {
   readonly mayChange: (name: string) => boolean;
 }
 
-const defaultPodHold = '1h';
-
 /** Unlike the controller, the conductor respects the autoscalers' marks on pods by default. */
-export const withPodHold = (policy: PoolPolicy): PoolPolicy => ({ ...policy, podHoldTimeout: policy.podHoldTimeout ?? defaultPodHold });
+export const withPodHold = (policy: PoolPolicy): PoolPolicy => ({ ...policy, podHoldTimeout: settingOf(policy, 'podHoldTimeout') });
 
-const scheduleKeys = Object.keys(scheduleProperties) as readonly (keyof RolloutSchedule)[];
+const scheduleNames = Object.keys(scheduleKeys) as readonly KeyName[];
 
 /** @throws TypeError if the schedule is invalid: ignoring a misspelt window would update nodes at the wrong time. */
 export function rulesOf(policy: PoolPolicy): Rules {
-  const checked = checkPolicy(Object.fromEntries(scheduleKeys.map((key) => [key, policy[key]])));
+  const checked = checkPolicy(Object.fromEntries(scheduleNames.map((key) => [key, policy[key]])));
   if (!checked.ok) throw new TypeError(checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; '));
-  const soak = milliseconds(policy.soak ?? '0');
-  const pause = milliseconds(policy.pauseBetweenWaves ?? '0');
+  const soak = Math.ceil(millisecondsOf(policy, 'soak'));
+  const pause = Math.ceil(millisecondsOf(policy, 'pauseBetweenWaves'));
   return {
     policy,
     canary: policy.canary ?? (soak > 0 ? 1 : 0),
     soak,
     pause,
-    podHold: milliseconds(policy.podHoldTimeout ?? defaultPodHold),
-    expected: milliseconds(policy.expectedNodeDuration ?? '10m'),
-    hasWaves: pause > 0 || policy.waitForPods === true,
-    isCompared: policy.compareWithBaseline !== false,
-    recovery: milliseconds(policy.recoveryTimeout ?? '30m'),
+    podHold: Math.ceil(millisecondsOf(policy, 'podHoldTimeout')),
+    expected: Math.ceil(millisecondsOf(policy, 'expectedNodeDuration')),
+    hasWaves: pause > 0 || settingOf(policy, 'waitForPods'),
+    isCompared: settingOf(policy, 'compareWithBaseline'),
+    recovery: Math.ceil(millisecondsOf(policy, 'recoveryTimeout')),
     mayChange: (name) =>
       policy.mayChange?.some((each) => (each.endsWith('*') ? name.startsWith(each.slice(0, -1)) : name === each)) === true,
   };
@@ -50,9 +46,3 @@ export function rulesOf(policy: PoolPolicy): Rules {
 /** Whether the policy depends on what happened earlier in the rollout. */
 export const needsHistory = ({ policy, canary, hasWaves }: Rules): boolean =>
   canary > 0 || hasWaves || policy.order === 'zone-by-zone' || policy.window !== undefined || policy.excludedDays !== undefined;
-
-function milliseconds(text: string): number {
-  const parsed = durationMilliseconds(text);
-  if (!parsed.ok) throw new TypeError(`policy: the duration ${text} is too long`);
-  return Math.ceil(parsed.value);
-}

@@ -2,9 +2,9 @@ import { requireTime } from '@gardener-inplace/api';
 import { day, durationText, type Interval, minute, timestamp } from '../objects/time.js';
 import type { GateInput, PolicyBlocker } from '../rollout/start-types.js';
 import { dayRange, joinSpans, type Span, subtractSpans, type TimeZone, timeZoneNamed } from './calendar.js';
+import { type RolloutSchedule, settingOf } from './policy.js';
 import { rulesOf } from './rules.js';
-import type { RolloutSchedule, TimeWindow } from './schedule.js';
-import { weekdays } from './schema.js';
+import { type TimeWindow, weekdays } from './values.js';
 
 /** The spans of a range in which nodes may be away. */
 type OpenSpans = (range: Span) => readonly Span[];
@@ -81,7 +81,7 @@ export function windowBlocker(
 }
 
 function openSpans(schedule: RolloutSchedule, shootInfo: GateInput['shootInfo']): OpenSpans | undefined {
-  const zone = timeZoneNamed(schedule.timeZone ?? 'UTC');
+  const zone = timeZoneNamed(settingOf(schedule, 'timeZone'));
   const recurrences =
     schedule.window === 'shoot'
       ? maintenanceWindow(shootInfo)

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { createGenerator } from 'ts-json-schema-generator';
 import { parse } from 'yaml';
 import { compileChecks } from './compile-checks.js';
-import { compilePolicy } from './compile-policy.js';
+import { loadPolicyTable, policyPage, policyTypes, policyValidator } from './compile-policy.js';
 import { completeSchema } from './complete-schema.js';
 import { renderDefinitions } from './custom-resources.js';
 import { type Fields, fieldsFile } from './fields.js';
@@ -33,10 +33,17 @@ const fields = parse(readFileSync(fieldsFile, 'utf8')) as Partial<Record<Kind, F
 const checks = compileChecks((kind) => completeSchema(schemaOf(kind), fields[kind]));
 
 const policyFolder = '../state-machine/src/policy';
-const policyCheck = await compilePolicy(join(api, policyFolder, 'schema.ts'));
+const policy = await loadPolicyTable(join(api, policyFolder));
+const policyFiles = new Map([
+  ['validate.generated.ts', policyValidator(policy)],
+  ['types.generated.ts', policyTypes(policy)],
+]);
+const manual = '../../docs';
+const page = policyPage(policy, readFileSync(join(api, manual, 'policy.md'), 'utf8'));
 
 const targets: readonly Target[] = [
-  { folder: policyFolder, isOurs: (name) => name.endsWith('.generated.ts'), files: new Map([['validate.generated.ts', policyCheck]]) },
+  { folder: policyFolder, isOurs: (name) => name.endsWith('.generated.ts'), files: policyFiles },
+  { folder: manual, isOurs: (name) => name === 'policy.md', files: new Map([['policy.md', page]]) },
   { folder: 'src/check', isOurs: (name) => name.endsWith('.generated.ts'), files: new Map([['validators.generated.ts', checks]]) },
   { folder: 'src/schemas', isOurs: (name) => name.endsWith('.generated.ts'), files: renderModules(schemaOf) },
   { folder: 'manifests/json-schemas', isOurs: (name) => name.endsWith('.generated.json'), files: renderDocuments(schemaOf) },

@@ -1,6 +1,6 @@
 import { type IntOrString, resolveIntOrPercent } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
-import type { ResolvedPolicy } from '../../policy/policy.js';
+import { policyWarnings, type ResolvedPolicy } from '../../policy/policy.js';
 import { needsHistory, rulesOf } from '../../policy/rules.js';
 import { type BarrenNode, barrenNodes } from '../../rollout/health/nothing-starts.js';
 import { type SetAsideNodes, setAsideText } from '../../rollout/set-aside.js';
@@ -10,7 +10,7 @@ import type { PoolView } from './view.js';
 
 /** A setting or state of a pool that needs attention. */
 export interface PoolWarning {
-  readonly code: 'BUDGET_RAISED' | 'LIMIT_UNREADABLE' | 'NOBODY_LEADS' | 'NOTHING_STARTS' | 'POLICY_UNKNOWN' | 'SET_ASIDE';
+  readonly code: 'BUDGET_RAISED' | 'KEY_IGNORED' | 'LIMIT_UNREADABLE' | 'NOBODY_LEADS' | 'NOTHING_STARTS' | 'POLICY_UNKNOWN' | 'SET_ASIDE';
   readonly detail: string;
   readonly help: string;
 }
@@ -29,6 +29,7 @@ export const warningsOf = (view: PoolView, policy: ResolvedPolicy, now: string):
       : [limitUnreadable(`${limits.join(' and ')} of MachineDeployment/${nameOf(deployment)}`, 'both its limits count')];
   }),
   ...unreadable({ maxUnavailable: policy.maxUnavailable }).map((limit) => limitUnreadable(`${limit} of the policy`, 'it counts')),
+  ...policyWarnings(policy, 'machines'),
 ];
 
 export const nothingStarts = ({ node, pods }: Pick<BarrenNode, 'node' | 'pods'>): PoolWarning => ({

@@ -7,7 +7,7 @@ import { holdsSlot } from '../../node/phase.js';
 import type { PoolNode } from '../../node/pool-node.js';
 import { podName } from '../../objects/helpers.js';
 import { readableMetadata } from '../../objects/read.js';
-import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
+import { policyWarnings, type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { failingPods, startMilliseconds } from '../../rollout/health/nothing-starts.js';
 import { isAboutHealth } from '../../rollout/policy-gates.js';
 import { parseProgress } from '../../rollout/progress.js';
@@ -103,6 +103,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
       ...members.flatMap((member) => warningsOn(member, pool, now)),
       ...setAsideWarnings(setAside, names),
       ...(policyError === undefined ? [] : [storedPolicyUnreadable(policyError)]),
+      ...policyWarnings(policy, 'manual'),
     ],
     nodes,
   };

@@ -3,8 +3,8 @@ import { readNodeObjects } from '../../drain/cluster.js';
 import type { PersistentVolume } from '../../drain/local-volumes.js';
 import { isReady } from '../../objects/helpers.js';
 import { readableMetadata } from '../../objects/read.js';
-import { checkPolicy } from '../../policy/check.js';
-import { type PoolPolicy, type ResolvedPolicy, resolvePolicy } from '../../policy/policy.js';
+import { requireValidPolicy } from '../../policy/check.js';
+import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { parseProgress, type RolloutProgress } from '../../rollout/progress.js';
 import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../rollout/set-aside.js';
 import type { GateInput, GateNode } from '../../rollout/start-types.js';
@@ -38,7 +38,7 @@ export interface ConductorView {
 
 export function viewConductor(caller: string, snapshot: ConductorSnapshot, policy: PoolPolicy, now: string): ConductorView {
   requireOptions(caller, snapshot, ['pool', 'nodes', 'pods', 'budgets'], ['lease']);
-  requireValid(caller, policy);
+  requireValidPolicy(caller, policy);
   const { nodes: all, pods, budgets, volumes } = readNodeObjects(caller, snapshot);
   const otherNodes = all.filter(({ metadata }) => metadata?.labels?.[marks.pool] !== snapshot.pool);
   const nodes = all
@@ -65,13 +65,6 @@ export function viewConductor(caller: string, snapshot: ConductorSnapshot, polic
   const pending = new Set(slots.filter((slot) => isPending(slot, byName.get(slot.node))).map(({ node }) => node));
   const started = new Map(slots.filter(({ node }) => !pending.has(node)).map((slot) => [slot.node, slot]));
   return { nodes, byName, setAside, tracked, pods, budgets, volumes, otherNodes, ...limits, stored, record, started, pending };
-}
-
-/** A misspelt key would drop a window or a soak without notice. `resolvePolicy` checks the timeouts, and its result is accepted too. */
-function requireValid(caller: string, policy: PoolPolicy & Pick<ResolvedPolicy, 'isDrainTimeoutStated'>): void {
-  const { order, drainTimeout: _drain, updateTimeout: _update, healthTimeout: _health, isDrainTimeoutStated: _stated, ...rest } = policy;
-  const checked = checkPolicy(typeof order === 'function' ? rest : { ...rest, order });
-  if (!checked.ok) throw new TypeError(`${caller}: ${checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; ')}`);
 }
 
 /** What the rollout policy needs to know about the pool, apart from the policy and the free slots. */

@@ -1,0 +1,210 @@
+// The table of policy keys. The types, the schema, its validator and the manual's table follow from it.
+// To add a key: add a row, run `pnpm --filter schemas generate`, and read the key with `settingOf` or `millisecondsOf`.
+import { count, days, duration, flag, flagOr, listOf, matching, oneOf, orComparator, share, type Value, windows } from './values.js';
+
+/** What applies a policy: `planPool` (`machines`), `planConductor` (`manual`), or the planner for nodes without a Machine (`nodes`). */
+export type Driver = 'machines' | 'manual' | 'nodes';
+
+/** One row of the table. */
+export interface Key {
+  readonly value: Value;
+  readonly help: string;
+  /** The value that applies if the key is absent. */
+  readonly default?: string | number | boolean;
+  /** The default in words, where it is not one value. */
+  readonly otherwise?: string;
+  /** The drivers that cannot honour the key, each with the reason. All others read it. */
+  readonly ignoredBy?: Readonly<Partial<Record<Driver, string>>>;
+  /** What to use instead. */
+  readonly deprecated?: string;
+  /** `resolvePolicy` fills in the default. Not for new keys: one more required field in `ResolvedPolicy` would break callers. */
+  readonly isResolved?: true;
+  /** The duration that this key states in milliseconds. It shares that key's default and drivers. */
+  readonly millisecondsOf?: string;
+}
+
+const managerDrains = 'machine-controller-manager drains and releases the nodes that the conductor selects';
+const noMachines = { manual: 'the conductor does not see machines', nodes: 'these nodes have no machines' };
+
+const inMilliseconds = (key: string): Key => ({
+  value: count(),
+  help: `\`${key}\` in milliseconds.`,
+  deprecated: `Use \`${key}\`.`,
+  isResolved: true,
+  millisecondsOf: key,
+});
+
+/** The keys that say when a node may start. */
+export const scheduleKeys = {
+  window: {
+    value: windows,
+    help: "When nodes may be updated: one window, a list, or `shoot` for the Shoot's maintenance window. A node starts only if it is expected to be back before the window closes.",
+    otherwise: 'always',
+  },
+  timeZone: {
+    value: matching('^[A-Za-z][\\w+/-]{0,63}$', 'a time zone such as Europe/Berlin'),
+    help: 'IANA time zone of `window` and `excludedDays`.',
+    default: 'UTC',
+  },
+  excludedDays: {
+    value: listOf(1000, 'dates', days),
+    help: 'Days (`2026-12-24`) or inclusive ranges (`2026-12-24/2027-01-01`) on which no node is updated.',
+    otherwise: 'none',
+  },
+  expectedNodeDuration: {
+    value: duration,
+    help: 'Time assumed for one node until one has been measured. Changing it discards the measurements.',
+    default: '10m',
+  },
+  canary: { value: count(0, 100), help: 'Number of nodes that are updated before any other starts.', otherwise: '0, or 1 with `soak`' },
+  soak: { value: duration, help: 'How long the updated canaries must stay healthy before other nodes start.', default: '0s' },
+  pauseBetweenWaves: {
+    value: duration,
+    help: 'Pause from the end of one wave to the start of the next. Without one, a free slot is filled at once.',
+    default: '0s',
+  },
+  stopAfterFailures: { value: count(1), help: 'No node starts while this many nodes have failed.', otherwise: 'no limit' },
+  waitForPods: {
+    value: flag,
+    help: 'Whether a wave starts only when the pods of the previous one are ready again and none is crash-looping.',
+    default: false,
+  },
+  podHoldTimeout: {
+    value: duration,
+    help: 'How long to wait for pods with a do-not-disturb mark once no other node can start. `0s` ignores the marks. In automatic pools, the marks of the cluster autoscaler and Karpenter count only if this is set.',
+    default: '1h',
+  },
+  compareWithBaseline: {
+    value: flag,
+    help: 'Whether an updated node keeps its slot while it is worse than before. That means fewer devices or huge pages, a new taint or problem condition, or a DaemonSet pod that is not ready.',
+    default: true,
+  },
+  recoveryTimeout: {
+    value: duration,
+    help: 'How long a node may be worse than before, or missing after its update, until it counts as failed.',
+    default: '30m',
+  },
+  mayChange: {
+    value: listOf(100, 'names', matching('^[\\w./-]{1,320}\\*?$', 'a name such as nvidia.com/gpu, or a prefix such as example.com/*')),
+    help: 'Resources, taint keys, condition types and workloads (`namespace/name`) that an update may change. A name that ends with `*` is a prefix.',
+    otherwise: 'none',
+  },
+} as const satisfies Record<string, Key>;
+
+/** Every key of a policy. */
+export const policyKeys = {
+  ...scheduleKeys,
+  order: {
+    value: orComparator(oneOf('zone-balanced', 'zone-by-zone', 'oldest', 'fewest-pods')),
+    help: 'Order in which nodes are updated. Names break ties.',
+    default: 'zone-balanced',
+    isResolved: true,
+  },
+  maxUnavailable: {
+    value: share,
+    help: "Maximum number of the pool's nodes that are away at once.",
+    otherwise: 'the limit of each MachineDeployment, or 1 without machines',
+  },
+  failureBudget: {
+    value: share,
+    help: 'No node starts while more than this many have failed.',
+    otherwise: 'no limit',
+    deprecated: 'Use `stopAfterFailures`, with a number that is higher by one. Only `failureBudget` takes a percentage.',
+  },
+  manualMaximumParallel: {
+    value: count(),
+    help: "Maximum number of nodes that are updated at once in a manual pool. A provider's machine controller ignores it, and drains every node that a person selects.",
+    otherwise: 'no limit',
+    ignoredBy: { nodes: 'a pool without machines is never manual' },
+  },
+  vocabulary: {
+    value: oneOf('gep', 'shipped'),
+    help: 'How ready marks and failures are written: as in GEP-0031, or as in the releases of Gardener.',
+    default: 'shipped',
+    isResolved: true,
+    ignoredBy: { manual: 'the conductor writes no ready marks or results' },
+  },
+  owner: {
+    value: matching('[\\s\\S]', 'a non-empty string'),
+    help: 'Name that is recorded with each cordon.',
+    default: 'gardener-inplace',
+    isResolved: true,
+    ignoredBy: { manual: 'the conductor cordons no nodes' },
+  },
+  skipForeignCordons: {
+    value: flag,
+    help: 'Whether automatic selection skips nodes that someone else cordoned.',
+    default: true,
+    isResolved: true,
+    ignoredBy: {
+      manual: 'the conductor always skips cordoned nodes, because machine-controller-manager uncordons every node that it updates',
+    },
+  },
+  drainDespiteImpossibleBudgets: {
+    value: flagOr(
+      listOf(
+        100,
+        'disruption budgets as namespace/name',
+        matching('^[a-z0-9-]{1,63}/[^/\\s*]{1,253}$', 'a disruption budget as namespace/name'),
+      ),
+    ),
+    help: 'Whether pods are deleted at the drain timeout although their disruption budget can never allow the drain. A list names such budgets as `namespace/name`; `true` means all but those that closed during this rollout. With `false`, the controller tries the drain for a while, in case an operator lifts the budget, and then returns the node to service.',
+    default: false,
+    isResolved: true,
+  },
+  taintAfterUpdate: {
+    value: flag,
+    help: "Whether an updated node gets the taint `critical-components-not-ready` when it is uncordoned. Another component has to remove the taint, as in Gardener's shoots.",
+    default: false,
+    isResolved: true,
+    ignoredBy: { manual: managerDrains },
+  },
+  replaceUnhealthy: {
+    value: flag,
+    help: 'Whether machines that failed to update, or that stay unknown, are replaced after their health timeout. Gardener disables that timeout for in-place pools. Machines in phase `Failed` are replaced in any case.',
+    default: false,
+    isResolved: true,
+    ignoredBy: noMachines,
+  },
+  waitMinReadySeconds: {
+    value: flag,
+    help: 'Whether an updated node counts as away until it has been ready for the `minReadySeconds` of its MachineDeployment. Gardener always sets 500 s, which is meant for new machines.',
+    default: false,
+    isResolved: true,
+    ignoredBy: noMachines,
+  },
+  drainTimeout: {
+    value: duration,
+    help: 'Drain timeout for nodes whose machine states none. A timeout that is stated, here or on the machine, also overrides exhausted disruption budgets when it expires; the default does not.',
+    default: '2h',
+  },
+  updateTimeout: { value: duration, help: 'Update timeout for nodes whose machine states none.', default: '20m' },
+  healthTimeout: {
+    value: duration,
+    help: 'Health timeout of `replaceUnhealthy` for machines that state none.',
+    default: '10m',
+    ignoredBy: noMachines,
+  },
+  drainTimeoutMilliseconds: inMilliseconds('drainTimeout'),
+  updateTimeoutMilliseconds: inMilliseconds('updateTimeout'),
+  healthTimeoutMilliseconds: inMilliseconds('healthTimeout'),
+  maximumRejectedResults: {
+    value: count(),
+    help: 'How many times in a row a node is drained again because its agent reported the wrong target, before it fails.',
+    default: 3,
+    isResolved: true,
+    ignoredBy: { manual: managerDrains },
+  },
+  maximumParallelEvictions: {
+    value: count(),
+    help: 'Maximum number of evictions in progress on one node.',
+    default: 10,
+    isResolved: true,
+    ignoredBy: { manual: managerDrains },
+  },
+} as const satisfies Record<string, Key>;
+
+export type KeyName = keyof typeof policyKeys;
+
+/** The table as a list. */
+export const keyRows = Object.entries(policyKeys) as readonly (readonly [KeyName, Key])[];
