@@ -16,7 +16,7 @@ import { poolBeforeUpdate } from './pool/pool-builder.js';
 const said: unknown[] = [];
 const console = { log: (line: unknown) => void said.push(line) };
 
-const policy: PoolPolicy = { vocabulary: 'shipped', failureBudget: 1 };
+const policy: PoolPolicy = { vocabulary: 'shipped', stopAfterFailures: 2 };
 
 async function reconcile(snapshot: PoolSnapshot, apply: (write: object) => Promise<boolean>): Promise<void> {
   const now = new Date().toISOString();

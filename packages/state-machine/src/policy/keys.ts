@@ -102,8 +102,8 @@ export const policyKeys = {
   },
   maxUnavailable: {
     value: share,
-    help: "Maximum number of the pool's nodes that are away at once.",
-    otherwise: 'the limit of each MachineDeployment, or 1 without machines',
+    help: "Maximum number of the pool's nodes that are away at once. The conductor sees no MachineDeployments, so its default is 1.",
+    otherwise: 'what each MachineDeployment allows, or 1',
   },
   failureBudget: {
     value: share,

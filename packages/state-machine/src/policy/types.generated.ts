@@ -48,7 +48,10 @@ export interface RolloutSchedule {
 export interface PoolPolicy extends RolloutSchedule {
   /** Order in which nodes are updated. Names break ties. Default: `zone-balanced`. */
   readonly order?: 'zone-balanced' | 'zone-by-zone' | 'oldest' | 'fewest-pods' | ((a: CandidateView, b: CandidateView) => number);
-  /** Maximum number of the pool's nodes that are away at once. Default: the limit of each MachineDeployment, or 1 without machines. */
+  /**
+   * Maximum number of the pool's nodes that are away at once. The conductor sees no MachineDeployments, so its default is 1. Default: what
+   * each MachineDeployment allows, or 1.
+   */
   readonly maxUnavailable?: IntOrString;
   /**
    * No node starts while more than this many have failed. Default: no limit.

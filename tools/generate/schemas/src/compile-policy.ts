@@ -101,12 +101,12 @@ ${fields(required, ([, key]) => key.isResolved === true)}  /** Whether the drain
 export function policyPage({ keyRows, defaultText }: PolicyTable, page: string): string {
   const table = keyRows
     .filter(([, key]) => key.deprecated === undefined)
-    .map(([name, key]) => `| \`${name}\` | ${key.help.split(/(?<=\.) /)[0]} | ${defaultText(key)} | ${ignoredBy(key).join(', ')} |`);
+    .map(([name, key]) => `| \`${name}\` | ${defaultText(key)} | ${ignoredBy(key).join(', ')} |`);
   const older = keyRows.flatMap(([name, { deprecated }]) =>
     deprecated === undefined ? [] : [`- \`${name}\`: ${deprecated}`.match(/\S.{0,117}(?= |$)/g)!.join('\n  ')],
   );
   const text = [
-    ['| Key | Meaning | Default | No effect for |', '| --- | --- | --- | --- |', ...table].join('\n').replaceAll('|  |', '| |'),
+    ['| Key | Default | No effect for |', '| --- | --- | --- |', ...table].join('\n').replaceAll('|  |', '| |'),
     'These keys are deprecated, and keep working:',
     older.join('\n'),
   ].join('\n\n');

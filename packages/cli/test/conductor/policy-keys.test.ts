@@ -1,0 +1,42 @@
+import { policySchema } from '@gardener-inplace/state-machine';
+import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { flags, policyFlags } from '../../src/command-line/flags.js';
+import { runCommand } from '../run-command.js';
+import { type ShootCluster, startShootCluster } from './shoot-cluster.js';
+
+describe('a key that has no effect for the conductor', () => {
+  const options = { stdin: 'owner: me\ntaintAfterUpdate: false\n' };
+  const warning = 'owner has no effect: the conductor cordons no nodes; remove it from the policy\n';
+
+  let shoot: ShootCluster;
+  beforeEach(async () => void (shoot = await startShootCluster(['a'])));
+  afterEach(() => shoot.stop());
+
+  it('is a warning of roll, which goes on', async () => {
+    expect(await shoot.run('roll gpu --yes --policy -', options)).toMatchObject({ code: 0, stderr: `warning: ${warning}` });
+  });
+
+  it('is a warning of status', async () => {
+    expect((await shoot.run('status --policy -', options)).stdout).toContain(`warning: pool gpu: ${warning}`);
+  });
+
+  it('is one warning of manifests conductor', async () => {
+    const command = 'manifests conductor --image inplace:1 -n tools --pools gpu,cpu --policy -';
+    expect(await runCommand(command.split(' '), options)).toMatchObject({ code: 0, stderr: `warning: ${warning}` });
+  });
+});
+
+// The help is printed without loading the state machine, so it has its own words.
+it.each(policyFlags)('the help of --%s agrees with the schema of the policy', (flag) => {
+  const key = flag.replace(/-\w/g, (match) => match.slice(1).toUpperCase()) as keyof typeof policySchema.properties;
+  const {
+    description,
+    deprecated,
+    enum: values = [],
+  }: { description: string; deprecated?: boolean; enum?: string[] } = policySchema.properties[key];
+  const { about } = flags[flag];
+  const [, before, after = before] = /(\S+) \(default\)|\(default: (\w+)/.exec(about) ?? [];
+  expect(deprecated).toBeUndefined();
+  expect(description.split('Default: ')[1]).toContain(after ?? '');
+  expect(values.filter((value) => !about.includes(value))).toEqual([]);
+});
