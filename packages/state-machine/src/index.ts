@@ -5,7 +5,7 @@
  * - With Machines: {@link poolSnapshots}, {@link planPool}, {@link requeueAfter}, {@link explain}
  * - With nodes only: {@link nodePools}, {@link explainNodePool}, {@link planConductor}
  * - Before a rollout, with either: {@link checkPolicy}, {@link checkDrain}, {@link forecastPool}
- * - For one node: {@link decodeNode}, {@link possibleTransitions}
+ * - For one node: {@link transitionNode}, {@link decodeNode}, {@link possibleTransitions}
  *
  * @packageDocumentation
  */
@@ -20,6 +20,7 @@ export type { EncodeContext } from './node/encode.js';
 export type { Finding } from './node/lint.js';
 export { claimId, type Claim, type NodeMarks, type Result } from './node/marks.js';
 export { hasRelevantChange } from './rollout/relevant-change.js';
+export type { NodeTransition } from './node/next.js';
 export type { NodePatch } from './node/patch.js';
 export { holdsSlot, phaseMeanings, phases, type Phase } from './node/phase.js';
 export {
@@ -90,7 +91,16 @@ export {
   setNameOf,
   templateHashOf,
 } from './public/machines.js';
-export { decodeNode, encodeEffects, isAwayForUpdate, lint, readMarks, readiness } from './public/nodes.js';
+export {
+  decodeNode,
+  encodeEffects,
+  isAwayForUpdate,
+  lint,
+  readMarks,
+  readiness,
+  transitionNode,
+  type TransitionNodeOptions,
+} from './public/nodes.js';
 export { awaitedWorkloads, setAsideWrite } from './public/rollouts.js';
 export { readObject, type CheckedObject } from './objects/read.js';
 export { readSnapshot, type CheckedSnapshot, type SnapshotInput } from './drivers/machines/snapshot.js';
