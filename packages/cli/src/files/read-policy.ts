@@ -30,8 +30,8 @@ export async function readPolicy(call: Source): Promise<PoolPolicy> {
 }
 
 /** Prints a warning for each key that has no effect for the conductor. */
-export function warnOfIgnoredKeys({ stderr }: Pick<Call, 'stderr'>, policy: PoolPolicy): void {
-  for (const { detail, help } of policyWarnings(policy, 'manual')) tell(stderr, `warning: ${detail}; ${help}`);
+export function warnOfIgnoredKeys({ stderr }: Pick<Call, 'stderr'>, policy: PoolPolicy, prefix = ''): void {
+  for (const { detail, help } of policyWarnings(policy, 'manual')) tell(stderr, `warning: ${prefix}${detail}; ${help}`);
 }
 
 async function policyInFile(call: Source, path: string): Promise<PoolPolicy> {

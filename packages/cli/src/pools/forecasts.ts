@@ -1,5 +1,6 @@
 import { type DrainRisk, forecastPool, type PoolForecast, type PoolPolicy, type RolloutAssumptions } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
+import { warnOfIgnoredKeys } from '../files/read-policy.js';
 import { tell } from '../output/harmless.js';
 import { drainRisks } from './drain-risks.js';
 import { conductorFacts, type LoadedPools } from './find-pool.js';
@@ -37,6 +38,7 @@ export function forecastPools(
       pods: objects.pods,
     });
     for (const caveat of caveats) tell(call.stderr, notes[caveat](pool.name));
+    if (isConducted) warnOfIgnoredKeys(call, policy, `pool ${pool.name}: `);
     const pending = rollout.nodes.filter(({ outcome }) => outcome !== 'done').map(({ name }) => name);
     const risks = pending.length === 0 ? [] : drainRisks(call, objects, pending, drainTimeoutMilliseconds);
     return { namespace: 'namespace' in pool ? pool.namespace : '', pool: pool.name, isConducted, policy, rollout, risks };

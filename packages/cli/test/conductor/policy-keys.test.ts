@@ -20,6 +20,10 @@ describe('a key that has no effect for the conductor', () => {
     expect((await shoot.run('status --policy -', options)).stdout).toContain(`warning: pool gpu: ${warning}`);
   });
 
+  it('is a warning of simulate', async () => {
+    expect((await shoot.run('simulate gpu --policy -', options)).stderr).toContain(`warning: pool gpu: ${warning}`);
+  });
+
   it('is one warning of manifests conductor', async () => {
     const command = 'manifests conductor --image inplace:1 -n tools --pools gpu,cpu --policy -';
     expect(await runCommand(command.split(' '), options)).toMatchObject({ code: 0, stderr: `warning: ${warning}` });

@@ -27,15 +27,22 @@ export const twoSpellings: ReadonlyMap<KeyName, KeyName> = new Map(
   keyRows.flatMap(([name, key]) => (key.millisecondsOf === undefined ? [] : [[key.millisecondsOf as KeyName, name]])),
 );
 
-const resolvedRows = keyRows.filter(([, { isResolved }]) => isResolved);
+const defaults: Partial<ResolvedPolicy> = Object.fromEntries(
+  keyRows
+    .filter(([, { isResolved }]) => isResolved)
+    .map(([name, key]) => [name, key.default ?? millisecondsOf({}, key.millisecondsOf as Duration)]),
+);
 
 /** Fills in the defaults, and converts the timeouts to milliseconds. */
 export function resolvePolicy(policy: PoolPolicy): ResolvedPolicy {
-  const defaults: Partial<Record<keyof ResolvedPolicy, unknown>> = {};
-  for (const [name, key] of resolvedRows) defaults[name] = key.default ?? millisecondsOf(policy, key.millisecondsOf as Duration);
-  defaults.isDrainTimeoutStated = policy.drainTimeoutMilliseconds !== undefined || policy.drainTimeout !== undefined;
-  // An option that is undefined keeps its default.
-  return Object.assign(defaults, toPlain<PoolPolicy>(policy)) as ResolvedPolicy;
+  const stated = [...twoSpellings].filter(([name]) => policy[name] !== undefined);
+  return {
+    ...defaults,
+    ...Object.fromEntries(stated.map(([name, other]) => [other, millisecondsOf(policy, name as Duration)])),
+    isDrainTimeoutStated: policy.drainTimeoutMilliseconds !== undefined || policy.drainTimeout !== undefined,
+    // An option that is undefined keeps its default.
+    ...toPlain<PoolPolicy>(policy),
+  } as ResolvedPolicy;
 }
 
 /** A key of a policy that has no effect under a driver. */
@@ -46,7 +53,7 @@ export interface IgnoredKey {
 
 /** The keys that the driver cannot honour. A key at its default asks for nothing, so a resolved policy gives the same answer. */
 export function ignoredKeys(policy: PoolPolicy, driver: Driver): readonly IgnoredKey[] {
-  const [resolved, defaults] = [resolvePolicy(policy), resolvePolicy({})];
+  const resolved = resolvePolicy(policy);
   return keyRows.flatMap(([name, key]: readonly [KeyName, Key]) => {
     const why = key.ignoredBy?.[driver];
     const compared = twoSpellings.get(name) ?? name;

@@ -6,16 +6,16 @@ import type { CandidateView, TimeWindow } from './values.js';
 export interface RolloutSchedule {
   /**
    * When nodes may be updated: one window, a list, or `shoot` for the Shoot's maintenance window. A node starts only if it is expected to
-   * be back before the window closes. Default: always. At most 50.
+   * be back before the window closes. Default: always. Limit: 50 entries.
    */
   readonly window?: 'shoot' | TimeWindow | readonly TimeWindow[];
   /** IANA time zone of `window` and `excludedDays`. Default: `UTC`. */
   readonly timeZone?: string;
-  /** Days (`2026-12-24`) or inclusive ranges (`2026-12-24/2027-01-01`) on which no node is updated. Default: none. At most 1000. */
+  /** Days (`2026-12-24`) or inclusive ranges (`2026-12-24/2027-01-01`) on which no node is updated. Default: none. Limit: 1000 entries. */
   readonly excludedDays?: readonly string[];
   /** Time assumed for one node until one has been measured. Changing it discards the measurements. Default: `10m`. */
   readonly expectedNodeDuration?: string;
-  /** Number of nodes that are updated before any other starts. Default: 0, or 1 with `soak`. At most 100. */
+  /** Number of nodes that are updated before any other starts. Default: 0, or 1 with `soak`. Limit: 100. */
   readonly canary?: number;
   /** How long the updated canaries must stay healthy before other nodes start. Default: `0s`. */
   readonly soak?: string;
@@ -39,7 +39,7 @@ export interface RolloutSchedule {
   readonly recoveryTimeout?: string;
   /**
    * Resources, taint keys, condition types and workloads (`namespace/name`) that an update may change. A name that ends with `*` is a
-   * prefix. Default: none. At most 100.
+   * prefix. Default: none. Limit: 100 entries.
    */
   readonly mayChange?: readonly string[];
 }
@@ -76,7 +76,7 @@ export interface PoolPolicy extends RolloutSchedule {
   /**
    * Whether pods are deleted at the drain timeout although their disruption budget can never allow the drain. A list names such budgets as
    * `namespace/name`; `true` means all but those that closed during this rollout. With `false`, the controller tries the drain for a
-   * while, in case an operator lifts the budget, and then returns the node to service. Default: `false`. At most 100.
+   * while, in case an operator lifts the budget, and then returns the node to service. Default: `false`. Limit: 100 entries.
    */
   readonly drainDespiteImpossibleBudgets?: boolean | readonly string[];
   /**

@@ -60,7 +60,7 @@ const optionNames: readonly (keyof TransitionNodeOptions)[] = ['now', 'target', 
  * user; `possibleTransitions` lists them. It does not drain the node or keep to a limit: the planners do that for a pool.
  *
  * @throws TypeError if the node has no name, the event does not exist, or an option is missing, misspelt or invalid.
- * @example transitionNode(node, 'slot-granted', { now: new Date(), target: 'v2' }) // { ok: true, phase: 'Draining', patches, node }
+ * @example transitionNode(node, 'slot-granted', { now: new Date(), target: 'v2' }) // { ok: true, phase: 'Draining', … }
  */
 export function transitionNode(node: ObjectInput<Node>, event: NodeEvent, options: TransitionNodeOptions): next.NodeTransition {
   requireOptions('transitionNode', options, event === 'slot-granted' || event === 'retargeted' ? ['now', 'target'] : ['now']);

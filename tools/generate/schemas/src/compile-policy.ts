@@ -71,7 +71,7 @@ const ignoredBy = (key: Key): string[] => Object.keys(key.ignoredBy ?? {}).map((
 export function policyTypes({ keyRows, scheduleKeys, helpText }: PolicyTable): string {
   const optional = ([name, key]: Row): string => {
     const { maximum = Infinity, maxItems = maximum } = key.value.schema;
-    const limit = maxItems < Number.MAX_SAFE_INTEGER ? ` At most ${maxItems}.` : '';
+    const limit = maxItems < Number.MAX_SAFE_INTEGER ? ` Limit: ${maxItems}${maxItems === maximum ? '' : ' entries'}.` : '';
     const unused = key.ignoredBy ? ` No effect for ${ignoredBy(key).join(' or ')}.` : '';
     const tags = key.deprecated === undefined ? [] : [`@deprecated ${key.deprecated}`];
     return `${docComment([helpText(key) + limit + unused, ...tags])}  readonly ${name}?: ${key.value.type};\n`;
