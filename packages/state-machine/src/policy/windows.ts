@@ -2,9 +2,9 @@ import { requireTime } from '@gardener-inplace/api';
 import { blocked, type Blocker } from '../objects/blocker.js';
 import { day, durationText, type Interval, minute, timestamp } from '../objects/time.js';
 import { dayRange, joinSpans, type Span, subtractSpans, type TimeZone, timeZoneNamed } from './calendar.js';
+import { type RolloutSchedule, settingOf } from './policy.js';
 import { rulesOf } from './rules.js';
-import type { RolloutSchedule, TimeWindow } from './schedule.js';
-import { weekdays } from './schema.js';
+import { type TimeWindow, weekdays } from './values.js';
 
 /** The `data` of the ConfigMap `kube-system/shoot-info`. */
 type ShootInfo = Readonly<Record<string, string>> | undefined;
@@ -80,7 +80,7 @@ export function windowBlocker(
 }
 
 function openSpans(schedule: RolloutSchedule, shootInfo: ShootInfo): OpenSpans | undefined {
-  const zone = timeZoneNamed(schedule.timeZone ?? 'UTC');
+  const zone = timeZoneNamed(settingOf(schedule, 'timeZone'));
   const recurrences =
     schedule.window === 'shoot'
       ? maintenanceWindow(shootInfo)

@@ -65,7 +65,7 @@ export const absentNodeReport = (name: string, blocker: Blocker): NodeReport =>
 
 /** A setting or state of a pool that needs attention. */
 export interface PoolWarning {
-  readonly code: 'BUDGET_RAISED' | 'LIMIT_UNREADABLE' | 'NOBODY_LEADS' | 'NOTHING_STARTS' | 'POLICY_UNKNOWN' | 'SET_ASIDE';
+  readonly code: 'BUDGET_RAISED' | 'KEY_IGNORED' | 'LIMIT_UNREADABLE' | 'NOBODY_LEADS' | 'NOTHING_STARTS' | 'POLICY_UNKNOWN' | 'SET_ASIDE';
   readonly detail: string;
   readonly help: string;
 }

@@ -1,6 +1,6 @@
 import { type IntOrString, resolveIntOrPercent } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
-import type { ResolvedPolicy } from '../../policy/policy.js';
+import { policyWarnings, type ResolvedPolicy } from '../../policy/policy.js';
 import { needsHistory, rulesOf } from '../../policy/rules.js';
 import { lastingSilence, type PoolWarning } from '../../rollout/report.js';
 import { isBudgetRaised } from './budget.js';
@@ -31,6 +31,7 @@ const settingWarnings = ({ view, policy }: StepContext): readonly PoolWarning[] 
       : [limitUnreadable(`${limits.join(' and ')} of MachineDeployment/${nameOf(deployment)}`, 'both its limits count')];
   }),
   ...unreadable({ maxUnavailable: policy.maxUnavailable }).map((limit) => limitUnreadable(`${limit} of the policy`, 'it counts')),
+  ...policyWarnings(policy, 'machines'),
 ];
 
 /** The controller stores progress that the given policy would not. */

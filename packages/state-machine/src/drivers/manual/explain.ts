@@ -3,7 +3,7 @@ import { drainFacts, notesOf, risksOf } from '../../drain/check.js';
 import { podsToDrain } from '../../drain/pods.js';
 import type { PoolNode } from '../../node/pool-node.js';
 import { readableMetadata } from '../../objects/read.js';
-import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
+import { policyWarnings, type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { failingPods, startMilliseconds } from '../../rollout/health/nothing-starts.js';
 import { isAboutHealth } from '../../rollout/policy-gates.js';
 import { parseProgress } from '../../rollout/progress.js';
@@ -96,6 +96,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
       ...members.flatMap((member) => warningsOn(member, pool, now)),
       ...setAsideWarnings(setAside, names),
       ...(policyError === undefined ? [] : [storedPolicyUnreadable(policyError)]),
+      ...policyWarnings(policy, 'manual'),
     ],
     nodes,
   };

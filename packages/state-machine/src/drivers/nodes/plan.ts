@@ -4,7 +4,7 @@ import { annotateNode } from '../../node/patch.js';
 import { nameOf, own } from '../../objects/helpers.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { requireValidPolicy } from '../../policy/check.js';
-import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
+import { policyWarnings, type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { compatible, requeueDelay } from '../../rollout/create.js';
 import { notesOn, phaseReason, recordedReason, selectionStop } from '../../rollout/explain.js';
 import { verdictBlocker } from '../../rollout/health/tracks.js';
@@ -125,6 +125,6 @@ function reportOn(rollout: RolloutContext): Pick<NodesPlan, 'isComplete' | 'bloc
         ? reports.find(({ phase, node }) => phase === 'Candidate' && !isLeftOut(setAside, node))?.blocker
         : stop,
     nodes: [...reports, ...lost].sort((a, b) => (a.node < b.node ? -1 : 1)),
-    warnings: [...lastingSilence(rollout), ...setAsideWarnings(setAside, names)],
+    warnings: [...lastingSilence(rollout), ...policyWarnings(rollout.policy, 'nodes'), ...setAsideWarnings(setAside, names)],
   };
 }
