@@ -2,14 +2,14 @@
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
 import { featureGateWarnings } from '@gardener-inplace/admission-handlers';
-import { createKubeClient, type ProgramContext, runProgram, sleep, StartError, systemClock } from '@gardener-inplace/kube-runtime';
+import { createKubeClient, type ProgramContext, runProgram, StartError, waitForSync } from '@gardener-inplace/kube-runtime';
 import { type AdmissionConfig, defaultPorts, readAdmissionConfig } from './config.js';
 import { startAdmissionServer } from './server.js';
-import { startWebhook, type Webhook } from './webhook.js';
+import { openWebhook, type Webhook } from './webhook.js';
 
 const { version } = createRequire(import.meta.url)('../package.json') as { readonly version: string };
 
-/** A wrong kubeconfig or missing rights must not hang silently. */
+/** A wrong kubeconfig or missing rights must not hang silently. A list that keeps progressing may take longer. */
 const syncSeconds = 60;
 
 async function run({ config, log, metrics, signal, clientOptions, serveProbes, defer }: ProgramContext<AdmissionConfig>): Promise<void> {
@@ -21,7 +21,7 @@ async function run({ config, log, metrics, signal, clientOptions, serveProbes, d
   // The caches outlive the signal, because reviews in progress still read them.
   const watching = new AbortController();
   const validation = { featureGates, ...(vocabulary && { vocabulary }), ...(strict !== undefined && { strict }) };
-  const webhook = startWebhook(
+  const webhook = openWebhook(
     { client, log, validation, server: { version: kubernetesVersion, featureGates }, questions, metrics },
     watching.signal,
   );
@@ -38,7 +38,8 @@ async function run({ config, log, metrics, signal, clientOptions, serveProbes, d
     },
   });
   log.info({ url }, 'Probes started');
-  await Promise.race([webhook.synced, sleep(systemClock, syncSeconds * 1000, signal)]);
+  const health = () => ({ stalledMilliseconds: webhook.stalledMilliseconds(), lastFailure: undefined });
+  await waitForSync([{ synced: webhook.synced, health }], { signal, timeoutMilliseconds: syncSeconds * 1000 }).catch(() => false);
   if (signal.aborted) return;
   if (!webhook.hasSynced()) throw notReady(webhook);
 

@@ -1,6 +1,7 @@
 import { type Node, resources } from '@gardener-inplace/api';
 import {
   type Clock,
+  createBackoff,
   createInformer,
   type Informer,
   isKubeError,
@@ -47,6 +48,8 @@ export interface Sources {
   readonly informer: <T extends KubeObject>(name: SourceName) => Informer<T>;
   /** Whether the cache follows the server, as far as can be known. */
   readonly isCurrent: (name: SourceName) => boolean;
+  /** Milliseconds since any first list last got a page further. */
+  readonly stalledMilliseconds: () => number;
   /** Resolves when all watches have stopped. */
   readonly start: (signal: AbortSignal) => Promise<void>;
 }
@@ -93,7 +96,9 @@ export function createSources(options: SourcesOptions, names: ReadonlySet<Source
 
   /** Checks once whether the kind exists. Its objects arrive with each request. */
   const look = async (name: SourceName, signal: AbortSignal): Promise<void> => {
-    while (!signal.aborted && !found.has(name) && !refusals.has(name)) {
+    const backoff = createBackoff({ clock });
+    // A server that has just started answers 403 until it has loaded its roles.
+    while (!signal.aborted && !found.has(name) && refusals.get(name) !== 'absent') {
       try {
         await client.list(served[name], { limit: 1, signal });
         found.add(name);
@@ -101,7 +106,7 @@ export function createSources(options: SourcesOptions, names: ReadonlySet<Source
       } catch (error) {
         if (signal.aborted) return;
         refuse(name, error);
-        if (!refusals.has(name)) await sleep(clock, lookMilliseconds, signal);
+        await sleep(clock, backoff.next(), signal);
       }
     }
   };
@@ -110,6 +115,7 @@ export function createSources(options: SourcesOptions, names: ReadonlySet<Source
     reading: (name) => (informers[name].hasSynced() || found.has(name) ? 'read' : (refusals.get(name) ?? 'unknown')),
     informer: <T extends KubeObject>(name: SourceName) => informers[name] as Informer<T>,
     isCurrent: (name) => isCurrent(informers[name].health()),
+    stalledMilliseconds: () => Math.min(...Object.values(informers).map((each) => each.health().stalledMilliseconds ?? Infinity)),
     start: async (signal) => {
       const running = [...names].map((name) => {
         if (name === 'machinedeployments') return look(name, signal);
@@ -121,8 +127,6 @@ export function createSources(options: SourcesOptions, names: ReadonlySet<Source
     },
   };
 }
-
-const lookMilliseconds = 2000;
 
 const refusalIn = (error: unknown): Reading | undefined => {
   if (!isKubeError(error)) return undefined;

@@ -20,7 +20,7 @@ import { createLookups, type Lookups } from './lookups.js';
 import { asksForNothing, type GardenerQuestion } from './matching.js';
 import { isTooLarge } from './object-size.js';
 import { allQuestions, createQuestionLog, type QuestionState, sourcesOf, stateOf, type WebhookQuestion } from './questions.js';
-import { createSources } from './sources.js';
+import { createSources, type Sources } from './sources.js';
 
 /** The cluster that `startWebhook` watches, and what it checks. */
 export interface WebhookOptions {
@@ -60,10 +60,15 @@ export interface Webhook {
  *
  * @throws TypeError if `questions` is invalid, or a key of `validation` or `server` is misspelt.
  */
-export function startWebhook(
+export function startWebhook(options: WebhookOptions, signal: AbortSignal): Webhook {
+  return openWebhook(options, signal);
+}
+
+/** `startWebhook` for the program, which also needs to know whether the first lists are making progress. */
+export function openWebhook(
   { client, log, validation = {}, server, clock = () => new Date(), questions: asked, metrics }: WebhookOptions,
   signal: AbortSignal,
-): Webhook {
+): Webhook & Pick<Sources, 'stalledMilliseconds'> {
   const names = sourcesOf(asked);
   // Handlers are built for each request. A mistake in their options must stop the start instead.
   shootHandler({ ...validation, now: new Date().toISOString(), cloudProfileOf: () => undefined });
@@ -137,6 +142,7 @@ export function startWebhook(
     synced,
     questions,
     stopped,
+    stalledMilliseconds: sources.stalledMilliseconds,
   };
 }
 

@@ -41,7 +41,7 @@ export { sleep } from './clock/sleep.js';
 export { evictionOutcomeOf, evictPod, type EvictionOutcome, type PodToEvict } from './eviction/evict-pod.js';
 export type { AddedFacts, ChangeHandlers, DeletedFacts } from './informer/handlers.js';
 export type { InformerHealth } from './informer/health.js';
-export { informerCheck } from './informer/informer-check.js';
+export { informerCheck, waitForSync } from './informer/informer-check.js';
 export { createInformer, type Informer, type InformerOptions } from './informer/informer.js';
 export { type Indexers, keyOf, referenceOf } from './informer/store.js';
 export { checkConfig, type ConfigCheck, configChecks, type ConfigFields, parseConfig } from './process/config.js';

@@ -1,5 +1,9 @@
 import { isKubeError, KubeError } from '../client/error.js';
 import type { CallOptions, KubeClient, KubeObject, Resource } from '../client/port.js';
+import { createBackoff } from '../clock/backoff.js';
+import { type Clock, systemClock } from '../clock/clock.js';
+import { sleep } from '../clock/sleep.js';
+import { mayPass, retryAfterMilliseconds } from '../informer/trouble.js';
 
 /** A rule of a Role or ClusterRole. */
 export interface AccessRule {
@@ -24,7 +28,19 @@ export interface MissingAccess extends AccessRule {
 export interface AccessQuestion extends CallOptions {
   /** Namespace to check. Default: all namespaces. */
   readonly namespace?: string | undefined;
+  /**
+   * How long to repeat reviews that fail, as they do while an API server restarts. If it is set, access counts as missing only when the
+   * server says so twice, two seconds apart. Default: 0, a single attempt.
+   */
+  readonly patienceMilliseconds?: number | undefined;
+  /** Called when a review has failed and will be repeated. */
+  readonly onFailure?: ((error: unknown) => void) | undefined;
+  /** Source of time and timers. Default: `systemClock`. */
+  readonly clock?: Clock | undefined;
 }
+
+/** A starting API server loads its roles and bindings one kind after the other, and answers reviews in between. */
+const confirmMilliseconds = 2000;
 
 const reviews: Resource = {
   group: 'authorization.k8s.io',
@@ -49,10 +65,34 @@ interface Review extends KubeObject {
 export async function missingAccess(
   client: Pick<KubeClient, 'create'>,
   rules: readonly AccessRule[],
-  { namespace, ...call }: AccessQuestion = {},
+  { patienceMilliseconds = 0, onFailure, clock = systemClock, ...question }: AccessQuestion = {},
 ): Promise<readonly MissingAccess[]> {
+  const accesses = singleAccesses(rules);
+  const backoff = createBackoff({ clock, maximumMilliseconds: 5000 });
+  const end = clock.monotonic() + patienceMilliseconds;
+  for (let isConfirming = false; ;) {
+    try {
+      const refusals = await refusalsOf(client, accesses, question);
+      if (refusals.length === 0 || isConfirming || patienceMilliseconds === 0) return together(refusals);
+      isConfirming = true;
+      await sleep(clock, confirmMilliseconds, question.signal);
+    } catch (error) {
+      const left = end - clock.monotonic();
+      if (left <= 0 || question.signal?.aborted === true || !mayPass(error)) throw error;
+      isConfirming = false;
+      onFailure?.(error);
+      await sleep(clock, Math.min(left, Math.max(backoff.next(), retryAfterMilliseconds(error))), question.signal);
+    }
+  }
+}
+
+async function refusalsOf(
+  client: Pick<KubeClient, 'create'>,
+  accesses: readonly SingleAccess[],
+  { namespace, ...call }: AccessQuestion,
+): Promise<readonly Refusal[]> {
   const refusals = await Promise.all(
-    singleAccesses(rules).map(async (access): Promise<Refusal | undefined> => {
+    accesses.map(async (access): Promise<Refusal | undefined> => {
       const { group, resource: path, verb, name } = access;
       const [resource, subresource] = path.split('/');
       const resourceAttributes = { group, resource, subresource, verb, name, namespace: namespace || undefined };
@@ -71,7 +111,7 @@ export async function missingAccess(
       }
     }),
   );
-  return together(refusals.filter((refusal) => refusal !== undefined));
+  return refusals.filter((refusal) => refusal !== undefined);
 }
 
 interface SingleAccess {

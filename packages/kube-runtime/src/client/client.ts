@@ -16,7 +16,7 @@ export interface KubeClientOptions {
   /**
    * A kubeconfig's content, its path, or a `KubeConfig` of `@kubernetes/client-node` 1.x or 2.x. Several paths, separated by the system's
    * path delimiter, are merged as in kubectl. Default, unless `server` is set: KUBECONFIG or else `~/.kube/config`, then the pod's service
-   * account.
+   * account. Files are read again when they change, for new credentials of the same context and server.
    */
   readonly kubeconfig?: KubeconfigSource | KubeConfigShape | undefined;
   /** The kubeconfig context to use. Default: the current one. */

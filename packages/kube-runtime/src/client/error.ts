@@ -12,6 +12,8 @@ export interface KubeErrorFacts {
   readonly causes: readonly { readonly reason?: string; readonly message?: string; readonly field?: string }[];
   /** From the Retry-After header or the status details, at most 300. */
   readonly retryAfterSeconds: number | undefined;
+  /** Of a list whose continue token has expired: a token that reads the remaining objects in their current state. */
+  readonly continue?: string | undefined;
 }
 
 /** The error that a `KubeClient` rejects with. Its message never contains headers, tokens or whole bodies. */
@@ -21,6 +23,7 @@ export class KubeError extends Error implements KubeErrorFacts {
   readonly reason: string;
   readonly causes: KubeErrorFacts['causes'];
   readonly retryAfterSeconds: number | undefined;
+  declare readonly continue?: string | undefined;
 
   constructor(facts: Omit<KubeErrorFacts, 'causes' | 'retryAfterSeconds'> & Partial<KubeErrorFacts>) {
     super(facts.message);
@@ -28,6 +31,7 @@ export class KubeError extends Error implements KubeErrorFacts {
     this.reason = facts.reason;
     this.causes = facts.causes ?? [];
     this.retryAfterSeconds = facts.retryAfterSeconds;
+    if (facts.continue !== undefined) this.continue = facts.continue;
   }
 }
 

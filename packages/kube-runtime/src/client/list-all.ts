@@ -14,8 +14,10 @@ export interface ListAllOptions<T> extends Omit<ListOptions, 'continue'> {
 const anyVersion = { resourceVersion: undefined, resourceVersionMatch: undefined };
 
 /**
- * Lists all objects in pages of `limit` (default: 500). The result is always one consistent state: if a continue token expires, a single
- * unpaged list replaces the pages read so far. `resourceVersion` and its match apply to the first page only.
+ * Lists all objects in pages of `limit` (default: 500). `resourceVersion` and its match apply to the first page only.
+ *
+ * A list that outlasts its continue token (about five minutes) goes on with the token that the server offers. Later pages are then newer
+ * than the returned `resourceVersion`, and none is older. If the server offers no token, one unpaged list replaces the pages read so far.
  *
  * @throws KubeError if a request fails, or with the reason `ClientResponse` if the server repeats a continue token.
  * @example
@@ -24,31 +26,43 @@ const anyVersion = { resourceVersion: undefined, resourceVersionMatch: undefined
 export const listAll = async <T extends KubeObject>(
   client: Pick<KubeClient, 'list'>,
   resource: Resource,
-  options: ListAllOptions<T> = {},
-): Promise<Omit<ListResult<T>, 'continue'>> => listPages(client, resource, options, 'listUnpaged');
-
-/** {@link listAll} with a choice of what to do when a continue token expires. */
-export const listPages = async <T extends KubeObject>(
-  client: Pick<KubeClient, 'list'>,
-  resource: Resource,
-  { limit = 500, transform = (object) => object, ...options }: ListAllOptions<T>,
-  onExpiry: 'listUnpaged' | 'throw',
+  { limit = 500, transform = (object) => object, ...options }: ListAllOptions<T> = {},
 ): Promise<Omit<ListResult<T>, 'continue'>> => {
   const items: T[] = [];
-  const read = new Set<string>();
-  let page = await client.list<T>(resource, { ...options, limit });
-  for (;;) {
-    for (const item of page.items) items.push(transform(item));
-    if (page.continue === undefined) return { items, resourceVersion: page.resourceVersion };
-    if (read.has(page.continue))
-      throw new KubeError({ code: 0, reason: 'ClientResponse', message: `the list of ${resource.plural} repeats a continue token` });
-    read.add(page.continue);
-    try {
-      page = await client.list<T>(resource, { ...options, ...anyVersion, limit, continue: page.continue });
-    } catch (error) {
-      if (onExpiry === 'throw' || !isExpired(error)) throw error;
-      const { items: all, resourceVersion } = await client.list<T>(resource, { ...options, ...anyVersion });
-      return { items: all.map(transform), resourceVersion };
+  let firstVersion: string | undefined;
+  try {
+    for await (const page of pagesOf((request) => client.list<T>(resource, request), resource, { ...options, limit })) {
+      firstVersion ??= page.resourceVersion;
+      for (const item of page.items) items.push(transform(item));
     }
+    return { items, resourceVersion: firstVersion ?? '' };
+  } catch (error) {
+    if (firstVersion === undefined || !isExpired(error)) throw error;
+    const { items: all, resourceVersion } = await client.list<T>(resource, { ...options, ...anyVersion });
+    return { items: all.map(transform), resourceVersion };
   }
 };
+
+/** The pages of one list. An expired token is replaced by the one that the server offers (apiserver, storage/etcd3/errors.go). */
+export async function* pagesOf<T extends KubeObject>(
+  read: (request: ListOptions) => Promise<ListResult<T>>,
+  { plural }: Resource,
+  first: ListOptions,
+): AsyncGenerator<ListResult<T>> {
+  const used = new Set<string>();
+  const readFrom = async (token: string): Promise<ListResult<T>> => {
+    if (used.has(token))
+      throw new KubeError({ code: 0, reason: 'ClientResponse', message: `the list of ${plural} repeats a continue token` });
+    used.add(token);
+    return read({ ...first, ...anyVersion, continue: token });
+  };
+  let page = await read(first);
+  yield page;
+  while (page.continue !== undefined) {
+    page = await readFrom(page.continue).catch((error: unknown) => {
+      if (isKubeError(error) && isExpired(error) && error.continue !== undefined) return readFrom(error.continue);
+      throw error;
+    });
+    yield page;
+  }
+}

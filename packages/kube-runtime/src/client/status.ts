@@ -59,12 +59,14 @@ export const errorOfStatus = (
   const code = isStatus && typeof fields['code'] === 'number' ? fields['code'] : fallback.code;
   const seconds = details['retryAfterSeconds'];
   const retryAfterSeconds = fallback.retryAfterSeconds ?? (typeof seconds === 'number' && seconds > 0 ? seconds : undefined);
+  const token = fieldsOf(isStatus ? fields['metadata'] : undefined)['continue'];
   return new KubeError({
     code,
     reason: (isStatus ? textOf(fields['reason']) : undefined) ?? reasons[code] ?? 'Unknown',
     message: (isStatus ? textOf(fields['message']) : undefined) ?? fallback.message,
     causes: Array.isArray(details['causes']) ? details['causes'].map(causeOf) : [],
     retryAfterSeconds: retryAfterSeconds && Math.min(retryAfterSeconds, longestRetryAfterSeconds),
+    continue: typeof token === 'string' && token !== '' ? token : undefined,
   });
 };
 

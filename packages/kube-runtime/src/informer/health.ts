@@ -8,6 +8,8 @@ export interface InformerHealth {
   readonly objects: number;
   /** Milliseconds since the last list, event or bookmark. Infinity before the first. */
   readonly quietMilliseconds: number;
+  /** Milliseconds since the first list last got a page further. Absent before its first page, and once it has ended. */
+  readonly stalledMilliseconds?: number;
   /** Failed attempts since the last list, event or bookmark. */
   readonly consecutiveFailures: number;
   readonly lastFailure: unknown;
@@ -27,6 +29,7 @@ export type ServerHealth = Omit<InformerHealth, 'hasSynced' | 'isRunning' | 'obj
 
 export interface HealthTracker {
   started(what: 'list' | 'watch'): void;
+  paged(pages: number): void;
   heard(): void;
   failed(error: unknown): void;
   missed(objects: number): void;
@@ -40,11 +43,16 @@ const refusalGapMilliseconds = 60_000;
 export const createHealthTracker = (clock: Clock): HealthTracker => {
   const totals = { lists: 0, watches: 0, failures: 0, missed: 0 };
   let lastHeard = -Infinity;
+  let furthest: { readonly pages: number; readonly at: number } | undefined;
   let consecutiveFailures = 0;
   let lastFailure: unknown;
   let refusals: { readonly since: number; readonly last: number } | undefined;
   return {
     started: (what) => void (totals[what === 'list' ? 'lists' : 'watches'] += 1),
+    paged: (pages) => {
+      // A list that keeps starting over makes no progress.
+      if (pages > (furthest?.pages ?? 0)) furthest = { pages, at: clock.monotonic() };
+    },
     heard: () => {
       lastHeard = clock.monotonic();
       consecutiveFailures = 0;
@@ -65,6 +73,7 @@ export const createHealthTracker = (clock: Clock): HealthTracker => {
       const isRefused = refusals !== undefined && now - refusals.last < refusalGapMilliseconds;
       return {
         quietMilliseconds: now - lastHeard,
+        ...(lastHeard === -Infinity && furthest !== undefined && { stalledMilliseconds: now - furthest.at }),
         consecutiveFailures,
         lastFailure,
         refusedMilliseconds: isRefused && refusals !== undefined ? now - refusals.since : 0,

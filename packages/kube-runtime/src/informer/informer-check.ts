@@ -1,4 +1,7 @@
-import { isKubeError } from '../client/error.js';
+import { isKubeError, KubeError } from '../client/error.js';
+import { type Clock, systemClock } from '../clock/clock.js';
+import { onAbort } from '../clock/on-abort.js';
+import { sleep } from '../clock/sleep.js';
 import type { InformerHealth } from './health.js';
 
 /** The program becomes unready if its credentials are refused for longer than this. */
@@ -24,4 +27,54 @@ const troubleWith = (name: string, { isRunning, hasSynced, refusedMilliseconds, 
   return refusedMilliseconds > patienceMilliseconds
     ? `access to ${name} has been denied for ${Math.round(refusedMilliseconds / 1000)} s${failure}`
     : undefined;
+};
+
+/**
+ * Waits for the first lists of informers, for as long as their pages keep arriving. Failures are outlasted until the timeout.
+ *
+ * @param informers one without `health` gets the timeout for its whole list
+ * @returns true once all have synced; false if one stops, or the signal aborts, before that
+ * @throws KubeError, the informer's last failure or else `ClientTimeout`, if one makes no progress within the timeout.
+ * @example
+ * if (await waitForSync([nodes, pods], { signal })) work();
+ */
+export const waitForSync = async (
+  informers: readonly {
+    readonly synced: Promise<boolean>;
+    health?(): Pick<InformerHealth, 'stalledMilliseconds' | 'lastFailure'>;
+  }[],
+  options: {
+    /** Ends the wait. */
+    readonly signal?: AbortSignal | undefined;
+    /** How long a list may make no progress. Default: 120,000. */
+    readonly timeoutMilliseconds?: number | undefined;
+    /** Source of time and timers. Default: `systemClock`. */
+    readonly clock?: Clock | undefined;
+  } = {},
+): Promise<boolean> => {
+  const { signal, timeoutMilliseconds = 120_000, clock = systemClock } = options;
+  const over = new AbortController();
+  const stopListening = onAbort(signal, () => over.abort());
+  const waiting = new Set(informers);
+  const synced = Promise.all(informers.map((informer) => informer.synced.finally(() => waiting.delete(informer))));
+  const watchProgress = async (): Promise<false> => {
+    for (let stalled = 0; ;) {
+      await sleep(clock, timeoutMilliseconds - stalled, over.signal);
+      if (over.signal.aborted) return false;
+      stalled = 0;
+      for (const informer of waiting) {
+        const { stalledMilliseconds = Infinity, lastFailure } = informer.health?.() ?? {};
+        stalled = Math.max(stalled, stalledMilliseconds);
+        if (stalled < timeoutMilliseconds) continue;
+        const message = `a list made no progress for ${timeoutMilliseconds / 1000} s`;
+        throw lastFailure ?? new KubeError({ code: 0, reason: 'ClientTimeout', message });
+      }
+    }
+  };
+  try {
+    return await Promise.race([synced.then((all) => all.every(Boolean)), watchProgress()]);
+  } finally {
+    stopListening();
+    over.abort();
+  }
 };

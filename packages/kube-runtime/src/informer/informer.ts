@@ -138,6 +138,7 @@ export const createInformer = <T extends KubeObject>(
     upsert: (object: T) => applier.upsert(object, false),
     remove: applier.remove,
     started: tracker.started,
+    paged: tracker.paged,
     heard: tracker.heard,
     failed: (error: unknown) => {
       tracker.failed(error);

@@ -1,11 +1,11 @@
 import { KubeError } from '../client/error.js';
-import { listPages } from '../client/list-all.js';
 import type { KubeClient, KubeObject, Resource } from '../client/port.js';
 import { createBackoff } from '../clock/backoff.js';
 import type { Clock } from '../clock/clock.js';
 import { sleep } from '../clock/sleep.js';
 import { startTimeLimit, type TimeLimit } from '../clock/time-limit.js';
-import { remedyFor, retryAfterMilliseconds } from './trouble.js';
+import { readState } from './read-state.js';
+import { isForeign, remedyFor, retryAfterMilliseconds } from './trouble.js';
 
 /** Receives what a reflector sees. */
 export interface ReflectorSink<T> {
@@ -17,6 +17,8 @@ export interface ReflectorSink<T> {
   remove(object: T): void;
   /** A list or a watch begins. */
   started(what: 'list' | 'watch'): void;
+  /** A list has read this many pages. */
+  paged(pages: number): void;
   /** Something arrived: a list, an event, a bookmark. */
   heard(): void;
   /** An attempt failed and will be repeated, or an event was left out. */
@@ -41,14 +43,12 @@ const shortWatchMilliseconds = 1000;
 const longWatchMilliseconds = 60_000;
 const watchSeconds = { least: 300, spread: 300 };
 
-const isForeign = ({ kind }: KubeObject, resource: Resource): boolean => kind !== undefined && kind !== resource.kind;
-
 const foreign = ({ kind }: KubeObject, { plural }: Resource): KubeError =>
   new KubeError({ code: 0, reason: 'ClientResponse', message: `the watch of ${plural} sent an event of kind ${kind}; it was ignored` });
 
 /**
- * Lists, then watches from the list's version, forever, until the signal aborts. One loop owns one list or one watch at a time, so
- * there is never a second stream. A broken stream is resumed from the last version; only an expired version needs a new list.
+ * Lists, then watches from the list's version, forever, until the signal aborts. There is never more than one watch at a
+ * time. A broken stream is resumed from the last version; only an expired version needs a new list.
  */
 export const reflect = async <T extends KubeObject>(
   client: Pick<KubeClient, 'list' | 'watch'>,
@@ -80,10 +80,8 @@ export const reflect = async <T extends KubeObject>(
       limit: options.pageSize,
       // With a limit, the match defaults to Exact, which would ask for the version that has just expired.
       ...(listFrom !== undefined && { resourceVersion: listFrom, resourceVersionMatch: 'NotOlderThan' as const }),
-      transform: sink.enter,
     };
-    // An unpaged list holds every object untrimmed, which may not fit in memory. After an expired token, `recover` starts over instead.
-    const { items, resourceVersion } = await listPages<T>(client, resource, request, 'throw');
+    const { items, resourceVersion } = await readState<T>(client, resource, request, sink, options);
     version = resourceVersion;
     listFrom = undefined;
     relistDue = clock.monotonic() + options.relistMilliseconds * (1 + random() * 0.1);

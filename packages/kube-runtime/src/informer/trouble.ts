@@ -1,5 +1,7 @@
 import { isKubeError } from '../client/error.js';
 import { isExpired } from '../client/list-all.js';
+import type { KubeObject, Resource } from '../client/port.js';
+import { retryFor } from '../queue/outcome.js';
 
 /**
  * What to do when a list or watch fails. `relist`: the version has expired. `relistUnset`: this server is behind the version, so list
@@ -14,8 +16,15 @@ const isVersionTooLarge = (error: unknown): boolean =>
 
 export const remedyFor = (error: unknown): Remedy => (isExpired(error) ? 'relist' : isVersionTooLarge(error) ? 'relistUnset' : 'resume');
 
+/** Whether the same request may succeed later. */
+export const mayPass = (error: unknown): boolean =>
+  isKubeError(error) && error.reason !== 'ClientClosed' && remedyFor(error) === 'resume' && retryFor(error).kind !== 'never';
+
 /** Wait asked for by the server, in milliseconds. */
 export const retryAfterMilliseconds = (error: unknown): number => (isKubeError(error) ? (error.retryAfterSeconds ?? 0) * 1000 : 0);
 
 /** Whether authentication or authorization failed. */
 export const isRefusal = (error: unknown): boolean => isKubeError(error) && (error.code === 401 || error.code === 403);
+
+/** Whether a watch sent an object of another kind. */
+export const isForeign = ({ kind }: KubeObject, resource: Resource): boolean => kind !== undefined && kind !== resource.kind;

@@ -46,8 +46,10 @@ function causeAndHelp(error: unknown): readonly [string, string] {
 
 /** Blames the kubeconfig only if it is unusable, or the server rejects its user. */
 function causeAndHelpOfServer({ code, reason, message }: KubeError): readonly [string, string] {
-  const isOurs = code === 401 || code === 403 || reason === 'ClientConfiguration' || reason === 'ClientCredentials';
-  return isOurs
-    ? [`${reason}: kubeconfig: ${message}`, 'fix the kubeconfig or use another one']
-    : [`${reason}: API server: ${message}`, 'check that the API server is healthy and reachable'];
+  const ours = (help: string) => [`${reason}: kubeconfig: ${message}`, help] as const;
+  if (reason === 'ClientConfiguration') return ours('fix the kubeconfig or use another one');
+  if (reason === 'ClientCredentials') return ours('check that the login plugin runs, and that the credential files are readable');
+  if (code === 401) return ours('renew the credentials, or use another kubeconfig');
+  if (code === 403) return ours('if the API server has just started, try again; otherwise grant this access, or use another kubeconfig');
+  return [`${reason}: API server: ${message}`, 'check that the API server is healthy and reachable'];
 }

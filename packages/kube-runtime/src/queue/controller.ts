@@ -3,6 +3,7 @@ import { type Clock, systemClock } from '../clock/clock.js';
 import { onAbort } from '../clock/on-abort.js';
 import { sleep } from '../clock/sleep.js';
 import { startTimeLimit } from '../clock/time-limit.js';
+import { waitForSync } from '../informer/informer-check.js';
 import { configChecks } from '../process/config.js';
 import { demandOptions, has } from '../process/demand-options.js';
 import { type ReconcileResult, retryFor } from './outcome.js';
@@ -42,7 +43,7 @@ export interface ControllerOptions {
   readonly cancelled?: AbortSignal | undefined;
   /** Caches that must be filled before work starts. */
   readonly informers?: readonly { readonly synced: Promise<boolean> }[] | undefined;
-  /** How long to wait for the caches to sync. Default: 120,000. */
+  /** How long a cache may make no progress before it has synced; see `waitForSync`. Default: 120,000. */
   readonly syncTimeoutMilliseconds?: number | undefined;
   /** Maximum number of concurrent reconciles. Default: 1. */
   readonly concurrency?: number | undefined;
@@ -105,20 +106,14 @@ const linkedController = (...sources: readonly (AbortSignal | undefined)[]): Lin
 };
 
 /** False when stopped before the caches filled. */
-const hasSynced = async (
-  { informers = [], syncTimeoutMilliseconds = 120_000, name }: ControllerOptions,
+const hasSynced = (
+  { informers = [], syncTimeoutMilliseconds: timeoutMilliseconds = 120_000, name }: ControllerOptions,
   clock: Clock,
-  stopping: AbortSignal,
-): Promise<boolean> => {
-  const waiting = linkedController(stopping);
-  const limit = sleep(clock, syncTimeoutMilliseconds, waiting.signal).then(() => (stopping.aborted ? false : ('timeout' as const)));
-  const synced = Promise.all(informers.map((informer) => informer.synced)).then((all) => all.every(Boolean));
-  const outcome = await Promise.race([synced, limit]);
-  waiting.release();
-  waiting.abort();
-  if (outcome === 'timeout') throw new Error(`the caches of controller ${name} did not sync within ${syncTimeoutMilliseconds / 1000} s`);
-  return outcome;
-};
+  signal: AbortSignal,
+): Promise<boolean> =>
+  waitForSync(informers, { signal, clock, timeoutMilliseconds }).catch((cause: Error) => {
+    throw new Error(`the caches of controller ${name} did not sync within ${timeoutMilliseconds / 1000} s: ${cause.message}`, { cause });
+  });
 
 const work = async (options: ControllerOptions, clock: Clock, aborting: AbortSignal): Promise<void> => {
   for (let key = await options.queue.take(); key !== undefined; key = await options.queue.take()) {

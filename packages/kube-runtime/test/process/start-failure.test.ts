@@ -18,15 +18,15 @@ describe('a program that cannot start says what, where and what to do', () => {
     ],
     [
       new KubeError({ code: 401, reason: 'Unauthorized', message: 'who is it?' }),
-      'Unauthorized: kubeconfig: who is it?\n  help: fix the kubeconfig or use another one',
+      'Unauthorized: kubeconfig: who is it?\n  help: renew the credentials, or use another kubeconfig',
     ],
     [
       new KubeError({ code: 403, reason: 'Forbidden', message: 'anonymous may not' }),
-      'Forbidden: kubeconfig: anonymous may not\n  help: fix the kubeconfig or use another one',
+      'Forbidden: kubeconfig: anonymous may not\n  help: if the API server has just started, try again; otherwise grant this access, or use another kubeconfig',
     ],
     [
       new KubeError({ code: 0, reason: 'ClientCredentials', message: 'the plugin failed' }),
-      'ClientCredentials: kubeconfig: the plugin failed\n  help: fix the kubeconfig or use another one',
+      'ClientCredentials: kubeconfig: the plugin failed\n  help: check that the login plugin runs, and that the credential files are readable',
     ],
     [
       new KubeError({ code: 503, reason: 'ServiceUnavailable', message: 'starting' }),

@@ -1,5 +1,5 @@
 import { type Node, type Pod, resources, type Secret } from '@gardener-inplace/api';
-import { isKubeError, type KubeClient, type KubeObject, type Logger } from '@gardener-inplace/kube-runtime';
+import { isKubeError, type KubeClient, listAll, type KubeObject, type Logger } from '@gardener-inplace/kube-runtime';
 import type { Clock, NodeApi, ProblemReporter } from '../ports.js';
 import { isForbidden, messageOf, ProblemError } from '../problems/problem.js';
 import { keepWatching, type ObjectWatch } from './object-watch.js';
@@ -61,17 +61,8 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
         .patch<Node>(resources.nodes, { name: await knownName() }, { type: 'merge', body }, { signal: stop })
         .catch(whenReason('Conflict')),
     getSecret,
-    listPods: async () => {
-      const pods: Pod[] = [];
-      let token: string | undefined;
-      do {
-        const selection = { fieldSelector: `spec.nodeName=${await knownName()}`, limit: 500, continue: token };
-        const page = await client.list<Pod>(resources.pods, { ...selection, signal: stop });
-        pods.push(...page.items);
-        token = page.continue;
-      } while (token !== undefined && token !== '');
-      return pods;
-    },
+    listPods: async () =>
+      (await listAll<Pod>(client, resources.pods, { fieldSelector: `spec.nodeName=${await knownName()}`, signal: stop })).items,
     deletePod: async ({ namespace: podNamespace, name, uid }) => {
       const preconditions = uid === '' ? undefined : { uid };
       // A conflict means that the pod of that uid is gone and another one has its name.

@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { type Clock, systemClock } from '../../clock/clock.js';
 import { onAbort } from '../../clock/on-abort.js';
+import { sleep } from '../../clock/sleep.js';
 import { KubeError } from '../error.js';
 
 /** A kubeconfig's `exec` block. */
@@ -32,6 +33,7 @@ export interface ExecCredentialSource {
 const expiryMarginMilliseconds = 30_000;
 /** Where no person could answer a question, a plugin that asks one would wait forever. */
 const runLimitMilliseconds = 60_000;
+const retryMilliseconds = 1000;
 const longestOutput = 1024 * 1024;
 
 /** Whether a user may be logging in, for example in a browser. If so, there is no time limit. */
@@ -57,9 +59,15 @@ export const createExecCredentialSource = (
   const start = async (signal: AbortSignal): Promise<string> =>
     run(plugin, plugin.provideClusterInfo === true ? await cluster() : undefined, clock, signal);
   const renew = async (): Promise<ExecCredential> => {
-    const { credential, expires } = read(await start(stopping.signal), plugin.command ?? '');
-    current = { credential, expires };
-    return credential;
+    const { signal } = stopping;
+    const attempt = async () => read(await start(signal), plugin.command ?? '');
+    current = await attempt().catch(async (error: unknown) => {
+      // A plugin that has worked before is set up correctly, so its own server was probably away for a moment.
+      if (current === undefined) throw error;
+      await sleep(clock, retryMilliseconds, signal);
+      return attempt();
+    });
+    return current.credential;
   };
   return {
     credential: ({ rejected }) => {

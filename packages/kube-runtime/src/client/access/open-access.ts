@@ -7,7 +7,8 @@ import { clusterInfoOf } from './cluster-info.js';
 import { createExecCredentialSource, isAttended } from './exec-plugin.js';
 import { inClusterServer } from './in-cluster.js';
 import { accessThroughKubeConfig, isKubeConfigShape, type KubeConfigShape } from './kube-config.js';
-import { type Kubeconfig, type KubeconfigTarget, type KubeconfigUser, loadKubeconfigs, parseKubeconfig, targetOf } from './kubeconfig.js';
+import { accessThroughFiles } from './kubeconfig-files.js';
+import { type KubeconfigTarget, type KubeconfigUser, parseKubeconfig, targetOf } from './kubeconfig.js';
 import { accessToServer, isLoopback, type ServerOptions } from './server.js';
 import { systemRoots } from './system-roots.js';
 
@@ -33,9 +34,10 @@ export const openAccess = async ({ kubeconfig, context, server }: AccessOptions)
   }
   if (kubeconfig !== undefined) {
     if (typeof kubeconfig !== 'string') throw unusable('the kubeconfig must be YAML, a path or a KubeConfig');
-    const config = isText(kubeconfig) ? parseKubeconfig(kubeconfig) : await loadKubeconfigs(kubeconfig.split(delimiter));
-    if (config === undefined) throw unusable(`there is no kubeconfig at ${kubeconfig}`);
-    return accessToTarget(targetOf(config, context));
+    if (isText(kubeconfig)) return accessToTarget(targetOf(parseKubeconfig(kubeconfig), context));
+    const access = await accessThroughFiles(kubeconfig.split(delimiter), context, accessToTarget);
+    if (access === undefined) throw unusable(`there is no kubeconfig at ${kubeconfig}`);
+    return access;
   }
   return accessFromSurroundings(context);
 };
@@ -43,8 +45,8 @@ export const openAccess = async ({ kubeconfig, context, server }: AccessOptions)
 const accessFromSurroundings = async (context: string | undefined): Promise<Access> => {
   // Set and empty counts as not set, as for kubectl.
   const paths = process.env['KUBECONFIG'] || join(homedir(), '.kube', 'config');
-  const found: Kubeconfig | undefined = await loadKubeconfigs(paths.split(delimiter));
-  if (found !== undefined) return accessToTarget(targetOf(found, context));
+  const access = await accessThroughFiles(paths.split(delimiter), context, accessToTarget);
+  if (access !== undefined) return access;
   const server = await inClusterServer();
   if (server === undefined) throw unusable('there is neither a kubeconfig (KUBECONFIG, ~/.kube/config) nor a service account');
   return accessToServer(server);

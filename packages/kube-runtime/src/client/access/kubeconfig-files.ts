@@ -1,0 +1,57 @@
+import { stat } from 'node:fs/promises';
+import type { Access } from './access.js';
+import { type KubeconfigTarget, loadKubeconfigs, targetOf } from './kubeconfig.js';
+
+/** Changes whenever one of the files does. Undefined if one is a pipe, which can be read only once. */
+const fingerprintOf = async (paths: readonly string[]): Promise<string | undefined> => {
+  const files = await Promise.all(paths.map((path) => stat(path).catch(() => undefined)));
+  return files.some((file) => file?.isFIFO() || file?.isSocket())
+    ? undefined
+    : JSON.stringify(files.map((file) => file && [file.ino, file.size, file.ctimeMs]));
+};
+
+/**
+ * Access through kubeconfig files that may be renewed while the program runs. Undefined if none of them exists.
+ *
+ * The context and the server's address stay those of the start: `kubectl config use-context` must not move a running program to another
+ * cluster, nor send another cluster's credentials to this one. Files that are unusable or half written leave the last credentials in use.
+ */
+export const accessThroughFiles = async (
+  paths: readonly string[],
+  wantedContext: string | undefined,
+  open: (target: KubeconfigTarget) => Promise<Access>,
+): Promise<Access | undefined> => {
+  let fingerprint = await fingerprintOf(paths);
+  const first = await loadKubeconfigs(paths);
+  if (first === undefined) return undefined;
+  const context = wantedContext ?? first['current-context'];
+  let target = targetOf(first, context);
+  let current = await open(target);
+  if (fingerprint === undefined) return current;
+
+  const renew = async (rejected: boolean): Promise<void> => {
+    const found = await fingerprintOf(paths);
+    // File times are coarse, so after a 401 the content decides.
+    if (found === undefined || (found === fingerprint && !rejected)) return;
+    fingerprint = found;
+    const config = await loadKubeconfigs(paths);
+    const next = config && targetOf(config, context);
+    // An unchanged user keeps the credential that its plugin returned.
+    if (next === undefined || next.cluster.server !== target.cluster.server || JSON.stringify(next) === JSON.stringify(target)) return;
+    [current, target] = [await open(next), next];
+  };
+  let renewing: Promise<void> = Promise.resolve();
+
+  return {
+    server: current.server,
+    get isAttended() {
+      return current.isAttended === true;
+    },
+    credentials: async (request) => {
+      await (renewing = renewing.then(() => renew(request.rejected)).catch(() => undefined));
+      return current.credentials(request);
+    },
+    abandon: () => current.abandon?.(),
+    close: () => current.close?.(),
+  };
+};
