@@ -1,7 +1,7 @@
 // What `--all` adds: the published packages in the bundlers, test runners and compilers that users have.
 /** @import { Sandbox } from './sandbox.mjs' */
 import assert from 'node:assert/strict';
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { published } from '../packages/pack.mjs';
 import { pure } from '../packages/type-check-consumers.mjs';
@@ -87,6 +87,7 @@ export const oldestTypeScript = async (sandbox) => {
 
 /**
  * The override of docs/support.md leaves a single copy of client-node, and a kubeconfig with an auth provider works through it.
+ * The controllers that the tests run with client-node 1 compile and run with it too.
  * @param {Sandbox} sandbox
  */
 export const clientNode2 = async (sandbox) => {
@@ -103,13 +104,19 @@ export const clientNode2 = async (sandbox) => {
       };
       ${roundTrip('import', 'withProvider(cluster.kubeconfig())')}
       console.log(await roundTrip());`,
+    'own-controller.ts': readFileSync(new URL('../../tools/checks/conformance/test/clients/own-controller.ts', import.meta.url), 'utf8'),
+    'control.js': `import { conduct, createMachine, inNewCluster } from './own-controller.js';
+      console.log(...(await inNewCluster(conduct)), ...(await inNewCluster(createMachine)));`,
   });
   const node = `node-${process.platform}-${process.arch}`;
-  await install(project, published(), 'yaml', `${node}@${support.node.at(-1)}`);
+  await install(project, published(), 'yaml', 'typescript@5', `${node}@${support.node.at(-1)}`);
   const copies = JSON.parse(await runIn(project, ['npm', 'query', `[name="${name}"]`]));
   assert.deepEqual(
     copies.map(({ version }) => version.split('.')[0]),
     ['2'],
   );
-  assert.equal(await runIn(project, [join(project, 'node_modules', node, 'bin/node'), 'main.js']), 'node-1\n');
+  const run = (file) => runIn(project, [join(project, 'node_modules', node, 'bin/node'), file]);
+  assert.equal(await run('main.js'), 'node-1\n');
+  await runTool(project, 'tsc', '--strict', '--skipLibCheck', '--target', 'es2022', '--module', 'node16', 'own-controller.ts');
+  assert.equal(await run('control.js'), 'gpu-1 metal string\n');
 };

@@ -3,7 +3,7 @@ import { type EvictionAnswer, evictionIntervalMilliseconds } from '@gardener-inp
 
 /** The API server's answers to recent evictions. It is kept in memory only and is safe to lose. */
 export interface EvictionMemory {
-  /** Stores the answer to the eviction of the pod with this UID. `applyDecision` calls it. */
+  /** Stores the answer to the eviction of the pod with this UID. `sendWrites` calls it. */
   remember(uid: string, outcome: EvictionOutcome): void;
   /** For `evictions` of a snapshot, by pod UID. Answers older than an hour are dropped. */
   answers(now?: Date): Readonly<Record<string, EvictionAnswer>>;
@@ -17,7 +17,7 @@ const forgottenAfterMilliseconds = 60 * 60 * 1000;
 const drainOverAfterMilliseconds = 5 * 60 * 1000;
 
 /**
- * Creates the memory that paces evictions. Pass it to `applyDecision`, and put its `answers()` in the next snapshot as `evictions`.
+ * Creates the memory that paces evictions. Pass it to `sendWrites`, and put its `answers()` in the next snapshot as `evictions`.
  *
  * @param clock default: the system clock.
  */

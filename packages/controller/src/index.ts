@@ -3,7 +3,7 @@
  *
  * - Run the controller: {@link runPoolController}, {@link createPoolRecorder}
  * - Deploy it: {@link readControllerConfig}, {@link controllerManifests}
- * - Apply plans in a controller of your own: {@link applyDecision}, {@link createEvictionMemory}
+ * - Apply plans in a controller of your own: {@link sendWrites}, {@link createEvictionMemory}
  *
  * @packageDocumentation
  */
@@ -18,3 +18,11 @@ export { type ControllerConfig, controllerConfigSchema, parseControllerConfig, r
 export { type ControllerOptions, RivalControllerError, runPoolController } from './controller.js';
 export { rivalLeases } from './rival-guard.js';
 export { createPoolRecorder, type PoolRecorderOptions } from './pool-recorder.js';
+export { type ClusterConnection, sendWrites, type SendWritesOptions, type SendWritesResult } from './send-writes.js';
+export type {
+  KubernetesObjectOf,
+  V1alpha1Machine,
+  V1alpha1MachineDeployment,
+  V1alpha1MachineSet,
+  V1beta1Shoot,
+} from './client-node-types.js';

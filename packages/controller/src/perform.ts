@@ -27,7 +27,11 @@ const done: Performed = { done: true };
 const overtaken = (why: string): Refusal => ({ done: false, why, isOvertaken: true });
 
 /** Performs the writes of a decision in order, up to the first refusal, which it returns. */
-export async function performWrites({ writes }: Decision, performer: Performer, signal: AbortSignal): Promise<Refusal | undefined> {
+export async function performWrites(
+  { writes }: Pick<Decision, 'writes'>,
+  performer: Performer,
+  signal: AbortSignal,
+): Promise<Refusal | undefined> {
   for (const write of writes) {
     signal.throwIfAborted();
     const performed = await perform(write, performer, signal);

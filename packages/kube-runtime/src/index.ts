@@ -15,6 +15,7 @@ export { inClusterNamespace } from './client/access/in-cluster.js';
 export type { KubeConfigShape } from './client/access/kube-config.js';
 export type { Impersonation, ServerOptions } from './client/access/server.js';
 export { isKubeError, KubeError, type KubeErrorFacts } from './client/error.js';
+export type { KubeFetch } from './client/fetch-transport.js';
 export { isExpired, listAll, type ListAllOptions } from './client/list-all.js';
 export type {
   CallOptions,

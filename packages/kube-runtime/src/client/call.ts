@@ -1,11 +1,9 @@
-import type { IncomingMessage } from 'node:http';
 import { type Clock } from '../clock/clock.js';
 import { startTimeLimit, type TimeLimit } from '../clock/time-limit.js';
-import type { Access } from './access/access.js';
 import { KubeError } from './error.js';
 import type { CallOptions } from './port.js';
 import { errorOfFailure, errorOfStatus, retryAfterOf } from './status.js';
-import { type Answer, createTransport, readAnswer } from './transport.js';
+import { type Answer, readAnswer, type Transport, type WireAnswer } from './transport.js';
 import { userAgentOf } from './user-agent.js';
 import { warningsOf } from './warning.js';
 
@@ -24,8 +22,6 @@ export interface CallerOptions {
   readonly userAgent: string;
   /** An answer larger than this is refused. Default 256 MiB. */
   readonly maximumResponseBytes?: number | undefined;
-  /** Requests in flight at once, watches apart; further ones wait for their turn. Default 10. */
-  readonly maximumRequestsInFlight?: number | undefined;
   /** A warning that the server attached to an answer: a deprecation, an unknown field. Each text once. */
   readonly onWarning?: ((text: string) => void) | undefined;
   readonly onRequest?: ((facts: RequestFacts) => void) | undefined;
@@ -43,7 +39,7 @@ export interface Caller {
   /** Sends a call and parses the JSON answer; anything but 2xx rejects with a `KubeError`. */
   json(call: Call): Promise<object>;
   /** Opens a stream. The caller of this function releases the limit when it is done reading. */
-  stream(path: string, limit: TimeLimit): Promise<IncomingMessage>;
+  stream(path: string, limit: TimeLimit): Promise<WireAnswer>;
   fail(failure: unknown, what: string, limit: TimeLimit): KubeError;
   readonly maximumResponseBytes: number;
   close(): void;
@@ -103,17 +99,16 @@ const once = (callback: ((text: string) => void) | undefined): ((text: string) =
 };
 
 /** Sends calls to one API server, one way for all verbs: limit, credentials, User-Agent, warnings, errors. */
-export const createCaller = (access: Access, options: CallerOptions): Caller => {
-  const { clock, onRequest, maximumResponseBytes = defaultMaximumBytes, maximumRequestsInFlight = 10 } = options;
-  const transport = createTransport(access, { maximumRequestsInFlight });
+export const createCaller = (transport: Transport, options: CallerOptions): Caller => {
+  const { clock, onRequest, maximumResponseBytes = defaultMaximumBytes } = options;
   const warn = once(options.onWarning);
   const common = { 'User-Agent': userAgentOf(options.userAgent), Accept: 'application/json' };
 
-  const observed = async (method: string, send: () => Promise<IncomingMessage>): Promise<IncomingMessage> => {
+  const observed = async (method: string, send: () => Promise<WireAnswer>): Promise<WireAnswer> => {
     const started = clock.monotonic();
     const report = (code: number, date = ''): void => {
       const [seconds, serverTime] = [(clock.monotonic() - started) / 1000, Date.parse(date)];
-      onRequest?.({ method, host: access.server.host, code, seconds, ...(!Number.isNaN(serverTime) && { serverTime }) });
+      onRequest?.({ method, host: transport.host, code, seconds, ...(!Number.isNaN(serverTime) && { serverTime }) });
     };
     try {
       const response = await send();

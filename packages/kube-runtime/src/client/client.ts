@@ -5,9 +5,11 @@ import { type KubeconfigSource, openAccess } from './access/open-access.js';
 import type { ServerOptions } from './access/server.js';
 import { createCaller, defaultTimeoutMilliseconds, type RequestFacts } from './call.js';
 import { KubeError } from './error.js';
+import { type KubeFetch, transportThrough } from './fetch-transport.js';
 import { lines } from './lines.js';
 import { collectionPath, creationPath, objectPath, withQuery } from './path.js';
 import type { KubeClient, KubeObject, Resource, WriteOptions } from './port.js';
+import { createTransport } from './transport.js';
 import { eventOf, isKubeObject, withKind } from './watch.js';
 import { patchBody, patchTypes, wholeObject } from './written.js';
 
@@ -23,6 +25,8 @@ export interface KubeClientOptions {
   readonly context?: string | undefined;
   /** Address and credentials of the server, instead of a kubeconfig. */
   readonly server?: ServerOptions | undefined;
+  /** Sends the requests through another HTTP client. It replaces `kubeconfig`, `context`, `server` and `maximumRequestsInFlight`. */
+  readonly fetch?: KubeFetch | undefined;
   /** Name and version of the program, as in `node-agent/1.2.3`; the platform is added. */
   readonly userAgent: string;
   /** Default field manager of writes. */
@@ -69,7 +73,9 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
       message: 'a client needs a userAgent, the name and version of its program',
     });
   const clock = options.clock ?? systemClock;
-  const caller = createCaller(await openAccess(options), { ...options, clock });
+  const { fetch: send, maximumRequestsInFlight = 10 } = options;
+  const transport = send === undefined ? createTransport(await openAccess(options), { maximumRequestsInFlight }) : transportThrough(send);
+  const caller = createCaller(transport, { ...options, clock });
 
   const writeQuery = ({ fieldManager = options.fieldManager, dryRun, fieldValidation }: WriteOptions) => ({
     fieldManager,

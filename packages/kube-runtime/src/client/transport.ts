@@ -17,9 +17,17 @@ export interface WireRequest {
   readonly isWatch?: boolean;
 }
 
+/** An answer whose head has arrived. */
+export interface WireAnswer extends AsyncIterable<Buffer> {
+  readonly statusCode?: number | undefined;
+  readonly headers: IncomingHttpHeaders;
+}
+
 export interface Transport {
+  /** For metrics. */
+  readonly host: string;
   /** Sends, and resolves with the answer's head. Rejects with whatever the socket said. */
-  open(request: WireRequest): Promise<IncomingMessage>;
+  open(request: WireRequest): Promise<WireAnswer>;
   /** Closes every connection; what is sent later, or again, rejects. */
   close(): void;
 }
@@ -28,7 +36,7 @@ export interface Transport {
 const idleMilliseconds = 60_000;
 const keepAliveProbeMilliseconds = 30_000;
 
-const closed = (): KubeError => new KubeError({ code: 0, reason: 'ClientClosed', message: 'the client is closed' });
+export const closed = (): KubeError => new KubeError({ code: 0, reason: 'ClientClosed', message: 'the client is closed' });
 
 const wasClosedWhileIdle = (failure: unknown, request: http.ClientRequest): boolean =>
   request.reusedSocket && ['ECONNRESET', 'EPIPE'].includes((failure as { code?: string }).code ?? '');
@@ -117,6 +125,7 @@ export const createTransport = (access: Access, options: { readonly maximumReque
   };
 
   return {
+    host: server.host,
     open: send,
     close: () => {
       isClosed = true;
@@ -136,7 +145,7 @@ export const createTransport = (access: Access, options: { readonly maximumReque
 const headersOf = ({ headers }: Credentials): Record<string, string | string[]> =>
   Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, typeof value === 'string' ? value : [...value]]));
 
-const untilAborted = <T>(work: Promise<T>, signal: AbortSignal): Promise<T> =>
+export const untilAborted = <T>(work: Promise<T>, signal: AbortSignal): Promise<T> =>
   new Promise((resolve, reject) => {
     const stopListening = onAbort(signal, () => reject(new Error('aborted')));
     work.then(resolve, reject).finally(stopListening);
@@ -149,13 +158,12 @@ export interface Answer {
 }
 
 /** Reads an answer to its end. One that is larger than the bound is refused: a list that large must be paged. */
-export const readAnswer = async (response: IncomingMessage, maximumBytes: number): Promise<Answer> => {
+export const readAnswer = async (response: WireAnswer, maximumBytes: number): Promise<Answer> => {
   const chunks: Buffer[] = [];
   let size = 0;
-  for await (const chunk of response as AsyncIterable<Buffer>) {
+  for await (const chunk of response) {
     size += chunk.length;
     if (size > maximumBytes) {
-      response.destroy();
       throw new KubeError({ code: 0, reason: 'ClientResponse', message: `the response is larger than ${maximumBytes} bytes` });
     }
     chunks.push(chunk);

@@ -6,6 +6,7 @@ import { buildMachineDeployments, inPlaceHash } from '@gardener-inplace/worker-p
 import { describe, expect, it } from '@jest/globals';
 import { CoreV1Api, KubeConfig, type V1Node, V1Secret } from '@kubernetes/client-node';
 import { fromClient, now, plain, snapshotOf } from './objects.js';
+import { conduct, createMachine, inNewCluster } from './own-controller.js';
 
 const snapshot = snapshotOf(plain);
 const drain = { evictions: {}, force: undefined, limits: { attemptMilliseconds: 60_000, evictions: 3 }, now, maximumParallel: 1 };
@@ -24,6 +25,14 @@ describe('a program that uses client-node', () => {
     } finally {
       await cluster.stop();
     }
+  });
+
+  it('conducts a pool from typed lists, and sends the writes with its KubeConfig', async () => {
+    expect(await inNewCluster(conduct)).toEqual(['gpu-1']);
+  });
+
+  it('plans Machines from its own informers', async () => {
+    expect(await inNewCluster(createMachine)).toEqual(['metal', 'string']);
   });
 
   it('does not evict a terminating pod again', () => {
