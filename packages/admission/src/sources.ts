@@ -1,7 +1,6 @@
 import { type Node, resources } from '@gardener-inplace/api';
 import {
   type Clock,
-  createBackoff,
   createInformer,
   type Informer,
   isKubeError,
@@ -96,9 +95,7 @@ export function createSources(options: SourcesOptions, names: ReadonlySet<Source
 
   /** Checks once whether the kind exists. Its objects arrive with each request. */
   const look = async (name: SourceName, signal: AbortSignal): Promise<void> => {
-    const backoff = createBackoff({ clock });
-    // A server that has just started answers 403 until it has loaded its roles.
-    while (!signal.aborted && !found.has(name) && refusals.get(name) !== 'absent') {
+    while (!signal.aborted && !found.has(name) && !refusals.has(name)) {
       try {
         await client.list(served[name], { limit: 1, signal });
         found.add(name);
@@ -106,7 +103,7 @@ export function createSources(options: SourcesOptions, names: ReadonlySet<Source
       } catch (error) {
         if (signal.aborted) return;
         refuse(name, error);
-        await sleep(clock, backoff.next(), signal);
+        if (!refusals.has(name)) await sleep(clock, lookMilliseconds, signal);
       }
     }
   };
@@ -127,6 +124,8 @@ export function createSources(options: SourcesOptions, names: ReadonlySet<Source
     },
   };
 }
+
+const lookMilliseconds = 2000;
 
 const refusalIn = (error: unknown): Reading | undefined => {
   if (!isKubeError(error)) return undefined;
