@@ -6,6 +6,7 @@ import { controllerMemory, controllerMemoryRow } from './controller-memory/contr
 import { fleet } from './fleet/fleet.js';
 import { idleAgent, idleAgentRow } from './idle-agent/idle-agent.js';
 import { informerCache } from './informer/informer-cache.js';
+import { slowList, slowListRow } from './informer/slow-list.js';
 import { jsonFile } from './json-file.js';
 import { measure } from './measure.js';
 import { planGrowth } from './plan-growth/plan-growth.js';
@@ -49,6 +50,7 @@ async function* rows(): AsyncGenerator<Row> {
   if (isAsked(planRow)) yield* planGrowth(effort, values.smoke ? undefined : 13);
   if (isAsked(memoryRow)) yield featureMemory();
   if (isAsked('informer')) yield* informerCache(values.smoke);
+  if (isAsked(slowListRow)) yield await slowList();
   if (!values.smoke && isAsked('reading a JSON file')) yield await jsonFile();
   if (!values.smoke && isAsked('fleet')) yield* fleet();
   if (!values.smoke && process.platform === 'linux' && isAsked(controllerMemoryRow)) yield* controllerMemory();

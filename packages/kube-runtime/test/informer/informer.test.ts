@@ -33,7 +33,7 @@ describe('§2.a first list', () => {
     expect(source.lists).toEqual([{ limit: 1 }, { limit: 1, continue: 'more' }]);
   });
 
-  it('§2.b starts over in pages, with backoff, whenever a continue token expires', async () => {
+  it('§2.b starts over in pages, with backoff, if a continue token expires and none is offered', async () => {
     const expiring = [{ ...page('10', node('gone')), continue: 'more' }, failure(410, 'Expired')];
     const complete = [{ ...page('12', node('a')), continue: 'more' }, page('12', node('b'))];
     const { source, clock, told, failures } = await play([...expiring, ...expiring, ...complete], { pageSize: 1 });

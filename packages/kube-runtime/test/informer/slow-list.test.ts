@@ -40,7 +40,7 @@ const startSlowly = (answers: (ListResult<KubeObject> | KubeError)[]) => {
   };
 };
 
-describe('a list that outlasts its continue token', () => {
+describe('§2.b a list that outlasts its continue token', () => {
   const answers = () => [more('old', '10', node('a'), node('b'), node('c')), expired, page('30', node('x', '25'))];
 
   it('goes on with the offered token, and loses no change to the pages that it had read', async () => {
@@ -108,7 +108,7 @@ describe('a page that fails', () => {
   });
 });
 
-describe('waiting for a first list', () => {
+describe('§2.1 waiting for a first list', () => {
   const pages = (count: number) => Array.from({ length: count }, (_, index) => more(`after-${index}`, '10', node(`n${index}`)));
 
   it('a controller starts its work after any time, if pages keep arriving', async () => {
