@@ -125,18 +125,18 @@ describe('listAll', () => {
     expect([items.length, items[24]?.metadata?.name, requests]).toEqual([25, 'n24', ['list', 'list', 'list']]);
   });
 
-  it('§2.b starts anew in one piece when the server forgot where a page begins', async () => {
+  it('§2.b goes on in the current state when the server has forgotten that of the first page', async () => {
     for (let index = 0; index < 25; index++) cluster.store.put(nodes, { metadata: { name: `n${index}` } });
     let requests = 0;
     cluster.onRequest(() => {
       requests += 1;
       if (requests !== 2) return;
-      cluster.store.put(nodes, { metadata: { name: 'late' } });
+      cluster.store.put(nodes, { metadata: { name: 'zzz' } });
       cluster.store.compact();
     });
     const { items } = await listAll<Node>(client, nodes, { limit: 10 });
     expect(items).toHaveLength(26);
-    expect(requests).toBe(3);
+    expect(requests).toBe(4);
   });
 });
 
