@@ -47,6 +47,8 @@ export interface Sources {
   readonly informer: <T extends KubeObject>(name: SourceName) => Informer<T>;
   /** Whether the cache follows the server, as far as can be known. */
   readonly isCurrent: (name: SourceName) => boolean;
+  /** Milliseconds since any first list last got a page further. */
+  readonly stalledMilliseconds: () => number;
   /** Resolves when all watches have stopped. */
   readonly start: (signal: AbortSignal) => Promise<void>;
 }
@@ -110,6 +112,7 @@ export function createSources(options: SourcesOptions, names: ReadonlySet<Source
     reading: (name) => (informers[name].hasSynced() || found.has(name) ? 'read' : (refusals.get(name) ?? 'unknown')),
     informer: <T extends KubeObject>(name: SourceName) => informers[name] as Informer<T>,
     isCurrent: (name) => isCurrent(informers[name].health()),
+    stalledMilliseconds: () => Math.min(...Object.values(informers).map((each) => each.health().stalledMilliseconds ?? Infinity)),
     start: async (signal) => {
       const running = [...names].map((name) => {
         if (name === 'machinedeployments') return look(name, signal);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import { checkPolicy, explainNodePool, nodePools, policySchema, policyWarnings, type PoolPolicy, resolvePolicy } from '../../src/index.js';
-import { type Driver, keyRows } from '../../src/policy/keys.js';
+import { type DriverName, keyRows } from '../../src/policy/keys.js';
 import { ignoredKeys } from '../../src/policy/policy.js';
 
-const ignored = (policy: PoolPolicy, driver: Driver): readonly string[] => ignoredKeys(policy, driver).map(({ key }) => key);
+const ignored = (policy: PoolPolicy, driver: DriverName): readonly string[] => ignoredKeys(policy, driver).map(({ key }) => key);
 
 describe('the table of policy keys', () => {
   it('gives each key one default, which is valid', () => {
@@ -39,7 +39,7 @@ describe('the table of policy keys', () => {
 });
 
 describe('keys without effect', () => {
-  it.each<[PoolPolicy, Driver[]]>([
+  it.each<[PoolPolicy, DriverName[]]>([
     [{ vocabulary: 'gep' }, ['manual']],
     [{ owner: 'me' }, ['manual']],
     [{ skipForeignCordons: false }, ['manual']],
