@@ -1,8 +1,8 @@
 import { requireOptions } from '@gardener-inplace/api';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
 import type { Decision } from '@gardener-inplace/state-machine';
-import { answerOf, type EvictionMemory } from './eviction-memory.js';
-import { type Performer, performWrites } from './perform.js';
+import { answerOf, type EvictionMemory } from './loop/eviction-memory.js';
+import { type Performer, performWrites } from './loop/perform.js';
 
 /** Where {@link applyDecision} writes to. */
 export interface ApplyDecisionOptions {

@@ -4,7 +4,7 @@ import { createKubeClient, createLeaderElector, createServerClock, type ProgramC
 import { leaseName } from './access.js';
 import { checkAccess } from './check-access.js';
 import { type ControllerConfig, readControllerConfig } from './config.js';
-import { RivalControllerError, runPoolController } from './controller.js';
+import { RivalControllerError, runPoolController } from './machines/controller.js';
 import { createPoolRecorder } from './pool-recorder.js';
 
 const { version } = createRequire(import.meta.url)('../package.json') as { readonly version: string };

@@ -2,7 +2,8 @@
  * Rolls out MachineDeployments with the strategy `InPlaceUpdate`, as a program or inside your own process.
  *
  * - Run the controller: {@link runPoolController}, {@link createPoolRecorder}
- * - Deploy it: {@link readControllerConfig}, {@link controllerManifests}
+ * - Roll a manual pool from its nodes alone: {@link runConductor}
+ * - Deploy the controller: {@link readControllerConfig}, {@link controllerManifests}
  * - Apply plans in a controller of your own: {@link applyDecision}, {@link createEvictionMemory}
  *
  * @packageDocumentation
@@ -10,11 +11,12 @@
 
 export { agentSecretAccess, controlAccess, disruptionAccess, eventAccess, shootInfoAccess, targetAccess } from './access.js';
 export { applyDecision, type ApplyDecisionOptions, type ApplyDecisionResult } from './apply-decision.js';
-export { createEvictionMemory, type EvictionMemory } from './eviction-memory.js';
-export { poolKey } from './caches.js';
+export { createEvictionMemory, type EvictionMemory } from './loop/eviction-memory.js';
+export { poolKey } from './machines/caches.js';
 export { controllerManifests, type ControllerManifestOptions, type ControllerManifests } from './manifests/controller-manifests.js';
 export type { Manifest } from '@gardener-inplace/kube-runtime';
 export { type ControllerConfig, controllerConfigSchema, parseControllerConfig, readControllerConfig } from './config.js';
-export { type ControllerOptions, RivalControllerError, runPoolController } from './controller.js';
-export { rivalLeases } from './rival-guard.js';
+export { type ControllerOptions, RivalControllerError, runPoolController } from './machines/controller.js';
+export { type ConductorOptions, runConductor } from './manual/conductor.js';
+export { rivalLeases } from './machines/rival-guard.js';
 export { createPoolRecorder, type PoolRecorderOptions } from './pool-recorder.js';

@@ -1,7 +1,7 @@
 import { expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import { type Clock, KubeError, type KubeClient } from '@gardener-inplace/kube-runtime';
-import { createAgentSecrets } from '../src/agent-secrets.js';
+import { createAgentSecrets } from '../src/machines/agent-secrets.js';
 
 /** At that second the server has a Secret with that checksum, or answers with that code. */
 type Look = readonly [second: number, answer: string | number];

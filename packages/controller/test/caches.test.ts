@@ -1,8 +1,7 @@
 import { expect, it } from '@jest/globals';
 import type { Pod } from '@gardener-inplace/api';
 import { requiredForScheduling } from '@gardener-inplace/declared-features';
-import { createPodReader, hasPodChanged, readNode } from '../src/cached-objects.js';
-import { enqueueOnChange } from '../src/enqueue.js';
+import { createPodReader, hasPodChanged, readNode } from '../src/loop/cached-objects.js';
 
 const replica = (name: string, more: Partial<Pod> = {}): Pod => ({
   metadata: { name, labels: { app: 'web' }, ...more.metadata },
@@ -33,13 +32,4 @@ it('ignores a change of a pod that no decision reads', () => {
     false,
   );
   expect(hasPodChanged(read(replica('a')), read(replica('a', { status: { phase: 'Failed' } })))).toBe(true);
-});
-
-it('enqueues the active pools for a changed budget without reading any cache', () => {
-  const enqueued: string[] = [];
-  const unreadable = { onChange: () => undefined };
-  const budgets = { onChange: ({ updated }: { updated: (budget: object) => void }) => updated({ metadata: { namespace: 'shop' } }) };
-  const caches = { deployments: unreadable, machineSets: unreadable, machines: unreadable, nodes: unreadable, pods: unreadable, budgets };
-  enqueueOnChange(caches as never, { addAfter: (key: string) => enqueued.push(key) } as never, new Set(['shoot/rolling']));
-  expect(enqueued).toEqual(['shoot/rolling']);
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { createEvictionMemory } from '../src/eviction-memory.js';
+import { createEvictionMemory } from '../src/loop/eviction-memory.js';
 
 const start = Date.parse('2026-11-30T12:00:00Z');
 

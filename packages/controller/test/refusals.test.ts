@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { marks, resources } from '@gardener-inplace/api';
-import { createRefusalBackoff } from '../src/refusal-backoff.js';
+import { createRefusalBackoff } from '../src/loop/refusal-backoff.js';
 import { pod, type PoolWorld, startPoolWorld } from './pool-world.js';
 
 let world: PoolWorld | undefined;

@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { type Clock, KubeError, type KubeClient } from '@gardener-inplace/kube-runtime';
-import { createRivalGuard } from '../src/rival-guard.js';
+import { createRivalGuard } from '../src/machines/rival-guard.js';
 
 type Renewals = Readonly<Record<string, string | undefined>>;
 

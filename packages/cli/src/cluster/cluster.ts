@@ -6,6 +6,7 @@ import {
   createServerClock,
   inClusterNamespace,
   type KubeClient,
+  type RequestFacts,
 } from '@gardener-inplace/kube-runtime';
 import type { Call } from '../command-line/command.js';
 import { tell } from '../output/harmless.js';
@@ -28,13 +29,18 @@ export interface Cluster {
 }
 
 /** Opens the clusters, does the work and closes them, whatever happens. */
-export async function withCluster<T>(call: Call, work: (cluster: Cluster) => Promise<T>): Promise<T> {
+export async function withCluster<T>(
+  call: Call,
+  work: (cluster: Cluster) => Promise<T>,
+  observe?: (facts: RequestFacts) => void,
+): Promise<T> {
   const { flags, signal, env } = call;
   const timeoutMilliseconds = requestTimeout(call);
   const clock = createServerClock();
+  const onRequest = (facts: RequestFacts): void => [clock.observe, observe].forEach((each) => each?.(facts));
   const opened: ClosableKubeClient[] = [];
   const open = async (kubeconfig: string | undefined, context: string | undefined): Promise<KubeClient> => {
-    const client = await createKubeClient({ ...clientOptions(call), kubeconfig, context, onRequest: clock.observe });
+    const client = await createKubeClient({ ...clientOptions(call), kubeconfig, context, onRequest });
     opened.push(client);
     return client;
   };

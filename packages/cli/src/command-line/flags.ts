@@ -73,7 +73,7 @@ export const flags = {
   'target-secret': { type: 'string', value: 'NAME', about: 'Secret with the kubeconfig of --target-user' },
   for: { type: 'string', value: 'control|target', about: 'which of the two clusters to print for (default: control)' },
   follow: { type: 'boolean', about: 'keep running, and roll the pool whenever it has candidates' },
-  'probe-port': { type: 'string', value: 'PORT', about: 'serve /healthz and /readyz on this port (default: none)' },
+  'probe-port': { type: 'string', value: 'PORT', about: 'serve probes and /metrics on this port, and record Events (default: none)' },
   wait: { type: 'string', value: 'DURATION', about: 'how long to wait for the first candidate (default: 0s)' },
   until: { type: 'string', value: 'TIME|DURATION', about: 'end of the hold: RFC 3339, or 8h or 3d (default: until released)' },
   reason: { type: 'string', value: 'TEXT', about: 'a note that is shown with the node' },

@@ -1,5 +1,6 @@
 import { durationMilliseconds } from '@gardener-inplace/api';
-import { requireAccess } from '@gardener-inplace/kube-runtime';
+import { runConductor } from '@gardener-inplace/controller';
+import { type KubeClient, systemClock } from '@gardener-inplace/kube-runtime';
 import {
   conductorLease,
   type ConductorPlan,
@@ -11,12 +12,10 @@ import {
 } from '@gardener-inplace/state-machine';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
 import type { Call } from '../command-line/command.js';
-import { clusterRules, isPoolName, systemRules } from '../conductor/access.js';
-import { requireManual } from '../conductor/beyond-pool.js';
-import { conduct, type Conductor, decide, send } from '../conductor/conductor.js';
-import { readLease, withPoolReader } from '../conductor/pool-reader.js';
-import { type OnPass, withProbes } from '../conductor/probes.js';
-import { Reporter } from '../conductor/reporter.js';
+import { isPoolName } from '../conductor/access.js';
+import { type Probes, withEvents, withProbes } from '../conductor/deployment.js';
+import { type ObjectsOf, Reporter } from '../conductor/reporter.js';
+import { readLease, requireManual, requireRights, withAdvice } from '../conductor/start.js';
 import { readPolicy } from '../files/read-policy.js';
 import { tell } from '../output/harmless.js';
 import { counted, someOf } from '../output/summarize.js';
@@ -25,60 +24,76 @@ import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
 import { onlyPool } from '../pools/find-pool.js';
 import { Problem } from '../problem/problem.js';
 import { confirm } from '../steering/confirm.js';
-import { type DryRun, dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
+import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
 
 const onlyHeldNodesLeft = 3;
 
 /** Selects the nodes of a manual pool one after another, as the policy allows. */
-export const execute = (call: Call): Promise<number> => withProbes(call, (onPass) => start(call, onPass));
+export const execute = (call: Call): Promise<number> => withProbes(call, (probes) => roll(call, probes));
 
-async function start(call: Call, onPass: OnPass): Promise<number> {
+async function roll(call: Call, probes: Probes): Promise<number> {
   const [pool, dryRun, isFinal] = [poolOf(call), dryRunOf(call), finalPlans(call)];
   const given = await readPolicy(call);
-  return withCluster(call, async (cluster) => {
+  const work = async (cluster: Cluster): Promise<number> => {
     const policy = await continuedPolicy(call, cluster, pool, given);
-    const needsShootInfo = policy.window === 'shoot';
-    if (dryRun !== 'client') {
-      await requireAccess(cluster.target, clusterRules, cluster.options);
-      await requireAccess(cluster.target, systemRules(pool, needsShootInfo), {
-        ...cluster.options,
-        namespace: conductorLease(pool).namespace,
-      });
+    const checkRights = (): Promise<void> => requireRights(cluster, pool, policy);
+    if (dryRun !== 'client') await checkRights();
+    const reporter = new Reporter({ ...call, now: () => new Date(cluster.now()) }, policy);
+    let isRolling = false;
+    const onStart = async (plan: ConductorPlan, objectsOf: ObjectsOf): Promise<void> => {
+      await requireRollable(call, cluster, pool, plan, objectsOf);
+      // A pool that is scaled to zero may get nodes later.
+      if (plan.nodes.length === 0) reporter.warn(`pool ${pool} has no nodes`);
+      if (dryRun === 'none' && !call.flags.yes && !isFinal(plan)) await ask(call, pool, policy, plan, objectsOf);
+      isRolling = dryRun === 'none';
+    };
+    const last = await withEvents(call, cluster, (recorder) =>
+      runConductor(
+        {
+          ...probes,
+          target: withTimeout(cluster),
+          pool,
+          policy,
+          isFinal,
+          dryRun: dryRun === 'none' ? undefined : dryRun,
+          clock: { ...systemClock, now: () => Date.parse(cluster.now()) },
+          recorder,
+          onStart,
+          onPlan: (plan, objectsOf) => reporter.beforeWrites(plan, objectsOf),
+          onWrite: (write) => reporter.written(write, dryRunSuffix(dryRun)),
+          onApplied: (plan, snapshot) => reporter.show(plan, snapshot),
+          onWarning: (text) => reporter.warn(text),
+        },
+        call.signal ?? new AbortController().signal,
+      ),
+    ).catch(async (error: unknown) => Promise.reject(await withAdvice(error, checkRights)));
+    if (last === undefined) {
+      if (isRolling) reporter.interrupted();
+      throw call.signal?.reason;
     }
-    return withPoolReader(cluster, { pool, needsShootInfo }, (reader) => {
-      const reporter = new Reporter({ ...call, now: () => new Date(cluster.now()) }, policy, () => reader.objects());
-      return roll(call, { cluster, reader, policy, reporter, onPass, isFinal }, dryRun);
-    });
-  });
+    throwIfStopped(pool, last);
+    return dryRun === 'none' ? conclude(call, pool, last) : 0;
+  };
+  return withCluster(call, work, probes.metrics?.observeRequest);
 }
 
-async function roll(call: Call, conductor: Conductor, dryRun: DryRun): Promise<number> {
-  const { cluster, reader, reporter } = conductor;
-  const { snapshot, plan } = await decide(conductor, 'live', true);
+/** Applies `--request-timeout` to the requests of the loop, except for its watches. */
+const withTimeout = ({ target, options: { timeoutMilliseconds } }: Cluster): KubeClient => ({
+  ...target,
+  get: (resource, object, options) => target.get(resource, object, { ...options, timeoutMilliseconds }),
+  list: (resource, options) => target.list(resource, { ...options, timeoutMilliseconds }),
+  create: (resource, object, options) => target.create(resource, object, { ...options, timeoutMilliseconds }),
+  patch: (resource, object, patch, options) => target.patch(resource, object, patch, { ...options, timeoutMilliseconds }),
+});
+
+async function requireRollable(call: Call, cluster: Cluster, pool: string, plan: ConductorPlan, objectsOf: ObjectsOf): Promise<void> {
   const names = plan.nodes.map(({ name }) => name);
-  await requireManual(cluster, snapshot.pool, names);
-  // A pool that is scaled to zero may get nodes later.
-  if (plan.nodes.length === 0 && call.flags.follow) reporter.warn(`pool ${snapshot.pool} has no nodes`);
-  else if (plan.nodes.length === 0) onlyPool(nodePools(reader.objects()), snapshot.pool);
+  await requireManual(cluster, pool, names);
+  if (call.flags.follow) return;
+  if (names.length === 0) onlyPool(nodePools(objectsOf([])), pool);
   // Nothing that happens in the cluster can end this wait, so a pipeline would hang.
-  if (plan.maxUnavailable === 0 && !call.flags.follow && plan.nodes.some(({ state }) => state === 'waiting'))
+  if (plan.maxUnavailable === 0 && plan.nodes.some(({ state }) => state === 'waiting'))
     throw usage('the limit is 0, so no node could ever start', 'pass --max-unavailable 1 or more');
-  if (dryRun !== 'none') {
-    reporter.beforeWrites(plan);
-    for (const write of plan.writes) {
-      if (dryRun === 'server') await send(cluster, write, true);
-      reporter.written(write, dryRunSuffix(dryRun));
-    }
-    reporter.show(plan, snapshot);
-    throwIfStopped(snapshot.pool, plan);
-    return 0;
-  }
-  if (!call.flags.yes && !conductor.isFinal(plan)) await ask(call, conductor, snapshot.pool, plan);
-  try {
-    return conclude(call, snapshot.pool, await conduct(conductor));
-  } finally {
-    if (call.signal?.aborted) reporter.interrupted();
-  }
 }
 
 const usage = (detail: string, help: string): Problem => new Problem('USAGE', { where: 'kubectl inplace roll', detail, help });
@@ -91,12 +106,13 @@ function poolOf({ positionals }: Call): string {
 }
 
 /** Nodes become candidates minutes after a Shoot is changed. Until `--wait` has passed, a pool without any is not yet finished. */
-function finalPlans({ flags: { follow, wait = '0s' } }: Call): Conductor['isFinal'] {
+function finalPlans({ flags: { follow, wait = '0s' } }: Call): (plan: ConductorPlan) => boolean {
   const duration = durationMilliseconds(wait);
   if (!duration.ok || duration.value < 0) throw usage(`--wait ${JSON.stringify(wait)} is not a duration`, 'use a value such as 90s or 15m');
   let earliestEnd = performance.now() + duration.value;
   return ({ state }) => {
-    if (state !== 'done') earliestEnd = 0;
+    // A node may be held since an earlier rollout.
+    if (state !== 'done' && state !== 'held') earliestEnd = 0;
     return !follow && state !== 'rolling' && state !== 'waiting' && performance.now() >= earliestEnd;
   };
 }
@@ -119,13 +135,14 @@ async function continuedPolicy(call: Call, cluster: Cluster, pool: string, given
   return policy;
 }
 
-async function ask(call: Call, { reader, policy }: Conductor, pool: string, { nodes, maxUnavailable }: ConductorPlan): Promise<void> {
+async function ask(call: Call, pool: string, policy: PoolPolicy, plan: ConductorPlan, objectsOf: ObjectsOf): Promise<void> {
+  const { nodes, maxUnavailable } = plan;
   const names = nodes
     .filter(
       ({ state, blocker }) => (state === 'waiting' && blocker?.code !== 'HELD' && blocker?.code !== 'SET_ASIDE') || state === 'selected',
     )
     .map(({ name }) => name);
-  const risks = drainRisks(call, reader.objects(), names, resolvePolicy(policy).drainTimeoutMilliseconds);
+  const risks = drainRisks(call, objectsOf(names), names, resolvePolicy(policy).drainTimeoutMilliseconds);
   call.stderr.write(textOf(riskBlocks(risks, false)));
   const which = names.length === 0 || call.flags.follow ? 'every candidate' : counted(names.length, 'node');
   await confirm(call, `drain and update ${which} of pool ${pool}, ${maxUnavailable} at a time`);
@@ -138,7 +155,6 @@ function throwIfStopped(pool: string, { state, blocker }: ConductorPlan): void {
 }
 
 function conclude({ stdout }: Call, pool: string, plan: ConductorPlan): number {
-  throwIfStopped(pool, plan);
   const held = plan.nodes.filter((node) => node.state === 'waiting').map(({ name }) => name);
   const which = plan.nodes.some(({ blocker }) => blocker?.code === 'SET_ASIDE') ? 'nodes that are set aside or held' : 'held nodes';
   tell(stdout, held.length === 0 ? `No node of pool ${pool} is waiting for an update.` : `Only ${which} are left: ${someOf(held)}.`);

@@ -5,7 +5,7 @@ import { ifVisible } from '../cluster/pool-facts.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
 import { isPoolName } from '../conductor/access.js';
-import { readLease } from '../conductor/pool-reader.js';
+import { readLease } from '../conductor/start.js';
 import { tell } from '../output/harmless.js';
 import { knownPools, narrowPools } from '../pools/find-pool.js';
 import { Problem } from '../problem/problem.js';

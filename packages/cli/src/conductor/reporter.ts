@@ -16,6 +16,9 @@ import { drainRisks } from '../pools/drain-risks.js';
 import { nowOf } from '../run-options.js';
 import { countsOf, durationOf, expectedEnd, type Progress, progressView, skipOf, waitOf } from './progress.js';
 
+/** Returns what the drain check needs for some nodes. */
+export type ObjectsOf = (nodes: readonly string[]) => NodeObjects;
+
 const maxLinesOfOneKind = 10;
 const forecastLifetimeMilliseconds = 60_000;
 
@@ -30,7 +33,6 @@ export class Reporter {
   constructor(
     private readonly call: Call,
     private readonly policy: PoolPolicy,
-    private readonly objects: () => NodeObjects,
   ) {
     this.view = createLiveView(call.stdout);
   }
@@ -40,12 +42,12 @@ export class Reporter {
   }
 
   /** Reports what has happened since the last plan, and the pods that this one puts at risk. */
-  beforeWrites(plan: ConductorPlan): void {
+  beforeWrites(plan: ConductorPlan, objectsOf: ObjectsOf): void {
     const names = plan.writes.filter(({ purpose }) => purpose === 'select').map(({ object }) => object.name);
     for (const node of plan.nodes) if (!names.includes(node.name)) this.logChange(node, plan);
     if (names.length === 0 || !this.isNew('risks', names.join())) return;
     const stderr = { write: (text: string) => this.view.log(text.trimEnd(), this.call.stderr) };
-    const risks = drainRisks({ ...this.call, stderr }, this.objects(), names, resolvePolicy(this.policy).drainTimeoutMilliseconds);
+    const risks = drainRisks({ ...this.call, stderr }, objectsOf(names), names, resolvePolicy(this.policy).drainTimeoutMilliseconds);
     const lines = risks.map(({ pod, node, detail }) => `pod ${pod} on ${node} ${detail}`);
     for (const line of limited(lines, 'drain-check')) this.warn(line);
   }

@@ -57,8 +57,8 @@ it('stores its policy once, and then leaves that of another conductor alone', as
     if (resource !== 'leases') return;
     if (verbs.at(-1) === 'patch') shoot.cluster.store.put(resources.leases, original);
     if (verbs.push(verb) >= 8) interrupt.abort();
-    // Any change of a node starts another pass.
-    shoot.put('b', { ...candidate, pass: String(verbs.length) });
+    // A changed mark starts another pass.
+    shoot.put('b', { ...candidate, [marks.zone]: String(verbs.length) });
   });
   await shoot.run('roll gpu --yes --soak 2h', { signal: interrupt.signal });
   expect(verbs.filter((verb) => verb === 'patch')).toEqual(['patch']);

@@ -1,10 +1,21 @@
 import { resources } from '@gardener-inplace/api';
 import { type Clock, isKubeError, type KubeClient, type KubeObject, type Logger } from '@gardener-inplace/kube-runtime';
 import type { PoolSnapshot } from '@gardener-inplace/state-machine';
+import { find } from './live-nodes.js';
 
-type ShootInfo = PoolSnapshot['shootInfo'];
+export type ShootInfo = PoolSnapshot['shootInfo'];
 
-/** The data of the ConfigMap `kube-system/shoot-info`. Undefined while it cannot be read, which keeps the window closed. */
+interface ConfigMap extends KubeObject {
+  readonly data?: ShootInfo;
+}
+
+const reference = { namespace: 'kube-system', name: 'shoot-info' };
+
+/** The data of the ConfigMap `kube-system/shoot-info`. Undefined if it does not exist. */
+export const readShootInfo = async (target: Pick<KubeClient, 'get'>, signal: AbortSignal): Promise<ShootInfo> =>
+  (await find<ConfigMap>(target, resources.configMaps, reference, signal))?.data;
+
+/** The same for many pools: cached, and undefined while it cannot be read, which keeps their windows closed. */
 export type ShootInfoReader = (signal: AbortSignal) => Promise<ShootInfo>;
 
 const freshMilliseconds = 30_000;
@@ -14,8 +25,7 @@ export function createShootInfoReader(target: Pick<KubeClient, 'get'>, log: Pick
   let hasWarned = false;
   const read: ShootInfoReader = async (signal) => {
     try {
-      const name = { namespace: 'kube-system', name: 'shoot-info' };
-      const { data } = await target.get<KubeObject & { readonly data?: ShootInfo }>(resources.configMaps, name, { signal });
+      const { data } = await target.get<ConfigMap>(resources.configMaps, reference, { signal });
       hasWarned = false;
       return data;
     } catch (error) {

@@ -1,5 +1,5 @@
 import type { Node, Pod } from '@gardener-inplace/api';
-import { requiredForScheduling } from '@gardener-inplace/declared-features';
+import { registryFor, requiredForScheduling, type Requirement } from '@gardener-inplace/declared-features';
 import { type CheckedObject, readObject, trimPod } from '@gardener-inplace/state-machine';
 
 /** Lists are sorted by name, so replicas arrive together and a small table finds most repeats. */
@@ -25,22 +25,46 @@ function createInterner(): <T>(value: T) => T {
   };
 }
 
+type Volumes = NonNullable<Pod['spec']>['volumes'];
+
+/** Turns a pod from the API server into what the cache stores. */
+export type PodReader = (pod: Pod) => CheckedObject<Pod>;
+
 /**
- * Returns the function that turns a pod from the API server into what the cache stores.
+ * Keeps what plans read.
  *
  * @param schedulerVersion if given, a pod that needs declared features keeps what they are inferred from: its whole spec, and the
  * device resources in its status.
  */
-export function createPodReader(schedulerVersion: string | undefined): (pod: Pod) => CheckedObject<Pod> {
+export const createPodReader = (schedulerVersion: string | undefined): PodReader =>
+  podReader((pod) => (schedulerVersion === undefined ? undefined : requiredForScheduling(pod, schedulerVersion)), false);
+
+/** Also keeps what `checkDrain` reads. The scheduler's version may change, so every known feature counts, and none as retired. */
+export function createDrainCheckPodReader(): PodReader {
+  const newest = registryFor('1.999.0');
+  return podReader((pod) => requiredForScheduling(pod, '1.0.0', newest), true);
+}
+
+/** Of volumes whose data a drain loses or leaves behind, only the name and the type. */
+const localVolumesOf = ({ spec }: Pod) =>
+  (spec?.volumes ?? []).flatMap((volume) =>
+    ['emptyDir', 'ephemeral', 'hostPath'].filter((type) => volume[type] !== undefined).map((type) => ({ name: volume.name, [type]: {} })),
+  );
+
+function podReader(featuresOf: (pod: Pod) => Requirement | undefined, keepsLocalVolumes: boolean): PodReader {
   const [shared, sharedNodeName] = [createInterner(), createInterner()];
-  const needsFeatures = (pod: Pod): boolean => {
-    const required = schedulerVersion === undefined ? undefined : requiredForScheduling(pod, schedulerVersion);
-    return required?.ok === true && required.value.length > 0;
+  const withLocalVolumes = (kept: Volumes, pod: Pod = {}): Volumes => {
+    const local = keepsLocalVolumes ? localVolumesOf(pod) : [];
+    if (local.length === 0) return kept;
+    const names = new Set(local.map(({ name }) => name));
+    const others = kept?.filter(({ name }) => !names.has(name)) ?? [];
+    return shared([...others, ...local.map((volume) => kept?.find(({ name }) => name === volume.name) ?? volume)]);
   };
   return (pod) => {
     const checked = readObject('Pod', pod);
     const { metadata = {}, spec = {}, status } = trimPod(checked);
-    const isNeedy = needsFeatures(pod);
+    const required = featuresOf(pod);
+    const isNeedy = required?.ok === true && required.value.length > 0;
     const extraNodeAllocatableResources = isNeedy ? pod.status?.extraNodeAllocatableResources : undefined;
     const value = {
       metadata: {
@@ -50,7 +74,14 @@ export function createPodReader(schedulerVersion: string | undefined): (pod: Pod
         annotations: shared(metadata.annotations),
         ownerReferences: shared(metadata.ownerReferences),
       },
-      spec: isNeedy ? checked.value?.spec : { ...spec, nodeName: sharedNodeName(spec.nodeName), tolerations: shared(spec.tolerations) },
+      spec: isNeedy
+        ? checked.value?.spec
+        : {
+            ...spec,
+            nodeName: sharedNodeName(spec.nodeName),
+            tolerations: shared(spec.tolerations),
+            volumes: withLocalVolumes(spec.volumes, checked.value),
+          },
       status: shared(extraNodeAllocatableResources ? { ...status, extraNodeAllocatableResources } : status),
     } as Pod & Pick<CheckedObject<Pod>, 'metadata'>;
     return { ...checked, value, metadata: value.metadata };

@@ -1,5 +1,4 @@
-import { type Clock, createOwnWrites, type Informer, type KubeObject, systemClock } from '@gardener-inplace/kube-runtime';
-import type { Caches } from './caches.js';
+import { type Clock, createOwnWrites, type Informer, type KubeObject } from '@gardener-inplace/kube-runtime';
 
 /** What one pool's reconciles wrote, and whether the caches show it yet. */
 export interface PoolWrites {
@@ -14,14 +13,8 @@ export interface PoolWrites {
 /** After this long, a cache is trusted again even if it has not shown the write. */
 const timeoutMilliseconds = 10_000;
 
-/** One `PoolWrites` per pool over the same caches. */
-export function createPoolWrites(caches: Caches, clock: Clock = systemClock): () => PoolWrites {
-  const tables: Readonly<Record<string, Informer<KubeObject>>> = {
-    machinedeployments: caches.deployments,
-    machinesets: caches.machineSets,
-    machines: caches.machines,
-    nodes: caches.nodes,
-  };
+/** One `PoolWrites` per pool over the same caches, which are given by the plural of their resource. */
+export function createPoolWrites(tables: Readonly<Record<string, Informer<KubeObject>>>, clock: Clock): () => PoolWrites {
   return () => {
     const writes = new Map(Object.entries(tables).map(([plural, cache]) => [plural, { cache, own: createOwnWrites(cache, { clock }) }]));
     const noted = new Map<string, () => boolean>();

@@ -1,31 +1,19 @@
 import {
   type Clock,
-  createWorkQueue,
   type EventRecorder,
-  informerCheck,
-  isKubeError,
   type KubeClient,
   type Logger,
   type Metrics,
   type ReconcileReport,
-  type ReconcileResult,
-  runController,
   sleep,
   systemClock,
 } from '@gardener-inplace/kube-runtime';
 import type { Decision, PoolPolicy } from '@gardener-inplace/state-machine';
-import { createAgentSecrets } from './agent-secrets.js';
-import { type Caches, createCaches, informersOf, orphanedSetsKey } from './caches.js';
-import { enqueueOnChange } from './enqueue.js';
-import { recordEvents } from './events.js';
-import { createEvictionMemory } from './eviction-memory.js';
-import { createNodeGauge } from './node-gauge.js';
-import { createPoolWrites, type PoolWrites } from './own-writes.js';
-import { createRefusalBackoff, type RefusalBackoff } from './refusal-backoff.js';
-import { type PoolReconciler, reconcilePool } from './reconcile-pool.js';
+import { createPodReader } from '../loop/cached-objects.js';
+import { createLoop } from '../loop/loop.js';
+import { type Caches, createCaches } from './caches.js';
+import { createMachineDriver } from './driver.js';
 import { createRivalGuard, type RivalGuard } from './rival-guard.js';
-import { createShootInfoReader } from './shoot-info.js';
-import { createStatusPace, type StatusPace } from './status-pace.js';
 import { createUnmanagedReporter } from './unmanaged-pools.js';
 
 /** The clusters and the namespace that `runPoolController` works on, and how it rolls out pools. */
@@ -63,13 +51,6 @@ export interface ControllerOptions {
   readonly onWatching?: ((check: () => string | undefined) => void) | undefined;
 }
 
-/** In-memory state of one pool. It is safe to lose. */
-interface PoolMemory {
-  readonly ownWrites: PoolWrites;
-  readonly backoff: RefusalBackoff;
-  readonly statusPace: StatusPace;
-}
-
 /** The controller stopped because machine-controller-manager is running in the same namespace. */
 export class RivalControllerError extends Error {
   override readonly name = 'RivalControllerError';
@@ -96,104 +77,43 @@ export async function runPoolController(options: ControllerOptions, signal: Abor
   signal.addEventListener('abort', stop, { once: true });
   if (signal.aborted) stop();
 
-  const caches = createCaches({
-    control,
+  const kubernetesVersion = options.holdStrandedPods?.kubernetesVersion;
+  const loop = createLoop({
+    ...options,
     target,
-    namespace,
-    schedulerVersion: options.holdStrandedPods?.kubernetesVersion,
-    onFailure: (error) => reportFailure(log, error, caches),
+    clock,
+    readPod: createPodReader(kubernetesVersion),
+    concurrency: options.concurrency ?? 4,
     onVolumesRefused: (error) => log.warn({ err: error }, 'Cannot list PersistentVolumes; pods that are tied to a node are not noticed'),
   });
-  const queue = createWorkQueue({ clock, observer: metrics?.queue('pool') });
-  const now = (): Date => new Date(clock.now());
-  const evictions = createEvictionMemory(now);
-  const ownWrites = createPoolWrites(caches, clock);
-  const decisions = metrics?.counter('gardener_inplace_decisions_total', 'Decisions carried out.', ['decision']);
-  for (const [name, informer] of Object.entries(caches)) metrics?.informer(name, informer as Caches['nodes']);
-  const countNodes = metrics && createNodeGauge(metrics);
-  const perPool = new Map<string, PoolMemory>();
+  const caches = createCaches(loop, control, namespace);
   const guard = createRivalGuard(control, namespace, clock);
-  const readShootInfo = createShootInfoReader(target, log, clock);
-  const agentSecrets = createAgentSecrets(target, log, clock);
-  const reconcilerFor = (key: string): PoolReconciler => ({
+  const driver = createMachineDriver(loop, {
     caches,
-    control,
-    target,
-    evictions,
-    agentSecrets,
-    readShootInfo,
-    countNodes: key === orphanedSetsKey ? undefined : countNodes,
-    isMachineControllerRunning: guard.isMachineControllerRunning,
-    clock: now,
-    log,
-    holdStrandedPods: options.holdStrandedPods,
-    ...(perPool.get(key) ??
-      setAndGet(perPool, key, { ownWrites: ownWrites(), backoff: createRefusalBackoff(), statusPace: createStatusPace(clock) })),
+    kubernetesVersion,
+    recorder,
     policyOf: typeof policy === 'function' ? policy : () => policy,
-    onDecision: (pool, decision, snapshot) => {
-      if (recorder !== undefined) recordEvents(recorder, decision, snapshot);
-      decisions?.add({ decision: decision.kind });
-      options.onDecision?.(pool, decision);
-    },
+    isMachineControllerRunning: guard.isMachineControllerRunning,
+    reportUnmanaged: createUnmanagedReporter(caches, { log, clock, recorder, metrics }),
+    onDecision: options.onDecision,
   });
 
-  const activePools = new Set<string>();
-  const reportUnmanaged = createUnmanagedReporter(caches, { log, clock, recorder, metrics });
-  const reconcile = async (key: string, context: { readonly signal: AbortSignal }): Promise<ReconcileResult> => {
-    activePools.add(key);
-    const reportAgain = reportUnmanaged(key);
-    const result = await reconcilePool(key, reconcilerFor(key), context.signal);
-    if (result === undefined) activePools.delete(key);
-    return result ?? (reportAgain === undefined ? undefined : { againAfterMilliseconds: reportAgain });
-  };
-
   await refuseRivals(guard, options, stopping.signal);
-  enqueueOnChange(caches, queue, activePools);
-  const running = informersOf(caches).map((informer) => informer.start(stopping.signal));
-  options.onWatching?.(informerCheck({ ...caches }));
   void logWhenSynced(log, caches, namespace);
   const rival = watchForRivals(guard, options, stopping);
   try {
-    await runController({
-      name: 'pool',
-      queue,
-      informers: informersOf(caches),
-      signal: stopping.signal,
-      clock,
-      cancelled,
-      concurrency: options.concurrency ?? 4,
-      reconcile,
-      onReconciled: (report) => {
-        if (report.error !== undefined)
-          log.warn({ pool: report.key, reconcileID: report.reconcileID, err: report.error }, 'Reconcile of pool failed');
-        metrics?.observeReconcile(report);
-        options.onReconciled?.(report);
-      },
-    });
+    await loop.run(driver, stopping.signal, cancelled);
   } finally {
     stop();
     signal.removeEventListener('abort', stop);
-    await Promise.all(running);
   }
   const lease = await rival;
   if (lease !== undefined) throw new RivalControllerError(lease, namespace);
 }
 
-const setAndGet = <K, V>(map: Map<K, V>, key: K, value: V): V => {
-  map.set(key, value);
-  return value;
-};
-
-const reportFailure = (log: Logger, error: unknown, caches: Caches): void => {
-  // Broken watches are routine and are resumed. A failure before the first list blocks all work, so it deserves a warning.
-  const isFilled = informersOf(caches).every((informer) => informer.hasSynced());
-  if (isFilled) log[isKubeError(error) && error.code === 0 ? 'debug' : 'warn']({ err: error }, 'Watch interrupted');
-  else log.warn({ err: error }, 'Caches could not be filled yet');
-};
-
 /** A namespace without pools is valid, but usually a mistake. */
 async function logWhenSynced(log: Logger, caches: Caches, namespace: string): Promise<void> {
-  const filled = await Promise.all(informersOf(caches).map(({ synced }) => synced));
+  const filled = await Promise.all(Object.values({ ...caches }).map(({ synced }) => synced));
   const pools = new Set(caches.deployments.list().flatMap(({ isInPlace, poolKey }) => (isInPlace ? [poolKey] : []))).size;
   if (filled.every(Boolean)) log.info({ namespace, pools, nodes: caches.nodes.list().length }, 'Pools are followed');
 }

@@ -1,7 +1,8 @@
 import { type Condition, type Pod, resources } from '@gardener-inplace/api';
-import { evictPod, isKubeError, type KubeClient, type KubeObject, listAll } from '@gardener-inplace/kube-runtime';
+import { evictPod, isKubeError, type KubeClient, type KubeError, type KubeObject, listAll } from '@gardener-inplace/kube-runtime';
 import { type Decision, podsToDrain, type Write } from '@gardener-inplace/state-machine';
 import type { EvictionMemory } from './eviction-memory.js';
+import { find } from './live-nodes.js';
 import type { PoolWrites } from './own-writes.js';
 
 /** The outcome of one write. A refusal ends only its own decision; the pool is then planned again. */
@@ -14,6 +15,8 @@ export interface Refusal {
   readonly isOvertaken: boolean;
   /** The server's Retry-After, if any. */
   readonly retryAfterSeconds?: number | undefined;
+  /** Absent if a check found that the object has changed. */
+  readonly error?: KubeError;
 }
 
 export interface Performer {
@@ -27,7 +30,11 @@ const done: Performed = { done: true };
 const overtaken = (why: string): Refusal => ({ done: false, why, isOvertaken: true });
 
 /** Performs the writes of a decision in order, up to the first refusal, which it returns. */
-export async function performWrites({ writes }: Decision, performer: Performer, signal: AbortSignal): Promise<Refusal | undefined> {
+export async function performWrites(
+  { writes }: Pick<Decision, 'writes'>,
+  performer: Performer,
+  signal: AbortSignal,
+): Promise<Refusal | undefined> {
   for (const write of writes) {
     signal.throwIfAborted();
     const performed = await perform(write, performer, signal);
@@ -44,7 +51,7 @@ async function perform(write: Write, performer: Performer, signal: AbortSignal):
     if (signal.aborted || !isKubeError(error)) throw error;
     const { code, reason, message, retryAfterSeconds } = error;
     const isOvertaken = code === 409 || (code === 404 && write.verb !== 'create');
-    return { done: false, why: `${reason}: ${message}`, isOvertaken, retryAfterSeconds };
+    return { done: false, why: `${reason}: ${message}`, isOvertaken, retryAfterSeconds, error };
   }
 }
 
@@ -82,8 +89,10 @@ async function request(write: Write, { control, target, ownWrites, evictions }: 
       const { metadata } = await client.get<KubeObject>(resource, object, { signal });
       return metadata?.resourceVersion === write.resourceVersion ? done : overtaken(`${resource.kind} ${object.name} changed meanwhile`);
     }
-    case 'check-gone':
-      return (await isGone(client, write, signal)) ? done : overtaken(`${resource.kind} ${object.name} is still there`);
+    case 'check-gone': {
+      const found = await find(client, resource, object, signal);
+      return found?.metadata?.uid === write.uid ? overtaken(`${resource.kind} ${object.name} is still there`) : done;
+    }
     case 'check-drained': {
       const { items } = await listAll<Pod>(client, resources.pods, { fieldSelector: `spec.nodeName=${object.name}`, signal });
       const left = podsToDrain(items, write.cordonedSince);
@@ -104,19 +113,5 @@ async function setCondition(
     await client.patch(resource, object, { type: 'strategic', body }, { signal, subresource: 'status' });
   } catch (error) {
     if (signal.aborted || !isKubeError(error)) throw error;
-  }
-}
-
-async function isGone(
-  client: KubeClient,
-  { resource, object, uid }: Extract<Write, { verb: 'check-gone' }>,
-  signal: AbortSignal,
-): Promise<boolean> {
-  try {
-    const { metadata } = await client.get<KubeObject>(resource, object, { signal });
-    return metadata?.uid !== uid;
-  } catch (error) {
-    if (isKubeError(error) && error.code === 404) return true;
-    throw error;
   }
 }

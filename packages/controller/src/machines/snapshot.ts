@@ -12,8 +12,9 @@ import {
   poolSnapshots,
   recordedNodes,
 } from '@gardener-inplace/state-machine';
+import { nodesOfPool, podsOn, takenNodes, valuesOf } from '../loop/cluster-caches.js';
+import { volumesOn } from '../loop/volume-cache.js';
 import { type Caches, index, orphanedSetsKey, unowned } from './caches.js';
-import { volumesOn } from './volume-cache.js';
 
 export interface SnapshotFacts {
   readonly evictions: Readonly<Record<string, EvictionAnswer>>;
@@ -46,7 +47,7 @@ export function snapshotOf(
   // A node whose machine left the pool is known by the record, or by its label.
   const names = new Set([...machines.map(nodeOf), ...recordedNodes(deployments), ...orphanedNodesOf(caches, key)]);
   const nodes = [...names].flatMap((name) => caches.nodes.get(name) ?? []);
-  const podsOf = (node: string): readonly CheckedObject<Pod>[] => caches.pods.byIndex(index.node, node);
+  const podsOf = (node: string): readonly CheckedObject<Pod>[] => podsOn(caches, node);
   const pods = nodes.flatMap(({ metadata }) => podsOf(metadata.name ?? ''));
   const isRolling = (): boolean =>
     poolRecordOf(deployments)?.progress !== undefined || nodes.some(({ metadata }) => metadata.labels?.[marks.candidate] !== undefined);
@@ -103,18 +104,15 @@ function siblingsOf(
   return caches.pods.list().filter((pod) => !own.has(pod) && pod.metadata.ownerReferences?.some(({ uid }) => workloads.has(uid)));
 }
 
-const valuesOf = <T>(objects: readonly CheckedObject<T>[]): readonly T[] => objects.flatMap(({ value }) => value ?? []);
-
 const nodesAway = (caches: Caches): readonly string[] =>
-  caches.nodes
-    .byIndex(index.claimed, index.claimed)
+  takenNodes(caches)
+    .filter(({ metadata }) => metadata.annotations?.[marks.target] !== undefined)
     .filter((node) => isAwayForUpdate(node, caches.machines.byIndex(index.node, node.metadata.name ?? '')[0]))
     .map(({ metadata }) => metadata.name ?? '');
 
 /** Nodes that have the pool's label but no Machine. */
 const orphanedNodesOf = (caches: Caches, key: string): readonly string[] =>
-  caches.nodes
-    .byIndex(index.poolName, key.slice(key.indexOf('/') + 1))
+  nodesOfPool(caches, key.slice(key.indexOf('/') + 1))
     .map(({ metadata }) => metadata.name ?? '')
     .filter((name) => isOrphaned(caches, name));
 

@@ -10,11 +10,14 @@ interface Term {
 export interface CachedVolume extends KubeObject {
   readonly spec?: {
     readonly claimRef?: { readonly namespace?: string; readonly name?: string };
+    readonly hostPath?: object;
     readonly nodeAffinity?: { readonly required?: { readonly nodeSelectorTerms?: readonly Term[] } };
   };
 }
 
-interface Handlers {
+interface VolumeOptions {
+  /** Resolves once the server has answered another list. One that has just started refuses everything until it has loaded its roles. */
+  readonly serving: Promise<boolean>;
   readonly onFailure?: ((error: unknown) => void) | undefined;
   /** Called once if the volumes may not be read. */
   readonly onVolumesRefused?: ((error: unknown) => void) | undefined;
@@ -24,9 +27,10 @@ const byAffinity = 'affinity';
 
 const trim = ({
   metadata: { name = '', uid = '', resourceVersion = '' } = {},
-  spec: { claimRef, nodeAffinity } = {},
+  spec: { claimRef, nodeAffinity, hostPath } = {},
 }: CachedVolume): CachedVolume => ({
   metadata: { name, uid, resourceVersion },
+  ...(claimRef && hostPath && { spec: { claimRef, hostPath } }),
   ...(claimRef && nodeAffinity && { spec: { claimRef, nodeAffinity } }),
 });
 
@@ -39,7 +43,7 @@ const affinityValues = ({ spec }: CachedVolume): readonly string[] =>
  * The PersistentVolumes. Older installations lack the right to read them, so a refused cache counts as synced and healthy. It keeps trying,
  * and fills once the right is granted.
  */
-export function createVolumeCache(target: KubeClient, { onFailure, onVolumesRefused }: Handlers): Informer<CachedVolume> {
+export function createVolumeCache(target: KubeClient, { serving, onFailure, onVolumesRefused }: VolumeOptions): Informer<CachedVolume> {
   let isRefused = false;
   let giveUpWaiting = (): void => undefined;
   const refused = new Promise<boolean>((resolve) => (giveUpWaiting = () => resolve(true)));
@@ -48,13 +52,14 @@ export function createVolumeCache(target: KubeClient, { onFailure, onVolumesRefu
     indexers: { [byAffinity]: affinityValues },
     onFailure(error) {
       if (!isKubeError(error) || (error.code !== 403 && error.code !== 404)) return onFailure?.(error);
-      if (!isRefused) onVolumesRefused?.(error);
+      if (!isRefused && !informer.hasSynced()) onVolumesRefused?.(error);
       isRefused = true;
       giveUpWaiting();
     },
   });
   return {
     ...informer,
+    start: (signal) => serving.then(() => informer.start(signal)),
     synced: Promise.race([informer.synced, refused]),
     hasSynced: () => isRefused || informer.hasSynced(),
     health: () => ({ ...informer.health(), ...(isRefused && { hasSynced: true, refusedMilliseconds: 0 }) }),

@@ -1,0 +1,64 @@
+import { type ConductorOptions, eventAccess } from '@gardener-inplace/controller';
+import {
+  type Check,
+  createEventRecorder,
+  createMetrics,
+  type EventRecorder,
+  type Metrics,
+  missingAccess,
+  startProbeServer,
+} from '@gardener-inplace/kube-runtime';
+import type { Cluster } from '../cluster/cluster.js';
+import type { Call } from '../command-line/command.js';
+import { tell } from '../output/harmless.js';
+import { Problem } from '../problem/problem.js';
+
+/** What `--probe-port` turns on, for a conductor that runs as a Deployment. */
+export type Probes = Pick<ConductorOptions, 'onWatching'> & { readonly metrics?: Metrics };
+
+const unusable = (detail: string): Problem =>
+  new Problem('USAGE', { where: 'kubectl inplace roll --probe-port', detail, help: 'use a free port such as 8081, or 0 for any' });
+
+/** Serves /healthz, /readyz and /metrics while `work` runs. An unreachable API server affects readiness only. */
+export async function withProbes<T>(call: Call, work: (probes: Probes) => Promise<T>): Promise<T> {
+  const port = call.flags['probe-port'];
+  if (port === undefined) return work({});
+  if (!/^\d+$/.test(port) || Number(port) > 65_535) throw unusable(`${JSON.stringify(port)} is not a port`);
+  const metrics = createMetrics({ program: 'kubectl-inplace', version: call.version ?? 'unknown' });
+  let checks: Readonly<Record<'live' | 'ready', Check>> = { live: () => undefined, ready: () => 'the pool has not been read yet' };
+  const server = await startProbeServer({
+    port: Number(port),
+    metrics,
+    healthz: { loop: () => checks.live() },
+    readyz: { pool: () => checks.ready() },
+  }).catch((error: NodeJS.ErrnoException) => {
+    throw unusable(`port ${port} cannot be opened (${error.code ?? 'unknown'})`);
+  });
+  tell(call.stderr, `note: serving /healthz and /readyz on port ${server.port}, and /metrics`);
+  try {
+    return await work({ metrics, onWatching: (found) => void (checks = found) });
+  } finally {
+    await server.stop();
+  }
+}
+
+/** Events about nodes go to `default`, and those about the Lease to its namespace. */
+const eventNamespaces = ['default', 'kube-system'];
+const flushMilliseconds = 5000;
+
+/** Records Events while `work` runs. Older manifests do not allow that, which only deserves a warning. */
+export async function withEvents<T>(call: Call, { target, options }: Cluster, work: (recorder?: EventRecorder) => Promise<T>): Promise<T> {
+  if (call.flags['probe-port'] === undefined) return work();
+  const missing = await Promise.all(
+    eventNamespaces.map((namespace) => missingAccess(target, eventAccess, { ...options, namespace }).catch(() => [])),
+  );
+  const refused = eventNamespaces.filter((_, at) => missing[at]?.length);
+  if (refused.length > 0)
+    tell(call.stderr, `warning: may not record Events in ${refused.join(' and ')}; generate and apply the conductor's manifests again`);
+  const recorder = createEventRecorder({ client: target, reportingController: 'inplace.gardener.cloud/conductor' });
+  try {
+    return await work(recorder);
+  } finally {
+    await recorder.stop(AbortSignal.timeout(flushMilliseconds));
+  }
+}

@@ -1,0 +1,127 @@
+import { resources } from '@gardener-inplace/api';
+import {
+  type Clock,
+  createWorkQueue,
+  type Informer,
+  informerCheck,
+  isKubeError,
+  type KubeClient,
+  type KubeObject,
+  type Logger,
+  type Metrics,
+  type ReconcileReport,
+  runController,
+} from '@gardener-inplace/kube-runtime';
+import type { PodReader } from './cached-objects.js';
+import { type ClusterCaches, createClusterCaches, type Enqueue, followCluster } from './cluster-caches.js';
+import type { Driver } from './driver.js';
+import { createEvictionMemory, type EvictionMemory } from './eviction-memory.js';
+import { createPoolWrites } from './own-writes.js';
+import { createPoolMetrics, type PoolMetrics } from './pool-metrics.js';
+import { createReconciler } from './reconcile.js';
+
+export interface LoopOptions {
+  /** Holds MachineDeployments, MachineSets and Machines. Default: `target`. */
+  readonly control?: KubeClient | undefined;
+  /** Holds Nodes, Pods and PodDisruptionBudgets. */
+  readonly target: KubeClient;
+  /** Reduces a pod to what is kept of it. */
+  readonly readPod: PodReader;
+  readonly log: Logger;
+  readonly clock: Clock;
+  readonly metrics?: Metrics | undefined;
+  /** Maximum number of pools reconciled at the same time. Default: 1. */
+  readonly concurrency?: number | undefined;
+  /** How long to collect changes before planning. Default: only those of budgets, and of pods on schedulable nodes, are collected. */
+  readonly settleMilliseconds?: number | undefined;
+  /** How long to wait for the caches. Default: that of `runController`. */
+  readonly syncTimeoutMilliseconds?: number | undefined;
+  /** Called once if PersistentVolumes may not be read. The loop works without them. */
+  readonly onVolumesRefused: (error: unknown) => void;
+  readonly onReconciled?: ((report: ReconcileReport) => void) | undefined;
+  /** Called once when the caches start, with a check for a readiness probe. */
+  readonly onWatching?: ((check: () => string | undefined) => void) | undefined;
+}
+
+/** The loop that rolls out pools of any kind. A driver is built on it, and then passed to `run`. */
+export interface Loop extends Pick<LoopOptions, 'target' | 'log' | 'clock'> {
+  readonly caches: ClusterCaches;
+  readonly evictions: EvictionMemory;
+  readonly metrics: PoolMetrics | undefined;
+  readonly enqueue: Enqueue;
+  /** Whether the pool was enqueued since the last call. If not, it is reconciled only because its plan asked for that. */
+  readonly takeChange: (pool: string) => boolean;
+  /** Pass it to the informers of `addCache`. */
+  readonly onWatchFailure: (error: unknown) => void;
+  /** Adds a cache of the driver's own, before `run`. The loop starts it, waits for it, and tracks writes to this resource in it. */
+  addCache<T extends KubeObject>(name: string, plural: string, cache: Informer<T>): Informer<T>;
+  /** Resolves when all work has stopped. `signal` lets running reconciles finish; `cancelled` aborts them. */
+  run(driver: Driver, signal: AbortSignal, cancelled?: AbortSignal): Promise<void>;
+}
+
+/** A rollout continues soon after an outage, however long that was. */
+const longestBackoffMilliseconds = 10_000;
+
+export function createLoop(options: LoopOptions): Loop {
+  const { target, control = target, readPod, log, clock, metrics, settleMilliseconds = 0 } = options;
+  const queue = createWorkQueue({ clock, observer: metrics?.queue('pool'), maximumMilliseconds: longestBackoffMilliseconds });
+  const changed = new Set<string>();
+  const takeChange = (pool: string): boolean => changed.delete(pool);
+  const enqueue: Enqueue = (pool, milliseconds = 0) => {
+    changed.add(pool);
+    queue.addAfter(pool, Math.max(milliseconds, settleMilliseconds));
+  };
+  let running: Driver | undefined;
+
+  function onWatchFailure(error: unknown): void {
+    // Broken watches are routine and are resumed. A failure before the first list blocks all work, so it deserves a warning.
+    const isFilled = Object.values(informers).every((informer) => informer.hasSynced());
+    if (isFilled) log[isKubeError(error) && error.code === 0 ? 'debug' : 'warn']({ err: error }, 'Watch interrupted');
+    else log.warn({ err: error }, 'Caches could not be filled yet');
+    running?.onFailure?.(error, isFilled ? 'watch' : 'first-list');
+  }
+
+  const caches = createClusterCaches(target, { readPod, onFailure: onWatchFailure, onVolumesRefused: options.onVolumesRefused });
+  const informers: Record<string, Informer<KubeObject>> = { ...caches };
+  const writtenTo: Record<string, Informer<KubeObject>> = { [resources.nodes.plural]: caches.nodes };
+  const evictions = createEvictionMemory(() => new Date(clock.now()));
+  const poolMetrics = metrics && createPoolMetrics(metrics);
+
+  async function run(driver: Driver, signal: AbortSignal, cancelled?: AbortSignal): Promise<void> {
+    running = driver;
+    followCluster(caches, driver, enqueue);
+    for (const [name, informer] of Object.entries(informers)) metrics?.informer(name, informer);
+    const watching = new AbortController();
+    const watches = Object.values(informers).map((informer) => informer.start(watching.signal));
+    options.onWatching?.(informerCheck(informers));
+    const trackWrites = createPoolWrites(writtenTo, clock);
+    try {
+      await runController({
+        name: 'pool',
+        queue,
+        informers: Object.values(informers),
+        signal,
+        cancelled,
+        clock,
+        concurrency: options.concurrency,
+        syncTimeoutMilliseconds: options.syncTimeoutMilliseconds,
+        reconcile: createReconciler(driver, { control, target, readPod, evictions, trackWrites, log, metrics: poolMetrics }),
+        onReconciled: (report) => {
+          const { key: pool, reconcileID, error } = report;
+          if (error !== undefined) {
+            log.warn({ pool, reconcileID, err: error }, 'Reconcile of pool failed');
+            driver.onFailure?.(error, 'reconcile');
+          }
+          metrics?.observeReconcile(report);
+          options.onReconciled?.(report);
+        },
+      });
+    } finally {
+      watching.abort();
+      await Promise.all(watches);
+    }
+  }
+
+  const addCache: Loop['addCache'] = (name, plural, cache) => (informers[name] = writtenTo[plural] = cache);
+  return { target, log, clock, caches, evictions, metrics: poolMetrics, enqueue, takeChange, onWatchFailure, addCache, run };
+}

@@ -1,0 +1,138 @@
+import { marks, type Node, type Pod, type PodDisruptionBudget, resources } from '@gardener-inplace/api';
+import { type KubeObject, listAll, type ObjectReference } from '@gardener-inplace/kube-runtime';
+import type { CheckedObject, NodeObjects, PoolPolicy } from '@gardener-inplace/state-machine';
+import { readNode } from './cached-objects.js';
+import { type ClusterCaches, isTaken, nodeNameOf, podsOn, takenNodes, valuesOf } from './cluster-caches.js';
+import type { Driver } from './driver.js';
+import { find } from './live-nodes.js';
+import type { Loop } from './loop.js';
+import { readShootInfo, type ShootInfo } from './shoot-info.js';
+import { createWatchCheck } from './watch-check.js';
+
+/** A pool that is known by the labels of its nodes, and keeps its record in a Lease. */
+export interface NodePoolSource {
+  /** Its key in the work queue. */
+  readonly pool: string;
+  /** A node with all of these labels belongs to the pool. */
+  readonly labels: Readonly<Record<string, string>>;
+  readonly lease: ObjectReference;
+  readonly policy: PoolPolicy;
+  /** The UIDs of the workloads that the record waits for. */
+  readonly evictedWorkloads: (lease: KubeObject | undefined) => readonly string[];
+}
+
+/** What is read from the server each time, because the right to watch it cannot be taken for granted. */
+export interface Polled {
+  readonly lease: KubeObject | undefined;
+  readonly shootInfo: ShootInfo;
+}
+
+/** The pool's nodes, those of other pools that are being updated, and what their drains depend on. */
+export type NodePoolObjects = Required<NodeObjects> & Polled;
+
+/** Reads such a pool, and knows which changes can affect it. The cost follows the pool, not the cluster. */
+export interface NodePoolReader extends Pick<Driver, 'poolsOfNode' | 'poolsOfPod' | 'poolsOfBudget'> {
+  /** Begins a pass. Rejects while a watch stays broken. */
+  poll(signal: AbortSignal): Promise<Polled>;
+  /** Adds the rest from the caches. */
+  cached(polled: Polled): NodePoolObjects;
+  /** The same with nodes from the server, which are at least as new as the Lease. A plan needs them before it writes. */
+  withLiveNodes(cached: NodePoolObjects, signal: AbortSignal): Promise<NodePoolObjects>;
+  /** No rollout is running, so pods and budgets do not matter until the next `cached`. */
+  ignoreWorkloads(): void;
+  /** Call it after each failure of a watch. */
+  onWatchFailure(): void;
+}
+
+const noInterest = { nodes: new Set<string>(), namespaces: new Set<string>(), workloads: new Set<string>() };
+
+export function createNodePoolReader({ target, caches }: Loop, source: NodePoolSource): NodePoolReader {
+  const { pool, policy } = source;
+  const labels = Object.entries(source.labels);
+  const isMember = ({ metadata }: KubeObject): boolean => labels.every(([key, value]) => metadata?.labels?.[key] === value);
+  const checks = [caches.nodes, caches.pods, caches.budgets].map(createWatchCheck);
+  let interest = noInterest;
+
+  function objectsAround(nodes: readonly Node[], lease: KubeObject | undefined): Required<NodeObjects> {
+    const names = new Set(nodes.map(nameOf));
+    const own = [...names].flatMap((name) => podsOn(caches, name));
+    const workloads = new Set(policy.waitForPods ? [...source.evictedWorkloads(lease), ...own.flatMap(workloadsOf)] : []);
+    const objects = objectsOf(caches, names, own, workloads.size === 0 ? undefined : (pod) => belongsTo(workloads, pod));
+    interest = { nodes: names, namespaces: new Set(objects.pods.map(namespaceOf)), workloads };
+    return { ...objects, nodes };
+  }
+
+  const list = async (labelSelector: string, signal: AbortSignal): Promise<readonly Node[]> =>
+    valuesOf((await listAll<CheckedObject<Node>>(target, resources.nodes, { labelSelector, transform: readNode, signal })).items);
+
+  return {
+    async poll(signal) {
+      // The cache of a watch that stays broken would hide a canary whose pods crash.
+      const broken = checks.map((check) => check()).find((failure) => failure !== undefined);
+      if (broken !== undefined) throw broken;
+      const shootInfo = policy.window === 'shoot' ? await readShootInfo(target, signal) : undefined;
+      return { shootInfo, lease: await find(target, resources.leases, source.lease, signal) };
+    },
+    cached(polled) {
+      const nodes = valuesOf([...new Set([...takenNodes(caches), ...caches.nodes.list().filter(isMember)])]);
+      return { ...polled, ...objectsAround(nodes, polled.lease) };
+    },
+    async withLiveNodes(cached, signal) {
+      const members = await list(labels.map((label) => label.join('=')).join(), signal);
+      // Other pools matter only because their drains use the same disruption budgets.
+      const selected = cached.budgets.length === 0 ? [] : await list(marks.selected, signal);
+      const others = [...cached.nodes, ...selected].filter((node) => !isMember(node));
+      const nodes = new Map([...others, ...members].map((node) => [nameOf(node), node]));
+      return { ...cached, ...objectsAround([...nodes.values()], cached.lease) };
+    },
+    ignoreWorkloads: () => void (interest = noInterest),
+    onWatchFailure: () => checks.forEach((check) => check()),
+    poolsOfNode: (node) => (isMember(node) || (interest !== noInterest && isTaken(node)) ? [pool] : []),
+    poolsOfPod: (pod) => (interest.nodes.has(nodeNameOf(pod)) || belongsTo(interest.workloads, pod) ? [pool] : []),
+    poolsOfBudget: (budget) => (interest.namespaces.has(namespaceOf(budget)) ? [pool] : []),
+  };
+}
+
+/** What `checkDrain` needs for these nodes: all nodes, and the other replicas of their pods. */
+export function drainCheckObjects(caches: ClusterCaches, nodeNames: readonly string[]): Required<NodeObjects> {
+  const own = nodeNames.flatMap((name) => podsOn(caches, name));
+  const families = new Set(own.map(familyOf));
+  const objects = objectsOf(caches, new Set(nodeNames), own, own.length === 0 ? undefined : (pod) => families.has(familyOf(pod)));
+  return { ...objects, nodes: valuesOf(caches.nodes.list()) };
+}
+
+/** The pods of some nodes with the budgets and volumes of their namespaces. Finding related pods takes a scan, so it is avoided. */
+function objectsOf(
+  caches: ClusterCaches,
+  nodeNames: ReadonlySet<string>,
+  own: readonly CheckedObject<Pod>[],
+  isRelated: ((pod: CheckedObject<Pod>) => boolean) | undefined,
+): Omit<Required<NodeObjects>, 'nodes'> {
+  const namespaces = new Set(own.map(namespaceOf));
+  const budgets = valuesOf(caches.budgets.list()).filter((budget) => namespaces.has(namespaceOf(budget)));
+  // The planner works out an outdated status from all pods that the budget covers.
+  const uncounted = new Set(budgets.filter(isOutdated).map(namespaceOf));
+  const isNeeded = (pod: CheckedObject<Pod>): boolean =>
+    !nodeNames.has(nodeNameOf(pod)) && (uncounted.has(namespaceOf(pod)) || isRelated?.(pod) === true);
+  const others = uncounted.size === 0 && isRelated === undefined ? [] : caches.pods.list().filter(isNeeded);
+  const volumes = caches.volumes.list().filter(({ spec }) => namespaces.has(spec?.claimRef?.namespace ?? ''));
+  return { pods: valuesOf([...own, ...others]), budgets, volumes };
+}
+
+const nameOf = ({ metadata }: KubeObject): string => metadata?.name ?? '';
+
+const namespaceOf = ({ metadata }: KubeObject): string => metadata?.namespace ?? '';
+
+const isOutdated = ({ metadata, status }: PodDisruptionBudget): boolean =>
+  status?.disruptionsAllowed === undefined || status.observedGeneration === undefined || status.observedGeneration !== metadata?.generation;
+
+/** A drain leaves the pods of DaemonSets alone. */
+const workloadsOf = ({ metadata }: CheckedObject<Pod>): readonly string[] =>
+  (metadata.ownerReferences ?? []).filter(({ kind }) => kind !== 'DaemonSet').map(({ uid }) => uid);
+
+const belongsTo = (workloads: ReadonlySet<string>, { metadata }: CheckedObject<Pod>): boolean =>
+  metadata.ownerReferences?.some(({ uid }) => workloads.has(uid)) === true;
+
+/** The same for all ReplicaSets of a Deployment, whose names differ only in their last part. */
+const familyOf = ({ metadata }: CheckedObject<Pod>): string =>
+  `${metadata.namespace}/${metadata.ownerReferences?.find(({ controller }) => controller)?.name?.replace(/-[^-]*$/, '')}`;

@@ -1,0 +1,78 @@
+import type { Logger, ReconcileContext, ReconcileResult } from '@gardener-inplace/kube-runtime';
+import type { DecisionKind } from '@gardener-inplace/state-machine';
+import type { PodReader } from './cached-objects.js';
+import type { Driver, Plan, Step } from './driver.js';
+import { createLiveRead } from './live-nodes.js';
+import type { PoolWrites } from './own-writes.js';
+import { type Performer, performWrites, type Refusal } from './perform.js';
+import type { PoolMetrics } from './pool-metrics.js';
+import { createRefusalBackoff, type RefusalBackoff } from './refusal-backoff.js';
+
+interface Reconciler extends Omit<Performer, 'ownWrites'> {
+  readonly readPod: PodReader;
+  readonly trackWrites: () => PoolWrites;
+  readonly log: Logger;
+  readonly metrics: PoolMetrics | undefined;
+}
+
+/** In-memory state of one pool. It is safe to lose. */
+interface PoolMemory {
+  readonly ownWrites: PoolWrites;
+  readonly backoff: RefusalBackoff;
+}
+
+/** A fallback in case the awaited watch event is lost. */
+const behindMilliseconds = 1000;
+
+/** Routine decisions, logged at level debug. */
+const routine: ReadonlySet<DecisionKind> = new Set(['status', 'size', 'record']);
+
+/** Returns the function that plans one pool and applies the plan. It runs again on the next event or after the returned delay. */
+export function createReconciler(
+  driver: Driver,
+  { readPod, trackWrites, log, metrics, ...clients }: Reconciler,
+): (pool: string, context: ReconcileContext) => Promise<ReconcileResult> {
+  const memories = new Map<string, PoolMemory>();
+
+  /** Plans from the caches, and again from the server if the plan rests on the health of nodes. */
+  async function decide(pool: string, signal: AbortSignal): Promise<Plan> {
+    const plan = await driver.plan(pool, signal);
+    const { reliesOn } = plan;
+    return reliesOn?.nodes.length ? reliesOn.replan(createLiveRead(clients.target, readPod, reliesOn.nodes, signal)) : plan;
+  }
+
+  async function apply(pool: string, step: Step, ownWrites: PoolWrites, signal: AbortSignal): Promise<Refusal | undefined> {
+    const { kind: decision, subject, why } = step;
+    const refusal = await performWrites(step, { ...clients, ownWrites }, signal);
+    if (refusal === undefined) {
+      log[routine.has(decision) ? 'debug' : decision === 'judge' ? 'warn' : 'info'](
+        { pool, decision, subject, why },
+        'Decision carried out',
+      );
+      metrics?.countDecision(decision);
+      step.onApplied();
+    } else {
+      log[refusal.isOvertaken ? 'debug' : 'warn']({ pool, decision, subject, refusal: refusal.why }, 'Decision refused');
+      step.onRefused?.(refusal);
+    }
+    return refusal;
+  }
+
+  return async (pool, { signal }) => {
+    const memory = memories.get(pool) ?? { ownWrites: trackWrites(), backoff: createRefusalBackoff() };
+    memories.set(pool, memory);
+    if (memory.ownWrites.isBehind()) return { againAfterMilliseconds: behindMilliseconds };
+    const plan = await decide(pool, signal);
+    const refusals: Refusal[] = [];
+    for (const step of plan.begin()) {
+      const refusal = await apply(pool, step, memory.ownWrites, signal);
+      if (refusal === undefined) continue;
+      refusals.push(refusal);
+      if (plan.isSequence) break;
+    }
+    const delay = await plan.end(refusals);
+    if (refusals.length > 0) return { againAfterMilliseconds: memory.backoff.afterRefusals(refusals) };
+    memory.backoff.forget();
+    return delay === undefined ? undefined : { againAfterMilliseconds: delay };
+  };
+}

@@ -1,0 +1,136 @@
+import { type EventRecorder, readReplicas } from '@gardener-inplace/kube-runtime';
+import {
+  agentSecretOf,
+  awaitedWorkloads,
+  type CheckedSnapshot,
+  type Decision,
+  needsChecksum,
+  type Phase,
+  planPool,
+  type PoolPolicy,
+  readSnapshot,
+  requeueAfter,
+  viewPool,
+} from '@gardener-inplace/state-machine';
+import { nodeNameOf } from '../loop/cluster-caches.js';
+import { type Driver, nothingToDo, type Plan } from '../loop/driver.js';
+import type { LiveRead } from '../loop/live-nodes.js';
+import type { Loop } from '../loop/loop.js';
+import { createShootInfoReader } from '../loop/shoot-info.js';
+import { createAgentSecrets } from './agent-secrets.js';
+import { type Caches, index, orphanedSetsKey } from './caches.js';
+import { followMachines, poolsOfNode } from './enqueue.js';
+import { recordEvents } from './events.js';
+import { snapshotOf } from './snapshot.js';
+import { createStatusPace } from './status-pace.js';
+
+interface MachineOptions {
+  readonly caches: Caches;
+  readonly policyOf: (pool: string) => PoolPolicy;
+  /** If set, nodes whose drain would leave a pod unschedulable are skipped. */
+  readonly kubernetesVersion: string | undefined;
+  readonly isMachineControllerRunning: () => boolean;
+  /** Returns the milliseconds after which to call it again, if any. */
+  readonly reportUnmanaged: (pool: string) => number | undefined;
+  readonly recorder: EventRecorder | undefined;
+  readonly onDecision: ((pool: string, decision: Decision) => void) | undefined;
+}
+
+/** What stays the same when a pool is planned again within one reconcile. */
+interface Pass {
+  readonly key: string;
+  readonly policy: PoolPolicy;
+  readonly now: Date;
+  readonly reportAgain: number | undefined;
+  readonly signal: AbortSignal;
+}
+
+/** Drives the pools that have MachineDeployments, with `planPool`. */
+export function createMachineDriver(loop: Loop, options: MachineOptions): Driver {
+  const { target, log, clock } = loop;
+  const { caches, kubernetesVersion, recorder } = options;
+  const readShootInfo = createShootInfoReader(target, log, clock);
+  const agentSecrets = createAgentSecrets(target, log, clock);
+  const statusPace = createStatusPace(clock);
+  /** The pools that are being reconciled or wait for something. */
+  const active = new Set<string>();
+  followMachines(caches, loop.enqueue);
+
+  async function plan(key: string, signal: AbortSignal): Promise<Plan> {
+    active.add(key);
+    const reportAgain = options.reportUnmanaged(key);
+    // An embedder's function is only asked about pools that exist.
+    const policy = caches.deployments.byIndex(index.pool, key).some(({ isInPlace }) => isInPlace) ? options.policyOf(key) : {};
+    const shootInfo = policy.window === 'shoot' ? await readShootInfo(signal) : undefined;
+    const now = new Date(clock.now());
+    const objects = snapshotOf(caches, key, {
+      evictions: loop.evictions.answers(now),
+      needsOtherPods: policy.waitForPods === true,
+      kubernetesVersion,
+      isMachineControllerRunning: options.isMachineControllerRunning(),
+    });
+    if (objects === undefined) {
+      loop.metrics?.countNodes(key, []);
+      active.delete(key);
+      return nothingToDo(reportAgain);
+    }
+    const secret = needsChecksum(objects) ? agentSecretOf(objects) : undefined;
+    const checksum = secret && (await agentSecrets.checksumOf(secret, signal));
+    const pool = readSnapshot({ ...objects, shootInfo, ...(checksum !== undefined && { expected: { checksum } }) });
+    return planOf(pool, { key, policy, now, reportAgain, signal });
+  }
+
+  async function decide(pool: CheckedSnapshot, { policy, now, signal }: Pass): Promise<readonly Decision[]> {
+    // Reading a snapshot again would forget that a deployment is unreadable.
+    if (pool.isUnclear) return [];
+    const awaited = policy.waitForPods === true ? awaitedWorkloads(pool) : [];
+    if (awaited.length === 0) return planPool(pool, policy, now);
+    return planPool(readSnapshot({ ...pool.snapshot, replicas: await readReplicas(target, awaited, { signal }) }), policy, now);
+  }
+
+  async function planOf(pool: CheckedSnapshot, pass: Pass): Promise<Plan> {
+    const { key, now } = pass;
+    const { snapshot } = pool;
+    const decisions = await decide(pool, pass);
+    const pauses = decisions.map(statusPace.waitFor);
+    const due = decisions.filter((_, at) => pauses[at] === 0);
+    const replan = async (live: LiveRead): Promise<Plan> => {
+      const [nodes, pods] = await Promise.all([live.nodes(snapshot.nodes), live.pods(snapshot.pods, snapshot.otherPods)]);
+      return planOf(readSnapshot({ ...snapshot, nodes, ...pods }), pass);
+    };
+    const onApplied = (decision: Decision): void => {
+      statusPace.written(decision);
+      if (recorder !== undefined) recordEvents(recorder, decision, snapshot);
+      options.onDecision?.(key, decision);
+    };
+    return {
+      reliesOn: { nodes: decisions.flatMap(({ reliesOn = [] }) => reliesOn), replan },
+      begin: () => due.map((decision) => ({ ...decision, onApplied: () => onApplied(decision) })),
+      end(refusals) {
+        if (due.length > 0 && refusals.length === 0) return 0;
+        if (key !== orphanedSetsKey) loop.metrics?.countNodes(key, phasesOf(pool));
+        if (refusals.length > 0) return undefined;
+        const delay = Math.min(...pauses, requeueAfter(pool, now.toISOString()) ?? Infinity);
+        if (delay < Infinity) return delay;
+        active.delete(key);
+        return pass.reportAgain;
+      },
+    };
+  }
+
+  return {
+    plan,
+    poolsOfNode: ({ metadata }) => poolsOfNode(caches, metadata.name ?? ''),
+    poolsOfPod: (pod) => poolsOfNode(caches, nodeNameOf(pod)),
+    // Finding the pools of a budget's pods would mean matching every pod of its namespace on every change.
+    poolsOfBudget: () => [...active],
+  };
+}
+
+function phasesOf(pool: CheckedSnapshot): readonly Phase[] {
+  const { members, record } = viewPool(pool);
+  const byNode = new Map(members.flatMap(({ node, phase }) => (node === undefined ? [] : [[node.metadata?.name, phase] as const])));
+  // Only the record knows that a node has failed by being worse than before, or lost.
+  for (const { name, hasFailed } of record?.progress?.tracked ?? []) if (hasFailed === true) byNode.set(name, 'Failed');
+  return [...byNode.values()];
+}
