@@ -4,7 +4,7 @@
  * - Run the controller: {@link runPoolController}, {@link createPoolRecorder}
  * - Roll a manual pool from its nodes alone: {@link runConductor}
  * - Deploy the controller: {@link readControllerConfig}, {@link controllerManifests}
- * - Apply plans in a controller of your own: {@link applyDecision}, {@link createEvictionMemory}
+ * - Apply plans in a controller of your own: {@link sendWrites}, {@link createEvictionMemory}
  *
  * @packageDocumentation
  */
@@ -20,3 +20,11 @@ export { type ControllerOptions, RivalControllerError, runPoolController } from 
 export { type ConductorOptions, runConductor } from './manual/conductor.js';
 export { rivalLeases } from './machines/rival-guard.js';
 export { createPoolRecorder, type PoolRecorderOptions } from './pool-recorder.js';
+export { type ClusterConnection, sendWrites, type SendWritesOptions, type SendWritesResult } from './send-writes.js';
+export type {
+  KubernetesObjectOf,
+  V1alpha1Machine,
+  V1alpha1MachineDeployment,
+  V1alpha1MachineSet,
+  V1beta1Shoot,
+} from './client-node-types.js';

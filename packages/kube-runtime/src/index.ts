@@ -15,6 +15,7 @@ export { inClusterNamespace } from './client/access/in-cluster.js';
 export type { KubeConfigShape } from './client/access/kube-config.js';
 export type { Impersonation, ServerOptions } from './client/access/server.js';
 export { isKubeError, KubeError, type KubeErrorFacts } from './client/error.js';
+export type { KubeFetch } from './client/fetch-transport.js';
 export { isExpired, listAll, type ListAllOptions } from './client/list-all.js';
 export type {
   CallOptions,
@@ -41,7 +42,7 @@ export { sleep } from './clock/sleep.js';
 export { evictionOutcomeOf, evictPod, type EvictionOutcome, type PodToEvict } from './eviction/evict-pod.js';
 export type { AddedFacts, ChangeHandlers, DeletedFacts } from './informer/handlers.js';
 export type { InformerHealth } from './informer/health.js';
-export { informerCheck } from './informer/informer-check.js';
+export { informerCheck, waitForSync } from './informer/informer-check.js';
 export { createInformer, type Informer, type InformerOptions } from './informer/informer.js';
 export { type Indexers, keyOf, referenceOf } from './informer/store.js';
 export { checkConfig, type ConfigCheck, configChecks, type ConfigFields, parseConfig } from './process/config.js';
