@@ -2,6 +2,7 @@ import { parseArgs } from 'node:util';
 import { comparisons } from './comparisons.js';
 import { planRow } from './comparisons/pool-plan.js';
 import { featureMemory, memoryRow } from './comparisons/feature-memory.js';
+import { conductorCost, conductorRows } from './controller-memory/conductor-cost.js';
 import { controllerMemory, controllerMemoryRow } from './controller-memory/controller-memory.js';
 import { fleet } from './fleet/fleet.js';
 import { idleAgent, idleAgentRow } from './idle-agent/idle-agent.js';
@@ -52,6 +53,7 @@ async function* rows(): AsyncGenerator<Row> {
   if (!values.smoke && isAsked('reading a JSON file')) yield await jsonFile();
   if (!values.smoke && isAsked('fleet')) yield* fleet();
   if (!values.smoke && process.platform === 'linux' && isAsked(controllerMemoryRow)) yield* controllerMemory();
+  if (!values.smoke && process.platform === 'linux' && Object.values(conductorRows).filter(isAsked).length > 0) yield* conductorCost();
   if (!values.smoke && process.platform === 'linux' && isAsked(idleAgentRow)) yield* idleAgent();
 }
 

@@ -12,6 +12,10 @@ export interface LargeCluster {
   readonly kubeconfig: string;
   /** How many pod watches have been opened: one after each complete list. */
   watches(): number;
+  /** How many requests have arrived. */
+  requests(): number;
+  /** The pod as the server sends it. */
+  podOf(index: number): Pod;
   /** Makes a pod unready. */
   changePod(index: number): Promise<void>;
   /** Ends the pod watch with 410, which forces a new list. That list's continue token expires once, on the last page. */
@@ -19,16 +23,16 @@ export interface LargeCluster {
   stop(): Promise<void>;
 }
 
-const podBytes = 4500;
 const expired = { kind: 'Status', status: 'Failure', code: 410, reason: 'Expired', message: 'too old resource version' };
 
-function paddedPod(index: number, nodes: number): Pod {
+function paddedPod(index: number, nodes: number, podBytes: number): Pod {
   const pod = podAt(index, nodes) as Pod;
   const annotations = { ...pod.metadata?.annotations, padding: String(index).padEnd(podBytes - JSON.stringify(pod).length, '.') };
   return { ...pod, metadata: { ...pod.metadata, name: `app-5d59d67564-${index}`, namespace: 'applications', annotations } };
 }
 
-export async function startLargeCluster(nodes: number, pods: number): Promise<LargeCluster> {
+export async function startLargeCluster(nodes: number, pods: number, podBytes: number): Promise<LargeCluster> {
+  const podOf = (index: number): Pod => paddedPod(index, nodes, podBytes);
   const cluster = await startTestCluster();
   const { store } = cluster;
   const { deployments, machineSets, machines } = poolOf(nodes);
@@ -40,20 +44,22 @@ export async function startLargeCluster(nodes: number, pods: number): Promise<La
   const evicted = new Set<number>();
   const watches: ServerResponse[] = [];
   let isTokenExpiring = false;
+  let requests = 0;
   const send = (type: string, object: object) => watches.at(-1)?.write(`${JSON.stringify({ type, object })}\n`);
   const page = (from: number, limit: number): object => {
     const indexes = Array.from({ length: Math.min(limit, pods - from) }, (_, offset) => from + offset);
-    const items = indexes.filter((index) => !evicted.has(index)).map((index) => paddedPod(index, nodes));
+    const items = indexes.filter((index) => !evicted.has(index)).map((index) => podOf(index));
     return { metadata: { resourceVersion: '1000000', ...(from + limit < pods && { continue: String(from + limit) }) }, items };
   };
   const server = createServer((request, response) => {
     const { pathname, search, searchParams } = new URL(request.url ?? '/', cluster.url);
     const [from, limit] = [Number(searchParams.get('continue')), Number(searchParams.get('limit') ?? pods)];
     const eviction = /-(\d+)\/eviction$/.exec(pathname);
+    requests += 1;
     response.setHeader('content-type', 'application/json');
     if (eviction !== null) {
       evicted.add(Number(eviction[1]));
-      send('DELETED', paddedPod(Number(eviction[1]), nodes));
+      send('DELETED', podOf(Number(eviction[1])));
       response.end('{}');
     } else if (pathname !== '/api/v1/pods' || searchParams.has('fieldSelector')) {
       const onward = forward(cluster.url + pathname + search, { method: request.method, headers: request.headers }, (answer) => {
@@ -75,9 +81,11 @@ export async function startLargeCluster(nodes: number, pods: number): Promise<La
     store,
     kubeconfig: cluster.kubeconfig().replaceAll(cluster.url, `http://127.0.0.1:${(server.address() as AddressInfo).port}`),
     watches: () => watches.length,
+    requests: () => requests,
+    podOf,
     changePod: async (index) => {
       if (evicted.has(index)) return;
-      const pod = paddedPod(index, nodes);
+      const pod = podOf(index);
       const status = { ...pod.status, conditions: [{ type: 'Ready', status: 'False', lastTransitionTime: new Date().toISOString() }] };
       const changed = { ...pod, metadata: { ...pod.metadata, resourceVersion: String(2_000_000 + index) }, status };
       if (send('MODIFIED', changed) === false) await once(watches.at(-1)!, 'drain');

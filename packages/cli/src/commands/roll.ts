@@ -1,5 +1,5 @@
 import { durationMilliseconds } from '@gardener-inplace/api';
-import { runConductor } from '@gardener-inplace/controller';
+import { type ConductorOptions, runConductor } from '@gardener-inplace/controller';
 import { type KubeClient, systemClock } from '@gardener-inplace/kube-runtime';
 import {
   conductorLease,
@@ -15,7 +15,7 @@ import type { Call } from '../command-line/command.js';
 import { isPoolName } from '../conductor/access.js';
 import { type Probes, withEvents, withProbes } from '../conductor/deployment.js';
 import { type ObjectsOf, Reporter } from '../conductor/reporter.js';
-import { readLease, requireManual, requireRights, withAdvice } from '../conductor/start.js';
+import { readLease, requireManual, requireRights, throwWithAdvice } from '../conductor/start.js';
 import { readPolicy } from '../files/read-policy.js';
 import { tell } from '../output/harmless.js';
 import { counted, someOf } from '../output/summarize.js';
@@ -24,57 +24,67 @@ import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
 import { onlyPool } from '../pools/find-pool.js';
 import { Problem } from '../problem/problem.js';
 import { confirm } from '../steering/confirm.js';
-import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
+import { type DryRun, dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
 
 const onlyHeldNodesLeft = 3;
+/** How long `--follow` waits for the API server at the start. */
+const startMilliseconds = 2 * 60_000;
 
 /** Selects the nodes of a manual pool one after another, as the policy allows. */
-export const execute = (call: Call): Promise<number> => withProbes(call, (probes) => roll(call, probes));
+export const execute = (call: Call): Promise<number> =>
+  withProbes(call, async (probes) => {
+    const [pool, dryRun, isFinal] = [poolOf(call), dryRunOf(call), finalPlans(call)];
+    let policy = await readPolicy(call);
+    const work = async (cluster: Cluster): Promise<number> => {
+      try {
+        policy = await continuedPolicy(call, cluster, pool, policy);
+        return await roll(call, cluster, { ...probes, pool, policy, isFinal }, dryRun);
+      } catch (error) {
+        return throwWithAdvice(error, cluster, pool, policy);
+      }
+    };
+    return withCluster(call, work, probes.metrics?.observeRequest);
+  });
 
-async function roll(call: Call, probes: Probes): Promise<number> {
-  const [pool, dryRun, isFinal] = [poolOf(call), dryRunOf(call), finalPlans(call)];
-  const given = await readPolicy(call);
-  const work = async (cluster: Cluster): Promise<number> => {
-    const policy = await continuedPolicy(call, cluster, pool, given);
-    const checkRights = (): Promise<void> => requireRights(cluster, pool, policy);
-    if (dryRun !== 'client') await checkRights();
-    const reporter = new Reporter({ ...call, now: () => new Date(cluster.now()) }, policy);
-    let isRolling = false;
-    const onStart = async (plan: ConductorPlan, objectsOf: ObjectsOf): Promise<void> => {
+interface Rollout extends Probes {
+  readonly pool: string;
+  readonly policy: PoolPolicy;
+  readonly isFinal: (plan: ConductorPlan) => boolean;
+}
+
+async function roll(call: Call, cluster: Cluster, rollout: Rollout, dryRun: DryRun): Promise<number> {
+  const { pool, policy, isFinal } = rollout;
+  const reporter = new Reporter({ ...call, now: () => new Date(cluster.now()) }, policy);
+  const onFailure = (error: unknown): void => reporter.warn(`${(error as Error).message}; retrying`);
+  // A person should see a wrong kubeconfig at once. A Deployment may start while the API server does.
+  const patienceMilliseconds = call.flags.follow && dryRun === 'none' ? startMilliseconds : 0;
+  if (dryRun !== 'client') await requireRights(cluster, pool, policy, { patienceMilliseconds, onFailure });
+  let isRolling = false;
+  const options: ConductorOptions = {
+    ...rollout,
+    target: withTimeout(cluster),
+    dryRun: dryRun === 'none' ? undefined : dryRun,
+    clock: { ...systemClock, now: () => Date.parse(cluster.now()) },
+    async onStart(plan, objectsOf) {
       await requireRollable(call, cluster, pool, plan, objectsOf);
       // A pool that is scaled to zero may get nodes later.
       if (plan.nodes.length === 0) reporter.warn(`pool ${pool} has no nodes`);
       if (dryRun === 'none' && !call.flags.yes && !isFinal(plan)) await ask(call, pool, policy, plan, objectsOf);
       isRolling = dryRun === 'none';
-    };
-    const last = await withEvents(call, cluster, (recorder) =>
-      runConductor(
-        {
-          ...probes,
-          target: withTimeout(cluster),
-          pool,
-          policy,
-          isFinal,
-          dryRun: dryRun === 'none' ? undefined : dryRun,
-          clock: { ...systemClock, now: () => Date.parse(cluster.now()) },
-          recorder,
-          onStart,
-          onPlan: (plan, objectsOf) => reporter.beforeWrites(plan, objectsOf),
-          onWrite: (write) => reporter.written(write, dryRunSuffix(dryRun)),
-          onApplied: (plan, snapshot) => reporter.show(plan, snapshot),
-          onWarning: (text) => reporter.warn(text),
-        },
-        call.signal ?? new AbortController().signal,
-      ),
-    ).catch(async (error: unknown) => Promise.reject(await withAdvice(error, checkRights)));
-    if (last === undefined) {
-      if (isRolling) reporter.interrupted();
-      throw call.signal?.reason;
-    }
-    throwIfStopped(pool, last);
-    return dryRun === 'none' ? conclude(call, pool, last) : 0;
+    },
+    onPlan: (plan, objectsOf) => reporter.beforeWrites(plan, objectsOf),
+    onWrite: (write) => reporter.written(write, dryRunSuffix(dryRun)),
+    onApplied: (plan, snapshot) => reporter.show(plan, snapshot),
+    onWarning: (text) => reporter.warn(text),
   };
-  return withCluster(call, work, probes.metrics?.observeRequest);
+  const { signal = new AbortController().signal } = call;
+  const last = await withEvents(call, cluster, (recorder) => runConductor({ ...options, recorder }, signal));
+  if (last === undefined) {
+    if (isRolling) reporter.interrupted();
+    throw signal.reason;
+  }
+  throwIfStopped(pool, last);
+  return dryRun === 'none' ? conclude(call, pool, last) : 0;
 }
 
 /** Applies `--request-timeout` to the requests of the loop, except for its watches. */

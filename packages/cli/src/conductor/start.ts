@@ -1,5 +1,5 @@
 import { type Machine, type MachineDeployment, marks, orchestrationTypeOf, resources } from '@gardener-inplace/api';
-import { isKubeError, type KubeObject, listAll, requireAccess, StartError } from '@gardener-inplace/kube-runtime';
+import { type AccessQuestion, isKubeError, type KubeObject, listAll, requireAccess, StartError } from '@gardener-inplace/kube-runtime';
 import { conductorLease, poolNameOf, type PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Cluster } from '../cluster/cluster.js';
 import { ifVisible } from '../cluster/pool-facts.js';
@@ -17,21 +17,26 @@ export async function readLease({ target, options }: Cluster, pool: string): Pro
 }
 
 /** @throws MissingAccessError with the rules that a conductor lacks. */
-export async function requireRights({ target, options }: Cluster, pool: string, { window }: PoolPolicy): Promise<void> {
-  await requireAccess(target, clusterRules, options);
-  await requireAccess(target, systemRules(pool, window === 'shoot'), { ...options, namespace: conductorLease(pool).namespace });
+export async function requireRights(
+  { target, options }: Cluster,
+  pool: string,
+  policy: PoolPolicy,
+  retries: AccessQuestion = {},
+): Promise<void> {
+  const question = { ...options, ...retries };
+  await requireAccess(target, clusterRules, question);
+  await requireAccess(target, systemRules(pool, policy.window === 'shoot'), { ...question, namespace: conductorLease(pool).namespace });
 }
 
-/** The error that ended a conductor, with advice that is true. A 403 alone does not prove that a right is missing. */
-export async function withAdvice(error: unknown, checkRights: () => Promise<void>): Promise<unknown> {
-  if (error instanceof StartError) return new Problem(error.code, error.facts);
-  if (!isKubeError(error) || error.code !== 403) return error;
+/** Throws the error that ended a conductor, with advice that is true. A 403 alone does not prove that a right is missing. */
+export async function throwWithAdvice(error: unknown, cluster: Cluster, pool: string, policy: PoolPolicy): Promise<never> {
+  if (error instanceof StartError) throw new Problem(error.code, error.facts);
+  if (!isKubeError(error) || error.code !== 403) throw error;
   const refused = (help: string): Problem => new Problem(error.reason, { where: 'API server', detail: error.message, help });
-  return checkRights().then(
-    () => refused('your roles allow this request; check the admission policies and webhooks, then run this command again'),
-    (cause: unknown) =>
-      isKubeError(cause) ? refused('the server does not even tell your rights; check that it is ready, and log in again') : cause,
-  );
+  await requireRights(cluster, pool, policy).catch((cause: unknown) => {
+    throw isKubeError(cause) ? refused('the server answers no access review either; check that it is ready, and log in again') : cause;
+  });
+  throw refused('your roles allow this request; if it is refused again, check the admission policies and webhooks');
 }
 
 /**

@@ -90,11 +90,6 @@ it.each<[string, Fault['effect']]>([
   expect(shoot.selections).toEqual(['a', 'b']);
 });
 
-it('selects nothing if it may not write the Lease', async () => {
-  shoot.cluster.faults.add({ match: { resource: 'leases', verb: 'create' }, effect: { type: 'error', code: 403 } });
-  expect([(await shoot.run('roll gpu --yes')).code, shoot.selections]).toEqual([1, []]);
-});
-
 it('exits with 1 and names the node when a failure uses up the limit', async () => {
   shoot.onSelected = (name) => shoot.put(name, { ...candidate, [marks.selected]: 'true', [marks.updateResult]: 'failed' }, 'UpdateFailed');
   expect(await shoot.run('roll gpu --yes')).toMatchObject({ code: 1, stderr: expect.stringMatching(/failed on a .*NODES_FAILED.*retry/s) });
@@ -128,6 +123,13 @@ it.each([
   expect([code, shoot.selections]).toEqual([expected, ['b']]);
 });
 
+it('with --wait does not end because a node is held since an earlier rollout', async () => {
+  await shoot.run('hold a');
+  shoot.put('b', {});
+  const write = (line: string): unknown => line.includes('node/a skipped') && shoot.put('b', candidate);
+  expect([(await shoot.run('roll gpu --yes --wait 1h', { stdout: { write } })).code, shoot.selections]).toEqual([3, ['b']]);
+});
+
 it.each([
   ['roll gpu --dry-run=client', 0, 'node/a selected (dry run)'],
   ['roll gpu --dry-run=server', 0, 'node/a selected (server dry run)'],
@@ -159,7 +161,8 @@ it('stays alive but is not ready while the API server fails', async () => {
     signal: interrupt.signal,
   });
   const port = /\d+/.exec(String(await serving))?.[0];
-  const probe = () => Promise.all(['healthz', 'readyz'].map(async (path) => (await fetch(`http://127.0.0.1:${port}/${path}`)).status));
+  const probe = () =>
+    Promise.all(['healthz', 'readyz', 'metrics'].map(async (path) => (await fetch(`http://127.0.0.1:${port}/${path}`)).status));
   await selected;
   const before = await probe();
   shoot.cluster.faults.add({ match: { resource: 'leases' }, effect: { type: 'error', code: 500 } });
@@ -167,5 +170,5 @@ it('stays alive but is not ready while the API server fails', async () => {
   await once(output, 'stderr');
   const after = await probe();
   interrupt.abort();
-  expect({ before, after, code: (await running).code }).toEqual({ before: [200, 200], after: [200, 503], code: 130 });
+  expect({ before, after, code: (await running).code }).toEqual({ before: [200, 200, 200], after: [200, 503, 200], code: 130 });
 });

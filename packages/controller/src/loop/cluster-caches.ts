@@ -1,5 +1,5 @@
 import { marks, type Node, type Pod, type PodDisruptionBudget, resources } from '@gardener-inplace/api';
-import { createInformer, type Informer, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
+import { type Clock, createInformer, type Informer, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
 import { type CheckedObject, decodeNode, hasRelevantChange, holdsSlot, readObject } from '@gardener-inplace/state-machine';
 import { hasPodChanged, type PodReader, readNode } from './cached-objects.js';
 import type { Driver } from './driver.js';
@@ -15,6 +15,7 @@ export interface ClusterCaches {
 
 interface CacheOptions {
   readonly readPod: PodReader;
+  readonly clock: Clock;
   readonly onFailure: (error: unknown) => void;
   readonly onVolumesRefused: (error: unknown) => void;
 }
@@ -36,7 +37,7 @@ export function isTaken(node: CheckedObject<Node>): boolean {
 export const nodeNameOf = ({ value }: CheckedObject<Pod>): string => value?.spec?.nodeName ?? '';
 
 /** Creates the caches; `start` fills them. An informer has one type for what arrives and what it stores: `transform` gets the raw object. */
-export function createClusterCaches(target: KubeClient, { readPod, onFailure, onVolumesRefused }: CacheOptions): ClusterCaches {
+export function createClusterCaches(target: KubeClient, { readPod, clock, onFailure, onVolumesRefused }: CacheOptions): ClusterCaches {
   const nodes = createInformer<CheckedObject<Node>>(target, resources.nodes, {
     onFailure,
     transform: readNode,
@@ -53,7 +54,7 @@ export function createClusterCaches(target: KubeClient, { readPod, onFailure, on
       onFailure,
       transform: (raw) => readObject('PodDisruptionBudget', raw),
     }),
-    volumes: createVolumeCache(target, { serving: nodes.synced, onFailure, onVolumesRefused }),
+    volumes: createVolumeCache(target, { serving: nodes.synced, clock, onFailure, onVolumesRefused }),
   };
 }
 

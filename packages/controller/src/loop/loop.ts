@@ -81,7 +81,7 @@ export function createLoop(options: LoopOptions): Loop {
     running?.onFailure?.(error, isFilled ? 'watch' : 'first-list');
   }
 
-  const caches = createClusterCaches(target, { readPod, onFailure: onWatchFailure, onVolumesRefused: options.onVolumesRefused });
+  const caches = createClusterCaches(target, { readPod, clock, onFailure: onWatchFailure, onVolumesRefused: options.onVolumesRefused });
   const informers: Record<string, Informer<KubeObject>> = { ...caches };
   const writtenTo: Record<string, Informer<KubeObject>> = { [resources.nodes.plural]: caches.nodes };
   const evictions = createEvictionMemory(() => new Date(clock.now()));

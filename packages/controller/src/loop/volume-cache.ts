@@ -1,5 +1,5 @@
 import { type Node, resources } from '@gardener-inplace/api';
-import { createInformer, type Informer, isKubeError, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
+import { type Clock, createInformer, type Informer, isKubeError, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
 
 interface Term {
   readonly matchExpressions?: readonly { readonly values?: readonly string[] }[];
@@ -18,6 +18,7 @@ export interface CachedVolume extends KubeObject {
 interface VolumeOptions {
   /** Resolves once the server has answered another list. One that has just started refuses everything until it has loaded its roles. */
   readonly serving: Promise<boolean>;
+  readonly clock: Clock;
   readonly onFailure?: ((error: unknown) => void) | undefined;
   /** Called once if the volumes may not be read. */
   readonly onVolumesRefused?: ((error: unknown) => void) | undefined;
@@ -43,8 +44,12 @@ const affinityValues = ({ spec }: CachedVolume): readonly string[] =>
  * The PersistentVolumes. Older installations lack the right to read them, so a refused cache counts as synced and healthy. It keeps trying,
  * and fills once the right is granted.
  */
-export function createVolumeCache(target: KubeClient, { serving, onFailure, onVolumesRefused }: VolumeOptions): Informer<CachedVolume> {
+export function createVolumeCache(
+  target: KubeClient,
+  { serving, clock, onFailure, onVolumesRefused }: VolumeOptions,
+): Informer<CachedVolume> {
   let isRefused = false;
+  let startedAt = Infinity;
   let giveUpWaiting = (): void => undefined;
   const refused = new Promise<boolean>((resolve) => (giveUpWaiting = () => resolve(true)));
   const informer = createInformer<CachedVolume>(target, resources.persistentVolumes, {
@@ -59,10 +64,19 @@ export function createVolumeCache(target: KubeClient, { serving, onFailure, onVo
   });
   return {
     ...informer,
-    start: (signal) => serving.then(() => informer.start(signal)),
+    async start(signal) {
+      await serving;
+      startedAt = clock.monotonic();
+      await informer.start(signal);
+    },
     synced: Promise.race([informer.synced, refused]),
     hasSynced: () => isRefused || informer.hasSynced(),
-    health: () => ({ ...informer.health(), ...(isRefused && { hasSynced: true, refusedMilliseconds: 0 }) }),
+    health: () => ({
+      // Waiting for the other list is not a stall.
+      ...(!informer.hasSynced() && { stalledMilliseconds: Math.max(0, clock.monotonic() - startedAt) }),
+      ...informer.health(),
+      ...(isRefused && { hasSynced: true, refusedMilliseconds: 0 }),
+    }),
   };
 }
 

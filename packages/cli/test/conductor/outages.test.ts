@@ -1,0 +1,94 @@
+import { marks, resources } from '@gardener-inplace/api';
+import { type KubeClient, KubeError } from '@gardener-inplace/kube-runtime';
+import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { withEvents } from '../../src/conductor/deployment.js';
+import { throwWithAdvice } from '../../src/conductor/start.js';
+import { explainFailure } from '../../src/problem/explain-failure.js';
+import { interruptAt, type ShootCluster, startShootCluster } from './shoot-cluster.js';
+
+describe('roll', () => {
+  let shoot: ShootCluster;
+  beforeEach(async () => void (shoot = await startShootCluster(['a'])));
+  afterEach(() => shoot.stop());
+
+  it.each([401, 403, 500])('outlasts %i during its first lists, and does not blame its rights', async (code) => {
+    const effect = { type: 'error', code, message: 'starting' } as const;
+    const clear = shoot.cluster.faults.add({ match: { verb: 'list' }, effect });
+    let stderr = '';
+    const write = (text: string): void => void [(stderr += text), clear()];
+    expect([(await shoot.run('roll gpu --yes', { stderr: { write } })).code, stderr]).toEqual([0, 'warning: starting; retrying\n']);
+  });
+
+  it('with --follow waits for a server that refuses its first request', async () => {
+    shoot.cluster.faults.add({ match: { resource: 'selfsubjectaccessreviews' }, effect: { type: 'error', code: 403 }, times: 1 });
+    await shoot.run('roll gpu --yes --follow', interruptAt('selected'));
+    expect(shoot.selections).toEqual(['a']);
+  });
+
+  it('says that it may not list volumes', async () => {
+    shoot.cluster.faults.add({ match: { resource: 'persistentvolumes' }, effect: { type: 'error', code: 403 } });
+    expect(await shoot.run('roll gpu --yes')).toMatchObject({ code: 0, stderr: expect.stringContaining('may not list PersistentVolumes') });
+  });
+
+  it('names a Lease that it may not create', async () => {
+    shoot.cluster.faults.add({ match: { resource: 'leases', verb: 'create' }, effect: { type: 'error', code: 403 } });
+    const { code, stderr } = await shoot.run('roll gpu --yes');
+    expect([code, shoot.selections, stderr]).toEqual([1, [], expect.stringMatching(/error: .*inplace-conductor-gpu.*LEASE_MISSING/)]);
+  });
+
+  it.each([
+    ['', []],
+    [' --probe-port 0', ['NodeReleased', 'NodesSelected', 'RolloutCompleted', 'RolloutStarted']],
+  ])('with "%s" has stored the Events %j when it ends', async (flags, reasons) => {
+    await shoot.run(`roll gpu --yes${flags}`);
+    const events = shoot.cluster.store.list(resources.events) as readonly { readonly reason?: string }[];
+    expect(events.map(({ reason }) => reason).sort()).toEqual(reasons);
+  });
+
+  it('still knows the risks of the pods that it has trimmed', async () => {
+    const put = (name: string, nodeName: string, hash: string, spec: object = {}): unknown => {
+      const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: `web-${hash}`, uid: hash, controller: true }];
+      const metadata = { namespace: 'lab', name, labels: { 'pod-template-hash': hash }, ownerReferences };
+      return shoot.cluster.store.put(resources.pods, { metadata, spec: { nodeName, ...spec } });
+    };
+    const { status } = shoot.node('a');
+    const declared = { nodeInfo: { kubeletVersion: 'v1.37.0' }, declaredFeatures: ['UserNamespacesHostNetworkSupport'] };
+    shoot.cluster.store.put(resources.nodes, { ...shoot.node('a'), status: { ...status, ...declared } });
+    shoot.put('cpu', { [marks.pool]: 'cpu' });
+    put('new', 'cpu', 'v2');
+    put('old', 'a', 'v1', { volumes: [{ name: 'cache', emptyDir: {} }] });
+    put('needy', 'a', 'v1', { hostNetwork: true, hostUsers: false });
+    expect((await shoot.run('roll gpu')).stderr.match(/^[A-Z_]+(?=:)/gm)?.sort()).toEqual(['LOCAL_DATA', 'MISSING_FEATURES']);
+  });
+});
+
+/** A cluster whose access reviews all get this answer. */
+function clusterThat(answer: () => boolean) {
+  const target = { create: async () => ({ status: { allowed: answer() } }), patch: async () => ({}) } as unknown as KubeClient;
+  return { control: target, target, namespace: undefined, options: {}, now: () => '2026-11-30T12:00:00Z' };
+}
+
+const forbidden = new KubeError({ code: 403, reason: 'Forbidden', message: 'cannot list resource "nodes" in API group ""' });
+const refuse = (): never => {
+  throw forbidden;
+};
+
+it.each([
+  ['the right is gone', () => false, 'bind a ClusterRole'],
+  ['the roles allow it', () => true, 'your roles allow this request'],
+  ['the server refuses the review too', refuse, 'check that it is ready'],
+])('the advice for a lasting 403 is true if %s', async (_, answer, help) => {
+  const { facts } = await throwWithAdvice(forbidden, clusterThat(answer), 'gpu', {}).catch(explainFailure);
+  expect(facts.help).toContain(help);
+});
+
+it('goes on without the right to record Events, and says so', async () => {
+  let stderr = '';
+  const call = { flags: { 'probe-port': '0' }, stderr: { write: (text: string) => (stderr += text) } };
+  const result = await withEvents(
+    call as never,
+    clusterThat(() => false),
+    async () => 'rolled',
+  );
+  expect([result, stderr]).toEqual(['rolled', expect.stringContaining('may not record Events in default and kube-system')]);
+});

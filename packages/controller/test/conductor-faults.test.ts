@@ -1,0 +1,124 @@
+import { marks, resources } from '@gardener-inplace/api';
+import type { Fault } from '@gardener-inplace/test-cluster';
+import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { createOutage } from '../src/loop/outage.js';
+import { lease, type ManualPool, startManualPool } from './manual-pool.js';
+
+let pool: ManualPool;
+beforeEach(async () => void (pool = await startManualPool(['a', 'b'])));
+afterEach(() => pool.stop());
+
+const minutes = (count: number): number => count * 60_000;
+const error = (code: number): Fault['effect'] => ({ type: 'error', code, message: `answer ${code}` });
+const hasEnded = (): boolean => pool.end !== undefined;
+
+async function startRolling(): Promise<void> {
+  await pool.start();
+  await pool.until(() => pool.applied.length > 0);
+}
+
+describe('an outage', () => {
+  it.each([401, 403, 429, 500, 503])('of nine minutes with code %i is waited out, and reported', async (code) => {
+    await startRolling();
+    const clear = pool.cluster.faults.add({ effect: error(code), match: { verb: ['get', 'list', 'patch'] } });
+    await pool.wait(minutes(9));
+    expect([pool.readiness(), pool.warnings.at(-1)]).toEqual([expect.stringContaining('a request failed'), `answer ${code}; retrying`]);
+    clear();
+    await pool.until(hasEnded);
+    expect([pool.end, pool.selections, pool.readiness()]).toEqual(['done', ['a', 'b'], undefined]);
+  });
+
+  it.each<[string, Fault['match']]>([
+    ['reads', { verb: 'get' }],
+    ['writes of the Lease', { verb: 'patch', resource: 'leases' }],
+  ])('of %s that lasts ends the conductor with the answer of the server', async (_, match) => {
+    await startRolling();
+    pool.cluster.faults.add({ effect: error(403), ...(match && { match }) });
+    await pool.wait(minutes(13));
+    expect([pool.end, pool.selections]).toEqual([expect.objectContaining({ code: 403, message: 'answer 403' }), ['a']]);
+  });
+
+  it('does not make the maintenance window unknown', async () => {
+    const data = { maintenanceBegin: '070000+0000', maintenanceEnd: '110000+0000' };
+    pool.cluster.store.put(resources.configMaps, { metadata: { namespace: 'kube-system', name: 'shoot-info' }, data });
+    await pool.start({ policy: { window: 'shoot' }, isFinal: ({ state }) => state === 'done' || state === 'stopped' });
+    pool.cluster.faults.add({ match: { resource: 'configmaps' }, effect: error(403), times: 3 });
+    await pool.until(hasEnded);
+    expect(pool.end).toBe('done');
+  });
+
+  it('is not one if the request is invalid', async () => {
+    pool.cluster.faults.add({ match: { verb: 'create' }, effect: error(422), times: 1 });
+    await pool.start();
+    await pool.until(hasEnded);
+    expect([pool.end, pool.selections]).toEqual([expect.objectContaining({ code: 422 }), []]);
+  });
+
+  it('begins anew after two quiet minutes, as in a slow first list', () => {
+    const times = [0, 1, 2, 5, 6].map(minutes);
+    const outage = createOutage({ monotonic: () => times.shift()! });
+    expect(Array.from({ length: 5 }, () => outage.failed())).toEqual([0, 1, 2, 0, 1].map(minutes));
+  });
+});
+
+describe('a node that cannot be written to', () => {
+  const restless = (name: string): (() => void) =>
+    pool.cluster.onRequest((request) => void (request.verb === 'patch' && request.name === name && pool.touch(name)));
+  const denied = (name: string): (() => void) => {
+    const report = (): void => void pool.clock.startTimer(minutes(5), () => [pool.touch(name), report()]);
+    report();
+    return pool.cluster.faults.add({ match: { verb: 'patch', name }, effect: error(422) });
+  };
+
+  it.each([
+    ['changes before every write', restless, 'changes faster than it can be written to'],
+    ['is protected by an admission policy', denied, 'answer 422'],
+  ])('because it %s is named and skipped until that ends', async (_, spoil, cause) => {
+    const repair = spoil('a');
+    await pool.start();
+    await pool.until(() => pool.selections.length > 0 && pool.applied.at(-1)?.plan.state === 'waiting');
+    expect([pool.end, pool.selections]).toEqual([undefined, ['b']]);
+    expect(pool.applied.at(-1)?.plan.blocker?.detail).toMatch(new RegExp(`^cannot write to a \\(.*${cause}`));
+    repair();
+    await pool.until(hasEnded);
+    expect([pool.end, pool.selections]).toEqual(['done', ['b', 'a']]);
+  });
+
+  it('keeps its stray selection, which takes a slot and keeps the rollout from ending', async () => {
+    pool.onSelected = (name) => name !== 'c' && pool.put(name, {}, 'UpdateSuccessful');
+    pool.put('c', { [marks.selected]: 'true' });
+    pool.selections.length = 0;
+    restless('c');
+    await pool.start({ policy: { maxUnavailable: 2 } });
+    await pool.wait(minutes(2));
+    expect([pool.end, pool.selections, pool.applied.at(-1)?.plan.blocker?.detail]).toEqual([
+      undefined,
+      ['a', 'b'],
+      expect.stringContaining('cannot write to c'),
+    ]);
+  });
+});
+
+describe('a deleted Lease', () => {
+  it('is created again', async () => {
+    await startRolling();
+    pool.cluster.store.remove(resources.leases, lease);
+    await pool.until(hasEnded);
+    expect([pool.end, pool.selections]).toEqual(['done', ['a', 'b']]);
+  });
+
+  it('that may not be created is named and waited for', async () => {
+    await startRolling();
+    pool.cluster.faults.add({ match: { verb: 'create' }, effect: error(403) });
+    pool.cluster.store.remove(resources.leases, lease);
+    await pool.wait(minutes(5));
+    expect([pool.selections, pool.readiness(), pool.warnings.at(-1)]).toEqual([
+      ['a'],
+      'the Lease kube-system/inplace-conductor-gpu is gone and may not be created',
+      expect.stringContaining('manifests again'),
+    ]);
+    pool.cluster.store.put(resources.leases, { metadata: lease });
+    await pool.until(hasEnded);
+    expect([pool.end, pool.selections]).toEqual(['done', ['a', 'b']]);
+  });
+});

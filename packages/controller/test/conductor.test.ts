@@ -1,0 +1,118 @@
+import { marks, resources } from '@gardener-inplace/api';
+import { createMetrics, type KubeObject } from '@gardener-inplace/kube-runtime';
+import type { PoolPolicy } from '@gardener-inplace/state-machine';
+import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { runConductor } from '../src/index.js';
+import { candidate, type ManualPool, readyPod, startManualPool } from './manual-pool.js';
+
+let pool: ManualPool;
+beforeEach(async () => void (pool = await startManualPool(['a', 'b'])));
+afterEach(() => pool.stop());
+
+const events = (): readonly string[] => pool.events.map(({ reason, regarding }) => `${reason} ${(regarding as KubeObject).metadata?.name}`);
+
+it('refuses a call without a pool', () => expect(runConductor({ target: {} } as never, AbortSignal.abort())).rejects.toThrow(TypeError));
+
+describe('Events and metrics', () => {
+  it('follow a rollout from its start to its end', async () => {
+    await pool.start();
+    await pool.until(() => pool.end !== undefined);
+    expect(events()).toEqual([
+      'RolloutStarted inplace-conductor-gpu',
+      'NodesSelected a',
+      'NodesSelected b',
+      'NodeReleased a',
+      'NodeReleased b',
+      'RolloutCompleted inplace-conductor-gpu',
+    ]);
+  });
+
+  it('show once that a rollout has stopped at a node that never came back', async () => {
+    const metrics = createMetrics({ program: 'conductor', version: '1', withProcess: false });
+    pool.onSelected = () => undefined;
+    await pool.start({ metrics, policy: { drainTimeout: '1m', updateTimeout: '1m' } });
+    await pool.wait(300_000);
+    expect(events().slice(2)).toEqual(['UpdateFailed a', 'RolloutStopped inplace-conductor-gpu']);
+    expect((await metrics.text()).match(/^gardener_inplace_(nodes|rollout_state|decisions_total{decision="select").* 1$/gm)).toEqual([
+      'gardener_inplace_decisions_total{decision="select"} 1',
+      'gardener_inplace_nodes{pool="gpu",phase="Candidate"} 1',
+      'gardener_inplace_nodes{pool="gpu",phase="Failed"} 1',
+      'gardener_inplace_rollout_state{pool="gpu",state="stopped"} 1',
+    ]);
+  });
+});
+
+describe('the cost follows the pool', () => {
+  const putPod = (...facts: Parameters<typeof readyPod>): unknown => pool.cluster.store.put(resources.pods, readyPod(...facts));
+  const putBudget = (namespace: string, status?: object): unknown =>
+    pool.cluster.store.put(resources.podDisruptionBudgets, {
+      metadata: { namespace, name: 'web' },
+      spec: { selector: { matchLabels: { app: 'web' } }, maxUnavailable: 1 },
+      ...(status && { status }),
+    });
+  const selectElsewhere = (): void => pool.put('cpu', { ...candidate, [marks.pool]: 'cpu', [marks.selected]: 'true' });
+
+  beforeEach(() => {
+    pool.onSelected = () => undefined;
+    pool.put('cpu', { [marks.pool]: 'cpu' });
+    putPod('web-1', 'b', 'web');
+    putPod('web-2', 'cpu', 'web');
+    putPod('shop-1', 'cpu', 'shop', 'shop');
+  });
+
+  it.each<[string, PoolPolicy, () => unknown, boolean]>([
+    ['a pod of another pool', {}, () => putPod('web-3', 'cpu', 'web'), false],
+    ['a budget in another namespace', {}, () => putBudget('shop'), false],
+    ['a node of another pool', {}, () => pool.put('cpu', { ...candidate, [marks.pool]: 'cpu' }), false],
+    ['a heartbeat', {}, () => pool.touch('b'), false],
+    ['a pod of another workload, with waitForPods', { waitForPods: true }, () => putPod('shop-2', 'cpu', 'shop', 'shop'), false],
+    ['a replica in another pool, with waitForPods', { waitForPods: true }, () => putPod('web-3', 'cpu', 'web'), true],
+    ['a pod of the pool', {}, () => putPod('web-3', 'b', 'web'), true],
+    ['a budget in a namespace of its pods', {}, () => putBudget('lab'), true],
+    ['a selection in another pool', {}, selectElsewhere, true],
+    ['a node that leaves the pool', {}, () => pool.put('b', { [marks.pool]: 'cpu' }), true],
+  ])('%s with %j', async (_, policy, change, isPlanned) => {
+    await pool.start({ policy });
+    await pool.wait(12_000);
+    const before = pool.applied.length;
+    change();
+    // Past the next read of the Lease, but not up to the next plan that is due anyway.
+    await pool.wait(12_000);
+    expect(pool.applied.length > before).toBe(isPlanned);
+  });
+
+  it.each<[string, PoolPolicy, () => unknown, readonly string[]]>([
+    ['only its own pods', {}, () => undefined, ['web-1']],
+    ['their replicas, with waitForPods', { waitForPods: true }, () => undefined, ['web-1', 'web-2']],
+    ['the pods that a budget without a status may cover', {}, () => putBudget('lab'), ['web-1', 'web-2']],
+    ['the pods of a node that another pool is draining', {}, selectElsewhere, ['shop-1', 'web-1', 'web-2']],
+  ])('a plan reads %s', async (_, policy, prepare, names) => {
+    prepare();
+    await pool.start({ policy });
+    await pool.until(() => pool.applied.length > 0);
+    expect(pool.applied[0]?.snapshot.pods.map(({ metadata }) => metadata?.name).sort()).toEqual(names);
+  });
+
+  it('waitForPods sees the replacement of a workload that has left the pool', async () => {
+    pool.onSelected = (name) => {
+      pool.put(name, {}, 'UpdateSuccessful');
+      if (name !== 'b') return;
+      pool.cluster.store.remove(resources.pods, { namespace: 'lab', name: 'web-1' });
+      putPod('web-3', 'cpu', 'web');
+    };
+    pool.cluster.store.put(resources.replicaSets, { metadata: { namespace: 'lab', name: 'web', uid: 'web' }, spec: { replicas: 2 } });
+    await pool.start({ policy: { waitForPods: true } });
+    await pool.wait(60_000);
+    expect(pool.end).toBe('done');
+  });
+
+  it('a finished node lists the pool once, to select the next', async () => {
+    await pool.start();
+    await pool.wait(5000);
+    const requests: string[] = [];
+    pool.cluster.onRequest(({ verb, resource }) => void (resource === 'nodes' && requests.push(verb)));
+    pool.put('a', {}, 'UpdateSuccessful');
+    await pool.wait(60_000);
+    expect(requests).toEqual(['list', 'patch']);
+  });
+});
