@@ -1,7 +1,7 @@
 import { marks, resources } from '@gardener-inplace/api';
 import type { Fault } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { createOutage } from '../src/loop/outage.js';
+import { createOutage } from '../src/node-pools/outage.js';
 import { lease, type ManualPool, startManualPool } from './manual-pool.js';
 
 let pool: ManualPool;

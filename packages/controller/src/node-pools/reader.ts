@@ -1,13 +1,13 @@
 import { marks, type Node, type Pod, type PodDisruptionBudget, resources } from '@gardener-inplace/api';
 import { type KubeObject, listAll, type ObjectReference } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject, NodeObjects, PoolPolicy } from '@gardener-inplace/state-machine';
-import { readNode } from './cached-objects.js';
-import { type ClusterCaches, isTaken, nodeNameOf, podsOn, takenNodes, valuesOf } from './cluster-caches.js';
-import type { Driver } from './driver.js';
-import { find } from './live-nodes.js';
-import type { Loop } from './loop.js';
-import { readShootInfo, type ShootInfo } from './shoot-info.js';
-import { createWatchCheck } from './watch-check.js';
+import { readNode } from '../loop/cached-objects.js';
+import { type ClusterCaches, isTaken, nodeNameOf, podsOn, takenNodes, valuesOf } from '../loop/cluster-caches.js';
+import type { Driver } from '../loop/driver.js';
+import { find } from '../loop/live-nodes.js';
+import type { Loop } from '../loop/loop.js';
+import { readShootInfo, type ShootInfo } from '../loop/shoot-info.js';
+import { createWatchCheck } from './outage.js';
 
 /** A pool that is known by the labels of its nodes, and keeps its record in a Lease. */
 export interface NodePoolSource {

@@ -1,20 +1,14 @@
+import { marks } from '@gardener-inplace/api';
 import type { EventRecorder, Occurrence } from '@gardener-inplace/kube-runtime';
-import {
-  conductorLease,
-  type ConductorNode,
-  type ConductorPlan,
-  type ConductorWrite,
-  nodePools,
-  type Phase,
-  readConductorRecord,
-} from '@gardener-inplace/state-machine';
+import { type ConductorNode, nodePools, type Phase } from '@gardener-inplace/state-machine';
 import type { PoolMetrics } from '../loop/pool-metrics.js';
-import type { Planned } from './driver.js';
+import { isRecordWrite } from './driver.js';
+import type { NodePoolPlan, NodePoolPlanner, Planned } from './planner.js';
 
-/** Turns a conductor's plans into Events and metrics. */
-export interface Observer {
-  written(write: ConductorWrite, planned: Planned): void;
-  applied(planned: Planned): void;
+/** Turns plans into Events and metrics. */
+export interface Observer<P extends NodePoolPlan> {
+  written(write: P['writes'][number], planned: Planned<P>): void;
+  applied(planned: Planned<P>): void;
 }
 
 /** Reasons that the controller has too mean the same here. */
@@ -27,26 +21,29 @@ const wordings = {
   RolloutCompleted: { type: 'Normal', action: 'Updating' },
 } as const;
 
-const isOver = (state: ConductorPlan['state']): boolean => state === 'done' || state === 'held';
+const isOver = (state: NodePoolPlan['state']): boolean => state === 'done' || state === 'held';
 
-export function createObserver(pool: string, recorder: EventRecorder | undefined, metrics: PoolMetrics | undefined): Observer {
+export function createObserver<P extends NodePoolPlan>(
+  planner: NodePoolPlanner<P, unknown>,
+  recorder: EventRecorder | undefined,
+  metrics: PoolMetrics | undefined,
+): Observer<P> {
+  const { pool } = planner;
   const record = (reason: keyof typeof wordings, regarding: Occurrence['regarding'], note: string): void =>
     recorder?.record({ ...wordings[reason], reason, regarding, note });
-  const leaseOf = ({ snapshot }: Planned): Occurrence['regarding'] => ({
+  const leaseOf = ({ objects }: Planned<P>): Occurrence['regarding'] => ({
     apiVersion: 'coordination.k8s.io/v1',
     kind: 'Lease',
-    metadata: snapshot.lease?.metadata ?? conductorLease(pool),
+    metadata: objects.lease?.metadata ?? { namespace: planner.lease.namespace ?? 'default', name: planner.lease.name },
   });
-  let before: ConductorPlan['state'] | undefined;
+  let before: NodePoolPlan['state'] | undefined;
   let nodesBefore = new Map<string, ConductorNode['state']>();
 
   return {
-    written({ purpose, object: { name } }, planned) {
-      const { snapshot, plan } = planned;
-      if (purpose === 'select') record('NodesSelected', nodeOf(name, planned), `selected for the update of pool ${pool}`);
-      if (purpose !== 'record') return;
-      const stored = readConductorRecord(snapshot.lease);
-      if (stored.ok && stored.value?.startedAt !== plan.record?.startedAt)
+    written(write, planned) {
+      const isSelection = planner.kindOf(write) === 'select';
+      if (isSelection) record('NodesSelected', nodeOf(write.object.name, planned), `selected for the update of pool ${pool}`);
+      if (isRecordWrite(write) && planner.startsRollout(planned.plan, planned.objects.lease))
         record('RolloutStarted', leaseOf(planned), `the update of pool ${pool} has started`);
     },
     applied(planned) {
@@ -64,22 +61,25 @@ export function createObserver(pool: string, recorder: EventRecorder | undefined
       before = state;
       nodesBefore = new Map(nodes.map((node) => [node.name, node.state]));
       metrics?.setState(pool, state);
-      metrics?.countNodes(pool, phasesOf(pool, planned));
+      metrics?.countNodes(pool, phasesOf(planned));
     },
   };
 }
 
 /** A node that is lost has only its name. */
-const nodeOf = (name: string, { snapshot }: Planned): Occurrence['regarding'] => ({
+const nodeOf = (name: string, { objects }: Planned<NodePoolPlan>): Occurrence['regarding'] => ({
   apiVersion: 'v1',
   kind: 'Node',
-  metadata: snapshot.nodes.find(({ metadata }) => metadata?.name === name)?.metadata ?? { name },
+  metadata: objects.nodes.find(({ metadata }) => metadata?.name === name)?.metadata ?? { name },
 });
 
 /** Only the plan knows that a node has failed by being overdue, worse than before, or lost. */
-function phasesOf(pool: string, { snapshot, plan }: Planned): readonly Phase[] {
-  const { members = [] } = nodePools({ nodes: snapshot.nodes }).find(({ name }) => name === pool) ?? {};
-  const byNode = new Map(members.map(({ name, phase }) => [name, phase]));
-  for (const { name, state } of plan.nodes) if (state === 'failed') byNode.set(name, 'Failed');
-  return [...byNode.values()];
+function phasesOf({ objects, plan }: Planned<NodePoolPlan>): readonly Phase[] {
+  // A node shows its phase whatever its pool is, so all are put in one.
+  const nodes = objects.nodes.map((node) => ({
+    ...node,
+    metadata: { ...node.metadata, labels: { ...node.metadata?.labels, [marks.pool]: 'all' } },
+  }));
+  const shown = new Map(nodePools({ nodes })[0]?.members.map(({ name, phase }) => [name, phase]));
+  return plan.nodes.flatMap(({ name, state }) => (state === 'failed' ? 'Failed' : (shown.get(name) ?? [])));
 }

@@ -1,5 +1,5 @@
 import type { Clock } from '@gardener-inplace/kube-runtime';
-import type { Refusal } from './perform.js';
+import type { Refusal } from '../loop/perform.js';
 
 /** Finds nodes that cannot be written to, so that one of them does not stop its pool. It is safe to lose. */
 export interface FaultyNodes {

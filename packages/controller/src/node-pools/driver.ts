@@ -1,0 +1,133 @@
+import { resources } from '@gardener-inplace/api';
+import { systemClock } from '@gardener-inplace/kube-runtime';
+import type { Write } from '@gardener-inplace/state-machine';
+import { type Driver, nothingToDo, type Plan, type Step } from '../loop/driver.js';
+import { find } from '../loop/live-nodes.js';
+import type { Loop } from '../loop/loop.js';
+import type { Refusal } from '../loop/perform.js';
+import { createFaultyNodes } from './faulty-nodes.js';
+import type { NodePoolPlan, NodePoolPlanner, Planned } from './planner.js';
+import { createNodePoolReader, type NodePoolObjects, type Polled } from './reader.js';
+
+interface Hooks<P extends NodePoolPlan, S> {
+  readonly isFinal: (plan: P) => boolean;
+  /** Called before the first write, and again after a rejection. */
+  readonly onStart: (planned: Planned<P, S>) => Promise<void> | void;
+  readonly onPlan: (planned: Planned<P, S>) => void;
+  readonly onWrite: (write: P['writes'][number], planned: Planned<P, S>) => void;
+  readonly onRefused: (write: Write, refusal: Refusal) => void;
+  readonly onApplied: (planned: Planned<P, S>) => void;
+  /** Called after `onApplied` if the server has confirmed that the plan is final. */
+  readonly onFinal: (plan: P) => void;
+  readonly onFailure: NonNullable<Driver['onFailure']>;
+}
+
+/** The Lease and the ConfigMap are not watched, so they are read at least this often. */
+const pollMilliseconds = 10_000;
+/** A plan is made at least this often, even if nothing has changed. */
+const resyncMilliseconds = 30_000;
+/** Longer without a pass, the conductor may have missed a canary's death. The wall clock also runs while a laptop sleeps. */
+const gapMilliseconds = 45_000;
+
+export const isRecordWrite = ({ resource }: Write): boolean => resource.plural === resources.leases.plural;
+
+/** Drives one pool that is known by the labels of its nodes and keeps its record in a Lease. */
+export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, planner: NodePoolPlanner<P, S>, options: Hooks<P, S>): Driver {
+  const { target, clock } = loop;
+  const { pool, lease } = planner;
+  const { isFinal } = options;
+  const reader = createNodePoolReader(loop, planner);
+  const faulty = createFaultyNodes(clock);
+  let isStarted = false;
+  let lastApplied: number | undefined;
+  /** The last plan, what it read from the server, and until when it holds if nothing changes. */
+  let current: { readonly plan: P; readonly polled: string; readonly until: number } | undefined;
+  const nextPoll = (until: number): number => Math.min(pollMilliseconds, until - clock.now());
+  loop.enqueue(pool);
+
+  async function plan(_: string, signal: AbortSignal): Promise<Plan> {
+    const polled = await reader.poll(signal);
+    const isAfterGap = systemClock.now() - (lastApplied ?? 0) >= gapMilliseconds;
+    const same = loop.takeChange(pool) || isAfterGap || current?.polled !== versionOf(polled) ? undefined : current;
+    if (same !== undefined && clock.now() < same.until && !isFinal(same.plan)) return nothingToDo(nextPoll(same.until));
+    current = undefined;
+    const cached = reader.cached(polled);
+    // Taken before the pods are read, so that they prove a soak up to this time even if the process is suspended.
+    const now = new Date(clock.now());
+    const facts = {
+      now,
+      isFirst: lastApplied === undefined,
+      isAfterGap,
+      skipped: faulty.skipped(),
+      evictions: loop.evictions.answers(now),
+    };
+    const decide = async (objects: NodePoolObjects): Promise<Planned<P, S>> => ({
+      objects,
+      ...(await planner.plan(objects, { ...facts, signal })),
+    });
+    if (!isStarted) {
+      await options.onStart(await decide(cached));
+      isStarted = true;
+      return nothingToDo(0);
+    }
+    const preview = isAfterGap ? undefined : await decide(cached);
+    if (preview?.plan.writes.length === 0 && !isFinal(preview.plan)) return planOf(preview, false, signal);
+    const listed = await decide(await reader.withLiveNodes(cached, signal));
+    return {
+      ...planOf(listed, true, signal),
+      reliesOn: {
+        nodes: listed.plan.reliesOn ?? [],
+        replan: async (live) =>
+          planOf(await decide({ ...listed.objects, pods: (await live.pods(listed.objects.pods)).pods }), true, signal),
+      },
+    };
+  }
+
+  const planOf = (planned: Planned<P, S>, isLive: boolean, signal: AbortSignal): Plan => ({
+    isSequence: true,
+    begin() {
+      options.onPlan(planned);
+      return planned.plan.writes.map((write) => stepOf(write, planned));
+    },
+    async end(refusals) {
+      if (refusals.length > 0) return undefined;
+      const { state, requeueAt } = planned.plan;
+      lastApplied = systemClock.now();
+      if (state === 'done') reader.ignoreWorkloads();
+      options.onApplied(planned);
+      if (isLive && isFinal(planned.plan) && (await isOnCurrentLease(planned, signal))) options.onFinal(planned.plan);
+      const until = Math.min(clock.now() + resyncMilliseconds, requeueAt === undefined ? Infinity : Date.parse(requeueAt));
+      current = { plan: planned.plan, polled: versionOf(planned.objects), until };
+      return nextPoll(until);
+    },
+  });
+
+  const stepOf = (write: P['writes'][number], planned: Planned<P, S>): Step => ({
+    kind: planner.kindOf(write),
+    subject: `${write.resource.kind}/${write.object.name}`,
+    why: write.verb,
+    writes: [write],
+    onApplied() {
+      if (write.resource.plural === resources.nodes.plural) faulty.written(write.object.name);
+      options.onWrite(write, planned);
+    },
+    onRefused(refusal) {
+      if (write.resource.plural === resources.nodes.plural) faulty.refused(write.object.name, refusal);
+      options.onRefused(write, refusal);
+    },
+  });
+
+  /** A plan that writes no record has no precondition. Another conductor may have started a node, and lost it, between the two reads. */
+  const isOnCurrentLease = async ({ objects, plan: { writes } }: Planned<P, S>, signal: AbortSignal): Promise<boolean> =>
+    writes.some(isRecordWrite) ||
+    (await find(target, resources.leases, lease, signal))?.metadata?.resourceVersion === objects.lease?.metadata?.resourceVersion;
+
+  const onFailure: Driver['onFailure'] = (error, source) => {
+    reader.onWatchFailure();
+    if (source === 'reconcile') loop.enqueue(pool, pollMilliseconds);
+    options.onFailure(error, source);
+  };
+  return { ...reader, plan, onFailure };
+}
+
+const versionOf = ({ lease, shootInfo }: Polled): string => JSON.stringify([lease?.metadata?.resourceVersion, shootInfo]);

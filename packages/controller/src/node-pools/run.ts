@@ -1,0 +1,151 @@
+import {
+  type Check,
+  type Clock,
+  type EventRecorder,
+  type KubeClient,
+  type KubeError,
+  type Metrics,
+  silentLogger,
+  StartError,
+  systemClock,
+} from '@gardener-inplace/kube-runtime';
+import type { NodeObjects, Write } from '@gardener-inplace/state-machine';
+import { createDrainCheckPodReader } from '../loop/cached-objects.js';
+import { createLoop } from '../loop/loop.js';
+import type { Refusal } from '../loop/perform.js';
+import { createNodePoolDriver, isRecordWrite } from './driver.js';
+import { createObserver } from './observe.js';
+import { createOutage, mayPass, outageMilliseconds } from './outage.js';
+import type { NodePoolPlan, NodePoolPlanner } from './planner.js';
+import { drainCheckObjects } from './reader.js';
+
+type ObjectsOf = (nodes: readonly string[]) => NodeObjects;
+
+/** `ConductorOptions` describes them. */
+export interface NodePoolOptions<P extends NodePoolPlan, S> {
+  readonly target: KubeClient;
+  readonly isFinal?: ((plan: P) => boolean) | undefined;
+  readonly dryRun?: 'client' | 'server' | undefined;
+  readonly clock?: Clock | undefined;
+  readonly recorder?: EventRecorder | undefined;
+  readonly metrics?: Metrics | undefined;
+  readonly onWatching?: ((checks: { readonly live: Check; readonly ready: Check }) => void) | undefined;
+  readonly onStart?: ((plan: P, objectsOf: ObjectsOf) => Promise<void> | void) | undefined;
+  readonly onPlan?: ((plan: P, objectsOf: ObjectsOf) => void) | undefined;
+  readonly onWrite?: ((write: P['writes'][number]) => void) | undefined;
+  readonly onApplied?: ((plan: P, snapshot: S) => void) | undefined;
+  readonly onWarning?: ((text: string) => void) | undefined;
+}
+
+/** Changes come in bursts; one pass handles them all. */
+const settleMilliseconds = 250;
+/** A pass ends at least every 30 seconds. */
+const stuckMilliseconds = 10 * 60_000;
+/** A server that answers reads has loaded its roles, or is about to. */
+const neverAllowedMilliseconds = 3000;
+
+/** Runs the loop for one pool until a plan is final, the signal aborts, or an outage has lasted too long. */
+export async function runNodePool<P extends NodePoolPlan, S>(
+  planner: NodePoolPlanner<P, S>,
+  options: NodePoolOptions<P, S>,
+  signal: AbortSignal,
+): Promise<P | undefined> {
+  const { dryRun, clock = systemClock, metrics, onWarning = () => undefined } = options;
+  const stopping = new AbortController();
+  const stop = (): void => stopping.abort();
+  let end: { readonly plan: P } | { readonly error: unknown } | undefined;
+  const endWith = (outcome: NonNullable<typeof end>): void => {
+    // Stopping makes running requests fail.
+    if ('plan' in outcome || !signal.aborted) end ??= outcome;
+    stop();
+  };
+
+  const outage = createOutage(clock);
+  let unready: string | undefined = 'the pool has not been read yet';
+  let lastPass: number | undefined;
+  let hasSeenLease = false;
+
+  function waitOut(error: KubeError | StartError, text: string, patience = outageMilliseconds): void {
+    if (stopping.signal.aborted || dryRun !== undefined || outage.failed() >= patience) return endWith({ error });
+    unready = error instanceof StartError ? error.facts.detail : `a request failed (${error.reason})`;
+    onWarning(`${text}; retrying`);
+  }
+
+  const onFailure = (error: unknown): void => (mayPass(error) ? waitOut(error, error.message) : endWith({ error }));
+
+  function onRefused(write: Write, { error, isOvertaken }: Refusal): void {
+    const { verb, resource, object } = write;
+    if (dryRun !== undefined) return endWith({ error });
+    if (isOvertaken || error === undefined) return;
+    // The driver goes on without a node that refuses every write.
+    if (!isRecordWrite(write)) return onWarning(`${resource.kind.toLowerCase()}/${object.name}: ${error.message}; retrying`);
+    if (verb !== 'create' || error.code !== 403) return onFailure(error);
+    const detail = `the Lease ${object.namespace}/${object.name} ${hasSeenLease ? 'is gone' : 'does not exist'} and may not be created`;
+    const help = "apply the conductor's manifests again, or create an empty Lease with that name";
+    const missing = new StartError('LEASE_MISSING', { where: `pool ${planner.pool}`, detail, help });
+    waitOut(missing, `${detail}; ${help}`, hasSeenLease ? outageMilliseconds : neverAllowedMilliseconds);
+  }
+
+  const loop = createLoop({
+    target: withCompleteWrites(options.target, dryRun),
+    readPod: createDrainCheckPodReader(),
+    log: silentLogger,
+    clock,
+    metrics,
+    settleMilliseconds,
+    // The outage decides when to give up.
+    syncTimeoutMilliseconds: Infinity,
+    onVolumesRefused: () => onWarning('may not list PersistentVolumes, so pods that are tied to their node are not noticed'),
+    onReconciled: () => void (lastPass = clock.monotonic()),
+  });
+  const observer = createObserver(planner, dryRun === undefined ? options.recorder : undefined, loop.metrics);
+  const objectsOf: ObjectsOf = (nodes) => drainCheckObjects(loop.caches, nodes);
+  const driver = createNodePoolDriver(loop, planner, {
+    isFinal: options.isFinal ?? (() => false),
+    onStart: ({ plan }) => options.onStart?.(plan, objectsOf),
+    onPlan({ plan, objects }) {
+      hasSeenLease ||= objects.lease !== undefined;
+      options.onPlan?.(plan, objectsOf);
+    },
+    onWrite(write, planned) {
+      hasSeenLease ||= isRecordWrite(write);
+      observer.written(write, planned);
+      options.onWrite?.(write);
+    },
+    onRefused,
+    onApplied(planned) {
+      outage.end();
+      unready = undefined;
+      observer.applied(planned);
+      options.onApplied?.(planned.plan, planned.snapshot);
+      if (dryRun !== undefined) endWith(planned);
+    },
+    onFinal: (plan) => endWith({ plan }),
+    // One broken watch is routine. If it stays broken, the next pass fails.
+    onFailure: (error, source) => (source === 'watch' ? undefined : onFailure(error)),
+  });
+
+  // The first lists of a large cluster may take longer than any limit, so the time counts from the first pass.
+  const isStuck = (): boolean => lastPass !== undefined && clock.monotonic() - lastPass > stuckMilliseconds;
+  options.onWatching?.({ live: () => (isStuck() ? 'no pass has ended for 10 minutes' : undefined), ready: () => unready });
+  signal.addEventListener('abort', stop);
+  try {
+    if (!signal.aborted) await loop.run(driver, stopping.signal, stopping.signal);
+  } finally {
+    signal.removeEventListener('abort', stop);
+  }
+  if (end !== undefined && 'error' in end) throw end.error;
+  return end?.plan;
+}
+
+/** A write that is aborted on its way might be applied without being reported. */
+function withCompleteWrites(client: KubeClient, mode: 'client' | 'server' | undefined): KubeClient {
+  const [dryRun, skipped] = [mode === 'server', mode === 'client' ? Promise.resolve({} as never) : undefined];
+  return {
+    ...client,
+    create: (resource, object, call) => skipped ?? client.create(resource, object, { ...call, signal: undefined, dryRun }),
+    patch: (resource, object, patch, call) => skipped ?? client.patch(resource, object, patch, { ...call, signal: undefined, dryRun }),
+    delete: (resource, object, call) => skipped ?? client.delete(resource, object, { ...call, signal: undefined, dryRun }),
+    evict: (pod, call) => skipped ?? client.evict(pod, { ...call, signal: undefined, dryRun }),
+  };
+}
