@@ -1,7 +1,7 @@
 import { createKubeClient, type KubeClient, type KubeConfigShape, type KubeFetch } from '@gardener-inplace/kube-runtime';
 import type { Write } from '@gardener-inplace/state-machine';
-import { answerOf, type EvictionMemory } from './eviction-memory.js';
-import { type Performer, performWrites } from './perform.js';
+import { answerOf, type EvictionMemory } from './loop/eviction-memory.js';
+import { type Performer, performWrites } from './loop/perform.js';
 
 /** A `KubeConfig` of `@kubernetes/client-node` 1.x or 2.x, a function that sends an HTTP request, or a client from `createKubeClient`. */
 export type ClusterConnection = KubeConfigShape | KubeFetch | KubeClient;

@@ -57,8 +57,8 @@ it('stores its policy once, and then leaves that of another conductor alone', as
     if (resource !== 'leases') return;
     if (verbs.at(-1) === 'patch') shoot.cluster.store.put(resources.leases, original);
     if (verbs.push(verb) >= 8) interrupt.abort();
-    // Any change of a node starts another pass.
-    shoot.put('b', { ...candidate, pass: String(verbs.length) });
+    // A changed mark starts another pass.
+    shoot.put('b', { ...candidate, [marks.zone]: String(verbs.length) });
   });
   await shoot.run('roll gpu --yes --soak 2h', { signal: interrupt.signal });
   expect(verbs.filter((verb) => verb === 'patch')).toEqual(['patch']);
@@ -88,11 +88,6 @@ it.each<[string, Fault['effect']]>([
   shoot.cluster.faults.add({ match: { resource, verb: ['create', 'patch'] }, times: 1, effect });
   expect(await shoot.run('roll gpu --yes')).toMatchObject({ code: 0, stderr: expect.stringContaining('; retrying') });
   expect(shoot.selections).toEqual(['a', 'b']);
-});
-
-it('selects nothing if it may not write the Lease', async () => {
-  shoot.cluster.faults.add({ match: { resource: 'leases', verb: 'create' }, effect: { type: 'error', code: 403 } });
-  expect([(await shoot.run('roll gpu --yes')).code, shoot.selections]).toEqual([1, []]);
 });
 
 it('exits with 1 and names the node when a failure uses up the limit', async () => {
@@ -128,6 +123,13 @@ it.each([
   expect([code, shoot.selections]).toEqual([expected, ['b']]);
 });
 
+it('with --wait does not end because a node is held since an earlier rollout', async () => {
+  await shoot.run('hold a');
+  shoot.put('b', {});
+  const write = (line: string): unknown => line.includes('node/a skipped') && shoot.put('b', candidate);
+  expect([(await shoot.run('roll gpu --yes --wait 1h', { stdout: { write } })).code, shoot.selections]).toEqual([3, ['b']]);
+});
+
 it.each([
   ['roll gpu --dry-run=client', 0, 'node/a selected (dry run)'],
   ['roll gpu --dry-run=server', 0, 'node/a selected (server dry run)'],
@@ -159,7 +161,8 @@ it('stays alive but is not ready while the API server fails', async () => {
     signal: interrupt.signal,
   });
   const port = /\d+/.exec(String(await serving))?.[0];
-  const probe = () => Promise.all(['healthz', 'readyz'].map(async (path) => (await fetch(`http://127.0.0.1:${port}/${path}`)).status));
+  const probe = () =>
+    Promise.all(['healthz', 'readyz', 'metrics'].map(async (path) => (await fetch(`http://127.0.0.1:${port}/${path}`)).status));
   await selected;
   const before = await probe();
   shoot.cluster.faults.add({ match: { resource: 'leases' }, effect: { type: 'error', code: 500 } });
@@ -167,5 +170,5 @@ it('stays alive but is not ready while the API server fails', async () => {
   await once(output, 'stderr');
   const after = await probe();
   interrupt.abort();
-  expect({ before, after, code: (await running).code }).toEqual({ before: [200, 200], after: [200, 503], code: 130 });
+  expect({ before, after, code: (await running).code }).toEqual({ before: [200, 200, 200], after: [200, 503, 200], code: 130 });
 });

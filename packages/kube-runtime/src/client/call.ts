@@ -1,5 +1,6 @@
 import { type Clock } from '../clock/clock.js';
 import { startTimeLimit, type TimeLimit } from '../clock/time-limit.js';
+import { isRecord } from '../record.js';
 import { KubeError } from './error.js';
 import type { CallOptions } from './port.js';
 import { errorOfFailure, errorOfStatus, retryAfterOf } from './status.js';

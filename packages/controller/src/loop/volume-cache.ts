@@ -1,5 +1,5 @@
 import { type Node, resources } from '@gardener-inplace/api';
-import { createInformer, type Informer, isKubeError, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
+import { type Clock, createInformer, type Informer, isKubeError, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
 
 interface Term {
   readonly matchExpressions?: readonly { readonly values?: readonly string[] }[];
@@ -10,11 +10,15 @@ interface Term {
 export interface CachedVolume extends KubeObject {
   readonly spec?: {
     readonly claimRef?: { readonly namespace?: string; readonly name?: string };
+    readonly hostPath?: object;
     readonly nodeAffinity?: { readonly required?: { readonly nodeSelectorTerms?: readonly Term[] } };
   };
 }
 
-interface Handlers {
+interface VolumeOptions {
+  /** Resolves once the server has answered another list. One that has just started refuses everything until it has loaded its roles. */
+  readonly serving: Promise<boolean>;
+  readonly clock: Clock;
   readonly onFailure?: ((error: unknown) => void) | undefined;
   /** Called once if the volumes may not be read. */
   readonly onVolumesRefused?: ((error: unknown) => void) | undefined;
@@ -24,9 +28,10 @@ const byAffinity = 'affinity';
 
 const trim = ({
   metadata: { name = '', uid = '', resourceVersion = '' } = {},
-  spec: { claimRef, nodeAffinity } = {},
+  spec: { claimRef, nodeAffinity, hostPath } = {},
 }: CachedVolume): CachedVolume => ({
   metadata: { name, uid, resourceVersion },
+  ...(claimRef && hostPath && { spec: { claimRef, hostPath } }),
   ...(claimRef && nodeAffinity && { spec: { claimRef, nodeAffinity } }),
 });
 
@@ -39,8 +44,12 @@ const affinityValues = ({ spec }: CachedVolume): readonly string[] =>
  * The PersistentVolumes. Older installations lack the right to read them, so a refused cache counts as synced and healthy. It keeps trying,
  * and fills once the right is granted.
  */
-export function createVolumeCache(target: KubeClient, { onFailure, onVolumesRefused }: Handlers): Informer<CachedVolume> {
+export function createVolumeCache(
+  target: KubeClient,
+  { serving, clock, onFailure, onVolumesRefused }: VolumeOptions,
+): Informer<CachedVolume> {
   let isRefused = false;
+  let startedAt = Infinity;
   let giveUpWaiting = (): void => undefined;
   const refused = new Promise<boolean>((resolve) => (giveUpWaiting = () => resolve(true)));
   const informer = createInformer<CachedVolume>(target, resources.persistentVolumes, {
@@ -48,16 +57,26 @@ export function createVolumeCache(target: KubeClient, { onFailure, onVolumesRefu
     indexers: { [byAffinity]: affinityValues },
     onFailure(error) {
       if (!isKubeError(error) || (error.code !== 403 && error.code !== 404)) return onFailure?.(error);
-      if (!isRefused) onVolumesRefused?.(error);
+      if (!isRefused && !informer.hasSynced()) onVolumesRefused?.(error);
       isRefused = true;
       giveUpWaiting();
     },
   });
   return {
     ...informer,
+    async start(signal) {
+      await serving;
+      startedAt = clock.monotonic();
+      await informer.start(signal);
+    },
     synced: Promise.race([informer.synced, refused]),
     hasSynced: () => isRefused || informer.hasSynced(),
-    health: () => ({ ...informer.health(), ...(isRefused && { hasSynced: true, refusedMilliseconds: 0 }) }),
+    health: () => ({
+      // Waiting for the other list is not a stall.
+      ...(!informer.hasSynced() && { stalledMilliseconds: Math.max(0, clock.monotonic() - startedAt) }),
+      ...informer.health(),
+      ...(isRefused && { hasSynced: true, refusedMilliseconds: 0 }),
+    }),
   };
 }
 

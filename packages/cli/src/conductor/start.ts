@@ -1,0 +1,64 @@
+import { type Machine, type MachineDeployment, marks, orchestrationTypeOf, resources } from '@gardener-inplace/api';
+import { type AccessQuestion, isKubeError, type KubeObject, listAll, requireAccess, StartError } from '@gardener-inplace/kube-runtime';
+import { conductorLease, poolNameOf, type PoolPolicy } from '@gardener-inplace/state-machine';
+import type { Cluster } from '../cluster/cluster.js';
+import { ifVisible } from '../cluster/pool-facts.js';
+import { Problem } from '../problem/problem.js';
+import { clusterRules, systemRules } from './access.js';
+
+/** Undefined if the pool has no Lease yet. */
+export async function readLease({ target, options }: Cluster, pool: string): Promise<KubeObject | undefined> {
+  try {
+    return await target.get(resources.leases, conductorLease(pool), options);
+  } catch (error) {
+    if (isKubeError(error, 'NotFound')) return undefined;
+    throw error;
+  }
+}
+
+/** @throws MissingAccessError with the rules that a conductor lacks. */
+export async function requireRights(
+  { target, options }: Cluster,
+  pool: string,
+  policy: PoolPolicy,
+  retries: AccessQuestion = {},
+): Promise<void> {
+  const question = { ...options, ...retries };
+  await requireAccess(target, clusterRules, question);
+  await requireAccess(target, systemRules(pool, policy.window === 'shoot'), { ...question, namespace: conductorLease(pool).namespace });
+}
+
+/** Throws the error that ended a conductor, with advice that is true. A 403 alone does not prove that a right is missing. */
+export async function throwWithAdvice(error: unknown, cluster: Cluster, pool: string, policy: PoolPolicy): Promise<never> {
+  if (error instanceof StartError) throw new Problem(error.code, error.facts);
+  if (!isKubeError(error) || error.code !== 403) throw error;
+  const refused = (help: string): Problem => new Problem(error.reason, { where: 'API server', detail: error.message, help });
+  await requireRights(cluster, pool, policy).catch((cause: unknown) => {
+    throw isKubeError(cause) ? refused('the server answers no access review either; check that it is ready, and log in again') : cause;
+  });
+  throw refused('your roles allow this request; if it is refused again, check the admission policies and webhooks');
+}
+
+/**
+ * Refuses a pool whose MachineDeployments say that it is automatic. The owner of a Shoot sees none, and is not stopped.
+ *
+ * @throws Problem `NOT_MANUAL`
+ */
+export async function requireManual({ control, namespace, options }: Cluster, pool: string, nodeNames: readonly string[]): Promise<void> {
+  const found = await ifVisible(listAll<MachineDeployment>(control, resources.machineDeployments, { ...options, namespace }));
+  const automatic = (found?.items ?? []).filter((deployment) => poolNameOf(deployment) === pool && isAutomatic(deployment));
+  for (const at of new Set(automatic.map(({ metadata }) => metadata?.namespace))) {
+    // A seed holds the machines of many Shoots, whose pools may have the same name.
+    const machines = await ifVisible(listAll<Machine>(control, resources.machines, { ...options, namespace: at }));
+    const named = (machines?.items ?? []).flatMap(({ metadata }) => metadata?.labels?.[marks.machineNode] ?? []);
+    if (named.length > 0 && nodeNames.length > 0 && !named.some((name) => nodeNames.includes(name))) continue;
+    throw new Problem('NOT_MANUAL', {
+      where: `pool ${pool}`,
+      detail: 'the pool selects its nodes automatically',
+      help: 'follow the rollout with kubectl inplace status',
+    });
+  }
+}
+
+const isAutomatic = (deployment: MachineDeployment): boolean =>
+  deployment.spec?.strategy?.type === 'InPlaceUpdate' && orchestrationTypeOf(deployment).value !== 'Manual';

@@ -1,0 +1,110 @@
+import { marks, requireOptions } from '@gardener-inplace/api';
+import {
+  type Check,
+  type Clock,
+  type EventRecorder,
+  type KubeClient,
+  type KubeObject,
+  type Metrics,
+  readReplicas,
+} from '@gardener-inplace/kube-runtime';
+import {
+  awaitedWorkloads,
+  conductorLease,
+  type ConductorPlan,
+  type ConductorSnapshot,
+  type ConductorWrite,
+  type DecisionKind,
+  type NodeObjects,
+  type PoolPolicy,
+  readConductorRecord,
+  runningPolicyWrites,
+} from '@gardener-inplace/state-machine';
+import type { NodePoolPlanner } from '../node-pools/planner.js';
+import { runNodePool } from '../node-pools/run.js';
+import { planWithout } from './skip-nodes.js';
+
+/** The pool that `runConductor` rolls, when it ends, and where it reports. */
+export interface ConductorOptions {
+  /** API server that holds Nodes and Pods. */
+  readonly target: KubeClient;
+  /** Value of the node label `worker.gardener.cloud/pool`. The pool must be manual. */
+  readonly pool: string;
+  /** The limit and the rollout policy. Default: one node at a time. */
+  readonly policy?: PoolPolicy | undefined;
+  /** Whether to end with this plan. Default: never, so the pool is rolled whenever it has candidates. */
+  readonly isFinal?: ((plan: ConductorPlan) => boolean) | undefined;
+  /** Applies one plan without storing anything, and retries nothing. `server` sends the writes as dry runs. Default: off. */
+  readonly dryRun?: 'client' | 'server' | undefined;
+  /** Pass a `createServerClock()` so that a wrong clock cannot shorten a soak. Default: the system clock. */
+  readonly clock?: Clock | undefined;
+  /** Records Kubernetes Events on the nodes and on the pool's Lease. Default: none are recorded. */
+  readonly recorder?: EventRecorder | undefined;
+  /** Registry for the same metrics as those of `runPoolController`. Default: none are collected. */
+  readonly metrics?: Metrics | undefined;
+  /** Called once when the caches start, with the checks for a liveness and a readiness probe. */
+  readonly onWatching?: ((checks: { readonly live: Check; readonly ready: Check }) => void) | undefined;
+  /**
+   * Awaited before the first write, for example to ask for confirmation. A KubeError is retried; any other rejection ends the conductor.
+   * `objectsOf` returns what `checkDrain` needs for some nodes.
+   */
+  readonly onStart?: ((plan: ConductorPlan, objectsOf: (nodes: readonly string[]) => NodeObjects) => Promise<void> | void) | undefined;
+  /** Called before the writes of each plan, with the same arguments as `onStart`. */
+  readonly onPlan?: ((plan: ConductorPlan, objectsOf: (nodes: readonly string[]) => NodeObjects) => void) | undefined;
+  /** Called after each write that the server accepted. */
+  readonly onWrite?: ((write: ConductorWrite) => void) | undefined;
+  /** Called when a plan has been applied completely. The snapshot holds only the objects that concern the pool. */
+  readonly onApplied?: ((plan: ConductorPlan, snapshot: ConductorSnapshot) => void) | undefined;
+  /** Called with a sentence about trouble that the conductor waits out or works around. The same one may come many times. */
+  readonly onWarning?: ((text: string) => void) | undefined;
+}
+
+/**
+ * Selects the nodes of a manual pool, a few at a time, as `kubectl inplace roll` does. It needs no Machine objects. Resolves with the
+ * first final plan, or with undefined once the signal aborts. A write that is on its way is not aborted.
+ *
+ * @throws KubeError if requests have failed for ten minutes or one is invalid; StartError `LEASE_MISSING` if the pool's Lease does not
+ * exist and may not be created.
+ * @example await runConductor({ target: client, pool: 'gpu', policy: { maxUnavailable: 2 }, isFinal: ({ state }) => state === 'done' }, signal);
+ */
+export async function runConductor(options: ConductorOptions, signal: AbortSignal): Promise<ConductorPlan | undefined> {
+  requireOptions('runConductor', options, ['target', 'pool']);
+  return runNodePool(manualPlanner(options), options, signal);
+}
+
+const kinds: Readonly<Record<ConductorWrite['purpose'], DecisionKind>> = {
+  record: 'record',
+  select: 'select',
+  'remove-stray-selection': 'repair',
+  autoscaler: 'configure',
+};
+
+/** A conductor only selects nodes; machine-controller-manager drains and updates them. */
+const manualPlanner = ({ target, pool, policy = {} }: ConductorOptions): NodePoolPlanner<ConductorPlan, ConductorSnapshot> => ({
+  pool,
+  policy,
+  labels: { [marks.pool]: pool },
+  lease: conductorLease(pool),
+  async plan(objects, { now, isFirst, isAfterGap, skipped, signal }) {
+    const snapshot = { ...objects, pool, isAfterGap, replicas: await readReplicas(target, awaitedWorkloads(objects), { signal }) };
+    const plan = planWithout(skipped, snapshot, policy, now);
+    const forPolicy = isFirst ? runningPolicyWrites(snapshot, plan, policy) : [];
+    return { snapshot, plan: { ...plan, writes: [...forPolicy, ...plan.writes] } };
+  },
+  kindOf: ({ purpose }) => kinds[purpose],
+  startsRollout: ({ record }, lease) => storedRecord(lease)?.startedAt !== record?.startedAt,
+  evictedWorkloads(lease) {
+    try {
+      const { workloads = [] } = JSON.parse(storedRecord(lease)?.progress ?? '{}') as { readonly workloads?: readonly [string, number][] };
+      return workloads.map(([uid]) => uid);
+    } catch {
+      // The planner discards a damaged progress too.
+      return [];
+    }
+  },
+});
+
+function storedRecord(lease: KubeObject | undefined): ConductorPlan['record'] {
+  const stored = readConductorRecord(lease);
+  return stored.ok ? stored.value : undefined;
+}

@@ -1,0 +1,85 @@
+import { marks } from '@gardener-inplace/api';
+import type { EventRecorder, Occurrence } from '@gardener-inplace/kube-runtime';
+import { type ConductorNode, nodePools, type Phase } from '@gardener-inplace/state-machine';
+import type { PoolMetrics } from '../loop/pool-metrics.js';
+import { isRecordWrite } from './driver.js';
+import type { NodePoolPlan, NodePoolPlanner, Planned } from './planner.js';
+
+/** Turns plans into Events and metrics. */
+export interface Observer<P extends NodePoolPlan> {
+  written(write: P['writes'][number], planned: Planned<P>): void;
+  applied(planned: Planned<P>): void;
+}
+
+/** Reasons that the controller has too mean the same here. */
+const wordings = {
+  RolloutStarted: { type: 'Normal', action: 'Updating' },
+  NodesSelected: { type: 'Normal', action: 'Selecting' },
+  NodeReleased: { type: 'Normal', action: 'Releasing' },
+  UpdateFailed: { type: 'Warning', action: 'Updating' },
+  RolloutStopped: { type: 'Warning', action: 'Updating' },
+  RolloutCompleted: { type: 'Normal', action: 'Updating' },
+} as const;
+
+const isOver = (state: NodePoolPlan['state']): boolean => state === 'done' || state === 'held';
+
+export function createObserver<P extends NodePoolPlan>(
+  planner: NodePoolPlanner<P, unknown>,
+  recorder: EventRecorder | undefined,
+  metrics: PoolMetrics | undefined,
+): Observer<P> {
+  const { pool } = planner;
+  const record = (reason: keyof typeof wordings, regarding: Occurrence['regarding'], note: string): void =>
+    recorder?.record({ ...wordings[reason], reason, regarding, note });
+  const leaseOf = ({ objects }: Planned<P>): Occurrence['regarding'] => ({
+    apiVersion: 'coordination.k8s.io/v1',
+    kind: 'Lease',
+    metadata: objects.lease?.metadata ?? { namespace: planner.lease.namespace ?? 'default', name: planner.lease.name },
+  });
+  let before: NodePoolPlan['state'] | undefined;
+  let nodesBefore = new Map<string, ConductorNode['state']>();
+
+  return {
+    written(write, planned) {
+      const isSelection = planner.kindOf(write) === 'select';
+      if (isSelection) record('NodesSelected', nodeOf(write.object.name, planned), `selected for the update of pool ${pool}`);
+      if (isRecordWrite(write) && planner.startsRollout(planned.plan, planned.objects.lease))
+        record('RolloutStarted', leaseOf(planned), `the update of pool ${pool} has started`);
+    },
+    applied(planned) {
+      const { state, blocker, nodes } = planned.plan;
+      for (const node of nodes) {
+        const was = nodesBefore.get(node.name);
+        if (node.state === was) continue;
+        if (node.state === 'failed') record('UpdateFailed', nodeOf(node.name, planned), node.detail ?? 'the update failed');
+        if (node.state === 'done' && was !== undefined && was !== 'waiting')
+          record('NodeReleased', nodeOf(node.name, planned), 'the node is back in service');
+      }
+      if (state === 'stopped' && before !== state) record('RolloutStopped', leaseOf(planned), `${blocker?.code}: ${blocker?.detail}`);
+      if (isOver(state) && before !== undefined && !isOver(before))
+        record('RolloutCompleted', leaseOf(planned), blocker?.detail ?? `no node of pool ${pool} is waiting for an update`);
+      before = state;
+      nodesBefore = new Map(nodes.map((node) => [node.name, node.state]));
+      metrics?.setState(pool, state);
+      metrics?.countNodes(pool, phasesOf(planned));
+    },
+  };
+}
+
+/** A node that is lost has only its name. */
+const nodeOf = (name: string, { objects }: Planned<NodePoolPlan>): Occurrence['regarding'] => ({
+  apiVersion: 'v1',
+  kind: 'Node',
+  metadata: objects.nodes.find(({ metadata }) => metadata?.name === name)?.metadata ?? { name },
+});
+
+/** Only the plan knows that a node has failed by being overdue, worse than before, or lost. */
+function phasesOf({ objects, plan }: Planned<NodePoolPlan>): readonly Phase[] {
+  // A node shows its phase whatever its pool is, so all are put in one.
+  const nodes = objects.nodes.map((node) => ({
+    ...node,
+    metadata: { ...node.metadata, labels: { ...node.metadata?.labels, [marks.pool]: 'all' } },
+  }));
+  const shown = new Map(nodePools({ nodes })[0]?.members.map(({ name, phase }) => [name, phase]));
+  return plan.nodes.flatMap(({ name, state }) => (state === 'failed' ? 'Failed' : (shown.get(name) ?? [])));
+}

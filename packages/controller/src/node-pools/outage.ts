@@ -1,0 +1,52 @@
+import { type Clock, type Informer, isKubeError, type KubeError, type KubeObject, retryFor } from '@gardener-inplace/kube-runtime';
+
+/** Enough for a restart of the control plane, or for renewing a kubeconfig. */
+export const outageMilliseconds = 10 * 60_000;
+
+/** Longer than any backoff. Failures that are further apart are separate outages, as during a slow first list. */
+const separateMilliseconds = 2 * 60_000;
+
+/**
+ * Whether a request may succeed later. A starting API server answers 403 until it has loaded the roles, a proxy in front of it may answer
+ * 404, and credentials are renewed. Only a request that is invalid in itself stays so.
+ */
+export const mayPass = (error: unknown): error is KubeError =>
+  isKubeError(error) && (error.code === 404 || retryFor(error).kind !== 'never');
+
+/** Measures how long requests have been failing. */
+export interface Outage {
+  /** Notes a failure. Returns the milliseconds since the outage began. */
+  failed(): number;
+  end(): void;
+}
+
+export function createOutage(clock: Pick<Clock, 'monotonic'>): Outage {
+  let [first, last] = [0, -Infinity];
+  return {
+    failed() {
+      const now = clock.monotonic();
+      if (now - last > separateMilliseconds) first = now;
+      last = now;
+      return now - first;
+    },
+    end: () => void (last = -Infinity),
+  };
+}
+
+/** A watch that has not failed for this long is open. The first bookmark would show that only after a minute. */
+const settledMilliseconds = 2000;
+
+/**
+ * Returns a function that gives the informer's last failure while its watch cannot be reopened. One broken watch is routine. Call the
+ * function after each failure too, so that it can tell when the next attempt has begun.
+ */
+export function createWatchCheck(informer: Pick<Informer<KubeObject>, 'health'>): () => unknown {
+  let last = { failures: 0, watches: 0, since: Infinity };
+  return () => {
+    const { consecutiveFailures, lastFailure, totals } = informer.health();
+    const { failures, watches } = totals;
+    if (failures !== last.failures) last = { failures, watches, since: Infinity };
+    else if (watches > last.watches) last = { failures, watches, since: Math.min(last.since, performance.now()) };
+    return consecutiveFailures > 1 && performance.now() - last.since < settledMilliseconds ? lastFailure : undefined;
+  };
+}
