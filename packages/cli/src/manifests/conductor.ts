@@ -1,9 +1,11 @@
+import { eventAccess } from '@gardener-inplace/controller';
 import { accessManifests, configTypes, defineConfig, type Manifest, programManifests } from '@gardener-inplace/kube-runtime';
 import { conductorLease, type PoolPolicy } from '@gardener-inplace/state-machine';
 import { stringify } from 'yaml';
 import type { Call } from '../command-line/command.js';
 import { clusterRules, optionalRules, systemRules, workloadRules } from '../conductor/access.js';
 import { readPolicy } from '../files/read-policy.js';
+import { conductorAdmission } from './conductor-admission.js';
 import { locatingProblems, mebibytesOf } from './programs.js';
 
 interface Options {
@@ -62,6 +64,8 @@ function poolManifests(pool: string, policy: PoolPolicy, { image, namespace, mem
     probePort,
   });
   return [
+    // First, so that the limits are in place before the rights.
+    ...conductorAdmission(pool, subject),
     // It has no annotations here, so applying it again keeps the record of a running rollout.
     { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { ...lease, labels: { 'app.kubernetes.io/name': name } } },
     ...accessManifests({
@@ -69,7 +73,14 @@ function poolManifests(pool: string, policy: PoolPolicy, { image, namespace, mem
       rules: [...clusterRules, ...optionalRules, ...(policy.waitForPods ? workloadRules : [])],
       subject,
     }),
-    ...accessManifests({ program: name, namespace: lease.namespace, rules: systemRules(pool, policy.window === 'shoot'), subject }),
+    // Events about the rollout go to the namespace of its Lease, and those about nodes to `default`.
+    ...accessManifests({
+      program: name,
+      namespace: lease.namespace,
+      rules: [...systemRules(pool, policy.window === 'shoot'), ...eventAccess],
+      subject,
+    }),
+    ...accessManifests({ program: name, namespace: 'default', rules: eventAccess, subject }),
     // The conductor may be evicted at any moment, by a drain of its own as well.
     ...program.filter(({ kind }) => kind !== 'PodDisruptionBudget'),
   ];

@@ -2,15 +2,17 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { resources } from '@gardener-inplace/api';
-import { type ControlPlane, startControlPlane } from '@gardener-inplace-tools/control-plane';
+import { type ControlPlane, defaultControllers, startControlPlane } from '@gardener-inplace-tools/control-plane';
 import { createKubeClient } from '@gardener-inplace/kube-runtime';
 import type { Check } from '../check.js';
 import { eventually, unless } from '../simulation/eventually.js';
+import { conductorChecks } from './conductor.js';
 import { type Installer, namespace, prepareInstallation } from './install.js';
 
 /** What `kubectl inplace manifests` prints, applied to a real API server. The suite `image` also runs the pods. */
 export async function* manifests(): AsyncIterable<Check> {
-  const controlPlane = await startControlPlane({ serviceAccounts: true });
+  const controllers = [...defaultControllers, 'validatingadmissionpolicy-status-controller'];
+  const controlPlane = await startControlPlane({ controllers, serviceAccounts: true });
   const folder = await mkdtemp(join(tmpdir(), 'gardener-inplace-manifests-'));
   try {
     const installer = await prepareInstallation(controlPlane, folder, 'registry.example/gardener-inplace:1');
@@ -18,6 +20,8 @@ export async function* manifests(): AsyncIterable<Check> {
     yield await podsCheck(installer);
     yield await rightsCheck(installer);
     yield await leasesCheck(controlPlane);
+    yield* conductorChecks(controlPlane, installer, folder);
+    yield await policyTypesCheck(installer);
     const target = ['--target-user=inplace', '--target-secret=target'];
     for (const name of ['controller', 'webhook'] as const) {
       for (const cluster of ['--for=control', '--for=target'])
@@ -43,13 +47,25 @@ const podsCheck = ({ kubectl }: Installer): Promise<Check> =>
     return { problems: ['controller', 'admission', 'conductor'].flatMap((name) => unless(pods.includes(name), `there is no ${name} pod`)) };
   });
 
+const policyTypesCheck = ({ kubectl }: Installer): Promise<Check> =>
+  eventually("the admission policies pass the server's type check", async () => {
+    const columns = 'custom-columns=NAME:.metadata.name,CHECK:.status.typeChecking';
+    const rows = (await kubectl(`get validatingadmissionpolicies --no-headers -o ${columns}`)).trim().split('\n');
+    return { problems: rows.filter((row) => !row.endsWith(' map[]')), figures: `${rows.length} policies` };
+  });
+
 const account = (name: string): string => `--as=system:serviceaccount:${namespace}:gardener-inplace-${name}`;
+const conductor = `--as=system:serviceaccount:${namespace}:inplace-conductor-metal`;
 const agent = '--as=machine --as-group=gardener.cloud:node-agents';
 const rights: Readonly<Record<string, boolean>> = {
   [`patch nodes ${account('controller')}`]: true,
   [`list secrets -n kube-system ${account('controller')}`]: false,
   [`watch nodes ${account('admission')}`]: true,
   [`patch nodes ${account('admission')}`]: false,
+  [`create events.events.k8s.io -n default ${conductor}`]: true,
+  [`create events.events.k8s.io -n kube-system ${conductor}`]: true,
+  [`create events.events.k8s.io -n ${namespace} ${conductor}`]: false,
+  [`patch nodes --subresource=status ${conductor}`]: false,
   [`get secret/gardener-node-agent-workers -n kube-system ${agent}`]: true,
   [`get secret/other -n kube-system ${agent}`]: false,
 };

@@ -62,7 +62,8 @@ export async function startConductors(landscape: Landscape, policyFlags: readonl
 function create({ clusters }: Landscape, object: Manifest): Promise<unknown> {
   const { apiVersion = '', kind = '', metadata } = object;
   const [version = '', group = ''] = apiVersion.split('/').reverse();
-  const resource: Resource = { group, version, kind, plural: `${kind.toLowerCase()}s`, namespaced: metadata?.namespace !== undefined };
+  const plural = `${kind.toLowerCase().replace(/y$/, 'ie')}s`;
+  const resource: Resource = { group, version, kind, plural, namespaced: metadata?.namespace !== undefined };
   return clusters.target.client.create(resource, object, { fieldValidation: 'Strict' });
 }
 
