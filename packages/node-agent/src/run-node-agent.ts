@@ -1,5 +1,5 @@
 import { isKubeError } from '@gardener-inplace/kube-runtime';
-import { createDoorbell } from './agent/doorbell.js';
+import { createNotifier } from './agent/notifier.js';
 import { type Agent, reconcile, type Reconciliation } from './agent/reconcile.js';
 import { createCredentialManager } from './credentials/manager.js';
 import { withIdleReads } from './idle-reads.js';
@@ -40,11 +40,11 @@ export async function runNodeAgent({ ports, timeouts, signal, ...settings }: Nod
     settings: { ...defaultSettings, ...settings, timeouts: { ...defaultTimeouts, ...timeouts } },
   };
   const { poll, resync } = agent.settings.timeouts;
-  const doorbell = createDoorbell();
-  const secrets = watchNamedSecret(agent, doorbell.ring);
-  const credentials = createCredentialManager(agent, doorbell.ring);
+  const notifier = createNotifier();
+  const secrets = watchNamedSecret(agent, notifier.notify);
+  const credentials = createCredentialManager(agent, notifier.notify);
   try {
-    ports.api.watchNode(doorbell.ring, agent.signal);
+    ports.api.watchNode(notifier.notify, agent.signal);
     await credentials.prepare();
     let failures = 0;
     let told: string | undefined;
@@ -58,7 +58,7 @@ export async function runNodeAgent({ ports, timeouts, signal, ...settings }: Nod
       if (outcome.then === 'retry') {
         failures += 1;
         if (await credentials.check(outcome.isRefused)) return 'restart';
-        await doorbell.wait(ports.clock, backoff(failures, agent.settings.timeouts), agent.signal);
+        await notifier.wait(ports.clock, backoff(failures, agent.settings.timeouts), agent.signal);
         continue;
       }
       // A unit that is starting may fail again.
@@ -70,7 +70,7 @@ export async function runNodeAgent({ ports, timeouts, signal, ...settings }: Nod
       if (isIdle && (await credentials.check(false))) return 'restart';
       // The longer a unit takes, the less often it is looked at.
       const pause = outcome.then === 'wait' ? Math.min(outcome.requeueAfter ?? resync, resync) : poll * Math.min(1 + looks / 10, 10);
-      if (outcome.then !== 'again') await doorbell.wait(ports.clock, pause, agent.signal);
+      if (outcome.then !== 'again') await notifier.wait(ports.clock, pause, agent.signal);
     }
   } catch (error) {
     if (signal.aborted) return 'stopped';

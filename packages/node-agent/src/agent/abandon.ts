@@ -15,8 +15,8 @@ import { slowJobs } from '../steps/unit-jobs.js';
 import type { Agent } from './agent.js';
 
 /**
- * Gives up a run for a newer config, and remembers what it touched. What only earlier abandoned runs wrote is cleaned up now, so that
- * neither the disk nor the journal grows with every config that does not get through.
+ * Abandons a run for a newer config, and records what it changed. Files that only earlier abandoned runs wrote are removed now, so that
+ * neither the disk nor the journal grows with every unfinished config.
  */
 export async function abandon({ run: _, ...journal }: Journal, run: Run, ports: Ports): Promise<void> {
   // A restoration or a failed run may have restarted a unit without all of its files.
@@ -25,7 +25,7 @@ export async function abandon({ run: _, ...journal }: Journal, run: Run, ports: 
   await writeJournal(ports.files, { ...journal, jobs: slowJobs(jobs), leftovers: await sweepLeftovers(journal.leftovers, run, ports) });
 }
 
-/** Milliseconds that the kubelet of a first config gets to show that it works. */
+/** Milliseconds to wait for the kubelet of a first config to become healthy. */
 const firstKubeletWait = 30_000;
 
 /**
@@ -40,7 +40,7 @@ export async function keepFirstConfig({ done }: Run, { ports, settings, signal }
   if (text !== undefined) await ports.files.write(paths.lastApplied, text, 0o600);
 }
 
-/** Cleans up after a run that is given up, and returns what must still be remembered. */
+/** Cleans up after an abandoned run, and returns the leftovers that must stay in the journal. */
 export async function sweepLeftovers(earlier: Plan | undefined, run: Run, ports: Ports): Promise<Plan> {
   const { files } = ports;
   const inUse = [await readApplied(files), await readConfigFile(files, paths.inProgress)].flatMap((config) => usable(config) ?? []);

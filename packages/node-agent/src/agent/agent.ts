@@ -9,12 +9,12 @@ export interface Agent {
   readonly memory?: AgentMemory;
 }
 
-/** Timers of one process. Everything that must survive a restart is in the journal. */
+/** State of one process, mostly timers. Everything that must survive a restart is in the journal. */
 export interface AgentMemory {
   schedule?: Schedule;
-  /** The step under way, and when it began in monotonic milliseconds. Following a slow unit does not begin it again. */
+  /** The current step, and when it began in monotonic milliseconds. Polling a slow unit does not reset that time. */
   step?: { readonly key: string; readonly since: number } | undefined;
-  /** The applied checksum for which containerd's files were last found right. */
+  /** The applied checksum for which containerd's files were last found correct. */
   containerdCheckedFor?: string | undefined;
   hasRepairedContainerd?: boolean;
   /** When the journal was first found damaged, in monotonic milliseconds. */

@@ -13,7 +13,7 @@ import { isDisproved, otherSystem } from './running-system.js';
 
 export type RunEnd = 'finished' | 'pending' | 'following' | 'restart' | 'withdrawn';
 
-/** Brings a run forward from where the journal says it is, as far as it goes. */
+/** Runs the remaining steps of the journal's run, until it is finished or cannot continue yet. */
 export async function carryOut(context: StepContext, memory: AgentMemory): Promise<RunEnd> {
   await noteBoot(context);
   if (await isDisproved(context)) {
@@ -21,7 +21,7 @@ export async function carryOut(context: StepContext, memory: AgentMemory): Promi
     await context.record({ failure: undefined });
   }
   for (const [at, step] of steps.entries()) {
-    // A late rollback may have brought back the old system: what follows the update rests on the one that runs now.
+    // The steps after the OS update rely on the new system, and a late rollback may have brought back the old one.
     if (at > steps.indexOf(updateOs)) await checkSystem(step, context);
     const run = context.run();
     const isSkipped = run.failure !== undefined && step.isDueAfterFailure !== true;
@@ -36,7 +36,7 @@ export async function carryOut(context: StepContext, memory: AgentMemory): Promi
     if (outcome.is === 'pending' || outcome.is === 'withdrawn') return outcome.is;
     if (outcome.is === 'failed') await recordFailure(outcome.failure, context);
     else await context.record({ done: [...context.run().done, step.name], jobs: slowJobs(context.run().jobs) });
-    // What stopped the last reconciliation is over, and this one may take many minutes.
+    // Clear the last reconciliation's error now, because this one may take many more minutes.
     context.ports.problems?.clear('reconcile');
     if (outcome.is === 'restart') return 'restart';
   }
@@ -56,7 +56,7 @@ async function checkSystem({ name }: Step, context: StepContext): Promise<void> 
   if (other !== undefined) await recordFailure(other, context);
 }
 
-/** Trouble that may pass is given its time; then the attempt has failed and says so, instead of staying silent. */
+/** Retries a step after errors until its deadline. Then the attempt fails, so that the error is reported and does not repeat silently. */
 async function carryOutStep(step: Step, context: StepContext, deadline: number): Promise<StepOutcome> {
   const { ports, settings, signal } = context;
   let unknownUntil: number | undefined;
@@ -68,12 +68,12 @@ async function carryOutStep(step: Step, context: StepContext, deadline: number):
       const detail = errorDetail(error);
       if (error instanceof JobsPending) return monotonic(ports.clock) < deadline ? following : overdue(step, detail, context);
       if (context.run().failure !== undefined && step.name !== 'report') {
-        // The failure is told in any case. What was not put right is left over for the next attempt.
+        // The failure must still be reported. The next attempt repairs what this step could not.
         ports.logger.error({ step: step.name, detail }, 'a step failed while cleaning up the failed update');
         return done;
       }
       if (!canFail(step, context)) throw error;
-      // A slow unit may have used up the step's time, so a series of failed checks gets its own.
+      // A slow unit may have used up the step's time, so a series of failed checks gets its own deadline.
       unknownUntil = error instanceof JobUnknown ? (unknownUntil ?? monotonic(ports.clock) + settings.timeouts.step) : undefined;
       if (monotonic(ports.clock) >= (unknownUntil ?? deadline)) return failed('STEP_FAILED', `${step.name}: ${detail}`);
       ports.logger.error({ step: step.name, detail }, 'an update step failed and will be retried');
@@ -86,8 +86,8 @@ async function carryOutStep(step: Step, context: StepContext, deadline: number):
 const following: StepOutcome = { is: 'following' };
 
 /**
- * A unit may take any time. But a run that no newer config can replace must not block the node for ever, so after the step's time it waits
- * only while its config, and its order, are still wanted.
+ * A unit may take arbitrarily long. But a run that no newer config can replace must not block the node forever, so after the step's
+ * deadline it waits only while its config and its order are still current.
  */
 async function overdue({ name }: Step, detail: string, { ports, settings, run }: StepContext): Promise<StepOutcome> {
   const { order, restores, failure, checksum } = run();
@@ -102,8 +102,8 @@ async function overdue({ name }: Step, detail: string, { ports, settings, run }:
 }
 
 /**
- * What begins or ends an attempt is repeated forever: until it is told, nothing may be made of it. An API server that is away says
- * nothing about the node either.
+ * Whether lasting errors in a step fail the attempt. Only an ordered run can fail, and only until it is applied or has failed; after
+ * that, its result must reach the Node. Steps that only call the API server are retried forever: an outage says nothing about the node.
  */
 const canFail = ({ name }: Step, { run }: StepContext): boolean =>
   run().order !== undefined && !needsOnlyApi.includes(name) && !run().done.includes('record-applied') && run().failure === undefined;

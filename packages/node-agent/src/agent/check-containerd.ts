@@ -17,15 +17,15 @@ const source = 'containerd';
 const debianCniFolder = '/usr/lib/cni';
 
 /**
- * Compares containerd's files with the applied config: once per process and config, and for as long as they are at fault. An import may
- * override a setting, or an earlier agent may have left a file with which no pod starts. The Node shows the fault, and nothing waits for it.
+ * Compares containerd's files with the applied config, once per process and config, and again while they are wrong. An import may
+ * override a setting, or an earlier agent may have left a file that keeps pods from starting. A fault shows on the Node but blocks nothing.
  *
  * @param mayRepair whether the config may be applied again without a drain
  * @returns whether the journal now asks for that
  */
 export async function checkContainerd(journal: Journal, mayRepair: boolean, agent: Agent): Promise<boolean> {
   const { ports, signal, memory = {} } = agent;
-  // While a config is half applied, the files belong to neither.
+  // While a config is half applied, the files match neither the old config nor the new one.
   if (journal.leftovers !== undefined || memory.containerdCheckedFor === journal.applied) return false;
   try {
     if (await needsRepair(mayRepair && memory.hasRepairedContainerd !== true, agent)) {

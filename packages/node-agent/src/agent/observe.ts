@@ -14,7 +14,7 @@ import type { Settings } from '../settings.js';
 import { loadYamlParser } from '../yaml.js';
 import { readRunningOs } from './running-system.js';
 
-/** What the world looks like now. */
+/** The current state of the Node, its Secret and the machine. */
 export interface Observation extends Facts {
   readonly secretName: string | undefined;
   readonly osHint: string | undefined;
@@ -53,7 +53,7 @@ const secretNameOf = (node: Node | undefined): string | undefined => node?.metad
 
 export { isBadConfig };
 
-/** The config as a run carries it out and stores it, with what the agent adds. */
+/** The config that a run applies and stores, including the agent's drop-in for containerd. */
 export async function textToApply({ text, config }: Observation, { files, host }: Ports): Promise<Uint8Array | string | undefined> {
   if (config === undefined || isBadConfig(config)) return text;
   const desired = withContainerdDropIn(config, usable(await readApplied(files)), host.searchPath?.());

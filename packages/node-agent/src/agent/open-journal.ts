@@ -9,7 +9,7 @@ import type { Plan } from '../plan/plan.js';
 import type { Agent } from './agent.js';
 import { planFor } from './observe.js';
 
-/** Milliseconds before a damaged journal is rebuilt. Meanwhile the Node shows the problem, and a reboot that is under way can happen. */
+/** Milliseconds before a damaged journal is rebuilt. Meanwhile the Node shows the problem, and a pending reboot can happen. */
 const rebuildDelay = 60_000;
 
 /** Reads the journal. If it or the config of its run is damaged, rejects for a minute and then rebuilds it. */

@@ -20,14 +20,14 @@ import { abandon, forgetUnstarted, keepFirstConfig } from './abandon.js';
 import type { Agent } from './agent.js';
 import { carryOut, type RunEnd } from './carry-out.js';
 import { checkContainerd, forgetContainerdFault } from './check-containerd.js';
-import { lookAfterBoot } from './look-after-boot.js';
+import { restoreAfterBoot } from './restore-after-boot.js';
 import { observe, type Observation, textToApply } from './observe.js';
 import { openJournal } from './open-journal.js';
 import { keepShared, takeOver } from './take-over.js';
 
 export interface Reconciliation {
   readonly then: 'again' | 'again-soon' | 'follow' | 'wait' | 'restart';
-  /** What is awaited, in words; for the log. */
+  /** What the agent is waiting for, for the log. */
   readonly waitsFor?: string;
   readonly secretName?: string | undefined;
   /** With `wait`: reconcile again after this many milliseconds at the latest. */
@@ -36,12 +36,12 @@ export interface Reconciliation {
 
 export type { Agent };
 
-/** Reads the journal, the Node and the Secret, and makes one move. */
+/** Reads the journal, the Node and the Secret, and takes the next action. */
 export async function reconcile(agent: Agent): Promise<Reconciliation> {
   const { ports, settings } = agent;
   const last = await takeOver(await openJournal(agent), ports);
   if (mustFinish(last) && last.run !== undefined) return continueRun(last, agent);
-  const journal = await lookAfterBoot(last, ports, settings);
+  const journal = await restoreAfterBoot(last, ports, settings);
   const seen = await observe(journal, ports, settings);
   const next = decideNext(seen);
   const { secretName } = seen;
@@ -62,16 +62,16 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
       else await start(journal, seen, next.plan, next.order, agent);
       return { then: 'again', secretName };
     case 'report-applied': {
-      // Its kubelet writes to the Node as soon as it runs, and that wakes the agent.
+      // The config's kubelet updates the Node as soon as it runs, which wakes the agent.
       const [kubelet] = otherKubeletOf(seen);
       if (kubelet !== undefined) return { then: 'wait', waitsFor: `node: ${kubelet}`, secretName };
       return { then: (await reportApplied(seen, ports)) ? 'again' : 'again-soon', secretName };
     }
     case 'wait':
-      // On another system, applying the config again would be an update.
+      // If the node runs another OS version, applying the config again would be an update.
       if (await checkContainerd(journal, next.for === 'change' && seen.isOtherOs !== true, agent)) return { then: 'again', secretName };
       if (next.for === 'change') await forgetUnstarted(journal, ports.files);
-      await noteClosedGate({ ...seen, journal: await keepShared(journal, ports.files) }, ports);
+      await forgetAnsweredOrder({ ...seen, journal: await keepShared(journal, ports.files) }, ports);
       if (next.for !== 'retry') await showHeldBack(reasonOf(next, seen.osHint), seen, ports);
       return { then: 'wait', waitsFor: [next.for, reasonOf(next) ?? []].flat().join(': '), secretName };
   }
@@ -79,13 +79,13 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
 
 type Waiting = Extract<Next, { readonly do: 'wait' }>;
 
-/** What people should know about a wait; undefined where there is nothing to it. */
+/** Why a config is held back, for operators. Undefined if none is. */
 function reasonOf({ plan, problem }: Waiting, osHint = ''): string | undefined {
   if (problem !== undefined) return `${problem.code}: ${problem.detail}`;
   return plan === undefined ? undefined : disruptionsOf(plan.flags).join(', ') + (plan.flags.operatingSystem ? osHint : '');
 }
 
-/** A conflict is no trouble: the Node changed, so it is looked at again. */
+/** A conflict can be ignored: the change to the Node triggers another reconciliation. */
 async function showHeldBack(why: string | undefined, { node }: Observation, { api }: Ports): Promise<void> {
   const patch = node && heldBackPatch(node, why);
   if (patch !== undefined) await api.patchNode(patch);
@@ -110,11 +110,11 @@ async function start(
   if (text === undefined || checksum === undefined) return;
   const started = ports.clock.now();
   const ordered = order === undefined ? {} : { order: orderOf(order, checksum, await ports.host.bootID(), started) };
-  // What held back an earlier config no longer applies. An ordered run says so when it records its attempt.
+  // Clear the reason that held back an earlier config. An ordered run clears it when it records its attempt.
   if (order === undefined) await showHeldBack(undefined, seen, ports);
   ports.logger.info({ checksum, inPlace: disruptionsOf(plan.flags), ordered: order !== undefined }, 'applying a config');
   forgetContainerdFault(ports);
-  // The config is there before the journal speaks of it.
+  // Write the config before the journal refers to it.
   await ports.files.write(paths.inProgress, text, 0o600);
   const earlier = slowJobs(journal.run?.failure === undefined ? jobs : journal.run.jobs);
   const run: Run = {
@@ -167,7 +167,7 @@ function changed({ failure: before, ...run }: Run, change: RunChange): Run {
 
 const withoutRun = ({ run: _, ...journal }: Journal): Journal => journal;
 
-/** What a change of the run means beyond it, in the same write: things left half done, a config applied, an order answered. */
+/** Updates the rest of the journal to match a changed run, in the same write: leftovers, the applied checksum and the answered order. */
 function withOutcome(journal: Journal, before: Run): Journal {
   const { leftovers, run, ...rest } = journal;
   if (run === undefined) return journal;
@@ -194,14 +194,14 @@ function otherKubeletOf({ node, config }: Observation): readonly string[] {
   return otherKubelet(node, inPlaceSpecOf(config).value?.kubelet ?? '');
 }
 
-/** Answers whether the Node took it. */
+/** Returns whether the Node was patched. */
 async function reportApplied({ node, checksum, config }: Observation, { api }: Ports): Promise<boolean> {
   if (node === undefined || checksum === undefined || config === undefined || isBadConfig(config)) return false;
   return (await api.patchNode(appliedPatch(node, checksum, config))) !== undefined;
 }
 
-/** A gate that opens again is a new order; it may open and close while the agent is down, so it is written down. */
-async function noteClosedGate({ journal, node }: Observation, { files }: Ports): Promise<void> {
+/** Records that the ready mark was removed, so that the next mark counts as a new order even if it is set while the agent is down. */
+async function forgetAnsweredOrder({ journal, node }: Observation, { files }: Ports): Promise<void> {
   if (journal.answered === undefined || node === undefined || readiness(node).ready) return;
   const { answered: _, ...rest } = journal;
   await writeJournal(files, rest);

@@ -9,8 +9,8 @@ import type { StepContext } from '../steps/step.js';
 const osFailures: readonly FailureCode[] = ['OS_UPDATE_FAILED', 'OS_UPDATE_RETRIES_EXHAUSTED', 'OS_ROLLED_BACK', 'OS_NOT_REBOOTED'];
 
 /**
- * Whether a failure that was noted and not reported yet is none: the node booted once more, into what was wanted. The agent may
- * have noted it while the machine was going down.
+ * Whether a recorded but unreported failure is stale, because the node has since booted into the desired system. The agent may have
+ * recorded it while the machine was shutting down.
  */
 export async function isDisproved(context: StepContext): Promise<boolean> {
   const { failure, done, osUpdate } = context.run();
@@ -38,7 +38,7 @@ export async function readRunningOs(
 ): Promise<RunningOs | PlanProblem> {
   const [wanted, facts] = [osVersionOf(config), { osRelease: await ports.host.osRelease(), osVersionField }];
   const running = runningOs(wanted, facts);
-  // Parsing the applied config is costly, and it can only speak against a match of VERSION_ID.
+  // Parsing the applied config is costly, and it is needed only to rule out a false match of VERSION_ID.
   if ('code' in running || !running.isWanted || running.version === versionIn(facts.osRelease ?? '', 'PRETTY_NAME')) return running;
   return runningOs(wanted, { ...facts, previous: osVersionOf(usable(await readApplied(ports.files))) });
 }

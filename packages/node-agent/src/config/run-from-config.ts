@@ -3,7 +3,7 @@ import { type ClosableKubeClient, ConfigError, isKubeError, type ProgramContext,
 import { acquireAgentLock } from '../adapters/agent-lock.js';
 import { removeImageMounts } from '../adapters/containerd-images.js';
 import { systemClock } from '../adapters/system-clock.js';
-import { createDoorbell } from '../agent/doorbell.js';
+import { createNotifier } from '../agent/notifier.js';
 import { linkedSignal } from '../linked-signal.js';
 import { paths } from '../paths.js';
 import { createProblemList } from '../problems/problem-list.js';
@@ -24,8 +24,8 @@ export async function runFromConfig(context: ProgramContext<AgentConfig>): Promi
   if (context.signal.aborted) return;
   const client = await connect(context);
   const { signal, end } = linkedSignal(context.signal);
-  const changes = createDoorbell();
-  const ports = portsFromConfig(config, client, log, signal, createProblemList(systemClock, changes.ring));
+  const changes = createNotifier();
+  const ports = portsFromConfig(config, client, log, signal, createProblemList(systemClock, changes.notify));
   const program = { config, client, ports, signal };
   let reporting: Promise<unknown> | undefined;
   const report = (): void => void (reporting ??= startReporting(program, changes));

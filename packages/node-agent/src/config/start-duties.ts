@@ -2,7 +2,7 @@ import { dirname } from 'node:path';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
 import { createContainerdProbe } from '../adapters/containerd-program.js';
 import { checkDisk } from '../adapters/disk-check.js';
-import type { Doorbell } from '../agent/doorbell.js';
+import type { Notifier } from '../agent/notifier.js';
 import { type Duty, repeat } from '../duties/duty.js';
 import { heartbeat, heartbeatInterval } from '../duties/heartbeat.js';
 import { createNodeState } from '../duties/node-state.js';
@@ -26,7 +26,7 @@ export interface RunningProgram {
 }
 
 /** Starts the duties that need neither the disk nor the agent's lock. Resolves once the signal has ended them. */
-export function startReporting(program: RunningProgram, changes: Doorbell): Promise<unknown> {
+export function startReporting(program: RunningProgram, changes: Notifier): Promise<unknown> {
   const { config, client, ports } = program;
   const health = { ...defaultHealth, ...config.health };
   return Promise.all([

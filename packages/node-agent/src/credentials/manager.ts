@@ -32,7 +32,7 @@ export function createCredentialManager(context: CredentialContext, changed: () 
   let loaded: Uint8Array | undefined;
   let isAsking = false;
   let renewed: string | undefined;
-  const told = new Map<string, string | undefined>();
+  const logged = new Map<string, string | undefined>();
   let failures = 0;
   let nextTry = -Infinity;
   let triedToken: Uint8Array | undefined;
@@ -65,7 +65,7 @@ export function createCredentialManager(context: CredentialContext, changed: () 
     loaded ??= kubeconfig;
     if (Buffer.compare(kubeconfig, loaded) !== 0) {
       const refusal = await refusalOf(agent, kubeconfig);
-      tell(refusal, 'the kubeconfig of the agent was replaced by one that cannot be used');
+      logOnce(refusal, 'the kubeconfig of the agent was replaced by one that cannot be used');
       return refusal === undefined;
     }
     const next = renewed ?? (await withPresentAuthorities(kubeconfig));
@@ -80,7 +80,7 @@ export function createCredentialManager(context: CredentialContext, changed: () 
     const authorities = await presentAuthorities(agent);
     const next = authorities && (await withOtherAuthorities(kubeconfig, authorities));
     const refusal = next && (await ports.access?.refusalOf(next, signal));
-    tell(refusal, `${settings.clusterCA} is not used yet`);
+    logOnce(refusal, `${settings.clusterCA} is not used yet`);
     return refusal === undefined ? next : undefined;
   };
 
@@ -91,10 +91,10 @@ export function createCredentialManager(context: CredentialContext, changed: () 
     return isNew;
   };
 
-  /** Once, until there is another reason. */
-  const tell = (reason: string | undefined, message: string): void => {
-    if (reason !== undefined && told.get(message) !== reason) logger.info({ reason }, message);
-    told.set(message, reason);
+  /** Logs a message again only if its reason has changed. */
+  const logOnce = (reason: string | undefined, message: string): void => {
+    if (reason !== undefined && logged.get(message) !== reason) logger.info({ reason }, message);
+    logged.set(message, reason);
   };
 
   const attempt = async (work: () => Promise<boolean>): Promise<boolean> => {
@@ -130,7 +130,7 @@ export function createCredentialManager(context: CredentialContext, changed: () 
         if (isTimeToTry && !isAsking) void renew(isOver);
         await bootstrapKubelet(agent);
         // The agent may need the token itself.
-        if (!mustRenew) tell(await forgetBootstrapCredentials(agent), 'keeping the bootstrap credentials of the kubelet');
+        if (!mustRenew) logOnce(await forgetBootstrapCredentials(agent), 'keeping the bootstrap credentials of the kubelet');
         return false;
       }),
   };

@@ -15,10 +15,10 @@ export function classifyCommand({ exitCode, output }: CommandResult): CommandVer
   return /network problems/iu.test(output) ? 'retriable' : 'final';
 }
 
-/** Characters; programs say at the end why they failed. */
+/** How many characters of the output are shown. The end is kept, because it usually has the error. */
 const shownOutput = 2000;
 
-/** The text that an operator reads on the Node. */
+/** The failure message for the Node. */
 export function describeCommandFailure({ exitCode, output, problem }: CommandResult): string {
   const end = problem ?? `exit status ${exitCode ?? 'unknown'}`;
   const fatal = /invalid arguments|system failure/iu.exec(output)?.[0];

@@ -7,7 +7,7 @@ export interface Schedule {
 }
 
 /**
- * Spreads a change over the nodes of a pool: each waits as long as its annotation says. The config that an agent finds at its start is
+ * Staggers a change across a pool: each node waits for the delay in its annotation. The config that the agent finds at startup is
  * due at once, and a further change does not extend a running delay.
  *
  * @source gardener-node-agent, `EnqueueWithJitterDelay`

@@ -12,16 +12,16 @@ export interface Facts {
   readonly node: Node | undefined;
   /** Whether the config has an in-place section. Without one, update orders are ignored. */
   readonly isInPlace: boolean;
-  /** The running operating system is not the one that the config wants, or cannot be told. Default false. */
+  /** The running operating system is not the one that the config wants, or cannot be determined. Default: false. */
   readonly isOtherOs?: boolean;
-  /** Needed only where `needsPlan`. */
+  /** The changes that the config requires. Needed only if `needsPlan` is true. */
   readonly plan: Plan | PlanProblem | undefined;
 }
 
 /** The agent's next action: start, continue or abandon a run, report the applied config again, or wait. */
 export type Next =
   | { readonly do: 'continue'; readonly run: Run }
-  /** A newer config replaces one that needed no order and is not through yet. */
+  /** A newer config replaces an unfinished run that needed no update order. */
   | { readonly do: 'abandon'; readonly run: Run }
   | { readonly do: 'start'; readonly plan: Plan; readonly order: Readiness | undefined }
   /** The Node does not show the applied config, so it is reported again. */
@@ -51,43 +51,46 @@ export function decideNext({ journal, checksum, node, isInPlace, isOtherOs = fal
   if ('code' in plan) return { do: 'wait', for: 'corrected-config', problem: plan };
   if (!needsEmptyNode(plan.flags)) return { do: 'start', plan, order: undefined };
   if (order === undefined) return { do: 'wait', for: 'node', plan };
-  // An answered order is none any more: who gave it may be filling the node again.
+  // An order is used up once it has a result, because the orchestrator may already be letting pods back onto the node.
   if (!isAsked) return { do: 'wait', for: 'ready', plan };
-  // After a late rollback both configs name the same system, so comparing them finds no OS update.
+  // After a late rollback both configs name the same OS version, so comparing them finds no OS update.
   return { do: 'start', plan: isOtherOs ? { ...plan, flags: { ...plan.flags, operatingSystem: true } } : plan, order };
 }
 
-/** Such a run may wait forever, so an order takes its place. An ordered run leaves the mirror for later. */
+/** A run may wait forever for a registry mirror, so an order replaces it. The ordered run does not wait, and leaves the mirror for later. */
 const waitsForMirror = ({ order, defersMirrors, done }: Run): boolean =>
   order === undefined && defersMirrors === true && !done.includes('configure-mirrors');
 
-/** Whether the journal alone tells what comes next. */
+/** Whether an ordered run is unfinished. It continues whatever the Node and the Secret say. */
 export const mustFinish = ({ run }: Journal): boolean => run !== undefined && !run.finished && run.order !== undefined;
 
-/** What was ordered is brought to its end; every part of it has a deadline. What is put back on the node gives way only to an order. */
+/**
+ * Whether a newer config replaces the run. An ordered run is never replaced: it ends by itself, because its steps have deadlines. A run
+ * that restores lost files is replaced only if the node is marked ready for an update.
+ */
 const isReplaced = (run: Run, checksum: string | undefined, node: Node | undefined): boolean =>
   run.order === undefined &&
   checksum !== undefined &&
   checksum !== run.checksum &&
   (run.restores !== true || (node !== undefined && readiness(node).ready));
 
-/** Whether the decision depends on a plan, which takes reading the disk. */
+/** Whether the decision depends on a plan, which requires reading the disk. */
 export const needsPlan = (journal: Journal, checksum: string | undefined): boolean =>
   checksum !== undefined && (journal.run === undefined || journal.run.finished) && !isApplied(journal, checksum);
 
 const isApplied = (journal: Journal, checksum: string): boolean => journal.applied === checksum && journal.leftovers === undefined;
 
-/** One answer to one order. It is asked again by another claim, by closing and opening the gate, or by taking the answer away. */
+/** Each order gets one result. A new claim, removing and setting the ready mark, or removing the result makes it a new order. */
 const isAnswered = ({ answered }: Journal, node: Node, { claim }: Readiness): boolean =>
   answered !== undefined && answered === claim && readMarks(node).results.length > 0;
 
 function answer(checksum: string, node: Node | undefined, order: Readiness | undefined, isOtherOs: boolean): Next {
   if (node === undefined) return { do: 'wait', for: 'node' };
-  // An order for what is applied already is carried out and so answered, instead of passed over. Files and kubelet are as the
-  // journal says; the operating system is looked at, because nobody else vouches for it.
+  // An order for a config that is already applied still gets a run, so that it gets a result. The journal is trusted for files and
+  // the kubelet, but not for the operating system, which may have been rolled back since.
   const plan = isOtherOs ? { ...emptyPlan, flags: { ...noFlags, operatingSystem: true } } : emptyPlan;
   if (order !== undefined && (isOtherOs || !readMarks(node).results.includes('successful'))) return { do: 'start', plan, order };
   if (node.metadata?.annotations?.[marks.appliedChecksum] !== checksum) return { do: 'report-applied' };
-  // After a late rollback people see on the Node that the operating system is not the desired one.
+  // After a late rollback, the plan makes the Node show that it runs the wrong operating system.
   return { do: 'wait', for: 'change', ...(isOtherOs && { plan }) };
 }

@@ -3,7 +3,7 @@ import type { Timeouts } from '../settings.js';
 
 /** What `decideOsUpdate` decides from: the journal's record, the running and the desired system, and the time. */
 export interface OsUpdateFacts {
-  /** What the journal says; absent before the first run. */
+  /** The journal's record of the command. Absent before its first run. */
   readonly record: OsUpdateRecord | undefined;
   readonly bootID: string;
   /** Version of the running system, for the message. */
@@ -13,7 +13,7 @@ export interface OsUpdateFacts {
   readonly hint?: string;
   /** A command of this attempt is alive, perhaps orphaned by a killed agent. */
   readonly isCommandAlive: boolean;
-  /** The command of a run that is noted as running was started. Default true; power may be lost just before. */
+  /** Whether a command recorded as running really started; power may have been lost in between. Absent if the runner keeps no trace. */
   readonly hasBegun?: boolean;
   /** Milliseconds since the epoch. */
   readonly now: number;
@@ -51,14 +51,14 @@ export function decideOsUpdate(
       failure: failure('OS_UPDATE_FAILED', `the OS update command was stopped after ${timeouts.osCommand / 1000} s`),
     };
   }
-  // What runs after another boot outweighs how the command ended.
+  // After a reboot the running version decides, even if the command failed.
   if (facts.isWanted && (hasRebooted || record.failure === undefined)) return { do: 'finish' };
   if (record.state === 'running' && facts.hasBegun === false) return { do: 'run' };
   const mayRunAgain = record.runs - (record.knownRuns ?? 0) < interruptedRuns;
   if (hasRebooted) {
     if (mayRunAgain && isUnfinished(record, facts)) return { do: 'run' };
     const reboot = `the node rebooted into ${facts.version} instead of ${facts.wanted}`;
-    // Its own reboot and a loss of power look the same then.
+    // Here a reboot by the command cannot be distinguished from a power loss.
     if (record.state === 'running') return fail('OS_ROLLED_BACK', `${reboot} before the OS update command ended${facts.hint ?? ''}`);
     const before = record.failure === undefined ? '' : `; before, ${record.failure.detail}`;
     return fail('OS_ROLLED_BACK', `${reboot}: the update was rolled back${before}${facts.hint ?? ''}`);
@@ -74,7 +74,7 @@ export function decideOsUpdate(
     );
   }
   if (record.state === 'running') return { do: 'note-interruption' };
-  // A run that ended unseen may have been the good one, with its reboot on the way: the pause lets it come first.
+  // A command whose result is unknown may have succeeded. The pause gives its reboot time to happen before the next run.
   if (elapsed < timeouts.osRetryPause) return { do: 'wait', for: 'retry' };
   if (record.state === 'interrupted') {
     return mayRunAgain
@@ -88,15 +88,15 @@ export function decideOsUpdate(
   );
 }
 
-/** The command was cut off, or asked to be retried. A runner that keeps no trace cannot tell a cut-off from the command's own reboot. */
+/** The command was interrupted, or asked for a retry. Without a trace it does not count as interrupted: it may have rebooted the node. */
 const isUnfinished = ({ state, failure }: OsUpdateRecord, { hasBegun }: OsUpdateFacts): boolean =>
   state === 'running' ? hasBegun === true : state !== 'installed' && failure === undefined;
 
-/** Never negative: a clock that was set back makes a moment lie ahead, and that is now. */
+/** Milliseconds since a recorded time. If the clock was set back and that time is in the future, the age is 0. */
 const ageOf = (record: OsUpdateRecord, moment: 'since' | 'firstRun', { now, monotonic }: OsUpdateFacts): number =>
   Math.max(0, monotonic === undefined || record.monotonic === undefined ? now - record[moment] : monotonic - record.monotonic[moment]);
 
-/** An agent that is killed with its command each time must not repeat it forever. */
+/** Limit on interrupted runs, so that an agent that is always killed with its command does not repeat it forever. */
 const interruptedRuns = 3;
 
 const failure = (code: Failure['code'], detail: string): Failure => ({ code, detail });

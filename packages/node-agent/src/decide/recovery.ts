@@ -5,19 +5,19 @@ import type { Failure, Journal, Order } from '../journal/journal.js';
 import { mergeLeftovers } from '../plan/leftovers.js';
 import type { Plan } from '../plan/plan.js';
 
-/** Stands for a config that is applied but whose checksum is not known. It equals no checksum, so the configs are compared. */
+/** Placeholder for an applied config whose checksum is unknown. It matches no real checksum, so the configs are compared. */
 const unknownChecksum = 'unknown';
 
 /** What gardener-node-agent left behind. */
 export interface TakeoverFacts {
   readonly node: Node | undefined;
-  /** It was the last to write the shared last-applied file. */
+  /** Whether gardener-node-agent was the last to write the shared last-applied file. */
   readonly hasApplied: boolean;
   /** Checksum of the config that it worked on last, if known. */
   readonly workedOn: string | undefined;
 }
 
-/** Releases that did not write the shared file left an outdated one there. For their journals, the Node's checksum decides. */
+/** Earlier releases of this agent did not update the shared file, so it may be stale. For their journals, the Node's checksum decides. */
 export function isSharedConfigNewer({ applied, sharesConfig }: Journal, { node, hasApplied, workedOn }: TakeoverFacts): boolean {
   if (!hasApplied || sharesConfig === true || applied === undefined) return hasApplied;
   const reported = node?.metadata?.annotations?.[marks.appliedChecksum];
@@ -39,7 +39,7 @@ export function journalAfterTakeover(journal: Journal, facts: TakeoverFacts): Jo
   return isOver ? { ...rest, ...answer, ...(unfinished && { leftovers: unfinished }) } : { ...journal, ...answer };
 }
 
-/** Once an order is answered or withdrawn, the node may have pods again. */
+/** Once an order has a result or is withdrawn, the node may have pods again. */
 function isOpen(order: Order, node: Node): boolean {
   const { ready, claim } = readiness(node);
   return ready && claim === order.claim && readMarks(node).results.length === 0;
@@ -51,7 +51,7 @@ function answerOn(node: Node | undefined): Pick<Journal, 'answered'> {
   return claim === undefined ? {} : { answered: claim };
 }
 
-/** What is left to go by when the journal is damaged. */
+/** The facts that remain when the journal is damaged. */
 export interface RebuildFacts {
   readonly node: Node | undefined;
   readonly hasApplied: boolean;

@@ -5,7 +5,7 @@ import type { UnitState } from '../ports.js';
 export const isBusy = ({ activeState, subState, hasJob }: UnitState): boolean =>
   !subState.startsWith('auto-restart') && (hasJob === true || activeState === 'activating' || activeState === 'deactivating');
 
-/** What became of a job that no call waits for; `undefined` if nothing shows that systemd ever got it. */
+/** Derives the state of a systemd job from its unit, when no call is waiting for it. Undefined if nothing shows that systemd received it. */
 export function followJob(job: UnitJob, state: UnitState, bootID: string): UnitJob | undefined {
   if (job.bootID !== bootID) {
     if (job.command === 'stop' || (job.phase === 'sent' && !isBusy(state))) return undefined;
@@ -40,6 +40,6 @@ function hasSucceeded({ command, invocation }: UnitJob, state: UnitState, hasRun
   if (command === 'stop') return activeState === 'inactive' || activeState === 'failed';
   // A job that is cancelled in the queue leaves the unit as it was. So does one whose dependency failed.
   if (activeState === 'active' || activeState === 'reloading') return hasRun || invocation === undefined;
-  // systemd says inactive and success of a unit that does not exist, too.
+  // systemd also reports inactive and success for a unit that does not exist.
   return activeState === 'inactive' && state.loadState === 'loaded' && hasRun && state.result === 'success' && state.wasStopped !== true;
 }

@@ -1,5 +1,5 @@
 import { marks } from '@gardener-inplace/api';
-import type { Doorbell } from '../agent/doorbell.js';
+import type { Notifier } from '../agent/notifier.js';
 import type { ProblemList } from '../problems/problem-list.js';
 import { messageOf } from '../problems/problem.js';
 import { currentNode, type DutyContext } from './duty.js';
@@ -12,7 +12,7 @@ const gatherFor = 500;
  * Keeps the Node's annotation equal to the list. Unlike a condition, it needs no right that an agent could work without. The loop begins
  * with a pause, so that a restarted agent finds a lasting problem again before it would withdraw it.
  */
-export async function publishProblems(problems: ProblemList, changes: Doorbell, { ports, signal }: DutyContext): Promise<void> {
+export async function publishProblems(problems: ProblemList, changes: Notifier, { ports, signal }: DutyContext): Promise<void> {
   let logged: string | undefined;
   let wasAbsent = false;
   while (!signal.aborted) {

@@ -12,10 +12,10 @@ import { rewriting } from '../steps/rewrite-config.js';
 import { sweepLeftovers } from './abandon.js';
 
 /**
- * Another boot may have come with a fresh /etc, also when nobody ordered an update here. Where units of the applied config are gone,
- * all of it is written again, whatever newer config waits for an order: until then the node has no kubelet that could be drained.
+ * Any boot may reset /etc, even without an update. If units of the applied config are missing, that whole config is written again. This
+ * comes before a newer config that waits for an order, because a node without a kubelet cannot be drained.
  */
-export async function lookAfterBoot(journal: Journal, ports: Ports, settings: Settings): Promise<Journal> {
+export async function restoreAfterBoot(journal: Journal, ports: Ports, settings: Settings): Promise<Journal> {
   if (journal.applied === undefined) return journal;
   const bootID = await ports.host.bootID();
   if (journal.seenBoot === bootID) return journal;
@@ -26,10 +26,10 @@ export async function lookAfterBoot(journal: Journal, ports: Ports, settings: Se
   return next;
 }
 
-/** Units that lost their files have to be restarted, whatever was done for them before. */
+/** Units that lost their files must be restarted, so their earlier jobs no longer count. */
 const withoutJobs = ({ jobs: _, run, ...journal }: Journal): Journal => ({ ...journal, ...(run && { run: { ...run, jobs: [] } }) });
 
-/** Answers undefined where nothing is gone. */
+/** The journal with the work that restores the lost config. Undefined if nothing is missing. */
 async function withLostConfig(
   journal: Journal,
   applied: string,
@@ -42,7 +42,7 @@ async function withLostConfig(
   if (text === undefined || config === undefined) return undefined;
   const { run } = journal;
   const failed = run?.failure === undefined ? undefined : await configIn(await ports.files.read(paths.inProgress));
-  // A failed update may have removed units of the old config, and may not have come to those of the new one.
+  // A failed update may have removed units of the old config, and not yet written those of the new one.
   if (!(await hasLostUnits(config, failed, ports.files, settings))) return undefined;
   const plan = await withLost(emptyPlan, config, ports, settings);
   if (run === undefined || failed === undefined) return withRestoration(journal, applied, text, plan, ports);
@@ -55,7 +55,7 @@ async function configIn(text: Uint8Array | undefined): Promise<OperatingSystemCo
   return config === undefined || isBadConfig(config) ? undefined : config;
 }
 
-/** The failure is told already: of the steps that are due after one, only those that write the config are left. */
+/** Reopens a failed run for the steps that write the config. Its other steps stay done, so the failure is not reported twice. */
 const reopened = (run: Run, plan: Plan, bootID: string): Run => ({
   ...run,
   plan,
@@ -65,7 +65,7 @@ const reopened = (run: Run, plan: Plan, bootID: string): Run => ({
   finished: false,
 });
 
-/** In the middle of another config, what is on the node is neither the old config nor the new one: the next run does it. */
+/** Starts a run that restores the applied config. If another config is half applied, the files match neither, so the next run restores them. */
 async function withRestoration(journal: Journal, applied: string, text: Uint8Array, plan: Plan, ports: Ports): Promise<Journal> {
   const { run, ...rest } = journal;
   if (run?.failure !== undefined) return { ...journal, leftovers: mergeLeftovers(journal.leftovers, plan) };
