@@ -1,6 +1,6 @@
 import { isRecord } from '@gardener-inplace/api';
+import { type ConfigSchema, defineConfig } from '@gardener-inplace/kube-runtime';
 import { paths } from '../paths.js';
-import { fits, list, optional, record, text, truth } from '../plan/shape.js';
 import type { FileSystem } from '../ports.js';
 import { ProblemError } from '../problems/problem.js';
 import { emptyJournal, type Journal } from './journal.js';
@@ -45,33 +45,42 @@ function parse(json: string): unknown {
   }
 }
 
-const texts = list(text);
-const touchedUnits = list(record({ name: text, dropIns: texts }));
+type Fields = Readonly<Record<string, ConfigSchema>>;
 
-const plan = record({
-  flags: record({ kubelet: record({}), certificateAuthoritiesRotation: record({}) }),
-  files: record({ changed: texts, removed: texts }),
-  units: record({
-    changed: touchedUnits,
-    removed: touchedUnits,
-    removedDropIns: list(record({ unit: text, dropIn: text })),
-    commands: list(record({ unit: text, command: text })),
-  }),
-  containerd: optional(record({ registries: texts })),
+/** Unknown fields are allowed, because a later release may add some to format 1. */
+const object = (required: Fields, optional: Fields = {}): ConfigSchema => ({
+  type: 'object',
+  properties: { ...required, ...optional },
+  required: Object.keys(required),
+});
+const list = (items: ConfigSchema): ConfigSchema => ({ type: 'array', items });
+const string = { type: 'string' };
+const strings = list(string);
+
+const touchedUnits = list(object({ name: string, dropIns: strings }));
+const plan = object(
+  {
+    flags: object({ kubelet: object({}), certificateAuthoritiesRotation: object({}) }),
+    files: object({ changed: strings, removed: strings }),
+    units: object({
+      changed: touchedUnits,
+      removed: touchedUnits,
+      removedDropIns: list(object({ unit: string, dropIn: string })),
+      commands: list(object({ unit: string, command: string })),
+    }),
+  },
+  { containerd: { ...object({ registries: strings }), nullable: true } },
+);
+const jobs = list(object({ unit: string, command: string, phase: string }));
+const run = object(
+  { id: string, checksum: string, plan, done: strings, finished: { type: 'boolean' } },
+  { order: { ...object({ claim: string, attempt: object({}) }), nullable: true }, jobs: { ...jobs, nullable: true } },
+);
+
+const journalFormat = defineConfig<Journal>({
+  ...object({ format: { const: 1 } }, { applied: string, leftovers: plan, jobs, run }),
+  // The agent never writes null.
+  additionalProperties: { not: { type: 'null' } },
 });
 
-const order = record({ claim: text, attempt: record({}) });
-
-const jobs = optional(list(record({ unit: text, command: text, phase: text })));
-
-const shape = record({
-  format: fits((format) => format === 1, '1'),
-  applied: optional(text),
-  leftovers: optional(plan),
-  jobs,
-  run: optional(record({ id: text, checksum: text, plan, order: optional(order), done: texts, jobs, finished: truth })),
-});
-
-/** The agent never writes null. */
-const isJournal = (value: unknown): value is Journal =>
-  isRecord(value) && !Object.values(value).includes(null) && shape(value, '') === undefined;
+const isJournal = (value: unknown): value is Journal => journalFormat.problems(value).length === 0;
