@@ -75,6 +75,9 @@ describe('the shortest allowed way', () => {
     const rest = { apiServers: ['1.32.0', '1.31.5'] };
     expect(plan(at('1.30.1', '1.0.0'), at('1.31.5', '1.0.0'), profile, rest).possible).toBe(true);
     expect(told(plan(at('1.31.5', '1.0.0'), at('1.32.3', '1.0.0'), profile, rest))).toEqual(['1.32.3 1.0.0 (PATH-04)']);
+    expect(plan(at('1.31.5', '1.0.0'), at('1.32.3', '1.0.0'), profile, { apiServers: ['1.32.3', '1.31.5', '1.32.3'] }).reasons).toEqual([
+      { step: 0, rule: 'PATH-04', detail: 'kubelet 1.32.3 would be newer than an API server at 1.31.5' },
+    ]);
   });
 });
 

@@ -1,9 +1,9 @@
-import type { NamespacedCloudProfile, Shoot } from '@gardener-inplace/api';
+import type { Shoot } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { planUpdatePath, validateNamespacedCloudProfile, validateShootUpdate, type ValidationOptions } from '../src/index.js';
-import { cloudProfile, inPlacePool, machine, manualPool, shoot, type PoolPart, type ShootPart } from './builders.js';
+import { validateShootUpdate, type ValidationOptions } from '../../../src/index.js';
+import { inPlacePool, machine, manualPool, shoot, type PoolPart, type ShootPart } from '../../builders.js';
 
-/** Faults that people met. */
+/** The verdict of all rules together on an update of a Shoot. */
 const complaints = (old: Shoot, current: Shoot, options?: ValidationOptions): readonly string[] =>
   validateShootUpdate(old, current, options).map(({ rule, type, field }) => `${rule} ${type} ${field}`);
 
@@ -21,30 +21,6 @@ describe('bounds of a manual pool, and patches', () => {
     ['manual', manualPool()],
   ])('a patch of Kubernetes is no matter of in-place rules: %s', (_, given) => {
     expect(complaints(shoot({ version: '1.33.1', pools: [given] }), shoot({ version: '1.33.2', pools: [given] }))).toEqual([]);
-  });
-});
-
-describe('in-place settings on versions that a namespaced profile extends', () => {
-  it('are forbidden', () => {
-    const extended = { version: '1.0.0', expirationDate: '2099-01-01T00:00:00Z', inPlaceUpdates: { supported: true } };
-    const profile = cloudProfile([extended]) as unknown as NamespacedCloudProfile;
-    const errors = validateNamespacedCloudProfile({ profile, parent: cloudProfile([{ version: '1.0.0' }]) });
-    expect(errors.map(({ rule, type, field }) => `${rule} ${type} ${field}`)).toEqual([
-      'V-NCP-01 Forbidden spec.machineImages[0].versions[0].inPlaceUpdates',
-    ]);
-  });
-});
-
-describe('a kubelet newer than an API server behind the balancer', () => {
-  it('is refused by the oldest of all servers', () => {
-    const image = { name: 'gardenlinux', version: '1.0.0' };
-    const path = planUpdatePath({
-      current: { kubernetes: '1.33.2', image },
-      target: { kubernetes: '1.34.1', image },
-      cloudProfile: cloudProfile([{ version: '1.0.0' }], { kubernetes: { versions: [{ version: '1.34.1' }] } }),
-      apiServers: ['1.34.1', '1.33.2', '1.34.1'],
-    });
-    expect(path.reasons).toEqual([{ step: 0, rule: 'PATH-04', detail: 'kubelet 1.34.1 would be newer than an API server at 1.33.2' }]);
   });
 });
 
