@@ -1,4 +1,4 @@
-import { marks, type ObjectMeta, resources } from '@gardener-inplace/api';
+import { marks, type Node, type ObjectMeta, resources } from '@gardener-inplace/api';
 import type { AccessRule } from '@gardener-inplace/kube-runtime';
 import { expect, it } from '@jest/globals';
 import { runCommand } from '../run-command.js';
@@ -66,11 +66,12 @@ it('allows in its admission policy exactly the marks that a rollout with canarie
     finish(name, { [marks.autoscalerScaleDownDisabledByUs]: 'true', [marks.autoscalerScaleDownDisabled]: 'false' });
   shoot.cluster.onWrite(({ name, userAgent, before, after }) => {
     if (!['a', 'b'].includes(name) || !userAgent?.includes('kubectl-inplace')) return;
-    const [old, now] = [before, after].map((node) => ({ ...node?.metadata?.labels, ...node?.metadata?.annotations }));
+    const [old, now] = [before, after].map((node: Node | undefined) => ({ ...node?.metadata?.labels, ...node?.metadata?.annotations }));
     for (const key of Object.keys({ ...old, ...now })) if (old?.[key] !== now?.[key]) written.add(key);
   });
   await shoot.run('roll gpu --yes --canary 1 --soak 1h', interruptAt('lasts until'));
-  const { code } = await shoot.run('roll gpu --yes', { now: () => new Date('2026-11-30T13:00:00Z') }).finally(() => shoot.stop());
+  const { code } = await shoot.run('roll gpu --yes', { now: () => new Date('2026-11-30T13:00:00Z') });
+  await shoot.stop();
 
   const { items } = JSON.parse((await manifests('--image inplace:1 -n tools --pools gpu')).stdout) as Printed;
   const expressions = items.flatMap(({ spec }) => spec?.validations ?? []).map(({ expression }) => expression);
