@@ -8,7 +8,7 @@ import {
   type KubeClient,
 } from '@gardener-inplace/kube-runtime';
 import type { Call } from '../command-line/command.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { contextNamespace } from './context-namespace.js';
@@ -56,7 +56,7 @@ export async function withCluster<T>(call: Call, work: (cluster: Cluster) => Pro
 const clientOptions = ({ stderr, version = 'unknown' }: Call) => ({
   userAgent: `kubectl-inplace/${version}`,
   fieldManager: 'kubectl-inplace',
-  onWarning: (text: string) => tell(stderr, `warning: ${text}`),
+  onWarning: (text: string) => writeLine(stderr, `warning: ${text}`),
 });
 
 async function namespaceOf(call: Call): Promise<string | undefined> {

@@ -2,7 +2,7 @@ import { durationMilliseconds, parseVersion } from '@gardener-inplace/api';
 import { type NamedPool, type NodePool, type PoolPolicy, resolvePolicy, viewPool } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
 import { counted, grouped } from '../output/summarize.js';
 import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
@@ -30,7 +30,7 @@ export async function execute(call: Call): Promise<number> {
   const targets = targetsOf(loaded, policy, call.positionals[0]);
   requirePods(call, loaded);
   if (targets.some(({ timeout }) => timeout === undefined))
-    tell(call.stderr, 'note: nodes do not show the drain timeout; set drainTimeout with --policy to check grace periods against it');
+    writeLine(call.stderr, 'note: nodes do not show the drain timeout; set drainTimeout with --policy to check grace periods against it');
   const risks = grouped(targets, ({ timeout }) => String(timeout)).flatMap((group) =>
     drainRisks(call, loaded.objects, namesOf(group), group[0].timeout),
   );
@@ -77,8 +77,8 @@ function requirePods({ flags, stderr }: Call, { objects }: LoadedPools): void {
     });
   }
   const unplaced = pods.filter(({ spec }) => !spec?.nodeName).length;
-  if (unplaced > 0) tell(stderr, `note: skipping ${counted(unplaced, 'pod')} without spec.nodeName`);
-  if (budgets.length === 0) tell(stderr, 'note: the files contain no PodDisruptionBudget, so none was checked');
+  if (unplaced > 0) writeLine(stderr, `note: skipping ${counted(unplaced, 'pod')} without spec.nodeName`);
+  if (budgets.length === 0) writeLine(stderr, 'note: the files contain no PodDisruptionBudget, so none was checked');
 }
 
 function targetsOf({ pools, nodePools }: LoadedPools, policy: PoolPolicy, subject: string | undefined): readonly Target[] {

@@ -3,7 +3,7 @@ import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { decodeNode, type Hold, holdPatch } from '@gardener-inplace/state-machine';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
 import type { Call } from '../command-line/command.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
@@ -30,9 +30,9 @@ export async function execute(call: Call): Promise<number> {
       const isSent = differs(node) && dryRun !== 'client';
       // The server's answer shows whether a selection came first.
       const after = isSent ? await cluster.target.patch<Node>(resources.nodes, { name }, { type: 'merge', body }, options) : node;
-      tell(call.stdout, `node/${name} ${differs(node) ? result + dryRunSuffix(dryRun) : 'unchanged'}`);
+      writeLine(call.stdout, `node/${name} ${differs(node) ? result + dryRunSuffix(dryRun) : 'unchanged'}`);
       if (hold !== undefined && !['Idle', 'Candidate'].includes(decodeNode(after).phase))
-        tell(call.stderr, `warning: node/${name} is already selected; the hold does not stop an update that has begun`);
+        writeLine(call.stderr, `warning: node/${name} is already selected; the hold does not stop an update that has begun`);
     }
     return exitCodeFor(call, nodes.some(differs));
   });

@@ -6,7 +6,7 @@ import { required } from '../command-line/required.js';
 import { typed, typedWithWarning } from '../files/kinds.js';
 import { type FileObject, readFiles, readObjects } from '../files/read-objects.js';
 import { type Block, section, table } from '../output/block.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
 import { readProfiles } from '../shoots/profiles.js';
@@ -37,9 +37,9 @@ async function fromFiles(call: Call, objects: readonly FileObject[], options: Ju
   const cloudProfile = (await readProfiles(call, objects)).ofShoot(manifest.value);
   const { impact, unresolved, old: completed } = reviewShoot({ old, shoot, cloudProfile }, options);
   const assumed = assumedVersions(old, versionsIn(completed));
-  if (assumed !== undefined) tell(call.stderr, `note: ${assumed}`);
-  if (nameOf(old) !== nameOf(shoot)) tell(call.stderr, `warning: comparing two different Shoots, ${nameOf(old)} and ${nameOf(shoot)}`);
-  if (cloudProfile === undefined) tell(call.stderr, `note: ${withoutProfile(unresolved)}`);
+  if (assumed !== undefined) writeLine(call.stderr, `note: ${assumed}`);
+  if (nameOf(old) !== nameOf(shoot)) writeLine(call.stderr, `warning: comparing two different Shoots, ${nameOf(old)} and ${nameOf(shoot)}`);
+  if (cloudProfile === undefined) writeLine(call.stderr, `note: ${withoutProfile(unresolved)}`);
   return impact();
 }
 
@@ -51,7 +51,8 @@ async function fromServer(call: Call, objects: readonly FileObject[], options: J
   if (!name) throw new Problem('STRUCTURE', { where: file.where('metadata'), detail: 'the Shoot has no name', help: 'set metadata.name' });
   const { dryRun } = await import('../shoots/garden.js');
   const answer = await dryRun(call, name, manifest);
-  if (answer.old === undefined) tell(call.stderr, `note: there is no Shoot ${name} in ${answer.namespace}, so its creation was checked`);
+  if (answer.old === undefined)
+    writeLine(call.stderr, `note: there is no Shoot ${name} in ${answer.namespace}, so its creation was checked`);
   const review = reviewShoot(answer, { ...options, unknownFields: 'ignore', defaults: answer.errors.length > 0 });
   // The server's verdict counts; only what --strict asks for is added.
   return review.impact([...answer.errors, ...review.errors.filter(({ rule }) => rule.startsWith('STRICT-'))]);

@@ -2,7 +2,7 @@ import { type Finding, lint, readMarks } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { formatOf, print } from '../output/print.js';
 import { table } from '../output/block.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { leaderOf, nodesAndPods } from '../pools/pool-objects.js';
 
 interface NodeFindings {
@@ -19,7 +19,7 @@ export async function execute(call: Call): Promise<number> {
     .map((node): NodeFindings => ({ node: node.metadata?.name ?? '', findings: lint(node, leader) }))
     .filter(({ findings }) => findings.length > 0);
   if (leader === undefined && nodes.some((node) => readMarks(node).claim !== undefined))
-    tell(call.stderr, 'note: nodes do not show which controller is running; assuming gardener-inplace-controller');
+    writeLine(call.stderr, 'note: nodes do not show which controller is running; assuming gardener-inplace-controller');
   print(call, {
     data: { nodes: affected },
     blocks: () => [affected.length === 0 ? ['No problems found.'] : table(['NAME', 'CODE', 'DETAIL', 'HELP'], affected.flatMap(rowsOf))],

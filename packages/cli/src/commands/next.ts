@@ -4,7 +4,7 @@ import type { Call } from '../command-line/command.js';
 import { typedWithWarning } from '../files/kinds.js';
 import { readFiles } from '../files/read-objects.js';
 import { type Block, section, table } from '../output/block.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
 import { readProfiles } from '../shoots/profiles.js';
@@ -21,13 +21,13 @@ export async function execute(call: Call): Promise<void> {
   formatOf(call);
   const { shoot, cloudProfile } = await readObjects(call);
   if (!shoot.spec.maintenance?.timeWindow)
-    tell(call.stderr, 'note: the Shoot has no maintenance window, so Gardener picks an hour of the day');
+    writeLine(call.stderr, 'note: the Shoot has no maintenance window, so Gardener picks an hour of the day');
   const versions = nextMaintenance({ shoot, cloudProfile, now: nowOf(call) });
   const assumed = assumedVersions(
     shoot,
     versions.map(({ version }) => version),
   );
-  if (assumed !== undefined) tell(call.stderr, `note: ${assumed}`);
+  if (assumed !== undefined) writeLine(call.stderr, `note: ${assumed}`);
   print(call, { data: { shoot: shoot.metadata?.name, versions }, blocks: () => blocksOf(versions) });
 }
 

@@ -2,7 +2,7 @@ import { type Decision, type Leader, planPool, type Write } from '@gardener-inpl
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { nowOf } from '../run-options.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
 import { type Block, table } from '../output/block.js';
 import { onlyPool } from '../pools/find-pool.js';
@@ -27,7 +27,7 @@ export async function execute(call: Call): Promise<void> {
     decisions: planPool(snapshot, policy, now),
     leader: snapshot.leader,
   }));
-  for (const { pool, leader } of plans) if (leader !== undefined) tell(call.stderr, notes[leader](pool));
+  for (const { pool, leader } of plans) if (leader !== undefined) writeLine(call.stderr, notes[leader](pool));
   print(call, {
     data: { pools: plans },
     blocks: ({ isWide }) => [blockOf(plans, isWide)],

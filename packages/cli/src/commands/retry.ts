@@ -2,7 +2,7 @@ import { explainNodePool } from '@gardener-inplace/state-machine';
 import { withCluster } from '../cluster/cluster.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { conductorFacts, type LoadedPools } from '../pools/find-pool.js';
 import { indexMembers, type PoolMember } from '../pools/members.js';
 import { tellUnknowns } from '../pools/pool-objects.js';
@@ -28,11 +28,11 @@ export async function execute(call: Call): Promise<void> {
     if (dryRun !== 'client') await requireNodeRights(cluster, patches);
     tellUnknowns(call, loaded);
     for (const name of names.filter((each) => late.includes(each)))
-      tell(call.stderr, `warning: node/${name} has only timed out; its agent may still be updating it`);
+      writeLine(call.stderr, `warning: node/${name} has only timed out; its agent may still be updating it`);
     if (dryRun === 'none') await confirm(call, `drain and retry ${names.join(', ')}`);
     for (const member of members) {
       if (dryRun !== 'client') await writeNode(cluster, member, decide, dryRun === 'server');
-      tell(call.stdout, `node/${member.name} retried${dryRunSuffix(dryRun)}`);
+      writeLine(call.stdout, `node/${member.name} retried${dryRunSuffix(dryRun)}`);
     }
   });
 }

@@ -18,7 +18,7 @@ import { readLease, withPoolReader } from '../conductor/pool-reader.js';
 import { type OnPass, withProbes } from '../conductor/probes.js';
 import { Reporter } from '../conductor/reporter.js';
 import { readPolicy } from '../files/read-policy.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { counted, someOf } from '../output/summarize.js';
 import { textOf } from '../output/text.js';
 import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
@@ -115,7 +115,7 @@ async function continuedPolicy(call: Call, cluster: Cluster, pool: string, given
   }
   const policy = runningPolicy(lease, given);
   if (Object.keys(policy).length > Object.keys(given).length)
-    tell(call.stderr, `note: continuing with the policy ${JSON.stringify(policy)}; use --policy to replace it`);
+    writeLine(call.stderr, `note: continuing with the policy ${JSON.stringify(policy)}; use --policy to replace it`);
   return policy;
 }
 
@@ -141,7 +141,7 @@ function conclude({ stdout }: Call, pool: string, plan: ConductorPlan): number {
   throwIfStopped(pool, plan);
   const held = plan.nodes.filter((node) => node.state === 'waiting').map(({ name }) => name);
   const which = plan.nodes.some(({ blocker }) => blocker?.code === 'SET_ASIDE') ? 'nodes that are set aside or held' : 'held nodes';
-  tell(stdout, held.length === 0 ? `No node of pool ${pool} is waiting for an update.` : `Only ${which} are left: ${someOf(held)}.`);
+  writeLine(stdout, held.length === 0 ? `No node of pool ${pool} is waiting for an update.` : `Only ${which} are left: ${someOf(held)}.`);
   return held.length === 0 ? 0 : onlyHeldNodesLeft;
 }
 

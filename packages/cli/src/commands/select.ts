@@ -2,7 +2,7 @@ import { holdOf } from '@gardener-inplace/state-machine';
 import { withCluster } from '../cluster/cluster.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { nowOf } from '../run-options.js';
 import { reportPools } from '../output/pool-report.js';
 import { type LoadedPools, narrowPools } from '../pools/find-pool.js';
@@ -33,7 +33,7 @@ export async function execute(call: Call): Promise<number> {
     let isChanged = false;
     for (const member of members) {
       const isWritten = dryRun === 'client' ? open.includes(member.name) : await writeNode(cluster, member, decide, dryRun === 'server');
-      tell(call.stdout, `node/${member.name} ${isWritten ? `selected${dryRunSuffix(dryRun)}` : 'unchanged'}`);
+      writeLine(call.stdout, `node/${member.name} ${isWritten ? `selected${dryRunSuffix(dryRun)}` : 'unchanged'}`);
       isChanged ||= isWritten;
     }
     return exitCodeFor(call, isChanged);
@@ -48,7 +48,7 @@ function allCandidates(call: Call, loaded: LoadedPools): readonly PoolMember[] {
     throw usage('--all needs --pool here, because nodes do not show which pools are manual', 'add --pool, or use kubectl inplace roll');
   const candidates = membersOf(loaded).filter(({ phase, machine }) => phase === 'Candidate' && machine?.isAuto !== true);
   const held = candidates.filter(({ node }) => holdOf(node, nowOf(call)) !== undefined);
-  for (const { name } of held) tell(call.stderr, `note: skipping node/${name}, which is held`);
+  for (const { name } of held) writeLine(call.stderr, `note: skipping node/${name}, which is held`);
   return candidates.filter((member) => !held.includes(member));
 }
 
@@ -57,12 +57,12 @@ function tellObstacles(call: Call, loaded: LoadedPools, names: ReadonlySet<strin
   const usual = new Set(['MANUAL', 'SLOT', 'NO_FREE_SLOT', 'NOTHING_TO_SELECT']);
   for (const { orchestration, report } of reportPools(loaded, {}, nowOf(call))) {
     for (const { node, waitsFor, detail, notes } of report.nodes.filter((each) => names.has(each.node))) {
-      if (orchestration !== 'Unknown' && !usual.has(waitsFor)) tell(call.stderr, `note: node/${node}: ${detail}`);
+      if (orchestration !== 'Unknown' && !usual.has(waitsFor)) writeLine(call.stderr, `note: node/${node}: ${detail}`);
       if (orchestration === 'Unknown' && waitsFor !== 'SELECTION')
-        tell(call.stderr, `warning: roll would not select node/${node} now: ${detail}`);
-      for (const note of notes) tell(call.stderr, `warning: node/${node}: ${note}`);
+        writeLine(call.stderr, `warning: roll would not select node/${node} now: ${detail}`);
+      for (const note of notes) writeLine(call.stderr, `warning: node/${node}: ${note}`);
     }
   }
   if (loaded.nodePools.length > 0 && names.size > 1)
-    tell(call.stderr, `warning: all ${names.size} nodes are drained at the same time; kubectl inplace roll keeps to a limit`);
+    writeLine(call.stderr, `warning: all ${names.size} nodes are drained at the same time; kubectl inplace roll keeps to a limit`);
 }

@@ -6,7 +6,7 @@ import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
 import { isPoolName } from '../conductor/access.js';
 import { readLease } from '../conductor/pool-reader.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { knownPools, narrowPools } from '../pools/find-pool.js';
 import { Problem } from '../problem/problem.js';
 import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
@@ -33,7 +33,7 @@ export async function execute(call: Call): Promise<number> {
         throw error;
       }
       const result = decision === undefined ? 'counts again' : `set aside as ${decision.as}`;
-      tell(call.stdout, `node/${name} ${write === undefined ? 'unchanged' : result + dryRunSuffix(dryRun)}`);
+      writeLine(call.stdout, `node/${name} ${write === undefined ? 'unchanged' : result + dryRunSuffix(dryRun)}`);
       return exitCodeFor(call, write !== undefined);
     }
   });
@@ -84,7 +84,7 @@ async function decide(call: Call, cluster: Cluster, name: string, decision: SetA
   const { pool, lease, result } = found;
   // A Lease that the user may not read must not pass for one that does not exist.
   if (lease === undefined && !('snapshot' in pool && viewPool(pool.snapshot).isAuto)) await readLease(cluster, pool.name);
-  if (lease === undefined && decision !== undefined && !('snapshot' in pool)) tell(call.stderr, forRollOnly);
+  if (lease === undefined && decision !== undefined && !('snapshot' in pool)) writeLine(call.stderr, forRollOnly);
   if (!result.ok) throw new Problem(result.error.code, { where, detail: result.error.detail, help: helps[result.error.code] ?? '' });
   return result.value;
 }

@@ -1,7 +1,7 @@
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { type Block, table } from '../output/block.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
 import { counted, grouped, someOf } from '../output/summarize.js';
 import { riskBlocks } from '../pools/drain-risks.js';
@@ -22,7 +22,7 @@ export async function execute(call: Call): Promise<void> {
   const loaded = narrowPools(await loadPools(call, { withVolumes: true }), call.positionals[0]);
   tellUnknowns(call, loaded);
   const pools = forecastPools(call, loaded, policy, assumptions);
-  for (const line of pools.flatMap((pool) => leftOutNotes(pool, formatOf(call) === 'wide'))) tell(call.stderr, line);
+  for (const line of pools.flatMap((pool) => leftOutNotes(pool, formatOf(call) === 'wide'))) writeLine(call.stderr, line);
   // Scripts read the column AFTER as minutes.
   const afterText = call.stdout.isTTY ? minutesText : (minutes: number) => `${Number(minutes.toFixed(2))}m`;
   print(call, {

@@ -2,7 +2,7 @@ import type { PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import type { Block } from '../output/block.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { createLiveView, heightOf } from '../output/live-view.js';
 import { type ReportedPool, reportPools, statusBlocks } from '../output/pool-report.js';
 import { summaryBlocks } from '../output/pool-summary.js';
@@ -23,7 +23,7 @@ export async function execute(call: Call): Promise<void> {
   const loaded = await loadPools(call);
   const answer = answerOf(call, loaded, policy);
   tellUnknowns(call, loaded);
-  if (formatOf(call) === 'name') for (const line of otherPoolLines(otherPools(loaded))) tell(call.stderr, line);
+  if (formatOf(call) === 'name') for (const line of otherPoolLines(otherPools(loaded))) writeLine(call.stderr, line);
   print(call, answer);
 }
 
@@ -72,12 +72,12 @@ async function watch(call: Call, policy: PoolPolicy): Promise<void> {
       let text = '';
       print({ ...call, stdout: { write: (part) => (text += part) } }, answerOf(call, loaded, policy));
       if (last === undefined) tellUnknowns(call, loaded);
-      if (last === undefined && text === '') tell(call.stderr, noPools);
+      if (last === undefined && text === '') writeLine(call.stderr, noPools);
       if (view !== undefined) view.update(text);
       else if (text !== last) call.stdout.write(last === undefined ? text : separatorOf(call) + text);
       last = text;
     },
-    warn: (line) => (view === undefined ? tell(call.stderr, line) : view.log(line, call.stderr)),
+    warn: (line) => (view === undefined ? writeLine(call.stderr, line) : view.log(line, call.stderr)),
   });
 }
 

@@ -1,6 +1,6 @@
 import { checkStructure, type FieldError } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { kindOf } from '../files/kinds.js';
 import { type FileObject, readFiles, readObjects } from '../files/read-objects.js';
 import { formatOf, print } from '../output/print.js';
@@ -31,8 +31,9 @@ export async function execute(call: Call): Promise<number> {
     const old = earlierForm(call, before, object);
     if (old !== undefined) unmatched.delete(old);
     const { errors, depth, note } = checkObject(object.value, old?.value, profiles, options);
-    if (depth !== 'nothing' && !object.value['apiVersion']) tell(call.stderr, `warning: ${object.where()}: kubectl needs an apiVersion`);
-    if (note !== undefined) tell(call.stderr, `note: ${object.where()}: ${nameOf(object.value)}: ${note}`);
+    if (depth !== 'nothing' && !object.value['apiVersion'])
+      writeLine(call.stderr, `warning: ${object.where()}: kubectl needs an apiVersion`);
+    if (note !== undefined) writeLine(call.stderr, `note: ${object.where()}: ${nameOf(object.value)}: ${note}`);
     if (errors.length === 0 && kindOf(object.value) === 'OperatingSystemConfig') warnAboutNodeConfig(call, object);
     return {
       where: object.where(),
@@ -44,8 +45,8 @@ export async function execute(call: Call): Promise<number> {
     };
   });
   const isValid = lines.every(({ errors }) => errors.length === 0);
-  if (lines.some(({ object, errors }) => object.startsWith('shoot/') && errors.length === 0)) tell(call.stderr, limits);
-  for (const missing of unmatched) tell(call.stderr, `note: ${missing.where()}: ${nameOf(missing.value)}: no file has the new object`);
+  if (lines.some(({ object, errors }) => object.startsWith('shoot/') && errors.length === 0)) writeLine(call.stderr, limits);
+  for (const missing of unmatched) writeLine(call.stderr, `note: ${missing.where()}: ${nameOf(missing.value)}: no file has the new object`);
   print(call, {
     data: { valid: isValid, objects: lines },
     blocks: () => [lines.flatMap(linesOf)],
@@ -78,10 +79,10 @@ function earlierForm(call: Call, before: readonly FileObject[], { value, where }
     });
   }
   if (old === undefined && before.some((each) => each.value['kind'] === kind)) {
-    tell(call.stderr, `warning: ${where()}: ${nameOf(value)}: no old object has this name and namespace, so its creation is checked`);
+    writeLine(call.stderr, `warning: ${where()}: ${nameOf(value)}: no old object has this name and namespace, so its creation is checked`);
   }
   const [error] = old === undefined ? [] : checkStructure(kind, old.value, { unknownFields: 'ignore' });
-  if (error !== undefined) tell(call.stderr, `warning: ${old?.where(error.field)}: ignoring ${error.field}: ${error.detail}`);
+  if (error !== undefined) writeLine(call.stderr, `warning: ${old?.where(error.field)}: ignoring ${error.field}: ${error.detail}`);
   return old;
 }
 

@@ -1,6 +1,6 @@
 import { startProbeServer } from '@gardener-inplace/kube-runtime';
 import type { Call } from '../command-line/command.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 
@@ -27,7 +27,7 @@ export async function withProbes<T>(call: Call, work: (onPass: OnPass) => Promis
   }).catch((error: NodeJS.ErrnoException) => {
     throw unusable(`port ${port} cannot be opened (${error.code ?? 'unknown'})`);
   });
-  tell(call.stderr, `note: serving /healthz and /readyz on port ${server.port}`);
+  writeLine(call.stderr, `note: serving /healthz and /readyz on port ${server.port}`);
   try {
     return await work((failure) => void (last = passOf(failure)));
   } finally {

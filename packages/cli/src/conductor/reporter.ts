@@ -9,7 +9,7 @@ import {
   resolvePolicy,
 } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { createLiveView, heightOf, type LiveView } from '../output/live-view.js';
 import { counted, someOf } from '../output/summarize.js';
 import { drainRisks } from '../pools/drain-risks.js';
@@ -77,7 +77,7 @@ export class Reporter {
   interrupted(): void {
     const names = [...this.running].filter((name) => !this.printed.has(`verdict/${name}`));
     const rest = names.length === 0 ? '' : ` ${counted(names.length, 'update')} will still finish: ${someOf(names)}.`;
-    tell(this.call.stderr, `Interrupted.${rest} Run the same command again to continue.`);
+    writeLine(this.call.stderr, `Interrupted.${rest} Run the same command again to continue.`);
   }
 
   private logChange({ name, state, detail, blocker }: ConductorNode, { record }: ConductorPlan): void {

@@ -1,7 +1,7 @@
 import { resources } from '@gardener-inplace/api';
 import { checkStructure, type FieldError, type StructureKind } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import type { FileObject } from './read-objects.js';
 
@@ -97,7 +97,7 @@ export function typedWithWarning<T>(call: Pick<Call, 'stderr'>, object: FileObje
   const [unknown, ...more] = checkStructure(kind, object.value);
   if (unknown !== undefined) {
     const others = more.length === 0 ? '' : ` and ${more.length} more`;
-    tell(call.stderr, `warning: ${object.where(unknown.field)}: ignoring ${unknown.field}${others}: ${unknown.detail}`);
+    writeLine(call.stderr, `warning: ${object.where(unknown.field)}: ignoring ${unknown.field}${others}: ${unknown.detail}`);
   }
   return value;
 }

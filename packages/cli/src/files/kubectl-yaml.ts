@@ -19,7 +19,7 @@ const radices = [
 const decimal = /^[-+]?(\.\d+|\d+(\.\d*)?)([eE][-+]?\d+)?$/;
 
 /** Numbers may be grouped as in 1_000. Those that begin with a zero are octal, or decimal where a digit forbids that. */
-function numberOf(text: string): number | undefined {
+function parseNumber(text: string): number | undefined {
   if (!/^[-+]?\.?\d/.test(text)) return undefined;
   const plain = text.replaceAll('_', '');
   const sign = plain.startsWith('-') ? -1 : 1;
@@ -34,7 +34,7 @@ function numberOf(text: string): number | undefined {
 function plainValue(text: string, onError: (message: string) => void): unknown {
   if (nulls.has(text)) return null;
   if (notFinite.test(text)) onError(`${text} is not a value that a Kubernetes object can have`);
-  return booleans.get(text) ?? numberOf(text) ?? text;
+  return booleans.get(text) ?? parseNumber(text) ?? text;
 }
 
 const yamlTag = (name: string): string => `tag:yaml.org,2002:${name}`;

@@ -9,7 +9,7 @@ import {
 } from '@gardener-inplace/api';
 import type { StructureKind } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { type ClusterObjects, shootInfoName } from '../pools/find-pool.js';
 import { identityOf } from '../validation/identity.js';
 import { kindError, kindOf, structureProblem, typed } from './kinds.js';
@@ -45,9 +45,9 @@ export async function readPoolObjects(call: Pick<Call, 'stdin' | 'stderr'>, path
     if (kind !== undefined) found[kind].push(typed(object, kind));
     const error = stated === undefined ? kindError(object.value) : undefined;
     if (error?.type === 'NotSupported') throw structureProblem(object, error);
-    if (error !== undefined) tell(call.stderr, `warning: ${object.where()}: skipping an object without a kind`);
+    if (error !== undefined) writeLine(call.stderr, `warning: ${object.where()}: skipping an object without a kind`);
     if (kind === 'Node' && identityOf(object.value).name === '')
-      tell(call.stderr, `warning: ${object.where()}: the Node has no metadata.name`);
+      writeLine(call.stderr, `warning: ${object.where()}: the Node has no metadata.name`);
   }
   return {
     deployments: found.MachineDeployment as readonly MachineDeployment[],

@@ -7,7 +7,7 @@ import type { FlagName } from '../command-line/flags.js';
 import { type FileObject, readObject } from '../files/read-objects.js';
 import { readPolicy } from '../files/read-policy.js';
 import { readTexts } from '../files/read-text.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 
 // Flags and files go to the generators unchecked: each generator validates its options and reports all problems at once.
@@ -27,7 +27,7 @@ export async function webhook(call: Call): Promise<readonly Manifest[]> {
   const { namespace, 'ca-file': caFile, 'tls-secret': tlsSecret, 'kubernetes-version': version } = call.flags;
   const file = await readConfig(call);
   const { kubernetesVersion, featureGates: gates = {} } = file?.value ?? {};
-  for (const warning of featureGateWarnings(gates)) tell(call.stderr, `warning: ${warning}`);
+  for (const warning of featureGateWarnings(gates)) writeLine(call.stderr, `warning: ${warning}`);
   // On by default, as in `kubectl inplace validate`. With the gate off, the webhook refuses every new in-place pool.
   const featureGates = isRecord(gates) ? { InPlaceNodeUpdates: true, ...gates } : gates;
   const config = { ...file?.value, kubernetesVersion: version ?? kubernetesVersion, featureGates };

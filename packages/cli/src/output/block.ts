@@ -1,4 +1,4 @@
-import { harmless } from './harmless.js';
+import { sanitize } from './sanitize.js';
 
 /** Rows under titles. An empty cell reads `<none>`. */
 export interface Table {
@@ -17,8 +17,8 @@ export const section = (title: string, lines: readonly string[]): readonly Block
 export const isTable = (block: Block): block is Table => 'titles' in block;
 
 /** Lines as they are shown. */
-export const shownLines = (lines: readonly string[]): string => lines.map((line) => `${harmless(line)}\n`).join('');
+export const shownLines = (lines: readonly string[]): string => lines.map((line) => `${sanitize(line)}\n`).join('');
 
 /** Cells as they are shown. */
 export const shownRows = ({ rows }: Table): readonly (readonly string[])[] =>
-  rows.map((row) => row.map((cell) => (cell === '' ? '<none>' : harmless(String(cell)))));
+  rows.map((row) => row.map((cell) => (cell === '' ? '<none>' : sanitize(String(cell)))));

@@ -1,5 +1,5 @@
 import { Document, Scalar, stringify, visit } from 'yaml';
-import { escapedInQuotes, isHarmful } from './harmless.js';
+import { escapedInQuotes, needsEscaping } from './sanitize.js';
 
 /** JSON that a terminal can show; parsed it is the same value. */
 export const jsonOf = (data: unknown): string => `${escapedInQuotes(JSON.stringify(data, undefined, 2))}\n`;
@@ -10,7 +10,7 @@ export function yamlOf(data: unknown): string {
   visit(document, {
     Scalar: (_, scalar) => {
       // Several lines without anything else in them stay readable.
-      if (typeof scalar.value === 'string' && isHarmful(scalar.value.replaceAll('\n', ''))) scalar.type = Scalar.QUOTE_DOUBLE;
+      if (typeof scalar.value === 'string' && needsEscaping(scalar.value.replaceAll('\n', ''))) scalar.type = Scalar.QUOTE_DOUBLE;
     },
   });
   return escapedInQuotes(document.toString());

@@ -1,5 +1,5 @@
 import { type Block, isTable, shownLines, shownRows, type Table } from './block.js';
-import { harmless } from './harmless.js';
+import { sanitize } from './sanitize.js';
 
 /** Blocks as one page that needs nothing else, to be attached to a change or a ticket. */
 export const htmlOf = (title: string, blocks: readonly Block[]): string => `<!doctype html>
@@ -16,7 +16,7 @@ export const blocksHtml = (blocks: readonly Block[]): string =>
   blocks.map((block) => (isTable(block) ? tableHtml(block) : `<pre>${escaped(shownLines(block))}</pre>\n`)).join('');
 
 /** One line of untrusted text, safe in an element or a quoted attribute. */
-export const htmlText = (text: string): string => escaped(harmless(text));
+export const htmlText = (text: string): string => escaped(sanitize(text));
 
 const style = `:root { color-scheme: light dark; font-family: system-ui, sans-serif; }
 h1 { font-size: 1.2rem; }

@@ -1,5 +1,5 @@
 import type { Output } from '../run-options.js';
-import { harmless } from './harmless.js';
+import { sanitize } from './sanitize.js';
 
 /** Progress that is redrawn in place on a terminal, and appended anywhere else. */
 export interface LiveView {
@@ -22,7 +22,7 @@ export function createLiveView(output: Output): LiveView {
   const draw = (lines: readonly string[]): string => `${csi}?7l${joined(lines)}${csi}?7h`;
   return {
     update(text) {
-      const all = text === '' ? [] : text.replace(/\n$/, '').split('\n').map(harmless);
+      const all = text === '' ? [] : text.replace(/\n$/, '').split('\n').map(sanitize);
       const lines = output.isTTY ? clipped(all, output) : all;
       if (joined(lines) === joined(shown)) return;
       output.write(output.isTTY ? erase() + draw(lines) : `${shown.length > 1 ? '\n' : ''}${joined(lines)}`);
@@ -30,7 +30,7 @@ export function createLiveView(output: Output): LiveView {
     },
     log(line, to = output) {
       if (output.isTTY) output.write(erase());
-      to.write(`${harmless(line)}\n`);
+      to.write(`${sanitize(line)}\n`);
       if (output.isTTY) output.write(draw(shown));
     },
   };

@@ -2,7 +2,7 @@ import type { Call } from '../command-line/command.js';
 import { Problem } from '../problem/problem.js';
 import type { Block } from './block.js';
 import { jsonOf, yamlOf } from './data.js';
-import { tell } from './harmless.js';
+import { writeLine } from './sanitize.js';
 import { htmlOf } from './html.js';
 import { textOf } from './text.js';
 
@@ -40,7 +40,7 @@ export function print(call: Call, { data, blocks, names, html }: Answer): void {
   const format = formatOf(call);
   if (format === 'json') call.stdout.write(jsonOf(data));
   else if (format === 'yaml') call.stdout.write(yamlOf(data));
-  else if (format === 'name') (names ?? noNames(call)).forEach((name) => tell(call.stdout, name));
+  else if (format === 'name') (names ?? noNames(call)).forEach((name) => writeLine(call.stdout, name));
   else if (format === 'html') call.stdout.write(html?.() ?? htmlOf(titleOf(call), blocks({ isWide: true })));
   else call.stdout.write(textOf(blocks({ isWide: format === 'wide' })));
 }

@@ -4,7 +4,7 @@ import { checkDrain, type DrainRisk, type NodeObjects } from '@gardener-inplace/
 import type { Call } from '../command-line/command.js';
 import { newestKubelet } from '../features/groups.js';
 import type { Block } from '../output/block.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { counted, grouped } from '../output/summarize.js';
 
 /** The drain check for some nodes, with declared features judged as the cluster's scheduler judges them. */
@@ -30,7 +30,7 @@ export function drainRisks(
     { nodeNames: nodeNames.filter((name) => present.has(name)), drainTimeoutMilliseconds, ...(isDeclaring && { requiredFeatures }) },
   );
   if (errors.length > 0)
-    tell(call.stderr, `warning: declared features were not checked for ${counted(errors.length, 'pod')}: ${errors[0]}`);
+    writeLine(call.stderr, `warning: declared features were not checked for ${counted(errors.length, 'pod')}: ${errors[0]}`);
   return risks;
 }
 

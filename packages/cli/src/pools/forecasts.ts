@@ -1,6 +1,6 @@
 import { type DrainRisk, forecastPool, type PoolForecast, type PoolPolicy, type RolloutAssumptions } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { drainRisks } from './drain-risks.js';
 import { conductorFacts, type LoadedPools } from './find-pool.js';
 
@@ -36,7 +36,7 @@ export function forecastPools(
       assumeConductor: call.positionals.length > 0,
       pods: objects.pods,
     });
-    for (const caveat of caveats) tell(call.stderr, notes[caveat](pool.name));
+    for (const caveat of caveats) writeLine(call.stderr, notes[caveat](pool.name));
     const pending = rollout.nodes.filter(({ outcome }) => outcome !== 'done').map(({ name }) => name);
     const risks = pending.length === 0 ? [] : drainRisks(call, objects, pending, drainTimeoutMilliseconds);
     return { namespace: 'namespace' in pool ? pool.namespace : '', pool: pool.name, isConducted, policy, rollout, risks };

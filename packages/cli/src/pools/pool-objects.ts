@@ -2,7 +2,7 @@ import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { type Leader, type NamedPool, type PoolObjects, poolSnapshots } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { counted, someOf } from '../output/summarize.js';
 import { hasClaims, type LoadedPools, poolsIn } from './find-pool.js';
 
@@ -19,8 +19,8 @@ export async function poolsOf(call: Call): Promise<readonly NamedPool[]> {
   const objects = filename && (await readPoolObjects(call, filename));
   const pools = objects ? poolSnapshots(objects) : await (await cluster()).poolsFromCluster(call);
   const missing = objects && whatIsMissing(objects);
-  if (missing !== undefined) tell(call.stderr, `note: ${missing}`);
-  else if (pools.length === 0) tell(call.stderr, noPools);
+  if (missing !== undefined) writeLine(call.stderr, `note: ${missing}`);
+  else if (pools.length === 0) writeLine(call.stderr, noPools);
   return pools;
 }
 
@@ -31,17 +31,18 @@ export async function loadPools(call: Call, { withVolumes = false } = {}): Promi
   if (withVolumes) noteMissingVolumes(call, loaded);
   const unlabelled = loaded.objects.nodes.length - loaded.nodePools.reduce((sum, { members }) => sum + members.length, 0);
   if (filename && loaded.objects.deployments.length === 0 && unlabelled > 0)
-    tell(call.stderr, `note: skipping ${counted(unlabelled, 'node')}: listed twice, or without a name or the label ${marks.pool}`);
+    writeLine(call.stderr, `note: skipping ${counted(unlabelled, 'node')}: listed twice, or without a name or the label ${marks.pool}`);
   if (loaded.nodePools.length > 0) return loaded;
   const isEmpty = loaded.objects.nodes.length === 0 && loaded.objects.deployments.length === 0;
   const missing = filename && (isEmpty ? noNodesOrMachines : whatIsMissing(loaded.objects));
-  if (missing !== undefined) tell(call.stderr, `note: ${missing}`);
-  else if (loaded.pools.length === 0) tell(call.stderr, noPools);
+  if (missing !== undefined) writeLine(call.stderr, `note: ${missing}`);
+  else if (loaded.pools.length === 0) writeLine(call.stderr, noPools);
   return loaded;
 }
 
 function noteMissingVolumes({ stderr }: Call, { objects: { pods = [], volumes = [] } }: LoadedPools): void {
-  if (volumes.length === 0 && hasClaims(pods)) tell(stderr, 'note: no PersistentVolumes are visible, so local volumes were not checked');
+  if (volumes.length === 0 && hasClaims(pods))
+    writeLine(stderr, 'note: no PersistentVolumes are visible, so local volumes were not checked');
 }
 
 /** False for pods from manifests, which have no `spec.nodeName`, and for those of another cluster. */
@@ -56,13 +57,13 @@ export const noPools = 'No in-place pools found.';
 export function tellUnknowns({ stderr, flags }: Call, { nodePools, objects }: LoadedPools): void {
   const { pods, budgets } = objects;
   if (nodePools.length === 0) return;
-  tell(stderr, "note: no machines are visible, and nodes do not show a pool's strategy, limit, target version or timeouts");
+  writeLine(stderr, "note: no machines are visible, and nodes do not show a pool's strategy, limit, target version or timeouts");
   if (objects.areLeasesHidden === true)
-    tell(stderr, "note: you may not read the conductor's Lease, so soaks and nodes that are worse, lost or set aside are not shown");
+    writeLine(stderr, "note: you may not read the conductor's Lease, so soaks and nodes that are worse, lost or set aside are not shown");
   if (pods === undefined || budgets === undefined)
-    tell(stderr, `note: you may not list ${pods === undefined ? 'pods' : 'disruption budgets'}, so they were not checked`);
+    writeLine(stderr, `note: you may not list ${pods === undefined ? 'pods' : 'disruption budgets'}, so they were not checked`);
   else if (flags.filename !== undefined && !hasPlacedPods(objects))
-    tell(stderr, 'note: the files contain no pods on these nodes, so none were checked');
+    writeLine(stderr, 'note: the files contain no pods on these nodes, so none were checked');
 }
 
 const whereNodesAre = "Nodes are in the Shoot's cluster: add `kubectl get nodes,pods,pdb -A -o yaml` from there with another -f";
@@ -88,7 +89,7 @@ export async function nodesAndPods(
   const { filename } = call.flags;
   if (filename === undefined) return (await cluster()).nodesFromCluster(call, wantsPods);
   const { nodes, pods = [] } = await readPoolObjects(call, filename);
-  if (nodes.length === 0) tell(call.stderr, `note: the files contain no Node. ${whereNodesAre}`);
+  if (nodes.length === 0) writeLine(call.stderr, `note: the files contain no Node. ${whereNodesAre}`);
   return { nodes, pods };
 }
 

@@ -1,4 +1,4 @@
-import { harmless } from '../output/harmless.js';
+import { sanitize } from '../output/sanitize.js';
 
 /** Trouble that a person is to hear of. It is printed as three lines: what, where, what to do. */
 export class Problem extends Error {
@@ -15,4 +15,4 @@ export class Problem extends Error {
 
 /** The three lines of a problem. */
 export const describeProblem = ({ code, facts: { where, detail, help } }: Problem): string =>
-  `error: ${harmless(detail)} (${harmless(code)})\n  where: ${harmless(where)}\n  help: ${harmless(help)}\n`;
+  `error: ${sanitize(detail)} (${sanitize(code)})\n  where: ${sanitize(where)}\n  help: ${sanitize(help)}\n`;

@@ -4,7 +4,7 @@ import { checkStructure, mergeCloudProfile } from '@gardener-inplace/validation'
 import type { Call } from '../command-line/command.js';
 import { ofKind, typedWithWarning } from '../files/kinds.js';
 import { type FileObject, readFiles } from '../files/read-objects.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { findObject, type Identity, identityOf, stringAt } from '../validation/identity.js';
 
@@ -76,13 +76,13 @@ export async function readProfiles(call: Call, beside: readonly FileObject[] = [
   const lookUp = (wanted: Identity): CloudProfile | undefined => {
     const found = findObject(all, wanted);
     const twin = found && given.find((other) => other !== found && isDeepStrictEqual(identityOf(other.value), identityOf(found.value)));
-    if (twin) tell(call.stderr, `warning: ${twin.where()}: ignoring a second ${titleOf(wanted)}`);
+    if (twin) writeLine(call.stderr, `warning: ${twin.where()}: ignoring a second ${titleOf(wanted)}`);
     if (given.length === 0) return found && tryResolve(found);
     if (found !== undefined) return resolve(found);
     if (only === undefined) throw missing(`${titleOf(wanted)} was not found`, 'add it with --cloudprofile, or correct its name');
     if (wanted.name !== '') {
       const used = titleOf(identityOf(only.value));
-      tell(
+      writeLine(
         call.stderr,
         `warning: ${titleOf(wanted)} is named, but ${used} was given and is used instead; add the right one with --cloudprofile`,
       );

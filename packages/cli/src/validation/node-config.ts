@@ -2,7 +2,7 @@ import { type NodeConfigFindings, type NodeConfigProblem, reviewNodeConfig } fro
 import { parse, YAMLError } from 'yaml';
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/read-objects.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 
 /** What is wrong with a node config, in the order of lines. */
 export function reviewConfigFile({ value, line }: FileObject): NodeConfigFindings {
@@ -12,7 +12,8 @@ export function reviewConfigFile({ value, line }: FileObject): NodeConfigFinding
 }
 
 export function warnAbout({ stderr }: Call, { where }: FileObject, problems: readonly NodeConfigProblem[]): void {
-  for (const { code, field, detail, help } of problems) tell(stderr, `warning: ${where(field)}: ${field}: ${detail}; ${help} (${code})`);
+  for (const { code, field, detail, help } of problems)
+    writeLine(stderr, `warning: ${where(field)}: ${field}: ${detail}; ${help} (${code})`);
 }
 
 /** Reads it as the agent does. The library's messages are left out, because they quote the text. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { parse } from 'yaml';
 import { table } from '../../src/output/block.js';
 import { jsonOf, yamlOf } from '../../src/output/data.js';
-import { harmless } from '../../src/output/harmless.js';
+import { sanitize } from '../../src/output/sanitize.js';
 import { htmlOf } from '../../src/output/html.js';
 import { textOf } from '../../src/output/text.js';
 import { describeProblem, Problem } from '../../src/problem/problem.js';
@@ -23,7 +23,7 @@ describe('what a node or a file says', () => {
       '\\u202a\\u202b\\u202c\\u202d\\u202e\\u2066\\u2067\\u2068\\u2069',
     ],
     ['any script', 'Knoten 節点 عقدة 🚀', 'Knoten 節点 عقدة 🚀'],
-  ])('%s cannot act on a terminal', (_, text, line) => expect(harmless(text)).toBe(line));
+  ])('%s cannot act on a terminal', (_, text, line) => expect(sanitize(text)).toBe(line));
 
   it('is shown in tables and lines', () => {
     expect(textOf([table(['A'], [[hostile]]), [`  ${hostile}`]])).toBe(`A\n${shown}\n\n  ${shown}\n`);
