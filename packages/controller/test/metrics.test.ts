@@ -34,8 +34,9 @@ it('exports every metric that the manual lists or alerts on', async () => {
   await world.until(() => world.nodes().length === 1);
   const text = await metrics.text();
   const page = await readFile(new URL('../../../docs/operate.md', import.meta.url), 'utf8');
-  // The webhook registers this one itself, and its tests look for it.
-  const names = (page.match(/\b[a-z]+_[a-z_]*\*?/g) ?? []).filter((name) => name !== 'gardener_inplace_cache_stale');
+  // The webhook registers the first itself, and its tests look for it. The others are functions of PromQL.
+  const others = ['gardener_inplace_cache_stale', 'last_over_time', 'absent_over_time'];
+  const names = (page.match(/\b[a-z]+_[a-z_]*\*?/g) ?? []).filter((name) => !others.includes(name));
   expect(names).toContain('gardener_inplace_nodes');
   expect(names.filter((name) => !text.includes(`# TYPE ${name.endsWith('*') ? name.slice(0, -1) : `${name} `}`))).toEqual([]);
 });

@@ -22,6 +22,16 @@ tests:
         values: 0+1x120
       - series: rest_client_requests_total{job="gardener-inplace-controller", code="429"}
         values: 0+1x120
+      - series: up{job="inplace-conductor-gpu"}
+        values: 1+0x120
+      - series: gardener_inplace_rollout_state{job="inplace-conductor-gpu", pool="gpu", state="waiting"}
+        values: 1+0x120
+      - series: gardener_inplace_rollout_state{job="inplace-conductor-gpu", pool="gpu", state="stopped"}
+        values: 0+0x120
+      - series: rest_client_requests_total{job="inplace-conductor-gpu", code="409"}
+        values: 0+1x120
+      - series: controller_runtime_reconcile_errors_total{job="inplace-conductor-gpu", controller="pool"}
+        values: 0+0x85 1+0x35
       - series: controller_runtime_webhook_requests_total{job="gardener-inplace-admission", code="200"}
         values: 0+1x120
     promql_expr_test:
@@ -65,6 +75,7 @@ tests:
           - { labels: '{alertname="InPlaceNodeFailed"}', value: 1 }
           - { labels: '{alertname="InPlaceRolloutStalled"}', value: 1 }
           - { labels: '{alertname="InPlaceControllerDown"}', value: 1 }
+          - { labels: '{alertname="InPlaceConductorDown"}', value: 1 }
           - { labels: '{alertname="InPlaceRequestsFailing"}', value: 3 }
           - { labels: '{alertname="InPlaceWebhookDown"}', value: 1 }
           - { labels: '{alertname="InPlaceWebhookErrors"}', value: 1 }
@@ -78,4 +89,64 @@ tests:
         eval_time: 100m
         exp_samples:
           - { labels: '{alertname="InPlaceControllerDown"}', value: 1 }
+          - { labels: '{alertname="InPlaceConductorDown"}', value: 1 }
           - { labels: '{alertname="InPlaceWebhookDown"}', value: 1 }
+
+  - name: each fault of a conductor raises its alert, and a healthy conductor does not cover for another
+    interval: 1m
+    input_series:
+      - series: up{job="inplace-conductor-healthy"}
+        values: 1+0x120
+      - series: gardener_inplace_rollout_state{job="inplace-conductor-healthy", pool="healthy", state="done"}
+        values: 1+0x120
+      - series: up{job="inplace-conductor-stopped"}
+        values: 1+0x120
+      - series: gardener_inplace_rollout_state{job="inplace-conductor-stopped", pool="stopped", state="stopped"}
+        values: 1+0x120
+      - series: gardener_inplace_nodes{job="inplace-conductor-stopped", pool="stopped", phase="Failed"}
+        values: 1+0x120
+      - series: up{job="inplace-conductor-gone"}
+        values: 1+0x30 stale
+      - series: gardener_inplace_rollout_state{job="inplace-conductor-gone", pool="gone", state="done"}
+        values: 1+0x30 stale
+      - series: up{job="inplace-conductor-crashing"}
+        values: 0+0x120
+      - series: up{job="inplace-conductor-refused"}
+        values: 1+0x120
+      - series: gardener_inplace_rollout_state{job="inplace-conductor-refused", pool="refused", state="rolling"}
+        values: 1+0x120
+      - series: rest_client_requests_total{job="inplace-conductor-refused", code="403"}
+        values: 0+1x120
+      - series: controller_runtime_reconcile_errors_total{job="inplace-conductor-refused", controller="pool"}
+        values: 0+0x120
+      - series: up{job="inplace-conductor-broken"}
+        values: 1+0x120
+      - series: gardener_inplace_rollout_state{job="inplace-conductor-broken", pool="broken", state="rolling"}
+        values: 1+0x120
+      - series: rest_client_requests_total{job="inplace-conductor-broken", code="403"}
+        values: 1+0x120
+      - series: controller_runtime_reconcile_errors_total{job="inplace-conductor-broken", controller="pool"}
+        values: 0+1x120
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing", job=~"inplace-conductor-.+"})
+        eval_time: 100m
+        exp_samples:
+          - { labels: '{alertname="InPlaceRolloutStopped", job="inplace-conductor-stopped"}', value: 1 }
+          - { labels: '{alertname="InPlaceNodeFailed", job="inplace-conductor-stopped"}', value: 1 }
+          - { labels: '{alertname="InPlaceConductorDown", job="inplace-conductor-gone"}', value: 1 }
+          - { labels: '{alertname="InPlaceConductorDown", job="inplace-conductor-crashing"}', value: 1 }
+          - { labels: '{alertname="InPlaceConductorFailing", job="inplace-conductor-refused"}', value: 1 }
+          - { labels: '{alertname="InPlaceConductorFailing", job="inplace-conductor-broken"}', value: 1 }
+
+  - name: a rollout may wait for a daily window, but not longer
+    interval: 4m
+    input_series:
+      - series: gardener_inplace_rollout_state{job="inplace-conductor-daily", pool="daily", state="waiting"}
+        values: 1+0x345 0+0x14 1+0x60
+      - series: gardener_inplace_rollout_state{job="inplace-conductor-blocked", pool="blocked", state="waiting"}
+        values: 1+0x420
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing", job=~"inplace-conductor-.+"})
+        eval_time: 26h
+        exp_samples:
+          - { labels: '{alertname="InPlaceRolloutWaiting", job="inplace-conductor-blocked"}', value: 1 }
