@@ -104,10 +104,15 @@ export async function* conductorChecks(controlPlane: ControlPlane, { kubectl, ap
     const [kubeconfig, policy] = [join(folder, `${pool}.kubeconfig`), join(folder, `${pool}.yaml`)];
     await writeFile(kubeconfig, await kubeconfigOf(name), { mode: 0o600 });
     await writeFile(policy, await kubectl(`get configmap ${name} -n ${namespace} -o jsonpath={.data.config\\.yaml}`));
-    const words = ['roll', pool, '--yes', '--policy', policy, '--kubeconfig', kubeconfig];
+    const words = ['roll', pool, '--yes', '--probe-port=0', '--policy', policy, '--kubeconfig', kubeconfig];
     return run('timeout', ['90', process.execPath, programOf('cli'), ...words]);
   };
   yield await rolloutCheck(administrator, Promise.allSettled(pools.map(roll)));
+  yield await eventually('conductor: it records Events about nodes and about the rollout', async () => {
+    const events = await kubectl('get events -A --no-headers -o custom-columns=ON:.involvedObject.name,REASON:.reason');
+    const wanted = ['gpu-1 +NodesSelected', 'gpu-1 +NodeReleased', 'conductor-gpu +RolloutStarted', 'conductor-gpu +RolloutCompleted'];
+    return { problems: wanted.flatMap((line) => unless(new RegExp(line).test(events), `no Event matches ${line}`)) };
+  });
 }
 
 function nodes(): readonly Node[] {
