@@ -1,7 +1,7 @@
 import { checkPolicy, policyWarnings, type PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { policyFlags } from '../command-line/flags.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { documentsOf } from './documents.js';
 import { type FileObject, objectsIn, onlyObject } from './read-objects.js';
@@ -31,7 +31,7 @@ export async function readPolicy(call: Source): Promise<PoolPolicy> {
 
 /** Prints a warning for each key that has no effect for the conductor. */
 export function warnOfIgnoredKeys({ stderr }: Pick<Call, 'stderr'>, policy: PoolPolicy, prefix = ''): void {
-  for (const { detail, help } of policyWarnings(policy, 'manual')) tell(stderr, `warning: ${prefix}${detail}; ${help}`);
+  for (const { detail, help } of policyWarnings(policy, 'manual')) writeLine(stderr, `warning: ${prefix}${detail}; ${help}`);
 }
 
 async function policyInFile(call: Source, path: string): Promise<PoolPolicy> {

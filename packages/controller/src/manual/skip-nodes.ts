@@ -28,7 +28,7 @@ export function planWithout(
 
   const isSkipped = ({ name, blocker }: ConductorNode): boolean => blocker?.code === 'HELD' && toHold.has(name);
   const nodes = plan.nodes.map((node): ConductorNode =>
-    isSkipped(node) ? { ...node, blocker: { code: 'NODES_SKIPPED', detail: skipped.get(node.name)! } } : node,
+    isSkipped(node) ? { ...node, blocker: skippedFor(skipped.get(node.name)!) } : node,
   );
   // A stray selection that is not removed still counts against the limit, so no other write depends on these.
   const dropped = plan.writes.filter(({ purpose, object }) => purpose !== 'record' && skipped.has(object.name));
@@ -39,8 +39,10 @@ export function planWithout(
 
   const named = names.slice(0, maxNamed).map((name) => `${name} (${skipped.get(name)})`);
   const detail = `cannot write to ${named.join(', ')}${names.length > maxNamed ? ` and ${names.length - maxNamed} more` : ''}`;
-  return { ...plan, nodes, writes, state: isOver ? 'waiting' : plan.state, blocker: { code: 'NODES_SKIPPED', detail } };
+  return { ...plan, nodes, writes, state: isOver ? 'waiting' : plan.state, blocker: skippedFor(detail) };
 }
+
+const skippedFor = (cause: string) => ({ code: 'NODES_SKIPPED', cause, help: 'no action needed', detail: cause }) as const;
 
 const nameOf = ({ metadata }: Node): string => metadata?.name ?? '';
 

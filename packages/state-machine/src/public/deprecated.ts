@@ -1,7 +1,8 @@
 import { requeueAfter } from '../drivers/machines/plan.js';
+import type { BlockerOfConductor } from '../drivers/manual/types.js';
 import type { Blocker } from '../objects/blocker.js';
 import { hasRelevantChange } from '../rollout/relevant-change.js';
-import type { PolicyBlocker } from '../rollout/start-types.js';
+import type { BlockerOfPolicy } from '../rollout/start-types.js';
 
 /** @deprecated Use {@link hasRelevantChange}. */
 export const isNews = hasRelevantChange;
@@ -9,8 +10,13 @@ export const isNews = hasRelevantChange;
 /** @deprecated Use {@link requeueAfter}. */
 export const nextLook = requeueAfter;
 
-/** @deprecated Use `Blocker`. */
-export type PassedOver = Blocker<
+/** @deprecated Use `Blocker`, which also has the cause and the help. */
+export interface PolicyBlocker extends Pick<BlockerOfPolicy, 'code' | 'detail' | 'until'> {}
+
+/** @deprecated Use `Blocker`, which also has the cause and the help. */
+export interface ConductorBlocker extends Pick<BlockerOfConductor, 'code' | 'detail' | 'until'> {}
+
+type SkipCode =
   | 'FOREIGN_CORDON'
   | 'NOT_READY'
   | 'DRAIN_IMPOSSIBLE'
@@ -18,6 +24,7 @@ export type PassedOver = Blocker<
   | 'BLOCKED'
   | 'SCALED_DOWN'
   | 'PRESERVED'
-  | 'GARDENLET'
-  | PolicyBlocker['code']
->;
+  | 'GARDENLET';
+
+/** @deprecated Use `Blocker`, which also has the cause and the help. */
+export interface PassedOver extends Pick<Blocker<SkipCode | BlockerOfPolicy['code']>, 'code' | 'detail'> {}

@@ -1,6 +1,5 @@
 import { requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import { explain } from '../drivers/machines/explain.js';
-import type { NamedPool } from '../drivers/machines/pool-snapshots.js';
 import { type Member, viewPool } from '../drivers/machines/view.js';
 import { explainNodePool, type ExplainNodePoolOptions } from '../drivers/manual/explain.js';
 import type { NodePool } from '../drivers/manual/node-pools.js';
@@ -12,6 +11,7 @@ import { type Interval, isoTime } from '../objects/time.js';
 import { windowIntervals } from '../policy/windows.js';
 import { parseProgress, type RolloutProgress } from '../rollout/progress.js';
 import type { NodeReport } from '../rollout/report.js';
+import type { NamedPool } from './pool-snapshots.js';
 import type { Timeline, TimelineNode, TimelinePhase } from './timeline.js';
 
 /**

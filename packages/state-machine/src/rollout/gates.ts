@@ -14,7 +14,7 @@ import { markedPod } from './pod-marks.js';
 import { canariesUnproven, outsideWindow, pauseBetweenWaves, podsNotReady, tooManyFailures, waveUpdating } from './policy-gates.js';
 import { reasons } from './reasons.js';
 import { setAsideBlocker, type SetAsideNodes } from './set-aside.js';
-import type { PolicyBlocker, StartContext } from './start-types.js';
+import type { BlockerOfPolicy, StartContext } from './start-types.js';
 import type { Gate, GateFacts, RolloutContext, RolloutNode } from './types.js';
 
 export interface NodeFacts extends GateFacts {
@@ -51,7 +51,7 @@ const poolGates: readonly ((rollout: RolloutContext, candidates: readonly Rollou
 ];
 
 /** 2. The rollout policy. What needs a person comes first. */
-const policyGates: readonly ((seen: Observation) => PolicyBlocker | undefined)[] = [
+const policyGates: readonly ((seen: Observation) => BlockerOfPolicy | undefined)[] = [
   tooManyFailures,
   canariesUnproven,
   waveUpdating,
@@ -61,7 +61,7 @@ const policyGates: readonly ((seen: Observation) => PolicyBlocker | undefined)[]
 ];
 
 /** 3. What people asked for. The driver's own objection comes before these, and the caller's gates after them. */
-export const requestGate = (node: Node, { setAside, now }: Pick<NodeFacts, 'setAside' | 'now'>): PolicyBlocker | undefined =>
+export const requestGate = (node: Node, { setAside, now }: Pick<NodeFacts, 'setAside' | 'now'>): BlockerOfPolicy | undefined =>
   setAsideBlocker(setAside, nameOf(node)) ?? holdBlocker(node, now);
 
 /** 4. The state of the node. */
@@ -99,12 +99,12 @@ const nodeGates: readonly Gate<NodeFacts>[] = [
 // 5. The disruption budgets of its pods: budget-gate.ts.
 
 /** 6. Whose turn it is: `zone` is the one being updated, and a pod's mark delays its node from `podHoldSince` on. */
-export const zoneGate = (node: Node, zone: string | undefined): PolicyBlocker | undefined =>
+export const zoneGate = (node: Node, zone: string | undefined): BlockerOfPolicy | undefined =>
   zone === undefined || zoneOf(node) === zone
     ? undefined
     : blocked('OTHER_ZONE_FIRST', `the nodes ${zone === '' ? 'without a zone' : `in zone ${zone}`} are updated first`);
 
-export function podMarkGate(context: StartContext, node: Node, podHoldSince: string | undefined): PolicyBlocker | undefined {
+export function podMarkGate(context: StartContext, node: Node, podHoldSince: string | undefined): BlockerOfPolicy | undefined {
   const pod = markedPod(context, node);
   if (pod === undefined) return undefined;
   const cause = `pod ${podName(pod)} is marked ${doNotDisturbMark(pod) ?? ''}`;

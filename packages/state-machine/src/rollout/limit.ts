@@ -9,7 +9,7 @@ import type { PoolPolicy } from '../policy/policy.js';
 import { hasSlot } from './nodes.js';
 import { reasons } from './reasons.js';
 import { isLeftOut } from './set-aside.js';
-import type { PolicyBlocker } from './start-types.js';
+import type { BlockerOfPolicy } from './start-types.js';
 import type { Budget, NodeGroup, RolloutContext, RolloutNode } from './types.js';
 
 /** The most nodes that may be away at once without Machines. The slots have to fit into an annotation. */
@@ -86,7 +86,7 @@ export const isMeltdown = (nodes: readonly RolloutNode[], { maxUnavailable }: Bu
 type Timed = Pick<RolloutContext, 'nodes' | 'record' | 'policy' | 'now'>;
 
 /** With `waitMinReadySeconds`, an updated node takes pods at once, but counts as away until it has been ready for long enough. */
-export function minReadyWait({ policy, now }: Timed, each: RolloutNode): PolicyBlocker | undefined {
+export function minReadyWait({ policy, now }: Timed, each: RolloutNode): BlockerOfPolicy | undefined {
   const seconds = policy.waitMinReadySeconds ? (each.settings.minReadySeconds ?? 0) : 0;
   const times = seconds > 0 && each.isUpdated && each.isAvailable ? lastUpdateTimes(each.marks) : undefined;
   if (times === undefined) return undefined;
@@ -99,7 +99,7 @@ export function minReadyWait({ policy, now }: Timed, each: RolloutNode): PolicyB
 }
 
 /** Those of the whole pool. The first ends first. */
-export const minReadyWaits = (pool: Timed): readonly PolicyBlocker[] =>
+export const minReadyWaits = (pool: Timed): readonly BlockerOfPolicy[] =>
   pool.policy.waitMinReadySeconds
     ? pool.nodes.flatMap((each) => minReadyWait(pool, each) ?? []).sort((a, b) => Date.parse(a.until!) - Date.parse(b.until!))
     : [];

@@ -7,13 +7,13 @@ import { areMoreDue, startingDaemon, unhealthyCanary } from './health/soak.js';
 import { verdictBlocker } from './health/tracks.js';
 import { resolveLimit } from './limit.js';
 import { hasSoaked, type RolloutProgress } from './progress.js';
-import type { PolicyBlocker, StartContext } from './start-types.js';
+import type { BlockerOfPolicy, StartContext } from './start-types.js';
 
 /** How long missing pods are waited for if their workload cannot be read. */
 const unseenWait = 60 * minute;
 
 /** Why a rollout without a node left to start is not over. Its last wave has to pass what a further wave would wait for. */
-export const proofBlocker = (seen: Observation): PolicyBlocker | undefined => canariesUnproven(seen) ?? podsNotReady(seen);
+export const proofBlocker = (seen: Observation): BlockerOfPolicy | undefined => canariesUnproven(seen) ?? podsNotReady(seen);
 
 const healthCodes = ['SOAKING', 'CANARY_UNHEALTHY', 'CANARY_FAILED', 'PODS_NOT_READY', 'NODE_WORSE', 'NODE_LOST'];
 
@@ -21,7 +21,7 @@ const healthCodes = ['SOAKING', 'CANARY_UNHEALTHY', 'CANARY_FAILED', 'PODS_NOT_R
 export const isAboutHealth = (blocker: { readonly code: string } | undefined): boolean => healthCodes.includes(blocker?.code ?? '');
 
 /** The first node that keeps its slot by a verdict, failed ones first. */
-export function firstVerdict({ verdicts }: Observation): PolicyBlocker | undefined {
+export function firstVerdict({ verdicts }: Observation): BlockerOfPolicy | undefined {
   const found = [...verdicts].find(([, { isFailed }]) => isFailed) ?? [...verdicts][0];
   return found && verdictBlocker(...found);
 }
@@ -30,13 +30,13 @@ export function firstVerdict({ verdicts }: Observation): PolicyBlocker | undefin
 export function outsideWindow(
   context: Pick<StartContext, 'policy' | 'rules' | 'shootInfo' | 'now'>,
   { durations }: RolloutProgress,
-): PolicyBlocker | undefined {
+): BlockerOfPolicy | undefined {
   const [longest = context.rules.expected, next = longest] = durations.toSorted((a, b) => b - a);
   const blocker = windowBlocker(context, longest);
   return blocker?.code === 'WINDOW_TOO_SHORT' && next < longest ? windowBlocker(context, next) : blocker;
 }
 
-export function tooManyFailures({ context: { nodes, policy }, verdicts }: Observation): PolicyBlocker | undefined {
+export function tooManyFailures({ context: { nodes, policy }, verdicts }: Observation): BlockerOfPolicy | undefined {
   const { stopAfterFailures = Infinity, failureBudget } = policy;
   const failed = nodes.filter(({ state }) => state === 'failed').map(({ node }) => nameOf(node));
   const limit = Math.min(stopAfterFailures, failureBudget === undefined ? Infinity : resolveLimit(failureBudget, nodes.length) + 1);
@@ -48,7 +48,7 @@ export function tooManyFailures({ context: { nodes, policy }, verdicts }: Observ
   return because('TOO_MANY_FAILURES', `${cause}: ${verdict.cause}`, verdict);
 }
 
-export function canariesUnproven(seen: Observation): PolicyBlocker | undefined {
+export function canariesUnproven(seen: Observation): BlockerOfPolicy | undefined {
   const { context, progress, verdicts } = seen;
   const { rules, nodeNamed } = context;
   const { canaries, soakingSince, restartedBy } = progress;
@@ -73,7 +73,7 @@ export function canariesUnproven(seen: Observation): PolicyBlocker | undefined {
   return blocked('SOAKING', `the soak of ${listed(canaries, 3)} lasts until ${until}${restart}`, { until });
 }
 
-export function waveUpdating({ context: { rules, nodeNamed }, progress, verdicts }: Observation): PolicyBlocker | undefined {
+export function waveUpdating({ context: { rules, nodeNamed }, progress, verdicts }: Observation): BlockerOfPolicy | undefined {
   const updating = rules.hasWaves ? progress.running.map(({ name }) => name).filter((name) => nodeNamed(name)?.state === 'updating') : [];
   if (updating.length === 0) return undefined;
   const judged = updating.find((name) => verdicts.has(name));
@@ -81,7 +81,7 @@ export function waveUpdating({ context: { rules, nodeNamed }, progress, verdicts
   return blocked('WAVE_UPDATING', `waiting for the current wave: ${listed(updating, 3)}`);
 }
 
-export function podsNotReady({ context, progress: { unseenSince }, recovery }: Observation): PolicyBlocker | undefined {
+export function podsNotReady({ context, progress: { unseenSince }, recovery }: Observation): BlockerOfPolicy | undefined {
   if (recovery === undefined) return undefined;
   const code = 'PODS_NOT_READY';
   if (recovery.missing !== 'unseen' || unseenSince === undefined)
@@ -91,7 +91,7 @@ export function podsNotReady({ context, progress: { unseenSince }, recovery }: O
   return context.time < Date.parse(until) ? blocked(code, cause, { help: `the rollout waits until ${until} at most`, until }) : undefined;
 }
 
-export function pauseBetweenWaves({ context: { rules, time }, progress: { lastEndedAt } }: Observation): PolicyBlocker | undefined {
+export function pauseBetweenWaves({ context: { rules, time }, progress: { lastEndedAt } }: Observation): BlockerOfPolicy | undefined {
   if (!rules.hasWaves || lastEndedAt === undefined || time >= Date.parse(lastEndedAt) + rules.pause) return undefined;
   const until = timestamp(Date.parse(lastEndedAt) + rules.pause);
   return blocked('PAUSE_BETWEEN_WAVES', `pausing between waves until ${until}`, { until });

@@ -94,7 +94,7 @@ export interface StartContext extends StartInput {
 }
 
 /** Why the policy makes a pool or a node wait. */
-export type PolicyBlocker = Blocker<
+export type BlockerOfPolicy = Blocker<
   | 'TOO_MANY_FAILURES'
   | 'CANARY_FAILED'
   | 'CANARY_UPDATING'
@@ -120,9 +120,9 @@ export interface Starts {
   /** Names of the nodes to start now, in order. */
   readonly start: readonly string[];
   /** Why no node of the pool may start, or why it is not finished. A lack of free slots is reported only if verdicts cause it. */
-  readonly blocker: PolicyBlocker | undefined;
+  readonly blocker: BlockerOfPolicy | undefined;
   /** Waiting nodes that the policy skips, by name. */
-  readonly skipped: ReadonlyMap<string, PolicyBlocker>;
+  readonly skipped: ReadonlyMap<string, BlockerOfPolicy>;
   readonly verdicts: ReadonlyMap<string, Verdict>;
   /** Nodes whose health the answer rests on. */
   readonly reliesOn: readonly string[];

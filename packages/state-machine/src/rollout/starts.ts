@@ -11,7 +11,7 @@ import { orderCandidates } from './order.js';
 import { markedPod, podHoldStart } from './pod-marks.js';
 import { firstVerdict, outsideWindow, proofBlocker, tooManyFailures } from './policy-gates.js';
 import { hasSoaked, noProgress, packTracks, type RolloutProgress, type Track } from './progress.js';
-import type { NodeProgress, PolicyBlocker, StartContext, StartInput, Starts } from './start-types.js';
+import type { BlockerOfPolicy, NodeProgress, StartContext, StartInput, Starts } from './start-types.js';
 
 export function startContext(input: StartInput): StartContext {
   // Under the default policy, most calls need no index.
@@ -71,7 +71,7 @@ function judgedNodes({ progress = noProgress, policy, nodeNamed }: StartContext)
 }
 
 /** While updates run there is nothing to prove yet. */
-const lastWaveBlocker = (seen: Observation): PolicyBlocker | undefined =>
+const lastWaveBlocker = (seen: Observation): BlockerOfPolicy | undefined =>
   seen.context.nodes.every((each) => isDone(each) || seen.verdicts.has(nameOf(each.node))) ? proofBlocker(seen) : undefined;
 
 /** Slots that verdicts keep, apart from those that the caller has counted. */
@@ -102,9 +102,9 @@ function repairsAmong(candidates: readonly NodeProgress[], seen: Observation, fr
   return nodes.length > 0 && policyBlocker({ ...seen, recovery: undefined }) === undefined ? nodes : [];
 }
 
-function sift(nodes: readonly NodeProgress[], gate: (node: Node) => PolicyBlocker | undefined) {
+function sift(nodes: readonly NodeProgress[], gate: (node: Node) => BlockerOfPolicy | undefined) {
   const passed: NodeProgress[] = [];
-  const skipped: [string, PolicyBlocker][] = [];
+  const skipped: [string, BlockerOfPolicy][] = [];
   for (const each of nodes) {
     const blocker = gate(each.node);
     if (blocker === undefined) passed.push(each);

@@ -147,7 +147,7 @@ export interface Driver<N extends RolloutNode = RolloutNode> {
 
 export interface Targets extends Pick<StartInput, 'progress' | 'isNewRollout'>, Pick<RolloutProgress, 'targets'> {
   /** Set while no node may start, because it could get the version that the pool is leaving. */
-  readonly changing?: { readonly since: string; readonly blocker: PolicyBlocker };
+  readonly changing?: { readonly since: string; readonly blocker: BlockerOfPolicy };
 }
 
 export interface UpdatesAround {
@@ -187,7 +187,7 @@ import type { Rules } from '../policy/rules.js';
 import type { RolloutProgress } from './progress.js';
 import type { PoolRecord, Slot } from './record.js';
 import type { SetAsideNodes } from './set-aside.js';
-import type { PolicyBlocker, StartInput, Starts } from './start-types.js';
+import type { BlockerOfPolicy, StartInput, Starts } from './start-types.js';
 
 /** How many nodes may be away, and how many are. */
 export interface Budget {

@@ -13,7 +13,7 @@ import {
   type TransitionNodeOptions,
   transitions,
 } from '../../src/index.js';
-import { poolBeforeUpdate } from '../pool/pool-builder.js';
+import { poolBeforeUpdate } from '../support/pool-builder.js';
 
 type Vocabulary = 'gep' | 'shipped';
 

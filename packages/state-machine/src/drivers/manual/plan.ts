@@ -12,7 +12,7 @@ import type { ConductorRecord } from './record.js';
 import { withSettings } from './running-policy.js';
 import { deadlineOf, newSlot, quietMilliseconds, seemsAutomatic } from './slots.js';
 import { nodeStatuses, poolStatus } from './status.js';
-import type { ConductorBlocker, ConductorPlan, ConductorSnapshot } from './types.js';
+import type { BlockerOfConductor, ConductorPlan, ConductorSnapshot } from './types.js';
 import { type ConductorView, disruptionsOfConductor, gateFacts, obstaclesOf, takesSlot, viewConductor } from './view.js';
 import { autoscalerWrite, labelWrite, recordWrite } from './writes.js';
 
@@ -64,7 +64,7 @@ export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, t
   return { ...status, writes, nodes, maxUnavailable, record, reliesOn: gate.reliesOn, requeueAt: requeueAt(view, gate, now) };
 }
 
-function stopReason({ stored, record }: ConductorView, now: string): ConductorBlocker | undefined {
+function stopReason({ stored, record }: ConductorView, now: string): BlockerOfConductor | undefined {
   if (!stored.ok) return blocked('RECORD_UNREADABLE', stored.error.detail);
   if (record === undefined || record.endedAt !== undefined || !seemsAutomatic(record, now)) return undefined;
   return blocked('POOL_SEEMS_AUTOMATIC', 'something else keeps selecting nodes, so the pool seems to be automatic');

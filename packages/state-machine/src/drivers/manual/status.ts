@@ -6,14 +6,14 @@ import { reasons } from '../../rollout/reasons.js';
 import type { Starts } from '../../rollout/start-types.js';
 import type { ObservedNode } from './observe.js';
 import { failureOf } from './slots.js';
-import type { ConductorBlocker, ConductorNode, ConductorPlan } from './types.js';
+import type { BlockerOfConductor, ConductorNode, ConductorPlan } from './types.js';
 import { type ConductorView, takesSlot } from './view.js';
 
 /** Every node as it will be once the plan is applied, and those that have disappeared with their slot. */
 export function nodeStatuses(
   view: ConductorView,
   gate: Starts,
-  obstacles: ReadonlyMap<string, ConductorBlocker>,
+  obstacles: ReadonlyMap<string, BlockerOfConductor>,
 ): readonly ConductorNode[] {
   const nodes = new Map(
     view.nodes.map((seen) => [seen.name, nodeStatus(view, seen, firstCause(gate.skipped.get(seen.name), obstacles.get(seen.name)))]),
@@ -34,10 +34,10 @@ export function nodeStatuses(
 }
 
 /** A pod's mark expires, and removing it does not help a node that is blocked for another reason too. */
-const firstCause = (skipped: ConductorBlocker | undefined, obstacle: ConductorBlocker | undefined): ConductorBlocker | undefined =>
+const firstCause = (skipped: BlockerOfConductor | undefined, obstacle: BlockerOfConductor | undefined): BlockerOfConductor | undefined =>
   skipped?.code === 'HELD_BY_POD' ? (obstacle ?? skipped) : (skipped ?? obstacle);
 
-function nodeStatus(view: ConductorView, seen: ObservedNode, blocker: ConductorBlocker | undefined): ConductorNode {
+function nodeStatus(view: ConductorView, seen: ObservedNode, blocker: BlockerOfConductor | undefined): ConductorNode {
   const { name, zone, step, isCandidate, outOfService } = seen;
   const slot = view.started.get(name);
   const base = { name, zone, isAway: takesSlot(view, seen) };
@@ -53,7 +53,7 @@ function nodeStatus(view: ConductorView, seen: ObservedNode, blocker: ConductorB
 export function poolStatus(
   nodes: readonly ConductorNode[],
   limit: number,
-  byPolicy: ConductorBlocker | undefined,
+  byPolicy: BlockerOfConductor | undefined,
 ): Pick<ConductorPlan, 'state' | 'blocker'> {
   const open = nodes.filter(({ state }) => state !== 'done');
   if (open.length === 0) return { state: byPolicy === undefined ? 'done' : 'waiting', blocker: byPolicy };
@@ -74,13 +74,13 @@ export function poolStatus(
   };
 }
 
-function noFreeSlot(nodes: readonly ConductorNode[], limit: number): ConductorBlocker | undefined {
+function noFreeSlot(nodes: readonly ConductorNode[], limit: number): BlockerOfConductor | undefined {
   const away = nodes.filter((node) => node.isAway);
   if (limit === 0) return reasons.noLimit;
   return away.length < limit ? undefined : blocked('NO_FREE_SLOT', `the limit of ${limit} is reached by ${describe(away)}`);
 }
 
-function skipped(waiting: readonly ConductorNode[]): ConductorBlocker | undefined {
+function skipped(waiting: readonly ConductorNode[]): BlockerOfConductor | undefined {
   if (waiting.some(({ blocker }) => blocker === undefined)) return undefined;
   const causes = waiting.filter(({ blocker }) => blocker?.code !== 'OTHER_ZONE_FIRST');
   return causes.length === 0

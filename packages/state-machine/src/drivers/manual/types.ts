@@ -1,7 +1,7 @@
 import type { Input, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import type { Blocker } from '../../objects/blocker.js';
 import type { Write } from '../../objects/write.js';
-import type { PolicyBlocker } from '../../rollout/start-types.js';
+import type { BlockerOfPolicy } from '../../rollout/start-types.js';
 import type { ConductorLease, ConductorRecord } from './record.js';
 
 /** What a conductor reads from the cluster. */
@@ -33,8 +33,8 @@ export interface ConductorSnapshot {
 }
 
 /** Why a pool or a node waits under a conductor. */
-export type ConductorBlocker = Blocker<
-  | PolicyBlocker['code']
+export type BlockerOfConductor = Blocker<
+  | BlockerOfPolicy['code']
   | 'NO_FREE_SLOT'
   | 'NODES_FAILED'
   | 'NODES_SKIPPED'
@@ -57,7 +57,7 @@ export interface ConductorNode {
   /** Why the node failed or takes no pods. */
   readonly detail?: string | undefined;
   /** Why a waiting node is skipped. */
-  readonly blocker?: ConductorBlocker | undefined;
+  readonly blocker?: BlockerOfConductor | undefined;
 }
 
 /** Creates or merge-patches one object. A patch carries the `resourceVersion` that it was decided on. */
@@ -75,7 +75,7 @@ export interface ConductorPlan {
   /** Apply in order. If one fails, drop the rest, read again and plan again. */
   readonly writes: readonly ConductorWrite[];
   /** Why no further node starts. */
-  readonly blocker: ConductorBlocker | undefined;
+  readonly blocker: BlockerOfConductor | undefined;
   /** Sorted by name. Includes nodes that have disappeared and still hold a slot. */
   readonly nodes: readonly ConductorNode[];
   /** Nodes whose health the plan rests on. Before you apply it or take it as final, list their pods from the server and plan again. */

@@ -15,7 +15,7 @@ import type { NodeProgress, StartInput } from '../../rollout/start-types.js';
 import { isAway, isWaiting, type ObservedNode, observeNode } from './observe.js';
 import { type ConductedUpdate, type ConductorRecord, type ConductorSlot, readConductorRecord } from './record.js';
 import { failureOf, hasSucceeded, isPending, syncRecord } from './slots.js';
-import type { ConductorBlocker, ConductorSnapshot } from './types.js';
+import type { BlockerOfConductor, ConductorSnapshot } from './types.js';
 
 /** A checked snapshot, with its record brought up to date. */
 export interface ConductorView {
@@ -168,15 +168,15 @@ export function obstaclesOf(
   policy: PoolPolicy,
   now: string,
   disruptions?: Disruptions,
-): ReadonlyMap<string, ConductorBlocker> {
+): ReadonlyMap<string, BlockerOfConductor> {
   const podsOn = indexPods(view.pods);
-  const found = new Map<string, ConductorBlocker>();
+  const found = new Map<string, BlockerOfConductor>();
   for (const { name, node, outOfService } of view.nodes.filter(isWaiting)) {
     const facts: NodeFacts = { pods: podsOn(name), now, policy, selection: 'handed-over', isTracked: view.tracked.has(name) };
     const blocker = nodeBlocker(node, facts) ?? (disruptions && budgetBlockerOfHandOver(disruptions, name));
     if (blocker === undefined) continue;
     const code = !renamed.has(blocker.code) ? blocker.code : outOfService === undefined ? 'MANAGED_ELSEWHERE' : 'OUT_OF_SERVICE';
-    found.set(name, { ...blocker, code } as ConductorBlocker);
+    found.set(name, { ...blocker, code } as BlockerOfConductor);
   }
   return found;
 }

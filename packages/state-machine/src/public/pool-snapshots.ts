@@ -9,12 +9,12 @@ import {
   type Pod,
   type PodDisruptionBudget,
 } from '@gardener-inplace/api';
-import { plainList, readableDeployment, readableMachine, readableMetadata, readablePod, readableSet } from '../../objects/read.js';
-import { poolNameOf, poolRecordOf, recordedNodes } from '../../public/machines.js';
-import { isAwayForUpdate } from '../../public/nodes.js';
-import { workloadOf } from '../../rollout/health/pods.js';
-import { controllerUidOf, mayAdopt } from './ownership.js';
-import { type PoolSnapshot, requireLists } from './snapshot.js';
+import { controllerUidOf, mayAdopt } from '../drivers/machines/ownership.js';
+import { type PoolSnapshot, requireLists } from '../drivers/machines/snapshot.js';
+import { plainList, readableDeployment, readableMachine, readableMetadata, readablePod, readableSet } from '../objects/read.js';
+import { workloadOf } from '../rollout/health/pods.js';
+import { poolNameOf, poolRecordOf, recordedNodes } from './machines.js';
+import { isAwayForUpdate } from './nodes.js';
 
 /** The objects of any number of pools. */
 export interface PoolObjects {
