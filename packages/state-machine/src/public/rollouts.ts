@@ -1,4 +1,4 @@
-// Exported functions that serve both planners. They check the caller's objects, which the planners do not repeat.
+// Exported functions that serve several planners. They check the caller's objects, which the planners do not repeat.
 import { type Node, type ObjectMeta, requireOptions, requireTimestamp, type Result } from '@gardener-inplace/api';
 import { poolRecordOf } from '../drivers/machines/record.js';
 import { readSnapshot, type SnapshotInput } from '../drivers/machines/snapshot.js';
@@ -8,6 +8,8 @@ import type { NodePool } from '../drivers/manual/node-pools.js';
 import { readConductorRecord } from '../drivers/manual/record.js';
 import type { ConductorSnapshot } from '../drivers/manual/types.js';
 import { leaseWrite } from '../drivers/manual/writes.js';
+import { parseNodesRecord } from '../drivers/nodes/driver.js';
+import type { NodesSnapshot } from '../drivers/nodes/types.js';
 import { poolNodeOf } from '../node/pool-node.js';
 import { isReady, nameOf } from '../objects/helpers.js';
 import { readableMetadata, readablePod } from '../objects/read.js';
@@ -26,12 +28,15 @@ function conductorProgress(lease: ConductorSnapshot['lease']): RolloutProgress |
 /**
  * For `waitForPods`: the workloads that have fewer pods than before the last wave, at most 100. Read them, and put their `spec.replicas`
  * into the snapshot's `replicas`. Otherwise the rollout cannot tell a scale-down from pods that are not created, and waits for an hour.
+ * It takes the snapshot of any planner.
  *
  * @example planConductor({ ...snapshot, replicas: await readReplicas(client, awaitedWorkloads(snapshot)) }, policy, new Date())
  */
-export function awaitedWorkloads(pool: SnapshotInput | Pick<ConductorSnapshot, 'lease' | 'pods'>): readonly AwaitedWorkload[] {
-  if ('lease' in pool) {
-    const progress = conductorProgress(pool.lease);
+export function awaitedWorkloads(
+  pool: SnapshotInput | Pick<ConductorSnapshot, 'lease' | 'pods'> | Pick<NodesSnapshot, 'record' | 'pods'>,
+): readonly AwaitedWorkload[] {
+  if ('lease' in pool || ('record' in pool && !('deployments' in pool))) {
+    const progress = 'lease' in pool ? conductorProgress(pool.lease) : parseNodesRecord(pool.record ?? '')?.progress;
     return progress?.workloadFacts === undefined ? [] : workloadsToRead(progress, pool.pods.map(readablePod));
   }
   const { deployments, pods = [], otherPods = [] } = readSnapshot(pool).snapshot;

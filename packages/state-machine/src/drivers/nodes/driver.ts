@@ -27,14 +27,15 @@ export const formatNodesRecord = ({ startedAt, ...record }: NodesRecord): string
   JSON.stringify({ version: 1, startedAt, ...(JSON.parse(formatRecord(record)) as object) });
 
 /** Undefined if any part is damaged: going on without it would forget a soak or a lost node. */
-function parseNodesRecord(text: string): NodesRecord | undefined {
+export function parseNodesRecord(text: string): NodesRecord | undefined {
   const value = parseJson(text);
   const record = recordOf(value);
   if (record === undefined || !isRecord(value) || value['version'] !== 1) return undefined;
   const { startedAt, progress, selected } = value;
   const isWhole =
     (progress === undefined || record.progress !== undefined) &&
-    Object.keys(selected as object).length === Object.keys(record.selected).length;
+    isRecord(selected) &&
+    Object.keys(selected).length === Object.keys(record.selected).length;
   return isWhole ? { ...record, startedAt: typeof startedAt === 'string' && isMoment(startedAt) ? startedAt : undefined } : undefined;
 }
 
@@ -86,7 +87,8 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
     hasStored: ({ node }, reached) => reachedTargetOf(node) === reached,
     removalOf(name, uid) {
       const node = byName.get(name);
-      if (node === undefined) return undefined;
+      // Nothing but the node could have shown that its removal was intended.
+      if (node === undefined) return 'unseen';
       if (!names.has(name)) return node.metadata?.uid === uid ? 'elsewhere' : undefined;
       return whyBeingRemoved(node) === undefined ? undefined : removalOfLeaving(node, decodeNode(node), uid);
     },
@@ -98,10 +100,18 @@ const isUpdating = (phase: Phase): boolean => holdsSlot(phase) && phase !== 'Fai
 
 const reachedTargetOf = ({ metadata }: Node): string | undefined => metadata?.annotations?.[marks.reachedTarget];
 
+/** Undefined without `isUpdated`. An answer such as a promise must not pass for "no": every node would be drained. */
+function callerVerdict(node: Node, { isUpdated }: NodesOptions): boolean | undefined {
+  if (isUpdated === undefined) return undefined;
+  const answer: unknown = isUpdated(node) ?? false;
+  if (typeof answer !== 'boolean') throw new TypeError('planNodes: "isUpdated" must return a boolean, and must not be async.');
+  return answer;
+}
+
 function rolloutNodeOf(
   { node, target, phase, marks: found }: NodeState & { readonly node: Node; readonly target: string },
   slots: Pool['slots'],
-  { isUpdated }: NodesOptions,
+  options: NodesOptions,
 ): RolloutNode {
   const name = nameOf(node);
   const isGoing = isTerminating(node);
@@ -116,7 +126,7 @@ function rolloutNodeOf(
     marks: found,
     phase,
     target,
-    isUpdated: !hasToReport && (isUpdated === undefined ? isNoted : isUpdated(node) === true),
+    isUpdated: !hasToReport && (callerVerdict(node, options) ?? isNoted),
     isAuto: true,
     isOverdue: false,
     isPaused: false,
@@ -141,11 +151,11 @@ function limitOf({ nodes, size, slots, setAside }: Pool, policy: PoolPolicy): Bu
 }
 
 /** A success counts for the target that the agent's attempt names. Without an attempt, only the caller can confirm it. */
-function judgeSuccess({ node, target, marks: { attempt, claim } }: RolloutNode, { isUpdated }: NodesOptions): Success {
+function judgeSuccess({ node, target, marks: { attempt, claim } }: RolloutNode, options: NodesOptions): Success {
   const claimed = claim?.target ?? target!;
   const isReported = attempt?.ended !== undefined && !(Date.parse(attempt.ended) < Date.parse(claim?.since ?? ''));
   if (isReported && attempt.target !== undefined && attempt.target !== claimed) return { is: 'for another target' };
   const isNamed = isReported && attempt.target === claimed;
   if (claimed !== target) return isNamed ? { is: 'confirmed', target: claimed } : { is: 'outdated' };
-  return (isUpdated === undefined ? isNamed : isUpdated(node) === true) ? { is: 'confirmed', target: claimed } : { is: 'unconfirmed' };
+  return (callerVerdict(node, options) ?? isNamed) ? { is: 'confirmed', target: claimed } : { is: 'unconfirmed' };
 }

@@ -1,6 +1,8 @@
-import { marks, type Node, requireOptions, requireTimestamp } from '@gardener-inplace/api';
-import { claimId, readMarks } from '../../node/marks.js';
+import { isRecord, marks, nearMisses, type Node, requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import { decodeNode } from '../../node/decode.js';
+import { claimId } from '../../node/marks.js';
 import { annotateNode } from '../../node/patch.js';
+import { blocked } from '../../objects/blocker.js';
 import { nameOf, own } from '../../objects/helpers.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { requireValidPolicy } from '../../policy/check.js';
@@ -33,13 +35,15 @@ import type { NodesOptions, NodesPlan, NodesSnapshot } from './types.js';
  */
 export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: string | Date, options: NodesOptions = {}): NodesPlan {
   const now = requireTimestamp(time, 'planNodes: now');
-  requireArguments(snapshot, options);
+  requireOptions('planNodes', snapshot, ['nodes', 'pods', 'budgets', 'target'], ['record']);
+  const [mistake] = mistakesIn(snapshot, options);
+  if (mistake !== undefined) throw new TypeError(`planNodes: ${mistake}.`);
   requireValidPolicy('planNodes', policy);
   const { rollout, record, others } = rolloutOfNodes(snapshot, resolvePolicy(policy), now, options);
   const { unreadable } = rollout.driver;
   const selection = selectNodes(rollout, unreadable === undefined);
   const report = reportOn(rollout);
-  const isOver = report.isComplete && rollout.slots.size === 0;
+  const isOver = (report.isComplete || report.nodes.length === 0) && rollout.slots.size === 0;
   // A closed slot stays until its node shows that, because the caller stores the record before the write that closes it.
   const closed = [...rollout.slots].filter(([name]) => selection.closing.get(name)?.verb === 'patch');
   const next = formatNodesRecord({
@@ -57,23 +61,30 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
   };
 }
 
-function requireArguments(snapshot: NodesSnapshot, options: NodesOptions): void {
-  requireOptions('planNodes', snapshot, ['nodes', 'pods', 'budgets', 'target'], ['record']);
-  const { target, record, setAside = {} } = snapshot;
-  if (typeof target !== 'string' || !/^\S{1,200}$/.test(target))
-    throw new TypeError('planNodes: "target" must be a string of 1 to 200 characters without spaces.');
-  if (record !== undefined && typeof record !== 'string') throw new TypeError('planNodes: "record" must be the string of the last plan.');
-  if (!Object.values(setAside).every((entry) => Object.hasOwn(setAsideKinds, entry?.as)))
-    throw new TypeError(`planNodes: each entry of "setAside" needs "as", one of ${Object.keys(setAsideKinds).join(', ')}.`);
+const optionalFields: readonly (keyof NodesSnapshot)[] = ['otherNodes', 'evictions', 'volumes', 'replicas', 'setAside'];
+
+function* mistakesIn(snapshot: NodesSnapshot, options: NodesOptions): Generator<string> {
+  const { target, record, otherNodes = [], setAside = {} } = snapshot;
+  const { gates = [], isUpdated, ...unknown } = options;
+  yield* nearMisses(snapshot, optionalFields, 'field');
+  if (typeof target !== 'string' || !/^[!-~]{1,200}$/.test(target)) yield '"target" must be 1 to 200 ASCII characters without spaces';
+  if (record !== undefined && typeof record !== 'string') yield '"record" must be the string of the last plan';
+  if (!Array.isArray(otherNodes)) yield '"otherNodes" must be an array';
+  if (!isRecord(setAside) || !Object.values(setAside).every((entry) => Object.hasOwn(setAsideKinds, entry?.as)))
+    yield `each entry of "setAside" needs "as", one of ${Object.keys(setAsideKinds).join(', ')}`;
+  if (!Array.isArray(gates) || gates.some((gate) => typeof gate !== 'function')) yield '"gates" must be an array of functions';
+  if (isUpdated !== undefined && typeof isUpdated !== 'function') yield '"isUpdated" must be a function';
   // A misspelt option would drop the caller's gates without notice.
-  const unknown = Object.keys(options).find((key) => key !== 'gates' && key !== 'isUpdated');
-  if (unknown !== undefined) throw new TypeError(`planNodes: "${unknown}" is not an option; the options are gates and isUpdated.`);
+  for (const key of Object.keys(unknown)) yield `"${key}" is not an option; the options are gates and isUpdated`;
 }
 
 function decisionsOf(rollout: RolloutContext, { closing, grants }: Selection, others: readonly Node[]): readonly Decision[] {
   const hasLeft = (node: Node): boolean => {
-    const [slot, { claim }] = [own(rollout.record?.selected, nameOf(node)), readMarks(node)];
-    return slot !== undefined && claim !== undefined && slotId(slot) === claimId(claim);
+    const slot = own(rollout.record?.selected, nameOf(node));
+    if (slot === undefined) return false;
+    const { phase, marks: found } = decodeNode(node);
+    // Pods must not return while the agent is at work.
+    return phase !== 'Updating' && found.claim !== undefined && slotId(slot) === claimId(found.claim);
   };
   return compatible(rollout, [
     ...planRepairs(rollout),
@@ -99,6 +110,9 @@ function noteTarget(rollout: RolloutContext, each: RolloutNode): Decision | unde
   ]);
 }
 
+/** A wrong label selector must not look like a finished rollout. */
+const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes');
+
 function reportOn(rollout: RolloutContext): Pick<NodesPlan, 'isComplete' | 'blocker' | 'nodes' | 'warnings'> {
   const { nodes, setAside, podsOn, driver } = rollout;
   const starts = rollout.starts();
@@ -113,17 +127,14 @@ function reportOn(rollout: RolloutContext): Pick<NodesPlan, 'isComplete' | 'bloc
   const lost = [...starts.verdicts]
     .filter(([name]) => !names.includes(name))
     .map(([name, verdict]) => absentNodeReport(name, verdictBlocker(name, verdict)));
-  const isDone = ({ node, isUpdated }: NodeReport): boolean => isUpdated || isLeftOut(setAside, node);
-  const isComplete = driver.unreadable === undefined && !isAboutHealth(starts.blocker) && [...reports, ...lost].every(isDone);
-  // With nothing to select, the blockers of the nodes say why.
-  const isVague = stop?.code === 'NOTHING_TO_SELECT';
+  const isFinished = ({ node, isUpdated }: NodeReport): boolean => isUpdated || isLeftOut(setAside, node);
+  const isDone = driver.unreadable === undefined && !isAboutHealth(starts.blocker) && [...reports, ...lost].every(isFinished);
+  // With nothing to select, the blocker of a candidate says why.
+  const waiting = reports.find(({ phase, node }) => phase === 'Candidate' && !isLeftOut(setAside, node));
+  const blocker = stop?.code === 'NOTHING_TO_SELECT' ? waiting?.blocker : stop;
   return {
-    isComplete: isComplete && nodes.length > 0,
-    blocker: isComplete
-      ? undefined
-      : isVague
-        ? reports.find(({ phase, node }) => phase === 'Candidate' && !isLeftOut(setAside, node))?.blocker
-        : stop,
+    isComplete: isDone && nodes.length > 0,
+    blocker: isDone ? (nodes.length > 0 ? undefined : emptyPool) : blocker,
     nodes: [...reports, ...lost].sort((a, b) => (a.node < b.node ? -1 : 1)),
     warnings: [...lastingSilence(rollout), ...policyWarnings(rollout.policy, 'nodes'), ...setAsideWarnings(setAside, names)],
   };

@@ -8,13 +8,13 @@ import type { Gate } from '../../rollout/types.js';
 
 /** A pool of nodes without Machines. The objects may come from any client or cache. */
 export interface NodesSnapshot {
-  /** The nodes of the pool. One that is missing during or after its update counts as lost. */
+  /** The nodes of the pool. One that disappears during its update, or as a canary during the soak, counts as lost. */
   readonly nodes: readonly Input<Node>[];
   /** Pods of all nodes and namespaces. */
   readonly pods: readonly Input<Pod>[];
   /** PodDisruptionBudgets of all namespaces. */
   readonly budgets: readonly Input<PodDisruptionBudget>[];
-  /** What the nodes are to run, such as a version or a hash: 1 to 200 characters without spaces. Agents read it from the node's claim. */
+  /** What the nodes are to run, such as a version or a hash: 1 to 200 ASCII characters without spaces. Agents read it from the node. */
   readonly target: string;
   /** The `record` of the last plan. Undefined only before the first. */
   readonly record: string | undefined;
