@@ -35,7 +35,7 @@ function conductorProgress(lease: ConductorSnapshot['lease']): RolloutProgress |
 export function awaitedWorkloads(
   pool: SnapshotInput | Pick<ConductorSnapshot, 'lease' | 'pods'> | Pick<NodesSnapshot, 'record' | 'pods'>,
 ): readonly AwaitedWorkload[] {
-  if ('lease' in pool || ('record' in pool && !('deployments' in pool))) {
+  if ('lease' in pool || 'record' in pool) {
     const progress = 'lease' in pool ? conductorProgress(pool.lease) : parseNodesRecord(pool.record ?? '')?.progress;
     return progress?.workloadFacts === undefined ? [] : workloadsToRead(progress, pool.pods.map(readablePod));
   }

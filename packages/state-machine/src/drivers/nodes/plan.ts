@@ -61,7 +61,7 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
   };
 }
 
-const optionalFields: readonly (keyof NodesSnapshot)[] = ['otherNodes', 'evictions', 'volumes', 'replicas', 'setAside'];
+const optionalFields: readonly (keyof NodesSnapshot)[] = ['otherNodes', 'evictions', 'volumes', 'replicas', 'shootInfo', 'setAside'];
 
 function* mistakesIn(snapshot: NodesSnapshot, options: NodesOptions): Generator<string> {
   const { target, record, otherNodes = [], setAside = {} } = snapshot;

@@ -26,6 +26,8 @@ export interface NodesSnapshot {
   readonly volumes?: readonly object[] | undefined;
   /** For `waitForPods`: the desired replicas of the `awaitedWorkloads` that could be read, by UID. 0 for one that is gone. */
   readonly replicas?: Readonly<Record<string, number>> | undefined;
+  /** For `window: shoot`: the `data` of the ConfigMap `kube-system/shoot-info`. Without it, that window stays closed. */
+  readonly shootInfo?: Readonly<Record<string, string>> | undefined;
   /** Nodes that the rollout goes on without, by name. Each entry applies for as long as you pass it. Default: none. */
   readonly setAside?: Readonly<Record<string, SetAside>> | undefined;
 }

@@ -38,6 +38,13 @@ describe('canaries and windows', () => {
     expect([pool.away(), pool.settle(600).away()]).toEqual(['', 'a']);
   });
 
+  it("starts nodes in the Shoot's window only if it is known", () => {
+    const pool = new Pool('a', { window: 'shoot' });
+    expect(pool.settle().away()).toBe('');
+    pool.facts = { shootInfo: { maintenanceBegin: '110000+0000', maintenanceEnd: '150000+0000' } };
+    expect(pool.settle().away()).toBe('a');
+  });
+
   it('passes over a held node, and names the hold at the end', () => {
     const pool = new Pool('ab').patch('a', holdPatch({ reason: 'exam' }));
     expect([pool.finish(), pool.state()]).toEqual([['b'], 'HELD']);
