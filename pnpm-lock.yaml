@@ -133,6 +133,18 @@ importers:
         specifier: 8.20.0
         version: 8.20.0
 
+  examples/custom-controller:
+    dependencies:
+      '@gardener-inplace/controller':
+        specifier: workspace:^
+        version: link:../../packages/controller
+      '@gardener-inplace/state-machine':
+        specifier: workspace:^
+        version: link:../../packages/state-machine
+      '@kubernetes/client-node':
+        specifier: ^1.4.0
+        version: 1.4.0(bare-buffer@3.7.3)(supports-color@8.1.1)
+
   examples/dashboard:
     dependencies:
       '@gardener-inplace/api':
@@ -619,6 +631,9 @@ importers:
 
   tools/cluster/e2e:
     dependencies:
+      '@gardener-inplace-examples/custom-controller':
+        specifier: workspace:^
+        version: link:../../../examples/custom-controller
       '@gardener-inplace-examples/quickstart':
         specifier: workspace:^
         version: link:../../../examples/quickstart
@@ -652,12 +667,19 @@ importers:
       '@gardener-inplace/simulation':
         specifier: workspace:^
         version: link:../../../packages/simulation
+      '@gardener-inplace/state-machine':
+        specifier: workspace:^
+        version: link:../../../packages/state-machine
       '@gardener-inplace/worker-pool':
         specifier: workspace:^
         version: link:../../../packages/worker-pool
       yaml:
         specifier: ^2.9.1
         version: 2.9.1
+    devDependencies:
+      '@gardener-inplace/test-cluster':
+        specifier: workspace:^
+        version: link:../../../packages/test-cluster
 
   tools/cluster/interop:
     dependencies:

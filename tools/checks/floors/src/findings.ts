@@ -1,6 +1,6 @@
 import type { Finding } from './finding.js';
 import { importFindings, onlyOwner } from './import-findings.js';
-import { clientTests, longestFile, plan, testRooms, type Room } from './plan.js';
+import { clientUsers, longestFile, plan, testRooms, type Room } from './plan.js';
 import { ours, packageOf, type Package, type Workspace } from './read-package.js';
 import type { Source } from './read-source.js';
 
@@ -13,7 +13,7 @@ export const findingsBeside = (workspaces: readonly Workspace[]): readonly Findi
   const atRoot = workspaces.find(({ folder }) => folder === '.')?.dependencies ?? [];
   return workspaces.flatMap(({ folder, dependencies, sources }) => [
     // The root lists the dependencies of all packages, for installs from a git URL.
-    ...onlyOwner(folder === clientTests || folder === '.' ? [] : dependencies, undefined).map((what) =>
+    ...onlyOwner(clientUsers.includes(folder) || folder === '.' ? [] : dependencies, undefined).map((what) =>
       error(`${folder}/package.json`, what),
     ),
     ...sources.flatMap((source) =>

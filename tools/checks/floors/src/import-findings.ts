@@ -1,7 +1,7 @@
 import { builtinModules } from 'node:module';
 import { posix } from 'node:path';
 import type { Finding } from './finding.js';
-import { clientTests, onlyIn, type Name } from './plan.js';
+import { clientUsers, onlyIn, type Name } from './plan.js';
 import { ours, packageOf } from './read-package.js';
 import type { Source } from './read-source.js';
 
@@ -31,7 +31,7 @@ const objection = (file: string, specifier: string, { folder, name, listed, mayU
   const [used] = ours([wanted]);
   if (used !== undefined && mayUse?.includes(used) === false) return `may not import ${specifier}`;
   const owner = onlyIn[wanted];
-  if (owner !== undefined && owner !== name && folder !== clientTests) return `only ${owner} may import ${wanted}`;
+  if (owner !== undefined && owner !== name && !clientUsers.includes(folder)) return `only ${owner} may import ${wanted}`;
   return listed.includes(wanted) ? undefined : `imports ${wanted}, which package.json does not list as a dependency`;
 };
 

@@ -36,8 +36,8 @@ export const testRooms: readonly Name[] = ['api', 'test-cluster', 'simulation'];
 /** Third-party packages that one room alone may know. */
 export const onlyIn: Readonly<Record<string, Name>> = { '@kubernetes/client-node': 'kube-runtime' };
 
-/** Its tests pass the real client's objects and types to the pure packages. */
-export const clientTests = 'tools/checks/conformance';
+/** These use our packages as a user of the real client would. */
+export const clientUsers: readonly string[] = ['tools/checks/conformance', 'examples/custom-controller'];
 
 export const scope = '@gardener-inplace/';
 

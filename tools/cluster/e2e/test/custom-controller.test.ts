@@ -1,0 +1,36 @@
+import { readFileSync } from 'node:fs';
+import { resources } from '@gardener-inplace/api';
+import { startTestCluster } from '@gardener-inplace/test-cluster';
+import { describe, expect, it } from '@jest/globals';
+import { exampleFile, rollWithExample } from '../src/manifests/custom-controller.js';
+
+describe('examples/custom-controller', () => {
+  it('has at most 50 lines', () => {
+    expect(readFileSync(exampleFile('src/main.ts'), 'utf8').trimEnd().split('\n').length).toBeLessThanOrEqual(50);
+  });
+
+  it('rolls a pool through a kill -9, failed lists, broken watches and a record that it cannot store', async () => {
+    const cluster = await startTestCluster();
+    try {
+      cluster.store.put(resources.namespaces, { metadata: { name: 'node-rollout' } });
+      const unavailable = { type: 'error', code: 503 } as const;
+      const disturb = (): void => {
+        const userAgent = /^(?!end-to-end)/;
+        for (const resource of ['nodes', 'pods', 'poddisruptionbudgets']) {
+          cluster.faults.add({ match: { verb: 'list', resource, userAgent }, effect: unavailable, times: 1 });
+          cluster.faults.add({ match: { verb: 'watch', resource }, effect: unavailable, times: 1 });
+        }
+        cluster.faults.add({ match: { verb: 'update', resource: 'configmaps' }, effect: { type: 'conflict' }, times: 1 });
+      };
+      const unrecorded: string[] = [];
+      const record = (): string => JSON.stringify(cluster.store.list(resources.configMaps));
+      cluster.onRequest(({ subresource, name = '' }) => {
+        if (subresource === 'eviction' && !record().includes(name.replace('store-', ''))) unrecorded.push(name);
+      });
+      const { problems } = await rollWithExample(cluster.kubeconfig(), cluster.kubeconfig(), disturb);
+      expect([problems, unrecorded]).toEqual([[], []]);
+    } finally {
+      await cluster.stop();
+    }
+  }, 180_000);
+});
