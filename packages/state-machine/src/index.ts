@@ -1,11 +1,12 @@
 /**
- * Decides, explains and forecasts in-place rollouts: objects go in, conditional writes and reasons come out. A controller sees a pool's
- * Machines; the owner of a Shoot sees only its nodes.
+ * Decides, explains and forecasts in-place rollouts: objects go in, conditional writes and reasons come out. Send the writes with any
+ * client, or with `sendWrites` of `@gardener-inplace/controller`.
  *
- * - With Machines: {@link poolSnapshots}, {@link planPool}, {@link requeueAfter}, {@link explain}
- * - With nodes only: {@link nodePools}, {@link explainNodePool}, {@link planConductor}
- * - Before a rollout, with either: {@link checkPolicy}, {@link checkDrain}, {@link forecastPool}
  * - For one node: {@link transitionNode}, {@link decodeNode}, {@link possibleTransitions}
+ * - For a pool without Machines: {@link planNodes}
+ * - For a pool with Machines: {@link poolSnapshots}, {@link planPool}, {@link requeueAfter}, {@link explain}
+ * - For a Shoot's pool, from its nodes alone: {@link nodePools}, {@link explainNodePool}, {@link planConductor}
+ * - Before the rollout of a Shoot's pool: {@link checkPolicy}, {@link checkDrain}, {@link forecastPool}
  *
  * @packageDocumentation
  */

@@ -22,7 +22,7 @@ function table(heads: readonly string[], rows: readonly (readonly string[])[]): 
 }
 
 const actors: Readonly<Record<Actor, string>> = {
-  orchestrator: 'this controller, or one that embeds `planPool`',
+  orchestrator: 'this controller, or one that embeds a planner',
   agent: 'the agent on the node, of this project',
   user: 'a person, by labels',
   'gardener-node-agent': 'the agent of Gardener, which records no attempt',
