@@ -32,17 +32,17 @@ export const taintsBefore = (node: Node): string =>
     .map(({ key }) => key)
     .join(',');
 
-/** A node that should take pods but is still tainted is waited for so long, in case somebody tainted it by hand meanwhile. */
+/** How long a new taint holds up a release. It is limited because a person may have set the taint during the update. */
 const timeoutMilliseconds = 60 * 60_000;
 
 /**
- * A taint that came to a node with its update and that is not among the `wanted`: nothing may land there yet, so the next node has to
- * wait, for an hour at most.
+ * A taint that appeared during the node's update and is not among the `wanted`. No pod can run there yet, so the next node has to wait,
+ * for an hour at most.
  */
 export function taintOfUpdate(node: Node, found: NodeMarks, wanted: unknown, now: string): string | undefined {
   const updated = updateTimes(found, found.claim?.since)?.ended;
   if (updated === undefined || !(Date.parse(now) - updated < timeoutMilliseconds)) return undefined;
-  // An update that an earlier release began has no such note: which of the others came with it can't be told.
+  // Earlier releases did not record the taints. Then only startup taints count as new.
   const before = node.metadata?.annotations?.[marks.taintsBefore];
   const known = new Set([
     ...(before ?? '').split(','),

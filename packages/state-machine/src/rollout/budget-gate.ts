@@ -73,7 +73,6 @@ function usedByUpdates(rollout: RolloutContext, { name }: RolloutNode): Blocker 
   return undefined;
 }
 
-/** The updates that may be using a disruption budget. */
 export function updatesAround({ nodes, slots, cluster }: Pool): UpdatesAround {
   // A failed node keeps its slot until a person acts, so it is not waited for.
   const failed = new Set(nodes.filter(({ phase }) => phase === 'Failed').map(({ name }) => name));

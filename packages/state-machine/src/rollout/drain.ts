@@ -58,7 +58,7 @@ export function drainOf(
   const isRepairable = plan.isDrained && wasLostDuring(node, attempt);
   if (isUnreachable(node) && !isRepairable)
     return { ...plan, isDrained: false, evict: [], end: [], remove: force === 'asked' ? plan.remove : [], isUnreachable: true };
-  // Even the shortest timeout leaves time to ask once.
+  // Even the shortest timeout leaves time for one eviction.
   const wait = Math.max(evictionIntervalMilliseconds, isStated ? timeoutMilliseconds : Math.min(askMilliseconds, timeoutMilliseconds));
   const deadline = Date.parse(since) + timeoutMilliseconds;
   const [first] = holds
@@ -72,7 +72,7 @@ export function drainOf(
 interface Waiting {
   /** Start of the drain, RFC 3339. */
   readonly since: string;
-  /** How long a budget that allows nothing is asked, in milliseconds. */
+  /** How long evictions are retried against a budget that allows nothing, in milliseconds. */
   readonly wait: number;
   readonly deadline: number;
   readonly evictions: Readonly<Record<string, EvictionAnswer>>;
@@ -101,8 +101,8 @@ function wasLostDuring(node: Node, attempt: Attempt | undefined): boolean {
 }
 
 /**
- * A budget that can allow the drain gives way to a limit that a person stated; one that never can, only where the policy says so. A budget
- * that is open at the deadline guards its pods too: deleting them could take more than it allows.
+ * A stated timeout overrides a budget that is merely used up. Only the policy overrides one that can never allow the drain. A budget that
+ * is open at the deadline guards its pods too: deleting them could take more than it allows.
  */
 function holdOf(
   eviction: Eviction,

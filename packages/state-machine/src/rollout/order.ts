@@ -21,7 +21,7 @@ export function orderCandidates(candidates: readonly Node[], context: Pick<Start
   const comparator = order === 'fewest-pods' ? fewestPods : typeof order === 'function' ? order : oldest;
   const sorted = candidates
     .map((node) => ({ node, zone: zoneOf(node), zoneInFlight: inFlight.get(zoneOf(node)) ?? 0, pods: context.podsOn(nameOf(node)).length }))
-    // A person's choice comes first: it was made for a reason.
+    // Nodes that a person selected go first.
     .sort((a, b) => Number(isSelected(b)) - Number(isSelected(a)) || comparator(a, b) || compare(nameOf(a.node), nameOf(b.node)));
   return (order === 'zone-balanced' ? balanceZones(sorted) : sorted).map(({ node }) => node);
 }

@@ -45,7 +45,7 @@ export interface WorkloadFacts {
   readonly isFinite?: boolean | undefined;
 }
 
-/** What `gateRollout` remembers between calls. It is plain JSON: store it and hand it back unchanged. Times are RFC 3339. */
+/** What `decideStarts` remembers between calls. It is plain JSON: store it and hand it back unchanged. Times are RFC 3339. */
 export interface RolloutProgress {
   /** Nodes that are being updated. `since` is absent where the time would say nothing about other nodes, as after a failure. */
   readonly running: readonly { readonly name: string; readonly since?: string }[];

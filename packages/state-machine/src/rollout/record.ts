@@ -6,13 +6,13 @@ import { formatProgress, readProgress, type RolloutProgress } from './progress.j
 /** A slot held by a node. */
 export interface Slot {
   readonly uid: string;
-  /** Template hash that the node is to reach. */
+  /** The template hash or other target that the node is to reach. */
   readonly target: string;
   /** RFC 3339. */
   readonly since: string;
 }
 
-/** How a finished update of this slot is remembered on its node. */
+/** The value of the node's `last-update` annotation once this slot has ended. */
 export const slotId = ({ target, since }: Slot): string => `${target}@${since}`;
 
 /** The selected nodes of a pool. See "The pool record" in docs/architecture.md. */

@@ -32,7 +32,7 @@ function relevantPart(node: Node): string {
   ]);
 }
 
-/** Of candidate and selected label the presence counts, not the value, as in machine-controller-manager. */
+/** As in machine-controller-manager, the values of these labels do not matter. */
 const presenceCounts: readonly string[] = [marks.candidate, marks.selected];
 
 const marksOf = (texts: Readonly<Record<string, string>> | undefined): readonly (string | boolean | undefined)[] =>

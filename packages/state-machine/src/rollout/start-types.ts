@@ -15,7 +15,7 @@ export interface NodeProgress {
   readonly state: 'waiting' | 'updating' | 'failed' | 'done';
   /** A waiting node that the caller will not start now for a reason of its own, such as a disruption budget. */
   readonly isBlocked?: boolean | undefined;
-  /** When a node that is done came back, RFC 3339. Default: when the gate first sees it done. */
+  /** When a node that is done came back, RFC 3339. Default: when it is first seen done. */
   readonly endedAt?: string | undefined;
   /** The caller counts it against the limit already. */
   readonly isAway?: boolean | undefined;
@@ -29,9 +29,9 @@ export interface NodeProgress {
   readonly hasSuccess?: boolean | undefined;
   /** That update belongs to this rollout. */
   readonly isUpdated?: boolean | undefined;
-  /** The taints that its template asks for, unchecked. */
+  /** The taints that it is meant to have, unchecked. */
   readonly wantedTaints?: unknown;
-  /** The conditions that its machine lists as problems. */
+  /** The conditions that make it unhealthy when they are true. */
   readonly problemConditions?: readonly string[] | undefined;
 }
 
@@ -84,7 +84,7 @@ export interface StartInput {
   readonly now: string;
 }
 
-/** The gate's input, indexed. */
+/** The input with its indexes. */
 export interface StartContext extends StartInput {
   readonly rules: Rules;
   /** `now` in milliseconds. */

@@ -107,7 +107,7 @@ export interface Driver<N extends RolloutNode = RolloutNode> {
   readonly prerequisite?: () => Blocker<'WAITING_FOR_SURGE'> | undefined;
   /** The driver's reason against one node. It comes before all others. */
   objection?(node: N): Cause | undefined;
-  /** The gates of whoever calls the driver. */
+  /** The caller's gates. */
   readonly gates: readonly Gate[];
   groupOf?(node: N): NodeGroup;
   /** What is down without holding a slot, each with its cause. */
@@ -145,11 +145,13 @@ export interface Driver<N extends RolloutNode = RolloutNode> {
   readonly updateTimeout?: string | undefined;
 }
 
+/** The stored progress, as far as it applies to the current target. */
 export interface Targets extends Pick<StartInput, 'progress' | 'isNewRollout'>, Pick<RolloutProgress, 'targets'> {
   /** Set while no node may start, because it could get the version that the pool is leaving. */
   readonly changing?: { readonly since: string; readonly blocker: BlockerOfPolicy };
 }
 
+/** The updates that may be using a disruption budget. */
 export interface UpdatesAround {
   /** The nodes of any pool that are being updated and will return without help, sorted. */
   readonly running: readonly string[];

@@ -10,30 +10,30 @@ import { type DeploymentView, hasSlot, leftOut, type Member, type PoolView } fro
 /** Number of extra machines that a deployment gets during an update, rounded up. Always 0 in manual pools. */
 export const surgeOf = ({ object: deployment }: DeploymentView): number => limitsOf(deployment)?.surge ?? 0;
 
-/** Living machines of a set: its true size. */
+/** The true size of a set: its machines that are not being deleted. */
 export const numberOwned = ({ owned }: DeploymentView, set: MachineSet | undefined): number => (set && owned.get(set)) ?? 0;
 
-/** Whether a set has no machines, not even some that are being deleted, and is to have none. */
+/** Whether a set has a size of 0 and no machines, not even terminating ones. */
 export const isEmpty = ({ members }: DeploymentView, set: MachineSet): boolean =>
   (set.spec.replicas ?? 0) === 0 && !members.some((member) => member.set === set);
 
 export const numberLiving = ({ owned }: DeploymentView): number => [...owned.values()].reduce((sum, each) => sum + each, 0);
 
-/** Living machines with the wanted template. */
+/** Machines with the desired template that are not being deleted. */
 export const numberUpdated = (deployment: DeploymentView): number => numberOwned(deployment, deployment.newSet);
 
-/** Whether a deployment is being deleted: what has begun in it may finish, and nothing else begins. */
+/** Whether a deployment is being deleted. Its running updates may finish, and no other begins. */
 export const isLeaving = ({ object: deployment }: DeploymentView): boolean => deployment.metadata?.deletionTimestamp !== undefined;
 
-/** Whether a machine is available and stays so: a slot that is only recorded yet is taken up at once, and what was scaled down or deleted goes. */
+/** Whether a machine is available and will stay so: it has no slot in the record, and is neither scaled down nor being deleted. */
 export const isWorking = (view: PoolView, member: Member): boolean =>
   member.isAvailable && !member.isScaledDown && !isDeleted(member.deployment.object) && !hasSlot(view, member);
 
-/** Whether a deployment has machines to update: old ones, and fewer new ones than are wanted. */
+/** Whether a deployment has old machines, and fewer updated ones than its replicas. */
 export const isRolling = (deployment: DeploymentView): boolean =>
   !isLeaving(deployment) && deployment.members.some(({ isUpdated }) => !isUpdated) && numberUpdated(deployment) < deployment.replicas;
 
-/** Surge machines come first and stay until the last machine that must be updated has been. */
+/** Surge machines are created first, and stay until enough machines are updated. */
 export const wantedMachines = (deployment: DeploymentView): number =>
   deployment.replicas + (isRolling(deployment) ? surgeOf(deployment) : 0);
 
@@ -48,13 +48,13 @@ export function maxUnavailableOf(view: PoolView, policy: ResolvedPolicy): number
   return limits === undefined ? 0 : Math.min(atLeastOne(limits), view.replicas);
 }
 
-/** Whether the limits let nothing be away, and 1 is taken instead. */
+/** Whether both limits resolve to 0, so that 1 applies instead. */
 export function isBudgetRaised(view: PoolView, policy: ResolvedPolicy): boolean {
   const limits = limitsOfPool(view, policy);
   return limits !== undefined && limits.surge === 0 && limits.unavailable === 0;
 }
 
-/** Both limits as they are stated, before the raise to 1; undefined where there is nothing to limit. */
+/** Both limits as stated, before the raise to 1. Undefined if there is nothing to limit. */
 function limitsOfPool(view: PoolView, policy: ResolvedPolicy): Fenceposts | undefined {
   const limits = view.deployments.flatMap(({ object: deployment }) => limitsOf(deployment) ?? []);
   if (view.replicas === 0 || limits.length === 0) return undefined;

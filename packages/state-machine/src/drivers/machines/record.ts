@@ -2,11 +2,11 @@ import { type MachineDeployment, marks } from '@gardener-inplace/api';
 import { parseJson } from '../../objects/helpers.js';
 import { type PoolRecord, recordOf } from '../../rollout/record.js';
 
-/** The deployment that holds the pool's record: the one whose name sorts first of those that stay. */
+/** The deployment that holds the pool's record: the first by name that is not being deleted. */
 export const recordHolder = (deployments: readonly MachineDeployment[]): MachineDeployment | undefined =>
   deployments.toSorted((a, b) => (rankOf(a) < rankOf(b) ? -1 : 1))[0];
 
-/** One that is being deleted hands the record over while it is still there to be read. */
+/** A deployment that is being deleted hands the record over while it can still be read. */
 function rankOf(deployment: MachineDeployment): string {
   const { name = '', deletionTimestamp } = deployment.metadata ?? {};
   return `${deletionTimestamp === undefined ? 0 : 1} ${name}`;
@@ -19,8 +19,8 @@ export const readRecord = ({ metadata }: MachineDeployment): PoolRecord | undefi
 };
 
 /**
- * What the records of a pool grant together. One that an earlier holder left behind counts until it is taken over; where two name the
- * same node the holder's word does.
+ * The slots of all records of a pool. A former holder's record counts until it is taken over. If two name the same node, the current
+ * holder's entry wins.
  */
 export function poolRecordOf(deployments: readonly MachineDeployment[]): PoolRecord | undefined {
   const holder = recordHolder(deployments);
@@ -31,12 +31,12 @@ export function poolRecordOf(deployments: readonly MachineDeployment[]): PoolRec
   return { ...first, selected: Object.assign({}, ...former.map(({ selected }) => selected), own?.selected) };
 }
 
-/** Deployments that carry a record although another one holds it by now. */
+/** Deployments that still have a record although another one is the holder now. */
 export function formerHolders(deployments: readonly MachineDeployment[]): readonly MachineDeployment[] {
   const holder = recordHolder(deployments);
   return deployments.filter((each) => each !== holder && each.metadata?.annotations?.[marks.poolRecord] !== undefined);
 }
 
-/** Names of the nodes that the records of a pool name: whoever reads a pool reads them too, although their machine may have left it. */
+/** The nodes in the records of a pool. They belong into its snapshot even if their machine has left the pool. */
 export const recordedNodes = (deployments: readonly MachineDeployment[]): readonly string[] =>
   Object.keys(poolRecordOf(deployments)?.selected ?? {});

@@ -11,7 +11,7 @@ const changeAllowance = 2 * minute;
 
 /**
  * Ties the stored progress to the templates that it is about. Gardener changes the deployments of a pool one after another, so one that
- * changes before the soak has ended joins the rollout. Of one that changes later, the soak says nothing.
+ * changes before the soak has ended joins the rollout. If it changes later, the soak does not cover it.
  */
 export function followTargets({ deployments, record }: PoolView, { canary }: Rules, now: string): Targets {
   const { progress, templateHash } = record ?? {};

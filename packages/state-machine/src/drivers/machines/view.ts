@@ -23,15 +23,14 @@ import { scaledDownMachines } from './scaled-down.js';
 import { type PoolSnapshot, readSnapshot, type SnapshotInput } from './snapshot.js';
 import { hashOfSet, isSameTemplate, templateHashOf } from './template.js';
 
-/** The phase of a node, or `Failed` where the deadline of its machine has passed. */
+/** The phase of a node, or `Failed` if the deadline of its machine has passed. */
 export function phaseBeside(machine: Machine | undefined, marked: Phase): Phase {
   const isOverdue = machine?.status?.currentStatus?.phase === 'InPlaceUpdateFailed' && (marked === 'Ready' || marked === 'Updating');
   return isOverdue ? 'Failed' : marked;
 }
 
 /**
- * Whether a node is away for an update that will end by itself, so that pods of other nodes may wait for it: `awayElsewhere` of a snapshot
- * lists such nodes. A failed one waits for a person.
+ * Whether a node is being updated and will return without help, so that other drains may wait for it. A failed node needs a person.
  */
 export const isAwayForUpdate = (node: Node, machine?: Machine): boolean =>
   node.metadata?.annotations?.[marks.target] !== undefined && phaseBeside(machine, decodeNode(node).phase) !== 'Failed';
@@ -45,7 +44,7 @@ export interface Member {
   readonly group: DeploymentView;
   readonly node: Node | undefined;
   readonly state: NodeState | undefined;
-  /** The node's phase, or `Failed` where the machine's deadline has passed. */
+  /** The node's phase, or `Failed` if the machine's deadline has passed. */
   readonly phase: Phase;
   /** The machine has the desired template. */
   readonly isUpdated: boolean;
@@ -108,7 +107,7 @@ export interface PoolView {
   readonly podsOf: (node: string) => readonly Pod[];
 }
 
-/** Whether a member's slot counts: told by its marks or granted by the record. */
+/** Whether a member has a slot, by its marks or by the record. */
 export const hasSlot = ({ slots }: PoolView, { node }: Pick<Member, 'node'>): boolean =>
   slots.size > 0 && node !== undefined && slots.has(node.metadata?.name ?? '');
 
@@ -180,7 +179,7 @@ function viewDeployment(
   const mine = snapshot.machineSets.filter(
     (set) => controllerUidOf(set) === object.metadata?.uid && set.metadata?.deletionTimestamp === undefined,
   );
-  // A set that a list names twice is one: its machines counted twice would be a surplus.
+  // A set may be listed twice. Counting its machines twice would show a surplus.
   const sets = [...new Map(mine.map((set) => [set.metadata?.uid ?? set, set])).values()].sort(byAge);
   const newSet = sets.find(({ spec }) => spec.template !== undefined && isSameTemplate(spec.template, object.spec.template));
   const members: Member[] = [];

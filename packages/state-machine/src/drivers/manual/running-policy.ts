@@ -29,7 +29,11 @@ export function runningPolicy(lease: ConductorSnapshot['lease'], changes: PoolPo
  *
  * @param plan what `planConductor` returned for this snapshot and policy
  */
-export function runningPolicyWrites(snapshot: ConductorSnapshot, plan: ConductorPlan, policy: PoolPolicy): readonly ConductorWrite[] {
+export function runningPolicyWrites(
+  snapshot: ConductorSnapshot,
+  plan: Pick<ConductorPlan, 'record' | 'maxUnavailable'> & Partial<Record<keyof ConductorPlan, unknown>>,
+  policy: PoolPolicy,
+): readonly ConductorWrite[] {
   const { record, maxUnavailable } = plan;
   if (!snapshot.lease || record === undefined || record.endedAt !== undefined) return [];
   if (record.policyError === undefined && isSame(record.policy ?? {}, policy)) return [];

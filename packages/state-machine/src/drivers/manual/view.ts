@@ -2,13 +2,14 @@ import { marks, type Node, type Pod, type PodDisruptionBudget, requireOptions } 
 import { readNodeObjects } from '../../drain/cluster.js';
 import { type Disruptions, disruptionsOf, indexPods } from '../../drain/disruptions.js';
 import type { PersistentVolume } from '../../drain/local-volumes.js';
-import { isReady } from '../../objects/helpers.js';
+import { poolNodeOf } from '../../node/pool-node.js';
 import { readableMetadata } from '../../objects/read.js';
 import { requireValidPolicy } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { budgetBlockerOfHandOver } from '../../rollout/budget-gate.js';
 import { nodeBlocker, type NodeFacts } from '../../rollout/gates.js';
 import { limitOfPolicy } from '../../rollout/limit.js';
+import { removalOfLeaving } from '../../rollout/nodes.js';
 import { parseProgress, type RolloutProgress } from '../../rollout/progress.js';
 import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../rollout/set-aside.js';
 import type { NodeProgress, StartInput } from '../../rollout/start-types.js';
@@ -87,8 +88,8 @@ export function gateFacts(view: ConductorView, snapshot: ConductorSnapshot, isBl
   } satisfies Partial<StartInput>;
 }
 
-const isRemovedOnPurpose = ({ isLeaving, step, node }: ObservedNode, uid: string): boolean =>
-  isLeaving && (node.metadata?.uid ?? '') === uid && step !== 'updating' && isReady(node);
+const isRemovedOnPurpose = ({ isLeaving, node }: ObservedNode, uid: string): boolean =>
+  isLeaving && removalOfLeaving(node, poolNodeOf(node), uid) === 'intended';
 
 /** The policy's state without the nodes that gave up their slot unfinished. It would take them for updated, and soak them as canaries. */
 function gateProgress(before: ConductorRecord, { record, byName }: ConductorView): RolloutProgress | undefined {
