@@ -20,15 +20,20 @@ describe('examples/custom-controller', () => {
           cluster.faults.add({ match: { verb: 'list', resource, userAgent }, effect: unavailable, times: 1 });
           cluster.faults.add({ match: { verb: 'watch', resource }, effect: unavailable, times: 1 });
         }
-        cluster.faults.add({ match: { verb: 'update', resource: 'configmaps' }, effect: { type: 'conflict' }, times: 1 });
       };
-      const unrecorded: string[] = [];
-      const record = (): string => JSON.stringify(cluster.store.list(resources.configMaps));
-      cluster.onRequest(({ subresource, name = '' }) => {
-        if (subresource === 'eviction' && !record().includes(name.replace('store-', ''))) unrecorded.push(name);
+      cluster.faults.add({ match: { verb: 'update', resource: 'configmaps' }, effect: { type: 'conflict' }, times: 1 });
+      const mistakes: string[] = [];
+      const read = new Set<string | undefined>();
+      const stored = (): string => JSON.stringify(cluster.store.list(resources.configMaps));
+      cluster.onRequest(({ verb, resource, subresource, name = '' }) => {
+        if (verb === 'get' && resource === 'nodes') read.add(name);
+        if (subresource === 'eviction' && !stored().includes(name.replace('store-', ''))) mistakes.push(`${name} had no slot`);
+        if (/disappeared|no nodes/.test(stored())) mistakes.push('planned before the nodes were listed');
       });
       const { problems } = await rollWithExample(cluster.kubeconfig(), cluster.kubeconfig(), disturb);
-      expect([problems, unrecorded]).toEqual([[], []]);
+      expect([...problems, ...new Set(mistakes)]).toEqual([]);
+      // Health is judged on a live read.
+      expect([...read].sort()).toEqual(['metal-1', 'metal-2', 'metal-3']);
     } finally {
       await cluster.stop();
     }
