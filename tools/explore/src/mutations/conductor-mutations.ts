@@ -112,8 +112,8 @@ export const conductorMutations: readonly Mutation[] = [
     name: 'a conductor is done without the last checks',
     breaks: 'done',
     file: 'rollout/starts.ts',
-    find: 'poolBlocker(seen) : lastWaveBlocker(seen)',
-    replace: 'poolBlocker(seen) : undefined',
+    find: 'policyBlocker(seen) : lastWaveBlocker(seen)',
+    replace: 'policyBlocker(seen) : undefined',
     shownBy: alone({ nodes: 1, soak: true, faults: 0 }),
   },
   {

@@ -39,38 +39,34 @@ const mutation = (
 const anyTwo: Partial<Configuration> = { nodes: 2, lag: 1, decisions: 'in any order' };
 
 const select = 'rollout/steps/select.ts';
+const store = 'drivers/machines/steps/select.ts';
+const limit = 'rollout/limit.ts';
 const gate = 'rollout/starts.ts';
 const track = 'rollout/health/tracks.ts';
 const encode = 'node/encode.ts';
 
 export const mutations: readonly Mutation[] = [
-  mutation('select without the pool record', '1 budget', select, ['[...record, ...claims]', '[...claims]'], anyTwo),
-  mutation('write the node before the record', '1 budget', select, ['[...record, ...claims]', '[...claims, ...record]'], anyTwo),
+  mutation('select without the pool record', '1 budget', store, ['[...record, ...claims]', '[...claims]'], anyTwo),
+  mutation('write the node before the record', '1 budget', store, ['[...record, ...claims]', '[...claims, ...record]'], anyTwo),
   mutation(
     'write the record whatever its version',
     '1 budget',
     'drivers/machines/writes.ts',
     [
       'deploymentPatch(holder, { metadata',
-      'deploymentPatch({ ...holder, metadata: { name: nameOf(holder), namespace: holder.metadata?.namespace } }, { metadata',
+      'deploymentPatch({ ...holder, metadata: { name: holder.metadata?.name, namespace: holder.metadata?.namespace } }, { metadata',
     ],
     { ...anyTwo, faults: 1 },
   ),
-  mutation('count no slots', '1 budget', 'drivers/machines/budget.ts', ['lasting - selected - down', 'lasting - down'], { nodes: 2 }),
-  mutation(
-    'spend a surplus machine on a slot and delete it',
-    '1 budget',
-    'drivers/machines/budget.ts',
-    ['Math.max(0, spare - leaving)', 'spare'],
-    {
-      nodes: 4,
-      deployments: 2,
-      maxUnavailable: 0,
-      maxSurge: 1,
-      faults: 1,
-      walks: { count: 100, length: 200 },
-    },
-  ),
+  mutation('count no slots', '1 budget', limit, ['lasting - selected - down', 'lasting - down'], { nodes: 2 }),
+  mutation('spend a surplus machine on a slot and delete it', '1 budget', limit, ['Math.max(0, spare - leaving)', 'spare'], {
+    nodes: 4,
+    deployments: 2,
+    maxUnavailable: 0,
+    maxSurge: 1,
+    faults: 1,
+    walks: { count: 100, length: 200 },
+  }),
   mutation(
     'spend a surplus machine in two deployments',
     '1 budget',
@@ -97,13 +93,11 @@ export const mutations: readonly Mutation[] = [
     ["'Draining', ['claim', 'cordon'], 'the budget", "'Draining', ['add selected', 'claim', 'cordon'], 'the budget"],
     {},
   ),
-  mutation(
-    'mark ready without a live look at the pods',
-    '2 order',
-    'rollout/steps/update.ts',
-    ['checkDrained(nameOf(node!), claim.since),', ''],
-    { faults: 1, lag: 1, rarities: true },
-  ),
+  mutation('mark ready without a live look at the pods', '2 order', 'rollout/steps/update.ts', ['checkDrained(name, claim.since),', ''], {
+    faults: 1,
+    lag: 1,
+    rarities: true,
+  }),
   mutation(
     'uncordon without asking whose cordon it is',
     '3 cordon',
@@ -144,19 +138,13 @@ export const mutations: readonly Mutation[] = [
     ["'Failed',\n    ['close gate']", "'Failed',\n    ['close gate', 'drop claim']"],
     { faults: 1 },
   ),
-  mutation(
-    'select on although too many failed',
-    '6 halt',
-    'drivers/machines/budget.ts',
-    ['undefined : resolve(failureBudget', 'undefined : 1 + resolve(failureBudget'],
-    {
-      nodes: 3,
-      maxUnavailable: 2,
-      failureBudget: 0,
-      faults: 1,
-    },
-  ),
-  mutation('select in a paused pool', '7 pause', select, ['context.view.isPaused ? [] : [', 'context.view.replicas < 0 ? [] : ['], {
+  mutation('select on although too many failed', '6 halt', limit, ['Math.max(0, resolved.value)', '1 + Math.max(0, resolved.value)'], {
+    nodes: 3,
+    maxUnavailable: 2,
+    failureBudget: 0,
+    faults: 1,
+  }),
+  mutation('select in a paused pool', '7 pause', select, ['mayGrant && !rollout.isPaused', 'mayGrant'], {
     mode: 'Manual',
     faults: 1,
   }),
@@ -167,7 +155,7 @@ export const mutations: readonly Mutation[] = [
     ["isAuto: orchestrationTypeOf(object).value !== 'Manual'", 'isAuto: orchestrationTypeOf(object).value !== undefined'],
     { mode: 'Manual' },
   ),
-  mutation('forget the taints of others', '8 foreign marks', encode, ['draft.taints = [...standing, {', 'draft.taints = [{'], {
+  mutation('forget the taints of others', '8 foreign marks', encode, ['draft.taints = [...existing, {', 'draft.taints = [{'], {
     taintAfterUpdate: true,
   }),
   mutation(
@@ -181,7 +169,7 @@ export const mutations: readonly Mutation[] = [
     'wait for evictions for ever',
     '9 progress',
     'rollout/drain.ts',
-    ['timeoutOf(machine.spec.drainTimeout, policy.drainTimeoutMilliseconds)', 'Number.MAX_SAFE_INTEGER'],
+    ['timeoutOf(settings.drainTimeout, policy.drainTimeoutMilliseconds)', 'Number.MAX_SAFE_INTEGER'],
     { evictions: 'are always refused', deadlines: true },
   ),
   mutation(
@@ -191,7 +179,9 @@ export const mutations: readonly Mutation[] = [
     ['const isOver = Date.parse(now) - Date.parse(since) > timeout', 'const isOver = false'],
     { agent: 'silent', deadlines: true, faults: 2 },
   ),
-  mutation('take up no slot that a dead process recorded', '9 progress', select, ['grantsPending(context);', '[];'], { faults: 1 }),
+  mutation('take up no slot that a dead process recorded', '9 progress', select, ['pendingGrant(rollout, each) ?? []', '[]'], {
+    faults: 1,
+  }),
   mutation('wait for a node that was set aside', '9 progress', track, ['context.setAside?.has(name) || ', ''], { faults: 1 }),
   mutation(
     'give the slot of a lost node to another',
@@ -211,10 +201,10 @@ export const mutations: readonly Mutation[] = [
     'never count a lost node as failed',
     '10 lost: the time',
     'rollout/steps/starts.ts',
-    ['Date.parse(missingSince) + updateTimeout', 'Date.UTC(2030, 0)'],
+    ['Date.parse(missingSince) + timeoutOf(driver.updateTimeout, policy.updateTimeoutMilliseconds)', 'Date.UTC(2030, 0)'],
     { faults: 1, deadlines: true },
   ),
-  mutation('judge a canary by the cache', '11 canary', select, ['gate.reliesOn.length > 0', 'false'], {
+  mutation('judge a canary by the cache', '11 canary', select, ['starts?.reliesOn ?? []', '[]'], {
     nodes: 2,
     faults: 1,
     lag: 1,

@@ -3,9 +3,11 @@ import { mutate } from './mutate.js';
 import { conductorMutations } from './conductor-mutations.js';
 import { mutations as poolMutations } from './mutations.js';
 
+export const allMutations = [...poolMutations, ...conductorMutations];
+
 /** Shows that each mistake is found, by the invariant that it breaks. Says how, and answers how many were not. */
 export async function runMutations(only: string): Promise<number> {
-  const mutations = [...poolMutations, ...conductorMutations].filter(({ name }) => name.includes(only));
+  const mutations = allMutations.filter(({ name }) => name.includes(only));
   let survived = 0;
   for (const mutation of mutations) {
     const { findings, states, milliseconds } = await exploreOne({ configuration: mutation.shownBy, subject: mutate(mutation), seed: 1 });
