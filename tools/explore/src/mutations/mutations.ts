@@ -172,13 +172,11 @@ export const mutations: readonly Mutation[] = [
     ['timeoutOf(settings.drainTimeout, policy.drainTimeoutMilliseconds)', 'Number.MAX_SAFE_INTEGER'],
     { evictions: 'are always refused', deadlines: true },
   ),
-  mutation(
-    'never give up on an agent',
-    '9 progress',
-    'rollout/steps/update.ts',
-    ['const isOver = Date.parse(now) - Date.parse(since) > timeout', 'const isOver = false'],
-    { agent: 'silent', deadlines: true, faults: 2 },
-  ),
+  mutation('never give up on an agent', '9 progress', 'rollout/steps/update.ts', ['if (!isOver || ', 'if (true || '], {
+    agent: 'silent',
+    deadlines: true,
+    faults: 2,
+  }),
   mutation('take up no slot that a dead process recorded', '9 progress', select, ['pendingGrant(rollout, each) ?? []', '[]'], {
     faults: 1,
   }),
