@@ -2,11 +2,12 @@ import { isRecord, marks, type Node } from '@gardener-inplace/api';
 import { readNodeObjects } from '../../drain/cluster.js';
 import { indexPods } from '../../drain/disruptions.js';
 import { decodeNode, type NodeState } from '../../node/decode.js';
+import { readMarks } from '../../node/marks.js';
 import { holdsSlot, type Phase } from '../../node/phase.js';
 import { poolNodeOf } from '../../node/pool-node.js';
 import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
 import { blocked } from '../../objects/blocker.js';
-import { countOf, isReady, isTerminating, nameOf, parseJson } from '../../objects/helpers.js';
+import { countOf, isReady, isTerminating, nameOf, own, parseJson } from '../../objects/helpers.js';
 import { isMoment } from '../../objects/time.js';
 import type { PoolPolicy, ResolvedPolicy } from '../../policy/policy.js';
 import { createRollout } from '../../rollout/create.js';
@@ -50,11 +51,8 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
   const byName = new Map([...members, ...others].map((node) => [nameOf(node), node]));
   const record = snapshot.record === undefined ? undefined : parseNodesRecord(snapshot.record);
   const states = members.map((node) => ({ node, target, ...decodeNode(node) }));
-  const slots = slotsOf(
-    record,
-    (name) => byName.get(name),
-    states.filter(({ phase }) => holdsSlot(phase)),
-  );
+  const left = others.flatMap((node) => (hasOurClaim(record, node) ? { node, target, ...decodeNode(node) } : []));
+  const slots = slotsOf(record, (name) => byName.get(name), [...states.filter(({ phase }) => holdsSlot(phase)), ...left]);
   const nodes = states.map((state) => rolloutNodeOf(state, slots, options));
   const awayElsewhere = others.filter((node) => isUpdating(poolNodeOf(node).phase)).map(nameOf);
   const pool: Pool = {
@@ -93,7 +91,14 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
       return whyBeingRemoved(node) === undefined ? undefined : removalOfLeaving(node, decodeNode(node), uid);
     },
   };
-  return { rollout: createRollout(pool, driver, policy, now), record, others };
+  return { rollout: createRollout(pool, driver, policy, now), record, left };
+}
+
+/** A claim that is renewed, or turned to the record's target, is written before the slot shows that. Any other is another pool's. */
+function hasOurClaim(record: NodesRecord | undefined, node: Node): boolean {
+  const slot = own(record?.selected, nameOf(node));
+  const claim = slot && readMarks(node).claim;
+  return claim !== undefined && (claim.target === slot?.target || claim.target === record?.templateHash);
 }
 
 const isUpdating = (phase: Phase): boolean => holdsSlot(phase) && phase !== 'Failed';
@@ -151,11 +156,13 @@ function limitOf({ nodes, size, slots, setAside }: Pool, policy: PoolPolicy): Bu
 }
 
 /** A success counts for the target that the agent's attempt names. Without an attempt, only the caller can confirm it. */
-function judgeSuccess({ node, target, marks: { attempt, claim } }: RolloutNode, options: NodesOptions): Success {
+function judgeSuccess({ node, target, marks: { attempt, claim, ready } }: RolloutNode, options: NodesOptions): Success {
   const claimed = claim?.target ?? target!;
   const isReported = attempt?.ended !== undefined && !(Date.parse(attempt.ended) < Date.parse(claim?.since ?? ''));
   if (isReported && attempt.target !== undefined && attempt.target !== claimed) return { is: 'for another target' };
   const isNamed = isReported && attempt.target === claimed;
   if (claimed !== target) return isNamed ? { is: 'confirmed', target: claimed } : { is: 'outdated' };
-  return (callerVerdict(node, options) ?? isNamed) ? { is: 'confirmed', target: claimed } : { is: 'unconfirmed' };
+  if (callerVerdict(node, options) ?? isNamed) return { is: 'confirmed', target: claimed };
+  // Without a ready mark, the success is left over from an earlier run, and no agent is going to add to it.
+  return { is: isNamed || ready ? 'unconfirmed' : 'for another target' };
 }

@@ -1,9 +1,6 @@
-import { isRecord, marks, nearMisses, type Node, requireOptions, requireTimestamp } from '@gardener-inplace/api';
-import { decodeNode } from '../../node/decode.js';
-import { claimId } from '../../node/marks.js';
+import { isRecord, marks, nearMisses, requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import { annotateNode } from '../../node/patch.js';
 import { blocked } from '../../objects/blocker.js';
-import { nameOf, own } from '../../objects/helpers.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { requireValidPolicy } from '../../policy/check.js';
 import { policyWarnings, type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
@@ -11,7 +8,6 @@ import { compatible, requeueDelay } from '../../rollout/create.js';
 import { notesOn, phaseReason, recordedReason, selectionStop } from '../../rollout/explain.js';
 import { verdictBlocker } from '../../rollout/health/tracks.js';
 import { isAboutHealth } from '../../rollout/policy-gates.js';
-import { slotId } from '../../rollout/record.js';
 import { absentNodeReport, lastingSilence, nodeReport, type NodeReport, setAsideWarnings } from '../../rollout/report.js';
 import { isLeftOut, setAsideKinds } from '../../rollout/set-aside.js';
 import { planCandidates } from '../../rollout/steps/candidates.js';
@@ -39,7 +35,7 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
   const [mistake] = mistakesIn(snapshot, options);
   if (mistake !== undefined) throw new TypeError(`planNodes: ${mistake}.`);
   requireValidPolicy('planNodes', policy);
-  const { rollout, record, others } = rolloutOfNodes(snapshot, resolvePolicy(policy), now, options);
+  const { rollout, record, left } = rolloutOfNodes(snapshot, resolvePolicy(policy), now, options);
   const { unreadable } = rollout.driver;
   const selection = selectNodes(rollout, unreadable === undefined);
   const report = reportOn(rollout);
@@ -55,7 +51,7 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
   return {
     ...report,
     record: unreadable === undefined ? next : snapshot.record!,
-    decisions: unreadable === undefined ? decisionsOf(rollout, selection, others) : [],
+    decisions: unreadable === undefined ? decisionsOf(rollout, selection, left) : [],
     reliesOn: selection.reliesOn,
     requeueAfter: requeueDelay(rollout.cluster, !isOver, now),
   };
@@ -78,17 +74,15 @@ function* mistakesIn(snapshot: NodesSnapshot, options: NodesOptions): Generator<
   for (const key of Object.keys(unknown)) yield `"${key}" is not an option; the options are gates and isUpdated`;
 }
 
-function decisionsOf(rollout: RolloutContext, { closing, grants }: Selection, others: readonly Node[]): readonly Decision[] {
-  const hasLeft = (node: Node): boolean => {
-    const slot = own(rollout.record?.selected, nameOf(node));
-    if (slot === undefined) return false;
-    const { phase, marks: found } = decodeNode(node);
-    // Pods must not return while the agent is at work.
-    return phase !== 'Updating' && found.claim !== undefined && slotId(slot) === claimId(found.claim);
-  };
+function decisionsOf(
+  rollout: RolloutContext,
+  { closing, grants }: Selection,
+  left: readonly Pick<RolloutNode, 'node' | 'phase'>[],
+): readonly Decision[] {
   return compatible(rollout, [
     ...planRepairs(rollout),
-    ...decideEach(others.filter(hasLeft), (node) => giveBack(rollout, node, 'the node left the pool')),
+    // Pods must not return while the agent is at work.
+    ...decideEach(left, ({ node, phase }) => (phase === 'Updating' ? undefined : giveBack(rollout, node, 'the node left the pool'))),
     ...planGivenUp(rollout),
     ...planUpdates(rollout),
     ...decideEach(rollout.nodes, (each) => noteTarget(rollout, each)),

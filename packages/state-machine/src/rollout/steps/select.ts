@@ -1,7 +1,6 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { isOrderOfOthers } from '../../node/decode.js';
 import { claimTime } from '../../node/history.js';
-import { holdBlocker } from '../../node/hold.js';
 import { isUpdatedByGardenlet, readMarks } from '../../node/marks.js';
 import { annotateNode } from '../../node/patch.js';
 import { holdsSlot } from '../../node/phase.js';
@@ -11,7 +10,7 @@ import { isMoment } from '../../objects/time.js';
 import type { Write } from '../../objects/write.js';
 import { rulesOf } from '../../policy/rules.js';
 import { fitting } from '../budget-gate.js';
-import { callerBlocker } from '../gates.js';
+import { callerBlocker, requestGate } from '../gates.js';
 import { verdictBlocker } from '../health/tracks.js';
 import { minReadyWaits } from '../limit.js';
 import { isDrainedElsewhere, markNode } from '../nodes.js';
@@ -114,10 +113,13 @@ function pendingGrant<N extends RolloutNode>(rollout: RolloutContext<N>, each: N
 const isUnused = ({ driver }: RolloutContext, each: RolloutNode, { target }: Slot): boolean =>
   !each.isUpdated && (target === each.target || driver.isKnownTarget?.(each, target) === true);
 
-/** A crash or a pause can leave a slot unused for hours. By then the node may be held, the window closed or a canary unhealthy. */
-function isTooLate({ driver, cluster, policy, podsOn, starts, now }: RolloutContext, { name, node, phase, isAuto }: RolloutNode): boolean {
+/** A crash or a pause can leave a slot unused for hours. By then the node may be held or set aside, the window closed or a canary unhealthy. */
+function isTooLate(
+  { driver, cluster, policy, setAside, podsOn, starts, now }: RolloutContext,
+  { name, node, phase, isAuto }: RolloutNode,
+): boolean {
   if (holdsSlot(phase)) return false;
-  if ((holdBlocker(node, now) ?? callerBlocker(driver.gates, node, { pods: podsOn(name), now })) !== undefined) return true;
+  if ((requestGate(node, { setAside, now }) ?? callerBlocker(driver.gates, node, { pods: podsOn(name), now })) !== undefined) return true;
   const { progress, blocker } = isAuto ? starts() : {};
   if (blocker?.code === 'CANARY_UNHEALTHY' || blocker?.code === 'CANARY_FAILED') return !progress?.canaries.includes(name);
   return (
