@@ -44,9 +44,11 @@ export interface NodePoolReader extends Pick<Driver, 'poolsOfNode' | 'poolsOfPod
   onWatchFailure(): void;
 }
 
+const brokenMilliseconds = 1000;
+
 const noInterest = { nodes: new Set<string>(), namespaces: new Set<string>(), workloads: new Set<string>() };
 
-export function createNodePoolReader({ target, caches }: Loop, source: NodePoolSource): NodePoolReader {
+export function createNodePoolReader({ target, caches, enqueue }: Loop, source: NodePoolSource): NodePoolReader {
   const { pool, policy } = source;
   const labels = Object.entries(source.labels);
   const isMember = ({ metadata }: KubeObject): boolean => labels.every(([key, value]) => metadata?.labels?.[key] === value);
@@ -69,7 +71,11 @@ export function createNodePoolReader({ target, caches }: Loop, source: NodePoolS
     async poll(signal) {
       // The cache of a watch that stays broken would hide a canary whose pods crash.
       const broken = checks.map((check) => check()).find((failure) => failure !== undefined);
-      if (broken !== undefined) throw broken;
+      if (broken !== undefined) {
+        // Looking again costs no request, so it need not wait for the backoff.
+        enqueue(pool, brokenMilliseconds);
+        throw broken;
+      }
       const shootInfo = policy.window === 'shoot' ? await readShootInfo(target, signal) : undefined;
       return { shootInfo, lease: await find(target, resources.leases, source.lease, signal) };
     },
