@@ -20,8 +20,8 @@ describe('roll', () => {
   });
 
   it('with --follow waits for a server that refuses its first request', async () => {
-    shoot.cluster.faults.add({ match: { resource: 'selfsubjectaccessreviews' }, effect: { type: 'error', code: 403 }, times: 1 });
-    await shoot.run('roll gpu --yes --follow', interruptAt('selected'));
+    shoot.cluster.faults.add({ effect: { type: 'error', code: 403 }, times: 1 });
+    await shoot.run('roll gpu --yes --follow --policy -', { ...interruptAt('selected'), stdin: '{}' });
     expect(shoot.selections).toEqual(['a']);
   });
 
