@@ -5,7 +5,7 @@
  * - With Machines: {@link poolSnapshots}, {@link planPool}, {@link requeueAfter}, {@link explain}
  * - With nodes only: {@link nodePools}, {@link explainNodePool}, {@link planConductor}
  * - Before a rollout, with either: {@link checkPolicy}, {@link checkDrain}, {@link forecastPool}
- * - For one node: {@link decodeNode}, {@link possibleTransitions}
+ * - For one node: {@link transitionNode}, {@link decodeNode}, {@link possibleTransitions}
  *
  * @packageDocumentation
  */
@@ -20,6 +20,7 @@ export type { EncodeContext } from './node/encode.js';
 export type { Finding } from './node/lint.js';
 export { claimId, type Claim, type NodeMarks, type Result } from './node/marks.js';
 export { hasRelevantChange } from './rollout/relevant-change.js';
+export type { NodeTransition } from './node/next.js';
 export type { NodePatch } from './node/patch.js';
 export { holdsSlot, phaseMeanings, phases, type Phase } from './node/phase.js';
 export {
@@ -32,7 +33,8 @@ export {
   type Transition,
 } from './node/transitions.js';
 export type { DrainBlocker } from './drain/budgets.js';
-export { drainLimits, evictionIntervalMilliseconds, type DrainLimits, type ForceInput, type ForceReason } from './drain/force.js';
+export { drainLimits, evictionIntervalMilliseconds, type DrainLimits, type ForceReason } from './drain/force.js';
+export { type ForceInput } from './public/drains.js';
 export type { DrainInput, DrainPlan, WaitingPod } from './drain/plan.js';
 export { checkDrain, type DrainCheckOptions } from './drain/check.js';
 export type { DrainRisk } from './drain/risks.js';
@@ -43,24 +45,24 @@ export { type AwayReason, type PoolNode } from './node/pool-node.js';
 export type { HealthInput, HealthVerdict } from './drivers/machines/health.js';
 export { trimPod } from './drain/trim-pod.js';
 export { agentSecretOf, needsChecksum } from './drivers/machines/agent-secret.js';
-export { budgetOf, maxUnavailableOf, surgeOf, type Budget } from './drivers/machines/budget.js';
+export { budgetOf, maxUnavailableOf, surgeOf } from './drivers/machines/budget.js';
+export { type Budget } from './rollout/types.js';
 export type { Decision, DecisionKind } from './objects/write.js';
 export { explain, type PoolReport } from './drivers/machines/explain.js';
 export type { NodeReport } from './rollout/report.js';
-export type { PoolWarning } from './drivers/machines/warnings.js';
+export type { PoolWarning } from './rollout/report.js';
 export { resolveFenceposts, type Fenceposts, type StatedLimits } from './drivers/machines/fenceposts.js';
 export { leaderLeases, leadersOf, type Leader, type LeaseFacts } from './objects/leader.js';
 export { requeueAfter } from './drivers/machines/plan.js';
-export { planNodeDrain } from './rollout/drain.js';
+export { planNodeDrain } from './drivers/machines/plan.js';
 export { planPool } from './drivers/machines/plan.js';
 export { resolvePolicy, type CandidateView, type PoolPolicy, type ResolvedPolicy } from './policy/policy.js';
 export { rehearse, type Rehearsal } from './drivers/machines/rehearse.js';
-export { poolSnapshots, type NamedPool, type PoolObjects } from './drivers/machines/pool-snapshots.js';
+export { poolSnapshots, type NamedPool, type PoolObjects } from './public/pool-snapshots.js';
 export { formatRecord, type PoolRecord, type Slot } from './rollout/record.js';
 export type { EvictionAnswer } from './drain/plan.js';
 export type { PoolSnapshot } from './drivers/machines/snapshot.js';
 export type { SelectionStop } from './rollout/gates.js';
-export type { PassedOver } from './rollout/gates.js';
 export { viewPool, type DeploymentView, type Member, type PoolView } from './drivers/machines/view.js';
 export type { ObjectName, Store, Write } from './objects/write.js';
 export {
@@ -90,18 +92,28 @@ export {
   setNameOf,
   templateHashOf,
 } from './public/machines.js';
-export { decodeNode, encodeEffects, isAwayForUpdate, lint, readMarks, readiness } from './public/nodes.js';
+export {
+  decodeNode,
+  encodeEffects,
+  isAwayForUpdate,
+  lint,
+  readMarks,
+  readiness,
+  transitionNode,
+  type TransitionNodeOptions,
+} from './public/nodes.js';
 export { awaitedWorkloads, setAsideWrite } from './public/rollouts.js';
+export type { Blocker, BlockerAction } from './objects/blocker.js';
+export { blockerCodes } from './objects/blocker-codes.js';
 export { readObject, type CheckedObject } from './objects/read.js';
 export { readSnapshot, type CheckedSnapshot, type SnapshotInput } from './drivers/machines/snapshot.js';
 export type { Unreadable } from './objects/shape.js';
 export { conductorLease, readConductorRecord, type ConductedUpdate, type ConductorRecord } from './drivers/manual/record.js';
 export * from './public/deprecated.js';
 export { checkPolicy, type PolicyError } from './policy/check.js';
-export type { PolicyBlocker } from './rollout/start-types.js';
 export { holdOf, holdPatch, type Hold } from './node/hold.js';
 export type { SetAside } from './rollout/set-aside.js';
-export type { RolloutSchedule, TimeWindow } from './policy/schedule.js';
+export { policyWarnings, type RolloutSchedule, type TimeWindow } from './policy/policy.js';
 export { policySchema } from './policy/schema.js';
 export { windowIntervals } from './policy/windows.js';
 export type { RolloutAssumptions } from './rollout/forecast/assumptions.js';
@@ -109,9 +121,12 @@ export type { Interval } from './objects/time.js';
 export type { NodeForecast, Rollout, RolloutForecast, Wave } from './rollout/forecast/types.js';
 export { forecastPool, type ForecastPoolOptions, type PoolForecast } from './public/forecast-pool.js';
 export { planRollout } from './drivers/machines/forecast.js';
+export { planNodes } from './drivers/nodes/plan.js';
+export type * from './drivers/nodes/types.js';
+export type { Gate } from './rollout/types.js';
 export { planConductor } from './drivers/manual/plan.js';
 export { forecastConductor } from './drivers/manual/forecast.js';
 export { runningPolicy, runningPolicyWrites } from './drivers/manual/running-policy.js';
-export type * from './drivers/manual/types.js';
+export type { ConductorNode, ConductorPlan, ConductorSnapshot, ConductorWrite } from './drivers/manual/types.js';
 export { rolloutHistory } from './public/history.js';
 export type { Timeline, TimelineNode, TimelinePhase } from './public/timeline.js';

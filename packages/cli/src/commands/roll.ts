@@ -16,8 +16,8 @@ import { isPoolName } from '../conductor/access.js';
 import { type Probes, withEvents, withProbes } from '../conductor/deployment.js';
 import { type ObjectsOf, Reporter } from '../conductor/reporter.js';
 import { readLease, requireManual, requireRights, throwWithAdvice } from '../conductor/start.js';
-import { readPolicy } from '../files/read-policy.js';
-import { tell } from '../output/harmless.js';
+import { readPolicy, warnOfIgnoredKeys } from '../files/read-policy.js';
+import { writeLine } from '../output/sanitize.js';
 import { counted, someOf } from '../output/summarize.js';
 import { textOf } from '../output/text.js';
 import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
@@ -38,6 +38,7 @@ export const execute = (call: Call): Promise<number> =>
     const work = async (cluster: Cluster): Promise<number> => {
       try {
         policy = await continuedPolicy(call, cluster, pool, policy);
+        warnOfIgnoredKeys(call, policy);
         return await roll(call, cluster, { ...probes, pool, policy, isFinal }, dryRun);
       } catch (error) {
         return throwWithAdvice(error, cluster, pool, policy);
@@ -141,7 +142,7 @@ async function continuedPolicy(call: Call, cluster: Cluster, pool: string, given
   }
   const policy = runningPolicy(lease, given);
   if (Object.keys(policy).length > Object.keys(given).length)
-    tell(call.stderr, `note: continuing with the policy ${JSON.stringify(policy)}; use --policy to replace it`);
+    writeLine(call.stderr, `note: continuing with the policy ${JSON.stringify(policy)}; use --policy to replace it`);
   return policy;
 }
 
@@ -167,7 +168,7 @@ function throwIfStopped(pool: string, { state, blocker }: ConductorPlan): void {
 function conclude({ stdout }: Call, pool: string, plan: ConductorPlan): number {
   const held = plan.nodes.filter((node) => node.state === 'waiting').map(({ name }) => name);
   const which = plan.nodes.some(({ blocker }) => blocker?.code === 'SET_ASIDE') ? 'nodes that are set aside or held' : 'held nodes';
-  tell(stdout, held.length === 0 ? `No node of pool ${pool} is waiting for an update.` : `Only ${which} are left: ${someOf(held)}.`);
+  writeLine(stdout, held.length === 0 ? `No node of pool ${pool} is waiting for an update.` : `Only ${which} are left: ${someOf(held)}.`);
   return held.length === 0 ? 0 : onlyHeldNodesLeft;
 }
 

@@ -10,7 +10,7 @@ import {
 } from '@gardener-inplace/kube-runtime';
 import type { Cluster } from '../cluster/cluster.js';
 import type { Call } from '../command-line/command.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 
 /** What `--probe-port` turns on, for a conductor that runs as a Deployment. */
@@ -34,7 +34,7 @@ export async function withProbes<T>(call: Call, work: (probes: Probes) => Promis
   }).catch((error: NodeJS.ErrnoException) => {
     throw unusable(`port ${port} cannot be opened (${error.code ?? 'unknown'})`);
   });
-  tell(call.stderr, `note: serving /healthz and /readyz on port ${server.port}, and /metrics`);
+  writeLine(call.stderr, `note: serving /healthz and /readyz on port ${server.port}, and /metrics`);
   try {
     return await work({ metrics, onWatching: (found) => void (checks = found) });
   } finally {
@@ -54,7 +54,10 @@ export async function withEvents<T>(call: Call, { target, options }: Cluster, wo
   );
   const refused = eventNamespaces.filter((_, at) => missing[at]?.length);
   if (refused.length > 0)
-    tell(call.stderr, `warning: may not record Events in ${refused.join(' and ')}; generate and apply the conductor's manifests again`);
+    writeLine(
+      call.stderr,
+      `warning: may not record Events in ${refused.join(' and ')}; generate and apply the conductor's manifests again`,
+    );
   const recorder = createEventRecorder({ client: target, reportingController: 'inplace.gardener.cloud/conductor' });
   try {
     return await work(recorder);

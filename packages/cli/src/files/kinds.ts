@@ -1,7 +1,8 @@
 import { resources } from '@gardener-inplace/api';
+import { editDistance } from '@gardener-inplace/api/helpers';
 import { checkStructure, type FieldError, type StructureKind } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
-import { tell } from '../output/harmless.js';
+import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import type { FileObject } from './read-objects.js';
 
@@ -32,13 +33,8 @@ function candidatesFor({ apiVersion, kind: stated }: Plain): typeof known {
 }
 
 /** Equal but for letter case, blanks around it, and one letter added, dropped, replaced or swapped. */
-function isNear(typed: string, name: string): boolean {
-  const [a, b] = [typed.normalize('NFKC').trim().toLowerCase(), name.toLowerCase()];
-  let same = 0;
-  while (same < a.length && a[same] === b[same]) same += 1;
-  const [left, right] = [a.slice(same), b.slice(same)];
-  return [left.slice(1), `${right[0]}${left}`, `${right[0]}${left.slice(1)}`, `${left[1]}${left[0]}${left.slice(2)}`].includes(right);
-}
+const isNear = (typed: string, name: string): boolean =>
+  editDistance(typed.normalize('NFKC').trim().toLowerCase(), name.toLowerCase()) <= 1;
 
 /** The kind of an object, if its structure is known here. */
 export const kindOf = (object: Plain): StructureKind | undefined =>
@@ -97,7 +93,7 @@ export function typedWithWarning<T>(call: Pick<Call, 'stderr'>, object: FileObje
   const [unknown, ...more] = checkStructure(kind, object.value);
   if (unknown !== undefined) {
     const others = more.length === 0 ? '' : ` and ${more.length} more`;
-    tell(call.stderr, `warning: ${object.where(unknown.field)}: ignoring ${unknown.field}${others}: ${unknown.detail}`);
+    writeLine(call.stderr, `warning: ${object.where(unknown.field)}: ignoring ${unknown.field}${others}: ${unknown.detail}`);
   }
   return value;
 }

@@ -1,29 +1,31 @@
-import { type MachineDeployment, marks, type Node, type Taint } from '@gardener-inplace/api';
+import { marks, type Node, type Taint } from '@gardener-inplace/api';
+import { findCondition, isReady, isTerminating } from '../objects/helpers.js';
 import { updateTimes } from './history.js';
 import type { NodeMarks } from './marks.js';
 
-/** Kubernetes' own taints repeat what the node's conditions and its cordon say. */
-const repeating = 'node.kubernetes.io/';
+/** Kubernetes' own taints only mirror the node's conditions and its cordon. */
+const builtInPrefix = 'node.kubernetes.io/';
 
 /** Set by autoscalers on nodes that they are about to delete. */
 export const removalTaints: readonly string[] = ['ToBeDeletedByClusterAutoscaler', 'karpenter.sh/disrupted', 'karpenter.sh/disruption'];
 
-/** Whether a taint keeps pods off and tells something new. */
-const isHard = ({ key, effect }: Taint): boolean => (effect === 'NoSchedule' || effect === 'NoExecute') && !key.startsWith(repeating);
+/** Whether a taint keeps pods off and is not one of Kubernetes' own. */
+const isHard = ({ key, effect }: Taint): boolean => (effect === 'NoSchedule' || effect === 'NoExecute') && !key.startsWith(builtInPrefix);
 
 /**
- * Taints that something on the node takes away once it works: Gardener's for critical components, those of Cilium, CSI drivers and cloud
- * controllers, and startup taints of the cluster autoscaler.
+ * Startup taints, which a component removes once it is running: those of Gardener's critical components, Cilium, CSI drivers, cloud
+ * controllers and the cluster autoscaler.
  */
-const isPassing = ({ key }: Taint): boolean =>
+const isStartupTaint = ({ key }: Taint): boolean =>
   key === marks.criticalComponentsTaint ||
   key.startsWith('startup-taint.cluster-autoscaler.kubernetes.io/') ||
   /(^|[./-])(not-ready|uninitialized|unregistered)$/.test(key);
 
-/** The taint by which a node says that it takes no pods yet; it counts as unavailable. */
-export const startingTaint = (node: Node): string | undefined => node.spec?.taints?.find((taint) => isHard(taint) && isPassing(taint))?.key;
+/** The key of a startup taint that still keeps pods off the node. Such a node counts as unavailable. */
+export const startingTaint = (node: Node): string | undefined =>
+  node.spec?.taints?.find((taint) => isHard(taint) && isStartupTaint(taint))?.key;
 
-/** Keys of the taints that a node bears when its update begins, as they are noted on it. */
+/** The value of the annotation that records which taints a node had when its update began. */
 export const taintsBefore = (node: Node): string =>
   (node.spec?.taints ?? [])
     .filter(isHard)
@@ -34,18 +36,37 @@ export const taintsBefore = (node: Node): string =>
 const timeoutMilliseconds = 60 * 60_000;
 
 /**
- * A taint that came to a node with its update and that its deployment does not ask for: nothing may land there yet, so the next node has to
+ * A taint that came to a node with its update and that is not among the `wanted`: nothing may land there yet, so the next node has to
  * wait, for an hour at most.
  */
-export function taintOfUpdate(node: Node, found: NodeMarks, { spec }: MachineDeployment, now: string): string | undefined {
+export function taintOfUpdate(node: Node, found: NodeMarks, wanted: unknown, now: string): string | undefined {
   const updated = updateTimes(found, found.claim?.since)?.ended;
   if (updated === undefined || !(Date.parse(now) - updated < timeoutMilliseconds)) return undefined;
-  const wanted: unknown = spec.template.spec.nodeTemplate?.spec?.taints;
   // An update that an earlier release began has no such note: which of the others came with it can't be told.
   const before = node.metadata?.annotations?.[marks.taintsBefore];
   const known = new Set([
     ...(before ?? '').split(','),
     ...(Array.isArray(wanted) ? wanted.map((taint: Partial<Taint> | null) => taint?.key) : []),
   ]);
-  return node.spec?.taints?.find((taint) => isHard(taint) && !known.has(taint.key) && (before !== undefined || isPassing(taint)))?.key;
+  return node.spec?.taints?.find((taint) => isHard(taint) && !known.has(taint.key) && (before !== undefined || isStartupTaint(taint)))?.key;
 }
+
+/** What shows that the node is being removed. machine-controller-manager sets the condition before it drains a deleted machine. */
+export function whyBeingRemoved(node: Node): string | undefined {
+  const taint = node.spec?.taints?.find(({ key }) => removalTaints.includes(key));
+  if (taint !== undefined) return `its taint ${taint.key} says that the node is being removed`;
+  const { status, reason } = findCondition(node, 'Terminating') ?? {};
+  return isTerminating(node) || (status === 'True' && reason !== 'Unhealthy') ? 'the node is being deleted' : undefined;
+}
+
+/** @source machine-controller-manager, machine_util.go */
+const usualProblems: readonly string[] = ['KernelDeadlock', 'ReadonlyFilesystem', 'DiskPressure', 'NetworkUnavailable'];
+
+/** The conditions that make a node unhealthy when they are true, from a list that is separated by commas. */
+export const problemConditionsOf = (stated: string | undefined): readonly string[] =>
+  stated?.split(',').map((type) => type.trim()) ?? usualProblems;
+
+export const isHealthyNode = (node: Node, problemConditions: string | undefined): boolean =>
+  !isTerminating(node) &&
+  isReady(node) &&
+  problemConditionsOf(problemConditions).every((type) => (findCondition(node, type)?.status ?? 'False') === 'False');

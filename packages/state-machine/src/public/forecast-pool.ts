@@ -3,7 +3,6 @@ import { withStatus } from '../drain/budgets.js';
 import { type NodeObjects, readNodeObjects } from '../drain/cluster.js';
 import { isBudgetRaised } from '../drivers/machines/budget.js';
 import { planRollout } from '../drivers/machines/forecast.js';
-import type { NamedPool } from '../drivers/machines/pool-snapshots.js';
 import { type PoolView, viewPool } from '../drivers/machines/view.js';
 import type { ExplainNodePoolOptions } from '../drivers/manual/explain.js';
 import { forecastConductor } from '../drivers/manual/forecast.js';
@@ -14,6 +13,7 @@ import { timeoutOf } from '../objects/time.js';
 import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
 import type { RolloutAssumptions } from '../rollout/forecast/assumptions.js';
 import type { RolloutForecast } from '../rollout/forecast/types.js';
+import type { NamedPool } from './pool-snapshots.js';
 
 /** Options of `forecastPool`. */
 export interface ForecastPoolOptions extends ExplainNodePoolOptions, Omit<RolloutAssumptions, 'now'> {
@@ -74,7 +74,7 @@ function caveatsOf(view: PoolView, policy: PoolPolicy, options: ForecastPoolOpti
   return view.record?.progress?.expected !== undefined && options.policy === undefined ? ['POLICY_UNKNOWN', ...raised] : raised;
 }
 
-/** The machines tell which nodes are about to become candidates. */
+/** The machines show which nodes are about to become candidates. */
 const labelledNodes = (pool: string, { members }: PoolView): readonly Node[] =>
   members.flatMap(({ node, isUpdated }) => {
     const labels = { ...node?.metadata?.labels, [marks.pool]: pool, ...(!isUpdated && { [marks.candidate]: 'true' }) };

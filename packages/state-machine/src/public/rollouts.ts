@@ -1,6 +1,5 @@
 // Exported functions that serve both planners. They check the caller's objects, which the planners do not repeat.
 import { type Node, type ObjectMeta, requireOptions, requireTimestamp, type Result } from '@gardener-inplace/api';
-import type { NamedPool } from '../drivers/machines/pool-snapshots.js';
 import { poolRecordOf } from '../drivers/machines/record.js';
 import { readSnapshot, type SnapshotInput } from '../drivers/machines/snapshot.js';
 import { nodeNameOf, viewPool } from '../drivers/machines/view.js';
@@ -17,6 +16,7 @@ import type { Write } from '../objects/write.js';
 import { type AwaitedWorkload, workloadsToRead } from '../rollout/health/workloads.js';
 import { parseProgress, type RolloutProgress } from '../rollout/progress.js';
 import * as aside from '../rollout/set-aside.js';
+import type { NamedPool } from './pool-snapshots.js';
 
 function conductorProgress(lease: ConductorSnapshot['lease']): RolloutProgress | undefined {
   const stored = readConductorRecord(lease);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { checkPolicy, holdOf, holdPatch, planRollout, resolvePolicy } from '../../src/index.js';
-import { poolBeforeUpdate } from '../pool/pool-builder.js';
+import { poolBeforeUpdate } from '../support/pool-builder.js';
 
 const now = '2026-11-30T12:00:00Z';
 
@@ -25,6 +25,10 @@ describe('checkPolicy', () => {
     [{ soak: '-1h' }, 'soak must be a duration'],
     [{ soak: '1h', canary: 0 }, 'soak needs a canary'],
     [{ windows: [] }, 'windows is not a known key; did you mean window?'],
+    [{ sok: '1h' }, 'sok is not a known key; did you mean soak?'],
+    [{ 'max-unavailable': 1 }, 'did you mean maxUnavailable?'],
+    [{ window: { start: '1:00', end: '2:00', day: [] } }, 'window.day is not a known key; did you mean days?'],
+    [{ limit: 1 }, 'order, maxUnavailable, manualMaximumParallel'],
     [{ window: [] }, 'window must be "shoot"'],
     [{ window: 'nightly' }, 'window must be "shoot"'],
     [{ window: { start: '22:00' } }, 'window.end is required'],

@@ -1,20 +1,12 @@
 import type { Machine, MachineLastOperation, MachinePhase, Node } from '@gardener-inplace/api';
 import { decodeNode } from '../../node/decode.js';
+import { isHealthyNode } from '../../node/taints.js';
 import { timeoutOf } from '../../objects/time.js';
-import { isPreserved } from './preservation.js';
-
-/** Conditions that make a machine unhealthy where it names none itself. @source machine-controller-manager, machine_util.go */
-const listedByDefault = 'KernelDeadlock,ReadonlyFilesystem,DiskPressure,NetworkUnavailable';
-
-export const problemConditionsOf = ({ spec }: Machine): readonly string[] =>
-  (spec.nodeConditions ?? listedByDefault).split(',').map((type) => type.trim());
+import { isPreserved } from './preserved.js';
 
 /** Whether a node is ready and shows none of the conditions that its machine lists as trouble. */
-export function isHealthy(machine: Machine, node: Node | undefined): boolean {
-  if (node === undefined || node.metadata?.deletionTimestamp !== undefined) return false;
-  const status = (type: string): string | undefined => node.status?.conditions?.find((condition) => condition.type === type)?.status;
-  return status('Ready') === 'True' && problemConditionsOf(machine).every((type) => (status(type) ?? 'False') === 'False');
-}
+export const isHealthy = ({ spec }: Machine, node: Node | undefined): boolean =>
+  node !== undefined && isHealthyNode(node, spec.nodeConditions);
 
 /** What `judgeHealth` needs to know about a machine and its pool. */
 export interface HealthInput {
@@ -41,11 +33,11 @@ export interface HealthVerdict {
 }
 
 /**
- * Judges a machine that is not well: one that reported success and never became healthy turns `Unknown`; one that failed to update,
- * or that has been `Unknown` for too long, turns `Failed` and is replaced. Undefined while its time runs.
+ * What happens to a machine whose health timeout has expired; undefined until then. A machine that was updated but never became healthy
+ * turns `Unknown`. One whose update failed, or that stayed `Unknown`, turns `Failed` and is replaced.
  *
- * Replaced is one machine after another, and none while nodes melt down together. Machines that are updated in place are not being
- * replaced, so they hold nobody up.
+ * Machines are replaced one at a time, and not at all during a meltdown. A machine that is being updated in place does not delay a
+ * replacement.
  *
  * @source machine-controller-manager, machine_util.go
  */
@@ -57,7 +49,7 @@ export function judgeHealth(input: HealthInput): HealthVerdict | undefined {
   if (!isOver || machine.spec.disableHealthTimeout === true || lastUpdateTime === undefined) return undefined;
   if (phase === 'InPlaceUpdateFailed' && node !== undefined && decodeNode(node).phase === 'Succeeded') return undefined;
   const timeout = timeoutOf(machine.spec.healthTimeout, healthTimeoutMilliseconds);
-  // A time that can't be read is no time that is over.
+  // A malformed time never counts as expired.
   if (!(Date.parse(now) - Date.parse(lastUpdateTime) > timeout)) return undefined;
   const operation = {
     type: 'HealthCheck',
