@@ -15,9 +15,9 @@ async function loadedBy(file: string, seen = new Set<string>()): Promise<Readonl
 }
 
 describe('starting', () => {
-  it('loads no package before a command is called', async () => {
+  it('loads no package but the shared helpers before a command is called', async () => {
     const loaded = await loadedBy(join(import.meta.dirname, '../src/index.ts'));
-    expect([...loaded].filter((name) => !name.startsWith('/'))).toEqual(['node:util']);
+    expect([...loaded].filter((name) => !name.startsWith('/'))).toEqual(['node:util', '@gardener-inplace/api/helpers']);
   });
 
   it.each(['path', 'validate', 'impact', 'next', 'status', 'simulate', 'lint', 'config-secret', 'diagram'])(

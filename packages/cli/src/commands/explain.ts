@@ -1,6 +1,7 @@
 import { type NodeReport, possibleTransitions, type PoolReport, type Transition } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
+import { sharedSentenceOf } from '../output/advice.js';
 import { agentWarnings, problemText } from '../output/agent-problems.js';
 import { figuresOf, type ReportedPool, reportPools } from '../output/pool-report.js';
 import { displayName } from '../output/pool-summary.js';
@@ -66,9 +67,10 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
   const atMost = (lines: readonly string[]): readonly string[] =>
     lines.length <= limit ? lines : [...lines.slice(0, limit), `  and ${lines.length - limit} more; use -o wide to list them all`];
   const reasonLines = (sameCode: readonly NodeReport[]): readonly string[] =>
-    grouped(sameCode, ({ detail }) => detail).map(
-      (same) => `  ${same[0].waitsFor}: ${someOf(same.map(displayName), limit)}: ${same[0].detail}`,
-    );
+    grouped(sameCode, ({ blocker }) => sharedSentenceOf(blocker)).map((same) => {
+      const [{ waitsFor, detail, blocker }] = same;
+      return `  ${waitsFor}: ${someOf(same.map(displayName), limit)}: ${same.length === 1 ? detail : sharedSentenceOf(blocker)}`;
+    });
   return [
     `pool ${title}: ${updated} of ${total} nodes updated, ${failed} failed${isComplete ? ', complete' : ''}`,
     ...(orchestration === 'Unknown' ? [`  limit: ${allowed}; away: ${away}`] : budgetLines(report, orchestration)),

@@ -1,7 +1,8 @@
-import { type Decision, type Leader, planPool, type Write } from '@gardener-inplace/state-machine';
+import { type Decision, explain, type Leader, planPool, type Write } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { nowOf } from '../run-options.js';
+import { advisedReport } from '../output/advice.js';
 import { writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
 import { type Block, table } from '../output/block.js';
@@ -21,13 +22,17 @@ export async function execute(call: Call): Promise<void> {
   formatOf(call);
   const policy = await readPolicy(call);
   const now = nowOf(call);
-  const plans = onlyPool(await poolsOf(call), call.positionals[0]).map(({ namespace, name, snapshot }): PoolPlan => ({
+  const pools = onlyPool(await poolsOf(call), call.positionals[0]);
+  const plans = pools.map(({ namespace, name, snapshot }): PoolPlan => ({
     namespace,
     pool: name,
     decisions: planPool(snapshot, policy, now),
     leader: snapshot.leader,
   }));
   for (const { pool, leader } of plans) if (leader !== undefined) writeLine(call.stderr, notes[leader](pool));
+  // A plan has no step for a node that is worse or lost. Only a person can take one.
+  for (const { blocker, detail } of pools.flatMap(({ snapshot }) => advisedReport(explain(snapshot, policy, now)).nodes))
+    if (blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST') writeLine(call.stderr, `note: ${detail}`);
   print(call, {
     data: { pools: plans },
     blocks: ({ isWide }) => [blockOf(plans, isWide)],

@@ -17,6 +17,7 @@ import { type Probes, withEvents, withProbes } from '../conductor/deployment.js'
 import { type ObjectsOf, Reporter } from '../conductor/reporter.js';
 import { readLease, requireManual, requireRights, throwWithAdvice } from '../conductor/start.js';
 import { readPolicy, warnOfIgnoredKeys } from '../files/read-policy.js';
+import { detailOf } from '../output/advice.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted, someOf } from '../output/summarize.js';
 import { textOf } from '../output/text.js';
@@ -161,7 +162,7 @@ async function ask(call: Call, pool: string, policy: PoolPolicy, plan: Conductor
 
 function throwIfStopped(pool: string, { state, blocker }: ConductorPlan): void {
   if (state === 'stopped' && blocker !== undefined) {
-    throw new Problem(blocker.code, { where: `pool ${pool}`, detail: blocker.detail, help: helpFor(blocker.code, pool) });
+    throw new Problem(blocker.code, { where: `pool ${pool}`, detail: detailOf(blocker), help: helpFor(blocker.code, pool) });
   }
 }
 

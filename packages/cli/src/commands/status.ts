@@ -37,7 +37,7 @@ function answerOf(call: Call, all: LoadedPools, policy: PoolPolicy): Answer {
   return {
     data: { pools, ...(others.length > 0 && { otherPools: others }) },
     blocks: ({ isWide }) => withOthers(isWide ? statusBlocks(pools, true) : fittingBlocks(call, pools)),
-    html: () => historyPage(loaded, policy, nowOf(call), withOthers(statusBlocks(pools, true))),
+    html: () => historyPage(loaded, policy, nowOf(call), pools, withOthers(statusBlocks(pools, true))),
     names: pools.flatMap(({ report }) => report.nodes.map(({ node }) => `node/${node}`)),
   };
 }

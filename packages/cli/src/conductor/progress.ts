@@ -1,4 +1,5 @@
 import type { ConductorNode, ConductorPlan, RolloutForecast } from '@gardener-inplace/state-machine';
+import { detailOf } from '../output/advice.js';
 import { table } from '../output/block.js';
 import { progressBar } from '../output/live-view.js';
 import { counted, grouped } from '../output/summarize.js';
@@ -48,11 +49,13 @@ export const waitOf = ({ state, blocker }: ConductorPlan): string | undefined =>
   blocker === undefined ||
   (state === 'rolling' && ['NO_FREE_SLOT', 'CANARY_UPDATING', 'WAVE_UPDATING', 'NODES_SKIPPED'].includes(blocker.code))
     ? undefined
-    : `${state === 'stopped' ? 'stopped' : 'waiting'}: ${blocker.detail}`;
+    : `${state === 'stopped' ? 'stopped' : 'waiting'}: ${detailOf(blocker)}`;
 
 /** Why a node is skipped, unless it is merely not its turn. */
 export const skipOf = ({ state, blocker }: ConductorNode): string | undefined =>
-  state !== 'waiting' || blocker?.code === 'OTHER_ZONE_FIRST' || blocker?.code === 'BUDGET_IN_USE' ? undefined : blocker?.detail;
+  state !== 'waiting' || blocker?.code === 'OTHER_ZONE_FIRST' || blocker?.code === 'BUDGET_IN_USE'
+    ? undefined
+    : blocker && detailOf(blocker);
 
 /** The view for a terminal of this size. It lists only the nodes that need attention, failures first. */
 export function progressView(progress: Progress, height: number, width: number): string {

@@ -11,6 +11,7 @@ import {
   viewPool,
 } from '@gardener-inplace/state-machine';
 import { conductorFacts, type LoadedPools } from '../pools/find-pool.js';
+import { advisedReport } from './advice.js';
 import { agentWarnings } from './agent-problems.js';
 import { type Block, table } from './block.js';
 
@@ -35,7 +36,7 @@ export function reportPools(loaded: LoadedPools, policy: PoolPolicy, now: string
       namespace,
       pool: name,
       orchestration: isAuto ? 'Auto' : 'Manual',
-      report: conducted ? withConductor(report, fromNodes(conducted)) : report,
+      report: advisedReport(conducted ? withConductor(report, fromNodes(conducted)) : report),
     };
   };
   return [
@@ -44,7 +45,7 @@ export function reportPools(loaded: LoadedPools, policy: PoolPolicy, now: string
       namespace: '',
       pool: pool.name,
       orchestration: 'Unknown',
-      report: fromNodes(pool),
+      report: advisedReport(fromNodes(pool)),
     })),
   ];
 }
@@ -53,9 +54,9 @@ export function reportPools(loaded: LoadedPools, policy: PoolPolicy, now: string
 function withConductor(report: PoolReport, conducted: NodePoolReport): PoolReport {
   const byName = new Map(conducted.nodes.map((node) => [node.node, node]));
   const nodes = report.nodes.map((node) => {
-    const { waitsFor = 'SELECTION', detail = '' } = byName.get(node.missingNode ?? node.node) ?? {};
+    const { waitsFor = 'SELECTION', blocker = node.blocker } = byName.get(node.missingNode ?? node.node) ?? {};
     const isKnownBetter = node.waitsFor === 'MANUAL' ? waitsFor !== 'SELECTION' : recordedReasons.includes(waitsFor);
-    return isKnownBetter ? { ...node, waitsFor, detail } : node;
+    return isKnownBetter ? { ...node, waitsFor, blocker } : node;
   });
   const shown = new Set(nodes.map((node) => node.missingNode ?? node.node));
   const lost = conducted.nodes.filter(({ node, waitsFor }) => waitsFor === 'NODE_LOST' && !shown.has(node));

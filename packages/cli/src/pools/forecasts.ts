@@ -1,6 +1,7 @@
 import { type DrainRisk, forecastPool, type PoolForecast, type PoolPolicy, type RolloutAssumptions } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { warnOfIgnoredKeys } from '../files/read-policy.js';
+import { advisedForecast } from '../output/advice.js';
 import { writeLine } from '../output/sanitize.js';
 import { drainRisks } from './drain-risks.js';
 import { conductorFacts, type LoadedPools } from './find-pool.js';
@@ -41,6 +42,13 @@ export function forecastPools(
     if (isConducted) warnOfIgnoredKeys(call, policy, `pool ${pool.name}: `);
     const pending = rollout.nodes.filter(({ outcome }) => outcome !== 'done').map(({ name }) => name);
     const risks = pending.length === 0 ? [] : drainRisks(call, objects, pending, drainTimeoutMilliseconds);
-    return { namespace: 'namespace' in pool ? pool.namespace : '', pool: pool.name, isConducted, policy, rollout, risks };
+    return {
+      namespace: 'namespace' in pool ? pool.namespace : '',
+      pool: pool.name,
+      isConducted,
+      policy,
+      rollout: advisedForecast(rollout),
+      risks,
+    };
   });
 }

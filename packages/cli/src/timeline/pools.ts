@@ -1,6 +1,7 @@
 import { decodeNode, type PoolPolicy, rolloutHistory, type Timeline } from '@gardener-inplace/state-machine';
 import type { Block } from '../output/block.js';
 import { blocksHtml } from '../output/html.js';
+import type { ReportedPool } from '../output/pool-report.js';
 import { conductorFacts, type LoadedPools } from '../pools/find-pool.js';
 import type { SimulatedPool } from '../pools/forecasts.js';
 import { timelinePage } from './page.js';
@@ -10,12 +11,21 @@ export function historyPage(
   { pools, nodePools, objects }: LoadedPools,
   policy: PoolPolicy,
   now: string,
+  reported: readonly ReportedPool[],
   details: readonly Block[],
 ): string {
-  const timelines = [...pools, ...nodePools].map((pool) => ({
-    ...rolloutHistory(pool, { ...conductorFacts(objects, pool.name), ...(Object.keys(policy).length > 0 && { policy }), now }),
-    pool: titleOf(pool.name, 'namespace' in pool ? pool.namespace : '', pools),
-  }));
+  const timelines = [...pools, ...nodePools].map((pool): Timeline => {
+    const namespace = 'namespace' in pool ? pool.namespace : '';
+    const history = rolloutHistory(pool, { ...conductorFacts(objects, pool.name), ...(Object.keys(policy).length > 0 && { policy }), now });
+    const report = reported.find((each) => each.pool === pool.name && each.namespace === namespace)?.report;
+    const sentences = new Map(report?.nodes.map(({ node, missingNode = node, detail }) => [missingNode, detail]));
+    // The report has the same sentences as the history, with commands.
+    const nodes = history.nodes.map((node) => {
+      const note = node.note && (sentences.get(node.name) ?? node.note);
+      return { ...node, note, failure: node.failure === node.note ? note : node.failure };
+    });
+    return { ...history, nodes, pool: titleOf(pool.name, namespace, pools) };
+  });
   return timelinePage('Rollout so far', timelines, blocksHtml(details));
 }
 

@@ -87,7 +87,7 @@ export function diskProblem(error: unknown): Problem | undefined {
 function knownProblem(error: unknown): Problem | undefined {
   if (error instanceof ProblemError) return error.problem;
   if (!isForbidden(error)) return diskProblem(error);
-  const help = 'grant this right; "kubectl inplace manifests agent" prints the roles';
+  const help = "add this right to the agent's role";
   return { code: 'ACCESS_MISSING', place: 'API server', detail: messageOf(error), help };
 }
 

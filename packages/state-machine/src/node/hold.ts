@@ -1,5 +1,5 @@
 import { type Input, type Node, requireTime, timeOf } from '@gardener-inplace/api';
-import { blocked, type Blocker } from '../objects/blocker.js';
+import { advice, blocked, type Blocker } from '../objects/blocker.js';
 import { nameOf } from '../objects/helpers.js';
 import { timestamp } from '../objects/time.js';
 
@@ -60,5 +60,5 @@ export function holdBlocker(node: Node, now: string): Blocker<'HELD'> | undefine
   if (hold === undefined) return undefined;
   const { until, reason } = hold;
   const cause = `held until ${until ?? 'it is released'}${reason ? ` (${reason})` : ''}`;
-  return blocked('HELD', cause, { help: 'to end the hold, release the node', until, action: { type: 'release', node: nameOf(node) } });
+  return blocked('HELD', cause, { ...advice({ type: 'release', node: nameOf(node), intro: 'to end the hold,' }), until });
 }

@@ -35,6 +35,8 @@ export interface BlockerAction {
     | 'check-drain';
   /** Absent if it is about the whole pool, or about several nodes. */
   readonly node?: string;
+  /** The words of `help` that lead up to the action, such as "fix the cause, then". A tool continues with its own command. */
+  readonly intro?: string;
 }
 
 /** A blocker as a gate states it. The code's entry in `blockerCodes` fills in the rest. */
@@ -71,6 +73,24 @@ export const sentenceOf = ({ cause, help }: Blocker): string => `${cause}; ${hel
 
 export const needsPerson = ({ code }: Blocker): boolean => own<BlockerCodeEntry>(blockerCodes, code)?.needs === 'person';
 
+const actions: Readonly<Record<BlockerAction['type'], string>> = {
+  retry: 'retry the update',
+  resume: 'resume it',
+  release: 'release the node',
+  select: 'select it, or start a conductor',
+  deselect: 'remove the label',
+  'give-up': 'set it aside as gone',
+  accept: 'set it aside as accepted',
+  'undo-set-aside': 'undo the decision',
+  inspect: 'check its conditions',
+  'check-drain': 'check its pods',
+};
+
+/** An action, and the help that asks for it. */
+export const advice = (action: BlockerAction): { readonly help: string; readonly action: BlockerAction } => ({
+  help: action.intro === undefined ? actions[action.type] : `${action.intro} ${actions[action.type]}`,
+  action,
+});
+
 /** The advice for an update that failed. */
-export const retryAdvice = (node?: string) =>
-  ({ help: blockerCodes.FAILED.help, action: { type: 'retry', ...(node !== undefined && { node }) } }) as const;
+export const retryAdvice = (node?: string) => advice({ type: 'retry', ...(node !== undefined && { node }), intro: 'fix the cause, then' });

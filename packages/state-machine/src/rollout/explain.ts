@@ -2,7 +2,7 @@ import { notesOf, risksOf } from '../drain/check.js';
 import { podsToDrain, staysBecause } from '../drain/pods.js';
 import { isUpdatedByGardenlet } from '../node/marks.js';
 import { holdsSlot } from '../node/phase.js';
-import { blocked, type Blocker } from '../objects/blocker.js';
+import { advice, blocked, type Blocker } from '../objects/blocker.js';
 import { podName } from '../objects/helpers.js';
 import { timeoutOf } from '../objects/time.js';
 import { budgetBlocker } from './budget-gate.js';
@@ -95,10 +95,11 @@ function releaseReason(rollout: RolloutContext, each: RolloutNode): Blocker {
   if (rollout.driver.judgeSuccess(each).is !== 'confirmed') return rollout.driver.whyUnconfirmed(each);
   if (!each.isReady) return reasons.notReady;
   if (!isFitForRelease(rollout, each))
-    return blocked('NODE_NOT_READY', 'updated and Ready, but another condition is unhealthy, so it keeps its slot', {
-      help: 'check its conditions',
-      action: { type: 'inspect', node: each.name },
-    });
+    return blocked(
+      'NODE_NOT_READY',
+      'updated and Ready, but another condition is unhealthy, so it keeps its slot',
+      advice({ type: 'inspect', node: each.name }),
+    );
   const taint = awaitedTaint(rollout, each);
   return taint === undefined
     ? reasons.move

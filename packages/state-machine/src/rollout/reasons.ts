@@ -3,7 +3,7 @@ import { lastingBlocker } from '../drain/override.js';
 import type { EvictionAnswer } from '../drain/plan.js';
 import { holdBlocker } from '../node/hold.js';
 import type { NodeMarks } from '../node/marks.js';
-import { because, blocked, type Blocker, type BlockerCode, retryAdvice } from '../objects/blocker.js';
+import { advice, because, blocked, type Blocker, type BlockerCode, retryAdvice } from '../objects/blocker.js';
 import { own } from '../objects/helpers.js';
 import { drainOf } from './drain.js';
 import { isDrainedElsewhere } from './nodes.js';
@@ -12,16 +12,19 @@ import type { RolloutContext, RolloutNode } from './types.js';
 // What a node waits for at the steps that look the same under every orchestrator.
 
 const nothing = { help: 'nothing to do' };
-const select = { help: 'select it, or start a conductor', action: { type: 'select' } } as const;
 
 export const reasons = {
   deleted: blocked('DELETION', 'its machine is being deleted', nothing),
   gardenlet: blocked('GARDENLET', 'gardenlet updates this node itself'),
-  paused: blocked('PAUSED', 'the pool is paused', { help: 'resume it', action: { type: 'resume' } }),
-  manual: blocked('MANUAL', 'waiting to be selected', select),
+  paused: blocked('PAUSED', 'the pool is paused', advice({ type: 'resume' })),
+  manual: blocked('MANUAL', 'waiting to be selected', advice({ type: 'select' })),
   nothingToSelect: blocked('NOTHING_TO_SELECT', 'no node can be selected now'),
   noLimit: blocked('NO_FREE_SLOT', 'the limit is 0', { help: 'raise maxUnavailable' }),
-  machineController: blocked('MACHINE_CONTROLLER', 'the machine controller is draining it', { action: { type: 'check-drain' } }),
+  machineController: blocked(
+    'MACHINE_CONTROLLER',
+    'the machine controller is draining it',
+    advice({ type: 'check-drain', intro: 'if that stalls,' }),
+  ),
   drained: blocked('READY', 'drained, and the update starts next'),
   notReady: blocked('NODE_NOT_READY', 'updated but not Ready, so it keeps its slot'),
   move: blocked('MOVE', 'updated, and about to return to service'),

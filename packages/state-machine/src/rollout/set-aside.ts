@@ -1,6 +1,6 @@
 import { isRecord, type Node, type ObjectMeta } from '@gardener-inplace/api';
 import { poolNodeOf } from '../node/pool-node.js';
-import { blocked, type Blocker } from '../objects/blocker.js';
+import { advice, blocked, type Blocker } from '../objects/blocker.js';
 import type { RolloutProgress } from './progress.js';
 
 /** On the pool's Lease, or on its MachineDeployments if it is automatic: a node that no longer exists cannot carry it. */
@@ -76,6 +76,6 @@ export const setAsideText = ({ as, reason, at }: SetAside & { readonly at?: stri
 
 export function setAsideBlocker(setAside: SetAsideNodes | undefined, name: string): Blocker<'SET_ASIDE'> | undefined {
   const entry = setAside?.get(name);
-  const advice = { help: 'to end that, undo the decision', action: { type: 'undo-set-aside', node: name } } as const;
-  return entry && blocked('SET_ASIDE', `set aside, ${setAsideText(entry)}`, advice);
+  const undo = advice({ type: 'undo-set-aside', node: name, intro: 'to end that,' });
+  return entry && blocked('SET_ASIDE', `set aside, ${setAsideText(entry)}`, undo);
 }

@@ -7,7 +7,7 @@ import { holdBlocker } from '../../node/hold.js';
 import { isUpdatedByGardenlet } from '../../node/marks.js';
 import type { PoolNode } from '../../node/pool-node.js';
 import { startingTaint } from '../../node/taints.js';
-import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
+import { advice, blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
 import { podName } from '../../objects/helpers.js';
 import { durationText } from '../../objects/time.js';
 import { agentReason, failureReason, reasons, waitReason } from '../../rollout/reasons.js';
@@ -74,10 +74,11 @@ export const isTimedOut = (
   (conducted.get(name)?.state === 'failed' || Date.parse(now) - Date.parse(readyMarkSince(found) ?? now) > updateTimeoutMilliseconds);
 
 const timeoutReason = ({ name }: PoolNode, { updateTimeoutMilliseconds }: ReasonContext): Blocker =>
-  blocked('AGENT', `no result from the node agent in time (assuming ${durationText(updateTimeoutMilliseconds)})`, {
-    help: 'check its log, then wait or retry the update',
-    action: { type: 'retry', node: name },
-  });
+  blocked(
+    'AGENT',
+    `no result from the node agent in time (assuming ${durationText(updateTimeoutMilliseconds)})`,
+    advice({ type: 'retry', node: name, intro: 'check its log, then wait or' }),
+  );
 
 /** machine-controller-manager taints the nodes of old MachineSets before it labels them, in rolling updates too. */
 export const isOutdated = ({ node }: PoolNode): boolean => node.spec?.taints?.some(({ key }) => key === marks.preferNoSchedule) === true;
@@ -85,9 +86,11 @@ export const isOutdated = ({ node }: PoolNode): boolean => node.spec?.taints?.so
 function idleReason(member: PoolNode, { facts, isRolling, now }: ReasonContext): Blocker {
   const { name, node, away, updatedAt } = member;
   if (member.hasStraySelection)
-    return blocked('SELECTED_WITHOUT_CANDIDATE', 'selected with no update pending, so the next rollout drains it at once', {
-      action: { type: 'deselect', node: name },
-    });
+    return blocked(
+      'SELECTED_WITHOUT_CANDIDATE',
+      'selected with no update pending, so the next rollout drains it at once',
+      advice({ type: 'deselect', node: name }),
+    );
   if (away === 'not-ready') return blocked('NOT_READY', 'not Ready, so it counts as unavailable');
   if (away === 'cordoned')
     return blocked('FOREIGN_CORDON', 'cordoned, so it counts as unavailable', { help: 'uncordon it when it can take pods' });
@@ -109,7 +112,9 @@ const riskReason = ({ kind, pod, detail, help }: DrainRisk, lead = ''): Blocker 
 
 function candidateReason({ name, node }: PoolNode, { conducted, blocker, now }: ReasonContext): Blocker {
   const found = holdBlocker(node, now) ?? conducted.get(name)?.blocker ?? blocker;
-  return found === undefined ? blocked('SELECTION', 'waiting to be selected', { action: { type: 'select' } }) : waitReason(found);
+  return found === undefined
+    ? blocked('SELECTION', 'waiting to be selected', advice({ type: 'select', intro: 'in a manual pool,' }))
+    : waitReason(found);
 }
 
 function drainingReason({ pods, marks: found }: PoolNode, { facts }: ReasonContext): Blocker {

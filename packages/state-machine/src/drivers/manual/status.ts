@@ -1,4 +1,4 @@
-import { blocked, needsPerson } from '../../objects/blocker.js';
+import { blocked, needsPerson, retryAdvice } from '../../objects/blocker.js';
 import { byName, listed } from '../../objects/helpers.js';
 import { verdictBlocker } from '../../rollout/health/tracks.js';
 import { isAboutHealth } from '../../rollout/policy-gates.js';
@@ -70,7 +70,7 @@ export function poolStatus(
   const judged = failed.every((node) => node.blocker !== undefined) ? failed[0]?.blocker : undefined;
   return {
     state: 'stopped',
-    blocker: judged ?? blocked('NODES_FAILED', `the update failed on ${describe(failed)}`, { action: { type: 'retry' } }),
+    blocker: judged ?? blocked('NODES_FAILED', `the update failed on ${describe(failed)}`, { action: retryAdvice().action }),
   };
 }
 
@@ -83,9 +83,7 @@ function noFreeSlot(nodes: readonly ConductorNode[], limit: number): BlockerOfCo
 function skipped(waiting: readonly ConductorNode[]): BlockerOfConductor | undefined {
   if (waiting.some(({ blocker }) => blocker === undefined)) return undefined;
   const causes = waiting.filter(({ blocker }) => blocker?.code !== 'OTHER_ZONE_FIRST');
-  return causes.length === 0
-    ? undefined
-    : blocked('NODES_SKIPPED', `no node can start: ${describe(causes)}`, { action: causes[0]!.blocker?.action });
+  return causes.length === 0 ? undefined : blocked('NODES_SKIPPED', `no node can start: ${describe(causes)}`);
 }
 
 const describe = (nodes: readonly ConductorNode[]): string =>

@@ -1,5 +1,5 @@
 import type { Pod } from '@gardener-inplace/api';
-import { blocked, type Blocker } from '../../objects/blocker.js';
+import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { hasSoaked, type RolloutProgress, type Track } from '../progress.js';
@@ -165,10 +165,9 @@ export const canaryOf = (context: StartContext, progress: RolloutProgress, track
 export function verdictBlocker(name: string, { code, cause, until, isAbsent }: Verdict): Blocker<Verdict['code']> {
   if (until !== undefined)
     return blocked(code, `${name} ${cause}`, { help: `it keeps its slot, and counts as failed from ${until}`, until });
-  const others =
+  const intro =
     code === 'NODE_WORSE'
       ? 'repair it, give the pool another version, name the change under mayChange in the policy, or'
       : 'to go on all the same,';
-  const help = `${others} set it aside as ${isAbsent === true ? 'gone' : 'accepted'}`;
-  return blocked(code, `${name} ${cause}`, { help, action: { type: isAbsent === true ? 'give-up' : 'accept', node: name } });
+  return blocked(code, `${name} ${cause}`, advice({ type: isAbsent === true ? 'give-up' : 'accept', node: name, intro }));
 }

@@ -1,0 +1,63 @@
+import { marks } from '@gardener-inplace/api';
+import type { AgentProblem, Blocker, BlockerAction, NodeReport, PoolWarning, RolloutForecast } from '@gardener-inplace/state-machine';
+
+// The libraries say what to do without naming a tool. This file names the commands.
+
+const commands: Readonly<Record<BlockerAction['type'], (node: string) => string>> = {
+  retry: (node) => `run kubectl inplace retry ${node}`,
+  resume: () => 'run kubectl inplace resume',
+  release: (node) => `run kubectl inplace release ${node}`,
+  select: () => 'use kubectl inplace roll or select',
+  deselect: (node) => `run kubectl label node ${node} ${marks.selected}-`,
+  'give-up': (node) => `run kubectl inplace set-aside ${node} --because gone`,
+  accept: (node) => `run kubectl inplace set-aside ${node} --because accepted`,
+  'undo-set-aside': (node) => `run kubectl inplace set-aside ${node} --undo`,
+  inspect: (node) => `see kubectl describe node ${node}`,
+  'check-drain': () => 'run kubectl inplace drain-check',
+};
+
+/** Help that depends on this program, for blockers without an action, warnings and an agent's problems. */
+const helps = new Map<string, (help: string) => string>([
+  ['UNREADABLE', (help) => `${help} in -o yaml`],
+  ['RECORD_UNREADABLE', () => "upgrade kubectl inplace, or stop all conductors and remove the annotation from the pool's Lease"],
+  ['SET_ASIDE', () => `to stop showing a node, ${commands['undo-set-aside']('NODE')}`],
+  ['POLICY_UNKNOWN', (help) => `${help} with --policy`],
+  ['ACCESS_MISSING', () => 'grant this right; "kubectl inplace manifests agent" prints the roles'],
+]);
+
+function helpOf({ code, help, action }: Pick<Blocker, 'code' | 'help' | 'action'>): string {
+  if (action === undefined) return helps.get(code)?.(help) ?? help;
+  const command = commands[action.type](action.node ?? 'NODE');
+  return action.intro === undefined ? command : `${action.intro} ${command}`;
+}
+
+/** The cause, and what to do about it. */
+const sentenceOf = (blocker: Blocker): string => `${blocker.cause}; ${helpOf(blocker)}`;
+
+/** The same for several nodes with one cause, so the command names none of them. */
+export const sharedSentenceOf = ({ action, ...blocker }: Blocker): string =>
+  sentenceOf({ ...blocker, ...(action && { action: { ...action, node: 'NODE' } }) });
+
+/** The blocker's `detail`, which leaves out help that is the same for every blocker with its code. */
+export const detailOf = (blocker: Blocker): string => (blocker.detail === blocker.cause ? blocker.cause : sentenceOf(blocker));
+
+const withHelp = <Found extends PoolWarning | AgentProblem>(found: Found): Found => ({ ...found, help: helpOf(found) });
+
+/** The report of a pool, with commands in its sentences. */
+export const advisedReport = <Report extends { readonly nodes: readonly NodeReport[]; readonly warnings: readonly PoolWarning[] }>(
+  report: Report,
+): Report => ({
+  ...report,
+  warnings: report.warnings.map(withHelp),
+  nodes: report.nodes.map((node) => ({
+    ...node,
+    detail: sentenceOf(node.blocker),
+    ...(node.agentProblems && { agentProblems: node.agentProblems.map(withHelp) }),
+  })),
+});
+
+/** The forecast, with commands in its reasons. */
+export const advisedForecast = (rollout: RolloutForecast): RolloutForecast => ({
+  ...rollout,
+  nodes: rollout.nodes.map((node) => (node.blocker === undefined ? node : { ...node, reason: sentenceOf(node.blocker) })),
+});
