@@ -21,8 +21,8 @@ const ready = [{ type: 'Ready', status: 'True' }];
 const merge = (body: object) => ({ type: 'merge', body }) as const;
 
 /**
- * Rolls three nodes with examples/custom-controller, and kills it while the second is away. The policy allows two nodes at once, and the
- * disruption budget one. The namespace `node-rollout` must exist.
+ * Rolls three nodes with examples/custom-controller, and kills it while the second is away. Each node has a pod, and their disruption
+ * budget lets one go. The namespace `node-rollout` must exist.
  *
  * @param administrator the kubeconfig that plays the cluster's components
  * @param kubeconfig the example's own
@@ -106,7 +106,7 @@ async function createPool(client: KubeClient): Promise<void> {
   await runPods(client, await listPool(client), []);
   const budget = { metadata: { namespace, name: 'store' }, spec: { minAvailable: 2, selector: { matchLabels: { app: 'store' } } } };
   await client.create(resources.podDisruptionBudgets, budget);
-  const data = { pool: 'metal', target: 'v2', policy: JSON.stringify({ maxUnavailable: 2, canary: 1 }) };
+  const data = { pool: 'metal', target: 'v2', policy: JSON.stringify({ maxUnavailable: 1, canary: 1 }) };
   await client.create<ConfigMap>(resources.configMaps, { metadata: { namespace, name: 'rollout' }, data });
 }
 
