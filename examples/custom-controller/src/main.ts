@@ -36,8 +36,8 @@ async function reconcile() {
     nodes = [...nodes.filter((node) => node.metadata?.name !== name), await core.readNode({ name })];
   }
   const plan = planNow();
-  const data = { ...stored.data, record: plan.record, status: plan.isComplete ? `${target} is complete` : (plan.blocker?.detail ?? '') };
-  await core.replaceNamespacedConfigMap({ ...configMap, body: { ...stored, data } }); // throws if it has changed since it was read
+  stored.data = { ...stored.data, record: plan.record, status: plan.isComplete ? `${target} is complete` : (plan.blocker?.detail ?? '') };
+  await core.replaceNamespacedConfigMap({ ...configMap, body: stored }); // before any write; throws if it has changed since it was read
   for (const { subject, why, writes } of plan.decisions) console.log(subject, why, await sendWrites(writes, config, { evictions: memory }));
   dueAt = Math.min(dueAt, Date.now() + (plan.requeueAfter ?? Infinity));
 }

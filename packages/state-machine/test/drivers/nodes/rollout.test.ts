@@ -46,7 +46,8 @@ describe('a rollout of nodes without Machines', () => {
     for (let round = 0; round < 100 && pool.state() !== 'complete'; round += 1) {
       pool.step(round % 2 === 0 ? writes : Infinity);
       expect(pool.away().length).toBeLessThanOrEqual(updates.length === 0 ? 1 : 2);
-      for (const name of pool.inPhase('Ready')) updates.push(name) && pool.event(name, 'update-succeeded');
+      updates.push(...pool.inPhase('Ready'));
+      for (const name of pool.inPhase('Ready')) pool.event(name, 'update-succeeded');
     }
     expect([pool.state(), updates.sort()]).toEqual(['complete', ['a', 'b', 'c']]);
   });
