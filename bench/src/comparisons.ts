@@ -2,6 +2,7 @@ import { measuredLibrary } from '@gardener-inplace-tools/oracle/measured-library
 import { feasibleNodes } from './comparisons/feasible-nodes.js';
 import { featureInference } from './comparisons/feature-inference.js';
 import { everySize, featureIndexGrowth, featureMatching, goalSize } from './comparisons/feature-matching.js';
+import { poolForecast } from './comparisons/pool-forecast.js';
 import { poolHash } from './comparisons/pool-hash.js';
 import { poolPlan } from './comparisons/pool-plan.js';
 import { poolsLinear } from './comparisons/pools-linear.js';
@@ -26,6 +27,7 @@ export function* comparisons(isShort: boolean): Generator<Comparison> {
   yield kubernetesChoicesOfManyPools();
   yield poolHash();
   yield* poolPlan();
+  yield* poolForecast();
   yield requiredFeatures();
   yield feasibleNodes();
   yield preflightLinear();

@@ -78,10 +78,16 @@ export function passesUnready({ status: pod }: Pod, { spec, status = {} }: PodDi
 
 export const budgetName = ({ metadata }: PodDisruptionBudget): string => `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`;
 
-/** The budgets that cover a pod. */
+/** The budgets that cover a pod, in their order. Each is filed under a label that it requires, so that a pod is compared with few. */
 export function indexBudgets(budgets: readonly PodDisruptionBudget[]): (pod: Pod) => readonly PodDisruptionBudget[] {
-  const byNamespace = groupBy(budgets, ({ metadata }) => metadata?.namespace ?? '');
-  return (pod) => (byNamespace.get(pod.metadata?.namespace ?? '') ?? []).filter((budget) => covers(budget, pod));
+  const keyOf = (namespace = '', [key, value] = ['', '']): string => `${namespace} ${key}=${value}`;
+  const filed = groupBy([...budgets.entries()], ([, { metadata, spec }]) => keyOf(metadata?.namespace, Object.entries(spec?.selector?.matchLabels ?? {})[0]));
+  return (pod) => {
+    const { namespace, labels = {} } = pod.metadata ?? {};
+    const keys = new Set([keyOf(namespace), ...Object.entries(labels).map((label) => keyOf(namespace, label))]);
+    const found = [...keys].flatMap((key) => filed.get(key) ?? []).filter(([, budget]) => covers(budget, pod));
+    return found.sort(([a], [b]) => a - b).map(([, budget]) => budget);
+  };
 }
 
 /** Whether a budget selects a pod. An absent selector selects nothing, an empty one the whole namespace. */

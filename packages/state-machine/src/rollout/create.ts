@@ -35,7 +35,7 @@ export function createRollout<N extends RolloutNode>(
   return rollout;
 }
 
-function obstacleOf({ driver, policy, setAside, podsOn, now }: RolloutContext, each: RolloutNode): Blocker | undefined {
+export function obstacleOf({ driver, policy, setAside, podsOn, now }: RolloutContext, each: RolloutNode): Blocker | undefined {
   const objection = driver.objection?.(each);
   if (objection !== undefined) return blockerOf(objection);
   const { node, name, isAuto } = each;

@@ -56,7 +56,11 @@ export function noFreeSlot(rollout: RolloutContext, candidates: readonly Rollout
   const updating = rollout.nodes
     .filter((each) => hasSlot(rollout, each))
     .map(({ name, phase }) => `${name} (${holders[phase] ?? 'being updated'})`);
-  const down = unavailable();
+  return limitUsedUp(limit, updating, unavailable());
+}
+
+/** Names the nodes that hold the slots, and those that are down. */
+export function limitUsedUp(limit: Budget, updating: readonly string[], down: readonly string[]): Blocker<'NO_FREE_SLOT'> {
   if (updating.length + down.length === 0 && limit.maxUnavailable === 0) return reasons.noLimit;
   const help = down.length === 0 ? undefined : 'repair the nodes that are down, set them aside, replace them, or raise maxUnavailable';
   const cause = `the budget of ${limit.maxUnavailable + limit.surge} is used up by ${listed([...updating, ...down])}`;

@@ -65,13 +65,14 @@ export function deploymentGroups(
     view.deployments.map((deployment) => {
       const limit = limits.get(deployment);
       const remaining = deployment.replicas - countOf(deployment.members, (member) => member.isUpdated || hasSlot(view, member));
-      return [deployment, { free: limit?.free ?? Infinity, remaining, blocker: limit?.free === 0 ? usedUp(deployment, limit) : undefined }];
+      const blocker = limit?.free === 0 ? usedUp(deployment, limit.limit, limit.away.map(({ node, machine }) => nameOf(node ?? machine))) : undefined;
+      return [deployment, { free: limit?.free ?? Infinity, remaining, blocker }];
     }),
   );
 }
 
-function usedUp({ object }: DeploymentView, { limit, away }: DeploymentLimit): Blocker {
-  const users = listed(away.map(({ node, machine }) => nameOf(node ?? machine))) || 'machines that are missing';
+export function usedUp({ object }: DeploymentView, limit: number, away: readonly string[]): Blocker {
+  const users = listed(away) || 'machines that are missing';
   return blocked('NO_FREE_SLOT', `the limit of ${limit} of MachineDeployment ${nameOf(object)} is used up by ${users}`, {
     help: 'wait for them or repair them, or raise its maxUnavailable',
   });

@@ -1,89 +1,70 @@
-import type { Input } from '@gardener-inplace/api';
-import { lastUpdateTimes } from '../../node/history.js';
-import { nameOf } from '../../objects/helpers.js';
-import { day, timestamp } from '../../objects/time.js';
-import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
-import { rulesOf } from '../../policy/rules.js';
-import { assume, type Assumed, type RolloutAssumptions } from '../../rollout/forecast/assumptions.js';
-import { ForecastRecorder, nextChance } from '../../rollout/forecast/recorder.js';
+import { type Input, requireTime } from '@gardener-inplace/api';
+import { countOf, nameOf } from '../../objects/helpers.js';
+import { timestamp } from '../../objects/time.js';
+import type { PoolPolicy } from '../../policy/policy.js';
+import type { RolloutAssumptions } from '../../rollout/forecast/assumptions.js';
+import { type ForecastGroup, forecastInput } from '../../rollout/forecast/input.js';
+import { simulate } from '../../rollout/forecast/simulate.js';
 import type { RolloutForecast } from '../../rollout/forecast/types.js';
-import { verdictBlocker } from '../../rollout/health/tracks.js';
-import { progressOfNodes } from '../../rollout/steps/starts.js';
-import { maxUnavailableOf } from './budget.js';
+import { isLeaving, maxUnavailableOf, surgeOf, wantedMachines } from './budget.js';
+import type { StepContext } from './context.js';
+import { deploymentLimits, usedUp } from './deployment-limits.js';
 import { contextOf } from './driver.js';
-import { explain } from './explain.js';
-import { awaitsAgent, SimulatedCluster } from './simulated-cluster.js';
-import { readSnapshot, type SnapshotInput } from './snapshot.js';
-import { type PoolView, viewPool } from './view.js';
+import type { SnapshotInput } from './snapshot.js';
+import { distinct, isLost } from './steps/machines.js';
+import { mayBeDeleted, surplusOf } from './steps/surplus.js';
+import type { DeploymentView, Member } from './view.js';
 
 /**
- * Simulates the rest of a rollout: runs `planPool` on a simulated clock, with agents that succeed and pods that leave when they are
- * evicted. Nodes that are being updated come back; nodes that have failed stay failed. Prefer `forecastPool`, which calls this for pools
- * without a conductor.
+ * Predicts what `planPool` does in the rest of a rollout, with agents that succeed and pods that leave when they are evicted. Nodes that
+ * are being updated come back; nodes that have failed stay failed. Prefer `forecastPool`, which calls this for pools without a conductor.
  *
  * @example planRollout(snapshot, { canary: 1, soak: '1h' }, { now: '2026-11-30T12:00:00Z' }).endsAt // '2026-11-30T13:40:00Z'
  */
 export function planRollout(start: SnapshotInput, policy: PoolPolicy, assumptions: Input<RolloutAssumptions>): RolloutForecast {
-  const first = readSnapshot(start);
-  const view = viewPool(first);
-  // The component that removes this taint is not simulated.
-  const resolved = resolvePolicy({ ...policy, taintAfterUpdate: false });
-  const rules = rulesOf(resolved);
-  const assumed = assume('planRollout', assumptions, { rules, durations: measuredDurations(view), size: view.members.length });
-  const recorder = new ForecastRecorder(assumed, rules);
-  const { last, now } = view.isUnclear ? { last: first, now: timestamp(assumed.begun) } : play(view, resolved, assumed, recorder);
-
-  const final = contextOf(last, resolved, now);
-  const known = new Set(view.snapshot.nodes.map(nameOf));
-  const reasons = new Map(explain(last, resolved, now).nodes.map(({ node, blocker }) => [node, blocker]));
-  const verdicts = [...final.starts().verdicts];
-  const nodes = progressOfNodes(final, final.nodes).filter(({ node }) => known.has(nameOf(node)));
-  const lost = verdicts.filter(([name]) => !nodes.some(({ node }) => nameOf(node) === name));
-  const forecast = recorder.forecast({
-    nodes: [...nodes, ...lost.map(([name]) => ({ node: { metadata: { name } }, state: 'failed' as const }))],
-    failures: new Map(verdicts.map(([name, verdict]) => [name, verdictBlocker(name, verdict)])),
-    limit: maxUnavailableOf(view, resolved),
-    shootInfo: view.snapshot.shootInfo,
-    whyLeft: (node) => reasons.get(node),
-  });
-  return { ...forecast, isComplete: forecast.isComplete && !view.isUnclear && final.view.members.length > 0 };
+  const now = timestamp(requireTime(assumptions?.now, 'planRollout: now'));
+  const context = contextOf(start, policy, now);
+  const { view } = context;
+  const limits = deploymentLimits(view, context.policy, new Set());
+  // A deployment that is listed twice is one.
+  const deployments = [...new Map(view.deployments.map((each) => [nameOf(each.object), each])).values()];
+  const staying = new Set(deployments.flatMap((deployment) => stayingMembers(context, deployment)));
+  const groups = new Map(deployments.map((each) => [each, groupOf(context, each, staying, limits.has(each))]));
+  // The set of a new template may not exist yet, but it is created first.
+  const nodes = context.nodes.filter(({ member }) => staying.has(member)).map((each) => ({ ...each, target: each.member.deployment.hash }));
+  const input = forecastInput({ ...context, nodes }, ({ member }) => ({
+    group: groups.get(member.deployment),
+    ...((member.machinePhase === 'Failed' || member.isScaledDown) && { isDown: true }),
+  }));
+  const forecast = simulate('planRollout', { ...input, groups: [...groups.values()] }, { ...assumptions, now });
+  const hasMachines = staying.size > 0 || [...groups.values()].some(({ joining }) => joining > 0);
+  return { ...forecast, isComplete: forecast.isComplete && !view.isUnclear && hasMachines };
 }
 
-/** The default policy stores no measurements, but the nodes that this rollout has updated show their own. */
-const measuredDurations = ({ record, members }: PoolView): readonly number[] =>
-  (record?.progress?.expected === undefined ? undefined : record.progress.durations) ??
-  members
-    .flatMap(({ isUpdated, state }) => (isUpdated && state?.phase === 'Idle' ? (lastUpdateTimes(state.marks) ?? []) : []))
-    .map(({ begun, ended }) => ended - begun)
-    .filter((duration) => duration > 0 && duration < day);
-
-function play(start: PoolView, policy: PoolPolicy, assumed: Assumed, recorder: ForecastRecorder) {
-  const cluster = new SimulatedCluster(contextOf(start.snapshot, policy, timestamp(assumed.begun)), policy);
-  /** What agents and the provider are working on, by machine. */
-  const pending = new Map<string, { readonly end: number; readonly finish: (now: string) => void }>();
-  const underWay = new Map(
-    start.members
-      .filter(({ holdsSlot, phase }) => holdsSlot && phase !== 'Failed')
-      .map(({ machine, state }) => [nameOf(machine), state?.marks]),
-  );
-  let now = timestamp(assumed.begun);
-  for (let round = 0, time = assumed.begun; round < assumed.maximumRounds && time < assumed.horizon; round += 1) {
-    now = timestamp(time);
-    for (const [machine, { end, finish }] of pending) if (end <= time && pending.delete(machine)) finish(now);
-    cluster.settle(now);
-    const { view, starts } = contextOf(cluster.snapshot(), policy, now);
-    for (const { machine, node, phase, machinePhase, isUpdated } of view.members) {
-      const key = nameOf(machine);
-      if (pending.has(key) || phase === 'Failed') continue;
-      if (node === undefined && isUpdated && (machinePhase === '' || machinePhase === 'Pending'))
-        pending.set(key, { end: time + assumed.perNode, finish: (at) => cluster.join(key, at) });
-      if (node === undefined || phase === 'Idle' || !awaitsAgent(node)) continue;
-      const earlier = round === 0 ? underWay.get(key) : undefined;
-      const end = earlier ? recorder.resume(nameOf(node), earlier.claim?.since ?? earlier.reasonSince) : recorder.start(nameOf(node), time);
-      pending.set(key, { end, finish: (at) => cluster.succeed(nameOf(node), at) });
-    }
-    recorder.note(starts());
-    time = Math.min(nextChance(starts(), pending.size > 0), ...[...pending.values()].map(({ end }) => end));
-  }
-  return { last: cluster.snapshot(), now };
+/** Leaves out the machines that are deleted at once: failed for good, chosen by the autoscaler, or more than the deployment wants. */
+function stayingMembers(context: StepContext, deployment: DeploymentView): readonly Member[] {
+  const living = distinct(deployment.members.filter(({ isGoing }) => !isGoing));
+  if (context.view.isUnclear) return living;
+  const kept = living.filter((member) => !isLost(member, context) && !(member.isScaledDown && mayBeDeleted(member, context)));
+  const count = countOf(kept, ({ isScaledDown }) => !isScaledDown) - wantedMachines(deployment);
+  const surplus = new Set(count > 0 ? surplusOf(context, deployment, kept, count, Infinity) : []);
+  return kept.filter((member) => !surplus.has(member));
 }
+
+function groupOf({ view, policy }: StepContext, deployment: DeploymentView, staying: ReadonlySet<Member>, hasLimit: boolean): ForecastGroup {
+  const { replicas, object } = deployment;
+  const members = deployment.members.filter((member) => staying.has(member));
+  const wanted = object.spec.paused === true ? replicas : wantedMachines(deployment);
+  const missing = Math.min(wanted - members.length, replicas - countOf(members, ({ isUpdated }) => isUpdated));
+  const created = view.isUnclear || isLeaving(deployment) ? 0 : Math.max(0, missing);
+  const maxUnavailable = maxUnavailableOf({ ...view, deployments: [deployment], replicas }, policy);
+  return {
+    size: replicas,
+    surge: surgeOf(deployment),
+    joining: created + countOf(members, isStarting),
+    limit: hasLimit ? { maxUnavailable, usedUp: (limit, away) => usedUp(deployment, limit, away) } : undefined,
+  };
+}
+
+const isStarting = ({ node, isUpdated, machinePhase }: Member): boolean =>
+  node === undefined && isUpdated && (machinePhase === '' || machinePhase === 'Pending');

@@ -1,8 +1,10 @@
 import { type Input, requireTimestamp } from '@gardener-inplace/api';
+import { isReady, nameOf } from '../../objects/helpers.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { withPodHold } from '../../policy/rules.js';
 import type { RolloutAssumptions } from '../../rollout/forecast/assumptions.js';
-import { simulateNodes } from '../../rollout/forecast/simulate.js';
+import { recovered } from '../../rollout/forecast/budgets.js';
+import { simulate } from '../../rollout/forecast/simulate.js';
 import type { RolloutForecast } from '../../rollout/forecast/types.js';
 import type { ConductorSnapshot } from './types.js';
 import { gateFacts, obstaclesOf, viewConductor } from './view.js';
@@ -20,10 +22,15 @@ export function forecastConductor(
 ): RolloutForecast {
   const now = requireTimestamp(assumptions?.now, 'forecastConductor: now');
   const view = viewConductor('forecastConductor', snapshot, policy, now);
-  const { budgets, volumes, maxUnavailable } = view;
-  // The simulation has its own model of disruption budgets, in which they recover.
   const obstacles = obstaclesOf(view, policy, now);
   const started = new Map([...view.started].map(([name, slot]) => [name, { ...slot, isSuperseded: false }]));
-  const facts = gateFacts({ ...view, started }, snapshot, (name) => obstacles.has(name));
-  return simulateNodes({ ...facts, budgets, volumes, policy: { ...withPodHold(policy), maxUnavailable } }, { ...assumptions, now });
+  const facts = gateFacts({ ...view, started }, snapshot, () => false);
+  const nodes = facts.nodes.map((each) => ({
+    ...each,
+    obstacle: each.state === 'waiting' ? obstacles.get(nameOf(each.node)) : undefined,
+    isDown: each.state !== 'updating' && (!isReady(each.node) || each.node.spec?.unschedulable === true),
+  }));
+  const { volumes, maxUnavailable } = view;
+  const input = { ...facts, nodes, budgets: view.budgets.map(recovered), volumes, maxUnavailable, policy: withPodHold(policy) };
+  return simulate('forecastConductor', input, { ...assumptions, now });
 }

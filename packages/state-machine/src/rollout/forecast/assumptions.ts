@@ -1,4 +1,4 @@
-import { type Input, type Node, type Pod, requireTime } from '@gardener-inplace/api';
+import { type Input, marks, type Node, type Pod, requireTime } from '@gardener-inplace/api';
 import { day, minute } from '../../objects/time.js';
 import type { Rules } from '../../policy/rules.js';
 
@@ -47,4 +47,8 @@ export const healthyPod = (pod: Pod): Pod => ({
   status: { ...pod.status, conditions: [{ type: 'Ready', status: 'True' }], containerStatuses: [], initContainerStatuses: [] },
 });
 
-export const healthyNode = (node: Node): Node => ({ ...node, spec: {}, status: { conditions: [{ type: 'Ready', status: 'True' }] } });
+/** A node that is back from its update, and no longer selected. */
+export function healthyNode({ metadata }: Node): Node {
+  const { [marks.selected]: _, ...labels } = metadata?.labels ?? {};
+  return { metadata: { ...metadata, labels }, spec: {}, status: { conditions: [{ type: 'Ready', status: 'True' }] } };
+}

@@ -1,49 +1,37 @@
-import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { causeOf, lastingRefusal } from '../../drain/budgets.js';
+import type { PodDisruptionBudget } from '@gardener-inplace/api';
+import { budgetName, causeOf } from '../../drain/budgets.js';
 import { indexPods } from '../../drain/disruptions.js';
 import { indexEvictions, Reservations } from '../../drain/evictions.js';
-import type { PersistentVolume } from '../../drain/local-volumes.js';
-import { lastingBlocker, type Override, standingBlocker } from '../../drain/override.js';
+import { standingBlocker } from '../../drain/override.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
+import type { ForecastInput } from './input.js';
 
-/** How disruption budgets limit a simulated rollout. */
+/** How disruption budgets limit a simulated rollout. A pod uses its budget for as long as its node is away. */
 export interface BudgetModel {
-  /** Why the node can never be drained. `drainDespiteImpossibleBudgets` does not overrule a budget that cannot be computed. */
-  readonly impossible: (node: string, chosen: Override['budgets']) => Blocker | undefined;
-  /** The pods that leave only because of `drainDespiteImpossibleBudgets`. */
-  readonly overridden: (chosen: Override['budgets']) => readonly Pod[];
-  /** Those of the nodes, in order, that can start together while the nodes `away` are being updated. */
-  readonly admit: (nodes: Iterable<Node>, away: Iterable<string>) => Iterable<Node>;
+  /** The budgets that the node's drain needs, as `namespace/name`. */
+  readonly of: (node: string) => ReadonlySet<string>;
+  /** Why the node can never be drained. */
+  readonly impossible: (node: string) => Blocker | undefined;
+  /** What these nodes take from the budgets. */
+  readonly reservedBy: (away: Iterable<string>) => Reservations;
 }
 
-interface Surroundings {
-  readonly nodes?: readonly Node[];
-  readonly volumes?: readonly PersistentVolume[] | undefined;
-}
-
-/** A pod uses its budget for as long as its node is away. A budget that is exhausted, or closed by the rollout, is assumed to recover. */
-export function modelBudgets(
-  pods: readonly Pod[],
-  budgets: readonly PodDisruptionBudget[],
-  { nodes = [], volumes }: Surroundings = {},
-): BudgetModel {
-  const evictions = indexEvictions({ nodes, podsOn: indexPods(pods), budgets, volumes });
+/** `drainDespiteImpossibleBudgets` does not override a budget that is used up and does not recover. */
+export function modelBudgets({ nodes, pods = [], budgets = [], volumes, policy }: ForecastInput): BudgetModel {
+  const evictions = indexEvictions({ nodes: nodes.map(({ node }) => node), podsOn: indexPods(pods), budgets, volumes });
+  const forced = new Set(nodes.filter(({ isDrainForced }) => isDrainForced).map(({ node }) => nameOf(node)));
   return {
-    impossible(node, chosen) {
-      for (const eviction of evictions.on(node)) {
-        const isStuck = eviction.blocker?.code === 'BUDGET_USED_UP' && eviction.budgets.some(lastingRefusal);
-        const blocker = isStuck ? eviction.blocker : standingBlocker(eviction, { budgets: chosen });
+    of: (node) => new Set(evictions.on(node).flatMap((eviction) => eviction.budgets.map(budgetName))),
+    impossible(node) {
+      for (const eviction of forced.has(node) ? [] : evictions.on(node)) {
+        const isStuck = eviction.blocker?.code === 'BUDGET_USED_UP';
+        const blocker = isStuck ? eviction.blocker : standingBlocker(eviction, { budgets: policy.drainDespiteImpossibleBudgets });
         if (blocker !== undefined) return blocked('DRAIN_IMPOSSIBLE', causeOf(blocker), { help: blocker.help });
       }
       return undefined;
     },
-    overridden: (chosen) =>
-      nodes
-        .flatMap((node) => evictions.on(nameOf(node)))
-        .filter((eviction) => lastingBlocker(eviction) !== undefined && standingBlocker(eviction, { budgets: chosen }) === undefined)
-        .map(({ pod }) => pod),
-    admit: (candidates, away) => new Reservations(evictions.on, away).admit(candidates),
+    reservedBy: (away) => new Reservations(evictions.on, away),
   };
 }
 

@@ -12,7 +12,7 @@ import type { NodeForecast, RolloutForecast, Wave } from './types.js';
 /** The pool at the end of a simulation. */
 interface Outcome extends Pick<StartInput, 'nodes' | 'shootInfo'> {
   readonly limit: number;
-  /** Why nodes count as failed although their update did not fail, by name. */
+  /** Why nodes count as failed, by name, where that is known. */
   readonly failures: ReadonlyMap<string, Blocker>;
   readonly whyLeft: (node: string) => Blocker | undefined;
 }
@@ -59,7 +59,6 @@ export class ForecastRecorder {
     const { begun, perNode } = this.assumed;
     const nodes = outcome.nodes.map((node) => this.nodeForecast(node, outcome));
     const left = nodes.filter((node) => node.outcome === 'left' || node.outcome === 'failed').map(({ name }) => name);
-    // A node that a disruption budget kept from being drained has started, but was given back.
     for (const name of left) this.updates.delete(name);
     const end = [...this.updates.values()].reduce((latest, { span }) => Math.max(latest, span[1]), begun);
     return {

@@ -31,7 +31,7 @@ export const planGivenUp = (rollout: RolloutContext): readonly Decision[] =>
     return decision && { ...decision, why: `${reason}; ${decision.why}` };
   });
 
-const isOutdatedClaim = ({ marks: { claim }, target }: RolloutNode): boolean =>
+export const isOutdatedClaim = ({ marks: { claim }, target }: RolloutNode): boolean =>
   claim !== undefined && target !== undefined && claim.target !== target;
 
 function drain(rollout: RolloutContext, each: RolloutNode): Decision | undefined {

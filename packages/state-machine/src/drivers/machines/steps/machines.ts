@@ -60,12 +60,12 @@ export function planMachines(context: StepContext): readonly Decision[] {
 }
 
 /** A machine that is listed twice must not look like a surplus. */
-const distinct = (members: readonly Member[]): readonly Member[] => [
+export const distinct = (members: readonly Member[]): readonly Member[] => [
   ...new Map(members.map((member) => [member.machine.metadata?.uid ?? member.machine, member])).values(),
 ];
 
 /** Whether a machine failed permanently and may be replaced: it is not being updated, not preserved and was not just moved. */
-const isLost = (member: Member, { preservation }: StepContext): boolean =>
+export const isLost = (member: Member, { preservation }: StepContext): boolean =>
   member.machinePhase === 'Failed' && member.phase !== 'Updating' && !preservation.kept.has(member) && !member.isJustMoved;
 
 /** A cached node may not show yet that its owner asked to preserve it. */

@@ -1,9 +1,9 @@
 import type { PodDisruptionBudget } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { planRollout, type PoolPolicy, type PoolSnapshot, type RolloutForecast } from '../../src/index.js';
-import { simulateNodes } from '../../src/rollout/forecast/simulate.js';
-import { pod, poolBeforeUpdate } from '../support/pool-builder.js';
-import { drive } from '../support/pool-driver.js';
+import { planRollout, type PoolPolicy, type PoolSnapshot, type RolloutForecast } from '../../../src/index.js';
+import { simulate as simulateNodes } from '../../../src/rollout/forecast/simulate.js';
+import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
+import { drive } from '../../support/pool-driver.js';
 
 const now = '2026-11-30T12:00:00Z';
 const pool = poolBeforeUpdate({ nodes: 6, zones: 2 });
@@ -36,7 +36,7 @@ describe.each<[string, (snapshot: PoolSnapshot, policy: PoolPolicy) => RolloutFo
   [
     'from nodes alone',
     (snapshot, policy) =>
-      simulateNodes({ ...snapshot, nodes: snapshot.nodes.map((node) => ({ node, state: 'waiting' })), policy }, { now }),
+      simulateNodes('simulate', { ...snapshot, nodes: snapshot.nodes.map((node) => ({ node, state: 'waiting' })), policy, maxUnavailable: 2 }, { now }),
   ],
 ])('a simulation %s', (_, simulate) => {
   it.each<[string, PoolPolicy, Partial<PoolSnapshot>, string]>([

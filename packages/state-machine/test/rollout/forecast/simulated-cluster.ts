@@ -1,19 +1,19 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
-import { readiness, resultPatch } from '../../node/agent.js';
-import { decodeNode } from '../../node/decode.js';
-import { nameOf } from '../../objects/helpers.js';
-import { mergePatch } from '../../objects/merge.js';
-import type { PoolPolicy } from '../../policy/policy.js';
-import { healthyPod } from '../../rollout/forecast/assumptions.js';
-import { type BudgetModel, modelBudgets, recovered } from '../../rollout/forecast/budgets.js';
-import { workloadOf } from '../../rollout/health/pods.js';
-import { formatRecord } from '../../rollout/record.js';
-import type { StepContext } from './context.js';
-import { planPool } from './plan.js';
-import { type Rehearsal, rehearse } from './rehearse.js';
-import { CheckedSnapshot, type PoolSnapshot } from './snapshot.js';
+import { readiness, resultPatch } from '../../../src/node/agent.js';
+import { decodeNode } from '../../../src/node/decode.js';
+import { nameOf } from '../../../src/objects/helpers.js';
+import { mergePatch } from '../../../src/objects/merge.js';
+import type { PoolPolicy } from '../../../src/policy/policy.js';
+import { healthyPod } from '../../../src/rollout/forecast/assumptions.js';
+import { type BudgetModel, modelBudgets, recovered } from '../../../src/rollout/forecast/budgets.js';
+import { workloadOf } from '../../../src/rollout/health/pods.js';
+import { formatRecord } from '../../../src/rollout/record.js';
+import type { StepContext } from '../../../src/drivers/machines/context.js';
+import { planPool } from '../../../src/drivers/machines/plan.js';
+import { type Rehearsal, rehearse } from '../../../src/drivers/machines/rehearse.js';
+import { CheckedSnapshot, type PoolSnapshot } from '../../../src/drivers/machines/snapshot.js';
 
-const inProgress: ReadonlySet<string> = new Set(['Draining', 'Ready', 'Updating']);
+const inProgress: ReadonlySet<string> = new Set(['Draining', 'Ready', 'Updating', 'Succeeded']);
 
 /** A pool under the real planner, with agents that succeed and pods that leave when they are evicted. */
 export class SimulatedCluster {
@@ -25,10 +25,8 @@ export class SimulatedCluster {
     private readonly policy: PoolPolicy,
   ) {
     const start = optimistic(context);
-    this.budgets = modelBudgets(start.pods ?? [], start.budgets ?? [], start);
-    // Their operator is assumed to move them as soon as the node is cordoned.
-    const overridden = new Set(this.budgets.overridden(policy.drainDespiteImpossibleBudgets));
-    this.world = rehearse({ ...start, pods: start.pods?.filter((pod) => !overridden.has(pod)) });
+    this.budgets = modelBudgets({ ...start, nodes: start.nodes.map((node) => ({ node, state: 'waiting' })), policy, maxUnavailable: 0 });
+    this.world = rehearse(start);
   }
 
   snapshot(): CheckedSnapshot {
@@ -36,7 +34,7 @@ export class SimulatedCluster {
     if (snapshot.budgets?.length === 0) return new CheckedSnapshot(snapshot);
     // Nothing updates the status of budgets here, so nodes that would have to wait for one are blocked instead.
     const away = snapshot.nodes.filter((node) => inProgress.has(decodeNode(node).phase)).map(nameOf);
-    const short = snapshot.nodes.filter((node) => away.length > 0 && [...this.budgets.admit([node], away)].length === 0);
+    const short = snapshot.nodes.filter((node) => away.length > 0 && this.budgets.reservedBy(away).shortage(nameOf(node)) !== undefined);
     const blockers = Object.fromEntries(short.map((node) => [nameOf(node), 'a disruption budget of its pods is in use']));
     return new CheckedSnapshot({ ...snapshot, blockers: { ...blockers, ...snapshot.blockers } });
   }

@@ -1,0 +1,69 @@
+import { marks, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
+import { forecastConductor, planRollout, type PoolPolicy, type PoolSnapshot, type RolloutForecast } from '@gardener-inplace/state-machine';
+import type { Comparison } from '../row.js';
+import { poolOf } from './pool-plan.js';
+
+const assumptions = { now: '2026-11-30T12:00:00Z', minutesPerNode: 10 };
+const podsPerNode = 10;
+
+interface Case {
+  readonly input: string;
+  readonly policy: PoolPolicy;
+  /** The replicas of each workload with a disruption budget, by the size of the pool. Default: no pods. */
+  readonly replicas?: (nodes: number) => number;
+}
+
+const schedule: PoolPolicy = { canary: 2, soak: '1h', window: { start: '22:00', end: '04:00' } };
+const cases: readonly Case[] = [
+  { input: 'one at a time', policy: { maxUnavailable: 1 } },
+  { input: '10% at a time, pods and budgets', policy: { maxUnavailable: '10%' }, replicas: () => 5 },
+  { input: 'pods and budgets, canary, soak and windows', policy: { maxUnavailable: 3, ...schedule }, replicas: () => 5 },
+  { input: 'one budget on every node', policy: { maxUnavailable: '10%' }, replicas: (nodes) => nodes },
+];
+
+/** A tenth of the pods has a disruption budget that allows one eviction. */
+function workloads(nodes: number, replicas: number): Pick<PoolSnapshot, 'pods' | 'budgets'> {
+  const pods = Array.from({ length: nodes * podsPerNode }, (_, index): Pod => ({
+    metadata: { name: `pod-${index}`, namespace: 'apps', uid: `pod-${index}`, labels: { app: `app-${Math.floor(index / replicas)}` } },
+    spec: { nodeName: `node-${(index * 7) % nodes}` },
+    status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
+  }));
+  const budgets = Array.from({ length: nodes / replicas }, (_, index): PodDisruptionBudget => ({
+    metadata: { name: `app-${index}`, namespace: 'apps', generation: 1 },
+    spec: { selector: { matchLabels: { app: `app-${index}` } }, maxUnavailable: 1 },
+    status: { observedGeneration: 1, expectedPods: replicas, currentHealthy: replicas, desiredHealthy: replicas - 1, disruptionsAllowed: 1 },
+  }));
+  return { pods, budgets };
+}
+
+const asCandidate = (node: Node): Node => ({
+  ...node,
+  metadata: { ...node.metadata, labels: { ...node.metadata?.labels, [marks.pool]: 'pool', [marks.candidate]: 'true' } },
+});
+
+/** A forecast that leaves nodes out would be fast for the wrong reason. */
+const complete = (forecast: () => RolloutForecast) => (): RolloutForecast => {
+  const result = forecast();
+  if (!result.isComplete) throw new Error(`The forecast leaves out ${result.left.length} nodes.`);
+  return result;
+};
+
+function forecastsOf(size: number, { policy, replicas }: Case) {
+  const pool = poolOf(size);
+  const cluster = { nodes: pool.nodes.map(asCandidate), pods: [], budgets: [], ...(replicas && workloads(size, replicas(size))) };
+  const parsed = JSON.parse(JSON.stringify(cluster)) as { nodes: Node[]; pods: Pod[]; budgets: PodDisruptionBudget[] };
+  return {
+    withMachines: complete(() => planRollout({ ...pool, ...parsed }, policy, assumptions)),
+    fromNodes: complete(() => forecastConductor({ pool: 'pool', lease: undefined, ...parsed }, policy, assumptions)),
+  };
+}
+
+/** The forecast of a pool in three zones: with Machines against the same pool seen from its nodes alone, and against a tenth of the pool. */
+export function* poolForecast(): Generator<Comparison> {
+  for (const each of cases) {
+    const { withMachines: ours, fromNodes } = forecastsOf(1_000, each);
+    const name = 'forecast of 1000 nodes';
+    yield { name, input: `${each.input}, against nodes alone`, goal: 5, ours, floor: fromNodes };
+    yield { name, input: `${each.input}, against 100 nodes`, goal: 15, ours, floor: forecastsOf(100, each).withMachines };
+  }
+}

@@ -1,0 +1,159 @@
+import type { PodDisruptionBudget } from '@gardener-inplace/api';
+import type { PersistentVolume } from '../../drain/local-volumes.js';
+import { isCordonOfMachineController } from '../../node/decode.js';
+import { lastUpdateTimes } from '../../node/history.js';
+import { holdsSlot } from '../../node/phase.js';
+import type { Blocker } from '../../objects/blocker.js';
+import { day } from '../../objects/time.js';
+import { rulesOf } from '../../policy/rules.js';
+import { obstacleOf } from '../create.js';
+import { poolBlocker } from '../gates.js';
+import { minReadyWait, resolveLimit } from '../limit.js';
+import { failureReason, reasons } from '../reasons.js';
+import type { NodeProgress, StartInput } from '../start-types.js';
+import { progressOfNodes } from '../steps/starts.js';
+import { isOutdatedClaim } from '../steps/update.js';
+import type { RolloutContext, RolloutNode } from '../types.js';
+import { recovered } from './budgets.js';
+
+/** A part of the pool with a size of its own. Once it has that many updated nodes, its outdated ones are removed. */
+export interface ForecastGroup {
+  readonly size: number;
+  /** How many nodes it has beyond `size` during the rollout. No update starts before they are up. */
+  readonly surge: number;
+  /** New nodes that are on their way. They need no update, and arrive after the time for one node. */
+  readonly joining: number;
+  /** Its own maxUnavailable, if it keeps one beside the pool's, and the blocker for when these nodes use it up. */
+  readonly limit?: { readonly maxUnavailable: number; readonly usedUp: (limit: number, away: readonly string[]) => Blocker } | undefined;
+}
+
+/** A node at the start of a forecast. */
+export interface ForecastNode extends NodeProgress {
+  /** Default: one group for the whole pool. */
+  readonly group?: ForecastGroup | undefined;
+  /** Why it never starts, or never finishes if it is updating. Leave holds and disruption budgets to the forecast. */
+  readonly obstacle?: Blocker | undefined;
+  /** It is out of service, and an update does not change that. */
+  readonly isDown?: boolean | undefined;
+  /** A person selects it, so the policy does not apply. */
+  readonly isManual?: boolean | undefined;
+  readonly isDrainForced?: boolean | undefined;
+  /**
+   * How far an updating node is. `granted`: its update begins now. `draining`: it is given back if its pods cannot leave. `over`: it only
+   * has to be released. Default: it is under way.
+   */
+  readonly stage?: 'granted' | 'draining' | 'over' | undefined;
+  /** Set if that update is for a former target, so that the node waits for another afterwards. */
+  readonly again?: Pick<ForecastNode, 'obstacle'> | undefined;
+  /** When that update began, RFC 3339. Default: as in `progress`. */
+  readonly since?: string | undefined;
+  /** How long it still counts as away after an update, and until when (RFC 3339) it does after the last one. */
+  readonly minReadySeconds?: number | undefined;
+  readonly awayUntil?: string | undefined;
+}
+
+/** What a driver tells the forecast about its pool. */
+export interface ForecastInput extends Omit<StartInput, 'nodes' | 'freeSlots' | 'admit' | 'now'> {
+  readonly nodes: readonly ForecastNode[];
+  readonly maxUnavailable: number;
+  /** Needed only if the nodes have groups. */
+  readonly groups?: readonly ForecastGroup[] | undefined;
+  /** Why no update starts: for good, or until its `until`. */
+  readonly stop?: Blocker | undefined;
+  /** A budget that is used up stays so. See `recovered`. */
+  readonly budgets?: readonly PodDisruptionBudget[] | undefined;
+  readonly volumes?: readonly PersistentVolume[] | undefined;
+  /** Milliseconds that the finished updates took. Default: as in `progress`. */
+  readonly durations?: readonly number[] | undefined;
+}
+
+/** The pool gates that only a person opens. The forecast works out the others as it goes. */
+const lastingStops: readonly string[] = ['UNREADABLE', 'RECORD_UNREADABLE', 'PAUSED', 'FAILURE_BUDGET_SPENT'];
+
+/**
+ * The input for a driver that claims and drains nodes. `simulate('caller', forecastInput(rollout), assumptions)` is its whole forecast,
+ * unless it has groups.
+ */
+export function forecastInput<N extends RolloutNode>(
+  rollout: RolloutContext<N>,
+  factsOf: (each: N) => Partial<ForecastNode> = () => ({}),
+): ForecastInput {
+  const { driver, nodes, cluster, size, setAside, policy } = rollout;
+  const { progress, isNewRollout, changing } = driver.followTargets(rulesOf(policy));
+  const blocker = poolBlocker(rollout, []);
+  const byNode = new Map(nodes.map((each) => [each.node, each]));
+  // A budget that was used up before the rollout began is not expected to recover.
+  const hasBegun = nodes.some((each) => isUnderWay(each) || (each.isUpdated && each.isReady)) || (cluster.awayElsewhere?.length ?? 0) > 0;
+  return {
+    nodes: progressOfNodes(rollout, nodes).map((found) => {
+      const each = byNode.get(found.node)!;
+      return { ...found, ...forecastFacts(rollout, each, found), ...factsOf(each) };
+    }),
+    maxUnavailable: driver.limit.maxUnavailable,
+    stop: lastingStops.includes(blocker?.code ?? '') ? blocker : changing?.blocker,
+    policy: { ...policy, ...(policy.failureBudget !== undefined && { failureBudget: resolveLimit(policy.failureBudget, size) }) },
+    progress,
+    isNewRollout: isNewRollout ?? changing?.blocker.until !== undefined,
+    isTargetKnown: true,
+    removalOf: driver.removalOf,
+    setAside,
+    pods: cluster.pods?.filter(({ metadata }) => metadata?.deletionTimestamp === undefined),
+    budgets: hasBegun ? cluster.budgets?.map(recovered) : cluster.budgets,
+    volumes: cluster.volumes,
+    shootInfo: cluster.shootInfo,
+    durations: measuredDurations(rollout),
+  };
+}
+
+const isUnderWay = ({ phase }: RolloutNode): boolean => holdsSlot(phase) && phase !== 'Failed';
+
+function forecastFacts(rollout: RolloutContext, each: RolloutNode, { state }: NodeProgress): Partial<ForecastNode> {
+  const { driver, policy } = rollout;
+  const { node, marks: found, phase, settings } = each;
+  const isCordoned = node.spec?.unschedulable === true && found.cordonOwner !== policy.owner && (!holdsSlot(phase) || found.claim !== undefined) && !isCordonOfMachineController(found);
+  const facts = {
+    isManual: !each.isAuto,
+    isDrainForced: settings.isDrainForced,
+    isDown: state === 'waiting' ? !each.isAvailable : isCordoned || (!each.isReady && !holdsSlot(phase)),
+    minReadySeconds: policy.waitMinReadySeconds ? settings.minReadySeconds : undefined,
+    awayUntil: minReadyWait(rollout, each)?.until,
+  };
+  if (state === 'waiting') return { ...facts, obstacle: lastingObstacle(rollout, each) };
+  return { ...facts, ...(state === 'failed' ? failedFacts(rollout, each) : updateFacts(rollout, each)) };
+}
+
+/** A failed node is tried again for a new target. */
+const failedFacts = ({ isPaused }: RolloutContext, each: RolloutNode): Partial<ForecastNode> =>
+  each.isAuto && isOutdatedClaim(each) && !isPaused
+    ? { state: 'updating', stage: 'granted' }
+    : { obstacle: failureReason(each.name, each.marks.failureMessage) };
+
+function updateFacts(rollout: RolloutContext, each: RolloutNode): Partial<ForecastNode> {
+  const { marks: found, phase, isUpdated } = each;
+  const since = found.claim?.since ?? found.reasonSince;
+  if (!holdsSlot(phase)) return isUpdated ? { stage: 'over' } : { stage: 'granted', obstacle: rollout.isPaused ? reasons.paused : undefined };
+  // A drain is called off if the pool has returned to the node's version.
+  if (phase === 'Draining') return isUpdated && found.claim?.target !== each.target ? { stage: 'over' } : { stage: 'draining', since };
+  const success = phase === 'Succeeded' ? rollout.driver.judgeSuccess(each) : undefined;
+  if (success?.is === 'unconfirmed') return { obstacle: rollout.driver.whyUnconfirmed(each) };
+  if (success !== undefined && success.is !== 'confirmed') return { stage: 'granted' };
+  const obstacle = each.isAuto ? lastingObstacle(rollout, each) : reasons.manual;
+  return { since, stage: success && 'over', again: isOutdatedClaim(each) ? { obstacle } : undefined };
+}
+
+/** A hold that ends may hide another obstacle, so the gates are asked again for that time. */
+function lastingObstacle(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+  const found = rollout.obstacleOf(each);
+  const obstacle = found?.code === 'HELD' && found.until !== undefined && each.isAuto ? obstacleOf({ ...rollout, now: found.until }, each) : found;
+  if (each.isPaused && each.phase === 'Idle') return reasons.paused;
+  if (obstacle !== undefined || each.isAuto) return obstacle;
+  return rollout.isPaused ? reasons.paused : each.marks.selected ? undefined : reasons.manual;
+}
+
+/** The default policy stores no measurements, but the nodes that this rollout has updated show their own. */
+const measuredDurations = ({ record, nodes }: RolloutContext): readonly number[] =>
+  (record?.progress?.expected === undefined ? undefined : record.progress.durations) ??
+  nodes
+    .flatMap(({ isUpdated, phase, marks: found }) => (isUpdated && phase === 'Idle' ? (lastUpdateTimes(found) ?? []) : []))
+    .map(({ begun, ended }) => ended - begun)
+    .filter((duration) => duration > 0 && duration < day);

@@ -1,0 +1,175 @@
+import type { Node } from '@gardener-inplace/api';
+import type { Blocker } from '../../objects/blocker.js';
+import { isReady, nameOf } from '../../objects/helpers.js';
+import { timestamp } from '../../objects/time.js';
+import { requestGate } from '../gates.js';
+import { setAsideBlocker } from '../set-aside.js';
+import type { StartContext, Starts } from '../start-types.js';
+import { decideStarts } from '../starts.js';
+import { healthyNode } from './assumptions.js';
+import { type BudgetModel, modelBudgets } from './budgets.js';
+import { Capacity, type SimulatedNode } from './capacity.js';
+import type { ForecastGroup, ForecastInput } from './input.js';
+import { Queues } from './queues.js';
+
+/** A pool on a simulated clock, in which every update succeeds. Times are milliseconds. */
+export class SimulatedPool {
+  readonly nodes = new Map<string, SimulatedNode>();
+  /** When each node that is being updated will be back. */
+  private readonly ends = new Map<string, number>();
+  /** Until when nodes that are back still count as away. */
+  private readonly notBack = new Map<string, number>();
+  /** Nodes that a person has selected, and that can start. */
+  private readonly chosen = new Set<SimulatedNode>();
+  private readonly capacity: Capacity;
+  private readonly budgets: BudgetModel;
+  private readonly queues: Queues;
+  private context: StartContext;
+
+  /** @param lost nodes that the rollout misses */
+  constructor(
+    private readonly input: ForecastInput & { readonly nodes: readonly SimulatedNode[]; readonly groups: readonly ForecastGroup[] },
+    private readonly lost: StartContext['nodes'],
+    context: StartContext,
+    private readonly joinsAt: number,
+  ) {
+    this.budgets = modelBudgets(input);
+    this.capacity = new Capacity(input, input.groups, lost.map(({ node }) => nameOf(node)));
+    for (const each of input.nodes as readonly SimulatedNode[]) {
+      const name = nameOf(each.node);
+      const isGivenBack = each.stage === 'draining' && each.state === 'updating' && this.budgets.impossible(name) !== undefined;
+      this.nodes.set(name, each.state === 'waiting' || isGivenBack ? this.asWaiting(each) : each);
+      if (each.awayUntil !== undefined) this.notBack.set(name, Date.parse(each.awayUntil));
+    }
+    for (const each of this.nodes.values()) this.capacity.count(each, 1);
+    const waiting = [...this.nodes.values()].filter(({ state }) => state === 'waiting');
+    for (const each of waiting) if (each.isManual === true && each.isBlocked !== true) this.chosen.add(each);
+    this.queues = new Queues(waiting.filter(isAutomatic), context, this.budgets);
+    this.context = { ...context, pods: [], nodeNamed: (name) => this.nodes.get(name) ?? context.nodeNamed(name) };
+  }
+
+  get isBusy(): boolean {
+    return this.ends.size > 0 || this.capacity.isJoining;
+  }
+
+  /** The next time at which something happens that the policy does not decide. */
+  get nextEvent(): number {
+    const stopEnds = Date.parse(this.stop?.until ?? '') || Infinity;
+    return Math.min(...this.ends.values(), ...this.notBack.values(), this.capacity.isJoining ? this.joinsAt : Infinity, stopEnds);
+  }
+
+  start(name: string, end: number): void {
+    this.put(name, { ...this.nodes.get(name)!, state: 'updating' });
+    this.ends.set(name, end);
+  }
+
+  /** Brings back the nodes that are due, and decides which start. `hasChanged` asks for another step at the same time. */
+  advance(time: number): Starts & { readonly hasChanged: boolean } {
+    this.context = { ...this.context, time, now: timestamp(time) };
+    const hasJoined = time >= this.joinsAt && this.capacity.isJoining;
+    if (hasJoined) this.capacity.join();
+    const waited = [...this.notBack].filter(([, end]) => end <= time);
+    for (const [name] of waited) this.notBack.delete(name);
+    // Releasing a node takes several plans, so whatever else happens at the same time comes first.
+    const due = hasJoined || waited.length > 0 ? [] : [...this.ends].filter(([, end]) => end <= time);
+    for (const [name, end] of due) this.finish(name, end);
+    const surplus = this.stop?.code === 'UNREADABLE' ? [] : this.capacity.surplus.filter(isAutomatic);
+    // For its group's limit, a node is back only once the record says so. That is one step later.
+    const unproven = due.map(([name]) => name).filter((name) => this.nodes.get(name)!.hasTarget && this.nodes.get(name)!.group.limit !== undefined);
+    const decided = this.decide(surplus, unproven);
+    this.context = { ...this.context, progress: decided.progress };
+    const start = [...this.startChosen(), ...decided.start];
+    return { ...decided, start, hasChanged: start.length + unproven.length > 0 || this.remove(surplus, decided) };
+  }
+
+  /** Why each node is left at the end. `judged` replaces a policy blocker that knows a node only as failed, and would advise a retry. */
+  whyLeft(judged: Blocker | undefined): (name: string) => Blocker | undefined {
+    const nodes = [...[...this.nodes.values()].filter(isAutomatic), ...this.lost];
+    const { blocker, skipped } = decideStarts({ ...this.context, nodes, freeSlots: 0 });
+    const isAboutFailure = blocker?.code === 'CANARY_FAILED' || blocker?.code === 'TOO_MANY_FAILURES';
+    const ofPool = this.stop ?? this.capacity.surgeBlocker() ?? (isAboutFailure ? judged : undefined) ?? blocker;
+    const limits = new Map(this.input.groups.map((group) => [group, ofPool ?? this.capacity.limitBlocker(group)]));
+    return (name) => {
+      const each = this.nodes.get(name);
+      if (each === undefined) return setAsideBlocker(this.input.setAside, name);
+      const own = each.state === 'waiting' ? (requestGate(each.node, this.context) ?? each.obstacle) : each.obstacle;
+      const turn = skipped.get(name);
+      return own ?? (turn?.code === 'HELD_BY_POD' ? turn : undefined) ?? limits.get(each.group) ?? turn;
+    };
+  }
+
+  private get stop(): Blocker | undefined {
+    const { stop } = this.input;
+    return Date.parse(stop?.until ?? '') <= this.context.time ? undefined : stop;
+  }
+
+  private asWaiting(each: SimulatedNode): SimulatedNode {
+    const obstacle = each.obstacle ?? this.budgets.impossible(nameOf(each.node));
+    return { ...each, state: 'waiting', obstacle, isBlocked: obstacle !== undefined };
+  }
+
+  private put(name: string, each: SimulatedNode | undefined): void {
+    const before = this.nodes.get(name)!;
+    this.capacity.count(before, -1);
+    this.queues.delete(before);
+    this.chosen.delete(before);
+    if (each === undefined) return void this.nodes.delete(name);
+    this.nodes.set(name, each);
+    this.capacity.count(each, 1);
+  }
+
+  private finish(name: string, end: number): void {
+    const each = this.nodes.get(name)!;
+    const { group, isDown, isManual, again, minReadySeconds = 0 } = each;
+    const node = isDown ? each.node : healthyNode(each.node);
+    const back = { node, state: 'done', hasTarget: again === undefined, group, isDown, isManual, minReadySeconds } as const;
+    this.put(name, again === undefined ? back : this.asWaiting({ ...back, ...again }));
+    this.ends.delete(name);
+    if (again !== undefined && isAutomatic(each)) this.queues.add(this.nodes.get(name)!);
+    if (again === undefined && minReadySeconds > 0 && !isDown && !this.notBack.has(name)) this.notBack.set(name, end + minReadySeconds * 1000);
+  }
+
+  private decide(surplus: readonly SimulatedNode[], unproven: readonly string[]): Starts {
+    const { capacity, budgets } = this;
+    const freeSlots = (this.stop ?? capacity.surgeBlocker()) === undefined ? capacity.free - this.notBack.size : -1;
+    const notBack = [...new Set([...this.notBack.keys(), ...unproven])].flatMap((name) => this.nodes.get(name) ?? []).filter(({ isDown }) => isDown !== true);
+    const rooms = new Map(this.input.groups.map((group) => [group, capacity.roomIn(group, notBack)]));
+    const away = [...this.ends.keys()];
+    const left = new Map([...rooms].map(([group, { free, remaining }]) => [group, Math.min(free, remaining)]));
+    const heads = this.queues.heads((group) => (freeSlots > 0 && rooms.get(group)!.free > 0 ? Math.max(1, Math.min(freeSlots, left.get(group)!)) : 0), away);
+    const seen = new Map([...surplus, ...capacity.away.filter(isAutomatic), ...heads].map((each) => [each.node, each]));
+    function* admit(ordered: readonly Node[]): Iterable<Node> {
+      const reserved = budgets.reservedBy(away);
+      for (const node of ordered) {
+        const { group } = seen.get(node)!;
+        if (left.get(group)! <= 0 || reserved.shortage(nameOf(node)) !== undefined) continue;
+        left.set(group, left.get(group)! - 1);
+        reserved.reserve(nameOf(node));
+        yield node;
+      }
+    }
+    return decideStarts({ ...this.context, nodes: [...seen.values(), ...this.lost], freeSlots, admit });
+  }
+
+  /** People set the limit for the nodes that they select, unless the policy does. */
+  private startChosen(): readonly string[] {
+    if (this.chosen.size === 0 || this.stop?.code === 'PAUSED' || this.stop?.code === 'UNREADABLE') return [];
+    const room = (this.context.policy.manualMaximumParallel ?? Infinity) - this.capacity.selected - this.notBack.size;
+    const nodes = [...this.chosen].map(({ node }) => node);
+    return [...this.budgets.reservedBy(this.ends.keys()).admit(nodes)].slice(0, Math.max(0, room)).map(nameOf);
+  }
+
+  /** Removing a node evicts its pods too, so holds and windows apply to one that works. Returns whether any was removed. */
+  private remove(surplus: readonly SimulatedNode[], { blocker, skipped }: Starts): boolean {
+    const { size } = this.nodes;
+    for (const { node, state, isDown, group, obstacle } of surplus) {
+      // Whatever removes that node does so in its own time.
+      if (obstacle?.code === 'SCALED_DOWN') continue;
+      const isKept = state === 'waiting' && isReady(node) && group.surge > 0 && (blocker !== undefined || skipped.has(nameOf(node)));
+      if (!isKept && (state === 'failed' || isDown === true || this.capacity.hasSpare)) this.put(nameOf(node), undefined);
+    }
+    return this.nodes.size < size;
+  }
+}
+
+const isAutomatic = ({ isManual }: SimulatedNode): boolean => isManual !== true;

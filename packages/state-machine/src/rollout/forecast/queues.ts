@@ -1,0 +1,93 @@
+import type { Node } from '@gardener-inplace/api';
+import type { Reservations } from '../../drain/evictions.js';
+import { holdBlocker } from '../../node/hold.js';
+import { groupBy, nameOf, zoneOf } from '../../objects/helpers.js';
+import { orderCandidates } from '../order.js';
+import { markedPod } from '../pod-marks.js';
+import type { StartContext } from '../start-types.js';
+import type { BudgetModel } from './budgets.js';
+import type { SimulatedNode } from './capacity.js';
+import type { ForecastGroup } from './input.js';
+
+/** How many more nodes of a queue are offered, in case nodes of other queues use up the disruption budgets of the first ones. */
+const substitutes = 8;
+
+/** Waiting nodes that the gates treat alike, in the policy's order. */
+class Queue {
+  readonly nodes: Set<SimulatedNode>;
+  /** How many of the nodes need each disruption budget. */
+  private readonly users = new Map<string, number>();
+
+  constructor(
+    nodes: readonly SimulatedNode[],
+    private readonly budgets: BudgetModel,
+  ) {
+    this.nodes = new Set(nodes);
+    for (const each of nodes) this.countUser(each, 1);
+  }
+
+  delete(each: SimulatedNode): void {
+    if (this.nodes.delete(each)) this.countUser(each, -1);
+  }
+
+  /** The first `room` nodes that can be drained together, and the first few that can be drained beside those that are `away`. */
+  head(room: number, away: readonly string[]): readonly SimulatedNode[] {
+    const together = this.fitting(room, this.budgets.reservedBy(away), true);
+    if (this.users.size === 0) return together;
+    return [...new Set([...this.fitting(together.length + substitutes, this.budgets.reservedBy(away), false), ...together])];
+  }
+
+  private fitting(count: number, reservations: Reservations, areTogether: boolean): readonly SimulatedNode[] {
+    const found: SimulatedNode[] = [];
+    for (const each of this.nodes) {
+      const short = reservations.shortage(nameOf(each.node));
+      if (short === undefined && areTogether) reservations.reserve(nameOf(each.node));
+      // If all nodes need the budget that is in use, there is no point in looking further.
+      if (short === undefined ? found.push(each) >= count : this.users.get(short.budget) === this.nodes.size) break;
+    }
+    return found;
+  }
+
+  private countUser({ node }: SimulatedNode, change: number): void {
+    for (const budget of this.budgets.of(nameOf(node))) this.users.set(budget, (this.users.get(budget) ?? 0) + change);
+  }
+}
+
+/** All waiting nodes. `decideStarts` sees only the head of each queue: with all nodes at every step, a forecast would take quadratic time. */
+export class Queues {
+  private readonly queues: Queue[];
+
+  constructor(
+    waiting: readonly SimulatedNode[],
+    context: StartContext,
+    private readonly budgets: BudgetModel,
+  ) {
+    const byNode = new Map<Node, SimulatedNode>(waiting.map((each) => [each.node, each]));
+    const groups = [...new Set(waiting.map(({ group }) => group))];
+    const kindOf = ({ node, group, isBlocked }: SimulatedNode): string => {
+      const hold = holdBlocker(node, context.now);
+      return [groups.indexOf(group), zoneOf(node), hold?.code, hold?.until, markedPod(context, node) !== undefined, isBlocked].join();
+    };
+    const ordered = orderCandidates([...byNode.keys()], context).map((node) => byNode.get(node)!);
+    this.queues = [...groupBy(ordered, kindOf).values()].map((nodes) => new Queue(nodes, budgets));
+  }
+
+  add(each: SimulatedNode): void {
+    this.queues.push(new Queue([each], this.budgets));
+  }
+
+  delete(each: SimulatedNode): void {
+    for (const queue of this.queues) queue.delete(each);
+  }
+
+  /** Enough nodes of each queue to fill the room in its group. If none of a queue can start, its first stands in, marked as blocked. */
+  heads(roomIn: (group: ForecastGroup) => number, away: readonly string[]): readonly SimulatedNode[] {
+    return this.queues.flatMap((queue) => {
+      const [first] = queue.nodes;
+      if (first === undefined) return [];
+      const room = first.isBlocked === true ? 0 : roomIn(first.group);
+      const head = room > 0 ? queue.head(room, away) : [];
+      return head.length > 0 ? head : [{ ...first, isBlocked: true }];
+    });
+  }
+}
