@@ -31,7 +31,13 @@ function workloads(nodes: number, replicas: number): Pick<PoolSnapshot, 'pods' |
   const budgets = Array.from({ length: nodes / replicas }, (_, index): PodDisruptionBudget => ({
     metadata: { name: `app-${index}`, namespace: 'apps', generation: 1 },
     spec: { selector: { matchLabels: { app: `app-${index}` } }, maxUnavailable: 1 },
-    status: { observedGeneration: 1, expectedPods: replicas, currentHealthy: replicas, desiredHealthy: replicas - 1, disruptionsAllowed: 1 },
+    status: {
+      observedGeneration: 1,
+      expectedPods: replicas,
+      currentHealthy: replicas,
+      desiredHealthy: replicas - 1,
+      disruptionsAllowed: 1,
+    },
   }));
   return { pods, budgets };
 }

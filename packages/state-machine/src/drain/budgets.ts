@@ -81,7 +81,9 @@ export const budgetName = ({ metadata }: PodDisruptionBudget): string => `${meta
 /** The budgets that cover a pod, in their order. Each is filed under a label that it requires, so that a pod is compared with few. */
 export function indexBudgets(budgets: readonly PodDisruptionBudget[]): (pod: Pod) => readonly PodDisruptionBudget[] {
   const keyOf = (namespace = '', [key, value] = ['', '']): string => `${namespace} ${key}=${value}`;
-  const filed = groupBy([...budgets.entries()], ([, { metadata, spec }]) => keyOf(metadata?.namespace, Object.entries(spec?.selector?.matchLabels ?? {})[0]));
+  const filed = groupBy([...budgets.entries()], ([, { metadata, spec }]) =>
+    keyOf(metadata?.namespace, Object.entries(spec?.selector?.matchLabels ?? {})[0]),
+  );
   return (pod) => {
     const { namespace, labels = {} } = pod.metadata ?? {};
     const keys = new Set([keyOf(namespace), ...Object.entries(labels).map((label) => keyOf(namespace, label))]);

@@ -1,4 +1,6 @@
+import type { LabelSelector } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
+import { budgetName, indexBudgets } from '../../src/drain/budgets.js';
 import { covers, isImpossible } from '../../src/index.js';
 
 const counts = { expectedPods: 3, currentHealthy: 3, desiredHealthy: 3, disruptionsAllowed: 0, observedGeneration: 1 };
@@ -32,4 +34,20 @@ describe('whether a disruption budget covers a pod', () => {
     const budget = { metadata: { name: 'all', namespace: 'default' }, spec: { selector: { matchExpressions: [{ key, operator }] } } };
     expect(covers(budget, pod)).toBe(expected);
   });
+});
+
+it('the index of disruption budgets finds those that cover a pod, in their order', () => {
+  const selectors: Record<string, LabelSelector | undefined> = {
+    tier: { matchLabels: { tier: 'front', app: 'web' } },
+    all: {},
+    none: undefined,
+    'other tier': { matchLabels: { app: 'web', tier: 'back' } },
+    app: { matchLabels: { app: 'web' } },
+    expression: { matchExpressions: [{ key: 'app', operator: 'Exists' }] },
+  };
+  const budgets = ['default', 'other'].flatMap((namespace) =>
+    Object.entries(selectors).map(([name, selector]) => ({ metadata: { name, namespace }, spec: { ...(selector && { selector }) } })),
+  );
+  const found = indexBudgets(budgets)({ metadata: { namespace: 'default', labels: { app: 'web', tier: 'front' } } });
+  expect(found.map(budgetName)).toEqual(['default/tier', 'default/all', 'default/app', 'default/expression']);
 });

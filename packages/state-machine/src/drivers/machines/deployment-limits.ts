@@ -65,7 +65,14 @@ export function deploymentGroups(
     view.deployments.map((deployment) => {
       const limit = limits.get(deployment);
       const remaining = deployment.replicas - countOf(deployment.members, (member) => member.isUpdated || hasSlot(view, member));
-      const blocker = limit?.free === 0 ? usedUp(deployment, limit.limit, limit.away.map(({ node, machine }) => nameOf(node ?? machine))) : undefined;
+      const blocker =
+        limit?.free === 0
+          ? usedUp(
+              deployment,
+              limit.limit,
+              limit.away.map(({ node, machine }) => nameOf(node ?? machine)),
+            )
+          : undefined;
       return [deployment, { free: limit?.free ?? Infinity, remaining, blocker }];
     }),
   );

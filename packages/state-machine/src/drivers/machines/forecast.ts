@@ -51,7 +51,12 @@ function stayingMembers(context: StepContext, deployment: DeploymentView): reado
   return kept.filter((member) => !surplus.has(member));
 }
 
-function groupOf({ view, policy }: StepContext, deployment: DeploymentView, staying: ReadonlySet<Member>, hasLimit: boolean): ForecastGroup {
+function groupOf(
+  { view, policy }: StepContext,
+  deployment: DeploymentView,
+  staying: ReadonlySet<Member>,
+  hasLimit: boolean,
+): ForecastGroup {
   const { replicas, object } = deployment;
   const members = deployment.members.filter((member) => staying.has(member));
   const wanted = object.spec.paused === true ? replicas : wantedMachines(deployment);

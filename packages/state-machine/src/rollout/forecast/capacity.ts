@@ -149,4 +149,5 @@ const useOf = (tallies: readonly Tally[], maxUnavailable: number, notBack = 0): 
     leaving: sum(tallies, ({ leaving }) => leaving),
   });
 
-const withOutage = ({ node, obstacle }: SimulatedNode): string => `${nameOf(node)} (${obstacle?.code === 'SCALED_DOWN' ? 'being deleted' : outageOf(node)})`;
+const withOutage = ({ node, obstacle }: SimulatedNode): string =>
+  `${nameOf(node)} (${obstacle?.code === 'SCALED_DOWN' ? 'being deleted' : outageOf(node)})`;

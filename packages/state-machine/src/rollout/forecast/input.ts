@@ -80,7 +80,7 @@ export function forecastInput<N extends RolloutNode>(
 ): ForecastInput {
   const { driver, nodes, cluster, size, setAside, policy } = rollout;
   const { progress, isNewRollout, changing } = driver.followTargets(rulesOf(policy));
-  const blocker = poolBlocker(rollout, []);
+  const blocker = poolBlocker({ ...rollout, nodes: nodes.filter((each) => !isRetried(each)) }, []);
   const byNode = new Map(nodes.map((each) => [each.node, each]));
   // A budget that was used up before the rollout began is not expected to recover.
   const hasBegun = nodes.some((each) => isUnderWay(each) || (each.isUpdated && each.isReady)) || (cluster.awayElsewhere?.length ?? 0) > 0;
@@ -108,9 +108,13 @@ export function forecastInput<N extends RolloutNode>(
 const isUnderWay = ({ phase }: RolloutNode): boolean => holdsSlot(phase) && phase !== 'Failed';
 
 function forecastFacts(rollout: RolloutContext, each: RolloutNode, { state }: NodeProgress): Partial<ForecastNode> {
-  const { driver, policy } = rollout;
+  const { policy } = rollout;
   const { node, marks: found, phase, settings } = each;
-  const isCordoned = node.spec?.unschedulable === true && found.cordonOwner !== policy.owner && (!holdsSlot(phase) || found.claim !== undefined) && !isCordonOfMachineController(found);
+  const isCordoned =
+    node.spec?.unschedulable === true &&
+    found.cordonOwner !== policy.owner &&
+    (!holdsSlot(phase) || found.claim !== undefined) &&
+    !isCordonOfMachineController(found);
   const facts = {
     isManual: !each.isAuto,
     isDrainForced: settings.isDrainForced,
@@ -119,19 +123,18 @@ function forecastFacts(rollout: RolloutContext, each: RolloutNode, { state }: No
     awayUntil: minReadyWait(rollout, each)?.until,
   };
   if (state === 'waiting') return { ...facts, obstacle: lastingObstacle(rollout, each) };
-  return { ...facts, ...(state === 'failed' ? failedFacts(rollout, each) : updateFacts(rollout, each)) };
+  if (isRetried(each)) return { ...facts, state: 'updating', stage: 'granted' };
+  return { ...facts, ...(state === 'failed' ? { obstacle: failureReason(each.name, found.failureMessage) } : updateFacts(rollout, each)) };
 }
 
 /** A failed node is tried again for a new target. */
-const failedFacts = ({ isPaused }: RolloutContext, each: RolloutNode): Partial<ForecastNode> =>
-  each.isAuto && isOutdatedClaim(each) && !isPaused
-    ? { state: 'updating', stage: 'granted' }
-    : { obstacle: failureReason(each.name, each.marks.failureMessage) };
+const isRetried = (each: RolloutNode): boolean => each.phase === 'Failed' && each.isAuto && !each.isPaused && isOutdatedClaim(each);
 
 function updateFacts(rollout: RolloutContext, each: RolloutNode): Partial<ForecastNode> {
   const { marks: found, phase, isUpdated } = each;
   const since = found.claim?.since ?? found.reasonSince;
-  if (!holdsSlot(phase)) return isUpdated ? { stage: 'over' } : { stage: 'granted', obstacle: rollout.isPaused ? reasons.paused : undefined };
+  if (!holdsSlot(phase))
+    return isUpdated ? { stage: 'over' } : { stage: 'granted', obstacle: rollout.isPaused ? reasons.paused : undefined };
   // A drain is called off if the pool has returned to the node's version.
   if (phase === 'Draining') return isUpdated && found.claim?.target !== each.target ? { stage: 'over' } : { stage: 'draining', since };
   const success = phase === 'Succeeded' ? rollout.driver.judgeSuccess(each) : undefined;
@@ -144,10 +147,13 @@ function updateFacts(rollout: RolloutContext, each: RolloutNode): Partial<Foreca
 /** A hold that ends may hide another obstacle, so the gates are asked again for that time. */
 function lastingObstacle(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   const found = rollout.obstacleOf(each);
-  const obstacle = found?.code === 'HELD' && found.until !== undefined && each.isAuto ? obstacleOf({ ...rollout, now: found.until }, each) : found;
+  const obstacle =
+    found?.code === 'HELD' && found.until !== undefined && each.isAuto ? obstacleOf({ ...rollout, now: found.until }, each) : found;
   if (each.isPaused && each.phase === 'Idle') return reasons.paused;
   if (obstacle !== undefined || each.isAuto) return obstacle;
-  return rollout.isPaused ? reasons.paused : each.marks.selected ? undefined : reasons.manual;
+  if (rollout.isPaused) return reasons.paused;
+  // A person may select a node that is not ready, but it does not come back.
+  return !each.marks.selected ? reasons.manual : each.isReady ? undefined : reasons.notReady;
 }
 
 /** The default policy stores no measurements, but the nodes that this rollout has updated show their own. */

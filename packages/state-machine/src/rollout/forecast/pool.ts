@@ -12,6 +12,11 @@ import { Capacity, type SimulatedNode } from './capacity.js';
 import type { ForecastGroup, ForecastInput } from './input.js';
 import { Queues } from './queues.js';
 
+interface PoolInput extends ForecastInput {
+  readonly nodes: readonly SimulatedNode[];
+  readonly groups: readonly ForecastGroup[];
+}
+
 /** A pool on a simulated clock, in which every update succeeds. Times are milliseconds. */
 export class SimulatedPool {
   readonly nodes = new Map<string, SimulatedNode>();
@@ -28,14 +33,18 @@ export class SimulatedPool {
 
   /** @param lost nodes that the rollout misses */
   constructor(
-    private readonly input: ForecastInput & { readonly nodes: readonly SimulatedNode[]; readonly groups: readonly ForecastGroup[] },
+    private readonly input: PoolInput,
     private readonly lost: StartContext['nodes'],
     context: StartContext,
     private readonly joinsAt: number,
   ) {
     this.budgets = modelBudgets(input);
-    this.capacity = new Capacity(input, input.groups, lost.map(({ node }) => nameOf(node)));
-    for (const each of input.nodes as readonly SimulatedNode[]) {
+    this.capacity = new Capacity(
+      input,
+      input.groups,
+      lost.map(({ node }) => nameOf(node)),
+    );
+    for (const each of input.nodes) {
       const name = nameOf(each.node);
       const isGivenBack = each.stage === 'draining' && each.state === 'updating' && this.budgets.impossible(name) !== undefined;
       this.nodes.set(name, each.state === 'waiting' || isGivenBack ? this.asWaiting(each) : each);
@@ -75,7 +84,9 @@ export class SimulatedPool {
     for (const [name, end] of due) this.finish(name, end);
     const surplus = this.stop?.code === 'UNREADABLE' ? [] : this.capacity.surplus.filter(isAutomatic);
     // For its group's limit, a node is back only once the record says so. That is one step later.
-    const unproven = due.map(([name]) => name).filter((name) => this.nodes.get(name)!.hasTarget && this.nodes.get(name)!.group.limit !== undefined);
+    const unproven = due
+      .map(([name]) => name)
+      .filter((name) => this.nodes.get(name)!.hasTarget && this.nodes.get(name)!.group.limit !== undefined);
     const decided = this.decide(surplus, unproven);
     this.context = { ...this.context, progress: decided.progress };
     const start = [...this.startChosen(), ...decided.start];
@@ -126,17 +137,24 @@ export class SimulatedPool {
     this.put(name, again === undefined ? back : this.asWaiting({ ...back, ...again }));
     this.ends.delete(name);
     if (again !== undefined && isAutomatic(each)) this.queues.add(this.nodes.get(name)!);
-    if (again === undefined && minReadySeconds > 0 && !isDown && !this.notBack.has(name)) this.notBack.set(name, end + minReadySeconds * 1000);
+    if (again === undefined && minReadySeconds > 0 && !isDown && !this.notBack.has(name))
+      this.notBack.set(name, end + minReadySeconds * 1000);
   }
 
   private decide(surplus: readonly SimulatedNode[], unproven: readonly string[]): Starts {
     const { capacity, budgets } = this;
     const freeSlots = (this.stop ?? capacity.surgeBlocker()) === undefined ? capacity.free - this.notBack.size : -1;
-    const notBack = [...new Set([...this.notBack.keys(), ...unproven])].flatMap((name) => this.nodes.get(name) ?? []).filter(({ isDown }) => isDown !== true);
+    const notBack = [...new Set([...this.notBack.keys(), ...unproven])]
+      .flatMap((name) => this.nodes.get(name) ?? [])
+      .filter(({ isDown }) => isDown !== true);
     const rooms = new Map(this.input.groups.map((group) => [group, capacity.roomIn(group, notBack)]));
     const away = [...this.ends.keys()];
     const left = new Map([...rooms].map(([group, { free, remaining }]) => [group, Math.min(free, remaining)]));
-    const heads = this.queues.heads((group) => (freeSlots > 0 && rooms.get(group)!.free > 0 ? Math.max(1, Math.min(freeSlots, left.get(group)!)) : 0), away);
+    // A group that needs no more updates still offers a node: the wait for a marked pod begins only when its node could start.
+    const heads = this.queues.heads(
+      (group) => (freeSlots > 0 && rooms.get(group)!.free > 0 ? Math.max(1, Math.min(freeSlots, left.get(group)!)) : 0),
+      away,
+    );
     const seen = new Map([...surplus, ...capacity.away.filter(isAutomatic), ...heads].map((each) => [each.node, each]));
     function* admit(ordered: readonly Node[]): Iterable<Node> {
       const reserved = budgets.reservedBy(away);

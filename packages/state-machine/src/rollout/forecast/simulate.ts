@@ -26,7 +26,9 @@ export function simulate(
   const assumed = assume(caller, assumptions, { rules, durations: input.durations ?? progress.durations, size: input.nodes.length });
   const recorder = new ForecastRecorder(assumed, rules);
   const { groups = [{ size: input.nodes.length, surge: 0, joining: 0 }] } = input;
-  const nodes = simulatedNodes(input, context, groups[0]!).map((each) => restarts.includes(nameOf(each.node)) ? { ...each, stage: 'granted' as const } : each);
+  const nodes = simulatedNodes(input, context, groups[0]!).map((each) =>
+    restarts.includes(nameOf(each.node)) ? { ...each, stage: 'granted' as const } : each,
+  );
   const known = new Set(nodes.map(({ node }) => nameOf(node)));
   const lost = context.nodes.filter(({ node }) => !known.has(nameOf(node)));
   const pool = new SimulatedPool({ ...input, nodes, groups }, lost, { ...context, progress }, assumed.begun + assumed.perNode);
@@ -39,7 +41,7 @@ export function simulate(
     else pool.start(name, stage === 'over' ? assumed.begun : recorder.start(name, assumed.begun));
   }
 
-  for (let round = 0, time = assumed.begun; round < assumed.maximumRounds && time < assumed.horizon; ) {
+  for (let round = 0, time = assumed.begun; round < assumed.maximumRounds && time < assumed.horizon;) {
     const decided = pool.advance(time);
     recorder.note(decided);
     for (const name of decided.start) pool.start(name, recorder.start(name, time));
@@ -65,13 +67,22 @@ function startingPoint(
   input: ForecastInput,
   now: string,
 ): { readonly context: StartContext; readonly verdicts: ReadonlyMap<string, Blocker>; readonly restarts: readonly string[] } {
-  const automatic = input.nodes.filter(({ isManual }) => isManual !== true).map((each) => ({ ...each, isBlocked: each.obstacle !== undefined }));
+  const automatic = input.nodes
+    .filter(({ isManual }) => isManual !== true)
+    .map((each) => ({ ...each, isBlocked: each.obstacle !== undefined }));
   const actual = startContext({ ...input, nodes: automatic, freeSlots: 0, now });
   const seen = observe(actual);
-  const restarts = seen.verdicts.size === 0 || input.stop !== undefined ? [] : decideStarts({ ...actual, freeSlots: seen.verdicts.size }).start.filter((name) => seen.verdicts.has(name));
-  const lasting = [...seen.verdicts].filter(([name, { isFailed }]) => (isFailed || actual.nodeNamed(name) === undefined) && !restarts.includes(name));
+  const restarts =
+    seen.verdicts.size === 0 || input.stop !== undefined
+      ? []
+      : decideStarts({ ...actual, freeSlots: seen.verdicts.size }).start.filter((name) => seen.verdicts.has(name));
+  const lasting = [...seen.verdicts].filter(
+    ([name, { isFailed }]) => (isFailed || actual.nodeNamed(name) === undefined) && !restarts.includes(name),
+  );
   const verdicts = new Map(lasting.map(([name, verdict]) => [name, verdictBlocker(name, verdict)]));
-  const nodes = seen.context.nodes.map((each): NodeProgress => seen.verdicts.has(nameOf(each.node)) ? { ...each, state: verdicts.has(nameOf(each.node)) ? 'failed' : 'updating' } : each);
+  const nodes = seen.context.nodes.map((each): NodeProgress =>
+    seen.verdicts.has(nameOf(each.node)) ? { ...each, state: verdicts.has(nameOf(each.node)) ? 'failed' : 'updating' } : each,
+  );
   const { tracked, canaries } = seen.progress;
   // The soak is judged on simulated pods. What is stored stays, so that it does not start again.
   const soak = { soakingSince: seen.progress.soakingSince ?? (input.isNewRollout ? undefined : input.progress?.soakingSince) };
@@ -81,15 +92,30 @@ function startingPoint(
   const policy = { ...input.policy, failureBudget, compareWithBaseline: false };
   const { shootInfo, setAside, isTargetKnown } = input;
   const pods = input.pods?.map(healthyPod);
-  return { context: startContext({ nodes, pods, policy, progress, shootInfo, setAside, isTargetKnown, freeSlots: 0, now }), verdicts, restarts };
+  return {
+    context: startContext({ nodes, pods, policy, progress, shootInfo, setAside, isTargetKnown, freeSlots: 0, now }),
+    verdicts,
+    restarts,
+  };
 }
 
 /** The driver's nodes, in the state that the record and people's decisions give them. */
-const simulatedNodes = ({ nodes, setAside }: ForecastInput, { nodeNamed }: StartContext, wholePool: ForecastGroup): readonly SimulatedNode[] =>
+const simulatedNodes = (
+  { nodes, setAside }: ForecastInput,
+  { nodeNamed }: StartContext,
+  wholePool: ForecastGroup,
+): readonly SimulatedNode[] =>
   nodes.map((each) => {
     const name = nameOf(each.node);
     const { state } = nodeNamed(name) ?? each;
     const obstacle = state === 'waiting' && isLeftOut(setAside, name) ? setAsideBlocker(setAside, name) : each.obstacle;
     const isRecovering = each.state === 'done' && state === 'updating' && each.stage === undefined;
-    return { ...each, state, obstacle, isDown: each.isDown === true && !isRecovering, group: each.group ?? wholePool, hasTarget: each.state === 'done' };
+    return {
+      ...each,
+      state,
+      obstacle,
+      isDown: each.isDown === true && !isRecovering,
+      group: each.group ?? wholePool,
+      hasTarget: each.state === 'done',
+    };
   });

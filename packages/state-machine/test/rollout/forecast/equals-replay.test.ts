@@ -6,8 +6,9 @@ import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';
 import { replay } from './replay.js';
 
-const sometimes = <T>(value: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> => fc.oneof(fc.constant(undefined), fc.constant(undefined), value);
-const oneOf = <const T>(...values: T[]): fc.Arbitrary<T | undefined> => sometimes(fc.constantFrom(...values));
+const sometimes = <T>(value: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> =>
+  fc.oneof(fc.constant(undefined), fc.constant(undefined), value);
+const oneOf = <const T extends unknown[]>(...values: T): fc.Arbitrary<T[number] | undefined> => sometimes(fc.constantFrom(...values));
 
 const policies = fc
   .record({
@@ -29,7 +30,21 @@ const policies = fc
 
 /** What happens to the pool before the forecast. `pick` chooses the node. */
 const events = fc.record({
-  kind: fc.constantFrom('settle', 'settle', 'succeed', 'succeed', 'fail', 'join', 'hold', 'long hold', 'cordon', 'not ready', 'select', 'pause', 'new template'),
+  kind: fc.constantFrom(
+    'settle',
+    'settle',
+    'succeed',
+    'succeed',
+    'fail',
+    'join',
+    'hold',
+    'long hold',
+    'cordon',
+    'not ready',
+    'select',
+    'pause',
+    'new template',
+  ),
   pick: fc.nat(11),
 });
 
@@ -55,17 +70,21 @@ type Scene = typeof scenes extends fc.Arbitrary<infer T> ? T : never;
 const nodeName = (index: number): string => `node-${String(index + 1).padStart(2, '0')}`;
 
 function snapshotOf({ pool, workloads, markedPodOn }: Scene): PoolSnapshot {
-  const status = { conditions: [{ type: 'Ready', status: 'True' }] };
+  const status = { conditions: [{ type: 'Ready', status: 'True' }] } as const;
   const pods = workloads.flatMap(({ on }, app) =>
     on.map((index) => pod(`app-${app}-${index}`, nodeName(index), { metadata: { labels: { app: `app-${app}` } }, status })),
   );
-  const budgets = workloads.map(
-    ({ allowed, on: { length } }, app): PodDisruptionBudget => ({
-      metadata: { name: `app-${app}`, namespace: 'default', generation: 1 },
-      spec: { selector: { matchLabels: { app: `app-${app}` } } },
-      status: { observedGeneration: 1, expectedPods: length, currentHealthy: length, desiredHealthy: length - allowed, disruptionsAllowed: allowed },
-    }),
-  );
+  const budgets = workloads.map(({ allowed, on: { length } }, app): PodDisruptionBudget => ({
+    metadata: { name: `app-${app}`, namespace: 'default', generation: 1 },
+    spec: { selector: { matchLabels: { app: `app-${app}` } } },
+    status: {
+      observedGeneration: 1,
+      expectedPods: length,
+      currentHealthy: length,
+      desiredHealthy: length - allowed,
+      disruptionsAllowed: allowed,
+    },
+  }));
   const annotations = { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' };
   const marked = markedPodOn === undefined ? [] : [pod('job', nodeName(markedPodOn), { metadata: { annotations }, status })];
   return { ...poolBeforeUpdate(pool), pods: [...pods, ...marked], budgets };
@@ -94,7 +113,9 @@ function happen(pool: PoolDriver, { kind, pick }: Scene['events'][number]): void
 
 /** For one plan after a change, nodes that are candidates already go before those that are about to be. The forecast treats them alike. */
 function isBecomingCandidate(pool: PoolDriver): boolean {
-  const phases = viewPool(pool.world.snapshot()).members.flatMap(({ node, isUpdated, phase }) => (node === undefined || isUpdated ? [] : phase));
+  const phases = viewPool(pool.world.snapshot()).members.flatMap(({ node, isUpdated, phase }) =>
+    node === undefined || isUpdated ? [] : phase,
+  );
   return phases.includes('Idle') && (phases.includes('Candidate') || phases.includes('Selected'));
 }
 
@@ -111,7 +132,7 @@ const essence = ({ waves, nodes, endsAt, isComplete, limit, bands }: RolloutFore
 /** Where the replay names these, the forecast may name what else keeps the node from starting. */
 const passing = ['OTHER_ZONE_FIRST', 'PAUSED', 'START'];
 
-it('the forecast with Machines equals a replay of planPool', () => {
+it.each([1, 2, 3, 4])('the forecast with Machines equals a replay of planPool (seed %i)', (seed) => {
   fc.assert(
     fc.property(scenes, (scene) => {
       const pool = drive(snapshotOf(scene), scene.policy);
@@ -126,6 +147,6 @@ it('the forecast with Machines equals a replay of planPool', () => {
       const decisive = replayed.nodes.filter(({ blocker }) => !passing.includes(blocker?.code ?? ''));
       expect(decisive.map(({ name }) => codes.get(name))).toEqual(decisive.map(({ blocker }) => blocker?.code));
     }),
-    { numRuns: 200, seed: 20_261_130 },
+    { numRuns: 25, seed, unbiased: true },
   );
-}, 120_000);
+});

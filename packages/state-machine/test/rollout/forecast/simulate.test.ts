@@ -36,7 +36,11 @@ describe.each<[string, (snapshot: PoolSnapshot, policy: PoolPolicy) => RolloutFo
   [
     'from nodes alone',
     (snapshot, policy) =>
-      simulateNodes('simulate', { ...snapshot, nodes: snapshot.nodes.map((node) => ({ node, state: 'waiting' })), policy, maxUnavailable: 2 }, { now }),
+      simulateNodes(
+        'simulate',
+        { ...snapshot, nodes: snapshot.nodes.map((node) => ({ node, state: 'waiting' })), policy, maxUnavailable: 2 },
+        { now },
+      ),
   ],
 ])('a simulation %s', (_, simulate) => {
   it.each<[string, PoolPolicy, Partial<PoolSnapshot>, string]>([
