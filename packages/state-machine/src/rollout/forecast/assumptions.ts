@@ -1,4 +1,4 @@
-import { type Input, marks, type Node, type Pod, requireTime } from '@gardener-inplace/api';
+import { type Input, marks, type Node, type Pod, type PodDisruptionBudget, requireTime } from '@gardener-inplace/api';
 import { day, minute } from '../../objects/time.js';
 import type { Rules } from '../../policy/rules.js';
 
@@ -51,4 +51,11 @@ export const healthyPod = (pod: Pod): Pod => ({
 export function healthyNode({ metadata }: Node): Node {
   const { [marks.selected]: _, ...labels } = metadata?.labels ?? {};
   return { metadata: { ...metadata, labels }, spec: {}, status: { conditions: [{ type: 'Ready', status: 'True' }] } };
+}
+
+/** The budget once the pods that a rollout has evicted are ready again. */
+export function recovered(budget: PodDisruptionBudget): PodDisruptionBudget {
+  const { expectedPods = 0, desiredHealthy = 0 } = budget.status ?? {};
+  if (expectedPods <= desiredHealthy) return budget;
+  return { ...budget, status: { ...budget.status, currentHealthy: expectedPods, disruptionsAllowed: expectedPods - desiredHealthy } };
 }

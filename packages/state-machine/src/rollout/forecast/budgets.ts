@@ -1,4 +1,3 @@
-import type { PodDisruptionBudget } from '@gardener-inplace/api';
 import { budgetName, causeOf } from '../../drain/budgets.js';
 import { indexPods } from '../../drain/disruptions.js';
 import { indexEvictions, Reservations } from '../../drain/evictions.js';
@@ -33,11 +32,4 @@ export function modelBudgets({ nodes, pods = [], budgets = [], volumes, policy }
     },
     reservedBy: (away) => new Reservations(evictions.on, away),
   };
-}
-
-/** The budget once the pods that a rollout has evicted are ready again. */
-export function recovered(budget: PodDisruptionBudget): PodDisruptionBudget {
-  const { expectedPods = 0, desiredHealthy = 0 } = budget.status ?? {};
-  if (expectedPods <= desiredHealthy) return budget;
-  return { ...budget, status: { ...budget.status, currentHealthy: expectedPods, disruptionsAllowed: expectedPods - desiredHealthy } };
 }

@@ -14,7 +14,7 @@ import type { NodeProgress, StartInput } from '../start-types.js';
 import { progressOfNodes } from '../steps/starts.js';
 import { isOutdatedClaim } from '../steps/update.js';
 import type { RolloutContext, RolloutNode } from '../types.js';
-import { recovered } from './budgets.js';
+import { recovered } from './assumptions.js';
 
 /** A part of the pool with a size of its own. Once it has that many updated nodes, its outdated ones are removed. */
 export interface ForecastGroup {
