@@ -1,7 +1,7 @@
 import type { Configuration } from './model/configuration.js';
 
 type Size = Omit<Configuration, 'name' | 'vocabulary' | 'mode' | 'maxSurge' | 'maxUnavailable'>;
-type Kind = Pick<Configuration, 'vocabulary' | 'mode' | 'maxSurge'>;
+type Kind = Pick<Configuration, 'vocabulary' | 'mode' | 'maxSurge' | 'withoutMachines'>;
 
 const unlimited = 20_000_000;
 const base = { agent: 'recording', lag: 0, cap: unlimited } as const;
@@ -35,17 +35,17 @@ const kinds = (['gep', 'shipped'] as const).flatMap((vocabulary) =>
 const counted = (count: number, what: string): string => `${count} ${what}${count === 1 ? '' : 's'}`;
 
 const named = (configuration: Omit<Configuration, 'name'>): string => {
-  const { nodes, faults, lag, deployments = 1, vocabulary, mode, maxSurge, agent, walks } = configuration;
+  const { nodes, faults, lag, deployments = 1, vocabulary, mode, maxSurge, agent, walks, withoutMachines } = configuration;
   return [
     counted(nodes, 'node'),
     ...(deployments === 1 ? [] : [counted(deployments, 'deployment')]),
     `at most ${counted(faults, 'fault')}`,
     ...(lag === 0 ? [] : [`views ${lag} behind`]),
     vocabulary,
-    mode,
-    `surge ${maxSurge}`,
+    ...(withoutMachines === undefined ? [mode, `surge ${maxSurge}`] : [`without Machines, updated ${withoutMachines}`]),
+    ...(configuration.hasSecondCaller === true ? ['two callers'] : []),
     ...(configuration.decisions === 'in any order' ? ['decisions in any order'] : []),
-    ...(configuration.rarities === true ? ['scaling, switching modes, late pods'] : []),
+    ...(configuration.rarities === true ? [`${withoutMachines === undefined ? 'scaling, switching modes, ' : ''}late pods`] : []),
     ...(configuration.evictions === undefined ? [] : [`evictions ${configuration.evictions}`]),
     ...(configuration.deadlines === true ? ['deadlines'] : []),
     ...(configuration.soak === true ? ['a canary with a soak'] : []),
@@ -84,9 +84,47 @@ const inEveryKind = (sizes: readonly Size[]): readonly Configuration[] =>
 /** Only an automatic pool has the controller's canaries. The lag is that of the pod cache. */
 const soaking = configurationOf({ ...base, nodes: 2, faults: 1, lag: 1, soak: true }, { vocabulary: 'shipped', mode: 'Auto', maxSurge: 0 });
 
+const late = { evictions: 'may be refused', deadlines: true } as const;
+
+/** Pools under `planNodes`, largest first. */
+const everyDayNodes: readonly Size[] = [
+  { ...base, nodes: 1, faults: 2 },
+  { ...base, nodes: 2, faults: 1 },
+  { ...base, nodes: 2, faults: 1, soak: true },
+  { ...base, nodes: 1, faults: 1, ...late },
+  { ...base, nodes: 1, faults: 1, agent: 'silent', deadlines: true },
+  { ...base, nodes: 1, faults: 1, lag: 1, decisions: 'in any order' },
+  { ...base, nodes: 3, faults: 0, hasSecondCaller: true },
+  { ...base, nodes: 1, faults: 0, evictions: 'are always refused', deadlines: true },
+];
+
+const deepNodes: readonly Size[] = [
+  { ...base, nodes: 1, faults: 3, rarities: true },
+  { ...base, nodes: 2, faults: 2 },
+  { ...base, nodes: 3, faults: 1, failureBudget: 0 },
+  { ...base, nodes: 2, faults: 1, hasSecondCaller: true },
+  { ...base, nodes: 2, faults: 1, lag: 1, soak: true },
+  { ...base, nodes: 2, faults: 1, lag: 1, decisions: 'in any order' },
+  { ...base, nodes: 1, faults: 2, ...late },
+  { ...base, nodes: 1, faults: 2, agent: 'silent', deadlines: true },
+  { ...base, nodes: 1, faults: 2, evictions: 'are always refused', deadlines: true },
+];
+
+/** Both vocabularies, and both ways to know an updated node. */
+const nodesKinds = (['gep', 'shipped'] as const).flatMap((vocabulary) =>
+  (['by note', 'by kubelet version'] as const).map((withoutMachines): Kind => ({ vocabulary, withoutMachines, mode: 'Auto', maxSurge: 0 })),
+);
+
+/** The usual run takes each vocabulary with one of the two ways. */
+const withoutMachines = (isDeep: boolean): readonly Configuration[] =>
+  [...(isDeep ? deepNodes : everyDayNodes), walksOf(isDeep ? 2000 : 4)].flatMap((size) =>
+    (isDeep ? nodesKinds : [nodesKinds[0]!, nodesKinds.at(-1)!]).map((kind) => configurationOf(size, kind)),
+  );
+
 /** Every size in both vocabularies, both modes, without and with surge; the last walks only where there is any. */
 export const configurationsFor = (isDeep: boolean): readonly Configuration[] => [
   soaking,
   ...inEveryKind([...(isDeep ? deep : everyDay), walksOf(isDeep ? 2000 : 18)]),
   ...inEveryKind([surgingWalksOf(isDeep ? 2000 : 100)]).filter(({ mode, maxSurge }) => mode === 'Auto' && maxSurge > 0),
+  ...withoutMachines(isDeep),
 ];

@@ -100,6 +100,30 @@ describe('exploration', () => {
   });
 });
 
+describe('pools without Machines', () => {
+  const nodes = { ...pool, withoutMachines: 'by note', hasSecondCaller: true, lag: 0 } as const;
+
+  it('break nothing under two callers', () => {
+    expect(explore(stateMachine, nodes)).toMatchObject({ end: 'exhausted', findings: [] });
+  });
+
+  it('exceed their limit if the record is forgotten', () => {
+    const forgetful: Subject = {
+      ...stateMachine,
+      planNodes: (snapshot, ...rest) => ({
+        ...stateMachine.planNodes({ ...snapshot, record: undefined }, ...rest),
+        record: '{"selected":{}}',
+      }),
+    };
+    expect(explore(forgetful, { ...nodes, lag: 1 }).findings[0]?.problem).toBe('1 limit: n1, n2 are claimed where 1 may be');
+  });
+
+  it('are found out if they are complete too early', () => {
+    const hasty: Subject = { ...stateMachine, planNodes: (...given) => ({ ...stateMachine.planNodes(...given), isComplete: true }) };
+    expect(explore(hasty, nodes).findings[0]?.problem).toMatch(/^9 complete/);
+  });
+});
+
 describe('conductors', () => {
   const soaking = conducted({ conductors: 1, soak: true, faults: 1 }, 'pod crash', 'deletion');
 

@@ -18,6 +18,9 @@ export interface NodeFacts {
   readonly isUp: boolean;
   /** What it remembers of its last update. */
   readonly lastUpdate: string | undefined;
+  /** The target that `planNodes` has noted on it. */
+  readonly reached: string | undefined;
+  readonly kubeletVersion: string | undefined;
 }
 
 const prefix = 'node.machine.sapcloud.io';
@@ -42,6 +45,8 @@ export const nodeFacts = once(({ object }: Content): NodeFacts => {
     cordonOwner: annotations[`${ours}/cordoned-by`],
     result: hasFailed ? 'failed' : hasSucceeded ? 'successful' : undefined,
     lastUpdate: annotations[`${ours}/last-update`],
+    reached: annotations[`${ours}/reached-target`],
+    kubeletVersion: (object.status?.['nodeInfo'] as { kubeletVersion?: string } | undefined)?.kubeletVersion,
     isUp: conditions.some(({ type, status }) => type === 'Ready' && status === 'True'),
   };
 });
@@ -63,6 +68,7 @@ export interface PoolFacts {
   readonly isPaused: boolean;
   /** The deployment that holds the record is: selections are written to it. */
   readonly isHolderPaused: boolean;
+  readonly templateHash: string | undefined;
   readonly recorded: readonly string[];
   /** `target@since` of each record entry. */
   readonly slots: Readonly<Record<string, string>>;
@@ -109,16 +115,12 @@ const poolIn = once((control: Version): PoolFacts => {
   const replicas = sum((spec) => spec.replicas ?? 0);
   const maxSurge = sum(surgeOf);
   const maxUnavailable = sum(({ strategy }) => strategy.inPlaceUpdate.maxUnavailable);
-  const selected = recordIn(deployments[0]?.metadata ?? {});
-  const record = deployments[0]?.metadata.annotations?.[`${ours}/pool-record`] ?? '{}';
-  const {
-    tracked = [],
-    targets = {},
-    canaries = [],
-    soakingSince,
-    soakedAt,
-  } = (JSON.parse(record) as { progress?: Progress }).progress ?? {};
+  const holder = (deployments[0] ?? control.contents.get('ConfigMap/record')?.object)?.metadata ?? {};
+  const selected = recordIn(holder);
+  const record = JSON.parse(holder.annotations?.[`${ours}/pool-record`] ?? '{}') as { templateHash?: string; progress?: Progress };
+  const { tracked = [], targets = {}, canaries = [], soakingSince, soakedAt } = record.progress ?? {};
   return {
+    templateHash: record.templateHash,
     tracked,
     targets,
     canaries,
@@ -134,7 +136,7 @@ const poolIn = once((control: Version): PoolFacts => {
   };
 });
 
-/** Of all deployments together; the record is on the one whose name sorts first. */
+/** Of all deployments together; the record is on the one whose name sorts first, or without any in a ConfigMap. */
 export const poolFacts = ({ control }: Pick<Stores, 'control'>): PoolFacts => poolIn(control);
 
 /** Tracked nodes that no longer exist, and those that have registered again and are still held to be lost. */

@@ -9,7 +9,7 @@ import { snapshotOf } from '../model/plan.js';
 import type { State } from '../model/state.js';
 import { timeOf } from '../store/time.js';
 
-/** What is wrong with a state that has no further steps; empty if it is fine. `isHelped`: a node is set aside next. */
+/** 9. At rest each node is updated and clean, or waits for a reason that holds. */
 export function judge(model: Model, state: State, isHelped: boolean): readonly string[] {
   const report = model.subject.explain(snapshotOf(state, state.refusals), policyOf(model.configuration), timeOf(state.clock));
   const problems = [
@@ -33,7 +33,7 @@ function forgotten({ configuration }: Model, state: State, { nodes, isComplete, 
 }
 
 /** What is left of ours on a node whose update is over. */
-function unclean(state: State, name: string): readonly string[] {
+export function unclean(state: State, name: string): readonly string[] {
   const node = nodeNamed(state, name);
   const content = state.target.contents.get(`Node/${name}`);
   if (node === undefined || content === undefined) return [];
@@ -55,8 +55,10 @@ function unclean(state: State, name: string): readonly string[] {
 
 const namesLostNode = (state: State, { detail }: NodeReport): boolean => awaited(state).some((name) => detail.startsWith(`${name} `));
 
+export type Reasons = Readonly<Record<string, (state: State, node: NodeReport, model: Model) => boolean>>;
+
 /** Reasons must be true: at rest nothing may "come next". */
-const reasons: Readonly<Record<string, (state: State, node: NodeReport, model: Model) => boolean>> = {
+export const reasons: Reasons = {
   PAUSED: (state) => poolFacts(state).isPaused,
   START: (state) => poolFacts(state).isPaused,
   FOREIGN_CORDON: (state, { node }) => nodeNamed(state, node)?.isCordoned === true && nodeNamed(state, node)?.cordonOwner === undefined,
@@ -93,7 +95,7 @@ const isOverdue = (state: State, machine: string): boolean => {
   return status?.currentStatus?.phase === 'InPlaceUpdateFailed';
 };
 
-const unjustified = (model: Model, state: State, node: NodeReport): readonly string[] =>
-  reasons[node.waitsFor]?.(state, node, model) === true
+export const unjustified = (model: Model, state: State, node: NodeReport, valid = reasons): readonly string[] =>
+  valid[node.waitsFor]?.(state, node, model) === true
     ? []
     : [`9 progress: at rest ${node.node || node.machine} is ${node.phase} and the reason given is ${node.waitsFor} (${node.detail})`];

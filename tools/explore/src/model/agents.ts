@@ -3,7 +3,7 @@ import type { Write } from '@gardener-inplace/state-machine';
 import type { Content } from '../store/content.js';
 import { lookUp, once } from '../store/once.js';
 import { perform } from '../store/perform.js';
-import { someTime } from '../store/time.js';
+import { someTime, timeOf } from '../store/time.js';
 import { edited, ofKind } from './edit.js';
 import { type Host, type Run, withHost } from './hosts.js';
 import { classNameOf, type Model, versionOfClass } from './model.js';
@@ -76,7 +76,8 @@ export const readyMark = (node: Node): boolean =>
   node.status?.conditions?.some(({ type, reason }) => type === 'InPlaceUpdate' && reason === 'ReadyForUpdate') === true ||
   node.metadata?.labels?.['node.machine.sapcloud.io/ready-for-update'] !== undefined;
 
-export const wantedClass = (state: State, node: string): string => classNameOf(deploymentOfNode(state, node)) ?? '';
+export const wantedClass = (state: State, node: string): string =>
+  classNameOf(deploymentOfNode(state, node) ?? state.control.contents.get('Pool/pool')?.object) ?? '';
 
 function reboot(state: State, node: string, host: Host, run: Run, faultsLeft: number): readonly Deed[] {
   const { system } = run;
@@ -93,7 +94,9 @@ function report(model: Model, state: State, content: Content, host: Host, run: R
   const { object } = content;
   const name = object.metadata.name!;
   const { run: _, ...others } = host;
-  const attempt = { ...(run.target === undefined ? {} : { target: run.target }), bootID: 'b2', started: someTime, ended: someTime };
+  // Only `planNodes` needs an attempt to end after its claim.
+  const ended = model.configuration.withoutMachines === undefined ? someTime : timeOf(state.clock);
+  const attempt = { ...(run.target === undefined ? {} : { target: run.target }), bootID: 'b2', started: someTime, ended };
   const outcome =
     run.result === 'failed'
       ? { result: 'failed' as const, attempt, message: 'rebooted into the old system' }
@@ -102,7 +105,7 @@ function report(model: Model, state: State, content: Content, host: Host, run: R
     model.configuration.agent === 'recording'
       ? model.subject.resultPatch(object as unknown as Node, run.vocabulary, outcome)
       : plainResult(run);
-  const stores = perform(state, writeOnce(model, content, JSON.stringify(run), body));
+  const stores = perform(state, writeOnce(model, content, JSON.stringify([run, ended]), body));
   return stores === undefined
     ? []
     : [deed(() => `of ${name} reports ${run.result}`, { ...stores, hosts: withHost(state.hosts, name, others) })];

@@ -9,6 +9,10 @@ export interface Configuration {
   readonly maxUnavailable: number;
   readonly maxSurge: number;
   readonly agent: 'recording' | 'silent';
+  /** The pool is under `planNodes`, which knows an updated node by its own note or by the caller's `isUpdated`. */
+  readonly withoutMachines?: 'by note' | 'by kubelet version';
+  /** A second caller is running, so a plan that overlaps with others is no fault. */
+  readonly hasSecondCaller?: boolean;
   readonly failureBudget?: number;
   /** Updated nodes get a taint beside those of others. */
   readonly taintAfterUpdate?: boolean;

@@ -10,6 +10,8 @@ export interface Host {
   readonly isForeignCordon?: boolean;
   /** An agent that records nothing acts once on each ready mark that it sees. */
   readonly hasSeenReady?: boolean;
+  /** Its node was set aside or outside the pool at some time; for the checker. */
+  readonly isExcused?: boolean;
   /** How often its node was registered. */
   readonly registrations?: number;
 }

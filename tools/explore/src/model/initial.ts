@@ -5,7 +5,7 @@ import type { Subject } from '../subject.js';
 import { driver } from './canary.js';
 import type { Configuration } from './configuration.js';
 import { hostsOf } from './hosts.js';
-import { versionOfClass, withClass } from './model.js';
+import { type Model, versionOfClass, withClass } from './model.js';
 import { noRefusals } from './refusals.js';
 import type { State } from './state.js';
 
@@ -23,16 +23,19 @@ export const foreign = {
 export const autoscalerAnnotation = 'cluster-autoscaler.kubernetes.io/scale-down-disabled';
 
 /** Deployments whose class was just changed from `v1` to `v2`; every machine was made for `v1`. */
-export function initialState(subject: Subject, configuration: Configuration): State {
-  const { nodes, maxSurge } = configuration;
-  const numbers = Array.from({ length: nodes }, (_, index) => index + 1);
+export function initialState({ subject, configuration }: Model): State {
   const deployments = deploymentsOf(configuration);
   const sets = deployments.map((deployment) => oldSet(subject, deployment));
-  const control = [
-    ...(deployments as unknown as readonly Stored[]),
-    ...sets,
-    ...numbers.map((number) => machine(number, sets[(number - 1) % sets.length]!)),
-  ];
+  const machines = numbersOf(configuration).map((number) => machine(number, sets[(number - 1) % sets.length]!));
+  return stateWith(configuration, [...(deployments as unknown as readonly Stored[]), ...sets, ...machines]);
+}
+
+const numbersOf = ({ nodes }: Configuration): readonly number[] => Array.from({ length: nodes }, (_, index) => index + 1);
+
+/** Nodes that run `v1`, their pods, and these objects in the control cluster. */
+export function stateWith(configuration: Configuration, control: readonly Stored[]): State {
+  const { nodes, maxSurge, deployments = 1 } = configuration;
+  const numbers = numbersOf(configuration);
   const pods = configuration.soak === true ? numbers.map((number) => driver(`n${number}`)) : nodes > 2 ? [] : [pod('web', 'n1')];
   const target = [...numbers.map(node), ...pods];
   const hosts = Object.fromEntries(numbers.map((number) => [`n${number}`, { system: 'v1' }]));
@@ -49,7 +52,7 @@ export function initialState(subject: Subject, configuration: Configuration): St
     refusals: noRefusals,
     lost: [],
     clock: 0,
-    wanted: { least: nodes, most: nodes + (configuration.mode === 'Auto' ? maxSurge * deployments.length : 0) },
+    wanted: { least: nodes, most: nodes + (configuration.mode === 'Auto' ? maxSurge * deployments : 0) },
     seen: undefined,
   };
 }

@@ -9,23 +9,28 @@ import type { State } from './state.js';
 import type { Deed } from './step.js';
 
 /** The lost nodes once a person has deleted this node, or its machine. */
-export function lostWith(model: Model, state: State, name: string): readonly string[] {
+export const lostWith = (model: Model, state: State, name: string): readonly string[] =>
+  nodeNamed(state, name)?.claim !== undefined && model.world.isLostIfDeleted(model, state, name)
+    ? [...new Set([...state.lost, name])].sort()
+    : state.lost;
+
+export function isLostIfDeleted(model: Model, state: State, name: string): boolean {
   const machine = machineOf(state, name);
-  if (nodeNamed(state, name)?.claim === undefined || machine === undefined || !isLiving(machine)) return state.lost;
+  if (machine === undefined || !isLiving(machine)) return false;
   // A new target ends what is held against the old one, also if it is not on record yet.
   const isCurrent = Object.entries(poolFacts(state).targets).every(
     ([deployment, hash]) => model.classOf(hash) === classNameOf(state.control.contents.get(`MachineDeployment/${deployment}`)?.object),
   );
-  return isCurrent && !isManual(deploymentOfNode(state, name)) ? [...new Set([...state.lost, name])].sort() : state.lost;
+  return isCurrent && !isManual(deploymentOfNode(state, name));
 }
 
 const machineOf = (state: State, node: string) => machinesOf(state).find(({ metadata }) => metadata.labels?.['node'] === node);
 
 /** Drops the nodes that turn out not to be lost. */
-export const withoutAccounted = (state: State): State =>
-  state.lost.length === 0 ? state : { ...state, lost: state.lost.filter((name) => !isAccountedFor(state, name)) };
+export const withoutAccounted = (model: Model, state: State): State =>
+  state.lost.length === 0 ? state : { ...state, lost: state.lost.filter((name) => !model.world.isAccountedFor(model, state, name)) };
 
-function isAccountedFor(state: State, name: string): boolean {
+export function isAccountedFor(_: Model, state: State, name: string): boolean {
   const [node, machine] = [nodeNamed(state, name), machineOf(state, name)];
   if (machine === undefined) return false;
   // Its update has ended after all.

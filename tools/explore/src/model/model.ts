@@ -1,28 +1,41 @@
 import type { MachineDeployment } from '@gardener-inplace/api';
+import type { Invariant } from '../invariants/invariant.js';
 import type { Stored } from '../store/content.js';
+import type { Stores } from '../store/perform.js';
 import type { Subject } from '../subject.js';
 import type { Configuration } from './configuration.js';
+import type { Decided } from './plan.js';
+import type { Refusals } from './refusals.js';
+import type { State } from './state.js';
+import type { Deed } from './step.js';
 
 /** What the actors of one configuration share. */
 export interface Model {
   readonly subject: Subject;
   readonly configuration: Configuration;
+  readonly world: World;
   readonly classOf: (hash: string | undefined) => string | undefined;
+}
+
+/** What differs between pools with and without Machines. Orchestrators, agents, kubelets, time and edits of nodes are the same. */
+export interface World {
+  readonly start: (model: Model) => State;
+  readonly decide: (model: Model, seen: Stores, refusals: Refusals, clock: number) => Decided;
+  readonly deeds: (model: Model, state: State, faultsLeft: number) => readonly Deed[];
+  /** What a person does about a pool that has come to rest. */
+  readonly remedies: (model: Model, state: State) => readonly Deed[];
+  /** Whether a claimed node must keep its slot if it is deleted now, and whether that has ended. */
+  readonly isLostIfDeleted: (model: Model, state: State, node: string) => boolean;
+  readonly isAccountedFor: (model: Model, state: State, node: string) => boolean;
+  readonly invariants: readonly Invariant[];
+  /** What is wrong with a state that has no further steps; empty if it is fine. `isHelped`: a remedy comes next. */
+  readonly judge: (model: Model, state: State, isHelped: boolean) => readonly string[];
 }
 
 export const classes = ['v1', 'v2', 'v3'] as const;
 
 /** Kubelet version that a machine of this class reports. */
 export const versionOfClass = (name: string | undefined): string => `1.3${name?.slice(1) ?? 0}.0`;
-
-export function modelOf(subject: Subject, configuration: Configuration, deployments: readonly MachineDeployment[]): Model {
-  const hashes = new Map(
-    deployments.flatMap((deployment) =>
-      classes.map((name) => [subject.templateHashOf(withClass(deployment, name)), name as string] as const),
-    ),
-  );
-  return { subject, configuration, classOf: (hash) => hashes.get(hash ?? '') };
-}
 
 export const withClass = (deployment: MachineDeployment, name: string): MachineDeployment => ({
   ...deployment,

@@ -1,7 +1,7 @@
 import type { Write } from '@gardener-inplace/state-machine';
 import { isCheck, perform, type Stores } from '../store/perform.js';
 import type { Model } from './model.js';
-import { type Order, rest } from './order.js';
+import { isPrerequisite, type Order, rest } from './order.js';
 import { ordersFor, withLiveNodes } from './plan.js';
 import { noRefusals, refused } from './refusals.js';
 import type { Change, State } from './state.js';
@@ -14,10 +14,11 @@ import type { Deed } from './step.js';
  */
 export function orchestratorDeeds(model: Model, state: State, faultsLeft: number): readonly Deed[] {
   const { pending, ghost } = state;
+  const overlap = model.configuration.hasSecondCaller === true ? 0 : 1;
   const plans = pending.length > 0 ? [{ orders: pending, seen: state.seen }] : possiblePlans(model, state);
   return [
     ...plans.flatMap(({ orders, seen }) => carryOn(model, state, orders, 'orchestrator', seen)),
-    ...(faultsLeft > 0 && ghost.length === 0 ? plans.map(({ orders }) => takeOver(orders)) : []),
+    ...(faultsLeft >= overlap && ghost.length === 0 ? plans.map(({ orders }) => takeOver(orders, overlap)) : []),
     ...(ghost.length > 0 ? [...carryOn(model, state, ghost, 'former orchestrator', undefined), isGone] : []),
     ...(pending.length === 0 && isBehind(state) ? [catchesUp] : []),
   ];
@@ -39,7 +40,7 @@ function possiblePlans(model: Model, state: State): readonly Plan[] {
     for (const seenTarget of staleTarget === undefined ? [target, ...state.pastTarget] : [staleTarget]) {
       const seen = withLiveNodes(model, state, { control: seenControl, target: seenTarget });
       const all = ordersFor(model, state, seen);
-      for (const orders of model.configuration.decisions === 'in any order' ? all.map((order) => [order]) : [all]) {
+      for (const orders of model.configuration.decisions === 'in any order' ? eachAlone(all) : [all]) {
         const key = orders.map(({ id }) => id).join();
         if (orders.length > 0 && !found.has(key)) found.set(key, { orders, seen });
       }
@@ -47,6 +48,9 @@ function possiblePlans(model: Model, state: State): readonly Plan[] {
   }
   return [...found.values()];
 }
+
+const eachAlone = (orders: readonly Order[]): readonly (readonly Order[])[] =>
+  isPrerequisite(orders[0]) ? orders.map((order, index) => (index === 0 ? [order] : [orders[0]!, order])) : orders.map((order) => [order]);
 
 /** Which order goes on: the first whose write is not refused. */
 export const nextOrder = (state: State, orders: readonly Order[]): number =>
@@ -116,10 +120,10 @@ function lateMachines({ wanted: { least, most } }: State, { resource, verb }: Wr
 }
 
 /** A new leader remembers nothing. */
-const takeOver = (orders: readonly Order[]): Deed => ({
+const takeOver = (orders: readonly Order[], faults: number): Deed => ({
   actor: 'former orchestrator',
   words: () => `loses the lead while about to ${orders[0]!.kind}: ${wordsOf(orders[0]!)}`,
-  faults: 1,
+  faults,
   change: { pending: [], ghost: orders, refusals: noRefusals, staleControl: undefined, staleTarget: undefined },
 });
 

@@ -54,6 +54,15 @@ export function afterChange(order: Order, changed: readonly string[]): Order | u
   return end === 0 ? undefined : orderOf(order.kind, order.writes, end);
 }
 
+/** Whether it stores the record of `planNodes`. Nothing else of the plan is sent before that, or if that fails. */
+export const isPrerequisite = (order: Pick<Order, 'writes'> | undefined): boolean => order?.writes[0]?.resource.kind === 'ConfigMap';
+
+/** What is left of a plan, given what is left of each of its decisions. */
+export function whatIsLeft<T extends Pick<Order, 'writes'>>(plan: readonly T[], leftOf: (each: T) => Order | undefined): readonly Order[] {
+  const left = plan.map(leftOf);
+  return left[0] === undefined && isPrerequisite(plan[0]) ? [] : left.filter((order) => order !== undefined);
+}
+
 const tailOf = once(({ kind, writes }: Order) => orderOf(kind, writes.slice(1)));
 
 /** The order without its first write. */

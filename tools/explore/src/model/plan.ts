@@ -6,23 +6,34 @@ import { longAgo, timeOf } from '../store/time.js';
 import { type Version, versionOf } from '../store/version.js';
 import { policyOf } from './configuration.js';
 import { classNameOf, type Model, versionOfClass } from './model.js';
-import { liveCount, type Order, orderOf } from './order.js';
+import { liveCount, type Order, orderOf, whatIsLeft } from './order.js';
 import type { Refusals } from './refusals.js';
 import type { State } from './state.js';
 
 /** A moment that no state reaches. */
 const later = '2026-12-31T00:00:00.000Z';
 
-/** What the subject decides; counts and conditions are left out, as no decision reads them. */
-export const decisionsFor = (model: Model, seen: Stores, refusals: Refusals, clock: number): readonly Decision[] =>
-  model.subject.planPool(snapshotOf(seen, refusals), policyOf(model.configuration), timeOf(clock)).filter(({ kind }) => kind !== 'status');
+type Decisions = readonly Pick<Decision, 'kind' | 'writes'>[];
 
-type Decisions = readonly Pick<Decision, 'kind' | 'writes' | 'reliesOn'>[];
+/** What the subject makes of a pair of views. */
+export interface Decided {
+  readonly decisions: Decisions;
+  readonly reliesOn: readonly string[];
+  readonly isComplete?: boolean;
+}
+
+/** Counts and conditions are left out, as no decision reads them. */
+export function decide({ subject, configuration }: Model, seen: Stores, refusals: Refusals, clock: number): Decided {
+  const decisions = subject
+    .planPool(snapshotOf(seen, refusals), policyOf(configuration), timeOf(clock))
+    .filter(({ kind }) => kind !== 'status');
+  return { decisions, reliesOn: decisions.flatMap(({ reliesOn = [] }) => reliesOn) };
+}
 
 /** By views, answers and time; the older half is forgotten from time to time. */
 interface Plans {
-  recent: Map<string, Decisions>;
-  earlier: Map<string, Decisions>;
+  recent: Map<string, Decided>;
+  earlier: Map<string, Decided>;
 }
 
 const plansOf = once((_: Model): Plans => ({ recent: new Map(), earlier: new Map() }));
@@ -30,12 +41,12 @@ const rememberedPlans = 100_000;
 
 /** What is decided on the views given, as far as it could still be accepted now. */
 export const ordersFor = (model: Model, state: State, seen: Stores): readonly Order[] =>
-  liveOrders(planFor(model, seen, state.refusals, state.clock), state);
+  liveOrders(planFor(model, seen, state.refusals, state.clock).decisions, state);
 
 /** The views with the nodes that a plan on them relies on, and their pods, read from the server: the controller then plans again. */
 export function withLiveNodes(model: Model, state: State, cached: Stores): Stores {
   if (cached.target === state.target) return cached;
-  const names = planFor(model, cached, state.refusals, state.clock).flatMap(({ reliesOn = [] }) => reliesOn);
+  const names = planFor(model, cached, state.refusals, state.clock).reliesOn;
   if (names.length === 0) return cached;
   const isLive = ({ object: { kind, metadata, spec } }: Content): boolean =>
     names.includes(String(kind === 'Node' ? metadata.name : spec?.['nodeName']));
@@ -43,12 +54,13 @@ export function withLiveNodes(model: Model, state: State, cached: Stores): Store
   return { ...cached, target: versionOf([...kept, ...[...state.target.contents.values()].filter(isLive)]) };
 }
 
-function planFor(model: Model, seen: Stores, refusals: Refusals, clock: number): Decisions {
+export function planFor(model: Model, seen: Stores, refusals: Refusals, clock: number): Decided {
   const cache = plansOf(model);
   const key = `${seen.control.id},${seen.target.id},${clock},${refusals.id}`;
   const known = cache.recent.get(key) ?? cache.earlier.get(key);
   if (known !== undefined) return known;
-  const plan = decisionsFor(model, seen, refusals, clock).map(({ kind, writes, reliesOn = [] }) => ({ kind, writes, reliesOn }));
+  const { decisions, ...rest } = model.world.decide(model, seen, refusals, clock);
+  const plan = { ...rest, decisions: decisions.map(({ kind, writes }) => ({ kind, writes })) };
   if (cache.recent.size >= rememberedPlans) {
     cache.earlier = cache.recent;
     cache.recent = new Map();
@@ -58,9 +70,9 @@ function planFor(model: Model, seen: Stores, refusals: Refusals, clock: number):
 }
 
 const liveOrders = (decisions: Decisions, now: Stores): readonly Order[] =>
-  decisions.flatMap(({ kind, writes }) => {
+  whatIsLeft(decisions, ({ kind, writes }) => {
     const count = liveCount(writes, now);
-    return count === 0 ? [] : [orderOf(kind, writes, count)];
+    return count === 0 ? undefined : orderOf(kind, writes, count);
   });
 
 const objects = (version: Version, kind: string): readonly Stored[] => {

@@ -4,7 +4,7 @@ import type { Stores } from '../store/perform.js';
 import { areInOrder, namesInOrder, nextTick, renameTicks, withWaitOver } from '../store/time.js';
 import { keysChanged, type Version, versionOf } from '../store/version.js';
 import type { Hosts } from './hosts.js';
-import { afterChange, type Order, renameOrder } from './order.js';
+import { afterChange, type Order, renameOrder, whatIsLeft } from './order.js';
 import type { Refusals } from './refusals.js';
 
 /** Everything that tells what may happen next. */
@@ -59,7 +59,7 @@ export function after(state: State, change: Change, lag: number, isOver = false)
   const isWritten = control !== state.control || target !== state.target;
   if (isWritten && (next.pending.length > 0 || next.ghost.length > 0)) {
     const changed = [...keysChanged(state.control, control), ...keysChanged(state.target, target)];
-    const still = (orders: readonly Order[]): readonly Order[] => orders.flatMap((order) => afterChange(order, changed) ?? []);
+    const still = (orders: readonly Order[]): readonly Order[] => whatIsLeft(orders, (order) => afterChange(order, changed));
     next.pending = still(next.pending);
     next.ghost = still(next.ghost);
   }

@@ -1,10 +1,10 @@
 import { agentDeeds } from './agents.js';
 import { driverDeeds } from './canary.js';
 import { environmentDeeds } from './environment.js';
-import { setAsideDeeds, withoutAccounted } from './losses.js';
+import { withoutAccounted } from './losses.js';
 import type { Model } from './model.js';
 import { orchestratorDeeds } from './orchestrator.js';
-import { choices, deploymentEdits, machineDeletions, nodeEdits } from './people.js';
+import { deploymentEdits, nodeEdits } from './people.js';
 import { undisturbedWrite } from './reduction.js';
 import { after, type Change, type State } from './state.js';
 import type { Deed, Step } from './step.js';
@@ -21,8 +21,8 @@ export function stepsFrom(model: Model, state: State, faultsLeft: number): reado
           ...agentDeeds(model, state, faultsLeft),
           ...environmentDeeds(model, state, faultsLeft),
           ...driverDeeds(model, state, faultsLeft),
-          ...choices(state),
-          ...(faultsLeft > 0 ? [...nodeEdits(model, state), ...machineDeletions(model, state)] : []),
+          ...model.world.deeds(model, state, faultsLeft),
+          ...(faultsLeft > 0 ? nodeEdits(model, state) : []),
           ...timeDeeds(model, state),
         ]
       : []),
@@ -30,9 +30,9 @@ export function stepsFrom(model: Model, state: State, faultsLeft: number): reado
       ? deploymentEdits(model, state)
       : []),
   ];
-  if (deeds.every(({ faults = 0 }) => faults > 0)) deeds.push(...setAsideDeeds(model, state));
+  if (deeds.every(({ faults = 0 }) => faults > 0)) deeds.push(...model.world.remedies(model, state));
   return deeds.flatMap((deed) => {
-    const step = (each: Deed): Step => ({ ...each, next: withoutAccounted(after(state, each.change, lag, each.isOver)) });
+    const step = (each: Deed): Step => ({ ...each, next: withoutAccounted(model, after(state, each.change, lag, each.isOver)) });
     return [step(deed), ...staleViews(deed, state, faultsLeft).map(step)];
   });
 }

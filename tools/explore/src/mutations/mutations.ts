@@ -27,7 +27,7 @@ const base: Configuration = {
   cap: 300_000,
 };
 
-const mutation = (
+export const mutation = (
   name: string,
   breaks: string,
   file: string,

@@ -2,8 +2,9 @@ import { exploreOne } from '../pool.js';
 import { mutate } from './mutate.js';
 import { conductorMutations } from './conductor-mutations.js';
 import { mutations as poolMutations } from './mutations.js';
+import { nodesMutations } from './nodes-mutations.js';
 
-export const allMutations = [...poolMutations, ...conductorMutations];
+export const allMutations = [...poolMutations, ...conductorMutations, ...nodesMutations];
 
 /** Shows that each mistake is found, by the invariant that it breaks. Says how, and answers how many were not. */
 export async function runMutations(only: string): Promise<number> {

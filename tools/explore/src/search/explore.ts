@@ -1,12 +1,10 @@
-import { invariants } from '../invariants/invariants.js';
-import { judge } from '../invariants/judge.js';
 import type { Configuration } from '../model/configuration.js';
-import { deploymentsOf, initialState } from '../model/initial.js';
-import { type Model, modelOf } from '../model/model.js';
+import type { Model } from '../model/model.js';
 import { type State, stateKey } from '../model/state.js';
 import type { Step } from '../model/step.js';
 import { stepsFrom } from '../model/steps.js';
 import type { Subject } from '../subject.js';
+import { modelOf } from '../worlds.js';
 import type { Finding, Outcome } from './finding.js';
 import { neverRests, type Paths, restless } from './progress.js';
 
@@ -30,8 +28,8 @@ interface Origins {
  */
 export function explore(subject: Subject, configuration: Configuration): Outcome {
   const begun = performance.now();
-  const model = modelOf(subject, configuration, deploymentsOf(configuration));
-  const start = initialState(subject, configuration);
+  const model = modelOf(subject, configuration);
+  const start = model.world.start(model);
   const numbers = new Map<string, number>();
   const origins: Origins = { parent: [], ordinal: [], faults: [] };
   const paths: Paths = { from: [], to: [], rests: [] };
@@ -92,7 +90,7 @@ export function explore(subject: Subject, configuration: Configuration): Outcome
         }
       }
       if (isAtRest) {
-        const problems = judge(model, state, isHelped);
+        const problems = model.world.judge(model, state, isHelped);
         if (problems.length > 0) return broken(problems, number);
         if (!isHelped) paths.rests.push(number);
       }
@@ -104,7 +102,7 @@ export function explore(subject: Subject, configuration: Configuration): Outcome
 }
 
 export const brokenBy = (model: Model, before: State, step: Step): readonly string[] =>
-  invariants.flatMap((invariant) => invariant(before, step, model));
+  model.world.invariants.flatMap((invariant) => invariant(before, step, model));
 
 export const lineOf = ({ actor, words, faults = 0 }: Step): string =>
   `${actor} ${words()}${faults === 0 ? '' : faults === 1 ? ' [fault]' : ` [${faults} faults]`}`;

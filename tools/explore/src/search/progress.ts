@@ -1,4 +1,3 @@
-import { judge } from '../invariants/judge.js';
 import type { Model } from '../model/model.js';
 import { type State, stateKey } from '../model/state.js';
 import { stepsFrom } from '../model/steps.js';
@@ -50,7 +49,7 @@ export function walkToRest(model: Model, start: State, random: () => number, kno
     path.push(key);
     const steps = stepsFrom(model, state, 0);
     const step = steps[Math.floor(random() * steps.length)];
-    const problems = step === undefined || step.isRemedy === true ? judge(model, state, step !== undefined) : [];
+    const problems = step === undefined || step.isRemedy === true ? model.world.judge(model, state, step !== undefined) : [];
     if (problems.length > 0) return problems;
     if (step === undefined) break;
     state = step.next;

@@ -1,9 +1,9 @@
 import { type Configuration } from '../model/configuration.js';
-import { deploymentsOf, initialState } from '../model/initial.js';
-import { type Model, modelOf } from '../model/model.js';
+import type { Model } from '../model/model.js';
 import { stateKey } from '../model/state.js';
 import { stepsFrom } from '../model/steps.js';
 import type { Subject } from '../subject.js';
+import { modelOf } from '../worlds.js';
 import { brokenBy, lineOf } from './explore.js';
 import type { Finding, Outcome } from './finding.js';
 import { walkToRest } from './progress.js';
@@ -16,7 +16,7 @@ const recklessness = 0.04;
 export function walk(subject: Subject, configuration: Configuration, seed: number): Outcome {
   const begun = performance.now();
   const { count, length } = configuration.walks ?? { count: 0, length: 0 };
-  const model = modelOf(subject, configuration, deploymentsOf(configuration));
+  const model = modelOf(subject, configuration);
   const random = randomFrom(seed);
   // What goes on without faults sees what is stored now.
   const calm: Model = { ...model, configuration: { ...configuration, lag: 0, decisions: 'in order' } };
@@ -33,7 +33,7 @@ export function walk(subject: Subject, configuration: Configuration, seed: numbe
   });
 
   for (let number = 0; number < count; number += 1) {
-    let state = initialState(subject, configuration);
+    let state = model.world.start(model);
     let faultsLeft = configuration.faults;
     const trace: string[] = [];
     for (let taken = 0; taken < length; taken += 1) {

@@ -1,0 +1,71 @@
+import { type Node, resources } from '@gardener-inplace/api';
+import type { Gate, NodesOptions, NodesPlan, NodesSnapshot, SetAside, Write } from '@gardener-inplace/state-machine';
+import { policyOf } from '../model/configuration.js';
+import { classNameOf, type Model, versionOfClass } from '../model/model.js';
+import { type Decided, snapshotOf } from '../model/plan.js';
+import type { Refusals } from '../model/refusals.js';
+import type { Stored } from '../store/content.js';
+import type { Stores } from '../store/perform.js';
+import { timeOf } from '../store/time.js';
+
+/** What people tell the caller. The record is in another object, so a new target does not make a write of the record fail. */
+export const settingsKey = 'Pool/pool';
+export const recordKey = 'ConfigMap/record';
+const recordAnnotation = 'inplace.gardener.cloud/pool-record';
+
+/** A node with this label belongs to another pool. */
+export const leftLabel = 'example.com/left';
+/** The caller's gate keeps a node with this label from starting. */
+export const backupLabel = 'example.com/backup';
+
+const settingsOf = ({ control }: Pick<Stores, 'control'>): Stored => control.contents.get(settingsKey)!.object;
+
+export const targetOf = (stores: Pick<Stores, 'control'>): string => classNameOf(settingsOf(stores))!;
+
+export const setAsideOf = (stores: Pick<Stores, 'control'>): Readonly<Record<string, SetAside>> =>
+  (settingsOf(stores).spec?.['setAside'] ?? {}) as Record<string, SetAside>;
+
+const recordOf = ({ control }: Stores): Stored => control.contents.get(recordKey)!.object;
+
+const backup: Gate = ({ metadata }) =>
+  metadata?.labels?.[backupLabel] === undefined ? undefined : { code: 'BACKUP', cause: 'a backup is running' };
+
+export function planOf({ subject, configuration }: Model, seen: Stores, refusals: Refusals, clock: number): NodesPlan {
+  const { nodes, pods = [], evictions } = snapshotOf(seen, refusals);
+  const isMember = ({ metadata }: Node): boolean => metadata?.labels?.[leftLabel] === undefined;
+  const target = targetOf(seen);
+  const snapshot: NodesSnapshot = {
+    nodes: (nodes as readonly Node[]).filter(isMember),
+    otherNodes: (nodes as readonly Node[]).filter((node) => !isMember(node)),
+    pods,
+    budgets: [],
+    evictions,
+    target,
+    record: recordOf(seen).metadata.annotations?.[recordAnnotation],
+    setAside: setAsideOf(seen),
+  };
+  const options: NodesOptions = {
+    gates: [backup],
+    ...(configuration.withoutMachines === 'by kubelet version' && {
+      isUpdated: ({ status }) => status?.nodeInfo?.kubeletVersion === versionOfClass(target),
+    }),
+  };
+  return subject.planNodes(snapshot, { ...policyOf(configuration), maxUnavailable: configuration.maxUnavailable }, timeOf(clock), options);
+}
+
+/** What the caller has to do: store the record if it has changed, and then send the writes. */
+export function decide(model: Model, seen: Stores, refusals: Refusals, clock: number): Decided {
+  const { record, decisions, reliesOn, isComplete } = planOf(model, seen, refusals, clock);
+  const { name = '', resourceVersion, annotations } = recordOf(seen).metadata;
+  const store: Write = {
+    store: 'control',
+    resource: resources.configMaps,
+    object: { name },
+    verb: 'patch',
+    type: 'merge',
+    body: { metadata: { resourceVersion, annotations: { [recordAnnotation]: record } } },
+  };
+  const kind = decisions.some((each) => each.kind === 'select') ? 'select' : 'record';
+  const first = record === annotations?.[recordAnnotation] ? [] : [{ kind, writes: [store] } as const];
+  return { decisions: [...first, ...decisions], reliesOn, isComplete };
+}

@@ -1,0 +1,23 @@
+import { canaryHealth } from '../invariants/canary.js';
+import { cordonOwnership, foreignMarks, order } from '../invariants/node.js';
+import { stateWith } from '../model/initial.js';
+import type { World } from '../model/model.js';
+import { decide } from './caller.js';
+import { deeds, isAccountedFor, isLostIfDeleted, remedies } from './deeds.js';
+import { completion, consent, halt, judge, limit, tieToTarget } from './invariants.js';
+
+/** Nodes without Machines, under a caller of `planNodes`. They run `v1`, and the target is `v2`. */
+export const nodesWorld: World = {
+  start: ({ configuration }) =>
+    stateWith(configuration, [
+      { kind: 'Pool', metadata: { name: 'pool' }, spec: { class: { name: 'v2' } } },
+      { kind: 'ConfigMap', metadata: { name: 'record' } },
+    ]),
+  decide,
+  deeds,
+  remedies,
+  isLostIfDeleted,
+  isAccountedFor,
+  invariants: [limit, order, cordonOwnership, tieToTarget, halt, consent, foreignMarks, canaryHealth, completion],
+  judge,
+};
