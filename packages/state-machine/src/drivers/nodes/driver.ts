@@ -160,7 +160,8 @@ function judgeSuccess({ node, target, marks: { attempt, claim, ready } }: Rollou
   const claimed = claim?.target ?? target!;
   const isReported = attempt?.ended !== undefined && !(Date.parse(attempt.ended) < Date.parse(claim?.since ?? ''));
   if (isReported && attempt.target !== undefined && attempt.target !== claimed) return { is: 'for another target' };
-  const isNamed = isReported && attempt.target === claimed;
+  // Not by its time: the agent's clock may be behind.
+  const isNamed = attempt?.ended !== undefined && attempt.target === claimed;
   if (claimed !== target) return isNamed ? { is: 'confirmed', target: claimed } : { is: 'outdated' };
   if (callerVerdict(node, options) ?? isNamed) return { is: 'confirmed', target: claimed };
   // Without a ready mark, the success is left over from an earlier run, and no agent is going to add to it.

@@ -29,3 +29,11 @@ it('gives back a node that leaves the pool before the record shows its new claim
   pool.patch('a', { metadata: { labels: { pool: 'other' } } });
   expect(pool.settle().away()).toBe('b');
 });
+
+it("takes the success of an agent whose clock is behind the caller's", () => {
+  const pool = new Pool('a').settle().event('a', 'attempt-started').event('a', 'update-succeeded');
+  const attempt = pool.node('a').metadata?.annotations?.[marks.attempt]?.replaceAll('T12:00', 'T11:59');
+  expect(attempt).toContain('T11:59');
+  pool.patch('a', { metadata: { annotations: { [marks.attempt]: attempt } } });
+  expect(pool.settle().state()).toBe('complete');
+});
