@@ -49,6 +49,7 @@ const named = (configuration: Omit<Configuration, 'name'>): string => {
     ...(configuration.evictions === undefined ? [] : [`evictions ${configuration.evictions}`]),
     ...(configuration.deadlines === true ? ['deadlines'] : []),
     ...(configuration.soak === true ? ['a canary with a soak'] : []),
+    ...(configuration.isAgentClockBehind === true ? ['an agent whose clock is behind'] : []),
     ...(agent === 'silent' ? ['an agent that records nothing'] : []),
     ...(walks === undefined ? [] : [counted(walks.count, 'walk')]),
   ].join(', ');
@@ -95,6 +96,7 @@ const everyDayNodes: readonly Size[] = [
   { ...base, nodes: 1, faults: 1, agent: 'silent', deadlines: true },
   { ...base, nodes: 1, faults: 1, lag: 1, decisions: 'in any order' },
   { ...base, nodes: 3, faults: 0, hasSecondCaller: true },
+  { ...base, nodes: 1, faults: 1, isAgentClockBehind: true },
   { ...base, nodes: 1, faults: 0, evictions: 'are always refused', deadlines: true },
 ];
 

@@ -94,8 +94,8 @@ function report(model: Model, state: State, content: Content, host: Host, run: R
   const { object } = content;
   const name = object.metadata.name!;
   const { run: _, ...others } = host;
-  // Only `planNodes` needs an attempt to end after its claim.
-  const ended = model.configuration.withoutMachines === undefined ? someTime : timeOf(state.clock);
+  const { withoutMachines, isAgentClockBehind = withoutMachines === undefined } = model.configuration;
+  const ended = isAgentClockBehind ? someTime : timeOf(state.clock);
   const attempt = { ...(run.target === undefined ? {} : { target: run.target }), bootID: 'b2', started: someTime, ended };
   const outcome =
     run.result === 'failed'

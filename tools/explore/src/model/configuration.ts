@@ -11,6 +11,8 @@ export interface Configuration {
   readonly agent: 'recording' | 'silent';
   /** The pool is under `planNodes`, which knows an updated node by its own note or by the caller's `isUpdated`. */
   readonly withoutMachines?: 'by note' | 'by kubelet version';
+  /** Attempts seem to end before their claims. With Machines they always do. */
+  readonly isAgentClockBehind?: boolean;
   /** A second caller is running, so a plan that overlaps with others is no fault. */
   readonly hasSecondCaller?: boolean;
   readonly failureBudget?: number;
