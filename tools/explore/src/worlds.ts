@@ -4,7 +4,7 @@ import type { Configuration } from './model/configuration.js';
 import { deploymentsOf, initialState } from './model/initial.js';
 import { isAccountedFor, isLostIfDeleted, setAsideDeeds } from './model/losses.js';
 import { classes, type Model, withClass, type World } from './model/model.js';
-import { choices, machineDeletions } from './model/people.js';
+import { machineDeletions } from './model/people.js';
 import { decide } from './model/plan.js';
 import { nodesWorld } from './nodes/world.js';
 import type { Subject } from './subject.js';
@@ -13,7 +13,7 @@ import type { Subject } from './subject.js';
 const machinesWorld: World = {
   start: initialState,
   decide,
-  deeds: (model, state, faultsLeft) => [...choices(state), ...(faultsLeft > 0 ? machineDeletions(model, state) : [])],
+  deeds: (model, state, faultsLeft) => (faultsLeft > 0 ? machineDeletions(model, state) : []),
   remedies: setAsideDeeds,
   isLostIfDeleted,
   isAccountedFor,

@@ -4,7 +4,7 @@ import { environmentDeeds } from './environment.js';
 import { withoutAccounted } from './losses.js';
 import type { Model } from './model.js';
 import { orchestratorDeeds } from './orchestrator.js';
-import { deploymentEdits, nodeEdits } from './people.js';
+import { choices, deploymentEdits, nodeEdits } from './people.js';
 import { undisturbedWrite } from './reduction.js';
 import { after, type Change, type State } from './state.js';
 import type { Deed, Step } from './step.js';
@@ -21,8 +21,9 @@ export function stepsFrom(model: Model, state: State, faultsLeft: number): reado
           ...agentDeeds(model, state, faultsLeft),
           ...environmentDeeds(model, state, faultsLeft),
           ...driverDeeds(model, state, faultsLeft),
-          ...model.world.deeds(model, state, faultsLeft),
+          ...choices(state),
           ...(faultsLeft > 0 ? nodeEdits(model, state) : []),
+          ...model.world.deeds(model, state, faultsLeft),
           ...timeDeeds(model, state),
         ]
       : []),
