@@ -1,13 +1,12 @@
 import type { MachineDeployment } from '@gardener-inplace/api';
-import type { Invariant } from '../invariants/invariant.js';
+import type { Decision } from '@gardener-inplace/state-machine';
 import type { Stored } from '../store/content.js';
 import type { Stores } from '../store/perform.js';
 import type { Subject } from '../subject.js';
 import type { Configuration } from './configuration.js';
-import type { Decided } from './plan.js';
 import type { Refusals } from './refusals.js';
 import type { State } from './state.js';
-import type { Deed } from './step.js';
+import type { Deed, Step } from './step.js';
 
 /** What the actors of one configuration share. */
 export interface Model {
@@ -15,6 +14,13 @@ export interface Model {
   readonly configuration: Configuration;
   readonly world: World;
   readonly classOf: (hash: string | undefined) => string | undefined;
+}
+
+/** What the subject makes of a pair of views. */
+export interface Decided {
+  readonly decisions: readonly Pick<Decision, 'kind' | 'writes'>[];
+  readonly reliesOn: readonly string[];
+  readonly isComplete?: boolean;
 }
 
 /** What differs between pools with and without Machines. Orchestrators, agents, kubelets, time and edits of nodes are the same. */
@@ -27,7 +33,7 @@ export interface World {
   /** Whether a claimed node must keep its slot if it is deleted now, and whether that has ended. */
   readonly isLostIfDeleted: (model: Model, state: State, node: string) => boolean;
   readonly isAccountedFor: (model: Model, state: State, node: string) => boolean;
-  readonly invariants: readonly Invariant[];
+  readonly invariants: readonly ((before: State, step: Step, model: Model) => readonly string[])[];
   /** What is wrong with a state that has no further steps; empty if it is fine. `isHelped`: a remedy comes next. */
   readonly judge: (model: Model, state: State, isHelped: boolean) => readonly string[];
 }

@@ -1,26 +1,17 @@
-import type { Decision, PoolSnapshot } from '@gardener-inplace/state-machine';
+import type { PoolSnapshot } from '@gardener-inplace/state-machine';
 import type { Content, Stored } from '../store/content.js';
 import { once } from '../store/once.js';
 import type { Stores } from '../store/perform.js';
 import { longAgo, timeOf } from '../store/time.js';
 import { type Version, versionOf } from '../store/version.js';
 import { policyOf } from './configuration.js';
-import { classNameOf, type Model, versionOfClass } from './model.js';
+import { classNameOf, type Decided, type Model, versionOfClass } from './model.js';
 import { liveCount, type Order, orderOf, whatIsLeft } from './order.js';
 import type { Refusals } from './refusals.js';
 import type { State } from './state.js';
 
 /** A moment that no state reaches. */
 const later = '2026-12-31T00:00:00.000Z';
-
-type Decisions = readonly Pick<Decision, 'kind' | 'writes'>[];
-
-/** What the subject makes of a pair of views. */
-export interface Decided {
-  readonly decisions: Decisions;
-  readonly reliesOn: readonly string[];
-  readonly isComplete?: boolean;
-}
 
 /** Counts and conditions are left out, as no decision reads them. */
 export function decide({ subject, configuration }: Model, seen: Stores, refusals: Refusals, clock: number): Decided {
@@ -69,7 +60,7 @@ export function planFor(model: Model, seen: Stores, refusals: Refusals, clock: n
   return plan;
 }
 
-const liveOrders = (decisions: Decisions, now: Stores): readonly Order[] =>
+const liveOrders = (decisions: Decided['decisions'], now: Stores): readonly Order[] =>
   whatIsLeft(decisions, ({ kind, writes }) => {
     const count = liveCount(writes, now);
     return count === 0 ? undefined : orderOf(kind, writes, count);

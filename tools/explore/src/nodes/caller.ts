@@ -1,8 +1,8 @@
 import { type Node, resources } from '@gardener-inplace/api';
 import type { Gate, NodesOptions, NodesPlan, NodesSnapshot, SetAside, Write } from '@gardener-inplace/state-machine';
 import { policyOf } from '../model/configuration.js';
-import { classNameOf, type Model, versionOfClass } from '../model/model.js';
-import { type Decided, snapshotOf } from '../model/plan.js';
+import { classNameOf, type Decided, type Model, versionOfClass } from '../model/model.js';
+import { snapshotOf } from '../model/plan.js';
 import type { Refusals } from '../model/refusals.js';
 import type { Stored } from '../store/content.js';
 import type { Stores } from '../store/perform.js';
