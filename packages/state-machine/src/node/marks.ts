@@ -43,6 +43,9 @@ export interface Claim {
   readonly since: string;
 }
 
+/** A claim goes into the pool record, and a kubelet can write an annotation of any length. */
+const longestTarget = 200;
+
 const momentOf = (text: unknown): string | undefined => (typeof text === 'string' && isMoment(text) ? text : undefined);
 
 /** Identifies one selection of a node, as `TARGET@SINCE`. A ready mark records it, so that a stale one can be recognised. */
@@ -62,7 +65,7 @@ export function readMarks(node: Node): NodeMarks {
     candidate: has(labels, marks.candidate),
     selected: has(labels, marks.selected),
     // Without a valid start time, the claim's deadlines would never pass.
-    claim: target && since && isMoment(since) ? { target, since } : undefined,
+    claim: target && target.length <= longestTarget && since && isMoment(since) ? { target, since } : undefined,
     cordoned: node.spec?.unschedulable === true,
     cordonOwner: own(annotations, marks.cordonOwner),
     ready: condition?.reason === 'ReadyForUpdate' || has(labels, marks.readyForUpdate) || has(labels, marks.readyToUpdate),

@@ -6,8 +6,8 @@ export { controllerOf, findCondition, isReady, listed, nameOf, own, parseJson } 
 /** As `namespace/name`. */
 export const podName = (pod: Pod): string => `${pod.metadata?.namespace ?? ''}/${nameOf(pod)}`;
 
-/** Empty if the node has no zone label. */
-export const zoneOf = (node: Node): string => node.metadata?.labels?.[marks.zone] ?? '';
+/** Empty if the node has no zone label. It goes into the records, so it is cut to the length that a label may have. */
+export const zoneOf = (node: Node): string => node.metadata?.labels?.[marks.zone]?.slice(0, 63) ?? '';
 
 export const isTerminating = (object: { readonly metadata?: ObjectMeta }): boolean => object.metadata?.deletionTimestamp !== undefined;
 

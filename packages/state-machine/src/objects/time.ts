@@ -12,8 +12,8 @@ export interface Interval {
   readonly to: string;
 }
 
-/** Whether a string is a valid time. */
-export const isMoment = (text: string): boolean => !Number.isNaN(Date.parse(text));
+/** Whether a string is a valid time. `Date.parse` takes any length, and times that a node wrote go into the records. */
+export const isMoment = (text: string): boolean => text.length <= 40 && !Number.isNaN(Date.parse(text));
 
 /** RFC 3339. Milliseconds are left out if they are 0. */
 export const timestamp = (time: number): string => new Date(time).toISOString().replace('.000Z', 'Z');
