@@ -99,9 +99,11 @@ function nextSteps({ next, leader }: PoolReport): readonly string[] {
 
 function nodeText({ pool, orchestration }: ReportedPool, report: NodeReport, next: readonly Transition[]): readonly string[] {
   const { machine, phase, isUpdated, waitsFor, detail, evacuations, findings, notes, agentProblems = [] } = report;
+  const { until } = report.blocker;
   return [
     `node/${report.missingNode ?? report.node} of pool ${pool}: ${phase}`,
     `  ${waitsFor}: ${detail}`,
+    ...(until === undefined || detail.includes(until) ? [] : [`  until: ${until} at the latest`]),
     ...agentProblems.map((problem) => `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`),
     ...(orchestration === 'Unknown' ? [] : [`  machine: ${machine}, ${isUpdated ? 'up to date' : 'outdated'}`]),
     ...(evacuations.length === 0 ? [] : [`  still being moved by their own controllers: ${evacuations.join(', ')}`]),

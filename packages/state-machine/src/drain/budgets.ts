@@ -48,9 +48,16 @@ export function evictionBlocker(pod: Pod, budgets: readonly PodDisruptionBudget[
     ...about,
     code: isImpossible(budget) ? 'IMPOSSIBLE_BUDGET' : 'BUDGET_USED_UP',
     detail: `its disruption budget allows no ${lasting === undefined ? 'further eviction now' : `eviction ${lasting.why}`}`,
-    help: lasting?.help ?? 'get the other pods of the budget ready again',
+    help: isUnready(pod)
+      ? [unreadyHelp, ...(lasting ? [lasting.help] : [])].join(', and ')
+      : (lasting?.help ?? 'get the other pods of the budget ready again'),
   };
 }
+
+const unreadyHelp = "the pod itself is not ready, so repair it or set the budget's unhealthyPodEvictionPolicy to AlwaysAllow";
+
+export const isUnready = ({ status }: Pod): boolean =>
+  status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status !== 'True') === true;
 
 /** Why a budget will allow no eviction even after its pods have recovered. `why` completes "allows no eviction". */
 export function lastingRefusal(budget: PodDisruptionBudget): { readonly why: string; readonly help: string } | undefined {
@@ -70,8 +77,8 @@ export const asksBudgets = (pod: Pod, cordonedSince?: string): boolean =>
   pod.metadata?.deletionTimestamp === undefined && pod.status?.phase !== 'Pending' && staysBecause(pod, cordonedSince) === undefined;
 
 /** An unready pod can be evicted while its budget has enough healthy pods, and always under the policy `AlwaysAllow`. */
-export function passesUnready({ status: pod }: Pod, { spec, status = {} }: PodDisruptionBudget): boolean {
-  if (!pod?.conditions?.some(({ type, status: is }) => type === 'Ready' && is !== 'True')) return false;
+export function passesUnready(pod: Pod, { spec, status = {} }: PodDisruptionBudget): boolean {
+  if (!isUnready(pod)) return false;
   const { currentHealthy = 0, desiredHealthy = 0 } = status;
   return spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow' || (desiredHealthy > 0 && currentHealthy >= desiredHealthy);
 }
@@ -150,10 +157,8 @@ export function withStatus(budget: PodDisruptionBudget, pods: readonly Pod[]): P
   };
 }
 
-export const isServing = ({ metadata, status }: Pod): boolean =>
-  metadata?.deletionTimestamp === undefined &&
-  (status?.phase ?? 'Running') === 'Running' &&
-  status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status !== 'True') !== true;
+export const isServing = (pod: Pod): boolean =>
+  pod.metadata?.deletionTimestamp === undefined && (pod.status?.phase ?? 'Running') === 'Running' && !isUnready(pod);
 
 const isExpected = ({ metadata, status }: Pod): boolean =>
   metadata?.deletionTimestamp === undefined && status?.phase !== 'Succeeded' && status?.phase !== 'Failed';

@@ -35,13 +35,15 @@ export const taintsBefore = (node: Node): string =>
 /** How long a new taint holds up a release. It is limited because a person may have set the taint during the update. */
 const timeoutMilliseconds = 60 * 60_000;
 
+/** When that wait ends, in milliseconds. NaN if the time of the update is not known. */
+export const taintWaitEnd = (found: NodeMarks): number => (updateTimes(found, found.claim?.since)?.ended ?? NaN) + timeoutMilliseconds;
+
 /**
  * A taint that appeared during the node's update and is not among the `wanted`. No pod can run there yet, so the next node has to wait,
  * for an hour at most.
  */
 export function taintOfUpdate(node: Node, found: NodeMarks, wanted: unknown, now: string): string | undefined {
-  const updated = updateTimes(found, found.claim?.since)?.ended;
-  if (updated === undefined || !(Date.parse(now) - updated < timeoutMilliseconds)) return undefined;
+  if (!(Date.parse(now) < taintWaitEnd(found))) return undefined;
   // Earlier releases did not record the taints. Then only startup taints count as new.
   const before = node.metadata?.annotations?.[marks.taintsBefore];
   const known = new Set([

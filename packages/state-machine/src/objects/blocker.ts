@@ -68,6 +68,13 @@ export const because = <Code extends BlockerCode>(
   { cause: stated, help, detail, action }: Blocker,
 ): Blocker<Code> => blockerOf({ code, cause, help: detail === stated ? undefined : help, action });
 
+/** The blocker with more to say about its cause. */
+export function withFacts<Code extends string>(blocker: Blocker<Code>, facts: readonly string[]): Blocker<Code> {
+  if (facts.length === 0) return blocker;
+  const cause = [blocker.cause, ...facts].join('; ');
+  return { ...blocker, cause, detail: cause + blocker.detail.slice(blocker.cause.length) };
+}
+
 /** Cause and help in one sentence. */
 export const sentenceOf = ({ cause, help }: Blocker): string => `${cause}; ${help}`;
 

@@ -125,11 +125,15 @@ export const shapes = {
   ),
   Node: object({
     metadata,
-    spec: object({ unschedulable: flag, taints: list(object({ key: text, value: text, effect: text, timeAdded: time })) }),
+    spec: object({
+      providerID: text,
+      unschedulable: flag,
+      taints: list(object({ key: text, value: text, effect: text, timeAdded: time })),
+    }),
     status: object({
       conditions,
       allocatable: map(limit),
-      nodeInfo: object({ kubeletVersion: text }),
+      nodeInfo: object({ kubeletVersion: text, systemUUID: text }),
       volumesAttached: list(object({ name: text, devicePath: text }, ['name'])),
       volumesInUse: list(text),
       declaredFeatures: list(text),

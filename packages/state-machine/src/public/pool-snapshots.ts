@@ -11,7 +11,16 @@ import {
 } from '@gardener-inplace/api';
 import { controllerUidOf, mayAdopt } from '../drivers/machines/ownership.js';
 import { type PoolSnapshot, requireLists } from '../drivers/machines/snapshot.js';
-import { plainList, readableDeployment, readableMachine, readableMetadata, readablePod, readableSet } from '../objects/read.js';
+import {
+  plainList,
+  readableDeployment,
+  readableMachine,
+  readableMetadata,
+  readableNode,
+  readablePod,
+  readableSet,
+} from '../objects/read.js';
+import { indexTwins } from '../rollout/evidence.js';
 import { workloadOf } from '../rollout/health/pods.js';
 import { poolNameOf, poolRecordOf, recordedNodes } from './machines.js';
 import { isAwayForUpdate } from './nodes.js';
@@ -49,7 +58,7 @@ export interface NamedPool {
 /**
  * Groups objects into in-place pools, by namespace and name. Sets and machines are assigned by owner, or by selector if they have
  * none, and nodes by their machine's label.
- * A node without a machine is assigned by the pool record or its own label, so that it can be cleaned up.
+ * A node without a machine is assigned by the pool record, its own label or its provider ID.
  *
  * @example poolSnapshots(objects).map(({ name, snapshot }) => [name, explain(snapshot, {}, now)])
  */
@@ -79,6 +88,7 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
     nodes.filter((node) => !named.has(nameOf(node))),
     (node) => readableMetadata(node).labels?.[marks.pool] ?? [],
   );
+  const twinOf = indexTwins(nodes.map(readableNode));
   const pools = byKeys(
     deployments.filter((deployment) => deployment?.spec?.strategy?.type === 'InPlaceUpdate'),
     (deployment) => [`${readableMetadata(deployment).namespace ?? ''}/${poolNameOf(deployment)}`],
@@ -91,6 +101,13 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
       const ownMachines = ownSets.flatMap((set) => machinesByOwner.get(readableMetadata(set).uid ?? '') ?? []);
       const names = new Set([...ownMachines.map(nodeNameOf), ...recordedNodes(own), ...(orphansByPool.get(name) ?? []).map(nameOf)]);
       const ownNodes = [...names].flatMap((node) => nodesByName.get(node) ?? []);
+      // A machine that comes back under another name may lack the pool's label. `explain` names that node.
+      const twins = ownMachines.flatMap((machine) => {
+        const [name, { providerID = '' }] = [nodeNameOf(machine), readableMachine(machine).spec];
+        const twin = twinOf(readableNode(nodesByName.get(name)?.[0] ?? { metadata: { name }, spec: { providerID } }));
+        const other = twin && nameOf(twin.node);
+        return other === undefined || named.has(other) ? [] : (nodesByName.get(other) ?? []);
+      });
       const ownPods = ownNodes.flatMap((node) => podsByNode.get(nameOf(node)) ?? []);
       const evicted = poolRecordOf(own)?.progress?.workloads.map(([uid]) => uid) ?? [];
       const workloads = new Set([...evicted, ...ownPods.flatMap(({ workload }) => workload ?? [])]);
@@ -114,7 +131,7 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
               ...unownedMachines.filter((machine) => ownSets.some((set) => mayAdopt(readableSet(set), readableMachine(machine)))),
             ]),
           ],
-          nodes: ownNodes,
+          nodes: [...new Set([...ownNodes, ...twins])],
           pods: ownPods.map(({ pod }) => pod),
           ...(otherPods.length > 0 && { otherPods: otherPods.map(({ pod }) => pod) }),
           ...(shootInfo && { shootInfo }),

@@ -1,4 +1,4 @@
-import { causeOf, type DrainBlocker, lastingRefusal } from '../drain/budgets.js';
+import { causeOf, type DrainBlocker, isUnready, lastingRefusal } from '../drain/budgets.js';
 import type { Disruptions } from '../drain/disruptions.js';
 import { tooLittleRoom } from '../drain/evictions.js';
 import { clocksDifferByMilliseconds } from '../drain/pods.js';
@@ -18,9 +18,11 @@ export function budgetBlockerOfHandOver(disruptions: Disruptions, name: string):
   for (const eviction of disruptions.on(name)) {
     const standing = disruptions.standing(eviction);
     if (standing !== undefined) return blocked('DRAIN_IMPOSSIBLE', causeOf(standing), { help: standing.help });
-    const { blocker, budgets } = eviction;
+    const { pod, blocker, budgets } = eviction;
     if (blocker?.code === 'BUDGET_USED_UP')
-      return blocked('BUDGET_IN_USE', causeOf(blocker), { help: budgets.some(lastingRefusal) ? blocker.help : undefined });
+      return blocked('BUDGET_IN_USE', causeOf(blocker), {
+        help: isUnready(pod) || budgets.some(lastingRefusal) ? blocker.help : undefined,
+      });
   }
   const short = disruptions.short(name);
   const why = disruptions.isAnyDraining ? 'is needed for nodes that are being drained' : tooLittleRoom;
@@ -98,7 +100,10 @@ function restingOrShort({ disruptions, now }: RolloutContext, { name, node }: Ro
   const refusal = refusalOf(node);
   if (refusal !== undefined && restsUntil(refusal) > Date.parse(now) && disruptions.exceedsBudget(name)) {
     const cause = `${refusal.reason}; given back at ${refusal.at}, retried after ${isoTime(restsUntil(refusal))}`;
-    return blocked('DRAIN_IMPOSSIBLE', cause, { help: 'allow as many disruptions as the budget has pods on the node' });
+    return blocked('DRAIN_IMPOSSIBLE', cause, {
+      help: 'allow as many disruptions as the budget has pods on the node',
+      until: isoTime(restsUntil(refusal)),
+    });
   }
   const short = disruptions.short(name);
   return short && blocked('BUDGET_IN_USE', `pod ${short.pod}: its disruption budget ${short.budget} ${tooLittleRoom}`);
@@ -122,7 +127,10 @@ function waitingForTurn({ now }: RolloutContext, each: RolloutNode, blocker: Dra
     refusal === undefined
       ? 'the drain is tried last, in case an operator lifts the budget then'
       : `given back at ${refusal.at}, retried ${rests ? `after ${isoTime(restsUntil(refusal))}` : 'when no other node can be updated'}`;
-  return blocked('DRAIN_IMPOSSIBLE', `${causeOf(blocker)}; ${turn}`, { help: helpFor(each, blocker) });
+  return blocked('DRAIN_IMPOSSIBLE', `${causeOf(blocker)}; ${turn}`, {
+    help: helpFor(each, blocker),
+    until: rests ? isoTime(restsUntil(refusal)) : undefined,
+  });
 }
 
 /** The one node that is cordoned although a budget allows nothing: the longest rested, once no other node can be updated. */

@@ -2,15 +2,16 @@ import { notesOf, risksOf } from '../drain/check.js';
 import { podsToDrain, staysBecause } from '../drain/pods.js';
 import { isUpdatedByGardenlet } from '../node/marks.js';
 import { holdsSlot } from '../node/phase.js';
+import { taintWaitEnd } from '../node/taints.js';
 import { advice, blocked, type Blocker } from '../objects/blocker.js';
 import { podName } from '../objects/helpers.js';
-import { timeoutOf } from '../objects/time.js';
+import { isoTime, timeoutOf } from '../objects/time.js';
 import { budgetBlocker } from './budget-gate.js';
 import { poolBlocker } from './gates.js';
 import { verdictBlocker } from './health/tracks.js';
 import { groupOf, minReadyWait } from './limit.js';
 import { isAboutHealth } from './policy-gates.js';
-import { agentReason, doneReason, drainReason, failureReason, reasons, waitReason } from './reasons.js';
+import { doneReason, drainReason, reasons, updateReasonIn, waitReason } from './reasons.js';
 import { setAsideBlocker } from './set-aside.js';
 import type { Starts } from './start-types.js';
 import { awaitedTaint, isFitForRelease } from './steps/release.js';
@@ -50,14 +51,13 @@ export function recordedReason(rollout: RolloutContext, starts: Starts | undefin
  * @param stop the blocker of `selectionStop`
  */
 export function phaseReason(rollout: RolloutContext, each: RolloutNode, stop: Blocker | undefined): Blocker {
-  const { name, node, marks: found, phase } = each;
+  const { node, phase } = each;
   if (isUpdatedByGardenlet(node)) return reasons.gardenlet;
   const wait = minReadyWait(rollout, each);
   if (wait !== undefined) return wait;
   if (phase === 'Idle' && each.isUpdated) return doneReason(rollout, each);
   if (phase === 'Draining') return drainReason(rollout, each);
-  if (phase === 'Ready' || phase === 'Updating') return agentReason(phase, found);
-  if (phase === 'Failed') return failureReason(name, found.failureMessage);
+  if (phase === 'Ready' || phase === 'Updating' || phase === 'Failed') return updateReasonIn(rollout, each);
   return phase === 'Succeeded' ? releaseReason(rollout, each) : waitingReason(rollout, each, stop && waitReason(stop));
 }
 
@@ -69,6 +69,7 @@ function waitingReason(rollout: RolloutContext, each: RolloutNode, stop: Blocker
   if (each.phase === 'Idle' && skipped !== undefined)
     return blocked('START', `becomes a candidate next, but will then wait: ${skipped.cause}`, {
       help: skipped.help,
+      until: skipped.until,
       action: skipped.action,
     });
   return (
@@ -103,7 +104,9 @@ function releaseReason(rollout: RolloutContext, each: RolloutNode): Blocker {
   const taint = awaitedTaint(rollout, each);
   return taint === undefined
     ? reasons.move
-    : blocked('NODE_TAINTED', `updated, but its new taint ${taint} keeps pods off, so it keeps its slot`);
+    : blocked('NODE_TAINTED', `updated, but its new taint ${taint} keeps pods off, so it keeps its slot`, {
+        until: isoTime(taintWaitEnd(each.marks)),
+      });
 }
 
 /** What to know about a node's pods before or during its drain. */

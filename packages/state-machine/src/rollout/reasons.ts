@@ -1,10 +1,11 @@
 import { causeOf } from '../drain/budgets.js';
 import { lastingBlocker } from '../drain/override.js';
-import type { EvictionAnswer } from '../drain/plan.js';
+import type { DrainPlan, EvictionAnswer } from '../drain/plan.js';
+import { readyMarkSince } from '../node/decode.js';
 import { holdBlocker } from '../node/hold.js';
-import type { NodeMarks } from '../node/marks.js';
 import { advice, because, blocked, type Blocker, type BlockerCode, retryAdvice } from '../objects/blocker.js';
-import { own } from '../objects/helpers.js';
+import { own, podName } from '../objects/helpers.js';
+import { timeoutOf, timestamp } from '../objects/time.js';
 import { drainOf } from './drain.js';
 import { isDrainedElsewhere } from './nodes.js';
 import type { RolloutContext, RolloutNode } from './types.js';
@@ -30,12 +31,37 @@ export const reasons = {
   move: blocked('MOVE', 'updated, and about to return to service'),
 };
 
-/** gardener-node-agent does not record when it starts, so a node in phase `Ready` may already be updating. */
-export const agentReason = (phase: 'Ready' | 'Updating', { attempt }: NodeMarks): Blocker =>
-  blocked(
-    'AGENT',
-    phase === 'Updating' && attempt ? `the node agent has been updating since ${attempt.started}` : 'waiting for the node agent',
-  );
+/** The end of a wait, unless it has passed or is not known. */
+export function deadlineOf(since: string | undefined, milliseconds: number, now: string): string | undefined {
+  const end = Date.parse(since ?? '') + milliseconds;
+  return end > Date.parse(now) && end < Date.UTC(9999, 0) ? timestamp(end) : undefined;
+}
+
+/** What a node waits for from its ready mark until its agent succeeds. */
+export function updateReason(
+  { name, phase, marks: found }: Pick<RolloutNode, 'name' | 'phase' | 'marks'>,
+  timeoutMilliseconds: number,
+  now: string,
+): Blocker {
+  const { attempt, failureMessage, results, reason } = found;
+  const isReported = results.includes('failed') || reason === 'UpdateFailed';
+  if (phase === 'Failed') return failureReason(name, failureMessage ?? (isReported ? 'the node agent reported a failure' : undefined));
+  // gardener-node-agent does not record when it starts, so a node in phase `Ready` may already be updating.
+  const cause =
+    phase === 'Updating' && attempt ? `the node agent has been updating since ${attempt.started}` : 'waiting for the node agent';
+  return blocked('AGENT', cause, { until: deadlineOf(readyMarkSince(found), timeoutMilliseconds, now) });
+}
+
+/** The same where the driver knows the node's own timeout. */
+export const updateReasonIn = ({ policy, now }: RolloutContext, each: RolloutNode): Blocker =>
+  updateReason(each, timeoutOf(each.settings.updateTimeout, policy.updateTimeoutMilliseconds), now);
+
+/** A wait for a drain, with the drain's deadline unless it has an end of its own. */
+export function untilDrained({ policy, now }: RolloutContext, { marks: found, settings }: RolloutNode, blocker: Blocker): Blocker {
+  const timeout = timeoutOf(settings.drainTimeout, policy.drainTimeoutMilliseconds);
+  const until = blocker.until ?? deadlineOf(found.claim?.since ?? found.reasonSince, timeout, now);
+  return until === undefined ? blocker : { ...blocker, until };
+}
 
 export const failureReason = (name: string, message = 'the update did not finish in time'): Blocker =>
   blocked('FAILED', message, retryAdvice(name));
@@ -46,7 +72,7 @@ export const waitReason = (blocker: Blocker): Blocker =>
 
 /** What a node waits for while we drain it. What does not move is named before what does. */
 export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker {
-  if (isDrainedElsewhere(rollout, each)) return reasons.machineController;
+  if (isDrainedElsewhere(rollout, each)) return untilDrained(rollout, each, reasons.machineController);
   const plan = drainOf(rollout, each);
   if (plan === undefined) return blocked('SLOT', 'its slot is recorded next');
   if (plan.isUnreachable)
@@ -54,20 +80,29 @@ export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker
       help: 'repair it, or power it off and add the taint node.kubernetes.io/out-of-service',
     });
   if (plan.givenUp !== undefined) return blocked('DRAIN_GIVEN_UP', plan.givenUp);
+  return plan.isDrained ? reasons.drained : untilDrained(rollout, each, podsReason(rollout, each, plan));
+}
+
+function podsReason(rollout: RolloutContext, each: RolloutNode, plan: DrainPlan): Blocker {
   const [stuck] = rollout.disruptions.blockedOn(each.name);
   if (stuck !== undefined && plan.force === undefined) {
     const { blocker } = stuck;
     const end = plan.asksUntil === undefined ? 'the drain deadline' : `${plan.asksUntil}, when the node is given back`;
-    return blocked(blocker.code, `${causeOf(blocker)}; retried until ${end}`, { help: blocker.help });
+    return blocked(blocker.code, `${causeOf(blocker)}; retried until ${end}`, { help: blocker.help, until: plan.asksUntil });
   }
   const refused = plan.waiting.find(({ answer }) => answer !== undefined && answer !== 'accepted');
-  if (refused !== undefined) return blocked(own(refusals, refused.answer!) ?? refusals.error, `pod ${refused.pod}: ${refused.why}`);
+  if (refused !== undefined) {
+    const uid = rollout.podsOn(each.name).find((pod) => podName(pod) === refused.pod)?.metadata?.uid ?? '';
+    const retry = refused.answer === 'throttled' ? deadlineOf(own(rollout.cluster.evictions, uid)?.retryAt, 0, rollout.now) : undefined;
+    return blocked(own(refusals, refused.answer!) ?? refusals.error, `pod ${refused.pod}: ${refused.why}`, {
+      until: retry ?? plan.asksUntil,
+    });
+  }
   if (plan.evict.length > 0) return blocked('DRAIN', `${podsAre(plan.evict.length)} evicted next`);
   const deleted = plan.end.length + plan.remove.length;
   if (deleted > 0) return blocked('DRAIN', `${podsAre(deleted)} deleted next`);
   const [leaving] = plan.waiting;
   if (leaving !== undefined) return blocked('PODS_LEAVING', `pod ${leaving.pod}: ${leaving.why}`);
-  if (plan.isDrained) return reasons.drained;
   const [volume = ''] = plan.volumes;
   return blocked('VOLUMES', `volume ${volume} is still ${each.node.status?.volumesInUse?.includes(volume) ? 'in use' : 'attached'}`);
 }

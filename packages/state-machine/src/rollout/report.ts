@@ -1,4 +1,4 @@
-import type { Node, Pod } from '@gardener-inplace/api';
+import type { Node } from '@gardener-inplace/api';
 import { isMoving } from '../drain/pods.js';
 import { type AgentProblem, agentProblemsOf } from '../node/agent-problems.js';
 import { type Finding, lint } from '../node/lint.js';
@@ -6,6 +6,7 @@ import { holdsSlot, type Phase } from '../node/phase.js';
 import { type Blocker, sentenceOf } from '../objects/blocker.js';
 import { nameOf, podName, zoneOf } from '../objects/helpers.js';
 import type { Leader } from '../objects/leader.js';
+import type { Evidence, Subject } from './evidence.js';
 import { nodesWithoutRunningPods, nothingRuns, type SilentNode } from './health/nothing-starts.js';
 import { type SetAsideNodes, setAsideText } from './set-aside.js';
 import type { RolloutContext } from './types.js';
@@ -36,12 +37,13 @@ export interface NodeReport {
   readonly notes: readonly string[];
 }
 
-interface ReportFacts extends Pick<NodeReport, 'machine' | 'phase' | 'isUpdated' | 'blocker' | 'notes'> {
-  readonly pods: readonly Pod[];
+interface ReportFacts extends Pick<NodeReport, 'machine' | 'phase' | 'isUpdated' | 'blocker' | 'notes'>, Omit<Subject, 'node'> {
   readonly leader?: Leader | undefined;
 }
 
-export function nodeReport(node: Node, { machine, phase, isUpdated, blocker, notes, pods, leader }: ReportFacts): NodeReport {
+export function nodeReport(node: Node, facts: ReportFacts, evidence: Evidence | undefined): NodeReport {
+  const { machine, phase, isUpdated, notes, pods, problemConditions, leader } = facts;
+  const blocker = evidence?.explained(facts.blocker, { node, pods, problemConditions }) ?? facts.blocker;
   const agentProblems = agentProblemsOf(node);
   return {
     node: nameOf(node),
@@ -61,7 +63,7 @@ export function nodeReport(node: Node, { machine, phase, isUpdated, blocker, not
 
 /** The line of a node that does not exist. */
 export const absentNodeReport = (name: string, blocker: Blocker): NodeReport =>
-  nodeReport({ metadata: { name } }, { machine: '', phase: 'Idle', isUpdated: false, blocker, notes: [], pods: [] });
+  nodeReport({ metadata: { name } }, { machine: '', phase: 'Idle', isUpdated: false, blocker, notes: [], pods: [] }, undefined);
 
 /** A setting or state of a pool that needs attention. */
 export interface PoolWarning {

@@ -3,7 +3,7 @@ import { holdBlocker } from '../../node/hold.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { countOf, nameOf } from '../../objects/helpers.js';
 import type { SelectionStop } from '../../rollout/gates.js';
-import { agentReason, budgetReason, doneReason, failureReason, reasons } from '../../rollout/reasons.js';
+import { budgetReason, doneReason, reasons, untilDrained, updateReasonIn } from '../../rollout/reasons.js';
 import type { StepContext } from './context.js';
 import { atLeastOne, limitsOf } from './fenceposts.js';
 import { type DeploymentView, type Member, nodeNameOf, type PoolView } from './view.js';
@@ -51,7 +51,7 @@ export const whyNoNode = (member: Member): Blocker =>
 export function managerReason(member: Member, context: StepContext): Blocker {
   const each = context.nodeOf(member);
   if (each === undefined) return whyNoNode(member);
-  const { name, node, marks: found, phase, isUpdated, isAuto } = each;
+  const { name, node, phase, isUpdated, isAuto } = each;
   if (each.isGoing) return reasons.deleted;
   const isWaiting = phase === 'Candidate' || (phase === 'Idle' && !isUpdated);
   const hold = isWaiting ? holdBlocker(node, context.now) : undefined;
@@ -71,12 +71,11 @@ export function managerReason(member: Member, context: StepContext): Blocker {
     case 'Selected':
       return blocked('SLOT', 'the machine controller drains it next');
     case 'Draining':
-      return reasons.machineController;
+      return untilDrained(context, each, reasons.machineController);
     case 'Ready':
     case 'Updating':
-      return agentReason(phase, found);
     case 'Failed':
-      return failureReason(name, found.failureMessage);
+      return updateReasonIn(context, each);
     case 'Succeeded':
       return blocked('MOVE', 'machine-controller-manager moves its machine next');
   }

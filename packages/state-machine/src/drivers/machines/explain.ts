@@ -1,9 +1,10 @@
 import { requireTimestamp } from '@gardener-inplace/api';
-import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
+import { blocked, type Blocker, blockerOf, withFacts } from '../../objects/blocker.js';
 import { countOf, nameOf } from '../../objects/helpers.js';
 import type { Leader } from '../../objects/leader.js';
 import type { Unreadable } from '../../objects/shape.js';
 import type { PoolPolicy } from '../../policy/policy.js';
+import { type Evidence, evidenceOf, quoted } from '../../rollout/evidence.js';
 import { notesOn, phaseReason, recordedReason, selectionStop } from '../../rollout/explain.js';
 import type { SelectionStop } from '../../rollout/gates.js';
 import { verdictBlocker } from '../../rollout/health/tracks.js';
@@ -67,6 +68,7 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
   const shown = view.members.map(nodeNameOf);
   const failed = view.members.filter((member) => member.phase === 'Failed' && !aside.includes(member)).map(nodeNameOf);
   const stop = isManaged ? undefined : selectionStop(context);
+  const evidence = evidenceOf(context.cluster);
   const reasonOf = (member: Member): Blocker =>
     isManaged
       ? managerReason(member, context)
@@ -79,7 +81,7 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
     selection: isManaged ? managerStop(view) : (stop?.code as SelectionStop | undefined),
     warnings: [...warningsOf(context), ...setAsideWarnings(context.setAside, shown)],
     nodes: [
-      ...view.members.map((member) => memberReport(member, context, reasonOf(member), verdicts.has(nodeNameOf(member)))),
+      ...view.members.map((member) => memberReport(member, context, evidence, reasonOf(member), verdicts.has(nodeNameOf(member)))),
       ...[...verdicts]
         .filter(([name]) => !shown.includes(name))
         .map(([name, verdict]) => absentNodeReport(name, verdictBlocker(name, verdict))),
@@ -97,17 +99,29 @@ function budgetWith(verdicts: Starts['verdicts'], { nodes, driver: { limit, miss
   return { ...limit, down: limit.down + more, free: Math.max(0, limit.free - more) };
 }
 
-function memberReport(member: Member, context: StepContext, blocker: Blocker, hasVerdict: boolean): NodeReport {
+function memberReport(member: Member, context: StepContext, evidence: Evidence, reason: Blocker, hasVerdict: boolean): NodeReport {
+  const { machine, phase } = member;
   const each = context.nodeOf(member);
-  const facts = { machine: nameOf(member.machine), phase: member.phase, isUpdated: member.isUpdated && !hasVerdict, blocker };
-  if (each !== undefined)
-    return nodeReport(each.node, {
-      ...facts,
-      notes: notesOn(context, each),
-      pods: context.podsOn(each.name),
-      leader: context.view.snapshot.leader,
-    });
-  return { ...absentNodeReport('', blocker), ...facts, ...(nodeNameOf(member) !== '' && { missingNode: nodeNameOf(member) }) };
+  // A missing node may be there under another name.
+  const absent = { metadata: { name: nodeNameOf(member) }, spec: { providerID: machine.spec.providerID ?? '' } };
+  const blocker = withFacts(reason, [...lastOperation(member, reason), ...(each === undefined ? evidence.about({ node: absent }) : [])]);
+  const facts = { machine: nameOf(machine), phase, isUpdated: member.isUpdated && !hasVerdict, blocker };
+  if (each === undefined)
+    return { ...absentNodeReport('', blocker), ...facts, ...(nodeNameOf(member) !== '' && { missingNode: nodeNameOf(member) }) };
+  const {
+    name,
+    node,
+    settings: { problemConditions },
+  } = each;
+  const { leader } = context.view.snapshot;
+  return nodeReport(node, { ...facts, notes: notesOn(context, each), pods: context.podsOn(name), problemConditions, leader }, evidence);
+}
+
+/** The machine controller notes on the Machine why it cannot create, drain or delete it. */
+function lastOperation({ machine }: Member, { code }: Blocker): readonly string[] {
+  const { state, description } = machine.status?.lastOperation ?? {};
+  const isAboutMachine = code === 'NODE_MISSING' || code === 'MACHINE_CONTROLLER' || code === 'DELETION';
+  return isAboutMachine && description && state !== 'Successful' ? [`its Machine reports: ${quoted(description)}`] : [];
 }
 
 /** What the Machine shows comes before what the node does. */

@@ -4,13 +4,14 @@ import { podsToDrain } from '../../drain/pods.js';
 import type { PoolNode } from '../../node/pool-node.js';
 import { readableMetadata } from '../../objects/read.js';
 import { policyWarnings, type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
+import { type Evidence, evidenceOf } from '../../rollout/evidence.js';
 import { failingPods, startMilliseconds } from '../../rollout/health/nothing-starts.js';
 import { isAboutHealth } from '../../rollout/policy-gates.js';
 import { parseProgress } from '../../rollout/progress.js';
 import { absentNodeReport, type NodeReport, nodeReport, nothingStarts, type PoolWarning, setAsideWarnings } from '../../rollout/report.js';
 import { isLeftOut, setAsideNodes } from '../../rollout/set-aside.js';
 import type { NodePool } from './node-pools.js';
-import { planConductor } from './plan.js';
+import { decideConductor } from './plan.js';
 import { hasVerdict, isOutdated, isTimedOut, type ReasonContext, reasonOf } from './reasons.js';
 import { readConductorRecord } from './record.js';
 import type { ConductorPlan, ConductorSnapshot } from './types.js';
@@ -59,7 +60,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
   const policy = { ...(record && { maxUnavailable: record.maxUnavailable }), ...(options.policy ?? record?.policy) };
   const { lease, shootInfo, replicas } = options;
   const plan =
-    pool.isRolling || record ? planConductor({ ...cluster, pool: pool.name, lease, shootInfo, replicas }, policy, now) : undefined;
+    pool.isRolling || record ? decideConductor({ ...cluster, pool: pool.name, lease, shootInfo, replicas }, policy, now).plan : undefined;
   const policyError = options.policy === undefined ? record?.policyError : undefined;
   const isRolling = pool.isRolling || policyError !== undefined || (plan !== undefined && plan.state !== 'done');
   const setAside = setAsideNodes([readableMetadata(lease)], cluster.nodes, parseProgress(record?.progress));
@@ -78,8 +79,9 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
   const isInPlace = isRolling || members.some(({ updatedAt }) => updatedAt !== undefined);
   const names = members.map(({ name }) => name);
   const judged = plan?.nodes.filter(hasVerdict) ?? [];
+  const evidence = evidenceOf(cluster);
   const nodes = [
-    ...members.map((member) => memberReport(member, isInPlace, context)),
+    ...members.map((member) => memberReport(member, isInPlace, context, evidence)),
     ...judged.filter(({ name }) => !names.includes(name)).map(({ name, blocker }) => absentNodeReport(name, blocker!)),
   ];
   const counted = (found: readonly string[]): number => new Set(found.filter((name) => !isLeftOut(setAside, name))).size;
@@ -108,14 +110,14 @@ function currentBlocker({ blocker, writes }: ConductorPlan, limit: number | unde
   return writes.some(({ purpose }) => purpose === 'select') || (isAboutLimit && limit === undefined) ? undefined : blocker;
 }
 
-function memberReport(member: PoolNode, isInPlace: boolean, context: ReasonContext): NodeReport {
+function memberReport(member: PoolNode, isInPlace: boolean, context: ReasonContext, evidence: Evidence): NodeReport {
   const { node, pods, phase } = member;
   const blocker = reasonOf(member, context);
   const isUpdated = isInPlace && phase === 'Idle' && !isOutdated(member) && blocker.code !== 'NODE_WORSE' && blocker.code !== 'NODE_LOST';
   const machine = node.metadata?.labels?.[marks.nodeMachineName] ?? '';
   const notes = isUpdated ? [] : notesOf(risksOf(podsToDrain(pods), context.facts));
   return {
-    ...nodeReport(node, { machine, phase, isUpdated, blocker, notes, pods }),
+    ...nodeReport(node, { machine, phase, isUpdated, blocker, notes, pods }, evidence),
     ...(isTimedOut(member, context) && { isTimedOut: true }),
   };
 }

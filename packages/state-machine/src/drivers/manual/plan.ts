@@ -11,7 +11,7 @@ import { isWaiting, type ObservedNode } from './observe.js';
 import type { ConductorRecord } from './record.js';
 import { withSettings } from './running-policy.js';
 import { deadlineOf, newSlot, quietMilliseconds, seemsAutomatic } from './slots.js';
-import { nodeStatuses, poolStatus } from './status.js';
+import { nodeStatuses, poolStatus, withEvidence } from './status.js';
 import type { BlockerOfConductor, ConductorPlan, ConductorSnapshot } from './types.js';
 import { type ConductorView, disruptionsOfConductor, gateFacts, obstaclesOf, takesSlot, viewConductor } from './view.js';
 import { autoscalerWrite, labelWrite, recordWrite } from './writes.js';
@@ -28,7 +28,16 @@ import { autoscalerWrite, labelWrite, recordWrite } from './writes.js';
  * for (const write of plan.writes) await send(write);
  */
 export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, time: string | Date): ConductorPlan {
-  const now = requireTimestamp(time, 'planConductor: now');
+  const { plan, view } = decideConductor(snapshot, policy, requireTimestamp(time, 'planConductor: now'));
+  return { ...plan, nodes: withEvidence(view, plan.nodes) };
+}
+
+/** The plan, with no more about each node than its cause. */
+export function decideConductor(
+  snapshot: ConductorSnapshot,
+  policy: PoolPolicy,
+  now: string,
+): { readonly plan: ConductorPlan; readonly view: ConductorView } {
   const view = viewConductor('planConductor', snapshot, policy, now);
   const { maxUnavailable, pending, stored } = view;
   const stop = stopReason(view, now);
@@ -61,7 +70,10 @@ export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, t
   ];
   const nodes = nodeStatuses(view, gate, obstacles);
   const status = stop === undefined ? poolStatus(nodes, maxUnavailable, gate.blocker) : { state: 'stopped' as const, blocker: stop };
-  return { ...status, writes, nodes, maxUnavailable, record, reliesOn: gate.reliesOn, requeueAt: requeueAt(view, gate, now) };
+  return {
+    view,
+    plan: { ...status, writes, nodes, maxUnavailable, record, reliesOn: gate.reliesOn, requeueAt: requeueAt(view, gate, now) },
+  };
 }
 
 function stopReason({ stored, record }: ConductorView, now: string): BlockerOfConductor | undefined {

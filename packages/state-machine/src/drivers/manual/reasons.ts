@@ -1,4 +1,4 @@
-import { marks } from '@gardener-inplace/api';
+import { marks, type Pod } from '@gardener-inplace/api';
 import { risksOf } from '../../drain/check.js';
 import { podsToDrain } from '../../drain/pods.js';
 import type { DrainFacts, DrainRisk } from '../../drain/risks.js';
@@ -10,7 +10,7 @@ import { startingTaint } from '../../node/taints.js';
 import { advice, blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
 import { podName } from '../../objects/helpers.js';
 import { durationText } from '../../objects/time.js';
-import { agentReason, failureReason, reasons, waitReason } from '../../rollout/reasons.js';
+import { deadlineOf, reasons, updateReason, waitReason } from '../../rollout/reasons.js';
 import { setAsideBlocker, type SetAsideNodes } from '../../rollout/set-aside.js';
 import type { ConductorNode, ConductorPlan } from './types.js';
 
@@ -57,9 +57,10 @@ function reasonByPhase(member: PoolNode, context: ReasonContext): Blocker {
       return drainingReason(member, context);
     case 'Ready':
     case 'Updating':
-      return isTimedOut(member, context) ? timeoutReason(member, context) : agentReason(member.phase, member.marks);
     case 'Failed':
-      return failureReason(member.name, member.marks.failureMessage ?? 'the node agent reported a failure');
+      return isTimedOut(member, context)
+        ? timeoutReason(member, context)
+        : updateReason(member, context.updateTimeoutMilliseconds, context.now);
     case 'Succeeded':
       return member.isReady ? reasons.move : reasons.notReady;
   }
@@ -117,9 +118,15 @@ function candidateReason({ name, node }: PoolNode, { conducted, blocker, now }: 
     : waitReason(found);
 }
 
-function drainingReason({ pods, marks: found }: PoolNode, { facts }: ReasonContext): Blocker {
+/** Nodes do not show the pool's drain timeout, so the end is known only if the policy states one. */
+function drainingReason({ pods, marks: found }: PoolNode, { facts, now }: ReasonContext): Blocker {
   if (found.reason === 'DrainSuccessful') return reasons.drained;
-  const leaving = podsToDrain(pods, found.claim?.since ?? found.reasonSince);
+  const since = found.claim?.since ?? found.reasonSince;
+  const until = deadlineOf(since, facts.drainTimeoutMilliseconds ?? NaN, now);
+  return { ...leavingReason(podsToDrain(pods, since), facts), ...(until !== undefined && { until }) };
+}
+
+function leavingReason(leaving: readonly Pod[], facts: DrainFacts): Blocker {
   const risks = risksOf(leaving, facts);
   const risk = risks.find(({ effect }) => effect === 'blocks') ?? risks.find(({ effect }) => effect === 'delays');
   if (risk !== undefined) return riskReason(risk);

@@ -1,5 +1,7 @@
-import { blocked, needsPerson, retryAdvice } from '../../objects/blocker.js';
+import { agentProblemsOf } from '../../node/agent-problems.js';
+import { blocked, needsPerson, retryAdvice, withFacts } from '../../objects/blocker.js';
 import { byName, listed } from '../../objects/helpers.js';
+import { evidenceOf, quoted } from '../../rollout/evidence.js';
 import { verdictBlocker } from '../../rollout/health/tracks.js';
 import { isAboutHealth } from '../../rollout/policy-gates.js';
 import { reasons } from '../../rollout/reasons.js';
@@ -31,6 +33,21 @@ export function nodeStatuses(
   }
   for (const name of gate.start) nodes.set(name, { name, zone: nodes.get(name)?.zone, state: 'selected', isAway: true });
   return [...nodes.values()].sort(byName);
+}
+
+/** Adds what is wrong with each node that is away. The pods of a budget change too often for a plan; `explainNodePool` lists them. */
+export function withEvidence(view: ConductorView, nodes: readonly ConductorNode[]): readonly ConductorNode[] {
+  const { about } = evidenceOf({ nodes: [...view.nodes.map(({ node }) => node), ...view.otherNodes] });
+  return nodes.map((each) => {
+    const { name, state, isAway, detail, blocker } = each;
+    const node = isAway ? view.byName.get(name)?.node : undefined;
+    if (node === undefined) return each;
+    // The message of a failure is the agent's own.
+    const problems = state === 'failed' ? [] : agentProblemsOf(node).slice(0, 1);
+    const facts = [...about({ node }), ...problems.map((problem) => `its agent reports: ${quoted(problem.detail)}`)];
+    if (facts.length === 0) return each;
+    return { ...each, detail: [detail ?? [], facts].flat().join('; '), ...(blocker && { blocker: withFacts(blocker, facts) }) };
+  });
 }
 
 /** A pod's mark expires, and removing it does not help a node that is blocked for another reason too. */

@@ -6,6 +6,7 @@ import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { requireValidPolicy } from '../../policy/check.js';
 import { policyWarnings, type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { compatible, requeueDelay } from '../../rollout/create.js';
+import { evidenceOf } from '../../rollout/evidence.js';
 import { notesOn, phaseReason, recordedReason, selectionStop } from '../../rollout/explain.js';
 import { verdictBlocker } from '../../rollout/health/tracks.js';
 import { isAboutHealth } from '../../rollout/policy-gates.js';
@@ -104,11 +105,12 @@ function reportOn(rollout: RolloutContext): Pick<NodesPlan, 'isComplete' | 'bloc
   const starts = rollout.starts();
   const stop = selectionStop(rollout)?.blocker;
   const names = nodes.map(({ name }) => name);
+  const evidence = evidenceOf(rollout.cluster);
   const reports = nodes.map((each) => {
     const { name, node, phase } = each;
     const blocker = driver.unreadable ?? recordedReason(rollout, starts, name, each) ?? phaseReason(rollout, each, stop);
     const isUpdated = each.isUpdated && phase === 'Idle' && !starts.verdicts.has(name);
-    return nodeReport(node, { machine: '', phase, isUpdated, blocker, notes: notesOn(rollout, each), pods: podsOn(name) });
+    return nodeReport(node, { machine: '', phase, isUpdated, blocker, notes: notesOn(rollout, each), pods: podsOn(name) }, evidence);
   });
   const lost = [...starts.verdicts]
     .filter(([name]) => !names.includes(name))

@@ -66,6 +66,10 @@ const reportsHealth = (type: string): boolean => /(?<!Not)(Ready|Healthy|Availab
 const namesProblem = (type: string): boolean =>
   /Pressure|Unavailable|Unhealthy|Unresponsive|NotReady|Problem|Error|Fail|Deadlock|Read[Oo]nly|Corrupt|Frequent/.test(type);
 
+/** Whether a condition reports trouble, judged without a baseline. */
+export const isTrouble = (type: string, status: string | undefined, problems: readonly string[]): boolean =>
+  problems.includes(type) ? status !== 'False' : reportsHealth(type) ? status === 'False' : status === 'True' && namesProblem(type);
+
 function hasTurnedBad(type: string, isTrue: boolean, wasTrue: boolean | undefined, problems: readonly string[] = []): boolean {
   if (problems.includes(type)) return isTrue && wasTrue !== true;
   if (reportsHealth(type)) return wasTrue === true && !isTrue;

@@ -173,7 +173,8 @@ describe('budgets', () => {
     const report = explain(pool.world.snapshot(), { replaceUnhealthy: true }, pool.now());
     expect(report.nodes[1]).toMatchObject({
       waitsFor: 'REPLACEMENT_BLOCKED',
-      detail: 'too many nodes are down at once; wait, or repair the node',
+      detail:
+        'too many nodes are down at once; condition Ready of node-02 has been False since 2026-11-30T11:00:00Z; wait, or repair the node',
     });
   });
 

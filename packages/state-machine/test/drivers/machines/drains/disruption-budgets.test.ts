@@ -103,7 +103,7 @@ describe('a disruption budget that has not recovered when a node is given back',
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[1]).toMatchObject({
       waitsFor: 'BUDGET_IN_USE',
       detail:
-        'pod default/osd-node-02: its disruption budget default/osd has not recovered from the update of node-01; the node waits at most until 2026-11-30T12:40:00.000Z',
+        'pod default/osd-node-02: its disruption budget default/osd has not recovered from the update of node-01; budget default/osd has 2 of 3 pods healthy, and lacks 1 pod that was not found; the node waits at most until 2026-11-30T12:40:00.000Z',
     });
     pool.pass(30);
     pool.settle();

@@ -107,7 +107,8 @@ describe('volumes of a node that is emptied by force', () => {
     });
     expect(nodeReport(pool)).toMatchObject({
       waitsFor: 'VOLUMES',
-      detail: 'volume csi^1 is still attached; if this lasts, check the CSI driver',
+      detail:
+        'volume csi^1 is still attached; condition Ready of node-01 has been False since 2026-11-30T11:54:00Z; if this lasts, check the CSI driver',
     });
     pool.patchNode('node-01', attached(['csi^3']));
     pool.settle();
