@@ -1,6 +1,6 @@
 import { causeOf, type DrainBlocker, isUnready, lastingRefusal } from '../drain/budgets.js';
 import type { Disruptions } from '../drain/disruptions.js';
-import { tooLittleRoom } from '../drain/evictions.js';
+import { type Eviction, tooLittleRoom } from '../drain/evictions.js';
 import { clocksDifferByMilliseconds } from '../drain/pods.js';
 import { lastUpdateTimes, refusalOf, restsUntil } from '../node/history.js';
 import { blocked, type Blocker, type BlockerCode } from '../objects/blocker.js';
@@ -18,16 +18,18 @@ export function budgetBlockerOfHandOver(disruptions: Disruptions, name: string):
   for (const eviction of disruptions.on(name)) {
     const standing = disruptions.standing(eviction);
     if (standing !== undefined) return blocked('DRAIN_IMPOSSIBLE', causeOf(standing), { help: standing.help });
-    const { pod, blocker, budgets } = eviction;
+    const { blocker } = eviction;
     if (blocker?.code === 'BUDGET_USED_UP')
-      return blocked('BUDGET_IN_USE', causeOf(blocker), {
-        help: isUnready(pod) || budgets.some(lastingRefusal) ? blocker.help : undefined,
-      });
+      return blocked('BUDGET_IN_USE', causeOf(blocker), { help: outlastsUpdates(eviction) ? blocker.help : undefined });
   }
   const short = disruptions.short(name);
   const why = disruptions.isAnyDraining ? 'is needed for nodes that are being drained' : tooLittleRoom;
   return short && blocked('BUDGET_IN_USE', `the disruption budget ${short.budget} ${why}`);
 }
+
+/** Whether a budget that is used up may still refuse the pod once the running updates are over. */
+const outlastsUpdates = ({ pod, budgets, blocker }: Eviction): boolean =>
+  blocker?.code === 'BUDGET_USED_UP' && (isUnready(pod) || budgets.some(lastingRefusal));
 
 /**
  * For a drain of our own. A node whose budgets our updates use up waits uncordoned until they are over. A node whose budgets allow nothing
@@ -62,7 +64,8 @@ function usedByUpdates(rollout: RolloutContext, { name }: RolloutNode): Blocker 
   const { running, endedAfter } = updatesAround();
   if (running.length > 0) {
     const cause = `its disruption budget ${short.budget} has no room while these nodes are updated: ${running.slice(0, 5).join(', ')}`;
-    return blocked('BUDGET_IN_USE', `pod ${short.pod}: ${cause}`);
+    const lasting = disruptions.on(name).find(outlastsUpdates)?.blocker;
+    return blocked('BUDGET_IN_USE', lasting === undefined ? `pod ${short.pod}: ${cause}` : causeOf(lasting), { help: lasting?.help });
   }
   // Pods that are tied to a node start only once it is released, so an update uses their budget for longer than it holds its slot.
   for (const { blocker, since } of disruptions.blockedOn(name)) {

@@ -136,6 +136,23 @@ describe('with Machines', () => {
     );
   });
 
+  it.each([
+    ['an unready pod', unready(), {}, /unhealthyPodEvictionPolicy/],
+    [
+      'a budget that cannot be computed',
+      {},
+      { conditions: [{ type: 'DisruptionAllowed', status: 'False', reason: 'SyncFailed' }] },
+      /cannot compute it/,
+    ],
+  ] as const)('does not blame a running update for %s', (_, state, status, sentence) => {
+    const budgets = [{ ...budget(0, 0), status: { ...budget(0, 0).status, ...status } }];
+    const pool = drive({ ...labelledPool({ nodes: 2 }), pods: [pod('node-01', state)], budgets });
+    pool.settle();
+    const [waiting, running] = explain(pool.world.snapshot(), {}, pool.now()).nodes;
+    expect([waiting?.waitsFor, running?.waitsFor]).toEqual(['BUDGET_IN_USE', 'AGENT']);
+    expect(waiting?.detail).toMatch(sentence);
+  });
+
   it('finds a renamed node that lacks the label of the pool, and plans nothing for it', () => {
     const pool = poolWith({ ...down, spec: { providerID: 'p' } });
     const [alone, both] = [[], [renamed]].map((more) => poolSnapshots({ ...pool, nodes: [...pool.nodes, ...more] })[0]!.snapshot);
