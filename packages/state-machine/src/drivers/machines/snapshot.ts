@@ -148,10 +148,12 @@ export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
       budgets: inOrder(budgets.objects),
       ...rest.values,
     },
-    [deployments, rest, machineSets, machines, nodes, pods, otherPods, budgets].flatMap(({ unreadable }) => unreadable),
+    [deployments, rest, machineSets, machines, nodes, pods, otherPods, budgets].flatMap(({ unreadable }) => unreadable.toSorted(byObject)),
     deployments.unreadable.some(({ path }) => !path.startsWith('status')),
   );
 }
+
+const byObject = (a: Unreadable, b: Unreadable): number => Number(a.object > b.object) - Number(a.object < b.object);
 
 function readFacts(found: Partial<SnapshotObjects>): { readonly values: object; readonly unreadable: readonly Unreadable[] } {
   const values: Record<string, unknown> = {};
