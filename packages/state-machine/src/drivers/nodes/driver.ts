@@ -2,11 +2,12 @@ import { isRecord, marks, type Node } from '@gardener-inplace/api';
 import { readNodeObjects } from '../../drain/cluster.js';
 import { indexPods } from '../../drain/disruptions.js';
 import { decodeNode, type NodeState } from '../../node/decode.js';
+import { readMarks } from '../../node/marks.js';
 import { holdsSlot, type Phase } from '../../node/phase.js';
 import { poolNodeOf } from '../../node/pool-node.js';
 import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
 import { blocked } from '../../objects/blocker.js';
-import { countOf, isReady, isTerminating, nameOf, parseJson } from '../../objects/helpers.js';
+import { countOf, isReady, isTerminating, nameOf, own, parseJson } from '../../objects/helpers.js';
 import { isMoment } from '../../objects/time.js';
 import type { PoolPolicy, ResolvedPolicy } from '../../policy/policy.js';
 import { createRollout } from '../../rollout/create.js';
@@ -27,14 +28,15 @@ export const formatNodesRecord = ({ startedAt, ...record }: NodesRecord): string
   JSON.stringify({ version: 1, startedAt, ...(JSON.parse(formatRecord(record)) as object) });
 
 /** Undefined if any part is damaged: going on without it would forget a soak or a lost node. */
-function parseNodesRecord(text: string): NodesRecord | undefined {
+export function parseNodesRecord(text: string): NodesRecord | undefined {
   const value = parseJson(text);
   const record = recordOf(value);
   if (record === undefined || !isRecord(value) || value['version'] !== 1) return undefined;
   const { startedAt, progress, selected } = value;
   const isWhole =
     (progress === undefined || record.progress !== undefined) &&
-    Object.keys(selected as object).length === Object.keys(record.selected).length;
+    isRecord(selected) &&
+    Object.keys(selected).length === Object.keys(record.selected).length;
   return isWhole ? { ...record, startedAt: typeof startedAt === 'string' && isMoment(startedAt) ? startedAt : undefined } : undefined;
 }
 
@@ -42,18 +44,15 @@ const damagedRecord = blocked('RECORD_UNREADABLE', 'the record is damaged or was
 
 /** The rollout of a pool of nodes without Machines. */
 export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, now: string, options: NodesOptions) {
-  const { target, evictions, replicas } = snapshot;
+  const { target, evictions, replicas, shootInfo } = snapshot;
   const { nodes: members, pods, budgets, volumes } = readNodeObjects('planNodes', snapshot);
   const names = new Set(members.map(nameOf));
   const others = readNodeObjects('planNodes', { nodes: snapshot.otherNodes ?? [] }).nodes.filter((node) => !names.has(nameOf(node)));
   const byName = new Map([...members, ...others].map((node) => [nameOf(node), node]));
   const record = snapshot.record === undefined ? undefined : parseNodesRecord(snapshot.record);
   const states = members.map((node) => ({ node, target, ...decodeNode(node) }));
-  const slots = slotsOf(
-    record,
-    (name) => byName.get(name),
-    states.filter(({ phase }) => holdsSlot(phase)),
-  );
+  const left = others.flatMap((node) => (hasOurClaim(record, node) ? { node, target, ...decodeNode(node) } : []));
+  const slots = slotsOf(record, (name) => byName.get(name), [...states.filter(({ phase }) => holdsSlot(phase)), ...left]);
   const nodes = states.map((state) => rolloutNodeOf(state, slots, options));
   const awayElsewhere = others.filter((node) => isUpdating(poolNodeOf(node).phase)).map(nameOf);
   const pool: Pool = {
@@ -64,7 +63,7 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
     record,
     slots,
     setAside: new Map(Object.entries(snapshot.setAside ?? {})),
-    cluster: { nodes: [...byName.values()], pods, budgets, volumes, awayElsewhere, evictions, replicas },
+    cluster: { nodes: [...byName.values()], pods, budgets, volumes, awayElsewhere, evictions, replicas, shootInfo },
     podsOn: indexPods(pods),
   };
   const driver: Driver = {
@@ -86,22 +85,38 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
     hasStored: ({ node }, reached) => reachedTargetOf(node) === reached,
     removalOf(name, uid) {
       const node = byName.get(name);
-      if (node === undefined) return undefined;
+      // Nothing but the node could have shown that its removal was intended.
+      if (node === undefined) return 'unseen';
       if (!names.has(name)) return node.metadata?.uid === uid ? 'elsewhere' : undefined;
       return whyBeingRemoved(node) === undefined ? undefined : removalOfLeaving(node, decodeNode(node), uid);
     },
   };
-  return { rollout: createRollout(pool, driver, policy, now), record, others };
+  return { rollout: createRollout(pool, driver, policy, now), record, left };
+}
+
+/** A claim that is renewed, or turned to the record's target, is written before the slot shows that. Any other is another pool's. */
+function hasOurClaim(record: NodesRecord | undefined, node: Node): boolean {
+  const slot = own(record?.selected, nameOf(node));
+  const claim = slot && readMarks(node).claim;
+  return claim !== undefined && (claim.target === slot?.target || claim.target === record?.templateHash);
 }
 
 const isUpdating = (phase: Phase): boolean => holdsSlot(phase) && phase !== 'Failed';
 
 const reachedTargetOf = ({ metadata }: Node): string | undefined => metadata?.annotations?.[marks.reachedTarget];
 
+/** Undefined without `isUpdated`. An answer such as a promise must not pass for "no": every node would be drained. */
+function callerVerdict(node: Node, { isUpdated }: NodesOptions): boolean | undefined {
+  if (isUpdated === undefined) return undefined;
+  const answer: unknown = isUpdated(node) ?? false;
+  if (typeof answer !== 'boolean') throw new TypeError('planNodes: "isUpdated" must return a boolean, and must not be async.');
+  return answer;
+}
+
 function rolloutNodeOf(
   { node, target, phase, marks: found }: NodeState & { readonly node: Node; readonly target: string },
   slots: Pool['slots'],
-  { isUpdated }: NodesOptions,
+  options: NodesOptions,
 ): RolloutNode {
   const name = nameOf(node);
   const isGoing = isTerminating(node);
@@ -116,7 +131,7 @@ function rolloutNodeOf(
     marks: found,
     phase,
     target,
-    isUpdated: !hasToReport && (isUpdated === undefined ? isNoted : isUpdated(node) === true),
+    isUpdated: !hasToReport && (callerVerdict(node, options) ?? isNoted),
     isAuto: true,
     isOverdue: false,
     isPaused: false,
@@ -141,11 +156,13 @@ function limitOf({ nodes, size, slots, setAside }: Pool, policy: PoolPolicy): Bu
 }
 
 /** A success counts for the target that the agent's attempt names. Without an attempt, only the caller can confirm it. */
-function judgeSuccess({ node, target, marks: { attempt, claim } }: RolloutNode, { isUpdated }: NodesOptions): Success {
+function judgeSuccess({ node, target, marks: { attempt, claim, ready } }: RolloutNode, options: NodesOptions): Success {
   const claimed = claim?.target ?? target!;
   const isReported = attempt?.ended !== undefined && !(Date.parse(attempt.ended) < Date.parse(claim?.since ?? ''));
   if (isReported && attempt.target !== undefined && attempt.target !== claimed) return { is: 'for another target' };
   const isNamed = isReported && attempt.target === claimed;
   if (claimed !== target) return isNamed ? { is: 'confirmed', target: claimed } : { is: 'outdated' };
-  return (isUpdated === undefined ? isNamed : isUpdated(node) === true) ? { is: 'confirmed', target: claimed } : { is: 'unconfirmed' };
+  if (callerVerdict(node, options) ?? isNamed) return { is: 'confirmed', target: claimed };
+  // Without a ready mark, the success is left over from an earlier run, and no agent is going to add to it.
+  return { is: isNamed || ready ? 'unconfirmed' : 'for another target' };
 }

@@ -8,13 +8,13 @@ import type { Gate } from '../../rollout/types.js';
 
 /** A pool of nodes without Machines. The objects may come from any client or cache. */
 export interface NodesSnapshot {
-  /** The nodes of the pool. One that is missing during or after its update counts as lost. */
+  /** The nodes of the pool. One that disappears during its update, or as a canary during the soak, counts as lost. */
   readonly nodes: readonly Input<Node>[];
   /** Pods of all nodes and namespaces. */
   readonly pods: readonly Input<Pod>[];
   /** PodDisruptionBudgets of all namespaces. */
   readonly budgets: readonly Input<PodDisruptionBudget>[];
-  /** What the nodes are to run, such as a version or a hash: 1 to 200 characters without spaces. Agents read it from the node's claim. */
+  /** What the nodes are to run, such as a version or a hash: 1 to 200 ASCII characters without spaces. Agents read it from the node. */
   readonly target: string;
   /** The `record` of the last plan. Undefined only before the first. */
   readonly record: string | undefined;
@@ -26,6 +26,8 @@ export interface NodesSnapshot {
   readonly volumes?: readonly object[] | undefined;
   /** For `waitForPods`: the desired replicas of the `awaitedWorkloads` that could be read, by UID. 0 for one that is gone. */
   readonly replicas?: Readonly<Record<string, number>> | undefined;
+  /** For `window: shoot`: the `data` of the ConfigMap `kube-system/shoot-info`. Without it, that window stays closed. */
+  readonly shootInfo?: Readonly<Record<string, string>> | undefined;
   /** Nodes that the rollout goes on without, by name. Each entry applies for as long as you pass it. Default: none. */
   readonly setAside?: Readonly<Record<string, SetAside>> | undefined;
 }
