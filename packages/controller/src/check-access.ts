@@ -8,6 +8,8 @@ export interface AccessCheck {
   readonly log: Pick<Logger, 'warn'>;
   /** Aborts at shutdown. Checks that it interrupts log no warning. */
   readonly signal?: AbortSignal | undefined;
+  /** How long to wait for a server that is restarting. Default: 0. */
+  readonly patienceMilliseconds?: number | undefined;
 }
 
 /**
@@ -15,10 +17,12 @@ export interface AccessCheck {
  *
  * @throws AggregateError of a MissingAccessError for each place where rights are missing.
  */
-export async function checkAccess({ control, target, namespace, log, signal }: AccessCheck): Promise<void> {
+export async function checkAccess({ control, target, namespace, log, signal, patienceMilliseconds }: AccessCheck): Promise<void> {
+  const onFailure = (err: unknown): void => log.warn({ err }, 'Waiting for the API server');
+  const question = { signal, patienceMilliseconds, onFailure };
   const [machines, nodes] = await Promise.allSettled([
-    requireAccess(control, controlAccess, { namespace, signal }),
-    requireAccess(target, targetAccess, { signal }),
+    requireAccess(control, controlAccess, { ...question, namespace }),
+    requireAccess(target, targetAccess, question),
   ]);
   const missing: MissingAccessError[] = [];
   for (const [clusterOf, result] of Object.entries({ machines, nodes })) {

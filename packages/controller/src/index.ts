@@ -3,6 +3,7 @@
  *
  * - Run the controller: {@link runPoolController}, {@link createPoolRecorder}
  * - Roll a manual pool from its nodes alone: {@link runConductor}
+ * - Roll nodes that have no Machine: {@link runNodeRollout}
  * - Deploy the controller: {@link readControllerConfig}, {@link controllerManifests}
  * - Apply plans in a controller of your own: {@link sendWrites}, {@link createEvictionMemory}
  *
@@ -17,7 +18,8 @@ export { controllerManifests, type ControllerManifestOptions, type ControllerMan
 export type { Manifest } from '@gardener-inplace/kube-runtime';
 export { type ControllerConfig, controllerConfigSchema, parseControllerConfig, readControllerConfig } from './config.js';
 export { type ControllerOptions, RivalControllerError, runPoolController } from './machines/controller.js';
-export { type ConductorOptions, runConductor } from './manual/conductor.js';
+export { type ConductorOptions, runConductor } from './node-pools/conductor.js';
+export { type NodeRolloutOptions, runNodeRollout } from './node-pools/node-rollout.js';
 export { rivalLeases } from './machines/rival-guard.js';
 export { createPoolRecorder, type PoolRecorderOptions } from './pool-recorder.js';
 export { type ClusterConnection, sendWrites, type SendWritesOptions, type SendWritesResult } from './send-writes.js';

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { marks, resources } from '@gardener-inplace/api';
-import { createRefusalBackoff } from '../src/loop/refusal-backoff.js';
+import { refusalBackoff } from '../src/loop/reconcile.js';
 import { pod, type PoolWorld, startPoolWorld } from './pool-world.js';
 
 let world: PoolWorld | undefined;
@@ -10,19 +10,13 @@ afterEach(async () => {
 });
 
 describe('a pool whose decisions are refused', () => {
-  it('is asked for ever more rarely, and at once again after a round without a refusal', () => {
-    const patience = createRefusalBackoff();
+  it('is planned ever more rarely', () => {
     const conflict = { done: false, why: 'Conflict', isOvertaken: true } as const;
-    expect([1, 2, 3, 4].map(() => patience.afterRefusals([conflict]))).toEqual([20, 40, 80, 160]);
-    expect(Array.from({ length: 20 }, () => patience.afterRefusals([conflict])).at(-1)).toBe(30_000);
-    patience.forget();
-    expect(patience.afterRefusals([conflict])).toBe(20);
+    expect([0, 1, 2, 3, 20, 5000].map((rounds) => refusalBackoff([conflict], rounds))).toEqual([20, 40, 80, 160, 30_000, 30_000]);
   });
 
   it('waits as long as the server asks for', () => {
-    expect(createRefusalBackoff().afterRefusals([{ done: false, why: 'TooManyRequests', isOvertaken: false, retryAfterSeconds: 7 }])).toBe(
-      7000,
-    );
+    expect(refusalBackoff([{ done: false, why: 'TooManyRequests', isOvertaken: false, retryAfterSeconds: 7 }], 0)).toBe(7000);
   });
 
   it('goes on with the decisions about other objects', async () => {

@@ -63,9 +63,20 @@ describe('beside machine-controller-manager', () => {
     cluster = await startTestCluster();
     client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'test' });
     cluster.faults.add({ match: { resource: 'leases' }, effect: { type: 'error', code: 403, reason: 'Forbidden' } });
-    await expect(runPoolController({ control: client, namespace, log: silentLogger }, new AbortController().signal)).rejects.toMatchObject({
+    await expect(
+      runPoolController({ control: client, namespace, log: silentLogger, rivalCheckMilliseconds: 1 }, new AbortController().signal),
+    ).rejects.toMatchObject({
       code: 403,
     });
+  });
+
+  it('a server that refuses the first reads is waited for', async () => {
+    cluster = await startTestCluster();
+    client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'test' });
+    cluster.faults.add({ match: { resource: 'leases' }, effect: { type: 'error', code: 403 }, times: 3 });
+    const stopping = new AbortController();
+    const options = { control: client, namespace, log: silentLogger, rivalCheckMilliseconds: 1, onWatching: () => stopping.abort() };
+    await expect(runPoolController(options, stopping.signal)).resolves.toBeUndefined();
   });
 
   it('a lease that nobody renews is no rival', async () => {

@@ -103,7 +103,7 @@ export {
   transitionNode,
   type TransitionNodeOptions,
 } from './public/nodes.js';
-export { awaitedWorkloads, setAsideWrite } from './public/rollouts.js';
+export { awaitedWorkloads, evictedWorkloads, setAsideWrite } from './public/rollouts.js';
 export type { Blocker, BlockerAction } from './objects/blocker.js';
 export { blockerCodes } from './objects/blocker-codes.js';
 export { readObject, type CheckedObject } from './objects/read.js';

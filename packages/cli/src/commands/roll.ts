@@ -1,6 +1,6 @@
 import { durationMilliseconds } from '@gardener-inplace/api';
 import { type ConductorOptions, runConductor } from '@gardener-inplace/controller';
-import { type KubeClient, systemClock } from '@gardener-inplace/kube-runtime';
+import { type KubeClient, type RequestFacts, systemClock } from '@gardener-inplace/kube-runtime';
 import {
   conductorLease,
   type ConductorPlan,
@@ -15,7 +15,7 @@ import type { Call } from '../command-line/command.js';
 import { isPoolName } from '../conductor/access.js';
 import { type Probes, withEvents, withProbes } from '../conductor/deployment.js';
 import { type ObjectsOf, Reporter } from '../conductor/reporter.js';
-import { readLease, requireManual, requireRights, throwWithAdvice } from '../conductor/start.js';
+import { outlastRestart, readLease, requireManual, requireRights, throwWithAdvice } from '../conductor/start.js';
 import { readPolicy, warnOfIgnoredKeys } from '../files/read-policy.js';
 import { detailOf } from '../output/advice.js';
 import { writeLine } from '../output/sanitize.js';
@@ -28,25 +28,44 @@ import { confirm } from '../steering/confirm.js';
 import { type DryRun, dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
 
 const onlyHeldNodesLeft = 3;
-/** How long `--follow` waits for the API server at the start. */
-const startMilliseconds = 2 * 60_000;
 
 /** Selects the nodes of a manual pool one after another, as the policy allows. */
 export const execute = (call: Call): Promise<number> =>
   withProbes(call, async (probes) => {
     const [pool, dryRun, isFinal] = [poolOf(call), dryRunOf(call), finalPlans(call)];
     let policy = await readPolicy(call);
+    let isReached = false;
+    const observe = (facts: RequestFacts): void => {
+      isReached ||= facts.code !== 0 && facts.code !== 401;
+      probes.metrics?.observeRequest(facts);
+    };
+    const restart = {
+      // A person should see a wrong address or login at once. A Deployment may start while the API server is down.
+      isPatient: () => dryRun === 'none' && (isReached || call.flags.follow === true),
+      onFailure: warnOnce(call),
+    };
     const work = async (cluster: Cluster): Promise<number> => {
+      const patiently = <T>(check: () => Promise<T>): Promise<T> => outlastRestart(check, cluster, pool, policy, restart);
       try {
-        policy = await continuedPolicy(call, cluster, pool, policy);
+        policy = await patiently(() => continuedPolicy(call, cluster, pool, policy));
         warnOfIgnoredKeys(call, policy);
+        if (dryRun !== 'client') await patiently(() => requireRights(cluster, pool, policy));
         return await roll(call, cluster, { ...probes, pool, policy, isFinal }, dryRun);
       } catch (error) {
         return throwWithAdvice(error, cluster, pool, policy);
       }
     };
-    return withCluster(call, work, probes.metrics?.observeRequest);
+    return withCluster(call, work, observe);
   });
+
+function warnOnce({ stderr }: Call): (error: unknown) => void {
+  const said = new Set<string>();
+  return (error) => {
+    const { message } = error as Error;
+    if (!said.has(message)) writeLine(stderr, `warning: ${message}; retrying`);
+    said.add(message);
+  };
+}
 
 interface Rollout extends Probes {
   readonly pool: string;
@@ -57,10 +76,6 @@ interface Rollout extends Probes {
 async function roll(call: Call, cluster: Cluster, rollout: Rollout, dryRun: DryRun): Promise<number> {
   const { pool, policy, isFinal } = rollout;
   const reporter = new Reporter({ ...call, now: () => new Date(cluster.now()) }, policy);
-  const onFailure = (error: unknown): void => reporter.warn(`${(error as Error).message}; retrying`);
-  // A person should see a wrong kubeconfig at once. A Deployment may start while the API server does.
-  const patienceMilliseconds = call.flags.follow && dryRun === 'none' ? startMilliseconds : 0;
-  if (dryRun !== 'client') await requireRights(cluster, pool, policy, { patienceMilliseconds, onFailure });
   let isRolling = false;
   const options: ConductorOptions = {
     ...rollout,

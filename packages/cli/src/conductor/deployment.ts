@@ -45,12 +45,14 @@ export async function withProbes<T>(call: Call, work: (probes: Probes) => Promis
 /** Events about nodes go to `default`, and those about the Lease to its namespace. */
 const eventNamespaces = ['default', 'kube-system'];
 const flushMilliseconds = 5000;
+/** A server that has just restarted must not cause the warning. */
+const patienceMilliseconds = 10_000;
 
 /** Records Events while `work` runs. Older manifests do not allow that, which only deserves a warning. */
 export async function withEvents<T>(call: Call, { target, options }: Cluster, work: (recorder?: EventRecorder) => Promise<T>): Promise<T> {
   if (call.flags['probe-port'] === undefined) return work();
   const missing = await Promise.all(
-    eventNamespaces.map((namespace) => missingAccess(target, eventAccess, { ...options, namespace }).catch(() => [])),
+    eventNamespaces.map((namespace) => missingAccess(target, eventAccess, { ...options, namespace, patienceMilliseconds }).catch(() => [])),
   );
   const refused = eventNamespaces.filter((_, at) => missing[at]?.length);
   if (refused.length > 0)

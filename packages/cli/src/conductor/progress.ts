@@ -1,8 +1,9 @@
+import { groupBy } from '@gardener-inplace/api/helpers';
 import type { ConductorNode, ConductorPlan, RolloutForecast } from '@gardener-inplace/state-machine';
 import { detailOf } from '../output/advice.js';
 import { table } from '../output/block.js';
 import { progressBar } from '../output/live-view.js';
-import { counted, grouped } from '../output/summarize.js';
+import { counted } from '../output/summarize.js';
 import { textOf } from '../output/text.js';
 
 export interface Progress {
@@ -60,9 +61,7 @@ export const skipOf = ({ state, blocker }: ConductorNode): string | undefined =>
 /** The view for a terminal of this size. It lists only the nodes that need attention, failures first. */
 export function progressView(progress: Progress, height: number, width: number): string {
   const { pool, plan } = progress;
-  const zones = grouped(plan.nodes, ({ zone }) => zone ?? '').map(
-    (nodes) => `${nodes[0].zone ?? '<none>'} ${doneOf(nodes)}/${nodes.length}`,
-  );
+  const zones = [...groupBy(plan.nodes, ({ zone }) => zone ?? '<none>')].map(([zone, nodes]) => `${zone} ${doneOf(nodes)}/${nodes.length}`);
   const head = [
     `${pool} ${progressBar(doneOf(plan.nodes), plan.nodes.length, 40)}`,
     countsOf(plan),

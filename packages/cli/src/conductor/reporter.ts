@@ -1,3 +1,4 @@
+import { listed } from '@gardener-inplace/api/helpers';
 import {
   type ConductorNode,
   type ConductorPlan,
@@ -11,7 +12,7 @@ import {
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { createLiveView, heightOf, type LiveView } from '../output/live-view.js';
-import { counted, someOf } from '../output/summarize.js';
+import { counted } from '../output/summarize.js';
 import { drainRisks } from '../pools/drain-risks.js';
 import { nowOf } from '../run-options.js';
 import { countsOf, durationOf, expectedEnd, type Progress, progressView, skipOf, waitOf } from './progress.js';
@@ -78,7 +79,7 @@ export class Reporter {
 
   interrupted(): void {
     const names = [...this.running].filter((name) => !this.printed.has(`verdict/${name}`));
-    const rest = names.length === 0 ? '' : ` ${counted(names.length, 'update')} will still finish: ${someOf(names)}.`;
+    const rest = names.length === 0 ? '' : ` ${counted(names.length, 'update')} will still finish: ${listed(names)}.`;
     writeLine(this.call.stderr, `Interrupted.${rest} Run the same command again to continue.`);
   }
 

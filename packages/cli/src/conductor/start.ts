@@ -1,5 +1,16 @@
 import { type Machine, type MachineDeployment, marks, orchestrationTypeOf, resources } from '@gardener-inplace/api';
-import { type AccessQuestion, isKubeError, type KubeObject, listAll, requireAccess, StartError } from '@gardener-inplace/kube-runtime';
+import {
+  type AccessQuestion,
+  isKubeError,
+  type KubeObject,
+  listAll,
+  MissingAccessError,
+  requireAccess,
+  retryFor,
+  sleep,
+  StartError,
+  systemClock,
+} from '@gardener-inplace/kube-runtime';
 import { conductorLease, poolNameOf, type PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Cluster } from '../cluster/cluster.js';
 import { ifVisible } from '../cluster/pool-facts.js';
@@ -26,6 +37,41 @@ export async function requireRights(
   const question = { ...options, ...retries };
   await requireAccess(target, clusterRules, question);
   await requireAccess(target, systemRules(pool, policy.window === 'shoot'), { ...question, namespace: conductorLease(pool).namespace });
+}
+
+/** How long the checks at the start wait for an API server. */
+const startMilliseconds = 2 * 60_000;
+const retryMilliseconds = 1000;
+
+interface Restart {
+  /** Whether to wait for the server at all. */
+  readonly isPatient: () => boolean;
+  readonly onFailure: (error: unknown) => void;
+}
+
+/** Repeats a check while the API server restarts. A right that is really missing ends it within seconds. */
+export async function outlastRestart<T>(
+  check: () => Promise<T>,
+  cluster: Cluster,
+  pool: string,
+  policy: PoolPolicy,
+  { isPatient, onFailure }: Restart,
+): Promise<T> {
+  const end = systemClock.monotonic() + startMilliseconds;
+  for (;;) {
+    try {
+      return await check();
+    } catch (error) {
+      const isMissing = error instanceof MissingAccessError;
+      const mayPass = isMissing || (isKubeError(error) && retryFor(error).kind !== 'never');
+      const left = end - systemClock.monotonic();
+      if (!mayPass || !isPatient() || left <= 0 || cluster.options.signal?.aborted === true) throw error;
+      if (isMissing || (isKubeError(error) && error.code === 403))
+        await requireRights(cluster, pool, policy, { patienceMilliseconds: left, onFailure });
+      if (!isMissing) onFailure(error);
+      await sleep(systemClock, retryMilliseconds, cluster.options.signal);
+    }
+  }
 }
 
 /** Throws the error that ended a conductor, with advice that is true. A 403 alone does not prove that a right is missing. */

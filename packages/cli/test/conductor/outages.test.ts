@@ -1,10 +1,14 @@
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { createServer, request as forward } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { marks, resources } from '@gardener-inplace/api';
 import { type KubeClient, KubeError } from '@gardener-inplace/kube-runtime';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { withEvents } from '../../src/conductor/deployment.js';
 import { throwWithAdvice } from '../../src/conductor/start.js';
 import { explainFailure } from '../../src/problem/explain-failure.js';
-import { interruptAt, type ShootCluster, startShootCluster } from './shoot-cluster.js';
+import { candidate, interruptAt, type ShootCluster, startShootCluster } from './shoot-cluster.js';
 
 describe('roll', () => {
   let shoot: ShootCluster;
@@ -23,6 +27,62 @@ describe('roll', () => {
     shoot.cluster.faults.add({ effect: { type: 'error', code: 403 }, times: 1 });
     await shoot.run('roll gpu --yes --follow --policy -', { ...interruptAt('selected'), stdin: '{}' });
     expect(shoot.selections).toEqual(['a']);
+  });
+
+  it.each([
+    ['', 403],
+    ['', 503],
+    [' --policy -', 403],
+  ])('with "%s" outlasts a server that is starting, and answers its first request with %i', async (flags, code) => {
+    shoot.cluster.faults.add({ effect: { type: 'error', code, message: 'starting' }, times: 2 });
+    expect([(await shoot.run(`roll gpu --yes${flags}`, { stdin: '{}' })).code, shoot.selections]).toEqual([0, ['a']]);
+  });
+
+  it.each(['', ' --policy -'])('with "%s" does not wait for a server that has never answered', async (flags) => {
+    await shoot.cluster.stop();
+    const { code, stderr } = await shoot.run(`roll gpu --yes${flags}`, { stdin: '{}' });
+    expect([code, stderr]).toEqual([1, expect.not.stringContaining('retrying')]);
+  });
+
+  it('does not take one 403 for the lack of the right to list volumes', async () => {
+    shoot.cluster.faults.add({ match: { resource: 'persistentvolumes' }, effect: { type: 'error', code: 403 }, times: 1 });
+    expect(await shoot.run('roll gpu --yes')).toMatchObject({ code: 0, stderr: '' });
+  });
+
+  it('goes on with a renewed kubeconfig', async () => {
+    let accepted = 'test-cluster';
+    const guard = createServer((request, response) => {
+      if (request.headers.authorization !== `Bearer ${accepted}`) return void response.writeHead(401).end();
+      const { method, headers } = request;
+      const passed = forward(shoot.cluster.url + request.url, { method, headers }, (answer) => {
+        response.writeHead(answer.statusCode ?? 500, answer.headers).flushHeaders();
+        answer.on('error', () => response.destroy()).pipe(response);
+      });
+      request.pipe(passed).on('error', () => response.destroy());
+    });
+    await once(guard.listen(0, '127.0.0.1'), 'listening');
+    const config = shoot.cluster.kubeconfig().replace(shoot.cluster.url, `http://127.0.0.1:${(guard.address() as AddressInfo).port}`);
+    writeFileSync(shoot.kubeconfig, config);
+    shoot.put('b', candidate);
+    shoot.onSelected = (name) => void [(accepted = 'renewed'), shoot.finish(name)];
+    let stderr = '';
+    const write = (text: string): void => {
+      stderr += text;
+      writeFileSync(shoot.kubeconfig, config.replace(/(token"?: *"?)test-cluster/, '$1renewed'));
+    };
+    const { code } = await shoot.run('roll gpu --yes', { stderr: { write } });
+    guard.close().closeAllConnections();
+    expect([code, shoot.selections, stderr]).toEqual([0, ['a', 'b'], expect.stringContaining('retrying')]);
+  });
+
+  it('says which node cannot be selected and why, and goes on in the other slots', async () => {
+    for (const name of ['b', 'c']) shoot.put(name, candidate);
+    shoot.cluster.faults.add({ match: { verb: 'patch', name: 'a' }, effect: { type: 'error', code: 400, message: 'webhook says no' } });
+    const { stderr } = await shoot.run(
+      'roll gpu --yes --max-unavailable 2',
+      interruptAt('waiting: cannot write to a (writes to the node fail'),
+    );
+    expect([shoot.selections, stderr]).toEqual([['b', 'c'], expect.stringContaining('node/a: webhook says no')]);
   });
 
   it('says that it may not list volumes', async () => {

@@ -21,8 +21,6 @@ export interface Driver {
 export interface Plan {
   /** The nodes that the plan trusts, and how to plan again with what the server says about them. */
   readonly reliesOn?: { readonly nodes: readonly string[]; replan(live: LiveRead): Promise<Plan> };
-  /** Whether a refused step drops the steps after it. Default: they are independent. */
-  readonly isSequence?: boolean;
   /** Called once, and only on the plan that is applied. */
   begin(): readonly Step[];
   /** Called after the steps. Returns the milliseconds after which to plan again, which a backoff replaces if a step was refused. */
@@ -31,6 +29,8 @@ export interface Plan {
 
 /** Writes that are sent in order, up to the first refusal. */
 export interface Step extends Omit<Decision, 'reliesOn'> {
+  /** Whether a refusal drops the steps after this one. Default: they are independent of it. */
+  readonly isRequired?: boolean;
   onApplied(): void;
   onRefused?(refusal: Refusal): void;
 }

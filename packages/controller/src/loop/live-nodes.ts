@@ -1,4 +1,5 @@
 import { type Node, type Pod, resources } from '@gardener-inplace/api';
+import { nameOf } from '@gardener-inplace/api/helpers';
 import {
   isKubeError,
   type KubeClient,
@@ -24,7 +25,7 @@ export function createLiveRead(target: KubeClient, readPod: PodReader, nodeNames
   return {
     async nodes(cached) {
       const live = await Promise.all([...names].map((name) => find<Node>(target, resources.nodes, { name }, signal)));
-      return [...cached.filter(({ metadata }) => !names.has(metadata?.name ?? '')), ...live.filter((node) => node !== undefined)];
+      return [...cached.filter((node) => !names.has(nameOf(node))), ...live.filter((node) => node !== undefined)];
     },
     async pods(pods = [], otherPods = []) {
       const live = (await Promise.all([...names].map(podsOn))).flat();

@@ -6,7 +6,6 @@ import { createLiveRead } from './live-nodes.js';
 import type { PoolWrites } from './own-writes.js';
 import { type Performer, performWrites, type Refusal } from './perform.js';
 import type { PoolMetrics } from './pool-metrics.js';
-import { createRefusalBackoff, type RefusalBackoff } from './refusal-backoff.js';
 
 interface Reconciler extends Omit<Performer, 'ownWrites'> {
   readonly readPod: PodReader;
@@ -18,11 +17,23 @@ interface Reconciler extends Omit<Performer, 'ownWrites'> {
 /** In-memory state of one pool. It is safe to lose. */
 interface PoolMemory {
   readonly ownWrites: PoolWrites;
-  readonly backoff: RefusalBackoff;
+  /** Consecutive reconciles in which a write was refused. */
+  refusedRounds: number;
 }
 
 /** A fallback in case the awaited watch event is lost. */
 const behindMilliseconds = 1000;
+
+/** Short, because the watch will soon deliver the change that caused the conflict. */
+const shortestMilliseconds = 20;
+const longestMilliseconds = 30_000;
+
+/** Retries conflicts quickly, and backs off when the server keeps refusing. In milliseconds. */
+export const refusalBackoff = (refusals: readonly Refusal[], earlierRounds: number): number =>
+  Math.max(
+    Math.min(longestMilliseconds, shortestMilliseconds * 2 ** earlierRounds),
+    ...refusals.map(({ retryAfterSeconds = 0 }) => retryAfterSeconds * 1000),
+  );
 
 /** Routine decisions, logged at level debug. */
 const routine: ReadonlySet<DecisionKind> = new Set(['status', 'size', 'record']);
@@ -59,7 +70,7 @@ export function createReconciler(
   }
 
   return async (pool, { signal }) => {
-    const memory = memories.get(pool) ?? { ownWrites: trackWrites(), backoff: createRefusalBackoff() };
+    const memory = memories.get(pool) ?? { ownWrites: trackWrites(), refusedRounds: 0 };
     memories.set(pool, memory);
     if (memory.ownWrites.isBehind()) return { againAfterMilliseconds: behindMilliseconds };
     const plan = await decide(pool, signal);
@@ -68,11 +79,11 @@ export function createReconciler(
       const refusal = await apply(pool, step, memory.ownWrites, signal);
       if (refusal === undefined) continue;
       refusals.push(refusal);
-      if (plan.isSequence) break;
+      if (step.isRequired) break;
     }
     const delay = await plan.end(refusals);
-    if (refusals.length > 0) return { againAfterMilliseconds: memory.backoff.afterRefusals(refusals) };
-    memory.backoff.forget();
+    if (refusals.length > 0) return { againAfterMilliseconds: refusalBackoff(refusals, memory.refusedRounds++) };
+    memory.refusedRounds = 0;
     return delay === undefined ? undefined : { againAfterMilliseconds: delay };
   };
 }

@@ -1,5 +1,14 @@
 import { type Node, resources } from '@gardener-inplace/api';
-import { type Clock, createInformer, type Informer, isKubeError, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import {
+  type Clock,
+  createInformer,
+  type Informer,
+  isKubeError,
+  type KubeClient,
+  type KubeObject,
+  missingAccess,
+} from '@gardener-inplace/kube-runtime';
 
 interface Term {
   readonly matchExpressions?: readonly { readonly values?: readonly string[] }[];
@@ -40,15 +49,34 @@ const affinityValues = ({ spec }: CachedVolume): readonly string[] =>
     .flatMap(({ matchExpressions = [], matchFields = [] }) => [...matchExpressions, ...matchFields])
     .flatMap(({ values = [] }) => values);
 
+const volumeAccess = [{ apiGroups: [''], resources: ['persistentvolumes'], verbs: ['list', 'watch'] }];
+const reviewMilliseconds = 60_000;
+
+const isRefusal = (error: unknown): boolean => isKubeError(error) && (error.code === 403 || error.code === 404);
+
+/** A server that allows the review has loaded its roles, so another refusal has a cause that lasts. */
+async function mayListVolumes(target: KubeClient, signal: AbortSignal | undefined): Promise<boolean> {
+  if ((await missingAccess(target, volumeAccess, { patienceMilliseconds: reviewMilliseconds, signal })).length > 0) return false;
+  try {
+    await target.list(resources.persistentVolumes, { limit: 1, signal });
+    return true;
+  } catch (error) {
+    if (isRefusal(error)) return false;
+    throw error;
+  }
+}
+
 /**
  * The PersistentVolumes. Older installations lack the right to read them, so a refused cache counts as synced and healthy. It keeps trying,
- * and fills once the right is granted.
+ * and fills once the right is granted. A restarting server refuses too, so a 403 counts only once an access review has backed it up.
  */
 export function createVolumeCache(
   target: KubeClient,
   { serving, clock, onFailure, onVolumesRefused }: VolumeOptions,
 ): Informer<CachedVolume> {
   let isRefused = false;
+  let isAsking = false;
+  let stopped: AbortSignal | undefined;
   let startedAt = Infinity;
   let giveUpWaiting = (): void => undefined;
   const refused = new Promise<boolean>((resolve) => (giveUpWaiting = () => resolve(true)));
@@ -56,15 +84,31 @@ export function createVolumeCache(
     transform: trim,
     indexers: { [byAffinity]: affinityValues },
     onFailure(error) {
-      if (!isKubeError(error) || (error.code !== 403 && error.code !== 404)) return onFailure?.(error);
-      if (!isRefused && !informer.hasSynced()) onVolumesRefused?.(error);
-      isRefused = true;
-      giveUpWaiting();
+      if (!isRefusal(error)) onFailure?.(error);
+      else if (!isRefused && !isAsking) void confirm(error);
     },
   });
+
+  async function confirm(refusal: unknown): Promise<void> {
+    isAsking = true;
+    try {
+      if (await mayListVolumes(target, stopped)) return;
+      if (!informer.hasSynced()) onVolumesRefused?.(refusal);
+      isRefused = true;
+      giveUpWaiting();
+    } catch (error) {
+      if (stopped?.aborted !== true) onFailure?.(error);
+    } finally {
+      isAsking = false;
+    }
+  }
+
+  // The right was granted after all.
+  void informer.synced.then(() => (isRefused = false));
   return {
     ...informer,
     async start(signal) {
+      stopped = signal;
       await serving;
       startedAt = clock.monotonic();
       await informer.start(signal);
@@ -84,7 +128,7 @@ export function createVolumeCache(
 export const volumesOn = (volumes: Informer<CachedVolume>, nodes: readonly Pick<Node, 'metadata'>[]): readonly CachedVolume[] => [
   ...new Set(
     nodes
-      .flatMap(({ metadata }) => [metadata?.name ?? '', metadata?.labels?.['kubernetes.io/hostname'] ?? ''])
+      .flatMap((node) => [nameOf(node), node.metadata?.labels?.['kubernetes.io/hostname'] ?? ''])
       .flatMap((host) => volumes.byIndex(byAffinity, host)),
   ),
 ];

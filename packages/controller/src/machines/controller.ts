@@ -1,10 +1,12 @@
 import {
   type Clock,
   type EventRecorder,
+  isKubeError,
   type KubeClient,
   type Logger,
   type Metrics,
   type ReconcileReport,
+  retryFor,
   sleep,
   systemClock,
 } from '@gardener-inplace/kube-runtime';
@@ -67,7 +69,7 @@ export class RivalControllerError extends Error {
  *
  * @param cancelled abort it when leadership is lost, to cancel running reconciles at once.
  * @throws RivalControllerError if machine-controller-manager is running in the namespace; KubeError if its Leases cannot be read at
- * startup.
+ * startup, in 15 attempts.
  * @example await runPoolController({ control: client, namespace: 'shoot--dev--demo', log }, signal);
  */
 export async function runPoolController(options: ControllerOptions, signal: AbortSignal, cancelled?: AbortSignal): Promise<void> {
@@ -118,17 +120,30 @@ async function logWhenSynced(log: Logger, caches: Caches, namespace: string): Pr
   if (filled.every(Boolean)) log.info({ namespace, pools, nodes: caches.nodes.list().length }, 'Pools are followed');
 }
 
-/** Runs before any write. A Lease that changes between two reads has a live holder. An unreadable Lease prevents the start. */
+/** With the default interval, enough for a restart of the API server. */
+const readsAtStart = 15;
+
+/** Runs before any write. A Lease that changes between two reads has a live holder. A Lease that stays unreadable prevents the start. */
 async function refuseRivals(
   guard: RivalGuard,
-  { namespace, rivalCheckMilliseconds = 4000, clock = systemClock }: ControllerOptions,
+  { namespace, log, rivalCheckMilliseconds = 4000, clock = systemClock }: ControllerOptions,
   signal: AbortSignal,
 ): Promise<void> {
+  async function look(readsLeft = readsAtStart): Promise<string | undefined> {
+    try {
+      return await guard.look(signal);
+    } catch (error) {
+      if (signal.aborted || readsLeft === 1 || !isKubeError(error) || retryFor(error).kind === 'never') throw error;
+      log.warn({ err: error }, 'Leases of machine-controller-manager could not be read');
+      await sleep(clock, rivalCheckMilliseconds, signal);
+      return look(readsLeft - 1);
+    }
+  }
   try {
-    await guard.look(signal);
+    await look();
     if (!guard.hasSeenAny()) return;
     await sleep(clock, rivalCheckMilliseconds, signal);
-    const lease = signal.aborted ? undefined : await guard.look(signal);
+    const lease = signal.aborted ? undefined : await look();
     if (lease !== undefined) throw new RivalControllerError(lease, namespace);
   } catch (error) {
     // A shutdown during startup is not a failure.

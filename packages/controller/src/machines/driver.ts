@@ -14,13 +14,13 @@ import {
 } from '@gardener-inplace/state-machine';
 import { nodeNameOf } from '../loop/cluster-caches.js';
 import { type Driver, nothingToDo, type Plan } from '../loop/driver.js';
+import { recordEvents } from '../loop/events.js';
 import type { LiveRead } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
 import { createShootInfoReader } from '../loop/shoot-info.js';
 import { createAgentSecrets } from './agent-secrets.js';
 import { type Caches, index, orphanedSetsKey } from './caches.js';
 import { followMachines, poolsOfNode } from './enqueue.js';
-import { recordEvents } from './events.js';
 import { snapshotOf } from './snapshot.js';
 import { createStatusPace } from './status-pace.js';
 

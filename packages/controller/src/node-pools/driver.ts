@@ -1,13 +1,13 @@
 import { resources } from '@gardener-inplace/api';
 import { systemClock } from '@gardener-inplace/kube-runtime';
-import type { Write } from '@gardener-inplace/state-machine';
+import type { Decision, Write } from '@gardener-inplace/state-machine';
 import { type Driver, nothingToDo, type Plan, type Step } from '../loop/driver.js';
 import { find } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
 import type { Refusal } from '../loop/perform.js';
 import { createFaultyNodes } from './faulty-nodes.js';
 import type { NodePoolPlan, NodePoolPlanner, Planned } from './planner.js';
-import { createNodePoolReader, type NodePoolObjects, type Polled } from './reader.js';
+import { createNodePoolReader, type NodePoolObjects } from './reader.js';
 
 interface Hooks<P extends NodePoolPlan, S> {
   readonly isFinal: (plan: P) => boolean;
@@ -15,11 +15,18 @@ interface Hooks<P extends NodePoolPlan, S> {
   readonly onStart: (planned: Planned<P, S>) => Promise<void> | void;
   readonly onPlan: (planned: Planned<P, S>) => void;
   readonly onWrite: (write: P['writes'][number], planned: Planned<P, S>) => void;
-  readonly onRefused: (write: Write, refusal: Refusal) => void;
+  readonly onDecision: (decision: Decision, planned: Planned<P, S>) => void;
+  readonly onRefused: (decision: Decision, refusal: Refusal) => void;
   readonly onApplied: (planned: Planned<P, S>) => void;
   /** Called after `onApplied` if the server has confirmed that the plan is final. */
   readonly onFinal: (plan: P) => void;
   readonly onFailure: NonNullable<Driver['onFailure']>;
+}
+
+interface Pass {
+  /** Stands for all that the pass has polled. */
+  readonly version: string;
+  readonly signal: AbortSignal;
 }
 
 /** The Lease and the ConfigMap are not watched, so they are read at least this often. */
@@ -47,8 +54,9 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, plan
 
   async function plan(_: string, signal: AbortSignal): Promise<Plan> {
     const polled = await reader.poll(signal);
+    const version = JSON.stringify([polled.lease?.metadata?.resourceVersion, polled.shootInfo, planner.settings?.()]);
     const isAfterGap = systemClock.now() - (lastApplied ?? 0) >= gapMilliseconds;
-    const same = loop.takeChange(pool) || isAfterGap || current?.polled !== versionOf(polled) ? undefined : current;
+    const same = loop.takeChange(pool) || isAfterGap || current?.polled !== version ? undefined : current;
     if (same !== undefined && clock.now() < same.until && !isFinal(same.plan)) return nothingToDo(nextPoll(same.until));
     current = undefined;
     const cached = reader.cached(polled);
@@ -59,6 +67,7 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, plan
       isFirst: lastApplied === undefined,
       isAfterGap,
       skipped: faulty.skipped(),
+      otherNodes: reader.otherNodes,
       evictions: loop.evictions.answers(now),
     };
     const decide = async (objects: NodePoolObjects): Promise<Planned<P, S>> => ({
@@ -71,51 +80,64 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, plan
       return nothingToDo(0);
     }
     const preview = isAfterGap ? undefined : await decide(cached);
-    if (preview?.plan.writes.length === 0 && !isFinal(preview.plan)) return planOf(preview, false, signal);
+    const pass = { version, signal };
+    if (preview !== undefined && isIdle(preview.plan) && !isFinal(preview.plan)) return planOf(preview, false, pass);
     const listed = await decide(await reader.withLiveNodes(cached, signal));
     return {
-      ...planOf(listed, true, signal),
+      ...planOf(listed, true, pass),
       reliesOn: {
         nodes: listed.plan.reliesOn ?? [],
-        replan: async (live) =>
-          planOf(await decide({ ...listed.objects, pods: (await live.pods(listed.objects.pods)).pods }), true, signal),
+        replan: async (live) => planOf(await decide({ ...listed.objects, pods: (await live.pods(listed.objects.pods)).pods }), true, pass),
       },
     };
   }
 
-  const planOf = (planned: Planned<P, S>, isLive: boolean, signal: AbortSignal): Plan => ({
-    isSequence: true,
-    begin() {
-      options.onPlan(planned);
-      return planned.plan.writes.map((write) => stepOf(write, planned));
-    },
-    async end(refusals) {
-      if (refusals.length > 0) return undefined;
-      const { state, requeueAt } = planned.plan;
-      lastApplied = systemClock.now();
-      if (state === 'done') reader.ignoreWorkloads();
-      options.onApplied(planned);
-      if (isLive && isFinal(planned.plan) && (await isOnCurrentLease(planned, signal))) options.onFinal(planned.plan);
-      const until = Math.min(clock.now() + resyncMilliseconds, requeueAt === undefined ? Infinity : Date.parse(requeueAt));
-      current = { plan: planned.plan, polled: versionOf(planned.objects), until };
-      return nextPoll(until);
-    },
-  });
+  function planOf(planned: Planned<P, S>, isLive: boolean, { version, signal }: Pass): Plan {
+    const { state, requeueAt, writes, decisions = [] } = planned.plan;
+    let written = 0;
+    const requiredStep = (write: P['writes'][number]): Step => {
+      const decision = { kind: planner.kindOf(write), subject: `${write.resource.kind}/${write.object.name}`, why: write.verb };
+      const onApplied = (): void => {
+        written += 1;
+        options.onWrite(write, planned);
+      };
+      return { ...stepOf({ ...decision, writes: [write] }, onApplied), isRequired: true };
+    };
+    return {
+      begin() {
+        options.onPlan(planned);
+        return [...writes.map(requiredStep), ...decisions.map((each) => stepOf(each, () => options.onDecision(each, planned)))];
+      },
+      async end(refusals) {
+        if (written < writes.length) return undefined;
+        lastApplied = systemClock.now();
+        if (state === 'done') reader.ignoreWorkloads();
+        options.onApplied(planned);
+        if (refusals.length > 0) return undefined;
+        if (isLive && isFinal(planned.plan) && (await isOnCurrentLease(planned, signal))) options.onFinal(planned.plan);
+        // A refused eviction changes no object, but the next plan has to see it.
+        if (decisions.length > 0) return 0;
+        const until = Math.min(clock.now() + resyncMilliseconds, requeueAt === undefined ? Infinity : Date.parse(requeueAt));
+        current = { plan: planned.plan, polled: version, until };
+        return nextPoll(until);
+      },
+    };
+  }
 
-  const stepOf = (write: P['writes'][number], planned: Planned<P, S>): Step => ({
-    kind: planner.kindOf(write),
-    subject: `${write.resource.kind}/${write.object.name}`,
-    why: write.verb,
-    writes: [write],
-    onApplied() {
-      if (write.resource.plural === resources.nodes.plural) faulty.written(write.object.name);
-      options.onWrite(write, planned);
-    },
-    onRefused(refusal) {
-      if (write.resource.plural === resources.nodes.plural) faulty.refused(write.object.name, refusal);
-      options.onRefused(write, refusal);
-    },
-  });
+  function stepOf(decision: Decision, onApplied: () => void): Step {
+    const node = decision.writes.find(({ resource }) => resource.plural === resources.nodes.plural)?.object.name;
+    return {
+      ...decision,
+      onApplied() {
+        if (node !== undefined) faulty.written(node);
+        onApplied();
+      },
+      onRefused(refusal) {
+        if (node !== undefined) faulty.refused(node, refusal);
+        options.onRefused(decision, refusal);
+      },
+    };
+  }
 
   /** A plan that writes no record has no precondition. Another conductor may have started a node, and lost it, between the two reads. */
   const isOnCurrentLease = async ({ objects, plan: { writes } }: Planned<P, S>, signal: AbortSignal): Promise<boolean> =>
@@ -130,4 +152,4 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, plan
   return { ...reader, plan, onFailure };
 }
 
-const versionOf = ({ lease, shootInfo }: Polled): string => JSON.stringify([lease?.metadata?.resourceVersion, shootInfo]);
+const isIdle = ({ writes, decisions = [] }: NodePoolPlan): boolean => writes.length + decisions.length === 0;

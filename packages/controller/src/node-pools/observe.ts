@@ -1,6 +1,8 @@
 import { marks } from '@gardener-inplace/api';
+import { nameOf } from '@gardener-inplace/api/helpers';
 import type { EventRecorder, Occurrence } from '@gardener-inplace/kube-runtime';
-import { type ConductorNode, nodePools, type Phase } from '@gardener-inplace/state-machine';
+import { type ConductorNode, type Decision, type DecisionKind, nodePools, type Phase } from '@gardener-inplace/state-machine';
+import { recordEvent } from '../loop/events.js';
 import type { PoolMetrics } from '../loop/pool-metrics.js';
 import { isRecordWrite } from './driver.js';
 import type { NodePoolPlan, NodePoolPlanner, Planned } from './planner.js';
@@ -8,18 +10,12 @@ import type { NodePoolPlan, NodePoolPlanner, Planned } from './planner.js';
 /** Turns plans into Events and metrics. */
 export interface Observer<P extends NodePoolPlan> {
   written(write: P['writes'][number], planned: Planned<P>): void;
+  decided(decision: Decision, planned: Planned<P>): void;
   applied(planned: Planned<P>): void;
 }
 
-/** Reasons that the controller has too mean the same here. */
-const wordings = {
-  RolloutStarted: { type: 'Normal', action: 'Updating' },
-  NodesSelected: { type: 'Normal', action: 'Selecting' },
-  NodeReleased: { type: 'Normal', action: 'Releasing' },
-  UpdateFailed: { type: 'Warning', action: 'Updating' },
-  RolloutStopped: { type: 'Warning', action: 'Updating' },
-  RolloutCompleted: { type: 'Normal', action: 'Updating' },
-} as const;
+/** The others are routine, or are reported from the state of the node, as for a conductor. */
+const reported: ReadonlySet<DecisionKind> = new Set(['select', 'give-up', 'mark-ready', 'fail-overdue', 'judge', 'repair']);
 
 const isOver = (state: NodePoolPlan['state']): boolean => state === 'done' || state === 'held';
 
@@ -29,8 +25,7 @@ export function createObserver<P extends NodePoolPlan>(
   metrics: PoolMetrics | undefined,
 ): Observer<P> {
   const { pool } = planner;
-  const record = (reason: keyof typeof wordings, regarding: Occurrence['regarding'], note: string): void =>
-    recorder?.record({ ...wordings[reason], reason, regarding, note });
+  const record = recordEvent.bind(undefined, recorder);
   const leaseOf = ({ objects }: Planned<P>): Occurrence['regarding'] => ({
     apiVersion: 'coordination.k8s.io/v1',
     kind: 'Lease',
@@ -42,22 +37,25 @@ export function createObserver<P extends NodePoolPlan>(
   return {
     written(write, planned) {
       const isSelection = planner.kindOf(write) === 'select';
-      if (isSelection) record('NodesSelected', nodeOf(write.object.name, planned), `selected for the update of pool ${pool}`);
+      if (isSelection) record('select', nodeOf(write.object.name, planned), `selected for the update of pool ${pool}`);
       if (isRecordWrite(write) && planner.startsRollout(planned.plan, planned.objects.lease))
-        record('RolloutStarted', leaseOf(planned), `the update of pool ${pool} has started`);
+        record('start', leaseOf(planned), `the update of pool ${pool} has started`);
+    },
+    decided({ kind, subject, why }, planned) {
+      if (reported.has(kind)) record(kind, nodeOf(subject.replace('Node/', ''), planned), why);
     },
     applied(planned) {
       const { state, blocker, nodes } = planned.plan;
       for (const node of nodes) {
         const was = nodesBefore.get(node.name);
         if (node.state === was) continue;
-        if (node.state === 'failed') record('UpdateFailed', nodeOf(node.name, planned), node.detail ?? 'the update failed');
+        if (node.state === 'failed') record('failed', nodeOf(node.name, planned), node.detail ?? 'the update failed');
         if (node.state === 'done' && was !== undefined && was !== 'waiting')
-          record('NodeReleased', nodeOf(node.name, planned), 'the node is back in service');
+          record('release', nodeOf(node.name, planned), 'the node is back in service');
       }
-      if (state === 'stopped' && before !== state) record('RolloutStopped', leaseOf(planned), `${blocker?.code}: ${blocker?.detail}`);
+      if (state === 'stopped' && before !== state) record('stopped', leaseOf(planned), `${blocker?.code}: ${blocker?.detail}`);
       if (isOver(state) && before !== undefined && !isOver(before))
-        record('RolloutCompleted', leaseOf(planned), blocker?.detail ?? `no node of pool ${pool} is waiting for an update`);
+        record('completed', leaseOf(planned), blocker?.detail ?? `no node of pool ${pool} is waiting for an update`);
       before = state;
       nodesBefore = new Map(nodes.map((node) => [node.name, node.state]));
       metrics?.setState(pool, state);
@@ -70,7 +68,7 @@ export function createObserver<P extends NodePoolPlan>(
 const nodeOf = (name: string, { objects }: Planned<NodePoolPlan>): Occurrence['regarding'] => ({
   apiVersion: 'v1',
   kind: 'Node',
-  metadata: objects.nodes.find(({ metadata }) => metadata?.name === name)?.metadata ?? { name },
+  metadata: objects.nodes.find((node) => nameOf(node) === name)?.metadata ?? { name },
 });
 
 /** Only the plan knows that a node has failed by being overdue, worse than before, or lost. */

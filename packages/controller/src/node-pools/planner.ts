@@ -1,23 +1,29 @@
+import type { Node } from '@gardener-inplace/api';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
-import type { ConductorNode, ConductorPlan, DecisionKind, EvictionAnswer, Write } from '@gardener-inplace/state-machine';
+import type { ConductorNode, ConductorPlan, Decision, DecisionKind, EvictionAnswer, Write } from '@gardener-inplace/state-machine';
 import type { NodePoolObjects, NodePoolSource } from './reader.js';
 
 /**
  * All that a kind of pool without Machines has to supply. `runNodePool` adds the rest: reading, live reads, retries, probes, Events and
- * metrics. See `manual/conductor.ts`.
+ * metrics. See `conductor.ts` and `node-rollout.ts`.
  */
 export interface NodePoolPlanner<Plan extends NodePoolPlan, Snapshot> extends NodePoolSource {
   /** Called up to three times in a pass: with cached objects, with live nodes, and with the live pods of `reliesOn`. */
   plan(objects: NodePoolObjects, facts: PassFacts): Promise<{ readonly plan: Plan; readonly snapshot: Snapshot }>;
+  /** What the plan depends on beside the objects. It is read with every poll, and a change causes a new plan. */
+  settings?(): unknown;
   /** For the metrics and Events. */
   kindOf(write: Plan['writes'][number]): DecisionKind;
   /** Whether the record that the plan writes is that of another rollout than the stored one. */
   startsRollout(plan: Plan, lease: KubeObject | undefined): boolean;
 }
 
-/** What the loop reads of a plan. The writes are sent in order, up to the first refusal. */
+/** What the loop reads of a plan. */
 export interface NodePoolPlan extends Pick<ConductorPlan, 'state' | 'reliesOn' | 'requeueAt'> {
+  /** Sent in order, up to the first refusal. */
   readonly writes: readonly Write[];
+  /** Sent once all `writes` are accepted. They are independent of each other. */
+  readonly decisions?: readonly Decision[];
   readonly blocker: { readonly code: string; readonly detail: string } | undefined;
   readonly nodes: readonly Pick<ConductorNode, 'name' | 'state' | 'detail'>[];
 }
@@ -31,6 +37,8 @@ export interface PassFacts {
   readonly isAfterGap: boolean;
   /** Nodes that cannot be written to, each with the reason. */
   readonly skipped: ReadonlyMap<string, string>;
+  /** The cached nodes outside the pool. */
+  readonly otherNodes: () => readonly Node[];
   /** The answers to recent evictions, by pod UID. */
   readonly evictions: Readonly<Record<string, EvictionAnswer>>;
   readonly signal: AbortSignal;

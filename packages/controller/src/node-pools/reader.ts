@@ -1,4 +1,5 @@
 import { marks, type Node, type Pod, type PodDisruptionBudget, resources } from '@gardener-inplace/api';
+import { controllerOf, nameOf } from '@gardener-inplace/api/helpers';
 import { type KubeObject, listAll, type ObjectReference } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject, NodeObjects, PoolPolicy } from '@gardener-inplace/state-machine';
 import { readNode } from '../loop/cached-objects.js';
@@ -17,6 +18,8 @@ export interface NodePoolSource {
   readonly labels: Readonly<Record<string, string>>;
   readonly lease: ObjectReference;
   readonly policy: PoolPolicy;
+  /** Whether to read a node that has just left the pool, to tell it from one that is gone. That takes the right to get nodes. */
+  readonly followsLeavers?: boolean;
   /** The UIDs of the workloads that the record waits for. */
   readonly evictedWorkloads: (lease: KubeObject | undefined) => readonly string[];
 }
@@ -38,6 +41,8 @@ export interface NodePoolReader extends Pick<Driver, 'poolsOfNode' | 'poolsOfPod
   cached(polled: Polled): NodePoolObjects;
   /** The same with nodes from the server, which are at least as new as the Lease. A plan needs them before it writes. */
   withLiveNodes(cached: NodePoolObjects, signal: AbortSignal): Promise<NodePoolObjects>;
+  /** The cached nodes outside the pool. */
+  otherNodes(this: void): readonly Node[];
   /** No rollout is running, so pods and budgets do not matter until the next `cached`. */
   ignoreWorkloads(): void;
   /** Call it after each failure of a watch. */
@@ -51,7 +56,7 @@ const noInterest = { nodes: new Set<string>(), namespaces: new Set<string>(), wo
 export function createNodePoolReader({ target, caches, enqueue }: Loop, source: NodePoolSource): NodePoolReader {
   const { pool, policy } = source;
   const labels = Object.entries(source.labels);
-  const isMember = ({ metadata }: KubeObject): boolean => labels.every(([key, value]) => metadata?.labels?.[key] === value);
+  const isMember = (node: KubeObject): boolean => hasLabels(node, source.labels);
   const checks = [caches.nodes, caches.pods, caches.budgets].map(createWatchCheck);
   let interest = noInterest;
 
@@ -87,10 +92,14 @@ export function createNodePoolReader({ target, caches, enqueue }: Loop, source: 
       const members = await list(labels.map((label) => label.join('=')).join(), signal);
       // Other pools matter only because their drains use the same disruption budgets.
       const selected = cached.budgets.length === 0 ? [] : await list(marks.selected, signal);
+      const names = new Set(members.map(nameOf));
+      const missing = source.followsLeavers ? cached.nodes.filter((node) => isMember(node) && !names.has(nameOf(node))) : [];
+      const left = await Promise.all(missing.map((node) => find<Node>(target, resources.nodes, { name: nameOf(node) }, signal)));
       const others = [...cached.nodes, ...selected].filter((node) => !isMember(node));
-      const nodes = new Map([...others, ...members].map((node) => [nameOf(node), node]));
+      const nodes = new Map([...others, ...left.flatMap((node) => node ?? []), ...members].map((node) => [nameOf(node), node]));
       return { ...cached, ...objectsAround([...nodes.values()], cached.lease) };
     },
+    otherNodes: () => valuesOf(caches.nodes.list().filter((node) => !isMember(node))),
     ignoreWorkloads: () => void (interest = noInterest),
     onWatchFailure: () => checks.forEach((check) => check()),
     poolsOfNode: (node) => (isMember(node) || (interest !== noInterest && isTaken(node)) ? [pool] : []),
@@ -125,7 +134,8 @@ function objectsOf(
   return { pods: valuesOf([...own, ...others]), budgets, volumes };
 }
 
-const nameOf = ({ metadata }: KubeObject): string => metadata?.name ?? '';
+export const hasLabels = ({ metadata }: KubeObject, labels: NodePoolSource['labels']): boolean =>
+  Object.entries(labels).every(([key, value]) => metadata?.labels?.[key] === value);
 
 const namespaceOf = ({ metadata }: KubeObject): string => metadata?.namespace ?? '';
 
@@ -140,5 +150,4 @@ const belongsTo = (workloads: ReadonlySet<string>, { metadata }: CheckedObject<P
   metadata.ownerReferences?.some(({ uid }) => workloads.has(uid)) === true;
 
 /** The same for all ReplicaSets of a Deployment, whose names differ only in their last part. */
-const familyOf = ({ metadata }: CheckedObject<Pod>): string =>
-  `${metadata.namespace}/${metadata.ownerReferences?.find(({ controller }) => controller)?.name?.replace(/-[^-]*$/, '')}`;
+const familyOf = (pod: CheckedObject<Pod>): string => `${pod.metadata.namespace}/${controllerOf(pod)?.name?.replace(/-[^-]*$/, '')}`;

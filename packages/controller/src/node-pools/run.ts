@@ -9,7 +9,7 @@ import {
   StartError,
   systemClock,
 } from '@gardener-inplace/kube-runtime';
-import type { NodeObjects, Write } from '@gardener-inplace/state-machine';
+import type { Decision, NodeObjects } from '@gardener-inplace/state-machine';
 import { createDrainCheckPodReader } from '../loop/cached-objects.js';
 import { createLoop } from '../loop/loop.js';
 import type { Refusal } from '../loop/perform.js';
@@ -73,15 +73,16 @@ export async function runNodePool<P extends NodePoolPlan, S>(
 
   const onFailure = (error: unknown): void => (mayPass(error) ? waitOut(error, error.message) : endWith({ error }));
 
-  function onRefused(write: Write, { error, isOvertaken }: Refusal): void {
-    const { verb, resource, object } = write;
+  function onRefused({ subject, writes }: Decision, { error, isOvertaken }: Refusal): void {
     if (dryRun !== undefined) return endWith({ error });
     if (isOvertaken || error === undefined) return;
     // The driver goes on without a node that refuses every write.
-    if (!isRecordWrite(write)) return onWarning(`${resource.kind.toLowerCase()}/${object.name}: ${error.message}; retrying`);
+    const write = writes.find(isRecordWrite);
+    if (write === undefined) return onWarning(`${subject.toLowerCase()}: ${error.message}; retrying`);
+    const { verb, object } = write;
     if (verb !== 'create' || error.code !== 403) return onFailure(error);
     const detail = `the Lease ${object.namespace}/${object.name} ${hasSeenLease ? 'is gone' : 'does not exist'} and may not be created`;
-    const help = "apply the conductor's manifests again, or create an empty Lease with that name";
+    const help = 'apply the manifests again, or create an empty Lease with that name';
     const missing = new StartError('LEASE_MISSING', { where: `pool ${planner.pool}`, detail, help });
     waitOut(missing, `${detail}; ${help}`, hasSeenLease ? outageMilliseconds : neverAllowedMilliseconds);
   }
@@ -112,6 +113,7 @@ export async function runNodePool<P extends NodePoolPlan, S>(
       observer.written(write, planned);
       options.onWrite?.(write);
     },
+    onDecision: (decision, planned) => observer.decided(decision, planned),
     onRefused,
     onApplied(planned) {
       outage.end();

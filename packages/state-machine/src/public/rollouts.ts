@@ -25,6 +25,18 @@ function conductorProgress(lease: ConductorSnapshot['lease']): RolloutProgress |
   return stored.ok ? parseProgress(stored.value?.progress) : undefined;
 }
 
+const storedProgress = (pool: Pick<ConductorSnapshot, 'lease'> | Pick<NodesSnapshot, 'record'>): RolloutProgress | undefined =>
+  'lease' in pool ? conductorProgress(pool.lease) : parseNodesRecord(pool.record ?? '')?.progress;
+
+/**
+ * For `waitForPods`: the UIDs of the workloads that lost a pod in the last wave. A snapshot that leaves out pods of other nodes must keep
+ * the pods of these workloads, and of those that run on the pool's nodes.
+ *
+ * @example evictedWorkloads({ lease }) // for planConductor; pass { record } for planNodes
+ */
+export const evictedWorkloads = (pool: Pick<ConductorSnapshot, 'lease'> | Pick<NodesSnapshot, 'record'>): readonly string[] =>
+  storedProgress(pool)?.workloads.map(([uid]) => uid) ?? [];
+
 /**
  * For `waitForPods`: the workloads that have fewer pods than before the last wave, at most 100. Read them, and put their `spec.replicas`
  * into the snapshot's `replicas`. Otherwise the rollout cannot tell a scale-down from pods that are not created, and waits for an hour.
@@ -36,7 +48,7 @@ export function awaitedWorkloads(
   pool: SnapshotInput | Pick<ConductorSnapshot, 'lease' | 'pods'> | Pick<NodesSnapshot, 'record' | 'pods'>,
 ): readonly AwaitedWorkload[] {
   if ('lease' in pool || 'record' in pool) {
-    const progress = 'lease' in pool ? conductorProgress(pool.lease) : parseNodesRecord(pool.record ?? '')?.progress;
+    const progress = storedProgress(pool);
     return progress?.workloadFacts === undefined ? [] : workloadsToRead(progress, pool.pods.map(readablePod));
   }
   const { deployments, pods = [], otherPods = [] } = readSnapshot(pool).snapshot;

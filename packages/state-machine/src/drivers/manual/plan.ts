@@ -1,5 +1,6 @@
 import { requireTimestamp } from '@gardener-inplace/api';
 import { blocked } from '../../objects/blocker.js';
+import { listed } from '../../objects/helpers.js';
 import { readableMetadata } from '../../objects/read.js';
 import { timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
@@ -52,16 +53,35 @@ export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, t
   // By the stored soak, so that conductors with different ones don't undo each other's writes.
   const isSoaking = gate.progress !== undefined && !hasSoaked(gate.progress, { soak: record?.canary?.soakMilliseconds ?? 0 });
   const soaking = isSoaking ? gate.progress.canaries : [];
-  const writes = [
+  const wanted = [
     ...view.nodes.filter((seen) => seen.hasStraySelection).map((seen) => labelWrite('remove-stray-selection', seen)),
     ...(isChanged ? [recordWrite(snapshot.pool, snapshot.lease ? readableMetadata(snapshot.lease) : undefined, record)] : []),
     ...starting.map((seen) => labelWrite('select', seen)),
     // A write to a waiting node would make its selection fail.
     ...view.nodes.flatMap((seen) => (stored.ok && !isWaiting(seen) ? autoscalerWrite(seen, soaking.includes(seen.name)) : [])),
   ];
+  // A stray selection that is not removed still counts against the limit, so no other write depends on those that are left out.
+  const writes = wanted.filter(({ purpose, object }) => purpose === 'record' || !view.unwritable.has(object.name));
   const nodes = nodeStatuses(view, gate, obstacles);
-  const status = stop === undefined ? poolStatus(nodes, maxUnavailable, gate.blocker) : { state: 'stopped' as const, blocker: stop };
+  const unwritten = new Set([
+    ...nodes.filter(({ blocker }) => blocker?.code === 'NODES_SKIPPED').map(({ name }) => name),
+    ...wanted.filter((write) => !writes.includes(write)).map(({ object }) => object.name),
+  ]);
+  const status =
+    stop === undefined
+      ? waitingFor([...unwritten], view, poolStatus(nodes, maxUnavailable, gate.blocker))
+      : { state: 'stopped' as const, blocker: stop };
   return { ...status, writes, nodes, maxUnavailable, record, reliesOn: gate.reliesOn, requeueAt: requeueAt(view, gate, now) };
+}
+
+type Status = Pick<ConductorPlan, 'state' | 'blocker'>;
+
+/** A fault may end by itself, so the rollout waits for such nodes. They are named once nothing else is left to do or to wait for. */
+function waitingFor(names: readonly string[], { unwritable }: ConductorView, status: Status): Status {
+  const isOver = status.state === 'done' || status.state === 'held';
+  if (names.length === 0 || !(isOver || (status.blocker?.code ?? 'NODES_SKIPPED') === 'NODES_SKIPPED')) return status;
+  const causes = names.map((name) => `${name} (${unwritable.get(name)})`);
+  return { state: isOver ? 'waiting' : status.state, blocker: blocked('NODES_SKIPPED', `cannot write to ${listed(causes, 3)}`) };
 }
 
 function stopReason({ stored, record }: ConductorView, now: string): BlockerOfConductor | undefined {

@@ -30,6 +30,11 @@ export interface ConductorSnapshot {
    * because its health was not observed. Default: false.
    */
   readonly isAfterGap?: boolean | undefined;
+  /**
+   * Nodes whose writes keep failing, by name, each with the cause. The plan writes nothing to them and goes on with the others, but does
+   * not end without them. One that already has a slot keeps it. Leave a node out now and then to try it again. Default: none.
+   */
+  readonly unwritable?: Readonly<Record<string, string>> | undefined;
 }
 
 /** Why a pool or a node waits under a conductor. */

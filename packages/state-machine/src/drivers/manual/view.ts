@@ -3,6 +3,7 @@ import { readNodeObjects } from '../../drain/cluster.js';
 import { type Disruptions, disruptionsOf, indexPods } from '../../drain/disruptions.js';
 import type { PersistentVolume } from '../../drain/local-volumes.js';
 import { poolNodeOf } from '../../node/pool-node.js';
+import { blocked } from '../../objects/blocker.js';
 import { readableMetadata } from '../../objects/read.js';
 import { requireValidPolicy } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
@@ -39,6 +40,9 @@ export interface ConductorView {
   readonly started: ReadonlyMap<string, ConductorSlot>;
   /** Nodes that have a slot but have not been selected yet. */
   readonly pending: ReadonlySet<string>;
+  /** Pending nodes that cannot be written to. A late patch may still select them, so they count as being updated instead. */
+  readonly stalled: ReadonlySet<string>;
+  readonly unwritable: ReadonlyMap<string, string>;
 }
 
 export function viewConductor(caller: string, snapshot: ConductorSnapshot, policy: PoolPolicy, now: string): ConductorView {
@@ -64,9 +68,15 @@ export function viewConductor(caller: string, snapshot: ConductorSnapshot, polic
   );
   const record = syncRecord(before, byName, { ...limits, setAside, now });
   const slots = record?.slots ?? [];
-  const pending = new Set(slots.filter((slot) => isPending(slot, byName.get(slot.node))).map(({ node }) => node));
-  const started = new Map(slots.filter(({ node }) => !pending.has(node)).map((slot) => [slot.node, slot]));
-  return { nodes, byName, setAside, tracked, pods, budgets, volumes, otherNodes, ...limits, stored, record, started, pending };
+  const unwritable = new Map(Object.entries(snapshot.unwritable ?? {}));
+  const unused = slots.filter((slot) => isPending(slot, byName.get(slot.node))).map(({ node }) => node);
+  const progressOfSlots = {
+    started: new Map(slots.filter(({ node }) => !unused.includes(node)).map((slot) => [slot.node, slot])),
+    pending: new Set(unused.filter((name) => !unwritable.has(name))),
+    stalled: new Set(unused.filter((name) => unwritable.has(name))),
+  };
+  const objects = { pods, budgets, volumes, otherNodes };
+  return { nodes, byName, setAside, tracked, unwritable, stored, record, ...objects, ...limits, ...progressOfSlots };
 }
 
 /** What the rollout policy needs to know about the pool, apart from the policy and the free slots. */
@@ -108,8 +118,8 @@ function gateProgress(before: ConductorRecord, { record, byName }: ConductorView
 }
 
 /** Whether the node counts against the limit by its marks or its slot. */
-export const takesSlot = ({ started, setAside }: ConductorView, seen: ObservedNode): boolean =>
-  (isAway(seen) || started.has(seen.name)) && !isLeftOut(setAside, seen.name);
+export const takesSlot = ({ started, stalled, setAside }: ConductorView, seen: ObservedNode): boolean =>
+  (isAway(seen) || started.has(seen.name) || stalled.has(seen.name)) && !isLeftOut(setAside, seen.name);
 
 /** The nodes as the rollout policy sees them. */
 function gateNodes(view: ConductorView, isBlocked: (name: string) => boolean): readonly NodeProgress[] {
@@ -122,7 +132,7 @@ function gateNodes(view: ConductorView, isBlocked: (name: string) => boolean): r
     if (failureOf(slot, seen) !== undefined) return { ...base, state: 'failed', isReturning };
     // It may end on the previous version, so it must not pass for a canary.
     if (slot?.isSuperseded === true) return { ...base, state: 'waiting', isBlocked: true, isPending: true };
-    if (step !== undefined) return { ...base, state: 'updating', isUntouched: step !== 'updating' };
+    if (step !== undefined || view.stalled.has(name)) return { ...base, state: 'updating', isUntouched: step !== 'updating' };
     if (slot !== undefined) return { ...base, state: 'updating', isReturning };
     if (seen.isCandidate) return { ...base, state: 'waiting', isBlocked: isBlocked(name), isPending: view.pending.has(name) };
     return {
@@ -143,7 +153,7 @@ const endOf = ({ endedAt = '', updatedAt = endedAt }: ConductedUpdate): string =
 
 /** The drains of other pools use the same disruption budgets. */
 export function disruptionsOfConductor(
-  { nodes, otherNodes, pods, budgets, volumes, record }: ConductorView,
+  { nodes, otherNodes, pods, budgets, volumes, record, stalled }: ConductorView,
   policy: PoolPolicy,
 ): Disruptions {
   const all = [...nodes, ...(budgets.length === 0 ? [] : otherNodes.map(observeNode))];
@@ -154,7 +164,7 @@ export function disruptionsOfConductor(
     podsOn: indexPods(pods),
     budgets,
     volumes,
-    draining: all.filter(({ step }) => step === 'selected' || step === 'draining').map(({ name }) => name),
+    draining: all.filter(({ name, step }) => step === 'selected' || step === 'draining' || stalled.has(name)).map(({ name }) => name),
     override: { budgets: policy.drainDespiteImpossibleBudgets, rolloutStart: starts && Math.min(...starts) },
     canGiveBack: false,
   });
@@ -174,7 +184,11 @@ export function obstaclesOf(
   const found = new Map<string, BlockerOfConductor>();
   for (const { name, node, outOfService } of view.nodes.filter(isWaiting)) {
     const facts: NodeFacts = { pods: podsOn(name), now, policy, selection: 'handed-over', isTracked: view.tracked.has(name) };
-    const blocker = nodeBlocker(node, facts) ?? (disruptions && budgetBlockerOfHandOver(disruptions, name));
+    const fault = view.unwritable.get(name);
+    const blocker =
+      fault === undefined
+        ? (nodeBlocker(node, facts) ?? (disruptions && budgetBlockerOfHandOver(disruptions, name)))
+        : blocked('NODES_SKIPPED', fault);
     if (blocker === undefined) continue;
     const code = !renamed.has(blocker.code) ? blocker.code : outOfService === undefined ? 'MANAGED_ELSEWHERE' : 'OUT_OF_SERVICE';
     found.set(name, { ...blocker, code } as BlockerOfConductor);

@@ -59,13 +59,47 @@ async function refused(client: KubeClient, name: string, patches: readonly objec
 
 const connect = (kubeconfig: string): Promise<KubeClient> => createKubeClient({ kubeconfig, userAgent: 'end-to-end/1' });
 
+interface Account {
+  readonly name: string;
+  readonly namespace: string;
+  /** Default: the address of the control plane. */
+  readonly server?: string | undefined;
+}
+
+async function accountKubeconfig(controlPlane: ControlPlane, { kubectl }: Installer, account: Account): Promise<string> {
+  const token = (await kubectl(`create token ${account.name} -n ${account.namespace}`)).trim();
+  const text = controlPlane.kubeconfig().replace(controlPlane.url, account.server ?? controlPlane.url);
+  const config = parse(text) as { readonly users: readonly { readonly name: string }[] };
+  return stringify({ ...config, users: config.users.map(({ name }) => ({ name, user: { token } })) });
+}
+
+/** The command line that rolls a pool with the service account and the policy of its installed conductor. */
+export async function rollArguments(
+  controlPlane: ControlPlane,
+  installer: Installer,
+  folder: string,
+  { pool, ...account }: Omit<Account, 'name'> & { readonly pool: string },
+): Promise<readonly string[]> {
+  const name = `inplace-conductor-${pool}`;
+  const [kubeconfig, policy] = [join(folder, `${pool}.kubeconfig`), join(folder, `${pool}.yaml`)];
+  await writeFile(kubeconfig, await accountKubeconfig(controlPlane, installer, { ...account, name }), { mode: 0o600 });
+  await writeFile(policy, await installer.kubectl(`get configmap ${name} -n ${account.namespace} -o jsonpath={.data.config\\.yaml}`));
+  return ['roll', pool, '--yes', '--probe-port=0', '--policy', policy, '--kubeconfig', kubeconfig];
+}
+
+/** What machine-controller-manager leaves on a node that it has updated. */
+export async function finishUpdate(client: KubeClient, name: string): Promise<void> {
+  const success = { type: marks.inPlaceCondition, status: 'True', reason: 'UpdateSuccessful', lastTransitionTime: new Date() };
+  const status = { conditions: [ready, success] };
+  await client.patch(resources.nodes, { name }, { type: 'merge', body: { status } }, { subresource: 'status' });
+  await client.patch(resources.nodes, { name }, { type: 'merge', body: labels({ [marks.selected]: null, [marks.candidate]: null }) });
+}
+
 /** Installs two conductors side by side, and runs them with the tokens of their service accounts. */
-export async function* conductorChecks(controlPlane: ControlPlane, { kubectl, apply }: Installer, folder: string): AsyncIterable<Check> {
-  const kubeconfigOf = async (account: string, from = namespace): Promise<string> => {
-    const token = (await kubectl(`create token ${account} -n ${from}`)).trim();
-    const config = parse(controlPlane.kubeconfig()) as { readonly users: readonly { readonly name: string }[] };
-    return stringify({ ...config, users: config.users.map(({ name }) => ({ name, user: { token } })) });
-  };
+export async function* conductorChecks(controlPlane: ControlPlane, installer: Installer, folder: string): AsyncIterable<Check> {
+  const { kubectl, apply } = installer;
+  const kubeconfigOf = (name: string, from = namespace): Promise<string> =>
+    accountKubeconfig(controlPlane, installer, { name, namespace: from });
   const administrator = await connect(controlPlane.kubeconfig());
   for (const node of nodes()) await administrator.create(resources.nodes, node);
   for (const pool of pools)
@@ -100,11 +134,7 @@ export async function* conductorChecks(controlPlane: ControlPlane, { kubectl, ap
   });
 
   const roll = async (pool: string): Promise<string> => {
-    const name = `inplace-conductor-${pool}`;
-    const [kubeconfig, policy] = [join(folder, `${pool}.kubeconfig`), join(folder, `${pool}.yaml`)];
-    await writeFile(kubeconfig, await kubeconfigOf(name), { mode: 0o600 });
-    await writeFile(policy, await kubectl(`get configmap ${name} -n ${namespace} -o jsonpath={.data.config\\.yaml}`));
-    const words = ['roll', pool, '--yes', '--probe-port=0', '--policy', policy, '--kubeconfig', kubeconfig];
+    const words = await rollArguments(controlPlane, installer, folder, { pool, namespace });
     return run('timeout', ['90', process.execPath, programOf('cli'), ...words]);
   };
   yield await rolloutCheck(administrator, Promise.allSettled(pools.map(roll)));
@@ -137,13 +167,7 @@ async function rolloutCheck(client: KubeClient, rolling: Promise<readonly Promis
   while ((await Promise.race([rolling, sleep(100)])) === undefined) {
     const found = await list();
     for (const name of namesOf(found, 'annotations', protection)) canaries.add(name);
-    for (const name of namesOf(found, 'labels', marks.selected)) {
-      const success = { type: marks.inPlaceCondition, status: 'True', reason: 'UpdateSuccessful', lastTransitionTime: new Date() };
-      const status = { conditions: [ready, success] };
-      await client.patch(resources.nodes, { name }, { type: 'merge', body: { status } }, { subresource: 'status' });
-      const body = labels({ [marks.selected]: null, [marks.candidate]: null });
-      await client.patch(resources.nodes, { name }, { type: 'merge', body });
-    }
+    for (const name of namesOf(found, 'labels', marks.selected)) await finishUpdate(client, name);
   }
   const found = await list();
   const problems = [

@@ -10,6 +10,7 @@ import { eventually, unless } from '../simulation/eventually.js';
 import { conductorChecks } from './conductor.js';
 import { exampleFile, rollWithExample } from './custom-controller.js';
 import { type Installer, namespace, prepareInstallation } from './install.js';
+import { restartChecks } from './restarts.js';
 
 /** What `kubectl inplace manifests` prints, applied to a real API server. The suite `image` also runs the pods. */
 export async function* manifests(): AsyncIterable<Check> {
@@ -30,6 +31,7 @@ export async function* manifests(): AsyncIterable<Check> {
       for (const cluster of ['--for=control', '--for=target'])
         yield await appliedCheck(`${name} ${cluster}`, installer.apply(...installer.components[name], ...target, cluster));
     }
+    yield* restartChecks(controlPlane, installer, folder);
   } finally {
     await controlPlane.stop();
     await rm(folder, { recursive: true });

@@ -1,4 +1,5 @@
 import type { Node } from '@gardener-inplace/api';
+import { nameOf } from '@gardener-inplace/api/helpers';
 import type { EventRecorder, KubeObject, Occurrence } from '@gardener-inplace/kube-runtime';
 import { type Decision, type DecisionKind, decodeNode, type PoolSnapshot } from '@gardener-inplace/state-machine';
 
@@ -8,8 +9,11 @@ interface Wording {
   readonly type?: 'Warning';
 }
 
-/** The decisions that get an Event. Changes of sizes, records and status would only be noise. */
-const wordings: Partial<Readonly<Record<DecisionKind, Wording>>> = {
+/** A decision, or a change of state that no single decision stands for. */
+export type Occasion = DecisionKind | 'failed' | 'stopped' | 'completed';
+
+/** The Events of all drivers. Changes of sizes, records and status would only be noise. */
+const wordings: Partial<Readonly<Record<Occasion, Wording>>> = {
   start: { reason: 'RolloutStarted', action: 'Updating' },
   select: { reason: 'NodesSelected', action: 'Selecting' },
   'give-up': { reason: 'DrainGivenUp', action: 'Draining', type: 'Warning' },
@@ -22,21 +26,29 @@ const wordings: Partial<Readonly<Record<DecisionKind, Wording>>> = {
   'create-machine': { reason: 'MachineCreated', action: 'Scaling' },
   replace: { reason: 'FailedMachineDeleted', action: 'Repairing', type: 'Warning' },
   'delete-surplus': { reason: 'MachineDeleted', action: 'Scaling' },
+  failed: { reason: 'UpdateFailed', action: 'Updating', type: 'Warning' },
+  stopped: { reason: 'RolloutStopped', action: 'Updating', type: 'Warning' },
+  completed: { reason: 'RolloutCompleted', action: 'Updating' },
 };
 
-/** Records a decision as an Event on its object. Events may be lost; `explain` does not depend on them. */
+/** Records an Event if the occasion has one. Events may be lost; `explain` does not depend on them. */
+export function recordEvent(
+  recorder: EventRecorder | undefined,
+  occasion: Occasion,
+  regarding: Occurrence['regarding'],
+  note: string,
+): void {
+  const wording = wordings[occasion];
+  if (wording !== undefined) recorder?.record({ type: 'Normal', ...wording, regarding, note });
+}
+
+/** Records a decision of `planPool` on its object. */
 export function recordEvents(recorder: EventRecorder, { kind, subject, why }: Decision, snapshot: PoolSnapshot): void {
   const regarding = subjectOf(subject, snapshot);
   if (regarding === undefined) return;
   const failure = kind === 'acknowledge' ? failureOf(regarding as Node) : undefined;
-  const wording = failure === undefined ? wordings[kind] : updateFailed;
-  if (wording === undefined) return;
-  const { reason, action, type = 'Normal' } = wording;
-  const occurrence: Occurrence = { regarding, type, reason, action, note: failure ?? why };
-  recorder.record(occurrence);
+  recordEvent(recorder, failure === undefined ? kind : 'failed', regarding, failure ?? why);
 }
-
-const updateFailed: Wording = { reason: 'UpdateFailed', action: 'Updating', type: 'Warning' };
 
 /** The agent's report, or undefined if the update did not fail. */
 function failureOf(node: Node): string | undefined {
@@ -52,5 +64,5 @@ function subjectOf(subject: string, { deployments, machineSets, machines, nodes 
     Machine: machines,
     Node: nodes,
   };
-  return tables[kind ?? '']?.find(({ metadata }) => metadata?.name === name);
+  return tables[kind ?? '']?.find((object) => nameOf(object) === name);
 }

@@ -15,14 +15,15 @@ import {
   type ConductorSnapshot,
   type ConductorWrite,
   type DecisionKind,
+  evictedWorkloads,
   type NodeObjects,
+  planConductor,
   type PoolPolicy,
   readConductorRecord,
   runningPolicyWrites,
 } from '@gardener-inplace/state-machine';
-import type { NodePoolPlanner } from '../node-pools/planner.js';
-import { runNodePool } from '../node-pools/run.js';
-import { planWithout } from './skip-nodes.js';
+import type { NodePoolPlanner } from './planner.js';
+import { runNodePool } from './run.js';
 
 /** The pool that `runConductor` rolls, when it ends, and where it reports. */
 export interface ConductorOptions {
@@ -86,22 +87,15 @@ const manualPlanner = ({ target, pool, policy = {} }: ConductorOptions): NodePoo
   labels: { [marks.pool]: pool },
   lease: conductorLease(pool),
   async plan(objects, { now, isFirst, isAfterGap, skipped, signal }) {
-    const snapshot = { ...objects, pool, isAfterGap, replicas: await readReplicas(target, awaitedWorkloads(objects), { signal }) };
-    const plan = planWithout(skipped, snapshot, policy, now);
+    const replicas = await readReplicas(target, awaitedWorkloads(objects), { signal });
+    const snapshot = { ...objects, pool, isAfterGap, replicas, unwritable: Object.fromEntries(skipped) };
+    const plan = planConductor(snapshot, policy, now);
     const forPolicy = isFirst ? runningPolicyWrites(snapshot, plan, policy) : [];
     return { snapshot, plan: { ...plan, writes: [...forPolicy, ...plan.writes] } };
   },
   kindOf: ({ purpose }) => kinds[purpose],
   startsRollout: ({ record }, lease) => storedRecord(lease)?.startedAt !== record?.startedAt,
-  evictedWorkloads(lease) {
-    try {
-      const { workloads = [] } = JSON.parse(storedRecord(lease)?.progress ?? '{}') as { readonly workloads?: readonly [string, number][] };
-      return workloads.map(([uid]) => uid);
-    } catch {
-      // The planner discards a damaged progress too.
-      return [];
-    }
-  },
+  evictedWorkloads: (lease) => evictedWorkloads({ lease }),
 });
 
 function storedRecord(lease: KubeObject | undefined): ConductorPlan['record'] {

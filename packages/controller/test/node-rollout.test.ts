@@ -1,0 +1,211 @@
+import { setTimeout } from 'node:timers/promises';
+import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import { createKubeClient, createMetrics, type KubeClient, type Occurrence } from '@gardener-inplace/kube-runtime';
+import { decodeNode, type NodesPlan, transitionNode } from '@gardener-inplace/state-machine';
+import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
+import { afterEach, beforeEach, expect, it } from '@jest/globals';
+import { type NodeRolloutOptions, runNodeRollout, sendWrites } from '../src/index.js';
+import { readyPod } from './manual-pool.js';
+
+const lease = { namespace: 'kube-system', name: 'metal' };
+const limitMilliseconds = 40_000;
+
+let cluster: TestCluster;
+let client: Awaited<ReturnType<typeof createKubeClient>>;
+let replicas: { readonly stop: () => Promise<unknown> }[];
+/** `node@target` for each update that an agent began, and the pods that were on the node then. */
+let updates: string[];
+let mostAway: number;
+let lastPlan: NodesPlan | undefined;
+/** Nodes whose agents do nothing. */
+let idle: Set<string>;
+
+const nodes = (): readonly Node[] => cluster.store.list(resources.nodes) as readonly Node[];
+const pods = (): readonly Pod[] => cluster.store.list(resources.pods) as readonly Pod[];
+const node = (name: string): Node => cluster.store.get(resources.nodes, { name }) as Node;
+const phaseOf = (name: string): string => decodeNode(node(name)).phase;
+const putNode = (name: string, labels: object = {}): unknown =>
+  cluster.store.put(resources.nodes, {
+    metadata: { name, uid: name, labels: { pool: 'metal', ...labels } },
+    status: { conditions: [{ type: 'Ready', status: 'True' }] },
+  });
+const putBudget = (disruptionsAllowed: number): unknown =>
+  cluster.store.put(resources.podDisruptionBudgets, {
+    metadata: { namespace: 'lab', name: 'web', generation: 1 },
+    spec: { minAvailable: 2, selector: { matchLabels: { app: 'web' } } },
+    status: { disruptionsAllowed, observedGeneration: 1, expectedPods: 3, desiredHealthy: 2, currentHealthy: 2 + disruptionsAllowed },
+  });
+
+beforeEach(async () => {
+  cluster = await startTestCluster();
+  client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'rollout' });
+  [replicas, updates, mostAway, idle] = [[], [], 0, new Set()];
+  for (const name of ['a', 'b', 'c']) putNode(name);
+  cluster.onWrite(() => void (mostAway = Math.max(mostAway, nodes().filter(({ spec }) => spec?.unschedulable).length)));
+});
+
+afterEach(async () => {
+  await Promise.all(replicas.map(({ stop }) => stop()));
+  await client.close();
+  await cluster.stop();
+});
+
+function start(more: Partial<NodeRolloutOptions> = {}, through: KubeClient = client) {
+  const stopping = new AbortController();
+  const seen = {
+    events: [] as Occurrence[],
+    warnings: [] as string[],
+    plan: undefined as NodesPlan | undefined,
+    end: undefined as unknown,
+  };
+  const options: NodeRolloutOptions = {
+    client: through,
+    labels: { pool: 'metal' },
+    lease,
+    target: 'v2',
+    isFinal: ({ isComplete }) => isComplete,
+    recorder: { record: (event) => void seen.events.push(event), flush: async () => undefined, stop: async () => undefined },
+    onApplied: (plan) => void (seen.plan = lastPlan = plan),
+    onWarning: (text) => void seen.warnings.push(text),
+    ...more,
+  };
+  const running = runNodeRollout(options, stopping.signal).then(
+    (plan) => (seen.end = plan?.isComplete),
+    (error: unknown) => (seen.end = error),
+  );
+  const replica = Object.assign(seen, { stop: () => (stopping.abort(), running) });
+  replicas.push(replica);
+  return replica;
+}
+
+/** Plays the agents, and the kubelets that end evicted pods, until the condition holds. */
+async function until(condition: () => boolean): Promise<void> {
+  const end = performance.now() + limitMilliseconds;
+  while (!condition()) {
+    if (performance.now() > end)
+      throw new Error(`the condition never held after ${updates.join()}: ${lastPlan?.nodes.map(({ detail }) => detail).join('; ')}`);
+    for (const { metadata } of pods())
+      if (metadata?.deletionTimestamp !== undefined) cluster.store.remove(resources.pods, { namespace: 'lab', name: metadata.name! });
+    for (const each of nodes().filter((found) => !idle.has(nameOf(found)))) await actAsAgent(each);
+    await setTimeout(20);
+  }
+}
+
+async function actAsAgent(found: Node): Promise<void> {
+  const { phase, marks: shown } = decodeNode(found);
+  if (phase !== 'Ready' && phase !== 'Updating') return;
+  const left = pods().filter(({ spec }) => spec?.nodeName === nameOf(found));
+  const next = transitionNode(found, phase === 'Ready' ? 'attempt-started' : 'update-succeeded', { now: new Date() });
+  const isApplied = next.ok && (await sendWrites(next.patches, client)).applied;
+  if (isApplied && phase === 'Ready') updates.push([`${nameOf(found)}@${shown.claim?.target}`, ...left.map(nameOf)].join(' '));
+}
+
+it('two replicas roll a pool within its budget, each node once, across a restart', async () => {
+  for (const name of ['a', 'b', 'c']) cluster.store.put(resources.pods, readyPod(`web-${name}`, name, 'web'));
+  putBudget(1);
+  const policy = { maxUnavailable: 2 };
+  const first = [start({ policy }), start({ policy })];
+  // The evicted pod is not replaced yet, so the budget keeps the second slot empty.
+  await until(() => updates.length === 1 && phaseOf('a') === 'Idle');
+  await Promise.all(first.map(({ stop }) => stop()));
+  expect(pods().map(nameOf)).toEqual(['web-b', 'web-c']);
+
+  const second = [start({ policy }), start({ policy })];
+  for (const name of ['b', 'c']) {
+    cluster.store.put(resources.pods, readyPod(`new-${name}`, 'a', 'web'));
+    putBudget(1);
+    await until(() => updates.includes(`${name}@v2`) && phaseOf(name) === 'Idle');
+  }
+  await until(() => second.every(({ end }) => end !== undefined));
+  expect([second.map(({ end }) => end), updates, mostAway]).toEqual([[true, true], ['a@v2', 'b@v2', 'c@v2'], 1]);
+}, 180_000);
+
+it('reports as the other drivers do', async () => {
+  const metrics = createMetrics({ program: 'test', version: '1' });
+  let readiness = (): unknown => 'not started';
+  const rollout = start({ metrics, policy: { maxUnavailable: 3 }, onWatching: ({ ready }) => void (readiness = ready) });
+  await until(() => rollout.end !== undefined);
+  const reasonsOn = (name: string) =>
+    rollout.events.filter(({ regarding }) => nameOf(regarding as Node) === name).map(({ reason }) => reason);
+  expect([reasonsOn('metal'), reasonsOn('a'), readiness()]).toEqual([
+    ['RolloutStarted', 'RolloutCompleted'],
+    ['NodesSelected', 'ReadyForUpdate', 'NodeReleased'],
+    undefined,
+  ]);
+  expect(await metrics.text()).toContain('gardener_inplace_rollout_state{pool="metal",state="done"} 1');
+});
+
+it('follows a new target, and leaves out the nodes that a gate, isUpdated or setAside names', async () => {
+  let target = 'v2';
+  putNode('d', { runs: 'v2' });
+  idle.add('d');
+  const rollout = start({
+    target: () => target,
+    policy: { maxUnavailable: 4 },
+    gates: [(each) => (nameOf(each) === 'b' ? { code: 'BACKUP', cause: 'a backup is running' } : undefined)],
+    isUpdated: (each, wanted) => each.metadata?.labels?.['runs'] === wanted || updates.includes(`${nameOf(each)}@${wanted}`),
+    setAside: () => ({ c: { as: 'repair' } }),
+  });
+  await until(() => rollout.plan?.nodes[0]?.isUpdated === true && rollout.plan.blocker?.code === 'BACKUP');
+  expect(phaseOf('d')).toBe('Idle');
+  target = 'v3';
+  await until(() => updates.length === 2 && phaseOf('d') === 'Ready');
+  expect(updates).toEqual(['a@v2', 'a@v3']);
+}, 60_000);
+
+it('writes to no node while the record cannot be stored', async () => {
+  const clear = cluster.faults.add({ match: { resource: 'leases', verb: 'create' }, effect: { type: 'error', code: 500 } });
+  const before = nodes();
+  const rollout = start();
+  await until(() => rollout.warnings.length > 1);
+  expect(nodes()).toEqual(before);
+  clear();
+  await until(() => updates.length > 0);
+});
+
+it('goes on beside a node that refuses every write, and names it', async () => {
+  cluster.faults.add({ match: { verb: 'patch', name: 'a' }, effect: { type: 'error', code: 400, message: 'webhook says no' } });
+  const rollout = start();
+  await until(() => rollout.plan?.nodes.filter(({ isUpdated }) => isUpdated).length === 2);
+  expect([updates, rollout.end, rollout.warnings[0]]).toEqual([['b@v2', 'c@v2'], undefined, 'node/a: webhook says no; retrying']);
+}, 60_000);
+
+it('gives back a node that leaves the pool, also before the cache shows that', async () => {
+  idle.add('a');
+  let hasLeft = false;
+  const list: KubeClient['list'] = (resource, options) => {
+    if (!hasLeft && resource.plural === 'nodes' && phaseOf('a') === 'Ready') {
+      hasLeft = true;
+      cluster.store.put(resources.nodes, {
+        ...node('a'),
+        metadata: { ...node('a').metadata, labels: { ...node('a').metadata?.labels, pool: 'other' } },
+      });
+    }
+    return client.list(resource, options);
+  };
+  const codes = new Set<string>();
+  const onApplied = (plan: NodesPlan): void => plan.nodes.forEach(({ waitsFor }) => codes.add(waitsFor));
+  const rollout = start({ policy: { maxUnavailable: 3 }, onApplied }, { ...client, list });
+  await until(() => rollout.end !== undefined);
+  expect([rollout.end, phaseOf('a'), codes.has('NODE_LOST')]).toEqual([true, 'Idle', false]);
+}, 60_000);
+
+it("does not touch a node of Gardener's, and says why it is not complete", async () => {
+  putNode('c', { [marks.pool]: 'gpu' });
+  const before = node('c');
+  const rollout = start({ policy: { maxUnavailable: 2 } });
+  await until(() => rollout.plan?.blocker?.code === 'MANAGED_ELSEWHERE');
+  expect([node('c'), rollout.end, rollout.warnings.at(-1)]).toEqual([before, undefined, expect.stringContaining('Gardener updates c')]);
+});
+
+it.each<[string, Partial<NodeRolloutOptions>]>([
+  ['no labels', { labels: {} }],
+  ["the label of Gardener's pools", { labels: { [marks.pool]: 'gpu' } }],
+  ['a Lease without a namespace', { lease: { name: 'metal' } as never }],
+  ['an invalid target', { target: () => 'two words' }],
+])('refuses %s', async (_, options) => {
+  const rollout = start(options);
+  await until(() => rollout.end !== undefined);
+  expect(rollout.end).toBeInstanceOf(TypeError);
+});
