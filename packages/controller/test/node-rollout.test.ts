@@ -173,7 +173,14 @@ it('goes on beside a node that refuses every write, and names it', async () => {
 
 it('gives back a node that leaves the pool, also before the cache shows that', async () => {
   idle.add('a');
-  let hasLeft = false;
+  let [hasLeft, isPlanned] = [false, false];
+  const isWatchBehind = (): boolean => hasLeft && !isPlanned;
+  async function* watch(...given: Parameters<KubeClient['watch']>) {
+    for await (const event of client.watch(...given)) {
+      while (isWatchBehind()) await setTimeout(10);
+      yield event as never;
+    }
+  }
   const list: KubeClient['list'] = (resource, options) => {
     if (!hasLeft && resource.plural === 'nodes' && phaseOf('a') === 'Ready') {
       hasLeft = true;
@@ -185,8 +192,11 @@ it('gives back a node that leaves the pool, also before the cache shows that', a
     return client.list(resource, options);
   };
   const codes = new Set<string>();
-  const onApplied = (plan: NodesPlan): void => plan.nodes.forEach(({ waitsFor }) => codes.add(waitsFor));
-  const rollout = start({ policy: { maxUnavailable: 3 }, onApplied }, { ...client, list });
+  const onApplied = (plan: NodesPlan): void => {
+    isPlanned = hasLeft;
+    for (const { waitsFor } of plan.nodes) codes.add(waitsFor);
+  };
+  const rollout = start({ policy: { maxUnavailable: 3 }, onApplied }, { ...client, list, watch });
   await until(() => rollout.end !== undefined);
   expect([rollout.end, phaseOf('a'), codes.has('NODE_LOST')]).toEqual([true, 'Idle', false]);
 }, 60_000);
