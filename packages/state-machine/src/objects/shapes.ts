@@ -174,3 +174,10 @@ export const shapes = {
   }),
   Lease: object({ metadata, spec: object({ holderIdentity: text, renewTime: text, leaseDurationSeconds: integer }) }),
 } as const satisfies Readonly<Record<string, Shape>>;
+
+/** What a caller has found out beside the objects. */
+export const factShapes = {
+  evictions: map(object({ outcome: text, retryAt: text, detail: text, attempts: integer }, ['outcome', 'retryAt', 'detail'])),
+  shootInfo: map(text),
+  replicas: map(integer),
+} as const satisfies Readonly<Record<string, Shape>>;

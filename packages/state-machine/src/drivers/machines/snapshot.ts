@@ -12,7 +12,8 @@ import { volumeList } from '../../drain/local-volumes.js';
 import type { EvictionAnswer } from '../../drain/plan.js';
 import type { Leader } from '../../objects/leader.js';
 import { inOrder, type ObjectInput, readList } from '../../objects/read.js';
-import { flag, integer, list, map, object, readAs, type Shape, text, type Unreadable } from '../../objects/shape.js';
+import { flag, list, map, object, readAs, type Shape, text, type Unreadable } from '../../objects/shape.js';
+import { factShapes } from '../../objects/shapes.js';
 
 /** The objects of one pool. They may come from a cache, because every write has a precondition. */
 export interface PoolSnapshot {
@@ -62,13 +63,11 @@ export interface PoolSnapshot {
 }
 
 const facts = {
-  evictions: map(object({ outcome: text, retryAt: text, detail: text, attempts: integer }, ['outcome', 'retryAt', 'detail'])),
+  ...factShapes,
   awayElsewhere: list(text),
   volumes: volumeList,
   attachedNames: map(text),
-  shootInfo: map(text),
   blockers: map(text),
-  replicas: map(integer),
   expected: object({ checksum: text, kubeletVersion: text }),
   isMachineControllerRunning: flag,
   leader: text,

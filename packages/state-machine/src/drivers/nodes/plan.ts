@@ -1,4 +1,4 @@
-import { isRecord, marks, nearMisses, requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import { marks, requireTimestamp } from '@gardener-inplace/api';
 import { annotateNode } from '../../node/patch.js';
 import { blocked } from '../../objects/blocker.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
@@ -10,7 +10,7 @@ import { notesOn, phaseReason, recordedReason, selectionStop } from '../../rollo
 import { verdictBlocker } from '../../rollout/health/tracks.js';
 import { isAboutHealth } from '../../rollout/policy-gates.js';
 import { absentNodeReport, lastingSilence, nodeReport, type NodeReport, setAsideWarnings } from '../../rollout/report.js';
-import { isLeftOut, setAsideKinds } from '../../rollout/set-aside.js';
+import { isLeftOut } from '../../rollout/set-aside.js';
 import { planCandidates } from '../../rollout/steps/candidates.js';
 import { giveBack, planReleases, reachedTarget } from '../../rollout/steps/release.js';
 import { planRepairs } from '../../rollout/steps/repair.js';
@@ -18,13 +18,14 @@ import { type Selection, selectNodes } from '../../rollout/steps/select.js';
 import { planGivenUp, planUpdates } from '../../rollout/steps/update.js';
 import type { RolloutContext, RolloutNode } from '../../rollout/types.js';
 import { formatNodesRecord, rolloutOfNodes } from './driver.js';
+import { requireValidInput } from './input.js';
 import type { NodesOptions, NodesPlan, NodesSnapshot } from './types.js';
 
 /**
  * Decides what to do next in a pool of nodes that have no Machine: which nodes to drain, when their agents may start, and when they return
  * to service. It follows the same policy, gates and health checks as `planPool`. `maxUnavailable` is 1 by default, and 200 at most.
  *
- * @throws TypeError if a field of the snapshot is missing, or the target, the policy, the time or the answer of a gate is invalid
+ * @throws TypeError if a field of the snapshot is missing or malformed, or the policy, the time or the answer of a gate is invalid
  * @example
  * const plan = planNodes({ nodes, pods, budgets, target: '1.36.2', record }, { canary: 1, soak: '1h' }, new Date());
  * await store(plan.record);
@@ -32,9 +33,7 @@ import type { NodesOptions, NodesPlan, NodesSnapshot } from './types.js';
  */
 export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: string | Date, options: NodesOptions = {}): NodesPlan {
   const now = requireTimestamp(time, 'planNodes: now');
-  requireOptions('planNodes', snapshot, ['nodes', 'pods', 'budgets', 'target'], ['record']);
-  const [mistake] = mistakesIn(snapshot, options);
-  if (mistake !== undefined) throw new TypeError(`planNodes: ${mistake}.`);
+  requireValidInput(snapshot, options);
   requireValidPolicy('planNodes', policy);
   const { rollout, record, left } = rolloutOfNodes(snapshot, resolvePolicy(policy), now, options);
   const { unreadable } = rollout.driver;
@@ -56,23 +55,6 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
     reliesOn: selection.reliesOn,
     requeueAfter: requeueDelay(rollout.cluster, !isOver, now),
   };
-}
-
-const optionalFields: readonly (keyof NodesSnapshot)[] = ['otherNodes', 'evictions', 'volumes', 'replicas', 'shootInfo', 'setAside'];
-
-function* mistakesIn(snapshot: NodesSnapshot, options: NodesOptions): Generator<string> {
-  const { target, record, otherNodes = [], setAside = {} } = snapshot;
-  const { gates = [], isUpdated, ...unknown } = options;
-  yield* nearMisses(snapshot, optionalFields, 'field');
-  if (typeof target !== 'string' || !/^[!-~]{1,200}$/.test(target)) yield '"target" must be 1 to 200 ASCII characters without spaces';
-  if (record !== undefined && typeof record !== 'string') yield '"record" must be the string of the last plan';
-  if (!Array.isArray(otherNodes)) yield '"otherNodes" must be an array';
-  if (!isRecord(setAside) || !Object.values(setAside).every((entry) => Object.hasOwn(setAsideKinds, entry?.as)))
-    yield `each entry of "setAside" needs "as", one of ${Object.keys(setAsideKinds).join(', ')}`;
-  if (!Array.isArray(gates) || gates.some((gate) => typeof gate !== 'function')) yield '"gates" must be an array of functions';
-  if (isUpdated !== undefined && typeof isUpdated !== 'function') yield '"isUpdated" must be a function';
-  // A misspelt option would drop the caller's gates without notice.
-  for (const key of Object.keys(unknown)) yield `"${key}" is not an option; the options are gates and isUpdated`;
 }
 
 function decisionsOf(
