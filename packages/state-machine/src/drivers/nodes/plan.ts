@@ -107,8 +107,9 @@ function reportOn(rollout: RolloutContext): Pick<NodesPlan, 'isComplete' | 'bloc
     .map(([name, verdict]) => absentNodeReport(name, verdictBlocker(name, verdict)));
   const isFinished = ({ node, isUpdated }: NodeReport): boolean => isUpdated || isLeftOut(setAside, node);
   const isDone = driver.unreadable === undefined && !isAboutHealth(starts.blocker) && [...reports, ...lost].every(isFinished);
-  // With nothing to select, the blocker of a candidate says why.
-  const waiting = reports.find(({ phase, node }) => phase === 'Candidate' && !isLeftOut(setAside, node));
+  // With nothing to select, a node that is not finished says why.
+  const open = reports.filter((report) => !isFinished(report));
+  const waiting = open.find(({ phase }) => phase === 'Candidate') ?? open.find(({ phase }) => phase === 'Failed') ?? open[0];
   const blocker = stop?.code === 'NOTHING_TO_SELECT' ? waiting?.blocker : stop;
   return {
     isComplete: isDone && nodes.length > 0,

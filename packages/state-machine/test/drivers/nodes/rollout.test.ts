@@ -163,6 +163,19 @@ describe('a failed update', () => {
   });
 });
 
+describe("the pool's blocker, when no node is left to start,", () => {
+  it.each<[string, (pool: Pool) => Pool, string]>([
+    ['is being updated', (pool) => pool, 'AGENT'],
+    ['has failed', (pool) => pool.event('b', 'update-failed').settle(), 'FAILED'],
+  ])('is that of the last node if it %s', (_, reach, code) => {
+    expect(reach(new Pool('ab').settle().update('a')).state()).toBe(code);
+  });
+
+  it('is that of a failed node before that of a running update', () => {
+    expect(new Pool('ab', { maxUnavailable: 2 }).settle().event('b', 'update-failed').settle().state()).toBe('FAILED');
+  });
+});
+
 describe('a change of target', () => {
   const moments: Readonly<Record<string, (pool: Pool) => unknown>> = {
     'are candidates': (pool) => pool.step(),
