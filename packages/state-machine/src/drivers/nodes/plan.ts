@@ -1,6 +1,7 @@
 import { marks, requireTimestamp } from '@gardener-inplace/api';
 import { annotateNode } from '../../node/patch.js';
-import { blocked } from '../../objects/blocker.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
+import { listed, nameOf } from '../../objects/helpers.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { requireValidPolicy } from '../../policy/check.js';
 import { policyWarnings, type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
@@ -38,7 +39,7 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
   const { rollout, record, left } = rolloutOfNodes(snapshot, resolvePolicy(policy), now, options);
   const { unreadable } = rollout.driver;
   const selection = selectNodes(rollout, unreadable === undefined);
-  const report = reportOn(rollout);
+  const report = reportOn(rollout, left);
   const isOver = (report.isComplete || report.nodes.length === 0) && rollout.slots.size === 0;
   // A closed slot stays until its node shows that, because the caller stores the record before the write that closes it.
   const closed = [...rollout.slots].filter(([name]) => selection.closing.get(name)?.verb === 'patch');
@@ -57,11 +58,10 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
   };
 }
 
-function decisionsOf(
-  rollout: RolloutContext,
-  { closing, grants }: Selection,
-  left: readonly Pick<RolloutNode, 'node' | 'phase'>[],
-): readonly Decision[] {
+/** The nodes that left the pool and still have our claim. */
+type Leavers = readonly Pick<RolloutNode, 'node' | 'phase'>[];
+
+function decisionsOf(rollout: RolloutContext, { closing, grants }: Selection, left: Leavers): readonly Decision[] {
   return compatible(rollout, [
     ...planRepairs(rollout),
     // Pods must not return while the agent is at work.
@@ -90,7 +90,11 @@ function noteTarget(rollout: RolloutContext, each: RolloutNode): Decision | unde
 /** A wrong label selector must not look like a finished rollout. */
 const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes');
 
-function reportOn(rollout: RolloutContext): Pick<NodesPlan, 'isComplete' | 'blocker' | 'nodes' | 'warnings'> {
+/** A caller that stops at the end of the rollout would leave these nodes cordoned. */
+const notGivenBack = (left: Leavers): Blocker =>
+  blocked('AGENT', `${listed(left.map(({ node }) => nameOf(node)))} left the pool, and is given back once no agent is at work on it`);
+
+function reportOn(rollout: RolloutContext, left: Leavers): Pick<NodesPlan, 'isComplete' | 'blocker' | 'nodes' | 'warnings'> {
   const { nodes, setAside, podsOn, driver } = rollout;
   const starts = rollout.starts();
   const stop = selectionStop(rollout)?.blocker;
@@ -111,9 +115,10 @@ function reportOn(rollout: RolloutContext): Pick<NodesPlan, 'isComplete' | 'bloc
   const open = reports.filter((report) => !isFinished(report));
   const waiting = open.find(({ phase }) => phase === 'Candidate') ?? open.find(({ phase }) => phase === 'Failed') ?? open[0];
   const blocker = stop?.code === 'NOTHING_TO_SELECT' ? waiting?.blocker : stop;
+  const last = left.length > 0 ? notGivenBack(left) : nodes.length === 0 ? emptyPool : undefined;
   return {
-    isComplete: isDone && nodes.length > 0,
-    blocker: isDone ? (nodes.length > 0 ? undefined : emptyPool) : blocker,
+    isComplete: isDone && last === undefined,
+    blocker: isDone ? last : blocker,
     nodes: [...reports, ...lost].sort((a, b) => (a.node < b.node ? -1 : 1)),
     warnings: [...lastingSilence(rollout), ...policyWarnings(rollout.policy, 'nodes'), ...setAsideWarnings(setAside, names)],
   };

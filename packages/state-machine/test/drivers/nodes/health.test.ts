@@ -118,6 +118,12 @@ describe('the members of the pool', () => {
     expect([pool.away(), pool.state()]).toEqual(['', 'complete']);
   });
 
+  it('the rollout is not complete before a node that left has been given back', () => {
+    const pool = new Pool('ab').settle().update('a').event('b', 'attempt-started').patch('b', leave).settle(1);
+    expect(pool.plan()).toMatchObject({ isComplete: false, blocker: { code: 'AGENT', cause: expect.stringContaining('b left the pool') } });
+    expect([pool.event('b', 'update-failed').settle().state(), pool.away()]).toEqual(['complete', '']);
+  });
+
   it('without otherNodes, a node that leaves with a slot counts as lost', () => {
     const pool = Object.assign(new Pool('ab'), { facts: { otherNodes: [] } });
     expect([pool.settle().patch('a', leave).settle().away(), pool.blockerOf('a')?.code]).toEqual(['a', 'NODE_LOST']);
