@@ -103,7 +103,7 @@ export const blockerCodes = {
   NODE_LOST: wait('the node disappeared during or after its update, and counts as failed if that lasts', 'bring it back, or set it aside'),
   NODE_MISSING: wait('the machine has no node', 'if this lasts, check the status of the Machine'),
   REPLACEMENT_BLOCKED: wait('the machine is unhealthy, but is not replaced yet', 'wait, or repair the node'),
-  DELETION: wait('its machine or deployment is being deleted'),
+  DELETION: wait('the node, its machine or its deployment is being deleted'),
   DONE: none('the node is up to date'),
   IDLE: none('no in-place update is pending'),
 } as const satisfies Readonly<Record<string, BlockerCodeEntry>>;

@@ -53,6 +53,8 @@ export function recordedReason(rollout: RolloutContext, starts: Starts | undefin
 export function phaseReason(rollout: RolloutContext, each: RolloutNode, stop: Blocker | undefined): Blocker {
   const { node, phase } = each;
   if (isUpdatedByGardenlet(node)) return reasons.gardenlet;
+  // No step of an update is taken on such a node.
+  if (each.isGoing && holdsSlot(phase)) return blocked('DELETION', 'the node is being deleted');
   const wait = minReadyWait(rollout, each);
   if (wait !== undefined) return wait;
   if (phase === 'Idle' && each.isUpdated) return doneReason(rollout, each);

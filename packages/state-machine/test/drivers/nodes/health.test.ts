@@ -129,6 +129,12 @@ describe('the members of the pool', () => {
     expect([pool.settle().patch('a', leave).settle().away(), pool.blockerOf('a')?.code]).toEqual(['a', 'NODE_LOST']);
   });
 
+  it('a node that is deleted during its drain does not claim that its pods are evicted next', () => {
+    const pool = Object.assign(new Pool('a', {}, {}, [pod('a')]), { isProtected: true }).settle();
+    pool.patch('a', { metadata: { deletionTimestamp: pool.now() } }).settle();
+    expect([pool.plan().decisions, pool.blockerOf('a')?.cause]).toEqual([[], expect.stringContaining('the node is being deleted')]);
+  });
+
   it('a node that is set aside takes no slot and does not hold up the end', () => {
     const pool = setAside(new Pool('ab').patch('a', notReady), 'a', 'repair');
     expect([pool.finish(), pool.state(), pool.blockerOf('a')?.code]).toEqual([['b'], 'complete', 'SET_ASIDE']);
