@@ -49,12 +49,16 @@ const wholePool: NodeGroup = { free: Infinity, remaining: Infinity, blocker: und
 
 export const groupOf = ({ driver }: RolloutContext, each: RolloutNode): NodeGroup => driver.groupOf?.(each) ?? wholePool;
 
+/** A node that is set aside does not count, unless it is being deleted. */
+const isExempt = ({ setAside }: Pick<RolloutContext, 'setAside'>, { name, isGoing }: RolloutNode): boolean =>
+  !isGoing && isLeftOut(setAside, name);
+
 export function noFreeSlot(rollout: RolloutContext, candidates: readonly RolloutNode[]): Blocker<'NO_FREE_SLOT'> | undefined {
   const { limit, unavailable } = rollout.driver;
   if (limit.free > 0 && candidates.some((each) => groupOf(rollout, each).free > 0)) return undefined;
   const holders: Partial<Record<Phase, string>> = { Failed: 'failed', Idle: 'its slot is freed next' };
   const updating = rollout.nodes
-    .filter((each) => hasSlot(rollout, each))
+    .filter((each) => hasSlot(rollout, each) && !isExempt(rollout, each))
     .map(({ name, phase }) => `${name} (${holders[phase] ?? 'being updated'})`);
   return limitUsedUp(limit, updating, unavailable());
 }
@@ -77,8 +81,7 @@ export function outageOf(node: Node): string {
 /** Whether so many nodes failed that no more may be selected. */
 export const isFailureBudgetSpent = ({ nodes, size, setAside, policy: { failureBudget } }: RolloutContext): boolean =>
   failureBudget !== undefined &&
-  countOf(nodes, ({ name, phase, isGoing }) => phase === 'Failed' && (isGoing || !isLeftOut(setAside, name))) >
-    resolveLimit(failureBudget, size);
+  countOf(nodes, (each) => each.phase === 'Failed' && !isExempt({ setAside }, each)) > resolveLimit(failureBudget, size);
 
 /**
  * Whether more nodes are down than a rollout could account for. A zone or a network is out then, and whatever is done to a single node

@@ -110,7 +110,7 @@ export interface Driver<N extends RolloutNode = RolloutNode> {
   /** The caller's gates. */
   readonly gates: readonly Gate[];
   groupOf?(node: N): NodeGroup;
-  /** What is down without holding a slot, each with its cause. */
+  /** What is down without holding a slot or being set aside, each with its cause. */
   readonly unavailable: () => readonly string[];
 
   // Which target.

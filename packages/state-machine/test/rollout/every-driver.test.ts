@@ -3,6 +3,7 @@ import { mergePatch } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import {
+  type Blocker,
   blockerCodes,
   explain,
   explainNodePool,
@@ -184,3 +185,38 @@ describe('text of any length that a node writes stays out of the records', () =>
     expect(Math.max(...sizes)).toBeLessThan(10_000);
   });
 });
+
+describe.each<[string, (nodes: readonly object[], aside: readonly string[]) => Blocker | undefined]>([
+  [
+    'explain',
+    (patches, aside) => {
+      const entries = JSON.stringify(Object.fromEntries(aside.map((name) => [name, { as: 'repair', at: now }])));
+      const driver = drive(poolOfThree(patches));
+      driver.patchDeployment(annotated({ 'inplace.gardener.cloud/set-aside': entries }));
+      driver.settle();
+      return explainers.explain(driver.world.snapshot(), {}, driver.now())['node-03'];
+    },
+  ],
+  [
+    'planNodes',
+    (patches, aside) => {
+      const setAside = Object.fromEntries(aside.map((name) => [name, { as: 'repair' as const }]));
+      return planNodes({ ...objectsOf(poolOfThree(patches)), target: 'v2', record: undefined, setAside }, {}, now).blocker;
+    },
+  ],
+])('a limit that is used up, in %s,', (_, blockerWith) => {
+  const down = { status: { conditions: [{ type: 'Ready', status: 'False' }] } };
+  const failed = patched(inStep('UpdateFailed') as Node, { metadata: { labels: { [marks.updateResult]: 'failed' } } });
+
+  it.each([
+    ['is down', down],
+    ['has failed', failed],
+  ])('is not blamed on a node that %s and is set aside', (_, state) => {
+    expect(blockerWith([state, down], ['node-01'])?.cause).toBe('the budget of 1 is used up by node-02 (not ready)');
+  });
+});
+
+function poolOfThree(patches: readonly object[]): PoolSnapshot {
+  const pool = labelledPool({ nodes: 3 });
+  return { ...pool, nodes: pool.nodes.map((node, index) => patched(node, asCandidate, patches[index] ?? {})) };
+}

@@ -52,7 +52,10 @@ function driverOf(pool: Pool<MachineNode>, facts: Pick<StepContext, 'view' | 'po
       },
     ],
     groupOf: ({ member }) => groups().get(member.deployment)!,
-    unavailable: () => view.members.filter((member) => !member.isAvailable && !hasSlot(view, member)).map(describeOutage),
+    unavailable() {
+      const aside = leftOut(view);
+      return view.members.filter((member) => !member.isAvailable && !hasSlot(view, member) && !aside.includes(member)).map(describeOutage);
+    },
 
     followTargets: (rules) => followTargets(view, rules, now),
     isKnownTarget: ({ member }, target) => target === member.deployment.hash || setWithHash(member, target) !== undefined,

@@ -71,7 +71,9 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
     unreadable: snapshot.record !== undefined && record === undefined ? damagedRecord : undefined,
     gates: options.gates ?? [],
     unavailable: () =>
-      nodes.filter((each) => !each.isAvailable && !hasSlot(pool, each)).map(({ name, node }) => `${name} (${outageOf(node)})`),
+      nodes
+        .filter((each) => !each.isAvailable && !hasSlot(pool, each) && !isLeftOut(pool.setAside, each.name))
+        .map(({ name, node }) => `${name} (${outageOf(node)})`),
 
     followTargets: () => ({ progress: record?.progress, isNewRollout: record !== undefined && record.templateHash !== target }),
     startedAt: Date.parse(record?.startedAt ?? now),
