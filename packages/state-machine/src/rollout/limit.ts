@@ -2,7 +2,7 @@ import { type IntOrString, type Node, resolveIntOrPercent } from '@gardener-inpl
 import { lastUpdateTimes } from '../node/history.js';
 import { holdsSlot, type Phase } from '../node/phase.js';
 import { startingTaint } from '../node/taints.js';
-import { blocked, type Blocker } from '../objects/blocker.js';
+import { blocked, type Blocker, retryAdvice } from '../objects/blocker.js';
 import { countOf, findCondition, isReady, isTerminating, listed } from '../objects/helpers.js';
 import { timestamp } from '../objects/time.js';
 import type { PoolPolicy } from '../policy/policy.js';
@@ -56,19 +56,27 @@ const isExempt = ({ setAside }: Pick<RolloutContext, 'setAside'>, { name, isGoin
 export function noFreeSlot(rollout: RolloutContext, candidates: readonly RolloutNode[]): Blocker<'NO_FREE_SLOT'> | undefined {
   const { limit, unavailable } = rollout.driver;
   if (limit.free > 0 && candidates.some((each) => groupOf(rollout, each).free > 0)) return undefined;
-  const holders: Partial<Record<Phase, string>> = { Failed: 'failed', Idle: 'its slot is freed next' };
-  const updating = rollout.nodes
-    .filter((each) => hasSlot(rollout, each) && !isExempt(rollout, each))
-    .map(({ name, phase }) => `${name} (${holders[phase] ?? 'being updated'})`);
-  return limitUsedUp(limit, updating, unavailable());
+  const holders = rollout.nodes.filter((each) => hasSlot(rollout, each) && !isExempt(rollout, each));
+  return limitUsedUp(limit, holders, unavailable());
 }
 
+const holding: Partial<Record<Phase, string>> = { Failed: 'failed', Idle: 'its slot is freed next' };
+
 /** Names the nodes that hold the slots, and those that are down. */
-export function limitUsedUp(limit: Budget, updating: readonly string[], down: readonly string[]): Blocker<'NO_FREE_SLOT'> {
-  if (updating.length + down.length === 0 && limit.maxUnavailable === 0) return reasons.noLimit;
-  const help = down.length === 0 ? undefined : 'repair the nodes that are down, set them aside, replace them, or raise maxUnavailable';
+export function limitUsedUp(
+  limit: Budget,
+  holders: readonly Pick<RolloutNode, 'name' | 'phase'>[],
+  down: readonly string[],
+): Blocker<'NO_FREE_SLOT'> {
+  if (holders.length + down.length === 0 && limit.maxUnavailable === 0) return reasons.noLimit;
+  const updating = holders.map(({ name, phase }) => `${name} (${holding[phase] ?? 'being updated'})`);
   const cause = `the budget of ${limit.maxUnavailable + limit.surge} is used up by ${listed([...updating, ...down])}`;
-  return blocked('NO_FREE_SLOT', cause, { help });
+  if (down.length > 0)
+    return blocked('NO_FREE_SLOT', cause, {
+      help: 'repair the nodes that are down, set them aside, replace them, or raise maxUnavailable',
+    });
+  const isStuck = holders.length > 0 && holders.every(({ phase }) => phase === 'Failed');
+  return blocked('NO_FREE_SLOT', cause, isStuck ? retryAdvice(holders.length === 1 ? holders[0]!.name : undefined) : {});
 }
 
 /** Why a node that holds no slot takes no pods. */

@@ -214,6 +214,10 @@ describe.each<[string, (nodes: readonly object[], aside: readonly string[]) => B
   ])('is not blamed on a node that %s and is set aside', (_, state) => {
     expect(blockerWith([state, down], ['node-01'])?.cause).toBe('the budget of 1 is used up by node-02 (not ready)');
   });
+
+  it('asks for a retry if only failed nodes hold it, because waiting frees no slot', () => {
+    expect(blockerWith([failed], [])).toMatchObject({ code: 'NO_FREE_SLOT', action: { type: 'retry' } });
+  });
 });
 
 function poolOfThree(patches: readonly object[]): PoolSnapshot {

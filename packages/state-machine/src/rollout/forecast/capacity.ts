@@ -1,5 +1,5 @@
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import { listed, nameOf } from '../../objects/helpers.js';
+import { byName, listed, nameOf } from '../../objects/helpers.js';
 import { limitUsedUp, outageOf, useOfLimit } from '../limit.js';
 import { isLeftOut, type SetAsideNodes } from '../set-aside.js';
 import type { Budget, NodeGroup } from '../types.js';
@@ -127,7 +127,7 @@ export class Capacity {
     const holders = this.all.flatMap(({ selected }) => [...selected]);
     return limitUsedUp(
       useOf(this.all, this.maxUnavailable),
-      holders.map(({ node, state }) => `${nameOf(node)} (${state === 'failed' ? 'failed' : 'being updated'})`).sort(),
+      holders.map(({ node, state }) => ({ name: nameOf(node), phase: state === 'failed' ? 'Failed' : 'Updating' }) as const).sort(byName),
       [...this.all.flatMap(({ down }) => [...down].map(withOutage)), ...this.lost.map((name) => `${name} (lost)`)].sort(),
     );
   }
