@@ -1,5 +1,5 @@
 import { type Condition, isRecord, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
-import { budgetName, covers, evictionBlocker, indexBudgets, isServing } from '../drain/budgets.js';
+import { budgetName, evictionBlocker, indexBudgets, isServing } from '../drain/budgets.js';
 import { decodeNode } from '../node/decode.js';
 import { holdsSlot } from '../node/phase.js';
 import { problemConditionsOf } from '../node/taints.js';
@@ -41,14 +41,26 @@ const aboutBudgets: ReadonlySet<string> = new Set<BlockerCode>([
 export function evidenceOf({ nodes, pods = [], otherPods = [], budgets = [] }: ClusterFacts): Evidence {
   const twinOf = indexTwins(nodes);
   const budgetsOf = lazy(() => indexBudgets(budgets));
-  const podsIn = lazy(() => groupBy([...pods, ...otherPods], ({ metadata }) => metadata?.namespace));
+  const unreadyPods = lazy(() => {
+    const covered = [...pods, ...otherPods].filter(isLacking).flatMap((pod) => budgetsOf()(pod).map((budget) => ({ budget, pod })));
+    return groupBy(covered, ({ budget }) => budgetName(budget));
+  });
   const states = new Map<PodDisruptionBudget, readonly string[]>();
 
   function aboutBudget({ pods: own }: Subject): readonly string[] {
     const refused = own.find((pod) => evictionBlocker(pod, budgetsOf()(pod))?.code === 'BUDGET_USED_UP');
     const [budget] = refused === undefined ? [] : budgetsOf()(refused);
     if (budget === undefined) return [];
-    if (!states.has(budget)) states.set(budget, unhealthyPods(budget, podsIn().get(budget.metadata?.namespace ?? '') ?? []));
+    if (!states.has(budget))
+      states.set(
+        budget,
+        unhealthyPods(
+          budget,
+          unreadyPods()
+            .get(budgetName(budget))
+            ?.map(({ pod }) => pod) ?? [],
+        ),
+      );
     return states.get(budget)!;
   }
 
@@ -132,12 +144,13 @@ function cordon(node: Node): readonly string[] {
 const fieldAt = (value: unknown, ...path: readonly string[]): unknown =>
   path.reduce((found, key) => (isRecord(found) ? found[key] : undefined), value);
 
-/** Which pods a budget lacks. */
+const isLacking = (pod: Pod): boolean => !isServing(pod) && pod.status?.phase !== 'Succeeded' && pod.status?.phase !== 'Failed';
+
+/** Which pods a budget lacks. `pods` are those of its own that do not serve. */
 function unhealthyPods(budget: PodDisruptionBudget, pods: readonly Pod[]): readonly string[] {
   const { expectedPods = 0, currentHealthy = 0 } = budget.status ?? {};
   if (currentHealthy >= expectedPods) return [];
-  const isOver = ({ status }: Pod): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
-  const unready = inOrder(pods.filter((pod) => !isServing(pod) && !isOver(pod) && covers(budget, pod)));
+  const unready = inOrder(pods);
   const absent = expectedPods - currentHealthy - unready.length;
   const lacking = [
     ...(unready.length > 0 ? [listed(unready.map(podState), 3)] : []),

@@ -175,3 +175,19 @@ it("a conductor's plan shows what the agent of an updating node reports", () => 
   const { nodes } = planConductor({ ...objectsOf(pool), pool: 'gpu', lease: undefined }, {}, now);
   expect(nodes[0]).toMatchObject({ state: 'updating', detail: 'its agent reports: no space left' });
 });
+
+it('looks at a pod no more often if many budgets of its namespace lack pods', () => {
+  const looksAtOnePod = (count: number): number => {
+    const pool = labelledPool({ nodes: count });
+    const nodes = pool.nodes.map((node) => mergePatch(node, { metadata: { labels: candidate } }) as Node);
+    const names = nodes.map(({ metadata }) => metadata!.name!);
+    const pods = names.map((name) => pod(name, { metadata: { labels: { app: name } } }));
+    const budgets = names.map((app) => ({ ...budget(1, 0, app), spec: { selector: { matchLabels: { app } } } }));
+    let looks = 0;
+    const bystander = Object.defineProperty(pod('elsewhere'), 'status', { get: () => ((looks += 1), { phase: 'Running' }) });
+    const plan = explain({ ...pool, nodes, pods: [...pods, bystander], budgets }, {}, now);
+    expect(plan.nodes.at(-1)?.blocker.cause).toContain('and lacks');
+    return looks;
+  };
+  expect(looksAtOnePod(20)).toBe(looksAtOnePod(2));
+});
