@@ -1,5 +1,6 @@
 // The table of policy keys. The types, the schema, its validator and the manual's table follow from it.
 // To add a key: add a row, run `pnpm --filter schemas generate`, and read the key with `settingOf` or `millisecondsOf`.
+// Then build, and run `generate` of `configuration` and `reference` too.
 import { count, days, duration, flag, flagOr, listOf, matching, oneOf, orComparator, share, type Value, windows } from './values.js';
 
 /** What applies a policy: `planPool` (`machines`), `planConductor` (`manual`), or `planNodes` (`nodes`). */
