@@ -38,13 +38,14 @@ const withoutCaches: Performer['ownWrites'] = {
 };
 
 /**
- * Sends the writes of a plan, or of one decision of `planPool`, in order and with their preconditions and checks. Stops at the first that
- * is refused. A refused eviction is reported, but does not stop the other evictions. Never send writes twice: read and plan again.
+ * Sends the writes of one decision of `planNodes` or `planPool`, those of `planConductor`, or the patches of `transitionNode`, in order and
+ * with their preconditions and checks. Stops at the first that is refused. A refused eviction is reported, but does not stop the other
+ * evictions. Never send writes twice: read and plan again.
  *
  * @throws TypeError if `writes` is not a list of writes, or a cluster is not a {@link ClusterConnection}; KubeError if a `KubeConfig` is
  *   unusable. Nothing has been sent then.
  * @example
- * const result = await sendWrites(plan.writes, kubeConfig);
+ * const result = await sendWrites(decision.writes, kubeConfig);
  * if (!result.applied && !result.isConflict) console.error(result.reason);
  */
 export async function sendWrites(
