@@ -57,11 +57,14 @@ export const blockerCodes = {
   BLOCKED: wait("a check of the caller's refuses the node", 'resolve that to let the update start'),
   GARDENLET: wait('gardenlet updates the node itself'),
   SCALED_DOWN: wait('the node is being removed'),
-  MANAGED_ELSEWHERE: wait('from nodes alone: gardenlet updates the node, or it is being removed'),
+  MANAGED_ELSEWHERE: wait('for a conductor, or from nodes alone: gardenlet updates the node, or it is being removed'),
   PRESERVED: person('its machine failed and is kept for inspection', 'repair it'),
   FOREIGN_CORDON: person('someone else cordoned the node', 'uncordon it to let it be updated'),
   NOT_READY: wait('the node is not ready', 'check its kubelet'),
-  OUT_OF_SERVICE: wait('from nodes alone: the node is not ready, cordoned, starting or being deleted', 'bring it back into service'),
+  OUT_OF_SERVICE: wait(
+    'for a conductor, or from nodes alone: the node is not ready, cordoned, starting or being deleted',
+    'bring it back into service',
+  ),
   DRAIN_IMPOSSIBLE: person(
     'a disruption budget lets too few of its pods leave, so the node is tried last or skipped',
     'change the disruption budget, or force the drain',
