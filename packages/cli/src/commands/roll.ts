@@ -179,7 +179,7 @@ function helpFor(code: string, pool: string): string {
     POOL_SEEMS_AUTOMATIC:
       "check the pool's updateStrategy; if it is manual, stop selecting by hand and try again 10 minutes after the last update",
     RECORD_UNREADABLE: `upgrade kubectl-inplace, or stop all conductors and remove the annotation from the Lease ${namespace}/${name}`,
-    NODES_FAILED: 'fix the cause and run kubectl inplace retry NODE, or set-aside NODE; then run this command again',
+    NODES_FAILED: 'fix the cause and run kubectl inplace retry NODE, or set-aside NODE --because repair; then run this command again',
   };
   return helps[code] ?? 'afterwards, run this command again to continue';
 }
