@@ -34,7 +34,7 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
   const now = requireTimestamp(time, 'planNodes: now');
   requireOptions('planNodes', snapshot, ['nodes', 'pods', 'budgets', 'target'], ['record']);
   const [mistake] = mistakesIn(snapshot, options);
-  if (mistake !== undefined) throw new TypeError(`planNodes: ${mistake}.`);
+  if (mistake !== undefined) throw new TypeError(`planNodes: ${mistake}${mistake.endsWith('?') ? '' : '.'}`);
   requireValidPolicy('planNodes', policy);
   const { rollout, record, left } = rolloutOfNodes(snapshot, resolvePolicy(policy), now, options);
   const { unreadable } = rollout.driver;
@@ -106,7 +106,7 @@ function noteTarget(rollout: RolloutContext, each: RolloutNode): Decision | unde
 }
 
 /** A wrong label selector must not look like a finished rollout. */
-const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes');
+const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', { help: 'check which nodes you pass as "nodes"' });
 
 function reportOn(rollout: RolloutContext): Pick<NodesPlan, 'isComplete' | 'blocker' | 'nodes' | 'warnings'> {
   const { nodes, setAside, podsOn, driver } = rollout;

@@ -58,8 +58,14 @@ describe('a rollout of nodes without Machines', () => {
     expect([pool.finish(), pool.state()]).toEqual([['a', 'b', 'c'], 'complete']);
   });
 
+  it('suggests the name of a misspelt field', () => {
+    const pool = new Pool('a');
+    pool.facts = { setaside: {} } as never;
+    expect(() => pool.plan()).toThrow(new TypeError('planNodes: unknown field "setaside": did you mean "setAside"?'));
+  });
+
   it('says that an empty pool is empty, and does not poll it', () => {
-    const blocker = { code: 'NOTHING_TO_SELECT', cause: 'the pool has no nodes' };
+    const blocker = { code: 'NOTHING_TO_SELECT', cause: 'the pool has no nodes', help: 'check which nodes you pass as "nodes"' };
     expect(new Pool('').plan()).toMatchObject({ isComplete: false, blocker, decisions: [], nodes: [], requeueAfter: undefined });
   });
 });
