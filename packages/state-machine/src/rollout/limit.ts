@@ -2,7 +2,7 @@ import { type IntOrString, type Node, resolveIntOrPercent } from '@gardener-inpl
 import { lastUpdateTimes } from '../node/history.js';
 import { holdsSlot, type Phase } from '../node/phase.js';
 import { startingTaint } from '../node/taints.js';
-import { blocked, type Blocker } from '../objects/blocker.js';
+import { blocked, type Blocker, retryAdvice } from '../objects/blocker.js';
 import { countOf, findCondition, isReady, isTerminating, listed } from '../objects/helpers.js';
 import { timestamp } from '../objects/time.js';
 import type { PoolPolicy } from '../policy/policy.js';
@@ -53,10 +53,13 @@ export function noFreeSlot(rollout: RolloutContext, candidates: readonly Rollout
   const { limit, unavailable } = rollout.driver;
   if (limit.free > 0 && candidates.some((each) => groupOf(rollout, each).free > 0)) return undefined;
   const holders: Partial<Record<Phase, string>> = { Failed: 'failed', Idle: 'its slot is freed next' };
-  const updating = rollout.nodes
-    .filter((each) => hasSlot(rollout, each))
-    .map(({ name, phase }) => `${name} (${holders[phase] ?? 'being updated'})`);
-  return limitUsedUp(limit, updating, unavailable());
+  const away = rollout.nodes.filter((each) => hasSlot(rollout, each));
+  const updating = away.map(({ name, phase }) => `${name} (${holders[phase] ?? 'being updated'})`);
+  const down = unavailable();
+  const found = limitUsedUp(limit, updating, down);
+  // A failed node keeps its slot, so waiting for one does not help.
+  const haveAllFailed = down.length === 0 && away.length > 0 && away.every(({ phase }) => phase === 'Failed');
+  return haveAllFailed ? blocked('NO_FREE_SLOT', found.cause, retryAdvice(away.length === 1 ? away[0]?.name : undefined)) : found;
 }
 
 /** Names the nodes that hold the slots, and those that are down. */

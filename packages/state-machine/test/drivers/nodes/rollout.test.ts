@@ -125,6 +125,10 @@ describe('a failed update', () => {
   describe.each(Object.entries(failures))('%s', (_, fail) => {
     const failed = (): Pool => fail(new Pool('ab').settle());
 
+    it('tells the pool to retry it, not to wait for its slot', () => {
+      expect(failed().plan().blocker).toMatchObject({ code: 'NO_FREE_SLOT', action: { type: 'retry', node: 'a' } });
+    });
+
     it('keeps its slot', () => {
       const pool = failed().settle(600);
       expect([pool.inPhase('Failed'), pool.away(), readiness(pool.node('a')).ready]).toEqual([['a'], 'a', false]);
