@@ -1,3 +1,4 @@
+import { nearMisses } from '@gardener-inplace/api';
 import { createKubeClient, type KubeClient, type KubeConfigShape, type KubeFetch } from '@gardener-inplace/kube-runtime';
 import type { Write } from '@gardener-inplace/state-machine';
 import { answerOf, type EvictionMemory } from './loop/eviction-memory.js';
@@ -55,6 +56,8 @@ export async function sendWrites(
 ): Promise<SendWritesResult> {
   if (!Array.isArray(writes) || !writes.every((write) => typeof write?.verb === 'string'))
     throw new TypeError('sendWrites: the first argument must be the `writes` of a plan or of a decision');
+  const [misspelt] = nearMisses(options, ['target', 'evictions', 'signal'], 'option');
+  if (misspelt !== undefined) throw new TypeError(`sendWrites: ${misspelt}`);
   const { signal = new AbortController().signal } = options;
   const [control, target] = [await clientOf(cluster), await clientOf(options.target ?? cluster)];
   let refusedEviction: SendWritesResult | undefined;

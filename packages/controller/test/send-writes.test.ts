@@ -91,6 +91,7 @@ it('follows a KubeConfig to another context, and sends writes for the target the
 it.each<[string, () => Promise<unknown>]>([
   ['a plan instead of its writes', () => sendWrites({ writes: [create] } as never, client)],
   ['decisions instead of their writes', () => sendWrites([{ writes: [create] }] as never, client)],
+  ['a misspelt option', () => sendWrites([create], client, { eviction: {} } as never)],
   ['no cluster', () => sendWrites([create], undefined as never)],
   ['an unknown kind of client', () => sendWrites([create], client, { target: {} as never })],
 ])('%s is a TypeError', (_, call) => expect(call()).rejects.toThrow(TypeError));

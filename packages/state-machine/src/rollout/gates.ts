@@ -131,7 +131,7 @@ export function callerBlocker(gates: readonly Gate[], node: Node, { pods, now }:
   if (found === undefined) return undefined;
   const { code, cause, help, until } = isRecord(found) ? found : {};
   if (typeof code !== 'string' || typeof cause !== 'string' || (help !== undefined && typeof help !== 'string'))
-    throw new TypeError('A gate must return undefined or { code, cause }, and must not be async.');
+    throw new TypeError(`A gate must return undefined or { code, cause }, and must not be async. One did not for node ${nameOf(node)}.`);
   return blockerOf({ code, cause, help, until: until === undefined ? undefined : requireTimestamp(until, "A gate's until") });
 }
 

@@ -94,7 +94,11 @@ export function poolStatus(
 function noFreeSlot(nodes: readonly ConductorNode[], limit: number): BlockerOfConductor | undefined {
   const away = nodes.filter((node) => node.isAway);
   if (limit === 0) return reasons.noLimit;
-  return away.length < limit ? undefined : blocked('NO_FREE_SLOT', `the limit of ${limit} is reached by ${describe(away)}`);
+  if (away.length < limit) return undefined;
+  // A failed node keeps its slot, so waiting for it does not help.
+  const failed = away.filter(({ state, blocker }) => state === 'failed' && blocker === undefined);
+  const advice = failed.length === 0 ? undefined : retryAdvice(failed.length === 1 ? failed[0]?.name : undefined);
+  return blocked('NO_FREE_SLOT', `the limit of ${limit} is reached by ${describe(away)}`, advice);
 }
 
 function skipped(waiting: readonly ConductorNode[]): BlockerOfConductor | undefined {

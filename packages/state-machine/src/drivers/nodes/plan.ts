@@ -1,6 +1,7 @@
 import { isRecord, marks, nearMisses, requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import { annotateNode } from '../../node/patch.js';
 import { blocked } from '../../objects/blocker.js';
+import { readableMetadata } from '../../objects/read.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { requireValidPolicy } from '../../policy/check.js';
 import { policyWarnings, type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
@@ -66,6 +67,9 @@ function* mistakesIn(snapshot: NodesSnapshot, options: NodesOptions): Generator<
   yield* nearMisses(snapshot, optionalFields, 'field');
   if (typeof target !== 'string' || !/^[!-~]{1,200}$/.test(target)) yield '"target" must be 1 to 200 ASCII characters without spaces';
   if (record !== undefined && typeof record !== 'string') yield '"record" must be the string of the last plan';
+  // A node that is left out would let the rollout look complete.
+  if (Array.isArray(snapshot.nodes) && !snapshot.nodes.every((node) => readableMetadata(node).name))
+    yield 'each of "nodes" must be a Node with a name';
   if (!Array.isArray(otherNodes)) yield '"otherNodes" must be an array';
   if (!isRecord(setAside) || !Object.values(setAside).every((entry) => Object.hasOwn(setAsideKinds, entry?.as)))
     yield `each entry of "setAside" needs "as", one of ${Object.keys(setAsideKinds).join(', ')}`;

@@ -5,6 +5,15 @@ import { at, candidate, draining, failed, ManualPool, type NodeFacts, selections
 const three = { a: candidate, b: candidate, c: candidate };
 
 describe('the limit', () => {
+  it('advises a retry if a failed node is among those that reach it', () => {
+    const { blocker } = planConductor(
+      new ManualPool({ a: failed, b: { cordoned: true }, c: candidate }).snapshot(),
+      { maxUnavailable: 2 },
+      at(0),
+    );
+    expect(blocker).toMatchObject({ code: 'NO_FREE_SLOT', action: { type: 'retry', node: 'a' } });
+  });
+
   it.each([
     [{}, ['a']],
     [{ maxUnavailable: 2 }, ['a', 'b']],

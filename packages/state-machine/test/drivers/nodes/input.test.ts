@@ -62,6 +62,8 @@ describe('the arguments of planNodes', () => {
     ['"nodes"', [undefined, {}, now]],
     ['"record"', [withoutRecord, {}, now]],
     ['"record"', [{ ...snapshot, record: {} }, {}, now]],
+    ['"nodes"', [{ ...snapshot, nodes: ['a'] }, {}, now]],
+    ['"nodes"', [{ ...snapshot, nodes: [{ kind: 'NodeList', items: [] }] }, {}, now]],
     ['"pods"', [{ ...snapshot, pods: undefined }, {}, now]],
     ['"budgets"', [{ ...snapshot, budgets: { items: [] } }, {}, now]],
     ['"otherNodes"', [{ ...snapshot, otherNodes: { items: [] } }, {}, now]],
