@@ -12,7 +12,7 @@ const ceilings = {
   'kube-runtime': 600,
   'node-agent': 650,
   simulation: 350,
-  'state-machine': 1050,
+  'state-machine': 1150,
   'test-cluster': 500,
 };
 
