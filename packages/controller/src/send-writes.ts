@@ -1,3 +1,4 @@
+import { nearMisses } from '@gardener-inplace/api';
 import { createKubeClient, type KubeClient, type KubeConfigShape, type KubeFetch } from '@gardener-inplace/kube-runtime';
 import type { Write } from '@gardener-inplace/state-machine';
 import { answerOf, type EvictionMemory } from './loop/eviction-memory.js';
@@ -38,13 +39,14 @@ const withoutCaches: Performer['ownWrites'] = {
 };
 
 /**
- * Sends the writes of a plan, or of one decision of `planPool`, in order and with their preconditions and checks. Stops at the first that
- * is refused. A refused eviction is reported, but does not stop the other evictions. Never send writes twice: read and plan again.
+ * Sends the writes of one decision of `planNodes` or `planPool`, those of `planConductor`, or the patches of `transitionNode`, in order and
+ * with their preconditions and checks. Stops at the first that is refused. A refused eviction is reported, but does not stop the other
+ * evictions. Never send writes twice: read and plan again.
  *
  * @throws TypeError if `writes` is not a list of writes, or a cluster is not a {@link ClusterConnection}; KubeError if a `KubeConfig` is
  *   unusable. Nothing has been sent then.
  * @example
- * const result = await sendWrites(plan.writes, kubeConfig);
+ * const result = await sendWrites(decision.writes, kubeConfig);
  * if (!result.applied && !result.isConflict) console.error(result.reason);
  */
 export async function sendWrites(
@@ -54,6 +56,8 @@ export async function sendWrites(
 ): Promise<SendWritesResult> {
   if (!Array.isArray(writes) || !writes.every((write) => typeof write?.verb === 'string'))
     throw new TypeError('sendWrites: the first argument must be the `writes` of a plan or of a decision');
+  const [misspelt] = nearMisses(options, ['target', 'evictions', 'signal'], 'option');
+  if (misspelt !== undefined) throw new TypeError(`sendWrites: ${misspelt}`);
   const { signal = new AbortController().signal } = options;
   const [control, target] = [await clientOf(cluster), await clientOf(options.target ?? cluster)];
   let refusedEviction: SendWritesResult | undefined;

@@ -8,7 +8,7 @@ import type { NodesOptions, NodesSnapshot } from './types.js';
 export function requireValidInput(snapshot: NodesSnapshot, options: NodesOptions): void {
   requireOptions('planNodes', snapshot, ['nodes', 'pods', 'budgets', 'target'], ['record']);
   const [mistake] = [...snapshotMistakes(snapshot), ...optionMistakes(options)];
-  if (mistake !== undefined) throw new TypeError(`planNodes: ${mistake}.`);
+  if (mistake !== undefined) throw new TypeError(`planNodes: ${mistake}${mistake.endsWith('?') ? '' : '.'}`);
 }
 
 const optionalFields: readonly (keyof NodesSnapshot)[] = ['otherNodes', 'evictions', 'volumes', 'replicas', 'shootInfo', 'setAside'];
@@ -26,7 +26,8 @@ const maps: readonly (readonly [field: keyof NodesSnapshot, fits: Shape['fits'],
   ],
 ];
 
-const hasName = (object: unknown): boolean => isRecord(object) && isRecord(object['metadata']) && Boolean(object['metadata']['name']);
+const hasName = (object: unknown): boolean => isRecord(object) && isRecord(object['metadata']) && isName(object['metadata']['name']);
+const isName = (value: unknown): boolean => typeof value === 'string' && value !== '';
 
 function* snapshotMistakes(snapshot: NodesSnapshot): Generator<string> {
   const { target, record, nodes, pods, budgets, otherNodes = [] } = snapshot;

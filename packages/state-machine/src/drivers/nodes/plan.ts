@@ -88,7 +88,7 @@ function noteTarget(rollout: RolloutContext, each: RolloutNode): Decision | unde
 }
 
 /** A wrong label selector must not look like a finished rollout. */
-const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes');
+const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', { help: 'check which nodes you pass as "nodes"' });
 
 /** A caller that stops at the end of the rollout would leave these nodes cordoned. */
 const notGivenBack = (left: Leavers): Blocker =>
