@@ -51,7 +51,7 @@ function deadlockOf({ disruptions }: RolloutContext, each: RolloutNode): Blocker
     .on(each.name)
     .map((eviction) => eviction.deadlock && disruptions.standing(eviction))
     .find(Boolean);
-  return blocker && blocked('DRAIN_IMPOSSIBLE', causeOf(blocker), { help: helpFor(each, blocker) });
+  return blocker && blocked('DRAIN_IMPOSSIBLE', causeOf(blocker), { help: helpFor(each.settings, blocker) });
 }
 
 /** How long after an update its evicted pods may take to become ready again. */
@@ -120,7 +120,7 @@ const refusingBudget = ({ disruptions }: RolloutContext, { name }: RolloutNode):
     )
     .find(Boolean);
 
-const helpFor = ({ settings: { howToForce } }: RolloutNode, { help }: DrainBlocker): string =>
+export const helpFor = ({ howToForce }: RolloutNode['settings'], { help }: DrainBlocker): string =>
   howToForce === undefined ? help : `${help}, or ${howToForce}`;
 
 function waitingForTurn({ now }: RolloutContext, each: RolloutNode, blocker: DrainBlocker): Blocker {
@@ -131,7 +131,7 @@ function waitingForTurn({ now }: RolloutContext, each: RolloutNode, blocker: Dra
       ? 'the drain is tried last, in case an operator lifts the budget then'
       : `given back at ${refusal.at}, retried ${rests ? `after ${isoTime(restsUntil(refusal))}` : 'when no other node can be updated'}`;
   return blocked('DRAIN_IMPOSSIBLE', `${causeOf(blocker)}; ${turn}`, {
-    help: helpFor(each, blocker),
+    help: helpFor(each.settings, blocker),
     until: rests ? isoTime(restsUntil(refusal)) : undefined,
   });
 }

@@ -6,12 +6,15 @@ import type { RolloutAssumptions } from '../../rollout/forecast/assumptions.js';
 import { type ForecastGroup, forecastInput } from '../../rollout/forecast/input.js';
 import { simulate } from '../../rollout/forecast/simulate.js';
 import type { RolloutForecast } from '../../rollout/forecast/types.js';
+import { planUpdates } from '../../rollout/steps/update.js';
 import { isLeaving, maxUnavailableOf, surgeOf, wantedMachines } from './budget.js';
 import type { StepContext } from './context.js';
 import { deploymentLimits, usedUp } from './deployment-limits.js';
 import { contextOf } from './driver.js';
+import { rehearse } from './rehearse.js';
 import type { SnapshotInput } from './snapshot.js';
 import { distinct, isLost } from './steps/machines.js';
+import { planRollbacks } from './steps/rollback.js';
 import { mayBeDeleted, surplusOf } from './steps/surplus.js';
 import type { DeploymentView, Member } from './view.js';
 
@@ -23,7 +26,7 @@ import type { DeploymentView, Member } from './view.js';
  */
 export function planRollout(start: SnapshotInput, policy: PoolPolicy, assumptions: Input<RolloutAssumptions>): RolloutForecast {
   const now = timestamp(requireTime(assumptions?.now, 'planRollout: now'));
-  const context = contextOf(start, policy, now);
+  const context = afterTurns(contextOf(start, policy, now));
   const { view } = context;
   const limits = deploymentLimits(view, context.policy, new Set());
   // A deployment that is listed twice is one.
@@ -39,6 +42,20 @@ export function planRollout(start: SnapshotInput, policy: PoolPolicy, assumption
   const forecast = simulate('planRollout', { ...input, groups: [...groups.values()] }, { ...assumptions, now });
   const hasMachines = staying.size > 0 || [...groups.values()].some(({ joining }) => joining > 0);
   return { ...forecast, isComplete: forecast.isComplete && !view.isUnclear && hasMachines };
+}
+
+/**
+ * Carries out the decisions of the next plan that change the course of the rollout: a rollback, a rejected result, and the ready mark
+ * of a drained node, which it gets even if its target has just been abandoned.
+ */
+function afterTurns(context: StepContext): StepContext {
+  const { view, policy, now } = context;
+  const decisions = view.isUnclear ? [] : [...planRollbacks(context), ...planUpdates(context)];
+  const turns = decisions.filter(({ kind }) => kind === 'rollback' || kind === 'repair' || kind === 'mark-ready');
+  if (turns.length === 0) return context;
+  const rehearsal = rehearse(view.snapshot);
+  for (const { writes } of turns) writes.every((write) => rehearsal.perform(write, now));
+  return contextOf(rehearsal.snapshot(), policy, now);
 }
 
 /** Leaves out the machines that are deleted at once: failed for good, chosen by the autoscaler, or more than the deployment wants. */

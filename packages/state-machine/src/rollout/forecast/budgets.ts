@@ -4,6 +4,7 @@ import { indexEvictions, Reservations } from '../../drain/evictions.js';
 import { standingBlocker } from '../../drain/override.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
+import { helpFor } from '../budget-gate.js';
 import type { ForecastInput } from './input.js';
 
 /** How disruption budgets limit a simulated rollout. A pod uses its budget for as long as its node is away. */
@@ -19,14 +20,15 @@ export interface BudgetModel {
 /** `drainDespiteImpossibleBudgets` does not override a budget that is used up and does not recover. */
 export function modelBudgets({ nodes, pods = [], budgets = [], volumes, policy }: ForecastInput): BudgetModel {
   const evictions = indexEvictions({ nodes: nodes.map(({ node }) => node), podsOn: indexPods(pods), budgets, volumes });
-  const forced = new Set(nodes.filter(({ isDrainForced }) => isDrainForced).map(({ node }) => nameOf(node)));
+  const byName = new Map(nodes.map((each) => [nameOf(each.node), each]));
   return {
     of: (node) => new Set(evictions.on(node).flatMap((eviction) => eviction.budgets.map(budgetName))),
     impossible(node) {
-      for (const eviction of forced.has(node) ? [] : evictions.on(node)) {
+      const { settings = {} } = byName.get(node)!;
+      for (const eviction of settings.isDrainForced === true ? [] : evictions.on(node)) {
         const isStuck = eviction.blocker?.code === 'BUDGET_USED_UP';
         const blocker = isStuck ? eviction.blocker : standingBlocker(eviction, { budgets: policy.drainDespiteImpossibleBudgets });
-        if (blocker !== undefined) return blocked('DRAIN_IMPOSSIBLE', causeOf(blocker), { help: blocker.help });
+        if (blocker !== undefined) return blocked('DRAIN_IMPOSSIBLE', causeOf(blocker), { help: helpFor(settings, blocker) });
       }
       return undefined;
     },

@@ -60,7 +60,8 @@ export class Capacity {
     const tally = this.tallies.get(each.group)!;
     const put = (set: Set<SimulatedNode>) => (change > 0 ? set.add(each) : set.delete(each));
     const hasSlot = each.state === 'updating' || each.state === 'failed';
-    if (isLeftOut(this.setAside, nameOf(each.node)) || (!hasSlot && each.isDown !== true)) tally.available += change;
+    const isDown = each.isDown === true || (each.state === 'waiting' && each.isAway === true);
+    if (isLeftOut(this.setAside, nameOf(each.node)) || (!hasSlot && !isDown)) tally.available += change;
     else put(hasSlot ? tally.selected : tally.down);
     if (each.hasTarget) tally.updated += change;
     else put(tally.outdated);

@@ -37,7 +37,9 @@ export interface ForecastNode extends NodeProgress {
   readonly isDown?: boolean | undefined;
   /** A person selects it, so the policy does not apply. */
   readonly isManual?: boolean | undefined;
-  readonly isDrainForced?: boolean | undefined;
+  readonly settings?: RolloutNode['settings'];
+  /** It already runs the configuration of the target, so its update needs a slot but no time. */
+  readonly isApplied?: boolean | undefined;
   /**
    * How far an updating node is. `granted`: its update begins now. `draining`: it is given back if its pods cannot leave. `over`: it only
    * has to be released. Default: it is under way.
@@ -117,7 +119,8 @@ function forecastFacts(rollout: RolloutContext, each: RolloutNode, { state }: No
     !isCordonOfMachineController(found);
   const facts = {
     isManual: !each.isAuto,
-    isDrainForced: settings.isDrainForced,
+    settings,
+    isApplied: phase !== 'Updating' && rollout.driver.appliedConfiguration?.(each) === 'wanted',
     isDown: state === 'waiting' ? !each.isAvailable : isCordoned || (!each.isReady && !holdsSlot(phase)),
     minReadySeconds: policy.waitMinReadySeconds ? settings.minReadySeconds : undefined,
     awayUntil: minReadyWait(rollout, each)?.until,

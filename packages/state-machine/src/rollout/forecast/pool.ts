@@ -26,6 +26,8 @@ export class SimulatedPool {
   private readonly notBack = new Map<string, number>();
   /** Nodes that a person has selected, and that can start. */
   private readonly chosen = new Set<SimulatedNode>();
+  /** Waiting nodes that a former target left behind. They go first, and one that is down needs no free slot. */
+  private readonly leftBehind: readonly string[];
   private readonly capacity: Capacity;
   private readonly budgets: BudgetModel;
   private readonly queues: Queues;
@@ -53,7 +55,13 @@ export class SimulatedPool {
     for (const each of this.nodes.values()) this.capacity.count(each, 1);
     const waiting = [...this.nodes.values()].filter(({ state }) => state === 'waiting');
     for (const each of waiting) if (each.isManual === true && each.isBlocked !== true) this.chosen.add(each);
-    this.queues = new Queues(waiting.filter(isAutomatic), context, this.budgets);
+    const behind = new Set(context.progress?.tracked?.filter(({ state }) => state === 'waiting').map(({ name }) => name));
+    this.leftBehind = [...behind];
+    this.queues = new Queues(
+      waiting.filter((each) => isAutomatic(each) && !behind.has(nameOf(each.node))),
+      context,
+      this.budgets,
+    );
     this.context = { ...context, pods: [], nodeNamed: (name) => this.nodes.get(name) ?? context.nodeNamed(name) };
   }
 
@@ -131,9 +139,19 @@ export class SimulatedPool {
 
   private finish(name: string, end: number): void {
     const each = this.nodes.get(name)!;
-    const { group, isDown, isManual, again, minReadySeconds = 0 } = each;
+    const { group, isDown, isManual, isApplied, settings = {}, again, minReadySeconds = 0 } = each;
     const node = isDown ? each.node : healthyNode(each.node);
-    const back = { node, state: 'done', hasTarget: again === undefined, group, isDown, isManual, minReadySeconds } as const;
+    const back = {
+      node,
+      state: 'done',
+      hasTarget: again === undefined,
+      group,
+      isDown,
+      isManual,
+      isApplied,
+      settings,
+      minReadySeconds,
+    } as const;
     this.put(name, again === undefined ? back : this.asWaiting({ ...back, ...again }));
     this.ends.delete(name);
     if (again !== undefined && isAutomatic(each)) this.queues.add(this.nodes.get(name)!);
@@ -155,12 +173,15 @@ export class SimulatedPool {
       (group) => (freeSlots > 0 && rooms.get(group)!.free > 0 ? Math.max(1, Math.min(freeSlots, left.get(group)!)) : 0),
       away,
     );
-    const seen = new Map([...surplus, ...capacity.away.filter(isAutomatic), ...heads].map((each) => [each.node, each]));
+    const behind = this.leftBehind.flatMap((name) => this.nodes.get(name) ?? []).filter(({ state }) => state === 'waiting');
+    const seen = new Map([...surplus, ...capacity.away, ...behind, ...heads].filter(isAutomatic).map((each) => [each.node, each]));
     function* admit(ordered: readonly Node[]): Iterable<Node> {
       const reserved = budgets.reservedBy(away);
       for (const node of ordered) {
-        const { group } = seen.get(node)!;
-        if (left.get(group)! <= 0 || reserved.shortage(nameOf(node)) !== undefined) continue;
+        const each = seen.get(node)!;
+        const { group } = each;
+        const room = each.isAway === true && behind.includes(each) ? rooms.get(group)!.remaining : left.get(group)!;
+        if (room <= 0 || reserved.shortage(nameOf(node)) !== undefined) continue;
         left.set(group, left.get(group)! - 1);
         reserved.reserve(nameOf(node));
         yield node;

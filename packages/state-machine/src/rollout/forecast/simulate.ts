@@ -1,6 +1,6 @@
 import type { Input } from '@gardener-inplace/api';
 import type { Blocker } from '../../objects/blocker.js';
-import { nameOf } from '../../objects/helpers.js';
+import { isReady, nameOf } from '../../objects/helpers.js';
 import { observe } from '../health/observe.js';
 import { verdictBlocker } from '../health/tracks.js';
 import { resolveLimit } from '../limit.js';
@@ -20,7 +20,7 @@ export function simulate(
   input: ForecastInput,
   assumptions: Input<RolloutAssumptions> & { readonly now: string },
 ): RolloutForecast {
-  const { context, verdicts, restarts } = startingPoint(input, assumptions.now);
+  const { context, verdicts, restarts, actual } = startingPoint(input, assumptions.now);
   const { progress } = observe(context);
   const { rules } = context;
   const assumed = assume(caller, assumptions, { rules, durations: input.durations ?? progress.durations, size: input.nodes.length });
@@ -34,17 +34,17 @@ export function simulate(
   const pool = new SimulatedPool({ ...input, nodes, groups }, lost, { ...context, progress }, assumed.begun + assumed.perNode);
 
   const started = new Map(progress.running.map(({ name, since }) => [name, since]));
-  for (const { node, state, stage, since, obstacle } of [...pool.nodes.values()]) {
+  for (const { node, state, stage, since, obstacle, isApplied } of [...pool.nodes.values()]) {
     const name = nameOf(node);
     if (state !== 'updating' || obstacle !== undefined) continue;
-    if (stage === undefined || stage === 'draining') pool.start(name, recorder.resume(name, since ?? started.get(name)));
-    else pool.start(name, stage === 'over' ? assumed.begun : recorder.start(name, assumed.begun));
+    if (stage === 'over' || isApplied === true) pool.start(name, assumed.begun);
+    else pool.start(name, stage === 'granted' ? recorder.start(name, assumed.begun) : recorder.resume(name, since ?? started.get(name)));
   }
 
   for (let round = 0, time = assumed.begun; round < assumed.maximumRounds && time < assumed.horizon;) {
     const decided = pool.advance(time);
     recorder.note(decided);
-    for (const name of decided.start) pool.start(name, recorder.start(name, time));
+    for (const name of decided.start) pool.start(name, pool.nodes.get(name)!.isApplied === true ? time : recorder.start(name, time));
     // After a change the gates are asked again at once, as they are in a cluster.
     if (decided.hasChanged) continue;
     time = Math.min(nextChance(decided, pool.isBusy), pool.nextEvent);
@@ -53,20 +53,18 @@ export function simulate(
 
   const failed = nodes.flatMap(({ node, state, obstacle }) => (state === 'failed' && obstacle ? [[nameOf(node), obstacle] as const] : []));
   const [judged] = verdicts.values();
+  const ended = [...pool.nodes.values()];
   return recorder.forecast({
-    nodes: [...pool.nodes.values(), ...lost],
+    nodes: [...ended, ...lost],
     limit: input.maxUnavailable,
     shootInfo: input.shootInfo,
-    failures: new Map([...failed, ...verdicts]),
+    failures: new Map([...failed, ...stillDown(actual, ended), ...verdicts]),
     whyLeft: pool.whyLeft(judged),
   });
 }
 
 /** Pods and nodes that are worse than before are assumed to recover, unless their time is up. A lost node does not come back, but one that has registered again `restarts` in its slot. */
-function startingPoint(
-  input: ForecastInput,
-  now: string,
-): { readonly context: StartContext; readonly verdicts: ReadonlyMap<string, Blocker>; readonly restarts: readonly string[] } {
+function startingPoint(input: ForecastInput, now: string) {
   const automatic = input.nodes
     .filter(({ isManual }) => isManual !== true)
     .map((each) => ({ ...each, isBlocked: each.obstacle !== undefined }));
@@ -84,9 +82,12 @@ function startingPoint(
     seen.verdicts.has(nameOf(each.node)) ? { ...each, state: verdicts.has(nameOf(each.node)) ? 'failed' : 'updating' } : each,
   );
   const { tracked, canaries } = seen.progress;
+  const followed = tracked?.flatMap((track) =>
+    track.state === 'waiting' ? { ...track, baseline: undefined } : canaries.includes(track.name) ? track : [],
+  );
   // The soak is judged on simulated pods. What is stored stays, so that it does not start again.
   const soak = { soakingSince: seen.progress.soakingSince ?? (input.isNewRollout ? undefined : input.progress?.soakingSince) };
-  const progress = { ...seen.progress, ...soak, workloads: [], tracked: tracked?.filter(({ name }) => canaries.includes(name)) };
+  const progress = { ...seen.progress, ...soak, workloads: [], tracked: followed };
   // Later steps see only a few nodes, so a percentage is resolved now.
   const failureBudget = resolveLimit(input.policy.failureBudget ?? '100%', nodes.length);
   const policy = { ...input.policy, failureBudget, compareWithBaseline: false };
@@ -96,7 +97,18 @@ function startingPoint(
     context: startContext({ nodes, pods, policy, progress, shootInfo, setAside, isTargetKnown, freeSlots: 0, now }),
     verdicts,
     restarts,
+    actual,
   };
+}
+
+/** With no node left to start, the rollout holds it against an updated node that it is down. Nothing shows that such a node recovers. */
+function stillDown(actual: StartContext, ended: readonly SimulatedNode[]): readonly (readonly [string, Blocker])[] {
+  const down = ended.filter((each) => each.state === 'done' && each.isDown === true && !isReady(each.node)).map(({ node }) => nameOf(node));
+  if (down.length === 0 || ended.some(({ state, isManual }) => state === 'waiting' && isManual !== true)) return [];
+  const { verdicts } = observe({ ...actual, nodes: actual.nodes.filter(({ state }) => state !== 'waiting') });
+  return [...verdicts].flatMap(([name, verdict]) =>
+    down.includes(name) ? [[name, verdictBlocker(name, { code: verdict.code, cause: verdict.cause, isFailed: true })] as const] : [],
+  );
 }
 
 /** The driver's nodes, in the state that the record and people's decisions give them. */

@@ -44,6 +44,8 @@ const events = fc.record({
     'select',
     'pause',
     'new template',
+    'rollback',
+    'updated node down',
   ),
   pick: fc.nat(11),
 });
@@ -90,6 +92,8 @@ function snapshotOf({ pool, workloads, markedPodOn }: Scene): PoolSnapshot {
   return { ...poolBeforeUpdate(pool), pods: [...pods, ...marked], budgets };
 }
 
+const notReady = { status: { conditions: [{ type: 'Ready', status: 'False' }] } };
+
 function happen(pool: PoolDriver, { kind, pick }: Scene['events'][number]): void {
   const inPhase = (...phases: string[]): string | undefined => {
     const names = Object.entries(pool.phases()).flatMap(([name, phase]) => (phases.includes(phase) ? name : []));
@@ -101,12 +105,14 @@ function happen(pool: PoolDriver, { kind, pick }: Scene['events'][number]): void
   pool.pass(1);
   if (kind === 'settle') pool.settle();
   if (kind === 'new template') pool.useClass('metal-v3');
+  if (kind === 'rollback') pool.patchDeployment({ spec: { rollbackTo: { revision: 0 } } });
+  if (kind === 'updated node down') pool.patchNode(inPhase('Idle') ?? '', notReady);
   if (kind === 'join') pool.provideNodes();
   if ((kind === 'succeed' || kind === 'fail') && updating !== undefined) pool.report(updating, kind === 'fail' ? 'failed' : 'successful');
   if (kind === 'hold') hold('2026-11-30T12:23:20Z');
   if (kind === 'long hold') hold('2026-12-24T00:00:00Z');
   if (kind === 'cordon') patch({ spec: { unschedulable: true } });
-  if (kind === 'not ready') patch({ status: { conditions: [{ type: 'Ready', status: 'False' }] } });
+  if (kind === 'not ready') patch(notReady);
   if (kind === 'select') pool.patchNode(inPhase('Candidate') ?? '', { metadata: { labels: { [marks.selected]: 'true' } } });
   if (kind === 'pause' && pick < 4) pool.patchDeployment({ spec: { paused: true } });
 }
