@@ -19,6 +19,14 @@ describe('a node that the forecast leaves', () => {
     expect([left, nodes[0]?.blocker]).toEqual([['a'], planConductor(snapshot, { maxUnavailable: 2 }, at(0)).nodes[0]?.blocker]);
   });
 
+  it('keeps the others from starting if it takes the only slot', () => {
+    const snapshot = new ManualPool({ a: { ...candidate, tainted: true }, b: candidate }).snapshot();
+    expect([forecastConductor(snapshot, {}, { now: at(0) }).left, planConductor(snapshot, {}, at(0)).record?.slots]).toEqual([
+      ['a', 'b'],
+      [],
+    ]);
+  });
+
   it("has the blocker of the caller's gate in a pool without Machines", () => {
     const backup: Gate = ({ metadata }) => (metadata?.name === 'node-02' ? { code: 'BACKUP', cause: 'a backup is running' } : undefined);
     const snapshot = { nodes: poolBeforeUpdate({ nodes: 4 }).nodes, pods: [], budgets: [], target: 'v2', record: undefined };

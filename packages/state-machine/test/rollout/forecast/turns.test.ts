@@ -88,6 +88,14 @@ it('a node that already runs the configuration takes no time', () => {
   expect([outcomes(planRollout(...given)), outcomes(replay(...given))]).toEqual([expected, expected]);
 });
 
+it('a node is left if the policy cannot remove its ready mark', () => {
+  const rollout = drive(poolBeforeUpdate(pool), { vocabulary: 'shipped' });
+  rollout.settle();
+  const given = [rollout.world.snapshot(), { vocabulary: 'gep' }, { now: rollout.now() }] as const;
+  const expected = ['node-01 left', 'node-02 left'];
+  expect([outcomes(planRollout(...given)), outcomes(replay(...given))]).toEqual([expected, expected]);
+});
+
 it('a budget that never allows a drain names the label that forces it', () => {
   const budget: PodDisruptionBudget = {
     metadata: { name: 'db', namespace: 'default', generation: 1 },
