@@ -1,6 +1,7 @@
 import { isRecord, marks, nearMisses, requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import { annotateNode } from '../../node/patch.js';
 import { blocked } from '../../objects/blocker.js';
+import { readableMetadata } from '../../objects/read.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { requireValidPolicy } from '../../policy/check.js';
 import { policyWarnings, type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
@@ -34,7 +35,7 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
   const now = requireTimestamp(time, 'planNodes: now');
   requireOptions('planNodes', snapshot, ['nodes', 'pods', 'budgets', 'target'], ['record']);
   const [mistake] = mistakesIn(snapshot, options);
-  if (mistake !== undefined) throw new TypeError(`planNodes: ${mistake}.`);
+  if (mistake !== undefined) throw new TypeError(`planNodes: ${mistake}${mistake.endsWith('?') ? '' : '.'}`);
   requireValidPolicy('planNodes', policy);
   const { rollout, record, left } = rolloutOfNodes(snapshot, resolvePolicy(policy), now, options);
   const { unreadable } = rollout.driver;
@@ -66,6 +67,9 @@ function* mistakesIn(snapshot: NodesSnapshot, options: NodesOptions): Generator<
   yield* nearMisses(snapshot, optionalFields, 'field');
   if (typeof target !== 'string' || !/^[!-~]{1,200}$/.test(target)) yield '"target" must be 1 to 200 ASCII characters without spaces';
   if (record !== undefined && typeof record !== 'string') yield '"record" must be the string of the last plan';
+  // A node that is left out would let the rollout look complete.
+  if (Array.isArray(snapshot.nodes) && !snapshot.nodes.every((node) => readableMetadata(node).name))
+    yield 'each of "nodes" must be a Node with a name';
   if (!Array.isArray(otherNodes)) yield '"otherNodes" must be an array';
   if (!isRecord(setAside) || !Object.values(setAside).every((entry) => Object.hasOwn(setAsideKinds, entry?.as)))
     yield `each entry of "setAside" needs "as", one of ${Object.keys(setAsideKinds).join(', ')}`;
@@ -106,7 +110,7 @@ function noteTarget(rollout: RolloutContext, each: RolloutNode): Decision | unde
 }
 
 /** A wrong label selector must not look like a finished rollout. */
-const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes');
+const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', { help: 'check which nodes you pass as "nodes"' });
 
 function reportOn(rollout: RolloutContext): Pick<NodesPlan, 'isComplete' | 'blocker' | 'nodes' | 'warnings'> {
   const { nodes, setAside, podsOn, driver } = rollout;
