@@ -11,7 +11,9 @@ afterEach(() => pool.stop());
 
 const events = (): readonly string[] => pool.events.map(({ reason, regarding }) => `${reason} ${(regarding as KubeObject).metadata?.name}`);
 
-it('refuses a call without a pool', () => expect(runConductor({ target: {} } as never, AbortSignal.abort())).rejects.toThrow(TypeError));
+it.each([{}, { pool: '' }, { pool: 'gpu,cpu' }, { pool: 'gpu', dryRun: true }])('refuses the options %j', (options) =>
+  expect(runConductor({ target: {}, ...options } as never, AbortSignal.abort())).rejects.toThrow(TypeError),
+);
 
 describe('Events and metrics', () => {
   it('follow a rollout from its start to its end', async () => {

@@ -211,6 +211,9 @@ it("does not touch a node of Gardener's, and says why it is not complete", async
 
 it.each<[string, Partial<NodeRolloutOptions>]>([
   ['no labels', { labels: {} }],
+  ['a label without a value', { labels: { pool: undefined } as never }],
+  ['a selector in place of labels', { labels: 'metal' as never }],
+  ['a selector in place of a value', { labels: { pool: 'metal,zone' } }],
   ["the label of Gardener's pools", { labels: { [marks.pool]: 'gpu' } }],
   ['a Lease without a namespace', { lease: { name: 'metal' } as never }],
   ['an invalid target', { target: () => 'two words' }],

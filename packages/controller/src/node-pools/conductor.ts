@@ -23,6 +23,7 @@ import {
   runningPolicyWrites,
 } from '@gardener-inplace/state-machine';
 import type { NodePoolPlanner } from './planner.js';
+import { isLabel } from './reader.js';
 import { runNodePool } from './run.js';
 
 /** The pool that `runConductor` rolls, when it ends, and where it reports. */
@@ -65,11 +66,14 @@ export interface ConductorOptions {
  * first final plan, or with undefined once the signal aborts. A write that is on its way is not aborted.
  *
  * @throws KubeError if requests have failed for ten minutes or one is invalid; StartError `LEASE_MISSING` if the pool's Lease does not
- * exist and may not be created.
+ * exist and may not be created; TypeError if an option is invalid.
  * @example await runConductor({ target: client, pool: 'gpu', policy: { maxUnavailable: 2 }, isFinal: ({ state }) => state === 'done' }, signal);
  */
 export async function runConductor(options: ConductorOptions, signal: AbortSignal): Promise<ConductorPlan | undefined> {
   requireOptions('runConductor', options, ['target', 'pool']);
+  const { pool, dryRun = 'client' } = options;
+  if (pool === '' || !isLabel([marks.pool, pool])) throw new TypeError('runConductor: "pool" must be the name of one pool.');
+  if (dryRun !== 'client' && dryRun !== 'server') throw new TypeError('runConductor: "dryRun" must be "client" or "server".');
   return runNodePool(manualPlanner(options), options, signal);
 }
 

@@ -1,4 +1,4 @@
-import { marks, type Node, requireOptions, resources } from '@gardener-inplace/api';
+import { isRecord, marks, type Node, requireOptions, resources } from '@gardener-inplace/api';
 import { listed, nameOf, own } from '@gardener-inplace/api/helpers';
 import { type KubeClient, type KubeObject, readReplicas } from '@gardener-inplace/kube-runtime';
 import {
@@ -17,7 +17,7 @@ import {
 } from '@gardener-inplace/state-machine';
 import type { ConductorOptions } from './conductor.js';
 import type { NodePoolPlan, NodePoolPlanner } from './planner.js';
-import { hasLabels } from './reader.js';
+import { hasLabels, isLabel } from './reader.js';
 import { runNodePool } from './run.js';
 
 /** The nodes that `runNodeRollout` updates, what to, and where it keeps its record. The inherited options are those of a conductor. */
@@ -67,6 +67,8 @@ export async function runNodeRollout(options: NodeRolloutOptions, signal: AbortS
   requireOptions('runNodeRollout', options, ['client', 'labels', 'lease', 'target']);
   const { client, labels, lease, clock, recorder, metrics, onWatching, onWarning, isFinal, onApplied } = options;
   requireOptions('runNodeRollout: lease', lease, ['namespace', 'name']);
+  if (!isRecord(labels) || !Object.entries(labels).every(isLabel))
+    throw new TypeError('runNodeRollout: "labels" must map label keys to label values, such as { pool: "metal" }.');
   if (Object.keys(labels).length === 0) throw new TypeError('runNodeRollout: "labels" is empty, which would select every node.');
   if (Object.hasOwn(labels, marks.pool)) throw new TypeError(`runNodeRollout: Gardener updates ${marks.pool} pools; use runConductor.`);
   const last = await runNodePool(

@@ -134,6 +134,10 @@ function objectsOf(
   return { pods: valuesOf([...own, ...others]), budgets, volumes };
 }
 
+/** Anything else would mean one thing to `hasLabels` and another in a label selector. */
+export const isLabel = ([key, value]: readonly [string, unknown]): boolean =>
+  typeof value === 'string' && /^[\w./-]+=[\w.-]*$/.test(`${key}=${value}`);
+
 export const hasLabels = ({ metadata }: KubeObject, labels: NodePoolSource['labels']): boolean =>
   Object.entries(labels).every(([key, value]) => metadata?.labels?.[key] === value);
 
