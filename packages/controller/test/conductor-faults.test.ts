@@ -54,6 +54,13 @@ describe('an outage', () => {
     expect([pool.end, pool.selections]).toEqual([expect.objectContaining({ code: 422 }), []]);
   });
 
+  it('is not one if the client has been closed', async () => {
+    await startRolling();
+    await pool.client.close();
+    await pool.wait(minutes(1));
+    expect([pool.end, pool.warnings]).toEqual([expect.objectContaining({ reason: 'ClientClosed' }), []]);
+  });
+
   it('begins anew after two quiet minutes, as in a slow first list', () => {
     const times = [0, 1, 2, 5, 6].map(minutes);
     const outage = createOutage({ monotonic: () => times.shift()! });

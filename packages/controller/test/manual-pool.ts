@@ -40,6 +40,8 @@ export async function startManualPool(names: readonly string[]) {
   const pool = {
     cluster,
     clock,
+    client,
+    target: time.observe(client),
     put,
     /** Changes a node in a way that no plan reads. */
     touch(name: string): void {
@@ -63,7 +65,7 @@ export async function startManualPool(names: readonly string[]) {
     /** Resolves once the caches are filled, which takes real time. */
     async start(more: Partial<ConductorOptions> = {}): Promise<void> {
       const options: ConductorOptions = {
-        target: time.observe(client),
+        target: pool.target,
         pool: 'gpu',
         clock,
         isFinal: ({ state }) => state === 'done' || state === 'held',

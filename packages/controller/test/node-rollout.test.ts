@@ -209,6 +209,12 @@ it("does not touch a node of Gardener's, and says why it is not complete", async
   expect([node('c'), rollout.end, rollout.warnings.at(-1)]).toEqual([before, undefined, expect.stringContaining('Gardener updates c')]);
 });
 
+it('does not retry a Lease that cannot be addressed', async () => {
+  const rollout = start({ lease: { ...lease, namespace: '' } });
+  await until(() => rollout.end !== undefined || rollout.warnings.length > 0);
+  expect(rollout.end).toMatchObject({ reason: 'ClientRequest' });
+});
+
 it.each<[string, Partial<NodeRolloutOptions>]>([
   ['no labels', { labels: {} }],
   ['a label without a value', { labels: { pool: undefined } as never }],

@@ -8,10 +8,12 @@ const separateMilliseconds = 2 * 60_000;
 
 /**
  * Whether a request may succeed later. A starting API server answers 403 until it has loaded the roles, a proxy in front of it may answer
- * 404, and credentials are renewed. Only a request that is invalid in itself stays so.
+ * 404, and credentials are renewed. Only a request that is invalid in itself stays so, and a client that is closed.
  */
 export const mayPass = (error: unknown): error is KubeError =>
-  isKubeError(error) && (error.code === 404 || retryFor(error).kind !== 'never');
+  isKubeError(error) &&
+  !['ClientRequest', 'ClientClosed'].includes(error.reason) &&
+  (error.code === 404 || retryFor(error).kind !== 'never');
 
 /** Measures how long requests have been failing. */
 export interface Outage {
