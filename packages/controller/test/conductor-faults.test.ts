@@ -1,4 +1,5 @@
 import { marks, resources } from '@gardener-inplace/api';
+import { type KubeClient, sleep } from '@gardener-inplace/kube-runtime';
 import type { Fault } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { createOutage } from '../src/node-pools/outage.js';
@@ -59,6 +60,13 @@ describe('an outage', () => {
     await pool.client.close();
     await pool.wait(minutes(1));
     expect([pool.end, pool.warnings]).toEqual([expect.objectContaining({ reason: 'ClientClosed' }), []]);
+  });
+
+  it('may keep a write waiting for longer than a pass may take, as a login in a browser does', async () => {
+    const create: KubeClient['create'] = (...request) => sleep(pool.clock, minutes(6)).then(() => pool.target.create(...request));
+    await pool.start({ target: { ...pool.target, create } });
+    await pool.until(hasEnded);
+    expect([pool.end, pool.selections]).toEqual(['done', ['a', 'b']]);
   });
 
   it('begins anew after two quiet minutes, as in a slow first list', () => {

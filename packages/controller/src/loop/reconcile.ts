@@ -1,4 +1,4 @@
-import type { Logger, ReconcileContext, ReconcileResult } from '@gardener-inplace/kube-runtime';
+import { KubeError, type Logger, type ReconcileContext, type ReconcileResult } from '@gardener-inplace/kube-runtime';
 import type { DecisionKind } from '@gardener-inplace/state-machine';
 import type { PodReader } from './cached-objects.js';
 import type { Driver, Plan, Step } from './driver.js';
@@ -54,7 +54,12 @@ export function createReconciler(
 
   async function apply(pool: string, step: Step, ownWrites: PoolWrites, signal: AbortSignal): Promise<Refusal | undefined> {
     const { kind: decision, subject, why } = step;
-    const refusal = await performWrites(step, { ...clients, ownWrites }, signal);
+    const refusal = await performWrites(step, { ...clients, ownWrites }, signal).catch((error: unknown) => {
+      // The deadline may pass between two requests too, and is then the same failure as during one.
+      throw signal.aborted && error === signal.reason
+        ? new KubeError({ code: 0, reason: 'ClientAborted', message: `the write to ${subject} was cancelled` })
+        : error;
+    });
     if (refusal === undefined) {
       log[routine.has(decision) ? 'debug' : decision === 'judge' ? 'warn' : 'info'](
         { pool, decision, subject, why },
