@@ -1,7 +1,8 @@
 import { marks, resources } from '@gardener-inplace/api';
-import { type KubeClient, sleep } from '@gardener-inplace/kube-runtime';
+import { type KubeClient, KubeError, sleep, systemClock } from '@gardener-inplace/kube-runtime';
 import type { Fault } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { runConductor } from '../src/index.js';
 import { createOutage } from '../src/node-pools/outage.js';
 import { lease, type ManualPool, startManualPool } from './manual-pool.js';
 
@@ -67,6 +68,19 @@ describe('an outage', () => {
     await pool.start({ target: { ...pool.target, create } });
     await pool.until(hasEnded);
     expect([pool.end, pool.selections]).toEqual(['done', ['a', 'b']]);
+  });
+
+  it('does not end a first list that keeps getting on', async () => {
+    let requests = 0;
+    const list: KubeClient['list'] = async (resource, options) => {
+      if (resource.plural !== 'pods' || options?.fieldSelector !== undefined) return pool.client.list(resource, options);
+      if ((requests += 1) % 2 === 0) throw new KubeError({ code: 429, reason: 'TooManyRequests', message: 'slow down' });
+      const page = await pool.client.list<never>(resource);
+      return requests < 16 ? { ...page, continue: String(requests) } : page;
+    };
+    const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + requests * 50_000 };
+    const options = { target: { ...pool.client, list }, pool: 'gpu', clock, isFinal: () => true };
+    expect(await runConductor(options, new AbortController().signal)).toMatchObject({ state: 'rolling' });
   });
 
   it('begins anew after two quiet minutes, as in a slow first list', () => {

@@ -35,6 +35,12 @@ export function createOutage(clock: Pick<Clock, 'monotonic'>): Outage {
   };
 }
 
+/** Whether every first list has ended or has lately got a page further. Failures in between are then no outage. */
+export const isListing = (informers: readonly Pick<Informer<KubeObject>, 'health'>[]): boolean =>
+  informers
+    .map((informer) => informer.health())
+    .every(({ hasSynced, stalledMilliseconds = Infinity }) => hasSynced || stalledMilliseconds < separateMilliseconds);
+
 /** A watch that has not failed for this long is open. The first bookmark would show that only after a minute. */
 const settledMilliseconds = 2000;
 

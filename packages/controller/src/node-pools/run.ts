@@ -15,7 +15,7 @@ import { createLoop } from '../loop/loop.js';
 import type { Refusal } from '../loop/perform.js';
 import { createNodePoolDriver, isRecordWrite } from './driver.js';
 import { createObserver } from './observe.js';
-import { createOutage, mayPass, outageMilliseconds } from './outage.js';
+import { createOutage, isListing, mayPass, outageMilliseconds } from './outage.js';
 import type { NodePoolPlan, NodePoolPlanner } from './planner.js';
 import { drainCheckObjects } from './reader.js';
 
@@ -123,8 +123,11 @@ export async function runNodePool<P extends NodePoolPlan, S>(
       if (dryRun !== undefined) endWith(planned);
     },
     onFinal: (plan) => endWith({ plan }),
-    // One broken watch is routine. If it stays broken, the next pass fails.
-    onFailure: (error, source) => (source === 'watch' ? undefined : onFailure(error)),
+    onFailure(error, source) {
+      if (source === 'first-list' && isListing(Object.values({ ...loop.caches }))) outage.end();
+      // One broken watch is routine. If it stays broken, the next pass fails.
+      if (source !== 'watch') onFailure(error);
+    },
   });
 
   // The first lists of a large cluster may take longer than any limit, so the time counts from the first pass.
