@@ -128,6 +128,36 @@ describe('a node that cannot be written to', () => {
   });
 });
 
+describe('a Lease', () => {
+  it('that changes before every write is named', async () => {
+    await startRolling();
+    const clear = pool.cluster.faults.add({ match: { verb: 'patch', resource: 'leases' }, effect: { type: 'conflict' } });
+    await pool.wait(minutes(3));
+    expect([pool.readiness(), pool.warnings.at(-1)]).toEqual([expect.any(String), expect.stringContaining('gpu changes faster than')]);
+    clear();
+    await pool.until(hasEnded);
+    expect(pool.end).toBe('done');
+  });
+
+  it.each([
+    ['for some seconds', 0, 9],
+    ['once more after a restart', 12, 1],
+  ])('is created although that is refused %s', async (_, reads, creations) => {
+    pool.cluster.faults.add({ match: { verb: 'create' }, effect: error(403), times: creations });
+    if (reads > 0) pool.cluster.faults.add({ match: { verb: 'get' }, effect: error(403), times: reads });
+    await pool.start();
+    await pool.until(hasEnded);
+    expect(pool.end).toBe('done');
+  });
+
+  it("that can never be created ends the conductor with the server's reason", async () => {
+    pool.cluster.faults.add({ match: { verb: 'create' }, effect: error(403) });
+    await pool.start();
+    await pool.wait(minutes(1));
+    expect(pool.end).toMatchObject({ code: 'LEASE_MISSING', message: expect.stringContaining('answer 403') });
+  });
+});
+
 describe('a deleted Lease', () => {
   it('is created again', async () => {
     await startRolling();

@@ -42,7 +42,9 @@ const settleMilliseconds = 250;
 /** A pass ends at least every 30 seconds. */
 const stuckMilliseconds = 10 * 60_000;
 /** A server that answers reads has loaded its roles, or is about to. */
-const neverAllowedMilliseconds = 3000;
+const neverAllowedMilliseconds = 10_000;
+/** A conductor that loses a race for the Lease has little left to write, so it does not lose this many in a row. */
+const toleratedConflicts = 5;
 
 /** Runs the loop for one pool until a plan is final, the signal aborts, or an outage has lasted too long. */
 export async function runNodePool<P extends NodePoolPlan, S>(
@@ -61,30 +63,43 @@ export async function runNodePool<P extends NodePoolPlan, S>(
   };
 
   const outage = createOutage(clock);
+  /** The time for which only the creation of the Lease has been refused. */
+  const creation = createOutage(clock);
+  let conflicts = 0;
   let unready: string | undefined = 'the pool has not been read yet';
   let lastPass: number | undefined;
   let hasSeenLease = false;
 
-  function waitOut(error: KubeError | StartError, text: string, patience = outageMilliseconds): void {
-    if (stopping.signal.aborted || dryRun !== undefined || outage.failed() >= patience) return endWith({ error });
-    unready = error instanceof StartError ? error.facts.detail : `a request failed (${error.reason})`;
+  function waitOut(error: KubeError | StartError, text: string, why: string): void {
+    if (stopping.signal.aborted || dryRun !== undefined || outage.failed() >= outageMilliseconds) return endWith({ error });
+    unready = why;
     onWarning(`${text}; retrying`);
   }
 
-  const onFailure = (error: unknown): void => (mayPass(error) ? waitOut(error, error.message) : endWith({ error }));
+  function onFailure(error: unknown): void {
+    creation.end();
+    if (mayPass(error)) waitOut(error, error.message, `a request failed (${error.reason})`);
+    else endWith({ error });
+  }
 
   function onRefused({ subject, writes }: Decision, { error, isOvertaken }: Refusal): void {
     if (dryRun !== undefined) return endWith({ error });
-    if (isOvertaken || error === undefined) return;
-    // The driver goes on without a node that refuses every write.
+    if (error === undefined) return;
     const write = writes.find(isRecordWrite);
-    if (write === undefined) return onWarning(`${subject.toLowerCase()}: ${error.message}; retrying`);
-    const { verb, object } = write;
-    if (verb !== 'create' || error.code !== 403) return onFailure(error);
-    const detail = `the Lease ${object.namespace}/${object.name} ${hasSeenLease ? 'is gone' : 'does not exist'} and may not be created`;
-    const help = 'apply the manifests again, or create an empty Lease with that name';
+    // The driver goes on without a node that refuses every write.
+    if (write === undefined) return isOvertaken ? undefined : onWarning(`${subject.toLowerCase()}: ${error.message}; retrying`);
+    const lease = `the Lease ${write.object.namespace}/${write.object.name}`;
+    if (isOvertaken) {
+      const why = `${lease} changes faster than it can be written to`;
+      if ((conflicts += 1) > toleratedConflicts) waitOut(error, `${why}; stop what keeps rewriting it`, why);
+      return;
+    }
+    if (write.verb !== 'create' || error.code !== 403) return onFailure(error);
+    const why = `${lease} ${hasSeenLease ? 'is gone' : 'does not exist'} and may not be created`;
+    const [detail, help] = [`${why} (${error.message})`, 'apply the manifests again, or create an empty Lease with that name'];
     const missing = new StartError('LEASE_MISSING', { where: `pool ${planner.pool}`, detail, help });
-    waitOut(missing, `${detail}; ${help}`, hasSeenLease ? outageMilliseconds : neverAllowedMilliseconds);
+    if (!hasSeenLease && creation.failed() >= neverAllowedMilliseconds) return endWith({ error: missing });
+    waitOut(missing, `${detail}; ${help}`, why);
   }
 
   const loop = createLoop({
@@ -109,7 +124,7 @@ export async function runNodePool<P extends NodePoolPlan, S>(
       options.onPlan?.(plan, objectsOf);
     },
     onWrite(write, planned) {
-      hasSeenLease ||= isRecordWrite(write);
+      if (isRecordWrite(write)) [hasSeenLease, conflicts] = [true, 0];
       observer.written(write, planned);
       options.onWrite?.(write);
     },
@@ -117,7 +132,7 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     onRefused,
     onApplied(planned) {
       outage.end();
-      unready = undefined;
+      [unready, conflicts] = [undefined, 0];
       observer.applied(planned);
       options.onApplied?.(planned.plan, planned.snapshot);
       if (dryRun !== undefined) endWith(planned);
