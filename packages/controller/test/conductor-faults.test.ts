@@ -113,6 +113,16 @@ describe('a node that cannot be written to', () => {
     expect([pool.end, pool.selections]).toEqual(['done', ['b', 'a']]);
   });
 
+  it('frees its slot soon after its next status report', async () => {
+    pool.cluster.faults.add({ match: { verb: 'patch', name: 'a' }, effect: error(422) });
+    await startRolling();
+    // Until the write of the record no longer causes a plan.
+    await pool.wait(1000);
+    pool.touch('a');
+    await pool.wait(13_000);
+    expect(pool.selections).toEqual(['b']);
+  });
+
   it('keeps its stray selection, which takes a slot and keeps the rollout from ending', async () => {
     pool.onSelected = (name) => name !== 'c' && pool.put(name, {}, 'UpdateSuccessful');
     pool.put('c', { [marks.selected]: 'true' });

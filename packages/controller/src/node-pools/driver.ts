@@ -117,7 +117,9 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, plan
         if (isLive && isFinal(planned.plan) && (await isOnCurrentLease(planned, signal))) options.onFinal(planned.plan);
         // A refused eviction changes no object, but the next plan has to see it.
         if (decisions.length > 0) return 0;
-        const until = Math.min(clock.now() + resyncMilliseconds, requeueAt === undefined ? Infinity : Date.parse(requeueAt));
+        // A status report frees the slot of a skipped node, but does not count as a change.
+        const lifetime = faulty.skipped().size > 0 ? pollMilliseconds : resyncMilliseconds;
+        const until = Math.min(clock.now() + lifetime, requeueAt === undefined ? Infinity : Date.parse(requeueAt));
         current = { plan: planned.plan, polled: version, until };
         return nextPoll(until);
       },
