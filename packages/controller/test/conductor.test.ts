@@ -1,5 +1,5 @@
 import { marks, resources } from '@gardener-inplace/api';
-import { createMetrics, type KubeObject } from '@gardener-inplace/kube-runtime';
+import { createMetrics, type KubeObject, type Occurrence } from '@gardener-inplace/kube-runtime';
 import type { PoolPolicy } from '@gardener-inplace/state-machine';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { runConductor } from '../src/index.js';
@@ -27,6 +27,18 @@ describe('Events and metrics', () => {
       'NodeReleased b',
       'RolloutCompleted inplace-conductor-gpu',
     ]);
+  });
+
+  it('show once what has ended between two runs', async () => {
+    pool.put('b', {});
+    pool.onSelected = () => undefined;
+    const recorder = { record: (event: Occurrence) => void pool.events.push(event) } as never;
+    const runOnce = () => runConductor({ target: pool.client, pool: 'gpu', recorder, isFinal: () => true }, new AbortController().signal);
+    await runOnce();
+    pool.put('a', {}, 'UpdateSuccessful');
+    await runOnce();
+    await runOnce();
+    expect(events().slice(2)).toEqual(['NodeReleased a', 'RolloutCompleted inplace-conductor-gpu']);
   });
 
   it('show once that a rollout has stopped at a node that never came back', async () => {

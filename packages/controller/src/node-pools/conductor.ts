@@ -99,6 +99,7 @@ const manualPlanner = ({ target, pool, policy = {} }: ConductorOptions): NodePoo
   },
   kindOf: ({ purpose }) => kinds[purpose],
   startsRollout: ({ record }, lease) => storedRecord(lease)?.startedAt !== record?.startedAt,
+  updating: (lease) => storedRecord(lease)?.slots.map(({ node }) => node) ?? [],
   evictedWorkloads: (lease) => evictedWorkloads({ lease }),
 });
 

@@ -32,10 +32,19 @@ export function createObserver<P extends NodePoolPlan>(
     metadata: objects.lease?.metadata ?? { namespace: planner.lease.namespace ?? 'default', name: planner.lease.name },
   });
   let before: NodePoolPlan['state'] | undefined;
-  let nodesBefore = new Map<string, ConductorNode['state']>();
+  let nodesBefore: ReadonlyMap<string, ConductorNode['state']> | undefined;
+
+  /** Before the first plan is applied, only the record says how things were. The plan's own write replaces it. */
+  function recall({ objects }: Planned<P>): ReadonlyMap<string, ConductorNode['state']> {
+    if (nodesBefore !== undefined) return nodesBefore;
+    const names = planner.updating?.(objects.lease) ?? [];
+    if (names.length > 0) before = 'rolling';
+    return (nodesBefore = new Map(names.map((name) => [name, 'updating'])));
+  }
 
   return {
     written(write, planned) {
+      recall(planned);
       const isSelection = planner.kindOf(write) === 'select';
       if (isSelection) record('select', nodeOf(write.object.name, planned), `selected for the update of pool ${pool}`);
       if (isRecordWrite(write) && planner.startsRollout(planned.plan, planned.objects.lease))
@@ -46,8 +55,9 @@ export function createObserver<P extends NodePoolPlan>(
     },
     applied(planned) {
       const { state, blocker, nodes } = planned.plan;
+      const earlier = recall(planned);
       for (const node of nodes) {
-        const was = nodesBefore.get(node.name);
+        const was = earlier.get(node.name);
         if (node.state === was) continue;
         if (node.state === 'failed') record('failed', nodeOf(node.name, planned), node.detail ?? 'the update failed');
         if (node.state === 'done' && was !== undefined && was !== 'waiting')
