@@ -4,8 +4,10 @@ import {
   isKubeError,
   type KubeObject,
   listAll,
+  missingAccess,
   MissingAccessError,
   requireAccess,
+  type Resource,
   retryFor,
   sleep,
   StartError,
@@ -13,7 +15,7 @@ import {
 } from '@gardener-inplace/kube-runtime';
 import { conductorLease, poolNameOf, type PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Cluster } from '../cluster/cluster.js';
-import { ifVisible } from '../cluster/pool-facts.js';
+import { isHidden } from '../cluster/pool-facts.js';
 import { Problem } from '../problem/problem.js';
 import { clusterRules, systemRules } from './access.js';
 
@@ -90,19 +92,43 @@ export async function throwWithAdvice(error: unknown, cluster: Cluster, pool: st
  *
  * @throws Problem `NOT_MANUAL`
  */
-export async function requireManual({ control, namespace, options }: Cluster, pool: string, nodeNames: readonly string[]): Promise<void> {
-  const found = await ifVisible(listAll<MachineDeployment>(control, resources.machineDeployments, { ...options, namespace }));
-  const automatic = (found?.items ?? []).filter((deployment) => poolNameOf(deployment) === pool && isAutomatic(deployment));
+export async function requireManual(cluster: Cluster, pool: string, nodeNames: readonly string[]): Promise<void> {
+  const found = await listVisible<MachineDeployment>(cluster, resources.machineDeployments, cluster.namespace);
+  const automatic = found.filter((deployment) => poolNameOf(deployment) === pool && isAutomatic(deployment));
   for (const at of new Set(automatic.map(({ metadata }) => metadata?.namespace))) {
     // A seed holds the machines of many Shoots, whose pools may have the same name.
-    const machines = await ifVisible(listAll<Machine>(control, resources.machines, { ...options, namespace: at }));
-    const named = (machines?.items ?? []).flatMap(({ metadata }) => metadata?.labels?.[marks.machineNode] ?? []);
+    const machines = await listVisible<Machine>(cluster, resources.machines, at);
+    const named = machines.flatMap(({ metadata }) => metadata?.labels?.[marks.machineNode] ?? []);
     if (named.length > 0 && nodeNames.length > 0 && !named.some((name) => nodeNames.includes(name))) continue;
     throw new Problem('NOT_MANUAL', {
       where: `pool ${pool}`,
       detail: 'the pool selects its nodes automatically',
       help: 'follow the rollout with kubectl inplace status',
     });
+  }
+}
+
+/** A server that answers access reviews loads its roles within seconds. A refusal that lasts longer has another cause. */
+const attemptsDespiteRights = 6;
+/** After this the loop reports the failure, and asks again. */
+const reviewMilliseconds = 5000;
+
+/** Empty if the user may not list the kind, or the cluster lacks it. A restarting server answers 403 too, so an access review decides. */
+async function listVisible<T extends KubeObject>(
+  { control, options }: Cluster,
+  resource: Resource,
+  namespace: string | undefined,
+): Promise<readonly T[]> {
+  const rules = [{ apiGroups: [resource.group], resources: [resource.plural], verbs: ['list'] }];
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return (await listAll<T>(control, resource, { ...options, namespace })).items;
+    } catch (error) {
+      if (!isHidden(error)) throw error;
+      if (isKubeError(error, 'NotFound') || attempt === attemptsDespiteRights) return [];
+      if ((await missingAccess(control, rules, { ...options, namespace, patienceMilliseconds: reviewMilliseconds })).length > 0) return [];
+      await sleep(systemClock, retryMilliseconds, options.signal);
+    }
   }
 }
 

@@ -55,6 +55,19 @@ it('waits for a node of another pool that has just been selected, which its cach
   expect(shoot.selections).not.toContain('gpu-1');
 });
 
+it.each([
+  ['machinedeployments', 'gpu-1', []],
+  ['machines', 'elsewhere', ['gpu-1']],
+])('one 403 for %s does not change whether the pool counts as automatic', async (resource, node, selections) => {
+  const { deployment, machines } = poolFixture('gpu', 'Auto', 1);
+  const metadata = { name: 'one', namespace, labels: { [marks.machineNode]: node } };
+  shoot.cluster.store.put(resources.machineDeployments, deployment);
+  shoot.cluster.store.put(resources.machines, { ...machines[0], metadata });
+  shoot.cluster.faults.add({ match: { resource }, effect: { type: 'error', code: 403 }, times: 1 });
+  await shoot.run(`roll gpu --yes -n ${namespace}`);
+  expect(shoot.selections).toEqual(selections);
+});
+
 it.each<[string, 'Auto' | 'Manual', string, number | undefined, number]>([
   ['refuses an automatic pool', 'Auto', 'gpu-1', undefined, 1],
   ['rolls a manual pool', 'Manual', 'gpu-1', undefined, 0],
