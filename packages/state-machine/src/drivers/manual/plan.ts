@@ -89,9 +89,12 @@ export function decideConductor(
 type Status = Pick<ConductorPlan, 'state' | 'blocker'>;
 
 /** A fault may end by itself, so the rollout waits for such nodes. They are named once nothing else is left to do or to wait for. */
-function waitingFor(names: readonly string[], { unwritable }: ConductorView, status: Status): Status {
+function waitingFor(names: readonly string[], { unwritable, stalled }: ConductorView, status: Status): Status {
   const isOver = status.state === 'done' || status.state === 'held';
-  if (names.length === 0 || !(isOver || (status.blocker?.code ?? 'NODES_SKIPPED') === 'NODES_SKIPPED')) return status;
+  const { code = 'NODES_SKIPPED' } = status.blocker ?? {};
+  // The policy takes a node with a slot for one that is being updated.
+  const isStalled = stalled.size > 0 && status.state === 'waiting' && (code === 'CANARY_UPDATING' || code === 'WAVE_UPDATING');
+  if (names.length === 0 || !(isOver || isStalled || code === 'NODES_SKIPPED')) return status;
   const causes = names.map((name) => `${name} (${unwritable.get(name)})`);
   return { state: isOver ? 'waiting' : status.state, blocker: blocked('NODES_SKIPPED', `cannot write to ${listed(causes, 3)}`) };
 }

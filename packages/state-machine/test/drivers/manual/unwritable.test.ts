@@ -60,6 +60,14 @@ it.each<[string, ConductorSnapshot, PoolPolicy, string]>([
   ]);
 });
 
+it('says that it cannot select the canary, not that it waits for its update', () => {
+  const policy = { maxUnavailable: 3, canary: 1 };
+  expect(planConductor({ ...pool, lease: leaseAfterDenial(pool, policy), unwritable }, policy, now)).toMatchObject({
+    state: 'waiting',
+    blocker: { code: 'NODES_SKIPPED', cause: 'cannot write to a (a webhook denies it)' },
+  });
+});
+
 it('evictedWorkloads names the workloads that the record waits for', () => {
   const lease = leaseAfterDenial(guarded, { waitForPods: true });
   expect([evictedWorkloads({ lease }), evictedWorkloads({ lease: undefined }), evictedWorkloads({ record: '{' })]).toEqual([
