@@ -1,6 +1,8 @@
 import { marks, resources } from '@gardener-inplace/api';
+import { type KubeClient, KubeError, sleep, systemClock } from '@gardener-inplace/kube-runtime';
 import type { Fault } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { runConductor } from '../src/index.js';
 import { createOutage } from '../src/node-pools/outage.js';
 import { lease, type ManualPool, startManualPool } from './manual-pool.js';
 
@@ -54,6 +56,33 @@ describe('an outage', () => {
     expect([pool.end, pool.selections]).toEqual([expect.objectContaining({ code: 422 }), []]);
   });
 
+  it('is not one if the client has been closed', async () => {
+    await startRolling();
+    await pool.client.close();
+    await pool.wait(minutes(1));
+    expect([pool.end, pool.warnings]).toEqual([expect.objectContaining({ reason: 'ClientClosed' }), []]);
+  });
+
+  it('may keep a write waiting for longer than a pass may take, as a login in a browser does', async () => {
+    const create: KubeClient['create'] = (...request) => sleep(pool.clock, minutes(6)).then(() => pool.target.create(...request));
+    await pool.start({ target: { ...pool.target, create } });
+    await pool.until(hasEnded);
+    expect([pool.end, pool.selections]).toEqual(['done', ['a', 'b']]);
+  });
+
+  it('does not end a first list that keeps getting on', async () => {
+    let requests = 0;
+    const list: KubeClient['list'] = async (resource, options) => {
+      if (resource.plural !== 'pods' || options?.fieldSelector !== undefined) return pool.client.list(resource, options);
+      if ((requests += 1) % 2 === 0) throw new KubeError({ code: 429, reason: 'TooManyRequests', message: 'slow down' });
+      const page = await pool.client.list<never>(resource);
+      return requests < 16 ? { ...page, continue: String(requests) } : page;
+    };
+    const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + requests * 50_000 };
+    const options = { target: { ...pool.client, list }, pool: 'gpu', clock, isFinal: () => true };
+    expect(await runConductor(options, new AbortController().signal)).toMatchObject({ state: 'rolling' });
+  });
+
   it('begins anew after two quiet minutes, as in a slow first list', () => {
     const times = [0, 1, 2, 5, 6].map(minutes);
     const outage = createOutage({ monotonic: () => times.shift()! });
@@ -84,6 +113,16 @@ describe('a node that cannot be written to', () => {
     expect([pool.end, pool.selections]).toEqual(['done', ['b', 'a']]);
   });
 
+  it('frees its slot soon after its next status report', async () => {
+    pool.cluster.faults.add({ match: { verb: 'patch', name: 'a' }, effect: error(422) });
+    await startRolling();
+    // Until the write of the record no longer causes a plan.
+    await pool.wait(1000);
+    pool.touch('a');
+    await pool.wait(13_000);
+    expect(pool.selections).toEqual(['b']);
+  });
+
   it('keeps its stray selection, which takes a slot and keeps the rollout from ending', async () => {
     pool.onSelected = (name) => name !== 'c' && pool.put(name, {}, 'UpdateSuccessful');
     pool.put('c', { [marks.selected]: 'true' });
@@ -96,6 +135,36 @@ describe('a node that cannot be written to', () => {
       ['a', 'b'],
       expect.stringContaining('cannot write to c'),
     ]);
+  });
+});
+
+describe('a Lease', () => {
+  it('that changes before every write is named', async () => {
+    await startRolling();
+    const clear = pool.cluster.faults.add({ match: { verb: 'patch', resource: 'leases' }, effect: { type: 'conflict' } });
+    await pool.wait(minutes(3));
+    expect([pool.readiness(), pool.warnings.at(-1)]).toEqual([expect.any(String), expect.stringContaining('gpu changes faster than')]);
+    clear();
+    await pool.until(hasEnded);
+    expect(pool.end).toBe('done');
+  });
+
+  it.each([
+    ['for some seconds', 0, 9],
+    ['once more after a restart', 12, 1],
+  ])('is created although that is refused %s', async (_, reads, creations) => {
+    pool.cluster.faults.add({ match: { verb: 'create' }, effect: error(403), times: creations });
+    if (reads > 0) pool.cluster.faults.add({ match: { verb: 'get' }, effect: error(403), times: reads });
+    await pool.start();
+    await pool.until(hasEnded);
+    expect(pool.end).toBe('done');
+  });
+
+  it("that can never be created ends the conductor with the server's reason", async () => {
+    pool.cluster.faults.add({ match: { verb: 'create' }, effect: error(403) });
+    await pool.start();
+    await pool.wait(minutes(1));
+    expect(pool.end).toMatchObject({ code: 'LEASE_MISSING', message: expect.stringContaining('answer 403') });
   });
 });
 
