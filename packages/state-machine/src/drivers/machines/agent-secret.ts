@@ -2,7 +2,7 @@ import { marks, type Node } from '@gardener-inplace/api';
 import { readMarks } from '../../node/marks.js';
 import { readableMetadata } from '../../objects/read.js';
 import type { ObjectName } from '../../objects/write.js';
-import { type PoolSnapshot, readSnapshot, type SnapshotInput } from './snapshot.js';
+import { type PoolSnapshot, readSnapshot, type SnapshotInput, sortedSnapshot } from './snapshot.js';
 import { isGrowthOff, isSameTemplate } from './template.js';
 
 /**
@@ -12,7 +12,7 @@ import { isGrowthOff, isSameTemplate } from './template.js';
  * @example const secret = agentSecretOf(snapshot); // { namespace: 'kube-system', name: 'gardener-node-agent-workers' }
  */
 export function agentSecretOf(pool: SnapshotInput): ObjectName | undefined {
-  const { deployments, nodes } = readPartOf(pool);
+  const { deployments, nodes } = sortedSnapshot(readPartOf(pool));
   // The planner copies a node template without looking inside, so its metadata has not been checked yet.
   const templates = deployments.map(({ spec }) => readableMetadata(spec.template.spec.nodeTemplate));
   const named = [...templates, ...nodes.map(({ metadata }) => metadata)].map((metadata) => metadata?.labels?.[marks.nodeAgentSecretName]);

@@ -17,7 +17,7 @@ const isRunning = ({ machinePhase }: Member): boolean => machinePhase === 'Runni
  *
  * @source machine-controller-manager, deployment_inplace.go (reconcileOldMachineSetsInPlace, selectNumOfMachineForUpdate)
  */
-export function numberManagerSelects({ object: deployment, replicas, newSet, oldSets, members, isAuto }: DeploymentView): number {
+function numberManagerSelects({ object: deployment, replicas, newSet, oldSets, members, isAuto }: DeploymentView): number {
   const limits = limitsOf(deployment);
   if (!isAuto || newSet === undefined || limits === undefined || deployment.spec.paused === true) return 0;
   const old = oldSets.reduce((sum, { spec }) => sum + (spec.replicas ?? 0), 0);

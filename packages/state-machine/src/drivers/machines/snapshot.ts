@@ -138,13 +138,13 @@ export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
   const rest = readFacts(found);
   return new CheckedSnapshot(
     {
-      deployments: inOrder(deployments.objects),
-      machineSets: inOrder(machineSets.objects),
-      machines: inOrder(machines.objects),
-      nodes: inOrder(nodes.objects),
+      deployments: deployments.objects,
+      machineSets: machineSets.objects,
+      machines: machines.objects,
+      nodes: nodes.objects,
       pods: pods.objects,
       ...(otherPods.objects.length > 0 && { otherPods: otherPods.objects }),
-      budgets: inOrder(budgets.objects),
+      budgets: budgets.objects,
       ...rest.values,
     },
     [deployments, rest, machineSets, machines, nodes, pods, otherPods, budgets].flatMap(({ unreadable }) => unreadable.toSorted(byObject)),
@@ -164,3 +164,13 @@ function readFacts(found: Partial<SnapshotObjects>): { readonly values: object; 
   }
   return { values, unreadable };
 }
+
+/** The order of a cache or a file must not change a plan. Pods are sorted node by node, when they are needed. */
+export const sortedSnapshot = (snapshot: PoolSnapshot): PoolSnapshot => ({
+  ...snapshot,
+  deployments: inOrder(snapshot.deployments),
+  machineSets: inOrder(snapshot.machineSets),
+  machines: inOrder(snapshot.machines),
+  nodes: inOrder(snapshot.nodes),
+  ...(snapshot.budgets && { budgets: inOrder(snapshot.budgets) }),
+});

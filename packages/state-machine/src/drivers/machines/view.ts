@@ -20,11 +20,11 @@ import { controllerUidOf, isDeleted } from './ownership.js';
 import { isJustMoved } from './preserved.js';
 import { poolRecordOf, recordHolder } from './record.js';
 import { scaledDownMachines } from './scaled-down.js';
-import { type PoolSnapshot, readSnapshot, type SnapshotInput } from './snapshot.js';
+import { type PoolSnapshot, readSnapshot, type SnapshotInput, sortedSnapshot } from './snapshot.js';
 import { hashOfSet, isSameTemplate, templateHashOf } from './template.js';
 
 /** The phase of a node, or `Failed` if the deadline of its machine has passed. */
-export function phaseBeside(machine: Machine | undefined, marked: Phase): Phase {
+function phaseBeside(machine: Machine | undefined, marked: Phase): Phase {
   const isOverdue = machine?.status?.currentStatus?.phase === 'InPlaceUpdateFailed' && (marked === 'Ready' || marked === 'Updating');
   return isOverdue ? 'Failed' : marked;
 }
@@ -138,7 +138,8 @@ const byAge = (a: MachineSet, b: MachineSet): number => {
  * `explain`.
  */
 export function viewPool(found: SnapshotInput): PoolView {
-  const { snapshot, unreadable, isUnclear } = readSnapshot(found);
+  const { snapshot: read, unreadable, isUnclear } = readSnapshot(found);
+  const snapshot = sortedSnapshot(read);
   const nodes = new Map<string, Node>();
   for (const node of snapshot.nodes) nodes.set(node.metadata?.name ?? '', node);
   const machinesBySet = groupBy(snapshot.machines, (machine) => controllerUidOf(machine) ?? '');

@@ -214,6 +214,15 @@ describe('a change of target', () => {
     });
   });
 
+  it('a revert releases a drained node instead of marking it ready', () => {
+    const pool = new Pool('a');
+    pool.finish();
+    pool.target = 'v3';
+    while (pool.inPhase('Draining').length === 0) pool.step();
+    pool.target = 'v2';
+    expect([pool.finish(), pool.state()]).toEqual([[], 'complete']);
+  });
+
   it('a revert updates only the nodes that were touched', () => {
     const pool = Object.assign(new Pool('abc'), { target: 'v1' });
     pool.finish();
