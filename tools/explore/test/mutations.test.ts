@@ -8,8 +8,8 @@ it.each(allMutations)('finds the one place for "$name"', (mutation) => {
 
 it.each([
   ['a file that is gone', { file: 'gone.ts' }],
-  ['a text that is gone', { find: 'no such text' }],
-  ['a text that occurs twice', { find: 'import ' }],
+  ['a string that is gone', { find: 'no such text' }],
+  ['a string that occurs twice', { find: 'import ' }],
 ])('refuses a mutation of %s', (_, change) => {
   expect(() => mutated({ ...allMutations[0]!, ...change })).toThrow();
 });

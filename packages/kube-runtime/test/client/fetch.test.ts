@@ -24,7 +24,7 @@ describe('a client that sends through a function', () => {
   });
 
   it.each<[string, KubeFetch, object]>([
-    ['answers with a status and a text', async () => ({ status: 409, text: async () => '' }), { code: 409, reason: 'Conflict' }],
+    ['answers with a status and a body', async () => ({ status: 409, text: async () => '' }), { code: 409, reason: 'Conflict' }],
     ['passes on Retry-After', async () => new Response('', { status: 429, headers: { 'Retry-After': '7' } }), { retryAfterSeconds: 7 }],
     ['rejects', () => Promise.reject(new Error('no route')), { reason: 'ClientNetwork', message: expect.stringContaining('no route') }],
     ['resolves to the parsed body', async () => ({ kind: 'Node' }) as never, { reason: 'ClientResponse' }],

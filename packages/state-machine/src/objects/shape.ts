@@ -39,13 +39,19 @@ function mismatch(value: unknown, path: string, expected: string): Reading {
   return rejected(path, `expected ${expected}, found ${found}`);
 }
 
-const scalar = (expected: string, fits: Shape['fits']): Shape => ({
+export const scalar = (expected: string, fits: Shape['fits']): Shape => ({
   fits,
   salvage: (value, path) => (value !== null && fits(value) ? accepted(value) : mismatch(value, path, expected)),
 });
 
 export const text = scalar('a string', (value) => typeof value === 'string');
 export const integer = scalar('an integer', Number.isSafeInteger);
+/** A time that can be read, for records: a deadline could not be counted from any other. */
+export const moment = scalar('a time', (value) => typeof value === 'string' && !Number.isNaN(Date.parse(value)));
+
+/** A count or a number of milliseconds, for records. */
+export const amount = scalar('a number that is not negative', (value) => typeof value === 'number' && value >= 0 && value < 1e13);
+
 export const flag = scalar('true or false', (value) => typeof value === 'boolean');
 /** An integer or a string such as `25%`. */
 export const limit = scalar('an integer or a string', (value) => typeof value === 'string' || Number.isSafeInteger(value));

@@ -1,4 +1,5 @@
-import { isRecord } from '@gardener-inplace/api';
+import { parseJson } from '../objects/helpers.js';
+import { amount, flag, list, map, moment, object, scalar, type Shape, text } from '../objects/shape.js';
 import type { Rules } from '../policy/rules.js';
 
 /** What a node was like before its update. */
@@ -110,66 +111,54 @@ export function packTracks(tracks: readonly Track[]): Pick<RolloutProgress, 'tra
   return { tracked: tracked.length > 0 ? tracked : undefined, baselines: baselines.length > 0 ? baselines : undefined };
 }
 
-type Check = (value: unknown) => boolean;
+/** Sums with a time beyond the year 9999 could overflow a Date. */
+const recent = scalar('a time', (value) => moment.fits(value) && /^\d{4}-/.test(String(value)));
 
-const isText: Check = (value) => typeof value === 'string';
-const isFlag: Check = (value) => typeof value === 'boolean';
-const isTime: Check = (value) => typeof value === 'string' && /^\d{4}-/.test(value) && !Number.isNaN(Date.parse(value));
-const isCount: Check = (value) => typeof value === 'number' && value >= 0 && value < 1e13;
-const optional =
-  (check: Check): Check =>
-  (value) =>
-    value === undefined || check(value);
-const listOf =
-  (check: Check): Check =>
-  (value) =>
-    Array.isArray(value) && value.every(check);
-const mapOf =
-  (check: Check): Check =>
-  (value) =>
-    isRecord(value) && Object.values(value).every(check);
-const objectOf =
-  (checks: Readonly<Record<string, Check>>): Check =>
-  (value) =>
-    isRecord(value) && Object.entries(checks).every(([key, check]) => check(value[key]));
+const trackedNode = object(
+  {
+    name: text,
+    uid: text,
+    startedAt: recent,
+    state: scalar('a state', (value) => trackStates.some((state) => state === value)),
+    since: recent,
+    hasFailed: flag,
+    baseline: amount,
+  },
+  ['name', 'uid', 'startedAt', 'state'],
+);
 
-const isTrackedNode = objectOf({
-  name: isText,
-  uid: isText,
-  startedAt: isTime,
-  state: (value) => trackStates.some((state) => state === value),
-  since: optional(isTime),
-  hasFailed: optional(isFlag),
-  baseline: optional(isCount),
-});
+const baselineShape = object(
+  {
+    node: object({ devices: map(text), taints: list(text), conditions: map(flag) }, ['devices', 'taints', 'conditions']),
+    unready: list(text),
+  },
+  ['unready'],
+);
 
-const isBaseline = objectOf({
-  node: optional(objectOf({ devices: mapOf(isText), taints: listOf(isText), conditions: mapOf(isFlag) })),
-  unready: listOf(isText),
-});
-
-const fields: Readonly<Record<keyof RolloutProgress, Check>> = {
-  running: listOf(objectOf({ name: isText, since: optional(isTime) })),
-  lastWave: listOf(isText),
-  lastEndedAt: optional(isTime),
-  durations: (value) => Array.isArray(value) && value.length <= 100 && value.every(isCount),
-  expected: optional(isCount),
-  canaries: listOf(isText),
-  soakingSince: optional(isTime),
-  soakedAt: optional(isTime),
-  traces: optional(listOf(listOf((value) => typeof value === 'number'))),
-  restartedBy: optional(isText),
-  zone: optional(isText),
-  podHoldSince: optional(isTime),
-  workloads: listOf((value) => Array.isArray(value) && isText(value[0]) && isCount(value[1])),
-  workloadFacts: optional(listOf(objectOf({ owner: optional(isText), crashing: optional(isCount), isFinite: optional(isFlag) }))),
-  unseenSince: optional(isTime),
-  broken: optional(listOf(isText)),
-  tracked: optional(listOf(isTrackedNode)),
-  baselines: optional(listOf(isBaseline)),
-  targets: optional(mapOf(isText)),
-  changingSince: optional(isTime),
+const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
+  running: list(object({ name: text, since: recent }, ['name'])),
+  lastWave: list(text),
+  lastEndedAt: recent,
+  durations: scalar('at most 100 durations', (value) => Array.isArray(value) && value.length <= 100 && value.every(amount.fits)),
+  expected: amount,
+  canaries: list(text),
+  soakingSince: recent,
+  soakedAt: recent,
+  traces: list(list(scalar('a number', (value) => typeof value === 'number'))),
+  restartedBy: text,
+  zone: text,
+  podHoldSince: recent,
+  workloads: list(scalar('a UID and a count', (value) => Array.isArray(value) && text.fits(value[0]) && amount.fits(value[1]))),
+  workloadFacts: list(object({ owner: text, crashing: amount, isFinite: flag })),
+  unseenSince: recent,
+  broken: list(text),
+  tracked: list(trackedNode),
+  baselines: list(baselineShape),
+  targets: map(text),
+  changingSince: recent,
 };
+
+const progressShape = object(fields, Object.keys(noProgress));
 
 /** The same progress always gives the same text. */
 export function formatProgress(progress: RolloutProgress): string {
@@ -178,17 +167,11 @@ export function formatProgress(progress: RolloutProgress): string {
 }
 
 /** Undefined if the text is damaged. The rollout then continues with new canaries. */
-export function parseProgress(text: string | undefined): RolloutProgress | undefined {
-  if (text === undefined) return undefined;
-  try {
-    return readProgress(JSON.parse(text));
-  } catch {
-    return undefined;
-  }
-}
+export const parseProgress = (stored: string | undefined): RolloutProgress | undefined =>
+  stored === undefined ? undefined : readProgress(parseJson(stored));
 
 export const readProgress = (value: unknown): RolloutProgress | undefined =>
-  objectOf(fields)(value) ? (value as RolloutProgress) : undefined;
+  progressShape.fits(value) ? (value as RolloutProgress) : undefined;
 
 /** Each policy measures its own soak from the stored start. */
 export const hasSoaked = ({ soakingSince = '', soakedAt = '' }: RolloutProgress, { soak }: Pick<Rules, 'soak'>): boolean =>

@@ -68,7 +68,13 @@ describe('checkDrain', () => {
     expect(checkDrain({ nodes: [node('a'), node('b')], pods: [pod('a'), pod('b')], budgets }, { nodeNames: ['a'] })).toMatchObject([
       { kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks', detail: expect.stringContaining('no scale subresource') },
     ]);
-    const model = modelBudgets({ nodes: [], pods: [pod('a')], budgets, policy: {}, maxUnavailable: 1 });
+    const model = modelBudgets({
+      nodes: [{ node: node('a'), state: 'waiting' }],
+      pods: [pod('a')],
+      budgets,
+      policy: {},
+      maxUnavailable: 1,
+    });
     expect(model.impossible('a')?.cause).toContain('no scale subresource');
   });
 

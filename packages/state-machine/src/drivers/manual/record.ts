@@ -1,5 +1,6 @@
 import type { Input, ObjectMeta, Result } from '@gardener-inplace/api';
 import { parseJson } from '../../objects/helpers.js';
+import { amount, flag, list, moment, object, scalar, text } from '../../objects/shape.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { joinPolicy, joinProgress, splitPolicy, splitProgress } from './record-additions.js';
 
@@ -80,52 +81,41 @@ export const conductorLease = (pool: string): { readonly namespace: string; read
   name: `inplace-conductor-${pool}`,
 });
 
-type Check = (value: unknown) => boolean;
-
-const isString: Check = (value) => typeof value === 'string';
-const isBoolean: Check = (value) => typeof value === 'boolean';
-const isTime: Check = (value) => typeof value === 'string' && !Number.isNaN(Date.parse(value));
-const isCount: Check = (value) => typeof value === 'number' && Number.isFinite(value) && value >= 0;
-const objectWith =
-  (required: Readonly<Record<string, Check>>, optional: Readonly<Record<string, Check>> = {}): Check =>
-  (value) => {
-    if (typeof value !== 'object' || value === null) return false;
-    const fields = value as Readonly<Record<string, unknown>>;
-    return (
-      Object.entries(required).every(([key, check]) => check(fields[key])) &&
-      Object.entries(optional).every(([key, check]) => fields[key] === undefined || check(fields[key]))
-    );
-  };
-
-const isUpdate = objectWith(
-  { node: isString, startedAt: isTime },
+const update = object(
   {
-    zone: isString,
-    updatedAt: isTime,
-    endedAt: isTime,
-    failedAt: isTime,
-    failure: isString,
-    isCanary: isBoolean,
-    foreignRound: isCount,
-    uid: isString,
-    resourceVersion: isString,
-    earlierSuccess: isString,
-    isSuperseded: isBoolean,
-    retriedAt: isTime,
-    deadline: isTime,
+    node: text,
+    startedAt: moment,
+    zone: text,
+    updatedAt: moment,
+    endedAt: moment,
+    failedAt: moment,
+    failure: text,
+    isCanary: flag,
+    foreignRound: amount,
+    uid: text,
+    resourceVersion: text,
+    earlierSuccess: text,
+    isSuperseded: flag,
+    retriedAt: moment,
+    deadline: moment,
   },
+  ['node', 'startedAt'],
 );
-const areUpdates: Check = (value) => Array.isArray(value) && value.every(isUpdate);
-const isConductorRecord = objectWith(
+
+const recordShape = object(
   {
-    version: (value) => value === 1,
-    startedAt: isTime,
-    maxUnavailable: isCount,
-    slots: areUpdates,
-    finished: areUpdates,
-    finishedCount: isCount,
+    version: scalar('1', (value) => value === 1),
+    startedAt: moment,
+    firstStartedAt: moment,
+    endedAt: moment,
+    maxUnavailable: amount,
+    canary: object({ nodes: amount, soakMilliseconds: amount }, ['nodes', 'soakMilliseconds']),
+    slots: list(update),
+    finished: list(update),
+    finishedCount: amount,
+    progress: text,
   },
-  { firstStartedAt: isTime, endedAt: isTime, canary: objectWith({ nodes: isCount, soakMilliseconds: isCount }), progress: isString },
+  ['version', 'startedAt', 'maxUnavailable', 'slots', 'finished', 'finishedCount'],
 );
 
 /**
@@ -137,7 +127,7 @@ export function readConductorRecord(lease: Input<ConductorLease> | undefined): R
   const text: unknown = lease?.metadata?.annotations?.[recordAnnotation];
   if (text === undefined) return { ok: true, value: undefined };
   const value = typeof text === 'string' ? parseJson(text) : undefined;
-  if (isConductorRecord(value)) {
+  if (recordShape.fits(value)) {
     const { morePolicy, moreProgress, ...record } = value as ConductorRecord & Readonly<Record<'morePolicy' | 'moreProgress', unknown>>;
     return { ok: true, value: { ...record, ...joinPolicy(record.policy, morePolicy), ...joinProgress(record.progress, moreProgress) } };
   }
