@@ -1,4 +1,4 @@
-import { type KubeClient, type Logger, MissingAccessError, requireAccess } from '@gardener-inplace/kube-runtime';
+import { type Clock, type KubeClient, type Logger, MissingAccessError, requireAccess } from '@gardener-inplace/kube-runtime';
 import { controlAccess, targetAccess } from './access.js';
 
 export interface AccessCheck {
@@ -8,18 +8,20 @@ export interface AccessCheck {
   readonly log: Pick<Logger, 'warn'>;
   /** Aborts at shutdown. Checks that it interrupts log no warning. */
   readonly signal?: AbortSignal | undefined;
-  /** How long to wait for a server that is restarting. Default: 0. */
-  readonly patienceMilliseconds?: number | undefined;
+  readonly clock?: Clock | undefined;
 }
+
+/** How long to wait for a server that is restarting. */
+const patienceMilliseconds = 120_000;
 
 /**
  * Checks the controller's permissions in both clusters. An unreachable server is not an error here.
  *
  * @throws AggregateError of a MissingAccessError for each place where rights are missing.
  */
-export async function checkAccess({ control, target, namespace, log, signal, patienceMilliseconds }: AccessCheck): Promise<void> {
+export async function checkAccess({ control, target, namespace, log, signal, clock }: AccessCheck): Promise<void> {
   const onFailure = (err: unknown): void => log.warn({ err }, 'Waiting for the API server');
-  const question = { signal, patienceMilliseconds, onFailure };
+  const question = { signal, clock, patienceMilliseconds, onFailure };
   const [machines, nodes] = await Promise.allSettled([
     requireAccess(control, controlAccess, { ...question, namespace }),
     requireAccess(target, targetAccess, question),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { describeStartFailure, KubeError, type KubeObject } from '@gardener-inplace/kube-runtime';
+import { createManualClock, describeStartFailure, KubeError, type KubeObject } from '@gardener-inplace/kube-runtime';
 import { checkAccess } from '../src/check-access.js';
 
 interface Review {
@@ -17,14 +17,15 @@ const away = {
   create: (() => Promise.reject(new KubeError({ code: 0, reason: 'ClientNetwork', message: 'ECONNREFUSED' }))) as never,
 };
 
-async function check(control: ReturnType<typeof without>, target: ReturnType<typeof without>) {
+async function check(control: ReturnType<typeof without>, target: ReturnType<typeof without>, clock = createManualClock()) {
   const warned: unknown[] = [];
-  const log = { warn: ({ clusterOf }: object & { readonly clusterOf?: string }) => void warned.push(clusterOf) };
-  const told = await checkAccess({ control, target, namespace: 'shoot--dev--demo', log: log as never }).then(
+  const log = { warn: ({ clusterOf }: object & { readonly clusterOf?: string }) => void (clusterOf && warned.push(clusterOf)) };
+  const told = checkAccess({ control, target, namespace: 'shoot--dev--demo', log: log as never, clock }).then(
     () => 'nothing',
     describeStartFailure,
   );
-  return { told, warned };
+  await clock.advance(600_000);
+  return { told: await told, warned };
 }
 
 describe('§12.5 rights that are missing are told before the controller begins', () => {
@@ -47,5 +48,15 @@ describe('§12.5 rights that are missing are told before the controller begins',
   it('and nothing where a server is away', async () => {
     expect(await check(without(), away)).toEqual({ told: 'nothing', warned: ['nodes'] });
     expect(await check(without(), without())).toEqual({ told: 'nothing', warned: [] });
+  });
+
+  it.each([
+    ['those of a server that is back within two minutes', 119, { told: expect.stringContaining('may not watch nodes'), warned: [] }],
+    ['and nothing if it takes longer, so that the controller starts', 121, { told: 'nothing', warned: ['nodes'] }],
+  ])('%s', async (_, seconds, outcome) => {
+    const clock = createManualClock();
+    const restarting = { ...away };
+    clock.startTimer(seconds * 1000, () => Object.assign(restarting, without('watch nodes')));
+    expect(await check(without(), restarting, clock)).toEqual(outcome);
   });
 });
