@@ -1,5 +1,5 @@
 import { marks, resources } from '@gardener-inplace/api';
-import { createMetrics, type KubeObject, type Occurrence } from '@gardener-inplace/kube-runtime';
+import { createMetrics, type KubeObject, type Occurrence, systemClock } from '@gardener-inplace/kube-runtime';
 import type { PoolPolicy } from '@gardener-inplace/state-machine';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { runConductor } from '../src/index.js';
@@ -22,23 +22,73 @@ describe('Events and metrics', () => {
     expect(events()).toEqual([
       'RolloutStarted inplace-conductor-gpu',
       'NodesSelected a',
-      'NodesSelected b',
       'NodeReleased a',
+      'NodesSelected b',
       'NodeReleased b',
       'RolloutCompleted inplace-conductor-gpu',
     ]);
   });
 
-  it('show once what has ended between two runs', async () => {
-    pool.put('b', {});
-    pool.onSelected = () => undefined;
+  describe('across restarts', () => {
     const recorder = { record: (event: Occurrence) => void pool.events.push(event) } as never;
-    const runOnce = () => runConductor({ target: pool.client, pool: 'gpu', recorder, isFinal: () => true }, new AbortController().signal);
-    await runOnce();
-    pool.put('a', {}, 'UpdateSuccessful');
-    await runOnce();
-    await runOnce();
-    expect(events().slice(2)).toEqual(['NodeReleased a', 'RolloutCompleted inplace-conductor-gpu']);
+    const ends = (): readonly string[] => events().filter((line) => /Released|Completed/.test(line));
+    const completed = 'RolloutCompleted inplace-conductor-gpu';
+    let hoursLater: number;
+    beforeEach(() => void (hoursLater = 0));
+    const clock = { ...systemClock, now: () => systemClock.now() + hoursLater * 3_600_000 };
+    /** Each process ends after its first write, or after its first plan if that has none. */
+    async function runOften(policy: PoolPolicy): Promise<void> {
+      for (let run = 0; run < 5; run++) {
+        const stopping = new AbortController();
+        const stop = (): void => stopping.abort();
+        await runConductor({ target: pool.client, pool: 'gpu', policy, clock, recorder, onWrite: stop, onApplied: stop }, stopping.signal);
+      }
+    }
+    async function updateA(policy: PoolPolicy): Promise<void> {
+      pool.onSelected = () => undefined;
+      await runConductor({ target: pool.client, pool: 'gpu', policy, isFinal: () => true }, new AbortController().signal);
+      pool.put('a', {}, 'UpdateSuccessful');
+    }
+
+    it('show once that a node is back, even if the process ends before it selects the next', async () => {
+      await updateA({});
+      await runOften({});
+      expect(ends()).toEqual(['NodeReleased a']);
+    });
+
+    it('show once that the wait for the pods of the last node is over', async () => {
+      const policy = { waitForPods: true };
+      pool.put('b', {});
+      pool.cluster.store.put(resources.pods, readyPod('web-1', 'a', 'web'));
+      pool.cluster.store.put(resources.replicaSets, { metadata: { namespace: 'lab', name: 'web', uid: 'web' }, spec: { replicas: 1 } });
+      await updateA(policy);
+      pool.cluster.store.remove(resources.pods, { namespace: 'lab', name: 'web-1' });
+      await runOften(policy);
+      expect(ends()).toEqual(['NodeReleased a']);
+      pool.cluster.store.put(resources.pods, readyPod('web-2', 'b', 'web'));
+      await runOften(policy);
+      expect(ends()).toEqual(['NodeReleased a', completed]);
+    }, 60_000);
+
+    it.each([
+      ['no node is left', false],
+      ['a held node is left', true],
+    ])(
+      'show once that the last soak is over, if %s',
+      async (_, isHeld) => {
+        const policy = { canary: 1, soak: '1h' };
+        const b = pool.cluster.store.get(resources.nodes, { name: 'b' });
+        const held = { ...b, metadata: { ...b?.metadata, annotations: { 'inplace.gardener.cloud/hold': '' } } };
+        if (isHeld) pool.cluster.store.put(resources.nodes, held);
+        else pool.put('b', {});
+        await updateA(policy);
+        await runOften(policy);
+        hoursLater = 2;
+        await runOften(policy);
+        expect(ends()).toEqual(['NodeReleased a', completed]);
+      },
+      60_000,
+    );
   });
 
   it('show once that a rollout has stopped at a node that never came back', async () => {

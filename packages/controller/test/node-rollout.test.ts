@@ -136,6 +136,34 @@ it('reports as the other drivers do', async () => {
   expect(await metrics.text()).toContain('gardener_inplace_rollout_state{pool="metal",state="done"} 1');
 });
 
+it.each([
+  ['one node at a time', {}],
+  ['with a soak after the last node', { canary: 3, maxUnavailable: 3, soak: '1s' }],
+])(
+  'records each end once although it is restarted after every plan: %s',
+  async (_, policy) => {
+    const events: string[] = [];
+    const end = performance.now() + 2 * limitMilliseconds;
+    for (let finished = 0; finished < 3 && performance.now() < end;) {
+      let isApplied = false;
+      const onApplied = ({ isComplete }: NodesPlan): void => {
+        [isApplied, finished] = [true, finished + Number(isComplete)];
+        void rollout.stop();
+      };
+      const rollout = start({ policy, onApplied });
+      await until(() => isApplied);
+      await rollout.stop();
+      events.push(...rollout.events.map(({ reason, regarding }) => `${reason} ${nameOf(regarding as Node)}`));
+    }
+    expect(events.filter((line) => /Released|Rollout/.test(line)).sort()).toEqual([
+      ...['a', 'b', 'c'].map((name) => `NodeReleased ${name}`),
+      'RolloutCompleted metal',
+      'RolloutStarted metal',
+    ]);
+  },
+  120_000,
+);
+
 it('follows a new target, and leaves out the nodes that a gate, isUpdated or setAside names', async () => {
   let target = 'v2';
   putNode('d', { runs: 'v2' });

@@ -10,7 +10,7 @@ interface Wording {
 }
 
 /** A decision, or a change of state that no single decision stands for. */
-export type Occasion = DecisionKind | 'failed' | 'stopped' | 'completed';
+export type Occasion = DecisionKind | 'failed' | 'unwritable' | 'stopped' | 'completed';
 
 /** The Events of all drivers. Changes of sizes, records and status would only be noise. */
 const wordings: Partial<Readonly<Record<Occasion, Wording>>> = {
@@ -27,6 +27,7 @@ const wordings: Partial<Readonly<Record<Occasion, Wording>>> = {
   replace: { reason: 'FailedMachineDeleted', action: 'Repairing', type: 'Warning' },
   'delete-surplus': { reason: 'MachineDeleted', action: 'Scaling' },
   failed: { reason: 'UpdateFailed', action: 'Updating', type: 'Warning' },
+  unwritable: { reason: 'NodeUnwritable', action: 'Updating', type: 'Warning' },
   stopped: { reason: 'RolloutStopped', action: 'Updating', type: 'Warning' },
   completed: { reason: 'RolloutCompleted', action: 'Updating' },
 };

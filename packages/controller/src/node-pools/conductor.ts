@@ -99,7 +99,10 @@ const manualPlanner = ({ target, pool, policy = {} }: ConductorOptions): NodePoo
   },
   kindOf: ({ purpose }) => kinds[purpose],
   startsRollout: ({ record }, lease) => storedRecord(lease)?.startedAt !== record?.startedAt,
-  updating: (lease) => storedRecord(lease)?.slots.map(({ node }) => node) ?? [],
+  updating(lease) {
+    const record = storedRecord(lease);
+    return record === undefined || record.endedAt !== undefined ? undefined : record.slots.map(({ node }) => node);
+  },
   evictedWorkloads: (lease) => evictedWorkloads({ lease }),
 });
 

@@ -17,6 +17,8 @@ interface Hooks<P extends NodePoolPlan, S> {
   readonly onWrite: (write: P['writes'][number], planned: Planned<P, S>) => void;
   readonly onDecision: (decision: Decision, planned: Planned<P, S>) => void;
   readonly onRefused: (decision: Decision, refusal: Refusal) => void;
+  /** Called once when the writes to a node keep being refused. */
+  readonly onStuck: (node: string, cause: string, planned: Planned<P, S>) => void;
   readonly onApplied: (planned: Planned<P, S>) => void;
   /** Called after `onApplied` if the server has confirmed that the plan is final. */
   readonly onFinal: (plan: P) => void;
@@ -101,12 +103,12 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, plan
         written += 1;
         options.onWrite(write, planned);
       };
-      return { ...stepOf({ ...decision, writes: [write] }, onApplied), isRequired: true };
+      return { ...stepOf({ ...decision, writes: [write] }, planned, onApplied), isRequired: true };
     };
     return {
       begin() {
         options.onPlan(planned);
-        return [...writes.map(requiredStep), ...decisions.map((each) => stepOf(each, () => options.onDecision(each, planned)))];
+        return [...writes.map(requiredStep), ...decisions.map((each) => stepOf(each, planned, () => options.onDecision(each, planned)))];
       },
       async end(refusals) {
         if (written < writes.length) return undefined;
@@ -126,7 +128,7 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, plan
     };
   }
 
-  function stepOf(decision: Decision, onApplied: () => void): Step {
+  function stepOf(decision: Decision, planned: Planned<P, S>, onApplied: () => void): Step {
     const node = decision.writes.find(({ resource }) => resource.plural === resources.nodes.plural)?.object.name;
     return {
       ...decision,
@@ -135,7 +137,8 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, plan
         onApplied();
       },
       onRefused(refusal) {
-        if (node !== undefined) faulty.refused(node, refusal);
+        const cause = node && faulty.refused(node, refusal);
+        if (node && cause) options.onStuck(node, cause, planned);
         options.onRefused(decision, refusal);
       },
     };

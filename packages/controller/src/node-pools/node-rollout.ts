@@ -16,6 +16,7 @@ import {
   type Write,
 } from '@gardener-inplace/state-machine';
 import type { ConductorOptions } from './conductor.js';
+import { isOver } from './observe.js';
 import type { NodePoolPlan, NodePoolPlanner } from './planner.js';
 import { hasLabels, isLabel } from './reader.js';
 import { runNodePool } from './run.js';
@@ -50,8 +51,9 @@ interface RolloutPlan extends NodePoolPlan {
 }
 
 const recordAnnotation = 'inplace.gardener.cloud/nodes-record';
-/** The record is opaque, so its target is stored beside it. */
+/** The record is opaque, so its target is stored beside it. While a rollout runs, so are the nodes that are not back. */
 const targetAnnotation = 'inplace.gardener.cloud/nodes-target';
+const updatingAnnotation = 'inplace.gardener.cloud/nodes-updating';
 
 /**
  * Updates a pool of nodes that have no Machine, with `planNodes`: it drains them, waits for their agents and returns them to service.
@@ -116,13 +118,17 @@ function nodesPlanner(options: NodeRolloutOptions): NodePoolPlanner<RolloutPlan,
       });
       const source = withGardenersNodes(found, matched.filter(isGardeners));
       if (source !== found) options.onWarning?.(source.blocker!.detail);
-      const annotations = { [recordAnnotation]: source.record, [targetAnnotation]: target };
+      const status = statusOf(source);
+      // Null removes the annotation in a patch, but would be stored as an empty string in a new Lease.
+      const updating = isOver(status.state) ? lease && null : awayAfter(source, status).join();
+      const annotations = { [recordAnnotation]: source.record, [targetAnnotation]: target, [updatingAnnotation]: updating };
       const writes = source.record === stored.record ? [] : [leaseWrite(address, lease, annotations)];
       const requeueAt = source.requeueAfter === undefined ? undefined : new Date(now.getTime() + source.requeueAfter).toISOString();
-      return { snapshot, plan: { ...source, ...statusOf(source), source, target, writes, requeueAt } };
+      return { snapshot, plan: { ...source, ...status, source, target, writes, requeueAt } };
     },
     kindOf: () => 'record',
     startsRollout: ({ state, target }, lease) => state !== 'done' && annotationOf(lease, targetAnnotation) !== target,
+    updating: (lease) => annotationOf(lease, updatingAnnotation)?.split(','),
     evictedWorkloads: (lease) => evictedWorkloads({ record: annotationOf(lease, recordAnnotation) }),
   };
 }
@@ -160,6 +166,13 @@ function statusOf({ isComplete, blocker, nodes: reports }: NodesPlan): Pick<Node
   if (open.length > 0 && open.every(({ waitsFor }) => waitsFor === 'HELD')) return { nodes, state: 'held' };
   return { nodes, state: needsPerson(blocker) || nodes.some(({ state }) => state === 'failed') ? 'stopped' : 'waiting' };
 }
+
+/** The nodes that are not back once the plan is applied. At most as many as a pool has slots, so that they fit beside the record. */
+const awayAfter = ({ decisions }: NodesPlan, { nodes }: Pick<NodePoolPlan, 'nodes'>): readonly string[] =>
+  [
+    ...decisions.filter(({ kind }) => kind === 'select').map(({ subject }) => subject.replace('Node/', '')),
+    ...nodes.filter(({ state }) => state === 'updating' || state === 'failed').map(({ name }) => name),
+  ].slice(0, 200);
 
 function stateOf({ phase, isUpdated, waitsFor }: NodeReport): NodePoolPlan['nodes'][number]['state'] {
   if (waitsFor === 'SET_ASIDE') return 'waiting';

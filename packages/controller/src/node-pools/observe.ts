@@ -1,7 +1,7 @@
 import { marks } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import type { EventRecorder, Occurrence } from '@gardener-inplace/kube-runtime';
-import { type ConductorNode, type Decision, type DecisionKind, nodePools, type Phase } from '@gardener-inplace/state-machine';
+import { type Decision, type DecisionKind, nodePools, type Phase } from '@gardener-inplace/state-machine';
 import { recordEvent } from '../loop/events.js';
 import type { PoolMetrics } from '../loop/pool-metrics.js';
 import { isRecordWrite } from './driver.js';
@@ -11,13 +11,14 @@ import type { NodePoolPlan, NodePoolPlanner, Planned } from './planner.js';
 export interface Observer<P extends NodePoolPlan> {
   written(write: P['writes'][number], planned: Planned<P>): void;
   decided(decision: Decision, planned: Planned<P>): void;
+  stuck(node: string, cause: string, planned: Planned<P>): void;
   applied(planned: Planned<P>): void;
 }
 
 /** The others are routine, or are reported from the state of the node, as for a conductor. */
 const reported: ReadonlySet<DecisionKind> = new Set(['select', 'give-up', 'mark-ready', 'fail-overdue', 'judge', 'repair']);
 
-const isOver = (state: NodePoolPlan['state']): boolean => state === 'done' || state === 'held';
+export const isOver = (state: NodePoolPlan['state']): boolean => state === 'done' || state === 'held';
 
 export function createObserver<P extends NodePoolPlan>(
   planner: NodePoolPlanner<P, unknown>,
@@ -31,43 +32,45 @@ export function createObserver<P extends NodePoolPlan>(
     kind: 'Lease',
     metadata: objects.lease?.metadata ?? { namespace: planner.lease.namespace ?? 'default', name: planner.lease.name },
   });
-  let before: NodePoolPlan['state'] | undefined;
-  let nodesBefore: ReadonlyMap<string, ConductorNode['state']> | undefined;
+  let before: Pick<NodePoolPlan, 'state' | 'nodes'> | undefined;
+  /** What still needs an Event when it ends. */
+  let open: { readonly isRunning: boolean; readonly nodes: ReadonlySet<string> } | undefined;
 
-  /** Before the first plan is applied, only the record says how things were. The plan's own write replaces it. */
-  function recall({ objects }: Planned<P>): ReadonlyMap<string, ConductorNode['state']> {
-    if (nodesBefore !== undefined) return nodesBefore;
-    const names = planner.updating?.(objects.lease) ?? [];
-    if (names.length > 0) before = 'rolling';
-    return (nodesBefore = new Map(names.map((name) => [name, 'updating'])));
+  function recordEnds(planned: Planned<P>): void {
+    const { state, blocker, nodes } = planned.plan;
+    for (const node of nodes)
+      if (node.state === 'done' && open?.nodes.has(node.name)) record('release', nodeOf(node.name, planned), 'the node is back in service');
+    if (isOver(state) && open?.isRunning)
+      record('completed', leaseOf(planned), blocker?.detail ?? `no node of pool ${pool} is waiting for an update`);
+    const away = nodes.filter((node) => node.state !== 'done' && node.state !== 'waiting');
+    open = { isRunning: !isOver(state), nodes: new Set(away.map(({ name }) => name)) };
   }
 
   return {
     written(write, planned) {
-      recall(planned);
-      const isSelection = planner.kindOf(write) === 'select';
-      if (isSelection) record('select', nodeOf(write.object.name, planned), `selected for the update of pool ${pool}`);
-      if (isRecordWrite(write) && planner.startsRollout(planned.plan, planned.objects.lease))
-        record('start', leaseOf(planned), `the update of pool ${pool} has started`);
+      const { plan, objects } = planned;
+      if (planner.kindOf(write) === 'select')
+        record('select', nodeOf(write.object.name, planned), `selected for the update of pool ${pool}`);
+      if (!isRecordWrite(write)) return;
+      // After a restart, only the record knows what was open. It is reported by the write that replaces it, and so only once.
+      const updating = open === undefined ? planner.updating(objects.lease) : undefined;
+      open ??= { isRunning: updating !== undefined, nodes: new Set(updating) };
+      if (planner.startsRollout(plan, objects.lease)) record('start', leaseOf(planned), `the update of pool ${pool} has started`);
+      recordEnds(planned);
     },
     decided({ kind, subject, why }, planned) {
       if (reported.has(kind)) record(kind, nodeOf(subject.replace('Node/', ''), planned), why);
     },
+    stuck: (node, cause, planned) => record('unwritable', nodeOf(node, planned), `the update of pool ${pool} cannot finish: ${cause}`),
     applied(planned) {
       const { state, blocker, nodes } = planned.plan;
-      const earlier = recall(planned);
-      for (const node of nodes) {
-        const was = earlier.get(node.name);
-        if (node.state === was) continue;
-        if (node.state === 'failed') record('failed', nodeOf(node.name, planned), node.detail ?? 'the update failed');
-        if (node.state === 'done' && was !== undefined && was !== 'waiting')
-          record('release', nodeOf(node.name, planned), 'the node is back in service');
-      }
-      if (state === 'stopped' && before !== state) record('stopped', leaseOf(planned), `${blocker?.code}: ${blocker?.detail}`);
-      if (isOver(state) && before !== undefined && !isOver(before))
-        record('completed', leaseOf(planned), blocker?.detail ?? `no node of pool ${pool} is waiting for an update`);
-      before = state;
-      nodesBefore = new Map(nodes.map((node) => [node.name, node.state]));
+      const failed = new Set(before?.nodes.filter((node) => node.state === 'failed').map(({ name }) => name));
+      for (const node of nodes)
+        if (node.state === 'failed' && !failed.has(node.name))
+          record('failed', nodeOf(node.name, planned), node.detail ?? 'the update failed');
+      if (state === 'stopped' && before?.state !== state) record('stopped', leaseOf(planned), `${blocker?.code}: ${blocker?.detail}`);
+      before = { state, nodes };
+      recordEnds(planned);
       metrics?.setState(pool, state);
       metrics?.countNodes(pool, phasesOf(planned));
     },

@@ -16,8 +16,8 @@ export interface NodePoolPlanner<Plan extends NodePoolPlan, Snapshot> extends No
   kindOf(write: Plan['writes'][number]): DecisionKind;
   /** Whether the record that the plan writes is that of another rollout than the stored one. */
   startsRollout(plan: Plan, lease: KubeObject | undefined): boolean;
-  /** The nodes that the stored record shows as being updated. Their return gets an Event even if an earlier process started them. */
-  updating?(lease: KubeObject | undefined): readonly string[];
+  /** The nodes that were not back when the record was stored, or undefined if no rollout was running. For Events after a restart. */
+  updating(lease: KubeObject | undefined): readonly string[] | undefined;
 }
 
 /** What the loop reads of a plan. */

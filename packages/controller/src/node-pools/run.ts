@@ -130,6 +130,7 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     },
     onDecision: (decision, planned) => observer.decided(decision, planned),
     onRefused,
+    onStuck: (node, cause, planned) => observer.stuck(node, cause, planned),
     onApplied(planned) {
       outage.end();
       [unready, conflicts] = [undefined, 0];

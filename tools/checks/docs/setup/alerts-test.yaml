@@ -138,6 +138,22 @@ tests:
           - { labels: '{alertname="InPlaceConductorFailing", job="inplace-conductor-refused"}', value: 1 }
           - { labels: '{alertname="InPlaceConductorFailing", job="inplace-conductor-broken"}', value: 1 }
 
+  - name: a denied write that is tried again every eleven minutes raises an alert, and an outage of five minutes does not
+    interval: 1m
+    input_series:
+      - series: rest_client_requests_total{job="inplace-conductor-policy", code="422"}
+        values: 0+0x10 1+0x10 2+0x10 3+0x10 4+0x10 5+0x10
+      - series: rest_client_requests_total{job="inplace-conductor-webhook", code="400"}
+        values: 0+0x10 1+0x10 2+0x10 3+0x10 4+0x10 5+0x10
+      - series: rest_client_requests_total{job="inplace-conductor-outage", code="503"}
+        values: 0+0x40 1+1x4 5+0x20
+    promql_expr_test:
+      - expr: count by (job) (ALERTS{alertname="InPlaceConductorFailing", alertstate="firing"})
+        eval_time: 58m
+        exp_samples:
+          - { labels: '{job="inplace-conductor-policy"}', value: 1 }
+          - { labels: '{job="inplace-conductor-webhook"}', value: 1 }
+
   - name: a rollout may wait for a daily window, but not longer
     interval: 4m
     input_series:
