@@ -6,6 +6,7 @@ import { agentWarnings, problemText } from '../output/agent-problems.js';
 import { figuresOf, type ReportedPool, reportPools } from '../output/pool-report.js';
 import { displayName } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
+import { shorten } from '../output/sanitize.js';
 import { counted, grouped, someOf } from '../output/summarize.js';
 import { knownPools } from '../pools/find-pool.js';
 import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
@@ -69,7 +70,7 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
   const reasonLines = (sameCode: readonly NodeReport[]): readonly string[] =>
     grouped(sameCode, ({ blocker }) => sharedSentenceOf(blocker)).map((same) => {
       const [{ waitsFor, detail, blocker }] = same;
-      return `  ${waitsFor}: ${someOf(same.map(displayName), limit)}: ${same.length === 1 ? detail : sharedSentenceOf(blocker)}`;
+      return `  ${waitsFor}: ${someOf(same.map(displayName), limit)}: ${shorten(same.length === 1 ? detail : sharedSentenceOf(blocker))}`;
     });
   return [
     `pool ${title}: ${updated} of ${total} nodes updated, ${failed} failed${isComplete ? ', complete' : ''}`,
@@ -102,7 +103,7 @@ function nodeText({ pool, orchestration }: ReportedPool, report: NodeReport, nex
   const { until } = report.blocker;
   return [
     `node/${report.missingNode ?? report.node} of pool ${pool}: ${phase}`,
-    `  ${waitsFor}: ${detail}`,
+    `  ${waitsFor}: ${shorten(detail)}`,
     ...(until === undefined || detail.includes(until) ? [] : [`  until: ${until} at the latest`]),
     ...agentProblems.map((problem) => `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`),
     ...(orchestration === 'Unknown' ? [] : [`  machine: ${machine}, ${isUpdated ? 'up to date' : 'outdated'}`]),

@@ -2,7 +2,7 @@ import { holdOf } from '@gardener-inplace/state-machine';
 import { withCluster } from '../cluster/cluster.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
-import { writeLine } from '../output/sanitize.js';
+import { shorten, writeLine } from '../output/sanitize.js';
 import { nowOf } from '../run-options.js';
 import { reportPools } from '../output/pool-report.js';
 import { type LoadedPools, narrowPools } from '../pools/find-pool.js';
@@ -57,9 +57,9 @@ function tellObstacles(call: Call, loaded: LoadedPools, names: ReadonlySet<strin
   const usual = new Set(['MANUAL', 'SLOT', 'NO_FREE_SLOT', 'NOTHING_TO_SELECT']);
   for (const { orchestration, report } of reportPools(loaded, {}, nowOf(call))) {
     for (const { node, waitsFor, detail, notes } of report.nodes.filter((each) => names.has(each.node))) {
-      if (orchestration !== 'Unknown' && !usual.has(waitsFor)) writeLine(call.stderr, `note: node/${node}: ${detail}`);
+      if (orchestration !== 'Unknown' && !usual.has(waitsFor)) writeLine(call.stderr, `note: node/${node}: ${shorten(detail)}`);
       if (orchestration === 'Unknown' && waitsFor !== 'SELECTION')
-        writeLine(call.stderr, `warning: roll would not select node/${node} now: ${detail}`);
+        writeLine(call.stderr, `warning: roll would not select node/${node} now: ${shorten(detail)}`);
       for (const note of notes) writeLine(call.stderr, `warning: node/${node}: ${note}`);
     }
   }

@@ -1,7 +1,7 @@
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { type Block, table } from '../output/block.js';
-import { writeLine } from '../output/sanitize.js';
+import { shorten, writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
 import { counted, grouped, someOf } from '../output/summarize.js';
 import { riskBlocks } from '../pools/drain-risks.js';
@@ -66,7 +66,7 @@ function leftOutNotes({ pool, rollout }: SimulatedPool, isWide: boolean): readon
   const groups = grouped(left, ({ reason = '' }) => reason);
   const notes = (isWide ? groups : groups.slice(0, shownReasons)).map((group) => {
     const names = group.map(({ name }) => name);
-    return `${someOf(names, isWide ? Infinity : 20)}; ${group[0].reason ?? ''}`;
+    return `${someOf(names, isWide ? Infinity : 20)}; ${shorten(group[0].reason ?? '')}`;
   });
   if (notes.length < groups.length) notes.push(`${groups.slice(shownReasons).flat().length} more; -o wide lists them all`);
   return notes.map((note) => `note: pool ${pool}: not updated: ${note}`);

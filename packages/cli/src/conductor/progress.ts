@@ -3,6 +3,7 @@ import type { ConductorNode, ConductorPlan, RolloutForecast } from '@gardener-in
 import { detailOf } from '../output/advice.js';
 import { table } from '../output/block.js';
 import { progressBar } from '../output/live-view.js';
+import { shorten } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
 import { textOf } from '../output/text.js';
 
@@ -81,5 +82,5 @@ function rowOf(node: ConductorNode, { plan, now }: Progress): readonly string[] 
   const slot = plan.record?.slots.find((each) => each.node === node.name);
   const origin = slot?.foreignRound === undefined ? '-' : 'selected by someone else';
   const age = slot === undefined ? '-' : durationOf(Date.parse(now) - Date.parse(slot.startedAt));
-  return [node.name, node.state, age, skipOf(node) ?? node.detail ?? (slot?.isCanary ? 'canary' : origin)];
+  return [node.name, node.state, age, shorten(skipOf(node) ?? node.detail ?? (slot?.isCanary ? 'canary' : origin))];
 }

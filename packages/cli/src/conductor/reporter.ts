@@ -10,7 +10,7 @@ import {
   resolvePolicy,
 } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
-import { writeLine } from '../output/sanitize.js';
+import { shorten, writeLine } from '../output/sanitize.js';
 import { createLiveView, heightOf, type LiveView } from '../output/live-view.js';
 import { counted } from '../output/summarize.js';
 import { drainRisks } from '../pools/drain-risks.js';
@@ -83,7 +83,8 @@ export class Reporter {
     writeLine(this.call.stderr, `Interrupted.${rest} Run the same command again to continue.`);
   }
 
-  private logChange({ name, state, detail, blocker }: ConductorNode, { record }: ConductorPlan): void {
+  private logChange({ name, state, blocker, ...node }: ConductorNode, { record }: ConductorPlan): void {
+    const detail = node.detail && shorten(node.detail);
     if (this.isNew(`failure/${name}`, state === 'failed' ? detail : undefined)) this.log(`node/${name} failed: ${detail}`);
     const isKeptBack = state !== 'failed' && state !== 'waiting' && blocker !== undefined;
     if (this.isNew(`verdict/${name}`, isKeptBack ? detail : undefined)) this.log(`node/${name} is not back: ${detail}`);

@@ -1,5 +1,6 @@
 import { marks } from '@gardener-inplace/api';
 import type { AgentProblem, Blocker, BlockerAction, NodeReport, PoolWarning, RolloutForecast } from '@gardener-inplace/state-machine';
+import { shorten } from './sanitize.js';
 
 // The libraries say what to do without naming a tool. This file names the commands.
 
@@ -38,8 +39,8 @@ const sentenceOf = (blocker: Blocker): string => `${blocker.cause}; ${helpOf(blo
 export const sharedSentenceOf = ({ action, ...blocker }: Blocker): string =>
   sentenceOf({ ...blocker, ...(action && { action: { ...action, node: 'NODE' } }) });
 
-/** The blocker's `detail`, which leaves out help that is the same for every blocker with its code. */
-export const detailOf = (blocker: Blocker): string => (blocker.detail === blocker.cause ? blocker.cause : sentenceOf(blocker));
+/** The blocker's `detail` for text output, which leaves out help that is the same for every blocker with its code. */
+export const detailOf = (blocker: Blocker): string => shorten(blocker.detail === blocker.cause ? blocker.cause : sentenceOf(blocker));
 
 const withHelp = <Found extends PoolWarning | AgentProblem>(found: Found): Found => ({ ...found, help: helpOf(found) });
 

@@ -14,6 +14,7 @@ import { conductorFacts, type LoadedPools } from '../pools/find-pool.js';
 import { advisedReport } from './advice.js';
 import { agentWarnings } from './agent-problems.js';
 import { type Block, table } from './block.js';
+import { shorten } from './sanitize.js';
 
 /** A pool with its report, as JSON shows it. Nodes alone show neither a namespace nor who selects them. */
 export type ReportedPool = { readonly namespace: string; readonly pool: string } & (
@@ -132,5 +133,5 @@ const nodeCells = ({ pool }: ReportedPool, report: NodeReport, isWide: boolean):
   report.phase,
   String(report.isUpdated),
   report.waitsFor,
-  report.detail,
+  shorten(report.detail),
 ];

@@ -4,6 +4,7 @@ import { agentWarnings } from './agent-problems.js';
 import type { Block } from './block.js';
 import { progressBar } from './live-view.js';
 import { figuresOf, type ReportedPool, spansNamespaces } from './pool-report.js';
+import { shorten } from './sanitize.js';
 import { grouped, someOf } from './summarize.js';
 
 /** A progress bar per pool, then nodes grouped by reason, the most urgent first. Its length does not depend on the number of nodes. */
@@ -42,7 +43,7 @@ function groupLines(group: readonly [NodeReport, ...NodeReport[]], width: number
   const names = group.map(displayName);
   const heading = (count: number): string => `${first.waitsFor}: ${someOf(names, count)}`;
   const example = group.every(({ detail }) => detail === first.detail) ? '' : `${displayName(first)}: `;
-  const [one = '', two, ...rest] = wrap(example + first.detail, width - 2);
+  const [one = '', two, ...rest] = wrap(example + shorten(first.detail), width - 2);
   return [
     heading([8, 5, 3, 2].find((count) => heading(count).length <= width) ?? 1),
     `  ${one}`,

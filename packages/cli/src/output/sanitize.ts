@@ -19,6 +19,18 @@ const visible = (character: string): string => {
  */
 export const sanitize = (text: string): string => text.replaceAll(/\r?\n|\t/g, ' ').replaceAll(unsafeCharacters, visible);
 
+const longestSentence = 1000;
+
+/**
+ * Cuts the middle out of a sentence that may quote an agent's message, which can have any length. The advice at its end stays. `sanitize`
+ * does not do this, because lines that list nodes must be complete.
+ */
+export function shorten(text: string): string {
+  if (text.length <= longestSentence) return text;
+  const [start, end] = [text.slice(0, longestSentence / 2), text.slice(-longestSentence / 4)];
+  return `${start} [${text.length - start.length - end.length} characters left out] ${end}`;
+}
+
 /** Whether a string needs escapes in JSON or YAML output. */
 export const needsEscaping = (text: string): boolean => text.search(unsafeCharacters) >= 0;
 
