@@ -66,7 +66,7 @@ interface Account {
   readonly server?: string | undefined;
 }
 
-async function accountKubeconfig(controlPlane: ControlPlane, { kubectl }: Installer, account: Account): Promise<string> {
+export async function accountKubeconfig(controlPlane: ControlPlane, { kubectl }: Installer, account: Account): Promise<string> {
   const token = (await kubectl(`create token ${account.name} -n ${account.namespace}`)).trim();
   const text = controlPlane.kubeconfig().replace(controlPlane.url, account.server ?? controlPlane.url);
   const config = parse(text) as { readonly users: readonly { readonly name: string }[] };

@@ -20,43 +20,59 @@ const namespace = 'node-rollout';
 const ready = [{ type: 'Ready', status: 'True' }];
 const merge = (body: object) => ({ type: 'merge', body }) as const;
 
+/** A program that rolls the nodes with the label `pool=metal`. */
+export interface Roller {
+  readonly name: string;
+  readonly file: string;
+  readonly target: string;
+  readonly prepare: (client: KubeClient) => Promise<void>;
+  /** Ends as `TARGET is complete`. */
+  readonly status: (client: KubeClient, output: string) => Promise<string | undefined>;
+}
+
+/** Creates the pool, and rolls it with examples/custom-controller. The namespace `node-rollout` must exist. */
+export function rollWithExample(administrator: string, kubeconfig: string, onRestart?: () => void): Promise<Check> {
+  const example = { name: 'the custom controller', file: exampleFile('dist/main.js'), target: 'v2', prepare: createPool, status: statusOf };
+  return rollWith(example, administrator, kubeconfig, onRestart);
+}
+
 /**
- * Rolls three nodes with examples/custom-controller, and kills it while the second is away. Each node has a pod, and their disruption
- * budget lets one go. The namespace `node-rollout` must exist.
+ * Rolls three nodes, and kills the program while the second is away. Each node has a pod, and their disruption budget lets one go.
  *
  * @param administrator the kubeconfig that plays the cluster's components
- * @param kubeconfig the example's own
- * @param onRestart called while the example is not running
+ * @param kubeconfig the program's own
+ * @param onRestart called while the program is not running
  */
-export async function rollWithExample(administrator: string, kubeconfig: string, onRestart?: () => void): Promise<Check> {
+export async function rollWith(roller: Roller, administrator: string, kubeconfig: string, onRestart?: () => void): Promise<Check> {
+  const complete = `${roller.target} is complete`;
   const client = await createKubeClient({ kubeconfig: administrator, userAgent: 'end-to-end/1' });
   const folder = await mkdtemp(join(tmpdir(), 'gardener-inplace-example-'));
   const env = { ...process.env, KUBECONFIG: join(folder, 'kubeconfig') };
   let output = '';
   const start = (): ChildProcess => {
-    const child = spawn(process.execPath, [exampleFile('dist/main.js')], { env });
+    const child = spawn(process.execPath, [roller.file], { env });
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text));
     return child;
   };
-  let example: ChildProcess | undefined;
+  let program: ChildProcess | undefined;
   try {
     await writeFile(env.KUBECONFIG, kubeconfig, { mode: 0o600 });
-    await createPool(client);
-    example = start();
+    await roller.prepare(client);
+    program = start();
     const problems = new Set<string>();
     const updated: string[] = [];
     let isKilled = false;
     const deadline = Date.now() + 120_000;
-    while ((await statusOf(client)) !== 'v2 is complete' && Date.now() < deadline && example.exitCode === null) {
+    while ((await roller.status(client, output)) !== complete && Date.now() < deadline && program.exitCode === null) {
       const nodes = await listPool(client);
       const pods = (await client.list<Pod>(resources.pods, { namespace })).items;
       const away = nodes.filter(({ spec }) => spec?.unschedulable);
       if (away.length > 1) problems.add('two nodes were cordoned at once');
       if (pods.filter(({ metadata }) => !metadata?.deletionTimestamp).length < 2) problems.add('the disruption budget was exceeded');
       if (!isKilled && updated.length === 1 && away.some(({ metadata }) => metadata?.name !== updated[0])) {
-        await kill(example);
+        await kill(program);
         onRestart?.();
-        [example, isKilled] = [start(), true];
+        [program, isKilled] = [start(), true];
       }
       for (const node of nodes.filter((each) => decodeNode(each).phase === 'Ready')) {
         const name = node.metadata?.name ?? '';
@@ -67,19 +83,20 @@ export async function rollWithExample(administrator: string, kubeconfig: string,
       await runPods(client, nodes, pods);
       await sleep(50);
     }
-    const isBack = ({ metadata, spec }: Node): boolean => metadata?.annotations?.[marks.reachedTarget] === 'v2' && !spec?.unschedulable;
-    const status = await statusOf(client);
+    const isBack = ({ metadata, spec }: Node): boolean =>
+      metadata?.annotations?.[marks.reachedTarget] === roller.target && !spec?.unschedulable;
+    const status = await roller.status(client, output);
     const found = [
       ...problems,
-      ...unless(status === 'v2 is complete', `the status is "${status}"; the output ends with ${output.slice(-2000)}`),
+      ...unless(status === complete, `the status is "${status}"; the output ends with ${output.slice(-2000)}`),
       ...unless(updated.toSorted().join() === names.join(), `updated: ${updated.join(', ')}`),
       ...unless((await listPool(client)).every(isBack), 'a node is not back in service'),
-      ...unless(isKilled, 'the example was never killed'),
+      ...unless(isKilled, 'the program was never killed'),
       ...unless(!/forbidden/i.test(output), 'a request was forbidden'),
     ];
-    return { title: 'the custom controller rolls a pool within its disruption budget, despite a kill -9', problems: found };
+    return { title: `${roller.name} rolls a pool within its disruption budget, despite a kill -9`, problems: found };
   } finally {
-    if (example !== undefined) await kill(example);
+    if (program !== undefined) await kill(program);
     await client.close();
     await rm(folder, { recursive: true });
   }

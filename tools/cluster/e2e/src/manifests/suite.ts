@@ -4,12 +4,11 @@ import { join } from 'node:path';
 import { resources } from '@gardener-inplace/api';
 import { type ControlPlane, defaultControllers, startControlPlane } from '@gardener-inplace-tools/control-plane';
 import { createKubeClient } from '@gardener-inplace/kube-runtime';
-import { parse, stringify } from 'yaml';
 import type { Check } from '../check.js';
 import { eventually, unless } from '../simulation/eventually.js';
 import { conductorChecks } from './conductor.js';
-import { exampleFile, rollWithExample } from './custom-controller.js';
 import { type Installer, namespace, prepareInstallation } from './install.js';
+import { nodeRolloutChecks } from './node-rollout.js';
 import { restartChecks } from './restarts.js';
 
 /** What `kubectl inplace manifests` prints, applied to a real API server. The suite `image` also runs the pods. */
@@ -25,7 +24,7 @@ export async function* manifests(): AsyncIterable<Check> {
     yield await leasesCheck(controlPlane);
     yield* conductorChecks(controlPlane, installer, folder);
     yield await policyTypesCheck(installer);
-    yield await exampleCheck(controlPlane, installer);
+    yield* nodeRolloutChecks(controlPlane, installer);
     const target = ['--target-user=inplace', '--target-secret=target'];
     for (const name of ['controller', 'webhook'] as const) {
       for (const cluster of ['--for=control', '--for=target'])
@@ -36,14 +35,6 @@ export async function* manifests(): AsyncIterable<Check> {
     await controlPlane.stop();
     await rm(folder, { recursive: true });
   }
-}
-
-async function exampleCheck(controlPlane: ControlPlane, { kubectl }: Installer): Promise<Check> {
-  await kubectl(`apply -f ${exampleFile('manifests.yaml')}`);
-  const token = (await kubectl('create token controller -n node-rollout')).trim();
-  const config = parse(controlPlane.kubeconfig()) as { readonly users: readonly { readonly name: string }[] };
-  const kubeconfig = stringify({ ...config, users: config.users.map(({ name }) => ({ name, user: { token } })) });
-  return rollWithExample(controlPlane.kubeconfig(), kubeconfig);
 }
 
 function appliedCheck(name: string, applying: Promise<string>): Promise<Check> {
