@@ -104,20 +104,20 @@ const writers: Readonly<Record<Effect, Writer>> = {
     if (vocabulary === 'gep') draft.labels[marks.readyForUpdate] = 'true';
     else draft.condition = conditionAt('ReadyForUpdate', now);
   },
-  'close gate': (draft, found, { vocabulary, now }) => {
+  'close gate': (draft, found, { now }) => {
     draft.labels[marks.readyForUpdate] = null;
     draft.labels[marks.readyToUpdate] = null;
     draft.annotations[marks.readyFor] = null;
     draft.annotations[marks.readySince] = null;
-    if (vocabulary === 'shipped' && found.reason === 'ReadyForUpdate') draft.condition = verdict(draft, found, now);
+    // In either vocabulary: agents obey the condition, whoever wrote it.
+    if (found.reason === 'ReadyForUpdate') draft.condition = verdict(draft, found, now);
   },
-  'start over': (draft, found, { vocabulary, now, keepsSelection = false }) => {
+  'start over': (draft, found, { now, keepsSelection = false }) => {
     for (const label of [marks.readyForUpdate, marks.readyToUpdate]) draft.labels[label] = null;
     for (const annotation of [marks.readyFor, marks.readySince]) draft.annotations[annotation] = null;
     // With both labels and this condition, a machine controller would drain the node. In an automatic pool we do that.
     if (!keepsSelection) draft.labels[marks.selected] = null;
-    if (vocabulary === 'shipped' && found.reason !== undefined && !isWaiting.has(found.reason))
-      draft.condition = conditionAt('CandidateForUpdate', now);
+    if (found.reason !== undefined && !isWaiting.has(found.reason)) draft.condition = conditionAt('CandidateForUpdate', now);
   },
   'add success': (draft, _, { vocabulary, now }) => {
     if (vocabulary === 'gep') draft.labels[marks.updateSuccessful] = 'true';

@@ -18,6 +18,7 @@ export interface PoolDriver {
   readonly world: Rehearsal;
   /** Decides and writes until nothing more is decided. */
   settle(): void;
+  isAtRest(): boolean;
   /** Performs so many writes of what is decided now, then stops as if killed. */
   writeOnly(count: number): void;
   /** The agent of a node reports what was claimed, or another target. */
@@ -63,6 +64,7 @@ export function drive(start: PoolSnapshot, policy: PoolPolicy = {}): PoolDriver 
       }
       throw new Error('the pool never comes to rest');
     },
+    isAtRest: () => planPool(world.snapshot(), policy, now()).length === 0,
     writeOnly: (count) => {
       let left = count;
       for (const decision of planPool(world.snapshot(), policy, now()))

@@ -66,7 +66,6 @@ function decisionsOf(rollout: RolloutContext, { closing, grants }: Selection, le
     ...planRepairs(rollout),
     // Pods must not return while the agent is at work.
     ...decideEach(left, ({ node, phase }) => (phase === 'Updating' ? undefined : giveBack(rollout, node, 'the node left the pool'))),
-    // Before the updates, so that a drained node is not marked ready for a target that was taken back.
     ...planCandidates(rollout),
     ...planGivenUp(rollout),
     ...planUpdates(rollout),

@@ -3,7 +3,7 @@ import type { PersistentVolume } from '../../drain/local-volumes.js';
 import { isCordonOfMachineController } from '../../node/decode.js';
 import { lastUpdateTimes } from '../../node/history.js';
 import { holdsSlot } from '../../node/phase.js';
-import { blocked, type Blocker } from '../../objects/blocker.js';
+import type { Blocker } from '../../objects/blocker.js';
 import { day } from '../../objects/time.js';
 import { rulesOf } from '../../policy/rules.js';
 import { obstacleOf } from '../create.js';
@@ -133,10 +133,6 @@ function forecastFacts(rollout: RolloutContext, each: RolloutNode, { state }: No
 /** A failed node is tried again for a new target. */
 const isRetried = (each: RolloutNode): boolean => each.phase === 'Failed' && each.isAuto && !each.isPaused && isOutdatedClaim(each);
 
-const otherVocabulary = blocked('UNCONFIRMED', 'its ready mark is a condition, which only the vocabulary shipped removes', {
-  help: 'set vocabulary to shipped until the node is back',
-});
-
 function updateFacts(rollout: RolloutContext, each: RolloutNode): Partial<ForecastNode> {
   const { marks: found, phase, isUpdated } = each;
   const since = found.claim?.since ?? found.reasonSince;
@@ -144,7 +140,6 @@ function updateFacts(rollout: RolloutContext, each: RolloutNode): Partial<Foreca
     return isUpdated ? { stage: 'over' } : { stage: 'granted', obstacle: rollout.isPaused ? reasons.paused : undefined };
   // A drain is called off if the pool has returned to the node's version.
   if (phase === 'Draining') return isUpdated && found.claim?.target !== each.target ? { stage: 'over' } : { stage: 'draining', since };
-  if (found.reason === 'ReadyForUpdate' && rollout.policy.vocabulary !== 'shipped') return { obstacle: otherVocabulary };
   const success = phase === 'Succeeded' ? rollout.driver.judgeSuccess(each) : undefined;
   if (success?.is === 'unconfirmed') return { obstacle: rollout.driver.whyUnconfirmed(each) };
   if (success !== undefined && success.is !== 'confirmed') return { stage: 'granted' };

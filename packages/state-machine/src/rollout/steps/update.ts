@@ -38,7 +38,8 @@ function drain(rollout: RolloutContext, each: RolloutNode): Decision | undefined
   const { name, marks: found } = each;
   const { claim } = found;
   if (claim === undefined) return undefined;
-  if (isOutdatedClaim(each) && !each.isUpdated) return retarget(rollout, each);
+  // If the pool has returned to the node's version, `planCandidates` calls the drain off.
+  if (isOutdatedClaim(each)) return each.isUpdated ? undefined : retarget(rollout, each);
   if (isRunOver(found))
     return transition(rollout, each, ['select', 'run-over'], { claim: { target: claim.target, since: claimTime(found, rollout.now) } });
   if (isDrainedElsewhere(rollout, each)) return undefined;

@@ -1,7 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
-import { resources } from '@gardener-inplace/api';
+import { marks, resources } from '@gardener-inplace/api';
+import { decodeNode } from '../../../src/index.js';
 import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
-import { drive } from '../../support/pool-driver.js';
+import { drive, type PoolDriver } from '../../support/pool-driver.js';
+
+const retry = { metadata: { labels: { [marks.updateResult]: null, [marks.updateFailed]: null } } };
 
 describe('what people do meanwhile', () => {
   it.each(['Draining', 'Ready'])('a node uncordoned while it is %s is cordoned again, and drained again of what came back', (phase) => {
@@ -92,6 +95,61 @@ describe('what people do meanwhile', () => {
     pool.settle();
     expect(pool.phases()).toEqual({ 'node-01': 'Idle', 'node-02': 'Idle' });
     expect(pool.cordoned()).toEqual([]);
+  });
+
+  it.each([
+    ['is drained', []],
+    ['still has a pod', [pod('web', 'node-01')]],
+  ])('a node that %s when its template is taken back loses no pod and is not marked ready', (_, pods) => {
+    const pool = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods });
+    while (pool.phases()['node-01'] !== 'Draining') pool.writeOnly(50);
+    pool.useClass('metal-v1');
+    pool.settle();
+    expect(pool.phases()).toEqual({ 'node-01': 'Idle' });
+    expect(pool.cordoned()).toEqual([]);
+    expect(pool.world.snapshot().pods).toMatchObject(pods);
+  });
+
+  describe.each([
+    ['shipped', 'gep'],
+    ['gep', 'shipped'],
+  ] as const)('a change of the vocabulary from %s to %s', (first, second) => {
+    it.each(['successful', 'failed'] as const)('finishes after any plan, if the first result is %s', (firstResult) => {
+      for (let plans = 0, isOver = false; !isOver; plans += 1) {
+        const before = drive(poolBeforeUpdate({ nodes: 2 }), { vocabulary: first });
+        const results = [firstResult];
+        const step = (pool: PoolDriver): void => {
+          pool.writeOnly(50);
+          pool.pass(1);
+          for (const [name, phase] of Object.entries(pool.phases())) {
+            if (phase === 'Ready' && pool.isAtRest()) pool.report(name, results.pop() ?? 'successful');
+            if (phase === 'Failed' && pool.isAtRest()) pool.patchNode(name, retry);
+          }
+        };
+        for (let count = 0; count < plans; count += 1) step(before);
+        isOver = before.isAtRest() && before.classes().every((name) => name === 'metal-v2');
+        const after = drive(before.world.snapshot(), { vocabulary: second });
+        after.pass(plans);
+        for (let count = 0; count < 40; count += 1) step(after);
+        const { nodes, machines } = after.world.snapshot();
+        expect({
+          plans,
+          classes: after.classes(),
+          cordoned: after.cordoned(),
+          phases: nodes.map((node) => [decodeNode(node).phase, decodeNode(node).marks.ready]),
+          machines: machines.map(({ status }) => status?.currentStatus?.phase),
+        }).toEqual({
+          plans,
+          classes: ['metal-v2', 'metal-v2'],
+          cordoned: [],
+          phases: [
+            ['Idle', false],
+            ['Idle', false],
+          ],
+          machines: ['Running', 'Running'],
+        });
+      }
+    });
   });
 
   it('a set whose template is wanted again may grow again', () => {

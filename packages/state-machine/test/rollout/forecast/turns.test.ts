@@ -88,11 +88,11 @@ it('a node that already runs the configuration takes no time', () => {
   expect([outcomes(planRollout(...given)), outcomes(replay(...given))]).toEqual([expected, expected]);
 });
 
-it('a node is left if the policy cannot remove its ready mark', () => {
+it('a node whose ready mark is in the other vocabulary is updated', () => {
   const rollout = drive(poolBeforeUpdate(pool), { vocabulary: 'shipped' });
   rollout.settle();
   const given = [rollout.world.snapshot(), { vocabulary: 'gep' }, { now: rollout.now() }] as const;
-  const expected = ['node-01 left', 'node-02 left'];
+  const expected = ['node-01 updated 0', 'node-02 updated 10'];
   expect([outcomes(planRollout(...given)), outcomes(replay(...given))]).toEqual([expected, expected]);
 });
 
