@@ -67,7 +67,7 @@ const table = [
     ['clear marks', 'release autoscaler'],
     'the machine already has the desired template',
   ),
-  row('Candidate', 'slot-granted', 'orchestrator', 'Draining', ['claim', 'cordon'], 'the budget has a free slot'),
+  row('Candidate', 'slot-granted', 'orchestrator', 'Draining', ['claim', 'cordon'], 'the pool has a free slot'),
   row('Candidate', 'user-selected', 'user', 'Selected', byActor, 'in a manual pool a person chooses the node'),
   row('Selected', 'user-unselected', 'user', 'Candidate', byActor, 'the drain has not started, so the selection can be undone'),
   row('Selected', 'slot-granted', 'orchestrator', 'Draining', ['claim', 'cordon', 'start over'], 'a user selected the node'),

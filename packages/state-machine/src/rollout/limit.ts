@@ -1,6 +1,6 @@
 import { type IntOrString, type Node, resolveIntOrPercent } from '@gardener-inplace/api';
 import { lastUpdateTimes } from '../node/history.js';
-import { holdsSlot, type Phase } from '../node/phase.js';
+import { holdsSlot } from '../node/phase.js';
 import { startingTaint } from '../node/taints.js';
 import { blocked, type Blocker, retryAdvice } from '../objects/blocker.js';
 import { countOf, findCondition, isReady, isTerminating, listed } from '../objects/helpers.js';
@@ -57,26 +57,33 @@ export function noFreeSlot(rollout: RolloutContext, candidates: readonly Rollout
   const { limit, unavailable } = rollout.driver;
   if (limit.free > 0 && candidates.some((each) => groupOf(rollout, each).free > 0)) return undefined;
   const holders = rollout.nodes.filter((each) => hasSlot(rollout, each) && !isExempt(rollout, each));
-  return limitUsedUp(limit, holders, unavailable());
+  return limitUsedUp(
+    limit.maxUnavailable + limit.surge,
+    holders.map(({ name, phase }) => ({
+      name,
+      needsRetry: phase === 'Failed',
+      detail: phase === 'Idle' ? 'its slot is freed next' : undefined,
+    })),
+    unavailable(),
+  );
 }
 
-const holding: Partial<Record<Phase, string>> = { Failed: 'failed', Idle: 'its slot is freed next' };
+interface SlotHolder {
+  readonly name: string;
+  /** Its update failed, so waiting does not free the slot. */
+  readonly needsRetry: boolean;
+  readonly detail?: string | undefined;
+}
 
 /** Names the nodes that hold the slots, and those that are down. */
-export function limitUsedUp(
-  limit: Budget,
-  holders: readonly Pick<RolloutNode, 'name' | 'phase'>[],
-  down: readonly string[],
-): Blocker<'NO_FREE_SLOT'> {
-  if (holders.length + down.length === 0 && limit.maxUnavailable === 0) return reasons.noLimit;
-  const updating = holders.map(({ name, phase }) => `${name} (${holding[phase] ?? 'being updated'})`);
-  const cause = `the budget of ${limit.maxUnavailable + limit.surge} is used up by ${listed([...updating, ...down])}`;
-  if (down.length > 0)
-    return blocked('NO_FREE_SLOT', cause, {
-      help: 'repair the nodes that are down, set them aside, replace them, or raise maxUnavailable',
-    });
-  const isStuck = holders.length > 0 && holders.every(({ phase }) => phase === 'Failed');
-  return blocked('NO_FREE_SLOT', cause, isStuck ? retryAdvice(holders.length === 1 ? holders[0]!.name : undefined) : {});
+export function limitUsedUp(limit: number, holders: readonly SlotHolder[], down: readonly string[]): Blocker<'NO_FREE_SLOT'> {
+  if (holders.length + down.length === 0 && limit === 0) return reasons.noLimit;
+  const updating = holders.map(({ name, needsRetry, detail }) => `${name} (${detail ?? (needsRetry ? 'failed' : 'being updated')})`);
+  const cause = `the limit of ${limit} is used up by ${listed([...updating, ...down])}`;
+  const failed = holders.filter(({ needsRetry }) => needsRetry);
+  if (failed.length > 0) return blocked('NO_FREE_SLOT', cause, retryAdvice(failed.length === 1 ? failed[0]!.name : undefined));
+  const help = 'repair the nodes that are down, set them aside, replace them, or raise maxUnavailable';
+  return blocked('NO_FREE_SLOT', cause, down.length > 0 ? { help } : {});
 }
 
 /** Why a node that holds no slot takes no pods. */
@@ -86,10 +93,14 @@ export function outageOf(node: Node): string {
   return node.spec?.unschedulable ? 'cordoned' : `tainted ${startingTaint(node) ?? ''}`;
 }
 
-/** Whether so many nodes failed that no more may be selected. */
+/** How many failed nodes stop the rollout of a pool of this size. */
+export const failureLimit = ({ stopAfterFailures = Infinity, failureBudget }: PoolPolicy, size: number): number =>
+  Math.min(stopAfterFailures, failureBudget === undefined ? Infinity : resolveLimit(failureBudget, size) + 1);
+
+/** The deprecated `failureBudget` has a code of its own, and also counts the failures in a pool's manual deployments. */
 export const isFailureBudgetSpent = ({ nodes, size, setAside, policy: { failureBudget } }: RolloutContext): boolean =>
   failureBudget !== undefined &&
-  countOf(nodes, (each) => each.phase === 'Failed' && !isExempt({ setAside }, each)) > resolveLimit(failureBudget, size);
+  countOf(nodes, (each) => each.phase === 'Failed' && !isExempt({ setAside }, each)) >= failureLimit({ failureBudget }, size);
 
 /**
  * Whether more nodes are down than a rollout could account for. A zone or a network is out then, and whatever is done to a single node

@@ -5,7 +5,7 @@ import { windowBlocker } from '../policy/windows.js';
 import type { Observation } from './health/observe.js';
 import { areMoreDue, startingDaemon, unhealthyCanary } from './health/soak.js';
 import { verdictBlocker } from './health/tracks.js';
-import { resolveLimit } from './limit.js';
+import { failureLimit } from './limit.js';
 import { hasSoaked, type RolloutProgress } from './progress.js';
 import type { BlockerOfPolicy, StartContext } from './start-types.js';
 
@@ -37,9 +37,8 @@ export function outsideWindow(
 }
 
 export function tooManyFailures({ context: { nodes, policy }, verdicts }: Observation): BlockerOfPolicy | undefined {
-  const { stopAfterFailures = Infinity, failureBudget } = policy;
   const failed = nodes.filter(({ state }) => state === 'failed').map(({ node }) => nameOf(node));
-  const limit = Math.min(stopAfterFailures, failureBudget === undefined ? Infinity : resolveLimit(failureBudget, nodes.length) + 1);
+  const limit = failureLimit(policy, nodes.length);
   if (failed.length < limit) return undefined;
   const cause = `${listed(failed, 3)} failed, and the policy stops after ${limit === 1 ? 'the first failure' : `${limit} failures`}`;
   const judged = failed.find((name) => verdicts.has(name));

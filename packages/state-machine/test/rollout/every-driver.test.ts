@@ -204,7 +204,15 @@ describe.each<[string, (nodes: readonly object[], aside: readonly string[]) => B
       return planNodes({ ...objectsOf(poolOfThree(patches)), target: 'v2', record: undefined, setAside }, {}, now).blocker;
     },
   ],
-])('a limit that is used up, in %s,', (_, blockerWith) => {
+  [
+    'planConductor',
+    (patches, aside) => {
+      const entries = JSON.stringify(Object.fromEntries(aside.map((name) => [name, { as: 'repair', at: now }])));
+      const lease = annotated({ 'inplace.gardener.cloud/set-aside': entries });
+      return planConductor({ ...objectsOf(poolOfThree(patches)), pool: 'gpu', lease }, {}, now).blocker;
+    },
+  ],
+])('a limit that is used up, in %s,', (driver, blockerWith) => {
   const down = { status: { conditions: [{ type: 'Ready', status: 'False' }] } };
   const failed = patched(inStep('UpdateFailed') as Node, { metadata: { labels: { [marks.updateResult]: 'failed' } } });
 
@@ -212,11 +220,14 @@ describe.each<[string, (nodes: readonly object[], aside: readonly string[]) => B
     ['is down', down],
     ['has failed', failed],
   ])('is not blamed on a node that %s and is set aside', (_, state) => {
-    expect(blockerWith([state, down], ['node-01'])?.cause).toBe('the budget of 1 is used up by node-02 (not ready)');
+    expect(blockerWith([state, down], ['node-01'])?.cause).toBe('the limit of 1 is used up by node-02 (not ready)');
   });
 
-  it('asks for a retry if only failed nodes hold it, because waiting frees no slot', () => {
-    expect(blockerWith([failed], [])).toMatchObject({ code: 'NO_FREE_SLOT', action: { type: 'retry' } });
+  it('asks for a retry if a failed node holds it, because waiting frees no slot', () => {
+    expect(blockerWith([failed], [])).toMatchObject({
+      code: driver === 'planConductor' ? 'NODES_FAILED' : 'NO_FREE_SLOT',
+      action: { type: 'retry' },
+    });
   });
 });
 

@@ -65,7 +65,7 @@ function limitsOfPool(view: PoolView, policy: ResolvedPolicy): Fenceposts | unde
   return { surge: limits.reduce((sum, each) => sum + each.surge, 0), unavailable };
 }
 
-/** The budget of a pool. Nodes that are down or being updated use it up, and available surge machines add to it. */
+/** The limit of a pool. Nodes that are down or being updated use it up, and available surge machines add to it. */
 export function budgetOf(view: PoolView, policy: ResolvedPolicy): Budget {
   const aside = leftOut(view);
   const sum = (count: (deployment: DeploymentView) => number): number => view.deployments.reduce((total, each) => total + count(each), 0);

@@ -2,6 +2,8 @@ import type { Node } from '@gardener-inplace/api';
 import type { Phase } from '../../node/phase.js';
 import { type AwayReason, poolNodeOf } from '../../node/pool-node.js';
 import { whyBeingRemoved } from '../../node/taints.js';
+import { isTerminating } from '../../objects/helpers.js';
+import { outageOf } from '../../rollout/limit.js';
 
 /** What a node's own labels, conditions and taints say about its update. */
 export interface ObservedNode {
@@ -36,11 +38,7 @@ const steps: Readonly<Record<Phase, ObservedNode['step']>> = {
   Failed: 'updating',
 };
 
-const outages: Readonly<Partial<Record<AwayReason, string>>> = {
-  'not-ready': 'not Ready',
-  cordoned: 'cordoned',
-  starting: 'waiting for its critical components',
-};
+const outages: ReadonlySet<AwayReason | undefined> = new Set(['not-ready', 'cordoned', 'starting']);
 
 const longestSuccess = 200;
 
@@ -56,7 +54,7 @@ export function observeNode(node: Node): ObservedNode {
     step: steps[phase],
     stepSince: marks.claim?.since ?? (succeededAt === undefined ? marks.reasonSince : undefined),
     failure: isFailed ? marks.failureMessage || 'the node agent reported a failure' : undefined,
-    outOfService: node.metadata?.deletionTimestamp === undefined ? away && outages[away] : 'being deleted',
+    outOfService: isTerminating(node) || outages.has(away) ? outageOf(node) : undefined,
     // It goes into the Lease, and a kubelet can write an annotation of any length.
     success: (succeededAt ?? marks.lastUpdate)?.slice(0, longestSuccess),
     succeededAt,

@@ -3,8 +3,8 @@ import { blocked, needsPerson, retryAdvice, withFacts } from '../../objects/bloc
 import { byName, listed } from '../../objects/helpers.js';
 import { evidenceOf, quoted } from '../../rollout/evidence.js';
 import { verdictBlocker } from '../../rollout/health/tracks.js';
+import { limitUsedUp } from '../../rollout/limit.js';
 import { isAboutHealth } from '../../rollout/policy-gates.js';
-import { reasons } from '../../rollout/reasons.js';
 import type { Starts } from '../../rollout/start-types.js';
 import type { ObservedNode } from './observe.js';
 import { failureOf } from './slots.js';
@@ -92,13 +92,15 @@ export function poolStatus(
 }
 
 function noFreeSlot(nodes: readonly ConductorNode[], limit: number): BlockerOfConductor | undefined {
-  const away = nodes.filter((node) => node.isAway);
-  if (limit === 0) return reasons.noLimit;
+  // Under a limit of 0, no node is to blame.
+  const away = nodes.filter(({ isAway }) => isAway && limit > 0);
   if (away.length < limit) return undefined;
-  // A failed node keeps its slot, so waiting for it does not help.
-  const failed = away.filter(({ state, blocker }) => state === 'failed' && blocker === undefined);
-  const advice = failed.length === 0 ? undefined : retryAdvice(failed.length === 1 ? failed[0]?.name : undefined);
-  return blocked('NO_FREE_SLOT', `the limit of ${limit} is reached by ${describe(away)}`, advice);
+  const isDown = ({ state, detail }: ConductorNode): boolean => (state === 'waiting' || state === 'done') && detail !== undefined;
+  // A retry does not help a node that is lost or worse than before.
+  const holders = away
+    .filter((node) => !isDown(node))
+    .map(({ name, state, detail = state, blocker }) => ({ name, detail, needsRetry: state === 'failed' && blocker === undefined }));
+  return limitUsedUp(limit, holders, away.filter(isDown).map(withCause));
 }
 
 function skipped(waiting: readonly ConductorNode[]): BlockerOfConductor | undefined {
@@ -107,8 +109,6 @@ function skipped(waiting: readonly ConductorNode[]): BlockerOfConductor | undefi
   return causes.length === 0 ? undefined : blocked('NODES_SKIPPED', `no node can start: ${describe(causes)}`);
 }
 
-const describe = (nodes: readonly ConductorNode[]): string =>
-  listed(
-    nodes.map(({ name, state, detail, blocker }) => `${name} (${detail ?? blocker?.detail ?? state})`),
-    3,
-  );
+const withCause = ({ name, state, detail, blocker }: ConductorNode): string => `${name} (${detail ?? blocker?.detail ?? state})`;
+
+const describe = (nodes: readonly ConductorNode[]): string => listed(nodes.map(withCause), 3);

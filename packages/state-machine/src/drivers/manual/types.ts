@@ -37,7 +37,7 @@ export interface ConductorSnapshot {
   readonly unwritable?: Readonly<Record<string, string>> | undefined;
 }
 
-/** Why a pool or a node waits under a conductor. */
+/** Why a pool or a node waits under a conductor. Later releases may return other codes of `blockerCodes`. */
 export type BlockerOfConductor = Blocker<
   | BlockerOfPolicy['code']
   | 'NO_FREE_SLOT'

@@ -191,6 +191,7 @@ export function obstaclesOf(
         : blocked('NODES_SKIPPED', fault);
     if (blocker === undefined) continue;
     const code = !renamed.has(blocker.code) ? blocker.code : outOfService === undefined ? 'MANAGED_ELSEWHERE' : 'OUT_OF_SERVICE';
+    // A further gate keeps its own code. The type lists only today's, because widening it would break exhaustive switches.
     found.set(name, { ...blocker, code } as BlockerOfConductor);
   }
   return found;

@@ -127,8 +127,8 @@ export class Capacity {
     if (this.free > 0) return undefined;
     const holders = this.all.flatMap(({ selected }) => [...selected]);
     return limitUsedUp(
-      useOf(this.all, this.maxUnavailable),
-      holders.map(({ node, state }) => ({ name: nameOf(node), phase: state === 'failed' ? 'Failed' : 'Updating' }) as const).sort(byName),
+      this.maxUnavailable + useOf(this.all, this.maxUnavailable).surge,
+      holders.map(({ node, state }) => ({ name: nameOf(node), needsRetry: state === 'failed' })).sort(byName),
       [...this.all.flatMap(({ down }) => [...down].map(withOutage)), ...this.lost.map((name) => `${name} (lost)`)].sort(),
     );
   }
