@@ -164,6 +164,20 @@ it.each([
   120_000,
 );
 
+it('continues the soak in a Lease of format 1', async () => {
+  const progress = { running: [], lastWave: ['a'], durations: [], canaries: ['a'], soakingSince: new Date().toISOString(), workloads: [] };
+  const annotations = {
+    'inplace.gardener.cloud/nodes-record': JSON.stringify({ version: 1, templateHash: 'v2', selected: {}, progress }),
+    'inplace.gardener.cloud/nodes-target': 'v2',
+    'inplace.gardener.cloud/nodes-updating': 'a',
+  };
+  cluster.store.put(resources.leases, { metadata: { ...lease, annotations } });
+  const rollout = start({ policy: { canary: 1, soak: '1h' }, isUpdated: (each) => nameOf(each) === 'a' });
+  await until(() => rollout.plan !== undefined);
+  expect(rollout.plan?.blocker).toMatchObject({ code: 'SOAKING', cause: expect.stringContaining('the soak of a') });
+  expect(rollout.events.map(({ reason }) => reason)).toEqual(['NodeReleased']);
+});
+
 it('follows a new target, and leaves out the nodes that a gate, isUpdated or setAside names', async () => {
   let target = 'v2';
   putNode('d', { runs: 'v2' });
