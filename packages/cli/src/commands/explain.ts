@@ -1,3 +1,4 @@
+import { listed } from '@gardener-inplace/api/helpers';
 import { type NodeReport, possibleTransitions, type PoolReport, type Transition } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
@@ -7,7 +8,7 @@ import { figuresOf, type ReportedPool, reportPools } from '../output/pool-report
 import { displayName } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
 import { shorten } from '../output/sanitize.js';
-import { counted, grouped, someOf } from '../output/summarize.js';
+import { counted, grouped } from '../output/summarize.js';
 import { knownPools } from '../pools/find-pool.js';
 import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
@@ -70,7 +71,7 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
   const reasonLines = (sameCode: readonly NodeReport[]): readonly string[] =>
     grouped(sameCode, ({ blocker }) => sharedSentenceOf(blocker)).map((same) => {
       const [{ waitsFor, detail, blocker }] = same;
-      return `  ${waitsFor}: ${someOf(same.map(displayName), limit)}: ${shorten(same.length === 1 ? detail : sharedSentenceOf(blocker))}`;
+      return `  ${waitsFor}: ${listed(same.map(displayName), limit)}: ${shorten(same.length === 1 ? detail : sharedSentenceOf(blocker))}`;
     });
   return [
     `pool ${title}: ${updated} of ${total} nodes updated, ${failed} failed${isComplete ? ', complete' : ''}`,

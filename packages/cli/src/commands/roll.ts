@@ -1,4 +1,5 @@
 import { durationMilliseconds } from '@gardener-inplace/api';
+import { listed } from '@gardener-inplace/api/helpers';
 import { type ConductorOptions, runConductor } from '@gardener-inplace/controller';
 import { type KubeClient, type RequestFacts, systemClock } from '@gardener-inplace/kube-runtime';
 import {
@@ -19,7 +20,7 @@ import { outlastRestart, readLease, requireManual, requireRights, throwWithAdvic
 import { readPolicy, warnOfIgnoredKeys } from '../files/read-policy.js';
 import { detailOf } from '../output/advice.js';
 import { writeLine } from '../output/sanitize.js';
-import { counted, someOf } from '../output/summarize.js';
+import { counted } from '../output/summarize.js';
 import { textOf } from '../output/text.js';
 import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
 import { onlyPool } from '../pools/find-pool.js';
@@ -184,7 +185,7 @@ function throwIfStopped(pool: string, { state, blocker }: ConductorPlan): void {
 function conclude({ stdout }: Call, pool: string, plan: ConductorPlan): number {
   const held = plan.nodes.filter((node) => node.state === 'waiting').map(({ name }) => name);
   const which = plan.nodes.some(({ blocker }) => blocker?.code === 'SET_ASIDE') ? 'nodes that are set aside or held' : 'held nodes';
-  writeLine(stdout, held.length === 0 ? `No node of pool ${pool} is waiting for an update.` : `Only ${which} are left: ${someOf(held)}.`);
+  writeLine(stdout, held.length === 0 ? `No node of pool ${pool} is waiting for an update.` : `Only ${which} are left: ${listed(held)}.`);
   return held.length === 0 ? 0 : onlyHeldNodesLeft;
 }
 

@@ -1,9 +1,10 @@
+import { listed } from '@gardener-inplace/api/helpers';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { type Block, table } from '../output/block.js';
 import { shorten, writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
-import { counted, grouped, someOf } from '../output/summarize.js';
+import { counted, grouped } from '../output/summarize.js';
 import { riskBlocks } from '../pools/drain-risks.js';
 import { narrowPools } from '../pools/find-pool.js';
 import { forecastPools, type SimulatedPool } from '../pools/forecasts.js';
@@ -66,7 +67,7 @@ function leftOutNotes({ pool, rollout }: SimulatedPool, isWide: boolean): readon
   const groups = grouped(left, ({ reason = '' }) => reason);
   const notes = (isWide ? groups : groups.slice(0, shownReasons)).map((group) => {
     const names = group.map(({ name }) => name);
-    return `${someOf(names, isWide ? Infinity : 20)}; ${shorten(group[0].reason ?? '')}`;
+    return `${listed(names, isWide ? Infinity : 20)}; ${shorten(group[0].reason ?? '')}`;
   });
   if (notes.length < groups.length) notes.push(`${groups.slice(shownReasons).flat().length} more; -o wide lists them all`);
   return notes.map((note) => `note: pool ${pool}: not updated: ${note}`);
@@ -81,7 +82,7 @@ function summaryOf({ pool, isConducted, rollout }: SimulatedPool): readonly stri
   return [
     `Pool ${pool}: the last node is back at ${endsAt.replace(/\.\d+/, '')}, in ${remaining}.`,
     `  Assumes ${minutesText(minutesPerNode)} per node${roll}.`,
-    ...(canaries.length > 0 ? [`  Canary: ${someOf(canaries)}`] : []),
+    ...(canaries.length > 0 ? [`  Canary: ${listed(canaries)}`] : []),
     ...(left.length > 0 ? [`  Leaves out ${counted(left.length, 'node')}.`] : []),
   ];
 }

@@ -1,5 +1,6 @@
+import { listed } from '@gardener-inplace/api/helpers';
 import type { AgentProblem, NodeReport } from '@gardener-inplace/state-machine';
-import { grouped, someOf } from './summarize.js';
+import { grouped } from './summarize.js';
 
 export const problemText = ({ code, place, detail, help }: AgentProblem): string =>
   `${place ? `${place}: ` : ''}${detail} (${code}); ${help}`;
@@ -8,7 +9,7 @@ export const problemText = ({ code, place, detail, help }: AgentProblem): string
 export function agentWarnings(nodes: readonly NodeReport[], limit = Infinity): readonly string[] {
   const reported = nodes.flatMap(({ node, agentProblems = [] }) => agentProblems.map((problem) => ({ node, text: problemText(problem) })));
   const lines = grouped(reported, ({ text }) => text).map(
-    (same) => `warning: agent on ${someOf(same.map(({ node }) => node))}: ${same[0].text}`,
+    (same) => `warning: agent on ${listed(same.map(({ node }) => node))}: ${same[0].text}`,
   );
   return lines.length <= limit ? lines : [...lines.slice(0, limit), `and ${lines.length - limit} more; use -o wide to list them all`];
 }

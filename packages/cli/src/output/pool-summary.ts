@@ -1,3 +1,4 @@
+import { listed } from '@gardener-inplace/api/helpers';
 import { holdsSlot, type NodeReport } from '@gardener-inplace/state-machine';
 import { wrap } from '../help/help.js';
 import { agentWarnings } from './agent-problems.js';
@@ -5,7 +6,7 @@ import type { Block } from './block.js';
 import { progressBar } from './live-view.js';
 import { figuresOf, type ReportedPool, spansNamespaces } from './pool-report.js';
 import { shorten } from './sanitize.js';
-import { grouped, someOf } from './summarize.js';
+import { grouped } from './summarize.js';
 
 /** A progress bar per pool, then nodes grouped by reason, the most urgent first. Its length does not depend on the number of nodes. */
 export function summaryBlocks(pools: readonly ReportedPool[], width: number): readonly Block[] {
@@ -41,7 +42,7 @@ export const displayName = ({ node, machine }: NodeReport): string => node || ma
 function groupLines(group: readonly [NodeReport, ...NodeReport[]], width: number): readonly string[] {
   const [first] = group;
   const names = group.map(displayName);
-  const heading = (count: number): string => `${first.waitsFor}: ${someOf(names, count)}`;
+  const heading = (count: number): string => `${first.waitsFor}: ${listed(names, count)}`;
   const example = group.every(({ detail }) => detail === first.detail) ? '' : `${displayName(first)}: `;
   const [one = '', two, ...rest] = wrap(example + shorten(first.detail), width - 2);
   return [

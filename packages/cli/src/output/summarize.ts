@@ -1,7 +1,5 @@
 import { groupBy } from '@gardener-inplace/api/helpers';
 
-export { listed as someOf } from '@gardener-inplace/api/helpers';
-
 /** @example counted(2, 'node') // '2 nodes' */
 export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 

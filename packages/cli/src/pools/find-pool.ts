@@ -1,4 +1,5 @@
 import type { Pod } from '@gardener-inplace/api';
+import { listed } from '@gardener-inplace/api/helpers';
 import {
   conductorLease,
   type ConductorSnapshot,
@@ -9,7 +10,6 @@ import {
   type PoolObjects,
   poolSnapshots,
 } from '@gardener-inplace/state-machine';
-import { someOf } from '../output/summarize.js';
 import { Problem } from '../problem/problem.js';
 
 export const shootInfoName = { namespace: 'kube-system', name: 'shoot-info' } as const;
@@ -76,5 +76,5 @@ export function knownPools(pools: readonly { readonly name: string }[]): string 
   const names = pools.map(({ name }) => name);
   return names.length === 0
     ? 'no in-place pools were found; check the namespace (-n) and the context (--context)'
-    : `available pools: ${someOf(names, 20)}`;
+    : `available pools: ${listed(names, 20)}`;
 }

@@ -1,5 +1,5 @@
+import { listed } from '@gardener-inplace/api/helpers';
 import { type Leader, poolNameOf } from '@gardener-inplace/state-machine';
-import { someOf } from '../output/summarize.js';
 import type { LoadedPools } from './find-pool.js';
 
 /** A pool with another strategy than `InPlaceUpdate`, which only machine-controller-manager looks after. */
@@ -29,8 +29,8 @@ export function otherPoolLines(pools: readonly OtherPool[]): readonly string[] {
   const [unmanaged, unknown] = [names(true), names(false)];
   return [
     unmanaged.length > 0 &&
-      `warning: nothing scales, repairs or updates ${someOf(unmanaged, 10)}; remove such pools, or go back to machine-controller-manager`,
+      `warning: nothing scales, repairs or updates ${listed(unmanaged, 10)}; remove such pools, or go back to machine-controller-manager`,
     unknown.length > 0 &&
-      `note: only machine-controller-manager scales, repairs or updates ${someOf(unknown, 10)}; check that it is running`,
+      `note: only machine-controller-manager scales, repairs or updates ${listed(unknown, 10)}; check that it is running`,
   ].filter((line) => line !== false);
 }

@@ -1,9 +1,10 @@
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
+import { listed } from '@gardener-inplace/api/helpers';
 import { type Leader, type NamedPool, type PoolObjects, poolSnapshots } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
 import { writeLine } from '../output/sanitize.js';
-import { counted, someOf } from '../output/summarize.js';
+import { counted } from '../output/summarize.js';
 import { hasClaims, type LoadedPools, poolsIn } from './find-pool.js';
 
 /** The client is loaded only where a cluster is asked. */
@@ -78,7 +79,7 @@ function whatIsMissing({ deployments, machineSets, machines, nodes }: PoolObject
   const present = new Set(nodes.map(({ metadata }) => metadata?.name));
   const absent = machines.flatMap(({ metadata }) => metadata?.labels?.[marks.machineNode] || []).filter((name) => !present.has(name));
   if (absent.length === 0) return undefined;
-  return `the files contain no Node for ${someOf(absent)}, so these machines count as away. ${whereNodesAre}`;
+  return `the files contain no Node for ${listed(absent)}, so these machines count as away. ${whereNodesAre}`;
 }
 
 /** Nodes alone, and pods where asked for: the clusters that they are in may hold no machines. */

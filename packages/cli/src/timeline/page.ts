@@ -1,6 +1,7 @@
+import { listed } from '@gardener-inplace/api/helpers';
 import type { Timeline } from '@gardener-inplace/state-machine';
 import { htmlText } from '../output/html.js';
-import { grouped, someOf } from '../output/summarize.js';
+import { grouped } from '../output/summarize.js';
 import { chartHtml, nodeCount } from './chart.js';
 import { scaleOf } from './scale.js';
 import { style } from './style.js';
@@ -50,6 +51,6 @@ function poolHtml(timeline: Timeline, index: number): string {
 /** Without a chart, the reasons would not be shown anywhere. */
 function noUpdatesHtml({ nodes }: Timeline): string {
   const noted = nodes.filter(({ note }) => note !== undefined);
-  const reasons = grouped(noted, ({ note = '' }) => note).map((same) => `${someOf(same.map(({ name }) => name))}: ${same[0].note}`);
+  const reasons = grouped(noted, ({ note = '' }) => note).map((same) => `${listed(same.map(({ name }) => name))}: ${same[0].note}`);
   return ['There are no updates to show.', ...reasons].map((line) => `<p>${htmlText(line)}</p>`).join('');
 }
