@@ -1,4 +1,6 @@
 import { type Machine, marks } from '@gardener-inplace/api';
+import { lastUpdateTimes } from '../../node/history.js';
+import type { NodeMarks } from '../../node/marks.js';
 import { nameOf } from '../../objects/helpers.js';
 import type { RolloutContext, RolloutNode } from '../../rollout/types.js';
 import { isLeaving, isWorking } from './budget.js';
@@ -24,6 +26,14 @@ export const isFailedAndKept = ({ preservation }: Pick<StepContext, 'preservatio
 
 export const isDrainForced = ({ metadata }: Machine): boolean => metadata?.labels?.[marks.forceDrain]?.toLowerCase() === 'true';
 
+/** A drain for a reverted template cannot be called off if an agent has been at work: the node may be half updated. */
+function mustBeUpdatedBack({ phase, machinePhase, deployment: { hash } }: Member, found: NodeMarks): boolean {
+  const { claim, attempt } = found;
+  if (phase !== 'Draining' || claim === undefined || claim.target === hash) return false;
+  if (machinePhase.startsWith('InPlaceUpdat')) return true;
+  return attempt?.target !== undefined && attempt.target !== hash && !(Date.parse(attempt.started) < (lastUpdateTimes(found)?.begun ?? 0));
+}
+
 export function machineNodeOf(view: PoolView, member: Member): MachineNode | undefined {
   const { node, state, machine, deployment, phase, isUpdated, isGoing, isAvailable } = member;
   if (node === undefined || state === undefined) return undefined;
@@ -37,7 +47,7 @@ export function machineNodeOf(view: PoolView, member: Member): MachineNode | und
     isOverdue: phase !== state.phase,
     // Its machine needs a set to move to.
     target: deployment.newSet && deployment.hash,
-    isUpdated,
+    isUpdated: isUpdated && !mustBeUpdatedBack(member, state.marks),
     isAuto: deployment.isAuto,
     isPaused: spec.paused === true,
     isLeaving: isLeaving(deployment),

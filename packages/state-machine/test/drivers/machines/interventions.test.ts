@@ -110,6 +110,40 @@ describe('what people do meanwhile', () => {
     expect(pool.world.snapshot().pods).toMatchObject(pods);
   });
 
+  it.each([
+    ['shipped', 'records no attempt', { [marks.attempt]: null }],
+    ['gep', 'records its attempt', {}],
+  ] as const)('a retry after a revert updates the failed node back (%s, an agent that %s)', (vocabulary, _, annotations) => {
+    const pool = drive(poolBeforeUpdate({ nodes: 1, orchestrationType: 'Manual' }), { vocabulary });
+    pool.settle();
+    pool.patchNode('node-01', { metadata: { labels: { [marks.selected]: 'true' } } });
+    pool.settle();
+    pool.pass(1);
+    pool.report('node-01', 'failed');
+    pool.patchNode('node-01', { metadata: { annotations } });
+    pool.useClass('metal-v1');
+    pool.settle();
+    pool.pass(1);
+    pool.patchNode('node-01', retry);
+    pool.settle();
+    expect([pool.phases(), pool.cordoned()]).toEqual([{ 'node-01': 'Ready' }, ['node-01']]);
+    pool.pass(1);
+    pool.report('node-01', 'successful');
+    pool.settle();
+    expect([pool.classes(), pool.cordoned()]).toEqual([['metal-v1'], []]);
+    expect(pool.world.snapshot().machines[0]?.status?.currentStatus?.phase ?? 'Running').toBe('Running');
+  });
+
+  it('an attempt from before the last update does not keep a drain from being called off', () => {
+    const pool = drive(poolBeforeUpdate({ nodes: 1 }));
+    const attempt = JSON.stringify({ target: 'v0', bootID: 'b', started: '2026-01-01T00:00:00Z', ended: '2026-01-01T00:10:00Z' });
+    pool.patchNode('node-01', { metadata: { annotations: { [marks.attempt]: attempt, [marks.lastUpdate]: 'v1@2026-02-01T00:00:00Z' } } });
+    while (pool.phases()['node-01'] !== 'Draining') pool.writeOnly(50);
+    pool.useClass('metal-v1');
+    pool.settle();
+    expect([pool.phases(), pool.cordoned()]).toEqual([{ 'node-01': 'Idle' }, []]);
+  });
+
   describe.each([
     ['shipped', 'gep'],
     ['gep', 'shipped'],
