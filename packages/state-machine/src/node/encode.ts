@@ -178,7 +178,8 @@ const conditionAt = (reason: InPlaceReason, now: string, detail?: string): Condi
  */
 function verdict({ labels, annotations }: Draft, { results, failureMessage }: NodeMarks, now: string): Condition {
   const written = labels[marks.updateResult];
-  if (written === 'failed') return conditionAt('UpdateFailed', now, annotations[marks.updateFailedReason] ?? undefined);
+  const message = annotations[marks.updateFailedReason] ?? annotations[marks.updateFailureMessage] ?? undefined;
+  if (written === 'failed' || labels[marks.updateFailed] === 'true') return conditionAt('UpdateFailed', now, message);
   if (written === null) return conditionAt('CandidateForUpdate', now);
   if (results.includes('failed')) return conditionAt('UpdateFailed', now, failureMessage);
   return conditionAt(results.includes('successful') ? 'UpdateSuccessful' : 'CandidateForUpdate', now);

@@ -186,6 +186,15 @@ describe('what people do meanwhile', () => {
     });
   });
 
+  it('the condition says that an update has failed, also if the failure is written in the vocabulary gep', () => {
+    const before = drive(poolBeforeUpdate({ nodes: 1 }));
+    before.settle();
+    before.report('node-01', 'successful', 'another');
+    const pool = drive(before.world.snapshot(), { vocabulary: 'gep', maximumRejectedResults: 0 });
+    pool.settle();
+    expect(decodeNode(pool.world.snapshot().nodes[0]!)).toMatchObject({ phase: 'Failed', marks: { reason: 'UpdateFailed' } });
+  });
+
   it('a set whose template is wanted again may grow again', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
