@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks, resources } from '@gardener-inplace/api';
-import { decodeNode } from '../../../src/index.js';
+import { decodeNode, explain } from '../../../src/index.js';
 import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';
 
@@ -193,6 +193,19 @@ describe('what people do meanwhile', () => {
     const pool = drive(before.world.snapshot(), { vocabulary: 'gep', maximumRejectedResults: 0 });
     pool.settle();
     expect(decodeNode(pool.world.snapshot().nodes[0]!)).toMatchObject({ phase: 'Failed', marks: { reason: 'UpdateFailed' } });
+  });
+
+  it('a retry in the vocabulary gep does not count as overdue because its Machine failed in the other', () => {
+    const before = drive(poolBeforeUpdate({ nodes: 1 }));
+    before.settle();
+    before.pass(1);
+    before.report('node-01', 'failed');
+    before.settle();
+    const pool = drive(before.world.snapshot(), { vocabulary: 'gep' });
+    pool.pass(2);
+    pool.patchNode('node-01', retry);
+    pool.settle();
+    expect(explain(pool.world.snapshot(), { vocabulary: 'gep' }, pool.now()).nodes).toMatchObject([{ phase: 'Ready' }]);
   });
 
   it('a set whose template is wanted again may grow again', () => {

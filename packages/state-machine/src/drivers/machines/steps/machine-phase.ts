@@ -57,7 +57,8 @@ const isBeingUpdated = ({ machine: { status }, machinePhase, isUpdated }: Member
  * would keep a controller that crashes after this write from ever reaching the next one.
  */
 function fenceMachine(machine: Machine, claim: string, { vocabulary }: ResolvedPolicy, now: string): readonly Write[] {
-  if (vocabulary !== 'shipped')
+  // The failure of an earlier attempt has to go in either vocabulary, or this one would count as overdue.
+  if (vocabulary !== 'shipped' && machine.status?.currentStatus?.phase !== 'InPlaceUpdateFailed')
     return machine.metadata?.annotations?.[marks.readyFor] === claim
       ? []
       : [machinePatch(machine, { metadata: { annotations: { [marks.readyFor]: claim } } })];
