@@ -92,7 +92,9 @@ const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', { help: 
 
 /** A caller that stops at the end of the rollout would leave these nodes cordoned. */
 const notGivenBack = (left: Leavers): Blocker =>
-  blocked('AGENT', `${listed(left.map(({ node }) => nameOf(node)))} left the pool, and is given back once no agent is at work on it`);
+  blocked('AGENT', `${listed(left.map(({ node }) => nameOf(node)))} left the pool, and is given back once no agent is at work on it`, {
+    help: 'if this lasts, check the log of its agent, or set the node aside',
+  });
 
 function reportOn(rollout: RolloutContext, left: Leavers): Pick<NodesPlan, 'isComplete' | 'blocker' | 'nodes' | 'warnings'> {
   const { nodes, setAside, podsOn, driver } = rollout;
@@ -115,7 +117,8 @@ function reportOn(rollout: RolloutContext, left: Leavers): Pick<NodesPlan, 'isCo
   const open = reports.filter((report) => !isFinished(report));
   const waiting = open.find(({ phase }) => phase === 'Candidate') ?? open.find(({ phase }) => phase === 'Failed') ?? open[0];
   const blocker = stop?.code === 'NOTHING_TO_SELECT' ? waiting?.blocker : stop;
-  const last = left.length > 0 ? notGivenBack(left) : nodes.length === 0 ? emptyPool : undefined;
+  const awaited = left.filter(({ node, phase }) => phase !== 'Updating' || !isLeftOut(setAside, nameOf(node)));
+  const last = awaited.length > 0 ? notGivenBack(awaited) : nodes.length === 0 ? emptyPool : undefined;
   return {
     isComplete: isDone && last === undefined,
     blocker: isDone ? last : blocker,

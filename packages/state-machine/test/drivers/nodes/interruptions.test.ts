@@ -37,3 +37,11 @@ it("takes the success of an agent whose clock is behind the caller's", () => {
   pool.patch('a', { metadata: { annotations: { [marks.attempt]: attempt } } });
   expect(pool.settle().state()).toBe('complete');
 });
+
+it('does not wait for the silent agent of a node that left the pool, once that node is set aside', () => {
+  const pool = new Pool('ab').settle().event('a', 'attempt-started');
+  pool.patch('a', { metadata: { labels: { pool: 'other' } } }).finish();
+  expect(pool.settle(600).state()).toBe('AGENT');
+  pool.facts = { setAside: { a: { as: 'repair' } } };
+  expect([pool.settle().state(), pool.away()]).toEqual(['complete', 'a']);
+});
