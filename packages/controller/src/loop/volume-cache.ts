@@ -56,8 +56,9 @@ const isRefusal = (error: unknown): boolean => isKubeError(error) && (error.code
 
 /** A server that allows the review has loaded its roles, so another refusal has a cause that lasts. */
 async function mayListVolumes(target: KubeClient, signal: AbortSignal | undefined): Promise<boolean> {
-  if ((await missingAccess(target, volumeAccess, { patienceMilliseconds: reviewMilliseconds, signal })).length > 0) return false;
   try {
+    // A review that is itself refused for this long is not refused because of a restart.
+    if ((await missingAccess(target, volumeAccess, { patienceMilliseconds: reviewMilliseconds, signal })).length > 0) return false;
     await target.list(resources.persistentVolumes, { limit: 1, signal });
     return true;
   } catch (error) {
