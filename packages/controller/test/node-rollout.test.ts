@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import { createKubeClient, createMetrics, type KubeClient, type Occurrence } from '@gardener-inplace/kube-runtime';
+import { createKubeClient, createMetrics, type KubeClient, type Occurrence, systemClock } from '@gardener-inplace/kube-runtime';
 import { decodeNode, type NodesPlan, transitionNode } from '@gardener-inplace/state-machine';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
@@ -195,6 +195,28 @@ it('follows a new target, and leaves out the nodes that a gate, isUpdated or set
   await until(() => updates.length === 2 && phaseOf('d') === 'Ready');
   expect(updates).toEqual(['a@v2', 'a@v3']);
 }, 60_000);
+
+it.each<[string, () => unknown]>([
+  ['NODE_WORSE', () => cluster.store.put(resources.nodes, { ...node('a'), status: { conditions: [{ type: 'Ready', status: 'False' }] } })],
+  ['NODE_LOST', () => cluster.store.remove(resources.nodes, { name: 'a' })],
+])(
+  'reports %s as a failure once its time is up, and not before',
+  async (code, harm) => {
+    let ahead = 0;
+    const rollout = start({ policy: { canary: 1, soak: '1h' }, clock: { ...systemClock, now: () => Date.now() + ahead } });
+    const verdict = () => rollout.plan?.nodes.find(({ waitsFor }) => waitsFor === code)?.blocker;
+    const warnings = () => rollout.events.filter(({ type }) => type === 'Warning').map(({ reason }) => reason);
+    await until(() => rollout.plan?.nodes[0]?.isUpdated === true);
+    harm();
+    await until(() => verdict()?.until !== undefined);
+    expect(warnings()).toEqual([]);
+    ahead = 24 * 3_600_000;
+    putNode('e');
+    await until(() => verdict() !== undefined && verdict()?.until === undefined);
+    expect(warnings()).toEqual(['UpdateFailed', 'RolloutStopped']);
+  },
+  60_000,
+);
 
 it('writes to no node while the record cannot be stored', async () => {
   const clear = cluster.faults.add({ match: { resource: 'leases', verb: 'create' }, effect: { type: 'error', code: 500 } });

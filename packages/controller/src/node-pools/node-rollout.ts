@@ -174,8 +174,10 @@ const awayAfter = ({ decisions }: NodesPlan, { nodes }: Pick<NodePoolPlan, 'node
     ...nodes.filter(({ state }) => state === 'updating' || state === 'failed').map(({ name }) => name),
   ].slice(0, 200);
 
-function stateOf({ phase, isUpdated, waitsFor }: NodeReport): NodePoolPlan['nodes'][number]['state'] {
+function stateOf({ phase, isUpdated, waitsFor, blocker }: NodeReport): NodePoolPlan['nodes'][number]['state'] {
   if (waitsFor === 'SET_ASIDE') return 'waiting';
-  if (phase === 'Failed' || waitsFor === 'NODE_LOST') return 'failed';
-  return isUpdated ? 'done' : holdsSlot(phase) || waitsFor === 'NODE_WORSE' ? 'updating' : 'waiting';
+  if (phase === 'Failed') return 'failed';
+  // `until` is when such a node begins to count as failed.
+  if (waitsFor === 'NODE_LOST' || waitsFor === 'NODE_WORSE') return blocker.until === undefined ? 'failed' : 'updating';
+  return isUpdated ? 'done' : holdsSlot(phase) ? 'updating' : 'waiting';
 }
