@@ -135,4 +135,14 @@ describe('conductors', () => {
     const trusting: Subject = { ...stateMachine, planConductor: (...given) => ({ ...stateMachine.planConductor(...given), reliesOn: [] }) };
     expect(exploreConductors(trusting, soaking).findings[0]?.problem).toBe('canary: node-1 is chosen although the canary is ill');
   });
+
+  it('finish once their writes succeed again, and are found out if they write to an unwritable node', () => {
+    const failing = conducted({ conductors: 1, unwritable: true });
+    const stubborn: Subject = {
+      ...stateMachine,
+      planConductor: (snapshot, ...rest) => stateMachine.planConductor({ ...snapshot, unwritable: undefined }, ...rest),
+    };
+    expect(exploreConductors(stateMachine, failing)).toMatchObject({ end: 'exhausted', findings: [] });
+    expect(exploreConductors(stubborn, failing).findings[0]?.problem).toBe('unwritable: node-0 is written to');
+  });
 });

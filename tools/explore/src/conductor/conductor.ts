@@ -5,13 +5,14 @@ import { isClean } from './invariants.js';
 import { createSteps } from './steps.js';
 import { type ConductorConfiguration, type Disturbance, initialWorld, type World } from './world.js';
 
-type Size = Pick<ConductorConfiguration, 'conductors' | 'nodes' | 'maxUnavailable' | 'canary' | 'soak' | 'faults'>;
+type Size = Omit<ConductorConfiguration, 'name' | 'disturbances' | 'cap'>;
 
 export function conducted(size: Partial<Size>, ...disturbances: readonly Disturbance[]): ConductorConfiguration {
   const { conductors = 2, nodes = 2, maxUnavailable = 1, soak = false, canary = soak ? 1 : 0, faults = disturbances.length } = size;
-  const pool = `${nodes} nodes, limit ${maxUnavailable}, canary ${canary}${soak ? ' with a soak' : ''}`;
+  const { unwritable = false } = size;
+  const pool = `${nodes} nodes${unwritable ? ' that may be unwritable' : ''}, limit ${maxUnavailable}, canary ${canary}${soak ? ' with a soak' : ''}`;
   const name = `${conductors === 1 ? '1 conductor' : `${conductors} conductors`}, ${pool}, at most ${faults} of ${disturbances.join('/')}`;
-  return { name, conductors, nodes, maxUnavailable, canary, soak, faults, disturbances, cap: Infinity };
+  return { name, conductors, nodes, maxUnavailable, canary, soak, unwritable, faults, disturbances, cap: Infinity };
 }
 
 /** The largest first. */
@@ -25,6 +26,8 @@ export const conductorConfigurations = (isDeep: boolean): readonly ConductorConf
   conducted({ soak: true, faults: isDeep ? 2 : 1 }, 'crash', 'pod crash', 'deletion'),
   conducted({ conductors: 1, nodes: 3, maxUnavailable: 2, faults: isDeep ? 2 : 1 }, 'deletion'),
   conducted({ conductors: 1, nodes: 3, soak: true, faults: isDeep ? 2 : 1 }, 'pod crash', 'deletion'),
+  conducted({ conductors: 1, nodes: 3, maxUnavailable: 2, unwritable: true, faults: isDeep ? 2 : 1 }, 'revert'),
+  conducted({ soak: true, unwritable: true, faults: isDeep ? 2 : 1 }, 'hold', 'heartbeat'),
 ];
 
 interface Visit {

@@ -24,14 +24,21 @@ export interface Decided {
   readonly away: readonly string[];
 }
 
-export type Decide = (world: World, read: LeaseRead, isAfterGap: boolean) => Decided;
+/** What a conductor tells the plan from its own memory. */
+export interface Memory {
+  readonly isAfterGap: boolean;
+  readonly unwritable: readonly string[];
+}
+
+export type Decide = (world: World, read: LeaseRead, memory: Memory) => Decided;
 
 /** Decides as `roll` does: with pods from the cache, then again with the live pods of the nodes that the plan relies on. */
 export function createDecider({ planConductor }: Subject, configuration: ConductorConfiguration): Decide {
   const { maxUnavailable, canary, soak } = configuration;
   const policy = { maxUnavailable, canary, ...(soak && { soak: '1h' }), ...(!hasDays(configuration) && { window }) };
-  const decide: Decide = (world, read, isAfterGap) => {
-    const snapshot = { pool: 'pool', lease: leaseObject(read), nodes: nodeObjects(world), budgets: [], isAfterGap };
+  const decide: Decide = (world, read, { isAfterGap, unwritable: names }) => {
+    const unwritable = Object.fromEntries(names.map((name) => [name, 'refused']));
+    const snapshot = { pool: 'pool', lease: leaseObject(read), nodes: nodeObjects(world), budgets: [], isAfterGap, unwritable };
     const plan = (live: readonly string[]) =>
       planConductor({ ...snapshot, pods: soak ? podObjects(world, live) : [] }, policy, timeOn(world.day, times[world.window]));
     const cached = plan([]);
@@ -40,9 +47,9 @@ export function createDecider({ planConductor }: Subject, configuration: Conduct
     return { requests: writes.map((write) => requestOf(write, read)), isDone: state === 'done', away };
   };
   const known = new Map<string, Decided>();
-  return (world, read, isAfterGap) => {
-    const key = JSON.stringify([world.nodes.map(shown), world.window, world.day, read, isAfterGap]);
-    const decided = known.get(key) ?? decide(world, read, isAfterGap);
+  return (world, read, memory) => {
+    const key = JSON.stringify([world.nodes.map(shown), world.window, world.day, read, memory]);
+    const decided = known.get(key) ?? decide(world, read, memory);
     known.set(key, decided);
     return decided;
   };

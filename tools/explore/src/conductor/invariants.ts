@@ -1,5 +1,5 @@
 import type { Decided } from './decide.js';
-import { changed, type ConductorConfiguration, type Health, type ModelNode, nodeName, type Request, type World } from './world.js';
+import { changed, type ConductorConfiguration, hasDays, type Health, type ModelNode, nodeName, type Request, type World } from './world.js';
 
 /** The checker's own reading of the Lease: it shares no code with the subject. */
 interface StoredRecord {
@@ -91,6 +91,29 @@ export function judgeEvidence(
   const down = nodes.find((node) => node.role === 'follower' && healthOf(node) === 'ill');
   if (down !== undefined) return `done: ${down.name} is updated, but not ready`;
   return doubt && `done: the canary ${doubt}`;
+}
+
+/** Nothing is written to a node that is named as unwritable. The others go on without it, but the rollout does not end without it. */
+export function judgeUnwritable(
+  world: World,
+  decided: Decided,
+  unwritable: readonly string[],
+  configuration: ConductorConfiguration,
+): string | undefined {
+  if (unwritable.length === 0) return undefined;
+  const written = decided.requests.find(({ object }) => unwritable.includes(object));
+  if (written !== undefined) return `unwritable: ${written.object} is written to`;
+  const nodes = world.nodes.map((node, index) => ({ ...node, name: nodeName(index) }));
+  const open = nodes.filter((node) => unwritable.includes(node.name) && !isClean(node));
+  if (decided.isDone && open.length > 0) return `done: ${open[0]!.name} is unwritable, and still needs a write`;
+
+  const { canary, maxUnavailable } = configuration;
+  const mayHaveToWait = canary > 0 || hasDays(configuration) || world.window === 'closed';
+  if (mayHaveToWait || chosenBy(decided).length > 0) return undefined;
+  // Any of the named nodes may have a slot.
+  const busy = nodes.filter((node) => isAway(node) || open.includes(node));
+  const free = nodes.find((node) => node.stage === 'candidate' && !node.isHeld && !busy.includes(node));
+  return free && busy.length < maxUnavailable ? `unwritable: ${free.name} waits although a slot is free` : undefined;
 }
 
 export function judgeSelection({ nodes }: World, index: number, { maxUnavailable, canary }: ConductorConfiguration): string | undefined {

@@ -1,7 +1,7 @@
 import type { Subject } from '../subject.js';
-import { createDecider, type Decide, leaseOf } from './decide.js';
+import { createDecider, type Decide, leaseOf, type Memory } from './decide.js';
 import { daySteps, nodeSteps, personSteps, windowSteps } from './environment.js';
-import { healthOf, judgeDecision, judgeEvidence, judgeSelection, noteRecord, roleOf } from './invariants.js';
+import { healthOf, judgeDecision, judgeEvidence, judgeSelection, judgeUnwritable, noteRecord, roleOf } from './invariants.js';
 import {
   annotated,
   changeNode,
@@ -15,6 +15,7 @@ import {
   type Request,
   type Step,
   touch,
+  withOrphan,
   type World,
 } from './world.js';
 
@@ -39,6 +40,10 @@ const withConductor = (world: World, index: number, conductor: ModelConductor): 
   conductors: world.conductors.with(index, conductor),
 });
 
+/** Each decision may name any nodes as unwritable. That covers all that a conductor could remember, forget or disagree about. */
+const subsetsOf = ([first, ...others]: readonly string[]): readonly (readonly string[])[] =>
+  first === undefined ? [[]] : subsetsOf(others).flatMap((subset) => [subset, [first, ...subset]]);
+
 function* conductorSteps(world: World, decide: Decide, mayHaveGap: boolean, configuration: ConductorConfiguration): Iterable<Step> {
   for (const [index, { read, requests }] of world.conductors.entries()) {
     const who = `conductor ${index + 1}`;
@@ -46,33 +51,34 @@ function* conductorSteps(world: World, decide: Decide, mayHaveGap: boolean, conf
     const [request, ...rest] = requests;
     if (request !== undefined) {
       yield arrive(becoming({ requests: rest }), request, who, configuration);
-      const next = { ...becoming({ requests: [] }), orphans: [...world.orphans, request] };
+      const next = withOrphan(becoming({ requests: [] }), request);
       yield { words: `${who} is killed while writing to ${request.object}, and restarts`, next, disturbance: 'crash' };
+      // A refused request is one that never arrives.
+      if (configuration.unwritable && request.object !== 'lease')
+        yield { words: `${who} gets an error for its write to ${request.object}`, next, isOptional: true };
     } else if (read === undefined && world.conductors.length > 1) {
       yield { words: `${who} reads the Lease`, next: becoming({ requests: [], read: leaseOf(world) }) };
     } else {
-      yield { words: `${who} reads the nodes and decides`, ...decision(world, index, decide, false, configuration) };
-      if (mayHaveGap)
-        yield { words: `${who} decides after an outage`, ...decision(world, index, decide, true, configuration), disturbance: 'gap' };
+      for (const unwritable of configuration.unwritable ? subsetsOf(world.nodes.map((_, at) => nodeName(at))) : [[]]) {
+        const isOptional = unwritable.length > 0;
+        const naming = isOptional ? `, with ${unwritable.join(', ')} as unwritable` : '';
+        const decides = (isAfterGap: boolean) => decision(world, index, decide, { isAfterGap, unwritable }, configuration);
+        yield { words: `${who} reads the nodes and decides${naming}`, ...decides(false), isOptional };
+        if (mayHaveGap) yield { words: `${who} decides after an outage${naming}`, ...decides(true), disturbance: 'gap' };
+      }
     }
   }
   for (const [index, request] of world.orphans.entries()) {
     const next = { ...world, orphans: world.orphans.toSpliced(index, 1) };
-    yield arrive(next, request, 'the request of a killed conductor', configuration);
-    yield { words: 'the request of a killed conductor is lost', next };
+    yield arrive(next, request, 'a late request', configuration);
+    yield { words: `a late request to ${request.object} is lost`, next };
   }
 }
 
-function decision(
-  world: World,
-  index: number,
-  decide: Decide,
-  isAfterGap: boolean,
-  configuration: ConductorConfiguration,
-): Omit<Step, 'words'> {
+function decision(world: World, index: number, decide: Decide, memory: Memory, configuration: ConductorConfiguration): Omit<Step, 'words'> {
   // A single conductor reads the Lease and the nodes in one step, which halves the states.
   const read = world.conductors[index]!.read ?? leaseOf(world);
-  const decided = decide(world, read, isAfterGap);
+  const decided = decide(world, read, memory);
   const noted = (request: Request): Request => {
     if (request.object === 'lease') return { ...request, saw: world.nodes.map(healthOf) };
     return request.selects === true ? { ...request, role: roleOf(world, request.object, configuration) } : request;
@@ -82,8 +88,11 @@ function decision(
   const isCurrent = read.version === currentVersion('lease');
   // On an outdated Lease, only what the server will still accept has an effect.
   const effective = isCurrent ? decided : { requests: next.conductors[index]!.requests, isDone: false, away: [] };
-  const problem = judgeDecision(world, decided, configuration) ?? judgeEvidence(world, effective, isAfterGap, configuration);
-  return { next, problem, isFinal: isCurrent && decided.isDone && requests.length === 0 };
+  const problem =
+    judgeDecision(world, decided, configuration) ??
+    judgeEvidence(world, effective, memory.isAfterGap, configuration) ??
+    judgeUnwritable(world, { ...decided, isDone: effective.isDone }, memory.unwritable, configuration);
+  return { next, problem, isFinal: effective.isDone && memory.unwritable.length === 0 && requests.length === 0 };
 }
 
 function arrive(world: World, request: Request, who: string, configuration: ConductorConfiguration): Step {

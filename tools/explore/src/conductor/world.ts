@@ -7,6 +7,8 @@ export interface ConductorConfiguration {
   readonly canary: number;
   /** Whether the canary soaks. Only a pool with one canary does. */
   readonly soak: boolean;
+  /** Whether writes to nodes may fail, and conductors may name nodes as unwritable. Neither counts as a disturbance. */
+  readonly unwritable: boolean;
   /** How many disturbances may happen in one run, and which. */
   readonly faults: number;
   readonly disturbances: readonly Disturbance[];
@@ -89,7 +91,7 @@ export interface World {
   /** The annotations of the Lease, or null before it is created. */
   readonly lease: Readonly<Record<string, string>> | null;
   readonly conductors: readonly ModelConductor[];
-  /** Requests of crashed conductors. They arrive at any later time, or never. */
+  /** Requests that timed out, or whose conductors crashed. They arrive at any later time, or never. */
   readonly orphans: readonly Request[];
   readonly window: keyof typeof times;
   /** A day outlasts the soak and every timeout. It passes only while the record waits for one of them. */
@@ -132,6 +134,12 @@ export function dropRefused(world: World): World {
     return refused < 0 ? conductor : { ...conductor, requests: conductor.requests.slice(0, refused) };
   });
   return { ...world, conductors, orphans: world.orphans.filter(({ version }) => version !== outdated) };
+}
+
+/** Of two equal requests at most one has an effect, so one is kept. Their order makes no new state. */
+export function withOrphan(world: World, request: Request): World {
+  const texts = new Set([...world.orphans, request].map((each) => JSON.stringify(each)));
+  return { ...world, orphans: [...texts].sort().map((text) => JSON.parse(text) as Request) };
 }
 
 /** Equal nodes must give equal JSON, so keys are sorted and what is false is left out. */
