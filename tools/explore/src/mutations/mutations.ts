@@ -90,7 +90,7 @@ export const mutations: readonly Mutation[] = [
     'label a node as selected before it is ready',
     '2 order: a machine controller',
     'node/transitions.ts',
-    ["'Draining', ['claim', 'cordon'], 'the budget", "'Draining', ['add selected', 'claim', 'cordon'], 'the budget"],
+    ["'Draining', ['claim', 'cordon'], 'the pool", "'Draining', ['add selected', 'claim', 'cordon'], 'the pool"],
     {},
   ),
   mutation('mark ready without a live look at the pods', '2 order', 'rollout/steps/update.ts', ['checkDrained(name, claim.since),', ''], {
