@@ -2,7 +2,7 @@ import { availability } from './availability.js';
 import { canaryHealth } from './canary.js';
 import type { Invariant } from './invariant.js';
 import { conservation, tieToTarget } from './machines.js';
-import { cordonOwnership, foreignMarks, labels, order } from './node.js';
+import { cordonOwnership, foreignMarks, labels, order, wantedTarget } from './node.js';
 import { budget, consent, halt } from './selection.js';
 
 /** The architecture's invariants that a single step can break; `judge` and `search/progress` examine progress and restart. */
@@ -13,6 +13,7 @@ export const invariants: readonly Invariant[] = [
   labels,
   cordonOwnership,
   tieToTarget,
+  wantedTarget,
   conservation,
   halt,
   consent,

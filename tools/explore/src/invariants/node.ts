@@ -1,6 +1,10 @@
+import type { Write } from '@gardener-inplace/state-machine';
+import type { Node } from '@gardener-inplace/api';
+import { readyMark, wantedClass } from '../model/agents.js';
 import { foreign } from '../model/initial.js';
 import { mustLeave, podsOn } from '../store/perform.js';
 import { deploymentOfNode, isManual } from '../model/owners.js';
+import { begunPlan } from './availability.js';
 import { nodeNamed, type NodeFacts, nodesOf } from './facts.js';
 import { type Invariant, isOurs } from './invariant.js';
 
@@ -20,6 +24,23 @@ export const order: Invariant = (before, { actor, begins, next }) => {
   }
   return problems;
 };
+
+/**
+ * 4. No ready mark for a claim whose target the same view shows to be no longer wanted. Judged where a plan is begun: once the plan is in
+ * hand, the state is the same as if the target had changed just after the decision.
+ */
+export const wantedTarget: Invariant = (before, step, { classOf }) => {
+  const { seen } = step;
+  if (seen === undefined) return [];
+  return begunPlan(before, step)
+    .flatMap(({ writes }) => writes.filter(setsReadyMark))
+    .flatMap(({ object: { name } }) => {
+      const [claimed, wanted] = [classOf(nodeNamed(seen, name)?.target), wantedClass(seen, name)];
+      return claimed === wanted ? [] : `4 target: ${name} is told ready for ${claimed} although ${wanted} is seen to be wanted`;
+    });
+};
+
+const setsReadyMark = (write: Write): boolean => write.verb === 'patch' && write.resource.kind === 'Node' && readyMark(write.body as Node);
 
 /**
  * 2. Of an automatic pool only ready nodes bear the label that a person sets in a manual one: a provider's machine controller drains every

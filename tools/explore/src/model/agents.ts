@@ -74,9 +74,9 @@ function beginUnseen(model: Model, state: State, { object }: Content, host: Host
 
 export const readyMark = (node: Node): boolean =>
   node.status?.conditions?.some(({ type, reason }) => type === 'InPlaceUpdate' && reason === 'ReadyForUpdate') === true ||
-  node.metadata?.labels?.['node.machine.sapcloud.io/ready-for-update'] !== undefined;
+  typeof node.metadata?.labels?.['node.machine.sapcloud.io/ready-for-update'] === 'string';
 
-export const wantedClass = (state: State, node: string): string =>
+export const wantedClass = (state: Pick<State, 'control'>, node: string): string =>
   classNameOf(deploymentOfNode(state, node) ?? state.control.contents.get('Pool/pool')?.object) ?? '';
 
 function reboot(state: State, node: string, host: Host, run: Run, faultsLeft: number): readonly Deed[] {

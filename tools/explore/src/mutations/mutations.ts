@@ -116,6 +116,13 @@ export const mutations: readonly Mutation[] = [
     { mode: 'Manual', faults: 1 },
   ),
   mutation(
+    'mark a node ready for a template that was reverted',
+    '4 target: n1 is told ready for v2 although v1',
+    'rollout/steps/update.ts',
+    [') return each.isUpdated ? undefined : retarget', ' && !each.isUpdated) return retarget'],
+    { faults: 1 },
+  ),
+  mutation(
     'believe a success for any target',
     '4 target',
     'drivers/machines/success.ts',

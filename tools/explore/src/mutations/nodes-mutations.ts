@@ -16,6 +16,13 @@ export const nodesMutations: readonly Mutation[] = [
     ["isNamed ? { is: 'confirmed', target: claimed }", "isNamed ? { is: 'confirmed', target: target! }"],
     pool({}),
   ),
+  mutation(
+    'planNodes marks a node ready for an earlier target',
+    '4 target: n1 is told ready',
+    'rollout/steps/update.ts',
+    ['if (isOutdatedClaim(each)) return', 'if (false) return'],
+    pool({}),
+  ),
   mutation("planNodes ignores the caller's gates", '7 consent', driver, ['options.gates ?? []', '[]'], pool({})),
   mutation('planNodes keeps a node that left the pool', '9 progress', plan, ['decideEach(left, ', 'decideEach([], '], pool({})),
   mutation(

@@ -1,5 +1,5 @@
 import { canaryHealth } from '../invariants/canary.js';
-import { cordonOwnership, foreignMarks, order } from '../invariants/node.js';
+import { cordonOwnership, foreignMarks, order, wantedTarget } from '../invariants/node.js';
 import { stateWith } from '../model/initial.js';
 import type { World } from '../model/model.js';
 import { decide } from './caller.js';
@@ -18,6 +18,6 @@ export const nodesWorld: World = {
   remedies,
   isLostIfDeleted,
   isAccountedFor,
-  invariants: [limit, order, cordonOwnership, tieToTarget, halt, consent, foreignMarks, canaryHealth, completion],
+  invariants: [limit, order, cordonOwnership, tieToTarget, wantedTarget, halt, consent, foreignMarks, canaryHealth, completion],
   judge,
 };
