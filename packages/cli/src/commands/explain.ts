@@ -1,3 +1,4 @@
+import { listed } from '@gardener-inplace/api/helpers';
 import { type NodeReport, possibleTransitions, type PoolReport, type Transition } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
@@ -6,7 +7,8 @@ import { agentWarnings, problemText } from '../output/agent-problems.js';
 import { figuresOf, type ReportedPool, reportPools } from '../output/pool-report.js';
 import { displayName } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
-import { counted, grouped, someOf } from '../output/summarize.js';
+import { shorten } from '../output/sanitize.js';
+import { counted, grouped } from '../output/summarize.js';
 import { knownPools } from '../pools/find-pool.js';
 import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
@@ -69,7 +71,7 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
   const reasonLines = (sameCode: readonly NodeReport[]): readonly string[] =>
     grouped(sameCode, ({ blocker }) => sharedSentenceOf(blocker)).map((same) => {
       const [{ waitsFor, detail, blocker }] = same;
-      return `  ${waitsFor}: ${someOf(same.map(displayName), limit)}: ${same.length === 1 ? detail : sharedSentenceOf(blocker)}`;
+      return `  ${waitsFor}: ${listed(same.map(displayName), limit)}: ${shorten(same.length === 1 ? detail : sharedSentenceOf(blocker))}`;
     });
   return [
     `pool ${title}: ${updated} of ${total} nodes updated, ${failed} failed${isComplete ? ', complete' : ''}`,
@@ -102,7 +104,7 @@ function nodeText({ pool, orchestration }: ReportedPool, report: NodeReport, nex
   const { until } = report.blocker;
   return [
     `node/${report.missingNode ?? report.node} of pool ${pool}: ${phase}`,
-    `  ${waitsFor}: ${detail}`,
+    `  ${waitsFor}: ${shorten(detail)}`,
     ...(until === undefined || detail.includes(until) ? [] : [`  until: ${until} at the latest`]),
     ...agentProblems.map((problem) => `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`),
     ...(orchestration === 'Unknown' ? [] : [`  machine: ${machine}, ${isUpdated ? 'up to date' : 'outdated'}`]),
