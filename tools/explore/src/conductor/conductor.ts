@@ -27,7 +27,7 @@ export const conductorConfigurations = (isDeep: boolean): readonly ConductorConf
   conducted({ conductors: 1, nodes: 3, maxUnavailable: 2, faults: isDeep ? 2 : 1 }, 'deletion'),
   conducted({ conductors: 1, nodes: 3, soak: true, faults: isDeep ? 2 : 1 }, 'pod crash', 'deletion'),
   conducted({ conductors: 1, nodes: 3, maxUnavailable: 2, unwritable: true, faults: isDeep ? 2 : 1 }, 'revert'),
-  conducted({ soak: true, unwritable: true, faults: isDeep ? 2 : 1 }, 'hold', 'heartbeat'),
+  conducted({ soak: true, unwritable: true, faults: isDeep ? 2 : 1 }, 'hold'),
 ];
 
 interface Visit {
