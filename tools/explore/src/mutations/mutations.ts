@@ -90,7 +90,7 @@ export const mutations: readonly Mutation[] = [
     'label a node as selected before it is ready',
     '2 order: a machine controller',
     'node/transitions.ts',
-    ["'Draining', ['claim', 'cordon'], 'the budget", "'Draining', ['add selected', 'claim', 'cordon'], 'the budget"],
+    ["'Draining', ['claim', 'cordon'], 'the pool", "'Draining', ['add selected', 'claim', 'cordon'], 'the pool"],
     {},
   ),
   mutation('mark ready without a live look at the pods', '2 order', 'rollout/steps/update.ts', ['checkDrained(name, claim.since),', ''], {
@@ -114,6 +114,13 @@ export const mutations: readonly Mutation[] = [
     encode,
     ['if (found.cordoned && !isCordonOfMachineController(found)) return;', ''],
     { mode: 'Manual', faults: 1 },
+  ),
+  mutation(
+    'mark a node ready for a template that was reverted',
+    '4 target: n1 is told ready for v2 although v1',
+    'rollout/steps/update.ts',
+    [') return each.isUpdated ? undefined : retarget', ' && !each.isUpdated) return retarget'],
+    { faults: 1 },
   ),
   mutation(
     'believe a success for any target',
