@@ -80,6 +80,8 @@ export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker
       help: 'repair it, or power it off and add the taint node.kubernetes.io/out-of-service',
     });
   if (plan.givenUp !== undefined) return blocked('DRAIN_GIVEN_UP', plan.givenUp);
+  if (plan.isDrained && each.target === undefined)
+    return each.isPaused ? reasons.paused : blocked('START', 'drained; it is claimed for the new template next');
   return plan.isDrained ? reasons.drained : untilDrained(rollout, each, podsReason(rollout, each, plan));
 }
 

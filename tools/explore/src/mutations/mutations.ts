@@ -123,6 +123,13 @@ export const mutations: readonly Mutation[] = [
     { faults: 1 },
   ),
   mutation(
+    'mark a node ready while a new template has no set yet',
+    '4 target: n1 is told ready for v2 although v3',
+    'rollout/steps/update.ts',
+    ['if (each.target === undefined) return undefined;', ''],
+    { faults: 1 },
+  ),
+  mutation(
     'believe a success for any target',
     '4 target',
     'drivers/machines/success.ts',

@@ -65,8 +65,9 @@ export function deploymentGroups(
     view.deployments.map((deployment) => {
       const limit = limits.get(deployment);
       const remaining = deployment.replicas - countOf(deployment.members, (member) => member.isUpdated || hasSlot(view, member));
+      // With no update left to start, its old machines wait for the pool, not for this limit.
       const blocker =
-        limit?.free === 0
+        limit?.free === 0 && remaining > 0
           ? usedUp(
               deployment,
               limit.limit,

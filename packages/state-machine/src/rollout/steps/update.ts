@@ -50,6 +50,8 @@ function drain(rollout: RolloutContext, each: RolloutNode): Decision | undefined
     const { why, writes } = drainWrites(plan, rollout.now);
     return decide('drain', `Node/${name}`, why, writes);
   }
+  // The template has changed, and the claim can follow only once the driver is ready for the new one.
+  if (each.target === undefined) return undefined;
   const row = transitionFor('Draining', 'drained', 'orchestrator')!;
   return decide('mark-ready', `Node/${name}`, row.why, [
     checkDrained(name, claim.since),

@@ -144,6 +144,20 @@ describe('what people do meanwhile', () => {
     expect([pool.phases(), pool.cordoned()]).toEqual([{ 'node-01': 'Idle' }, []]);
   });
 
+  it('a node that is drained when its paused pool gets a third template is updated only once', () => {
+    const pool = drive(poolBeforeUpdate({ nodes: 1 }));
+    while (pool.phases()['node-01'] !== 'Draining') pool.writeOnly(50);
+    pool.patchDeployment({ spec: { paused: true } });
+    pool.useClass('metal-v3');
+    pool.settle();
+    expect(explain(pool.world.snapshot(), {}, pool.now()).nodes).toMatchObject([{ phase: 'Draining', waitsFor: 'PAUSED' }]);
+    pool.patchDeployment({ spec: { paused: false } });
+    pool.settle();
+    pool.report('node-01', 'successful');
+    pool.settle();
+    expect([pool.classes(), pool.cordoned()]).toEqual([['metal-v3'], []]);
+  });
+
   describe.each([
     ['shipped', 'gep'],
     ['gep', 'shipped'],
