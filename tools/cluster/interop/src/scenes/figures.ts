@@ -23,6 +23,8 @@ const columns = [
 /** Questions are sent as writes and store nothing; evictions and events are as many as there are pods and news. */
 const uncounted = ['selfsubjectaccessreviews', 'events', 'pods'];
 const limitSeconds = 300;
+/** Upstream's two programs race and retry, so one update takes them anything from 37 to 45 writes per node. */
+const updatesPerLeader = 3;
 
 const kindOf = ({ plural, subresource }: AuditedCall): string => (subresource === undefined ? plural : `${plural}/${subresource}`);
 
@@ -54,22 +56,24 @@ export function compare(
   return { lines, share: ours / (manager + machines) };
 }
 
-/** The same update led by one after the other, on the same nodes with the same agents. */
+/** The same updates led by one after the other, on the same nodes with the same agents. */
 export async function* compareWrites(stage: Stage): AsyncIterable<Check> {
   const { clusters, leaders } = stage.landscape;
-  const led = async function* (leader: Leader, memory: string): AsyncGenerator<Check, readonly AuditedCall[]> {
+  const led = async function* (leader: Leader, firstMebibytes: number): AsyncGenerator<Check, readonly AuditedCall[]> {
     await leaders.handOver(leader);
     const begun = new Date().toISOString();
-    const change = reserved(memory);
-    yield await changeCheck(stage, change);
-    yield await restCheck(`the automatic pool reaches ${change.title}`, clusters, [automatic], limitSeconds);
+    for (let update = 0; update < updatesPerLeader; update += 1) {
+      const change = reserved(`${firstMebibytes + 10 * update}Mi`);
+      yield await changeCheck(stage, change);
+      yield await restCheck(`the automatic pool reaches ${change.title}`, clusters, [automatic], limitSeconds);
+    }
     // Deployments, sets, machines and nodes are all named after their pool.
     return (await readWrites(clusters)).filter(({ at, name }) => at > begun && name.includes(`-${automatic}-`));
   };
-  const ours = yield* led('ours', '600Mi');
-  const original = yield* led('original', '700Mi');
+  const ours = yield* led('ours', 600);
+  const original = yield* led('original', 700);
   const nodes = (await look(clusters)).nodes(automatic).length;
-  const { lines, share } = compare({ ours, original }, nodes);
+  const { lines, share } = compare({ ours, original }, nodes * updatesPerLeader);
   for (const line of lines) stage.report(`     ${line}`);
   yield {
     title: `our controller writes at most ${goal} of what machine-controller-manager and its machine controller write`,
