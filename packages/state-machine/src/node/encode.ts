@@ -109,7 +109,7 @@ const writers: Readonly<Record<Effect, Writer>> = {
     draft.labels[marks.readyToUpdate] = null;
     draft.annotations[marks.readyFor] = null;
     draft.annotations[marks.readySince] = null;
-    // In either vocabulary: agents obey the condition, whoever wrote it.
+    // Agents obey the condition, so it has to go in either vocabulary.
     if (found.reason === 'ReadyForUpdate') draft.condition = verdict(draft, found, now);
   },
   'start over': (draft, found, { now, keepsSelection = false }) => {

@@ -14,7 +14,7 @@ export const order: Invariant = (before, { actor, begins, next }) => {
   if (actor !== 'agent' && before.target !== next.target) {
     for (const { name, isReadyMarked } of nodesOf(next)) {
       if (!isReadyMarked || nodeNamed(before, name)?.isReadyMarked === true) continue;
-      if (podsOn(next.target, name).some(mustLeave)) problems.push(`2 order: ${name} is told ready while pods are on it`);
+      if (podsOn(next.target, name).some(mustLeave)) problems.push(`2 order: ${name} is marked ready while pods are on it`);
     }
   }
   if (begins !== undefined) {
@@ -36,7 +36,7 @@ export const wantedTarget: Invariant = (before, step, { classOf }) => {
     .flatMap(({ writes }) => writes.filter(setsReadyMark))
     .flatMap(({ object: { name } }) => {
       const [claimed, wanted] = [classOf(nodeNamed(seen, name)?.target), wantedClass(seen, name)];
-      return claimed === wanted ? [] : `4 target: ${name} is told ready for ${claimed} although ${wanted} is seen to be wanted`;
+      return claimed === wanted ? [] : `4 target: ${name} is marked ready for ${claimed} although ${wanted} is wanted`;
     });
 };
 

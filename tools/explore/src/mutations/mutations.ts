@@ -117,14 +117,14 @@ export const mutations: readonly Mutation[] = [
   ),
   mutation(
     'mark a node ready for a template that was reverted',
-    '4 target: n1 is told ready for v2 although v1',
+    '4 target: n1 is marked ready for v2 although v1',
     'rollout/steps/update.ts',
     [') return each.isUpdated ? undefined : retarget', ' && !each.isUpdated) return retarget'],
     { faults: 1 },
   ),
   mutation(
     'mark a node ready while a new template has no set yet',
-    '4 target: n1 is told ready for v2 although v3',
+    '4 target: n1 is marked ready for v2 although v3',
     'rollout/steps/update.ts',
     ['if (each.target === undefined) return undefined;', ''],
     { faults: 1 },

@@ -18,7 +18,7 @@ export const nodesMutations: readonly Mutation[] = [
   ),
   mutation(
     'planNodes marks a node ready for an earlier target',
-    '4 target: n1 is told ready',
+    '4 target: n1 is marked ready',
     'rollout/steps/update.ts',
     ['if (isOutdatedClaim(each)) return', 'if (false) return'],
     pool({}),

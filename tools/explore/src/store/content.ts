@@ -74,9 +74,9 @@ function plainStatus({ kind, status = {} }: Stored): Row {
     return { ...status, conditions: conditions.map(({ type, status: is, reason }) => ({ type, status: is, reason })) };
   }
   if (kind === 'Machine') {
-    const { type, state } = (status['lastOperation'] ?? {}) as Row;
-    // The decider reads whether an update is under way, and writing that is what makes a former leader's move too late.
-    const operation = type === 'InPlaceUpdate' && state === 'Processing' ? { lastOperation: { type, state } } : {};
+    const { type, state, description } = (status['lastOperation'] ?? {}) as Row;
+    // The decider reads whether an update is under way and for which claim. Writing that is what makes a former leader's move too late.
+    const operation = type === 'InPlaceUpdate' && state === 'Processing' ? { lastOperation: { type, state, description } } : {};
     return { currentStatus: { phase: (status['currentStatus'] as Row | undefined)?.['phase'] }, ...operation };
   }
   const { phase, conditions, containerStatuses } = status;

@@ -57,7 +57,7 @@ function* reconcile(stage: Stage, machine: Machine, node: Node, drained: (node: 
   }
   if (stage.conditionOf(at)?.reason === 'DrainSuccessful') {
     stage.tell(at, 'ReadyForUpdate');
-    yield `${at} is told ready`;
+    yield `${at} is marked ready`;
   }
 }
 

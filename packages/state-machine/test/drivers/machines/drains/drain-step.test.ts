@@ -28,7 +28,7 @@ describe('draining', () => {
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]?.detail).toContain('default/also-web, default/web');
   });
 
-  it('2: a node is told ready only when it is empty', () => {
+  it('2: a node is marked ready only when it is empty', () => {
     const snapshot = { ...poolBeforeUpdate({ nodes: 1 }), pods: [web('node-01')] };
     const pool = drive(snapshot);
     pool.settle();

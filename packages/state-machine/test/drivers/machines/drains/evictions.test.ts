@@ -179,7 +179,7 @@ describe('drains', () => {
     ]);
   });
 
-  it('the node is told ready only when the volumes of pods that left are detached; shared ones are not waited for', () => {
+  it('the node is marked ready only when the volumes of pods that left are detached; shared ones are not waited for', () => {
     const claims = (...names: readonly string[]) => ({
       volumes: names.map((name) => ({ name, persistentVolumeClaim: { claimName: name } })),
     });
