@@ -65,7 +65,7 @@ export const mutations: readonly Mutation[] = [
     maxUnavailable: 0,
     maxSurge: 1,
     faults: 1,
-    walks: { count: 100, length: 200 },
+    walks: { count: 1000, length: 200 },
   }),
   mutation(
     'spend a surplus machine in two deployments',
