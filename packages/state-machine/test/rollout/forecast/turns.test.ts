@@ -70,12 +70,16 @@ describe('a rollout whose first node is marked ready', () => {
   });
 });
 
-it('a node that is drained when its target is abandoned is updated twice', () => {
+it.each([
+  ['Draining', 'once', '2026-11-30T12:20:00Z'],
+  ['Ready', 'twice', '2026-11-30T12:30:00Z'],
+])('a node in phase %s when its target is abandoned is updated %s', (phase, _, end) => {
   const rollout = drive(poolBeforeUpdate(pool));
-  while (rollout.phases()['node-01'] !== 'Draining') rollout.writeOnly(Infinity);
+  for (let round = 0; round < 20 && rollout.phases()['node-01'] !== phase; round += 1) rollout.writeOnly(Infinity);
+  expect(rollout.phases()['node-01']).toBe(phase);
   rollout.useClass('metal-v3');
   const given = [rollout.world.snapshot(), {}, { now: rollout.now(), minutesPerNode: 10 }] as const;
-  expect([planRollout(...given).endsAt, replay(...given).endsAt]).toEqual(['2026-11-30T12:30:00Z', '2026-11-30T12:30:00Z']);
+  expect([planRollout(...given).endsAt, replay(...given).endsAt]).toEqual([end, end]);
 });
 
 it('a node that already runs the configuration takes no time', () => {
