@@ -6,8 +6,8 @@ type Flags = readonly FlagName[];
 
 const cluster = ['kubeconfig', 'target-kubeconfig', 'context', 'namespace', 'all-namespaces', 'request-timeout'] as const satisfies Flags;
 const garden = ['kubeconfig', 'context', 'namespace', 'request-timeout'] as const satisfies Flags;
-const pools = [...cluster, 'filename', 'output', 'policy'] as const satisfies Flags;
-const nodes = [...cluster, 'filename', 'output'] as const satisfies Flags;
+const pools = [...cluster, 'filename', 'recursive', 'output', 'policy'] as const satisfies Flags;
+const nodes = [...cluster, 'filename', 'recursive', 'output'] as const satisfies Flags;
 const rules = ['cloudprofile', 'strict', 'vocabulary', 'feature-gates', 'output'] as const satisfies Flags;
 
 /** Every command: what `--help`, `docs/cli.md` and completions are printed from. */
@@ -18,7 +18,7 @@ export const commands: readonly Command[] = [
     summary: 'check manifests before they are created or updated',
     about:
       'Checks field names and types, versions, pools, images, kubelet settings and rotations, offline. Add --old to check an update, and --cloudprofile to check that the versions are offered.',
-    flags: ['filename', 'old', 'namespace', ...rules],
+    flags: ['filename', 'recursive', 'old', 'namespace', ...rules],
     example: 'kubectl inplace validate -f new.yaml --old shoot.yaml --cloudprofile cloudprofile.yaml',
     exitCodes: { 1: 'an object is not valid' },
     load: () => import('./commands/validate.js'),
@@ -37,7 +37,7 @@ export const commands: readonly Command[] = [
     positionals: '[SHOOT]',
     summary: 'show what a Shoot change does to the nodes of each pool',
     about: 'With -f, the garden cluster defaults and validates the manifest in a dry run. With --old and --new, only files are read.',
-    flags: ['filename', 'old', 'new', ...rules, ...garden],
+    flags: ['filename', 'recursive', 'old', 'new', ...rules, ...garden],
     example: 'kubectl inplace impact --old shoot.yaml --new new.yaml --cloudprofile cloudprofile.yaml',
     exitCodes: { 1: 'the change is not allowed' },
     load: () => import('./commands/impact.js'),
@@ -47,7 +47,7 @@ export const commands: readonly Command[] = [
     positionals: '[SHOOT]',
     summary: "show which versions Gardener's maintenance will apply, and when",
     about: 'Reads the Shoot and its CloudProfile from the garden, or from files with -f and --cloudprofile.',
-    flags: ['filename', 'cloudprofile', 'output', ...garden],
+    flags: ['filename', 'recursive', 'cloudprofile', 'output', ...garden],
     example: 'kubectl inplace next demo -n garden-dev',
     load: () => import('./commands/next.js'),
   },
@@ -235,7 +235,7 @@ export const commands: readonly Command[] = [
     summary: 'check a node config and print the Secret that node agents read',
     about:
       'For clusters without gardenlet. Pipe the output to kubectl apply. The file holds one OperatingSystemConfig, and the Secret gets its name. As in Gardener, the file mode 0755 is octal and 755 is decimal. Needs no cluster.',
-    flags: ['filename', 'pool', 'output'],
+    flags: ['filename', 'recursive', 'pool', 'output'],
     flagHelp: {
       filename: 'YAML or JSON file, or - for stdin',
       pool: 'worker pool, for the label of the Secret, and for its name if the config has none',

@@ -42,6 +42,7 @@ export const flags = {
     value: 'FILE',
     about: 'YAML or JSON file, directory, or - for stdin; may be repeated',
   },
+  recursive: { type: 'boolean', short: 'R', about: 'also read the directories inside a directory given with -f' },
   old: { type: 'string', value: 'FILE', about: 'the object before the change' },
   new: { type: 'string', value: 'FILE', about: 'the object after the change' },
   cloudprofile: { type: 'string', multiple: true, value: 'FILE', about: 'CloudProfiles and NamespacedCloudProfiles; may be repeated' },
