@@ -9,14 +9,14 @@ it.each(['*TOPSECRET', '|TOPSECRET', '"TOPSECRET\\q"', '@TOPSECRET'])('the value
   const memory = await settledNode();
   memory.setSecret(brokenSecret(`spec:\n  password: ${value}\n`));
   await runUntilIdle(memory);
-  expect(annotationsOf(memory)[marks.heldBack]).toMatch(/^PARSE: the text is not YAML: [a-z ]+( at line 2, column \d+)?$/);
+  expect(annotationsOf(memory)[marks.heldBack]).toMatch(/^PARSE: the text is not YAML: [a-z ,;*]+( at line 2, column \d+)?$/);
 });
 
 it.each(['[', '- ', '{a: '])('a Secret that repeats "%s" is refused before the parser runs out of stack', async (level) => {
   const memory = await settledNode();
   memory.setSecret(brokenSecret(level.repeat(2000)));
   await runUntilIdle(memory);
-  expect(annotationsOf(memory)[marks.heldBack]).toBe('PARSE: the text is not YAML: nested too deeply');
+  expect(annotationsOf(memory)[marks.heldBack]).toMatch(/^PARSE: the text is not YAML: the YAML is nested too deeply at line 1/);
 });
 
 it('the Node stops naming the error of a config once a newer one is being applied', async () => {

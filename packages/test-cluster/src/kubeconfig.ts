@@ -1,4 +1,4 @@
-import { stringify } from 'yaml';
+import { dump } from 'js-yaml';
 
 /** A kubeconfig with one cluster; `certificateAuthority` is PEM text. */
 export function kubeconfigFor(server: string, certificateAuthority: string | undefined): string {
@@ -6,7 +6,7 @@ export function kubeconfigFor(server: string, certificateAuthority: string | und
   const authority = certificateAuthority && { 'certificate-authority-data': Buffer.from(certificateAuthority).toString('base64') };
   // @kubernetes/client-node refuses plain HTTP without this setting.
   const plain = server.startsWith('http://') && { 'insecure-skip-tls-verify': true };
-  return stringify({
+  return dump({
     apiVersion: 'v1',
     kind: 'Config',
     'current-context': name,

@@ -1,7 +1,7 @@
 import { eventAccess } from '@gardener-inplace/controller';
 import { accessManifests, configTypes, defineConfig, type Manifest, programManifests } from '@gardener-inplace/kube-runtime';
 import { conductorLease, type PoolPolicy } from '@gardener-inplace/state-machine';
-import { stringify } from 'yaml';
+import { stringifyYaml } from '@gardener-inplace/kube-runtime/yaml';
 import type { Call } from '../command-line/command.js';
 import { clusterRules, optionalRules, systemRules, workloadRules } from '../conductor/access.js';
 import { readPolicy, warnOfIgnoredKeys } from '../files/read-policy.js';
@@ -52,7 +52,7 @@ function poolManifests(pool: string, policy: PoolPolicy, { image, namespace, mem
     '--policy',
     '/etc/gardener-inplace/config.yaml',
   ];
-  const configText = stringify({ maxUnavailable: 1, ...policy });
+  const configText = stringifyYaml({ maxUnavailable: 1, ...policy });
   const program = programManifests({
     name,
     namespace,

@@ -45,7 +45,7 @@ describe('what a node or a file says', () => {
   it('keeps its value in JSON and YAML, written with escapes', () => {
     const data = { [hostile]: hostile, text: 'two\nlines' };
     expect(jsonOf('\u001B\u009B\u202E')).toBe('"\\u001b\\u009b\\u202e"\n');
-    expect(yamlOf({ a: '\u001B\u009B\u202E', b: 'c' })).toBe('a: "\\e\\u009b\\u202e"\nb: c\n');
+    expect(yamlOf({ a: '\u001B\u009B\u202E', b: 'c' })).toBe('a: "\\e\\x9B\\u202e"\nb: c\n');
     for (const text of [jsonOf(data), yamlOf(data)]) {
       expect(text.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\u202A-\u202E\u2066-\u2069]/u);
       expect(parse(text)).toEqual(data);

@@ -1,5 +1,5 @@
 import { ConfigError, type ConfigProblem } from '../program/config-error.js';
-import { parseYaml } from '../program/config-file.js';
+import { parseConfigYaml } from '../program/config-file.js';
 import type { ConfigSchema } from '../program/config-schema.js';
 import { defineConfig } from '../program/define-config.js';
 import { isRecord } from '../record.js';
@@ -59,7 +59,8 @@ export async function parseConfig(
   fields: ConfigFields,
   required: readonly string[] = [],
 ): Promise<Readonly<Record<string, unknown>>> {
-  const value = parseYaml(text, object, 0);
+  // The caller's checks were written for YAML 1.2, in which `no` is a string.
+  const value = parseConfigYaml(text, object, () => true);
   checkConfig(value, object, fields, required);
   return value;
 }

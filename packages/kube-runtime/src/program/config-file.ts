@@ -1,6 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
-import { Lexer, parseDocument, Parser } from 'yaml';
+import { parseYaml } from '../yaml/parse.js';
+import { syntaxOf, YamlError } from '../yaml/syntax.js';
 import { ConfigError } from './config-error.js';
 
 /** The size limit of a ConfigMap. */
@@ -24,42 +25,39 @@ export async function readConfigFile(path: string): Promise<string> {
 
 const firstBytes = async (path: string): Promise<Buffer> => buffer(createReadStream(path, { end: maximumBytes }));
 
-/** @param maxAliasCount bounded, because nested aliases can exhaust memory */
-export function parseYaml(text: string, object: string, maxAliasCount = 100): unknown {
+const helps: Partial<Record<YamlError['code'], string>> = {
+  TOO_DEEP: 'look for brackets that are never closed',
+  SEVERAL_DOCUMENTS: 'keep only the configuration',
+  ALIAS: 'write the value out',
+};
+
+/**
+ * Reads a configuration by kubectl's rules.
+ *
+ * @param isString The fields in which a word such as `no` stays a string.
+ * @throws ConfigError `CONFIG_NOT_YAML`.
+ */
+export function parseConfigYaml(text: string, object: string, isString: (path: readonly string[]) => boolean): unknown {
   const notYaml = (detail: string, help: string): ConfigError => new ConfigError('CONFIG_NOT_YAML', { object, detail, help });
   if (typeof text !== 'string') throw notYaml('is not a string', 'pass the content of a YAML file');
-  if (isYamlTooDeep(text)) throw notYaml('the YAML is nested too deeply', 'look for brackets that are never closed');
-  const document = parseDocument(text, { logLevel: 'error' });
-  const [problem] = document.errors;
-  if (problem?.code === 'MULTIPLE_DOCS') throw notYaml('the file has more than one YAML document', 'keep only the configuration');
-  if (problem !== undefined) {
-    // Further lines quote the file, which may hold a credential.
-    const detail = (problem.message.split('\n')[0] ?? '').replace(/:$/, '');
-    // Text copied from a web page has these, and they look like ordinary spaces.
-    const line = text.split('\n').findIndex((each) => /^[^#]*\u00a0/u.test(each)) + 1;
-    throw notYaml(line === 0 ? detail : `${detail}; line ${line} has a no-break space`, 'correct the YAML');
-  }
   try {
-    return document.toJS({ maxAliasCount }) as unknown;
-  } catch {
-    throw notYaml('an alias cannot be expanded', 'write the value out');
+    return parseYaml(text, { isString });
+  } catch (error) {
+    throw error instanceof YamlError ? notYaml(error.message, helps[error.code] ?? 'correct the YAML') : error;
   }
 }
 
-const maximumDepth = 200;
-
 /**
- * Whether YAML is nested about 200 levels deep or more. Call it before parsing: the parser is recursive, and running out of stack can
- * abort the process instead of throwing.
+ * Whether YAML is nested about 200 levels deep or more. Call it before a recursive parser: running out of stack can abort the process
+ * instead of throwing. The parsers of this package check it themselves.
  *
  * @example isYamlTooDeep('['.repeat(1000)); // true
  */
 export function isYamlTooDeep(text: string): boolean {
-  const parser = new Parser();
-  for (const lexeme of new Lexer().lex(text)) {
-    // The parser only advances while its generator is consumed.
-    Array.from(parser.next(lexeme));
-    if (parser.stack.length > maximumDepth) return true;
+  try {
+    syntaxOf(text);
+    return false;
+  } catch (error) {
+    return error instanceof YamlError && error.code === 'TOO_DEEP';
   }
-  return false;
 }

@@ -1,7 +1,7 @@
 import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv';
 import { isRecord } from '../record.js';
 import { ConfigError, type ConfigProblem } from './config-error.js';
-import { parseYaml } from './config-file.js';
+import { parseConfigYaml } from './config-file.js';
 import type { ConfigSchema } from './config-schema.js';
 
 /** Checks configurations of one kind. `object` names the configuration in errors; it is usually the file. */
@@ -10,7 +10,7 @@ export interface ConfigFormat<Config> {
   problems(value: unknown): readonly ConfigProblem[];
   /** @throws ConfigError with all problems. */
   check(value: unknown, object: string): Config;
-  /** The same for YAML or JSON. */
+  /** The same for JSON, or YAML by kubectl's rules. In a field that takes no boolean, a word such as `no` stays a string. */
   parse(text: string, object: string): Config;
 }
 
@@ -42,7 +42,12 @@ export function defineConfig<Config>(
     if (first !== undefined) throw new ConfigError('CONFIG_INVALID', first, further);
     return value as Config;
   };
-  return { problems, check, parse: (text, object) => check(parseYaml(text, object) ?? {}, object) };
+  const parse = (text: string, object: string): Config => {
+    const refused = problems(parseConfigYaml(text, object, () => false) ?? {});
+    const isString = (steps: readonly string[]): boolean => refused.some(({ path }) => path !== undefined && isWithin(pathOf(steps), path));
+    return check(parseConfigYaml(text, object, isString) ?? {}, object);
+  };
+  return { problems, check, parse };
 }
 
 /** Compiling the meta-schema would slow every start. ajv's strict mode still refuses a misspelt keyword. */
@@ -88,6 +93,8 @@ const pathOf = (steps: readonly string[]): string =>
     .map((step) => (/^\d{1,9}$/.test(step) ? `[${step}]` : /^[\w-]{1,80}$/.test(step) ? `.${step}` : `[${shown(step)}]`))
     .join('')
     .replace(/^\./, '');
+
+const isWithin = (path: string, outer: string): boolean => path === outer || path.startsWith(`${outer}[`);
 
 /** Never the content of an object: it may be a kubeconfig that was pasted where its path belongs. */
 function shown(value: unknown): string {

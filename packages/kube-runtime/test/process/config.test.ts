@@ -69,9 +69,9 @@ describe('a program is configured by a YAML file', () => {
   });
 
   it.each([
-    ['no YAML', 'a: [', /^a\.yaml: Flow sequence/],
+    ['no YAML', 'a: [', /^a\.yaml: .* at line 1, column/],
     ['two documents', 'name: a\n---\nname: b', /^a\.yaml: the file has more than one YAML document/],
-    ['an alias', 'name: &a b\npolicy: { order: *a }', /^a\.yaml: an alias cannot be expanded$/],
+    ['an alias without its anchor', 'policy: { order: *a }', /^a\.yaml: an alias has no anchor/],
   ])('refuses %s', async (_, content, message) => {
     await expect(parsed(content)).rejects.toMatchObject({ code: 'CONFIG_NOT_YAML', message: expect.stringMatching(message) });
   });

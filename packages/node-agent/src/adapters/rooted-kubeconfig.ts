@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { isRecord } from '@gardener-inplace/api';
-import { loadYamlParser } from '../yaml.js';
+import { kubeconfigYaml, parseYaml } from '@gardener-inplace/kube-runtime/yaml';
 import { belowRoot } from './below-root.js';
 
 const paths = ['certificate-authority', 'client-certificate', 'client-key', 'tokenFile'];
@@ -12,10 +12,9 @@ const paths = ['certificate-authority', 'client-certificate', 'client-key', 'tok
  */
 export async function kubeconfigBelowRoot(root: string, text: string, folder = '/'): Promise<string> {
   if (root === '/') return text;
-  const parse = await loadYamlParser();
   let value: unknown;
   try {
-    value = parse(text);
+    value = parseYaml(text, kubeconfigYaml);
   } catch {
     // The client says what is wrong with it.
     return text;

@@ -1,3 +1,4 @@
+import { parseYaml } from '@gardener-inplace/kube-runtime/yaml';
 import { inPlaceSpecOf, type Node, marks, type OperatingSystemConfig } from '@gardener-inplace/api';
 import { secretChecksum } from '@gardener-inplace/worker-pool';
 import { withContainerdDropIn } from '../containerd/settings.js';
@@ -11,7 +12,6 @@ import type { Plan, PlanProblem } from '../plan/plan.js';
 import { type BadConfig, isBadConfig, readConfig } from '../plan/read-config.js';
 import type { Ports } from '../ports.js';
 import type { Settings } from '../settings.js';
-import { loadYamlParser } from '../yaml.js';
 import { readRunningOs } from './running-system.js';
 
 /** The current state of the Node, its Secret and the machine. */
@@ -82,7 +82,6 @@ export async function planFor(
     const help = `drain the node and remove ${paths.foreignLastApplied} and ${paths.lastApplied} to apply everything again`;
     return { ...applied, detail: `last applied config: ${applied.detail}; ${help}` };
   }
-  const parse = await loadYamlParser();
   return planChange(applied, desired, {
     osRelease: await host.osRelease(),
     osVersionField,
@@ -90,7 +89,7 @@ export async function planFor(
     ownUnit,
     unmanagedUnits,
     unmanagedFiles,
-    parse,
+    parse: parseYaml,
     leftovers,
   });
 }

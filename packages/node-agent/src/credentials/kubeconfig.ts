@@ -1,4 +1,4 @@
-import { loadYamlParser } from '../yaml.js';
+import { kubeconfigYaml, parseYaml } from '@gardener-inplace/kube-runtime/yaml';
 
 export type Fields = Readonly<Record<string, unknown>>;
 
@@ -65,10 +65,9 @@ const userOf = (identity: Identity): Fields =>
 
 /** `undefined` if the text is no kubeconfig or its context names no server. */
 export async function targetOf(kubeconfig: Uint8Array | string): Promise<KubeconfigTarget | undefined> {
-  const parse = await loadYamlParser();
   let value: unknown;
   try {
-    value = parse(typeof kubeconfig === 'string' ? kubeconfig : new TextDecoder().decode(kubeconfig));
+    value = parseYaml(typeof kubeconfig === 'string' ? kubeconfig : new TextDecoder().decode(kubeconfig), kubeconfigYaml);
   } catch {
     return undefined;
   }

@@ -1,4 +1,5 @@
 import { inPlaceSpecOf, type OperatingSystemConfig, osUpdateOf, writeInPlaceSpec, writeOsUpdate } from '@gardener-inplace/api';
+import { stringifyYaml } from '@gardener-inplace/kube-runtime/yaml';
 import { paths } from '../paths.js';
 import { type BadConfig, isBadConfig, readConfig } from '../plan/read-config.js';
 import type { FileSystem } from '../ports.js';
@@ -25,23 +26,7 @@ export const usable = (config: OperatingSystemConfig | BadConfig | undefined): O
 
 /** Writes the config as gardener-node-agent reads it: YAML 1.1, with its kind and the shipped field names. */
 export async function shareApplied(files: FileSystem, config: OperatingSystemConfig): Promise<void> {
-  const { stringify } = await import('yaml');
   const shipped = writeOsUpdate(writeInPlaceSpec(config, inPlaceSpecOf(config).value, 'shipped'), osUpdateOf(config).value, 'shipped');
-  const text = stringify(
-    { ...shipped, apiVersion: 'extensions.gardener.cloud/v1alpha1', kind: 'OperatingSystemConfig' },
-    // Parsers disagree about unquoted and block scalars.
-    {
-      compat: 'yaml-1.1',
-      blockQuote: false,
-      doubleQuotedAsJSON: true,
-      defaultStringType: 'QUOTE_DOUBLE',
-      defaultKeyType: 'PLAIN',
-      sortMapEntries: true,
-    },
-  );
-  await files.write(paths.foreignLastApplied, sharedHeader + text.replaceAll(unprintable, escaped), 0o600);
+  const text = stringifyYaml({ ...shipped, apiVersion: 'extensions.gardener.cloud/v1alpha1', kind: 'OperatingSystemConfig' });
+  await files.write(paths.foreignLastApplied, sharedHeader + text, 0o600);
 }
-
-/** JSON allows these in a string. YAML 1.1 refuses them or reads them as line breaks. */
-const unprintable = /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g;
-const escaped = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;

@@ -1,5 +1,5 @@
 import type { OperatingSystemConfig, Unit } from '@gardener-inplace/api';
-import { loadYamlParser } from '../yaml.js';
+import { parseYaml } from '@gardener-inplace/kube-runtime/yaml';
 import { checkConfig } from './check-config.js';
 
 export interface BadConfig {
@@ -9,16 +9,15 @@ export interface BadConfig {
 
 export const isBadConfig = (config: OperatingSystemConfig | BadConfig): config is BadConfig => !('spec' in config);
 
-/** Kubernetes reads `0644` as octal, whereas YAML 1.2 reads it as decimal. */
-const octal = { tag: 'tag:yaml.org,2002:int', default: true, test: /^0[0-7]+$/, resolve: (text: string) => Number.parseInt(text, 8) };
+/** The fields of a config that are booleans or numbers. In any other, a word such as `no` stays as it is written. */
+const typedFields = ['enable', 'transmitUnencoded', 'permissions'];
 
-/** Reads YAML; JSON is tried first, because the YAML parser is large and often not needed. */
+/** Reads JSON, in which a key may be repeated, or YAML. */
 export async function parseText(text: string): Promise<unknown> {
   try {
     return JSON.parse(text);
   } catch {
-    const parse = await loadYamlParser({ customTags: (tags) => [octal, ...tags] });
-    return parse(text);
+    return parseYaml(text, { isString: (path) => !typedFields.includes(path.at(-1) ?? '') });
   }
 }
 

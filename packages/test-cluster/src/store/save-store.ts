@@ -1,5 +1,5 @@
 import type { ResourceType } from '@gardener-inplace/api';
-import { parse, stringify } from 'yaml';
+import { dump, load } from 'js-yaml';
 import { isJsonObject, objectAt, stringAt, type JsonObject } from '../json/json-object.js';
 import { withoutNulls } from '../json/without-nulls.js';
 import type { KubeObject } from '../kube-object.js';
@@ -13,16 +13,16 @@ import type { StoreEngine } from './store.js';
 /** The whole state as a `List` in YAML. */
 export function saveStore(served: ServedResources, store: StoreEngine): string {
   const items = served.all.flatMap((resource) => store.entries(resource).map(({ object }) => object));
-  return stringify(
+  return dump(
     { kind: 'List', apiVersion: 'v1', metadata: { resourceVersion: store.resourceVersion }, items },
-    { aliasDuplicateObjects: false },
+    { noRefs: true, skipInvalid: true, lineWidth: -1, quoteStyle: 'double' },
   );
 }
 
 /** Replaces the whole state. Throws, and leaves the store as it was, when the text is no saved state. */
 export function loadStore(served: ServedResources, store: StoreEngine, yaml: string): void {
   // Aliases can make cycles; a saved state has none.
-  const list: unknown = parse(yaml, { maxAliasCount: 0 });
+  const list: unknown = load(yaml, { maxAliases: 0, maxDepth: 1000 });
   if (!isJsonObject(list) || !Array.isArray(list['items'])) throw new Error('a saved state must be a List with items');
   const items: readonly unknown[] = list['items'];
   const defined = definitionsIn(served, items);

@@ -67,7 +67,7 @@ describe('the state as YAML', () => {
     ],
     ['items: [{ apiVersion: v1, kind: Pod, metadata: { name: a } }]', 'Pod a needs metadata.namespace'],
     ['items: [{ apiVersion: v1, kind: Node, metadata: { name: a, namespace: b } }]', 'Node a must not have metadata.namespace'],
-    ['items: [&cycle { apiVersion: v1, kind: Node, metadata: { name: a }, spec: *cycle }]', 'Alias resolution is disabled'],
+    ['items: [&cycle { apiVersion: v1, kind: Node, metadata: { name: a }, spec: *cycle }]', 'aliases exceeded'],
   ])('refuses %s and stays as it was', async (yaml, message) => {
     const server = await cluster();
     const before = server.save();

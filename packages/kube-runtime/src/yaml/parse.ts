@@ -1,0 +1,92 @@
+import { EVENT_ID, getScalarValue } from 'js-yaml';
+import { type Syntax, syntaxOf, YamlError } from './syntax.js';
+import { DocumentBuilder, startOf, type YamlOptions } from './values.js';
+
+/** One document of a YAML text. It holds on to the text and its syntax. */
+export interface YamlDocument {
+  /** What JSON can hold; `null` for an empty document. */
+  readonly value: unknown;
+  /** Line of the field at a path such as `['spec', 'units', '0']`, or of the nearest one above it that is there. */
+  readonly line: (path: readonly string[]) => number;
+}
+
+/**
+ * Reads the documents of a YAML text as kubectl does: `yes` and `off` are booleans, `0644` is octal, `<<` merges, and times stay strings.
+ * Unlike kubectl, it refuses a key that is given twice. Nesting is limited to 200 levels, and what aliases expand to, to 4 MB.
+ *
+ * @throws YamlError
+ */
+export function parseYamlDocuments(text: string, options: YamlOptions = {}): readonly YamlDocument[] {
+  const syntax = syntaxOf(text);
+  const lineAt = lineFinder(syntax.text);
+  const documents: YamlDocument[] = [];
+  // A document's value lies between an event that opens it and one that closes it.
+  for (let next = 0; next < syntax.events.length;) {
+    const first = next + 1;
+    const builder = new DocumentBuilder(syntax, first, options);
+    let root: Place | undefined;
+    documents.push({ value: builder.value(), line: (path) => lineAt(offsetOf((root ??= placesFrom(syntax, first)), path)) });
+    next = builder.next + 1;
+  }
+  return documents;
+}
+
+/**
+ * Like {@link parseYamlDocuments} for a text with one document. Empty documents don't count; without any other the result is `null`.
+ *
+ * @throws YamlError
+ * @example parseYaml('mode: 0644'); // { mode: 420 }
+ */
+export function parseYaml(text: string, options: YamlOptions = {}): unknown {
+  const [first, second] = parseYamlDocuments(text, options).filter(({ value }) => value !== null);
+  if (second !== undefined) throw new YamlError('SEVERAL_DOCUMENTS', 'the file has more than one YAML document', second.line([]), 1);
+  return first?.value ?? null;
+}
+
+/** Where a person looks for a field: at its key, or at the item. */
+interface Place {
+  readonly offset: number;
+  readonly members?: ReadonlyMap<string, Place>;
+}
+
+function placesFrom({ text, events }: Syntax, first: number): Place {
+  let next = first;
+  const place = (): Place => {
+    const event = events[next++];
+    if (event?.type !== EVENT_ID.MAPPING && event?.type !== EVENT_ID.SEQUENCE) return { offset: startOf(event) };
+    const members = new Map<string, Place>();
+    while (events[next]?.type !== EVENT_ID.POP) {
+      const key = event.type === EVENT_ID.MAPPING ? events[next++] : undefined;
+      if (key === undefined) members.set(String(members.size), place());
+      else members.set(key.type === EVENT_ID.SCALAR ? getScalarValue(text, key) : '', { ...place(), offset: startOf(key) });
+    }
+    next += 1;
+    return { offset: event.start, members };
+  };
+  return place();
+}
+
+function offsetOf(root: Place, path: readonly string[]): number {
+  let place = root;
+  for (const step of path) {
+    const member = place.members?.get(step);
+    if (member === undefined || member.offset < 0) break;
+    place = member;
+  }
+  return place.offset;
+}
+
+/** Counts the lines once, when the first one is asked for. */
+function lineFinder(text: string): (offset: number) => number {
+  let ends: readonly number[] | undefined;
+  return (offset) => {
+    ends ??= Array.from(text.matchAll(/\n/g), ({ index }) => index);
+    let [low, high] = [0, ends.length];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if ((ends[middle] ?? 0) < offset) low = middle + 1;
+      else high = middle;
+    }
+    return low + 1;
+  };
+}

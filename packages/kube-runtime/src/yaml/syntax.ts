@@ -1,0 +1,100 @@
+import { type Event, parseEvents, YAMLException } from 'js-yaml';
+
+/** A mistake in YAML. It never quotes the text, which may hold a credential. */
+export class YamlError extends SyntaxError {
+  override readonly name = 'YamlError';
+
+  /**
+   * @param reason What is wrong, without the place.
+   * @param line Counted from 1, like `column`.
+   */
+  constructor(
+    readonly code: 'SYNTAX' | 'REPEATED_KEY' | 'ALIAS' | 'TOO_DEEP' | 'SEVERAL_DOCUMENTS',
+    readonly reason: string,
+    readonly line: number,
+    readonly column: number,
+  ) {
+    super(`${reason} at line ${line}, column ${column}`);
+  }
+}
+
+/** The parser's events, and the text that their offsets refer to. */
+export interface Syntax {
+  readonly text: string;
+  readonly events: readonly Event[];
+}
+
+export function errorAt(text: string, offset: number, code: YamlError['code'], reason: string): YamlError {
+  const before = text.slice(0, Math.max(offset, 0));
+  return new YamlError(code, reason, before.split('\n').length, before.length - before.lastIndexOf('\n'));
+}
+
+/** The parser is recursive. */
+const maxDepth = 200;
+
+/** How many characters may be parsed again because of lines that are indented too little. */
+const maxRepeated = 50_000_000;
+
+/** @throws YamlError */
+export function syntaxOf(given: string): Syntax {
+  // A carriage return alone ends a line too.
+  let text = given.includes('\r') ? given.replaceAll(/\r(?!\n)/g, '\n') : given;
+  for (let repeated = 0; ; repeated += text.length) {
+    try {
+      return { text, events: parseEvents(text, { maxDepth }) };
+    } catch (error) {
+      if (!(error instanceof YAMLException)) throw error;
+      const offset = Math.min(error.mark?.position ?? 0, text.length);
+      // kubectl writes Unicode's separators of lines and paragraphs as they are, and goes on as after any other line break.
+      const mended = (error.reason === underIndented && indented(text, offset)) || text.replaceAll(/[\u2028\u2029]/g, '\n');
+      if (mended === text || repeated > maxRepeated) throw explained(text, offset, error.reason);
+      text = mended;
+    }
+  }
+}
+
+const underIndented = 'deficient indentation';
+
+const lineStart = (text: string, offset: number): number => (offset === 0 ? 0 : text.lastIndexOf('\n', offset - 1) + 1);
+const lineFrom = (text: string, start: number): string => /.*/.exec(text.slice(start, start + 1000))?.[0] ?? '';
+
+/**
+ * kubectl ignores indentation between brackets or quotes, and people put a closing bracket below its key. The parser refuses that, so the
+ * line is moved to the right. A line such as `key: value` is left alone: there it is more likely that a bracket was never closed.
+ */
+function indented(text: string, offset: number): string | undefined {
+  const start = lineStart(text, offset);
+  // The parser also takes a tab before or between brackets for indentation.
+  const tab = text.lastIndexOf('\t', offset - 1);
+  if (tab >= start && tab < offset) return `${text.slice(0, tab)} ${text.slice(tab + 1)}`;
+  if (offset === text.length || /^\s*(?:- |[\w./-]+:(?:\s|$))/.test(lineFrom(text, start))) return undefined;
+  const above = lineFrom(text, lineStart(text, Math.max(start - 1, 0)));
+  return text.slice(0, start) + ' '.repeat(above.search(/[^ -]|$/) + 1) + text.slice(start);
+}
+
+/** Traces of pasting from a page or a mail, which the parser's own messages don't name. */
+const slips = [
+  [/^```/, 'the line is a Markdown code fence: remove it'],
+  [/^[^#]*[\u00A0\u2007\u202F]/, 'the line has a non-breaking space: replace it with a plain one'],
+  [/^[\p{L}\d$=][^:]*$/u, 'the line is not "key: value": if it is a title, remove it or start it with #'],
+] as const;
+
+const plainer = new Map([
+  [underIndented, 'a quote or a bracket before this place is not closed'],
+  ['bad indentation of a mapping entry', 'the indentation is wrong, or the value needs quotes'],
+]);
+
+function explained(text: string, offset: number, reason: string): YamlError {
+  if (reason.includes('maxDepth')) return errorAt(text, offset, 'TOO_DEEP', 'the YAML is nested too deeply');
+  // The parser often stumbles only over what follows a slip: a title is read as the start of a string.
+  const start = lineStart(text, offset);
+  let above = start;
+  do above = lineStart(text, Math.max(above - 1, 0));
+  while (above > 0 && /^\s*(?:#|$)/.test(lineFrom(text, above)));
+  for (const at of [start, above]) {
+    const slip = slips.find(([form]) => form.test(lineFrom(text, at)));
+    if (slip !== undefined) return errorAt(text, at, 'SYNTAX', slip[1]);
+  }
+  // Some messages end with a piece of the text.
+  return errorAt(text, offset, 'SYNTAX', plainer.get(reason) ?? reason.replace(/(?:: | ").*/s, ''));
+}
