@@ -1,7 +1,7 @@
 import { expect, it } from '@jest/globals';
 import type { Pod } from '@gardener-inplace/api';
 import { requiredForScheduling } from '@gardener-inplace/declared-features';
-import { createPodReader, hasPodChanged, readNode } from '../src/loop/cached-objects.js';
+import { createPlanPodReader, hasPodChanged, readNode } from '../src/loop/cached-objects.js';
 
 const replica = (name: string, more: Partial<Pod> = {}): Pod => ({
   metadata: { name, labels: { app: 'web' }, ...more.metadata },
@@ -10,7 +10,7 @@ const replica = (name: string, more: Partial<Pod> = {}): Pod => ({
 });
 
 it('stores the labels and status of replicas once, and no containers or images', () => {
-  const [a, b] = [replica('a'), replica('b')].map(createPodReader(undefined));
+  const [a, b] = [replica('a'), replica('b')].map(createPlanPodReader(undefined));
   expect(a?.value).toEqual({ ...replica('a'), spec: { nodeName: 'node-01' } });
   expect(a?.metadata.labels).toBe(b?.metadata.labels);
   expect(a?.value?.status).toBe(b?.value?.status);
@@ -22,12 +22,12 @@ it.each<[string, Partial<Pod>]>([
   ['PodCertificateMLDSA', { spec: { volumes: [{ name: 'v', projected: { sources: [{ podCertificate: { keyType: 'MLDSA65' } }] } }] } }],
   ['DRAExtraNodeAllocatableResources', { status: { extraNodeAllocatableResources: [{ containerName: 'main' }] } }],
 ])('keeps what tells that a pod requires %s', (feature, fields) => {
-  const { value } = createPodReader('1.38.0')(replica('a', fields));
+  const { value } = createPlanPodReader('1.38.0')(replica('a', fields));
   expect(requiredForScheduling(value!, '1.38.0')).toEqual({ ok: true, value: [feature] });
 });
 
 it('ignores a change of a pod that no decision reads', () => {
-  const read = createPodReader(undefined);
+  const read = createPlanPodReader(undefined);
   expect(hasPodChanged(read(replica('a')), read(replica('a', { metadata: { resourceVersion: '2', annotations: { a: 'b' } } })))).toBe(
     false,
   );

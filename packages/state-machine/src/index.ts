@@ -45,6 +45,7 @@ export { nodePools, type NodePool } from './drivers/manual/node-pools.js';
 export { type AwayReason, type PoolNode } from './node/pool-node.js';
 export type { HealthInput, HealthVerdict } from './drivers/machines/health.js';
 export { trimPod } from './drain/trim-pod.js';
+export { createPodReader, type PodReaderOptions } from './drain/pod-reader.js';
 export { agentSecretOf, needsChecksum } from './drivers/machines/agent-secret.js';
 export { budgetOf, maxUnavailableOf, surgeOf } from './drivers/machines/budget.js';
 export { type Budget } from './rollout/types.js';

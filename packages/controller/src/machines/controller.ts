@@ -11,7 +11,7 @@ import {
   systemClock,
 } from '@gardener-inplace/kube-runtime';
 import type { Decision, PoolPolicy } from '@gardener-inplace/state-machine';
-import { createPodReader } from '../loop/cached-objects.js';
+import { createPlanPodReader } from '../loop/cached-objects.js';
 import { createLoop } from '../loop/loop.js';
 import { type Caches, createCaches } from './caches.js';
 import { createMachineDriver } from './driver.js';
@@ -84,7 +84,7 @@ export async function runPoolController(options: ControllerOptions, signal: Abor
     ...options,
     target,
     clock,
-    readPod: createPodReader(kubernetesVersion),
+    readPod: createPlanPodReader(kubernetesVersion),
     concurrency: options.concurrency ?? 4,
     onVolumesRefused: (error) => log.warn({ err: error }, 'Cannot list PersistentVolumes; pods that are tied to a node are not noticed'),
   });
