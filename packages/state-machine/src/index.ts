@@ -104,6 +104,7 @@ export {
   transitionNode,
   type TransitionNodeOptions,
 } from './public/nodes.js';
+export { type PodQuery, type PodQuestion, type PodSource, readNeededPods } from './reading/needed-pods.js';
 export { awaitedWorkloads, evictedWorkloads, setAsideWrite } from './public/rollouts.js';
 export type { Blocker, BlockerAction } from './objects/blocker.js';
 export { blockerCodes } from './objects/blocker-codes.js';

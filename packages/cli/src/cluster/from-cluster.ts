@@ -1,15 +1,18 @@
-import type { Node, Pod } from '@gardener-inplace/api';
+import { type Node, type Pod, resources } from '@gardener-inplace/api';
 import type { leadersOf, NamedPool } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
-import type { LoadedPools } from '../pools/find-pool.js';
+import type { LoadedPools, NeededPods } from '../pools/find-pool.js';
 import { withCluster } from './cluster.js';
+import { withLister } from './lists.js';
 import { readLeaders } from './pool-facts.js';
-import { listNodes, listPods, readPools, readVisiblePools } from './read-pools.js';
+import { readPools, readVisiblePools } from './read-pools.js';
 
 /** The pools of the cluster that the flags name. */
-export const poolsFromCluster = (call: Call): Promise<readonly NamedPool[]> => withCluster(call, readPools);
+export const poolsFromCluster = (call: Call): Promise<readonly NamedPool[]> =>
+  withCluster(call, (cluster) => readPools(cluster, 'all', call.stderr));
 
-export const visiblePoolsFromCluster = (call: Call): Promise<LoadedPools> => withCluster(call, readVisiblePools);
+export const visiblePoolsFromCluster = (call: Call, needed: NeededPods): Promise<LoadedPools> =>
+  withCluster(call, (cluster) => readVisiblePools(cluster, needed, call.stderr));
 
 /** Who works on the pools of the namespace that the flags name. */
 export const leadersFromCluster = (call: Call): Promise<ReturnType<typeof leadersOf>> =>
@@ -20,7 +23,10 @@ export const nodesFromCluster = (
   call: Call,
   wantsPods: boolean,
 ): Promise<{ readonly nodes: readonly Node[]; readonly pods: readonly Pod[] }> =>
-  withCluster(call, async (cluster) => {
-    const [nodes, pods] = await Promise.all([listNodes(cluster), wantsPods ? listPods(cluster) : []]);
-    return { nodes, pods };
-  });
+  withCluster(call, (cluster) =>
+    withLister(cluster, call.stderr, async (list) => {
+      const { target } = cluster;
+      const [nodes, pods] = await Promise.all([list<Node>(target, resources.nodes), wantsPods ? list<Pod>(target, resources.pods) : []]);
+      return { nodes, pods };
+    }),
+  );

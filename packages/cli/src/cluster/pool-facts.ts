@@ -1,4 +1,4 @@
-import { marks, resources, type Secret } from '@gardener-inplace/api';
+import { marks, type Node, resources, type Secret } from '@gardener-inplace/api';
 import { isKubeError, type KubeObject, readReplicas } from '@gardener-inplace/kube-runtime';
 import {
   agentSecretOf,
@@ -10,7 +10,7 @@ import {
   type NamedPool,
   needsChecksum,
 } from '@gardener-inplace/state-machine';
-import { type LoadedPools, shootInfoName } from '../pools/find-pool.js';
+import { type ClusterObjects, conductorFacts, type LoadedPools, type NeededPods, shootInfoName } from '../pools/find-pool.js';
 import type { Cluster } from './cluster.js';
 
 /** Who works on the pools of a namespace; nothing where the Leases can't be read. */
@@ -26,31 +26,54 @@ export async function readLeaders(cluster: Cluster, namespace: string): Promise<
   );
 }
 
-/** Adds what not every user may read: leaders, conductors' Leases, the maintenance window and the agents' configuration. */
-export async function withFacts(cluster: Cluster, { pools, nodePools, objects }: LoadedPools): Promise<LoadedPools> {
-  const { target, options } = cluster;
-  const names = [...new Set([...pools, ...nodePools].map(({ name }) => name))];
+/** The Leases of the pools' conductors, as far as the user may read them. */
+export async function readConductorLeases(
+  { target, options }: Cluster,
+  pools: readonly { readonly name: string }[],
+): Promise<Required<Pick<ClusterObjects, 'leases' | 'areLeasesHidden'>>> {
   let areLeasesHidden = false;
   const noteRefusal = (error: unknown): never => {
     areLeasesHidden ||= isKubeError(error) && error.code === 403;
     throw error;
   };
+  const read = (name: string) => ifVisible(target.get(resources.leases, conductorLease(name), options).catch(noteRefusal));
+  const leases = await Promise.all([...new Set(pools.map(({ name }) => name))].map(read));
+  return { leases: leases.filter((lease) => lease !== undefined), areLeasesHidden };
+}
+
+/** Adds what not every user may read: leaders, the maintenance window, the agents' configuration and the size of awaited workloads. */
+export async function withFacts(cluster: Cluster, { pools, nodePools, objects }: LoadedPools, needed: NeededPods): Promise<LoadedPools> {
+  const { target, options } = cluster;
   const namespaces = [...new Set(objects.deployments.map(({ metadata }) => metadata?.namespace ?? ''))];
   const leaders = new Map(await Promise.all(namespaces.map(async (each) => [each, await readLeaders(cluster, each)] as const)));
-  const [led, leases, configMap] = await Promise.all([
+  const [led, configMap] = await Promise.all([
     withLeaders(cluster, pools, leaders),
-    Promise.all(names.map((name) => ifVisible(target.get(resources.leases, conductorLease(name), options).catch(noteRefusal)))),
     ifVisible(target.get<KubeObject & { readonly data?: Record<string, string> }>(resources.configMaps, shootInfoName, options)),
   ]);
   const shootInfo = configMap?.data && { shootInfo: configMap.data };
-  const snapshots = [...pools.map(({ snapshot }) => snapshot), ...leases.map((lease) => ({ lease, pods: objects.pods ?? [] }))];
+  const { nodes, pods = [] } = objects;
+  const isAsked = poolsAskedAbout(needed, nodes);
+  const snapshots = [
+    ...pools.filter(({ name }) => isAsked(name)).map(({ snapshot }) => snapshot),
+    ...[...pools, ...nodePools]
+      .filter(({ name }) => isAsked(name))
+      .map(({ name }) => ({ lease: conductorFacts(objects, name).lease, pods })),
+  ];
   const replicas = await readReplicas(target, snapshots.flatMap(awaitedWorkloads), options);
   return {
     pools: led.map((pool) => ({ ...pool, snapshot: { ...pool.snapshot, ...shootInfo, replicas } })),
     nodePools,
     leaders: new Map([...leaders].map(([namespace, { leader }]) => [namespace, leader])),
-    objects: { ...objects, ...shootInfo, replicas, areLeasesHidden, leases: leases.filter((lease) => lease !== undefined) },
+    objects: { ...objects, ...shootInfo, replicas },
   };
+}
+
+/** The workloads of other pools would all seem to lack pods, since those were not read. */
+function poolsAskedAbout(needed: NeededPods, nodes: readonly Node[]): (pool: string) => boolean {
+  if (typeof needed === 'string' || needed.about === 'drains') return () => needed === 'all';
+  const { subject } = needed;
+  const ofNode = nodes.find(({ metadata }) => metadata?.name === subject)?.metadata?.labels?.[marks.pool];
+  return (pool) => pool === (subject ?? pool) || pool === ofNode;
 }
 
 function withLeaders(

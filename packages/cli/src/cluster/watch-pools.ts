@@ -2,9 +2,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { createInformer, type KubeClient, type KubeObject, type Resource } from '@gardener-inplace/kube-runtime';
 import type { Call } from '../command-line/command.js';
 import type { LoadedPools } from '../pools/find-pool.js';
+import { slimmed } from '../pools/slim.js';
 import { withCluster } from './cluster.js';
+import type { Lister } from './lists.js';
 import { isHidden } from './pool-facts.js';
-import { type Lister, readVisiblePools } from './read-pools.js';
+import { listVisiblePools } from './read-pools.js';
 
 /** Changes come in bursts, and one redraw shows them all. */
 const settleMilliseconds = 250;
@@ -32,13 +34,13 @@ export const watchPools = (call: Call, watcher: PoolWatcher): Promise<void> =>
     };
     const caches = createCaches(signal, () => (isStale = true), onFailure);
     try {
-      watcher.show(await readVisiblePools(cluster, caches.list));
+      watcher.show(await listVisiblePools(cluster, caches.list, 'all'));
       for (let busy = 0; ;) {
         // A large cluster is redrawn less often, so that watching it does not occupy a whole CPU.
         await sleep(Math.min(Math.max(settleMilliseconds, 3 * busy), refreshMilliseconds), undefined, { signal });
         if (!isStale && performance.now() - readAt < refreshMilliseconds) continue;
         [isStale, readAt] = [false, performance.now()];
-        const pools = await readVisiblePools(cluster, caches.list).catch(onFailure);
+        const pools = await listVisiblePools(cluster, caches.list, 'all').catch(onFailure);
         if (pools) watcher.show(pools);
         busy = performance.now() - readAt;
       }
@@ -58,6 +60,7 @@ function createCaches(signal: AbortSignal | undefined, onChange: () => unknown, 
     const until = AbortSignal.any([ending.signal, failed.signal, ...(signal ? [signal] : [])]);
     const informer = createInformer(client, resource, {
       namespace,
+      transform: (object) => slimmed(object, resource.kind),
       onFailure: (error): void => (informer.hasSynced() ? onFailure(error) : failed.abort(error)),
     });
     informer.onChange({ added: onChange, updated: onChange, deleted: onChange });
@@ -68,7 +71,7 @@ function createCaches(signal: AbortSignal | undefined, onChange: () => unknown, 
     throw until.reason;
   }
 
-  const list: Lister = async <T extends KubeObject>(client: KubeClient, resource: Resource, namespace?: string) => {
+  const list: Lister = async <T extends KubeObject>(client: KubeClient, resource: Resource, { namespace }: Parameters<Lister>[2] = {}) => {
     const cache = caches.get(resource) ?? start(client, resource, namespace);
     caches.set(resource, cache);
     return (await cache).list() as readonly T[];

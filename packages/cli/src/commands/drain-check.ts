@@ -1,5 +1,6 @@
 import { durationMilliseconds, parseVersion } from '@gardener-inplace/api';
-import { type NamedPool, type NodePool, type PoolPolicy, resolvePolicy, viewPool } from '@gardener-inplace/state-machine';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import { type NamedPool, type PoolPolicy, resolvePolicy, viewPool } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { writeLine } from '../output/sanitize.js';
@@ -7,16 +8,19 @@ import { formatOf, print } from '../output/print.js';
 import { counted, grouped } from '../output/summarize.js';
 import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
 import { knownPools, type LoadedPools } from '../pools/find-pool.js';
-import { hasPlacedPods, loadPools } from '../pools/pool-objects.js';
+import { hasPlacedPods, loadObjects, noteMissingVolumes } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
 
 interface Target {
-  readonly pool: string;
+  /** Undefined for a node that is in no in-place pool. */
+  readonly pool: string | undefined;
   readonly node: string;
   readonly needsUpdate: boolean;
   /** The drain timeout in milliseconds, if it is known. */
   readonly timeout: number | undefined;
 }
+
+const howToSave = 'save them with kubectl get nodes,pods,pdb,pv -A -o json';
 
 /** From the most serious effect to the mildest. */
 const levels = ['none', 'blocks', 'disrupts', 'delays'];
@@ -26,8 +30,10 @@ export async function execute(call: Call): Promise<number> {
   formatOf(call);
   const failOn = checkArguments(call);
   const policy = await readPolicy(call);
-  const loaded = await loadPools(call, { withVolumes: true });
-  const targets = targetsOf(loaded, policy, call.positionals[0]);
+  const subject = call.positionals[0]?.replace(/^(nodes?|pools?)\//, '');
+  const loaded = await loadObjects(call, { about: 'drains', subject });
+  const targets = targetsOf(call, loaded, policy, subject);
+  noteMissingVolumes(call, loaded);
   requirePods(call, loaded);
   if (targets.some(({ timeout }) => timeout === undefined))
     writeLine(call.stderr, 'note: nodes do not show the drain timeout; set drainTimeout with --policy to check grace periods against it');
@@ -73,7 +79,7 @@ function requirePods({ flags, stderr }: Call, { objects }: LoadedPools): void {
     throw new Problem('NO_PODS', {
       where: flags.filename.join(', '),
       detail: pods.length === 0 ? 'the files contain no Pod' : 'no Pod in the files has one of these nodes as its spec.nodeName',
-      help: 'save them with kubectl get nodes,pods,pdb,pv -A -o yaml',
+      help: howToSave,
     });
   }
   const unplaced = pods.filter(({ spec }) => !spec?.nodeName).length;
@@ -81,21 +87,45 @@ function requirePods({ flags, stderr }: Call, { objects }: LoadedPools): void {
   if (budgets.length === 0) writeLine(stderr, 'note: the files contain no PodDisruptionBudget, so none was checked');
 }
 
-function targetsOf({ pools, nodePools }: LoadedPools, policy: PoolPolicy, subject: string | undefined): readonly Target[] {
-  const byPool = [...pools.map((pool) => machineTargets(pool, policy)), ...nodePools.map((pool) => nodeTargets(pool, policy))];
+/** A pool, or else a node. Without a name: all pools, or all nodes if there are no pools. */
+function targetsOf(
+  call: Call,
+  { pools, nodePools, objects }: LoadedPools,
+  policy: PoolPolicy,
+  subject: string | undefined,
+): readonly Target[] {
+  const { isDrainTimeoutStated, drainTimeoutMilliseconds } = resolvePolicy(policy);
+  const timeout = isDrainTimeoutStated ? drainTimeoutMilliseconds : undefined;
+  const byPool: readonly (readonly Target[])[] = [
+    ...pools.map((pool) => machineTargets(pool, policy)),
+    ...nodePools.map(({ name: pool, members }) =>
+      members.map(({ name, phase }) => ({ pool, node: name, needsUpdate: phase !== 'Idle', timeout })),
+    ),
+  ];
+  const inPools = new Set(namesOf(byPool.flat()));
+  const others = [...new Set(objects.nodes.flatMap((node) => nameOf(node) || []))]
+    .filter((node) => !inPools.has(node))
+    .map((node): Target => ({ pool: undefined, node, needsUpdate: false, timeout }));
   // Before a rollout no node needs the update yet, and all of them will.
   const pending = byPool.flatMap((all) =>
     all.some(({ needsUpdate }) => needsUpdate) ? all.filter(({ needsUpdate }) => needsUpdate) : all,
   );
-  const ofPool = pending.filter(({ pool }) => subject === undefined || pool === subject.replace(/^pools?\//, ''));
-  const found = ofPool.length > 0 ? ofPool : byPool.flat().filter(({ node }) => node === subject?.replace(/^nodes?\//, ''));
+  const ofPool = pending.filter(({ pool }) => pool === (subject ?? pool));
+  const found = ofPool.length > 0 ? ofPool : [...byPool.flat(), ...others].filter(({ node }) => node === (subject ?? node));
+  if (subject === undefined && ofPool.length > 0 && others.length > 0)
+    writeLine(call.stderr, `note: skipping ${counted(others.length, 'node')} in no in-place pool; name a node to check it`);
   if (found.length > 0) return found;
   throw new Problem('POOL_UNKNOWN', {
     where: subject ?? 'kubectl inplace drain-check',
     detail: `found no nodes to check${subject === undefined ? '' : ' under this name'}`,
-    help: knownPools([...pools, ...nodePools]),
+    help: byPool.length > 0 ? knownPools([...pools, ...nodePools]) : noNodesHelp(call),
   });
 }
+
+const noNodesHelp = ({ flags }: Call): string =>
+  flags.filename === undefined
+    ? 'kubectl get nodes lists the nodes; check the context (--context)'
+    : `the files must contain the Node; ${howToSave}`;
 
 function machineTargets({ name: pool, snapshot }: NamedPool, policy: PoolPolicy): readonly Target[] {
   const { drainTimeoutMilliseconds } = resolvePolicy(policy);
@@ -104,10 +134,4 @@ function machineTargets({ name: pool, snapshot }: NamedPool, policy: PoolPolicy)
     const timeout = stated.ok ? stated.value : drainTimeoutMilliseconds;
     return node?.metadata?.name ? [{ pool, node: node.metadata.name, needsUpdate: !isUpdated, timeout }] : [];
   });
-}
-
-function nodeTargets({ name: pool, members }: NodePool, policy: PoolPolicy): readonly Target[] {
-  const { isDrainTimeoutStated, drainTimeoutMilliseconds } = resolvePolicy(policy);
-  const timeout = isDrainTimeoutStated ? drainTimeoutMilliseconds : undefined;
-  return members.map(({ name, phase }) => ({ pool, node: name, needsUpdate: phase !== 'Idle', timeout }));
 }

@@ -19,7 +19,7 @@ export async function execute(call: Call): Promise<void> {
   formatOf(call);
   const subject = subjectOf(call);
   const policy = await readPolicy(call);
-  const loaded = await loadPools(call);
+  const loaded = await loadPools(call, { about: 'reports', subject });
   const answer = answerOf(subject, reportPools(loaded, policy, nowOf(call)));
   if (answer === undefined) {
     throw new Problem('NODE_UNKNOWN', {

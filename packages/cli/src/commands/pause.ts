@@ -19,7 +19,7 @@ export async function execute(call: Call): Promise<number> {
       help: `see kubectl inplace ${call.command} --help`,
     });
   return withCluster(call, async (cluster) => {
-    const pools = await readPools(cluster);
+    const pools = await readPools(cluster, 'none');
     const chosen = [...new Set(names)].flatMap((name) => onlyPool(pools, name));
     if (dryRun !== 'client') await requirePauseRights(cluster, chosen);
     let isChanged = false;

@@ -19,7 +19,7 @@ export async function execute(call: Call): Promise<void> {
   const dryRun = dryRunOf(call);
   const names = nodeNames(call);
   await withCluster(call, async (cluster) => {
-    const loaded = await readVisiblePools(cluster);
+    const loaded = await readVisiblePools(cluster, 'none');
     const members = names.map(indexMembers(loaded));
     const late = timedOutNodes(loaded, nowOf(call));
     const timedOut = new Set(members.filter(({ name }) => late.includes(name)).map(stepOf));

@@ -21,7 +21,8 @@ import { exitCodeFor } from '../steering/unchanged.js';
 export async function execute(call: Call): Promise<number> {
   const dryRun = dryRunOf(call);
   return withCluster(call, async (cluster) => {
-    const loaded = narrowPools(await readVisiblePools(cluster), call.flags.pool);
+    const subject = call.positionals.length === 1 ? nodeNames(call)[0] : call.flags.pool;
+    const loaded = narrowPools(await readVisiblePools(cluster, { about: 'reports', subject }, call.stderr), call.flags.pool);
     const members = call.flags.all ? allCandidates(call, loaded) : nodeNames(call).map(indexMembers(loaded));
     const decide = (member: PoolMember) => selectionPatch(member, nowOf(call));
     const patches = members.map(decide);

@@ -61,7 +61,7 @@ const forRollOnly =
   'warning: no machines are visible, so only kubectl inplace roll will see this; for an automatic pool, pass the namespace of its machines with -n';
 
 async function decide(call: Call, cluster: Cluster, name: string, decision: SetAside | undefined): Promise<Write | undefined> {
-  const loaded = await readVisiblePools(cluster);
+  const loaded = await readVisiblePools(cluster, 'none');
   const visible = [...loaded.pools, ...loaded.nodePools];
   const { pool: wanted } = call.flags;
   // A pool that has lost its last node is known by its Lease alone.

@@ -20,7 +20,9 @@ export async function execute(call: Call): Promise<void> {
   formatOf(call);
   const policy = await readPolicy(call);
   if (call.flags.watch) return watch(call, policy);
-  const loaded = await loadPools(call);
+  // Only JSON and YAML have the notes on each node's pods.
+  const about = ['json', 'yaml'].includes(formatOf(call)) ? 'reports' : 'reasons';
+  const loaded = await loadPools(call, { about, subject: call.positionals[0] });
   const answer = answerOf(call, loaded, policy);
   tellUnknowns(call, loaded);
   if (formatOf(call) === 'name') for (const line of otherPoolLines(otherPools(loaded))) writeLine(call.stderr, line);

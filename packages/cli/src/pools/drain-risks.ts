@@ -6,10 +6,11 @@ import { newestKubelet } from '../features/groups.js';
 import type { Block } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted, grouped } from '../output/summarize.js';
+import { nowOf } from '../run-options.js';
 
 /** The drain check for some nodes, with declared features judged as the cluster's scheduler judges them. */
 export function drainRisks(
-  call: Pick<Call, 'flags' | 'stderr'>,
+  call: Pick<Call, 'flags' | 'stderr' | 'now'>,
   { nodes, pods = [], budgets = [], volumes = [] }: NodeObjects,
   nodeNames: readonly string[],
   drainTimeoutMilliseconds?: number,
@@ -27,7 +28,12 @@ export function drainRisks(
   const present = new Set(nodes.map(({ metadata }) => metadata?.name));
   const risks = checkDrain(
     { nodes, pods, budgets, volumes },
-    { nodeNames: nodeNames.filter((name) => present.has(name)), drainTimeoutMilliseconds, ...(isDeclaring && { requiredFeatures }) },
+    {
+      nodeNames: nodeNames.filter((name) => present.has(name)),
+      drainTimeoutMilliseconds,
+      now: nowOf(call),
+      ...(isDeclaring && { requiredFeatures }),
+    },
   );
   if (errors.length > 0)
     writeLine(call.stderr, `warning: declared features were not checked for ${counted(errors.length, 'pod')}: ${errors[0]}`);

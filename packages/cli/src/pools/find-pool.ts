@@ -7,6 +7,7 @@ import {
   type NamedPool,
   type NodePool,
   nodePools,
+  type PodQuestion,
   type PoolObjects,
   poolSnapshots,
 } from '@gardener-inplace/state-machine';
@@ -24,6 +25,9 @@ export interface ClusterObjects extends PoolObjects {
   /** The desired replicas of workloads that a rollout waits for, by UID. */
   readonly replicas?: Readonly<Record<string, number>>;
 }
+
+/** Which pods a command reads from a cluster: all, none, or those that its question needs. */
+export type NeededPods = 'all' | 'none' | Omit<PodQuestion, 'now'>;
 
 export const hasClaims = (pods: readonly Pod[]): boolean =>
   pods.some(({ spec }) => spec?.volumes?.some((volume) => volume.persistentVolumeClaim));

@@ -5,7 +5,7 @@ import type { Call } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
-import { hasClaims, type LoadedPools, poolsIn } from './find-pool.js';
+import { hasClaims, type LoadedPools, type NeededPods, poolsIn } from './find-pool.js';
 
 /** The client is loaded only where a cluster is asked. */
 const cluster = () => import('../cluster/from-cluster.js');
@@ -26,9 +26,9 @@ export async function poolsOf(call: Call): Promise<readonly NamedPool[]> {
 }
 
 /** Like `poolsOf`, but falls back to the nodes alone when no machines are visible. */
-export async function loadPools(call: Call, { withVolumes = false } = {}): Promise<LoadedPools> {
+export async function loadPools(call: Call, needed: NeededPods, { withVolumes = false } = {}): Promise<LoadedPools> {
   const { filename } = call.flags;
-  const loaded = filename ? poolsIn(await readPoolObjects(call, filename)) : await (await cluster()).visiblePoolsFromCluster(call);
+  const loaded = await loadObjects(call, needed);
   if (withVolumes) noteMissingVolumes(call, loaded);
   const unlabelled = loaded.objects.nodes.length - loaded.nodePools.reduce((sum, { members }) => sum + members.length, 0);
   if (filename && loaded.objects.deployments.length === 0 && unlabelled > 0)
@@ -41,7 +41,11 @@ export async function loadPools(call: Call, { withVolumes = false } = {}): Promi
   return loaded;
 }
 
-function noteMissingVolumes({ stderr }: Call, { objects: { pods = [], volumes = [] } }: LoadedPools): void {
+/** The same without any note, for a command that also works where there are no pools. */
+export const loadObjects = async (call: Call, needed: NeededPods): Promise<LoadedPools> =>
+  call.flags.filename ? poolsIn(await readPoolObjects(call, call.flags.filename)) : (await cluster()).visiblePoolsFromCluster(call, needed);
+
+export function noteMissingVolumes({ stderr }: Call, { objects: { pods = [], volumes = [] } }: LoadedPools): void {
   if (volumes.length === 0 && hasClaims(pods))
     writeLine(stderr, 'note: no PersistentVolumes are visible, so local volumes were not checked');
 }

@@ -33,7 +33,7 @@ export async function writeNode(
       return true;
     } catch (error) {
       if (!isKubeError(error, 'Conflict') || attempt === attempts) throw error;
-      member = indexMembers(await readVisiblePools(cluster))(member.name);
+      member = indexMembers(await readVisiblePools(cluster, 'none'))(member.name);
     }
   }
 }

@@ -1,4 +1,4 @@
-import { type Input, type Node, type Pod, requireOptions } from '@gardener-inplace/api';
+import { type Input, type Node, type Pod, requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import { controllerOf, groupBy, isReady, podName } from '../objects/helpers.js';
 import { indexBudgets, isServing } from './budgets.js';
 import { type NodeObjects, readNodeObjects } from './cluster.js';
@@ -13,6 +13,8 @@ export interface DrainCheckOptions {
   readonly nodeNames: readonly string[];
   /** Time after which the drain deletes the remaining pods, in milliseconds. Default: unknown. */
   readonly drainTimeoutMilliseconds?: number | undefined;
+  /** The current time. Default: unknown, so a do-not-disturb mark with a duration counts as running. */
+  readonly now?: string | Date | undefined;
   /** The declared features that a pod needs; see `requiredForScheduling` in `declared-features`. Default: features are not checked. */
   readonly requiredFeatures?: ((pod: Pod) => readonly string[]) | undefined;
   /** The cluster's PersistentVolumes, to find pods that are tied to their node. Default: the `volumes` of the objects. */
@@ -49,13 +51,14 @@ export const risksOf = (pods: readonly Pod[], facts: DrainFacts): readonly Drain
 
 export function drainFacts(
   { nodes, pods, budgets, volumes: given = [] }: NodeObjects & Required<Pick<NodeObjects, 'pods' | 'budgets'>>,
-  { drainTimeoutMilliseconds, requiredFeatures = () => [], persistentVolumes }: Omit<DrainCheckOptions, 'nodeNames'> = {},
+  { drainTimeoutMilliseconds, now, requiredFeatures = () => [], persistentVolumes }: Omit<DrainCheckOptions, 'nodeNames'> = {},
 ): DrainFacts {
   const volumes = persistentVolumes === undefined ? given : readVolumes(persistentVolumes);
   const podsByNode = groupBy(pods, nodeOf);
   const evictions = indexEvictions({ nodes, podsOn: (name) => podsByNode.get(name) ?? [], budgets, volumes });
   return {
     drainTimeoutMilliseconds,
+    now: now === undefined ? undefined : requireTimestamp(now, 'checkDrain: now'),
     budgetsOf: indexBudgets(budgets),
     deadlockOf: (pod) => (volumes.length === 0 ? undefined : evictions.on(nodeOf(pod)).find((each) => each.pod === pod)?.deadlock),
     replicasOf: indexReplicas(pods),
@@ -67,13 +70,13 @@ export function drainFacts(
 const nodeOf = ({ spec }: Pod): string => spec?.nodeName ?? '';
 
 function indexReplicas(pods: readonly Pod[]): DrainFacts['replicasOf'] {
-  const workloads = [...groupBy(pods.filter(isServing), workloadOf)];
+  const workloads = [...groupBy(pods.filter(isServing), replicatedBy)];
   const replicas = new Map(workloads.map(([key, own]) => [key, { count: own.length, nodes: new Set(own.map(nodeOf)) }]));
-  return (pod) => (isServing(pod) ? replicas.get(workloadOf(pod) ?? '') : undefined);
+  return (pod) => (isServing(pod) ? replicas.get(replicatedBy(pod) ?? '') : undefined);
 }
 
 /** The ReplicaSets of one Deployment count as one workload; their names differ only in the template hash. */
-function workloadOf(pod: Pod): string | undefined {
+export function replicatedBy(pod: Pod): string | undefined {
   const owner = controllerOf(pod);
   if (owner?.name === undefined) return undefined;
   const suffix = `-${pod.metadata?.labels?.['pod-template-hash'] ?? ''}`;

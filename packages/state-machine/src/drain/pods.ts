@@ -1,4 +1,4 @@
-import type { Pod, Toleration } from '@gardener-inplace/api';
+import { durationMilliseconds, type Pod, type Toleration } from '@gardener-inplace/api';
 import { podName } from '../objects/helpers.js';
 
 export const mirrorAnnotation = 'kubernetes.io/config.mirror';
@@ -58,14 +58,36 @@ export const isMoving = ({ metadata }: Pod): boolean => metadata?.annotations?.[
 
 const doNotDisturb = 'inplace.gardener.cloud/do-not-disturb';
 
+const karpenterMark = 'karpenter.sh/do-not-disrupt';
+
 const doNotDisturbAnnotations = [
   [doNotDisturb, 'true'],
   ['cluster-autoscaler.kubernetes.io/safe-to-evict', 'false'],
-  ['karpenter.sh/do-not-disrupt', 'true'],
+  [karpenterMark, 'true'],
 ] as const;
 
-/** The annotation by which a pod asks not to be evicted, as `key=value`. */
-export const doNotDisturbMark = ({ metadata }: Pod): string | undefined =>
-  doNotDisturbAnnotations.find(([key, value]) => metadata?.annotations?.[key] === value)?.join('=');
+/** The annotation by which a pod asks not to be evicted. */
+export interface DoNotDisturbMark {
+  readonly key: string;
+  readonly value: string;
+  /** Milliseconds since the epoch, or `Infinity`. */
+  readonly end: number;
+}
+
+/**
+ * The pod's mark, unless it has ended at `time`. Karpenter's may be a duration, which begins when the pod starts (karpenter,
+ * `IsDoNotDisruptActive`).
+ */
+export function doNotDisturbMark({ metadata, status }: Pod, time = -Infinity): DoNotDisturbMark | undefined {
+  const annotations = metadata?.annotations;
+  const lasting = doNotDisturbAnnotations.find(([key, value]) => annotations?.[key] === value);
+  if (lasting !== undefined) return { key: lasting[0], value: lasting[1], end: Infinity };
+  const value = annotations?.[karpenterMark];
+  if (value === undefined) return undefined;
+  const duration = durationMilliseconds(value);
+  if (!duration.ok || duration.value <= 0) return undefined;
+  const end = Date.parse(status?.startTime ?? '') + duration.value || Infinity;
+  return time < end ? { key: karpenterMark, value, end } : undefined;
+}
 
 export const hasOwnMark = ({ metadata }: Pod): boolean => metadata?.annotations?.[doNotDisturb] === 'true';

@@ -33,6 +33,7 @@ export interface DrainRisk {
 /** What the checks need to know about the rest of the cluster. */
 export interface DrainFacts {
   readonly drainTimeoutMilliseconds: number | undefined;
+  readonly now: string | undefined;
   readonly budgetsOf: (pod: Pod) => readonly PodDisruptionBudget[];
   /** Set if more pods are tied to the pod's node than its budget ever allows to be away. */
   readonly deadlockOf: (pod: Pod) => DrainBlocker | undefined;
@@ -65,13 +66,13 @@ const budget: Check = (pod, { budgetsOf, deadlockOf }) => {
   return { kind, effect: 'delays', detail: `${refuses} right now`, help };
 };
 
-const doNotDisturb: Check = (pod) => {
-  const mark = doNotDisturbMark(pod);
+const doNotDisturb: Check = (pod, { now = '' }) => {
+  const mark = doNotDisturbMark(pod, Date.parse(now) || undefined);
   if (mark === undefined) return undefined;
   return {
     kind: 'DO_NOT_DISTURB',
     effect: 'disrupts',
-    detail: `asks not to be evicted (${mark}), but is evicted after podHoldTimeout at the latest`,
+    detail: `asks not to be evicted (${mark.key}=${mark.value}), but is evicted after podHoldTimeout at the latest`,
     help: 'to let it finish, hold the node or set podHoldTimeout',
   };
 };

@@ -12,6 +12,7 @@ import { isAttachable } from './volumes.js';
  */
 export function trimPod(pod: ObjectInput<Pod>): Pod {
   const { metadata = {}, spec, status } = readablePod(pod);
+  const mark = doNotDisturbMark({ metadata, ...(status && { status }) });
   // Absent fields are undefined rather than omitted, which gives all pods one compact layout in memory.
   return {
     metadata: {
@@ -24,7 +25,7 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
       deletionGracePeriodSeconds: metadata.deletionGracePeriodSeconds,
       finalizers: metadata.finalizers,
       labels: metadata.labels,
-      annotations: trimAnnotations(metadata.annotations),
+      annotations: trimAnnotations(metadata.annotations, mark?.key),
       ownerReferences: metadata.ownerReferences,
     },
     spec: {
@@ -40,6 +41,7 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
       conditions: only(status?.conditions, ({ type }) => type === 'Ready' || type === 'DisruptionTarget')?.map(trimCondition),
       initContainerStatuses: troubled(status?.initContainerStatuses, ({ state }) => state?.waiting !== undefined),
       containerStatuses: troubled(status?.containerStatuses, isDown),
+      ...(mark !== undefined && mark.end < Infinity && { startTime: status?.startTime }),
       ...(status && isRejected({ status }) && { reason: status.reason, message: rejectionPrefix, startTime: status.startTime }),
     },
   } as Pod;
@@ -51,8 +53,7 @@ function only<T>(items: readonly T[] | undefined, isKept: (item: T) => boolean):
   return kept?.length ? kept.slice() : undefined;
 }
 
-function trimAnnotations(annotations: Readonly<Record<string, string>> = {}): Readonly<Record<string, string>> | undefined {
-  const mark = doNotDisturbMark({ metadata: { annotations } })?.split('=')[0];
+function trimAnnotations(annotations: Readonly<Record<string, string>> = {}, mark?: string): Readonly<Record<string, string>> | undefined {
   const kept = only(Object.entries(annotations), ([key]) => key === mirrorAnnotation || key === evictionInProgress || key === mark);
   return kept && Object.fromEntries(kept);
 }

@@ -20,7 +20,7 @@ import { parseProgress, type RolloutProgress } from '../rollout/progress.js';
 import * as aside from '../rollout/set-aside.js';
 import type { NamedPool } from './pool-snapshots.js';
 
-function conductorProgress(lease: ConductorSnapshot['lease']): RolloutProgress | undefined {
+export function conductorProgress(lease: ConductorSnapshot['lease']): RolloutProgress | undefined {
   const stored = readConductorRecord(lease);
   return stored.ok ? parseProgress(stored.value?.progress) : undefined;
 }

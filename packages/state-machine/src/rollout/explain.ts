@@ -113,7 +113,7 @@ function releaseReason(rollout: RolloutContext, each: RolloutNode): Blocker {
 
 /** What to know about a node's pods before or during its drain. */
 export function notesOn(
-  { podsOn, policy }: RolloutContext,
+  { podsOn, policy, now }: RolloutContext,
   { name, marks: { claim }, isUpdated, settings }: RolloutNode,
 ): readonly string[] {
   if (isUpdated && claim === undefined) return [];
@@ -121,6 +121,7 @@ export function notesOn(
   // The node's blocker covers budgets. Replicas and features cannot be judged from one pool.
   const risks = risksOf(podsToDrain(pods, claim?.since), {
     drainTimeoutMilliseconds: timeoutOf(settings.drainTimeout, policy.drainTimeoutMilliseconds),
+    now,
     budgetsOf: () => [],
     deadlockOf: () => undefined,
     replicasOf: () => undefined,

@@ -10,7 +10,7 @@ import type { PoolPolicy } from '../policy/policy.js';
 import { podsNotStarting } from './health/nothing-starts.js';
 import type { Observation } from './health/observe.js';
 import { isFailureBudgetSpent, noFreeSlot } from './limit.js';
-import { markedPod } from './pod-marks.js';
+import { markedPod, markEnd } from './pod-marks.js';
 import { canariesUnproven, outsideWindow, pauseBetweenWaves, podsNotReady, tooManyFailures, waveUpdating } from './policy-gates.js';
 import { reasons } from './reasons.js';
 import { setAsideBlocker, type SetAsideNodes } from './set-aside.js';
@@ -107,10 +107,11 @@ export const zoneGate = (node: Node, zone: string | undefined): BlockerOfPolicy 
 export function podMarkGate(context: StartContext, node: Node, podHoldSince: string | undefined): BlockerOfPolicy | undefined {
   const pod = markedPod(context, node);
   if (pod === undefined) return undefined;
-  const cause = `pod ${podName(pod)} is marked ${doNotDisturbMark(pod) ?? ''}`;
+  const mark = doNotDisturbMark(pod)!;
+  const cause = `pod ${podName(pod)} is marked ${mark.key}=${mark.value}`;
   if (podHoldSince === undefined)
     return blocked('HELD_BY_POD', `${cause}, so other nodes go first`, { help: 'remove the mark to change that' });
-  const end = Date.parse(podHoldSince) + context.rules.podHold;
+  const end = Math.min(Date.parse(podHoldSince) + context.rules.podHold, markEnd(context, node));
   if (context.time >= end) return undefined;
   const until = timestamp(end);
   return blocked('HELD_BY_POD', cause, { help: `the node waits for it to finish or lose the mark, until ${until} at most`, until });

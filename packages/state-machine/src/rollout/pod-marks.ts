@@ -1,20 +1,22 @@
 import type { Node, Pod } from '@gardener-inplace/api';
 import { doNotDisturbMark, hasOwnMark, staysBecause } from '../drain/pods.js';
 import { nameOf } from '../objects/helpers.js';
-import type { Rules } from '../policy/rules.js';
 import type { NodeProgress, StartContext } from './start-types.js';
 
 /** Marks that were set for an autoscaler must not slow down a pool whose owner has not asked for that. */
-const asksToStay = (pod: Pod, { policy }: Rules): boolean =>
-  policy.podHoldTimeout === undefined ? hasOwnMark(pod) : doNotDisturbMark(pod) !== undefined;
+const asksToStay = (pod: Pod, { rules, time }: StartContext): boolean =>
+  rules.policy.podHoldTimeout === undefined ? hasOwnMark(pod) : doNotDisturbMark(pod, time) !== undefined;
 
-/** A pod that the drain would evict although it asks not to be. */
-export const markedPod = ({ podsOn, rules }: StartContext, node: Node): Pod | undefined =>
-  rules.podHold === 0
-    ? undefined
-    : podsOn(nameOf(node)).find(
-        (pod) => asksToStay(pod, rules) && pod.metadata?.deletionTimestamp === undefined && staysBecause(pod) === undefined,
-      );
+/** Whether the drain would evict a pod although it asks not to be. */
+const isMarkedPod = (pod: Pod, context: StartContext): boolean =>
+  context.rules.podHold > 0 && asksToStay(pod, context) && pod.metadata?.deletionTimestamp === undefined && staysBecause(pod) === undefined;
+
+export const markedPod = (context: StartContext, node: Node): Pod | undefined =>
+  context.podsOn(nameOf(node)).find((pod) => isMarkedPod(pod, context));
+
+/** When the last mark on a node ends by itself, in milliseconds: `Infinity` for most marks, and 0 without any. */
+export const markEnd = (context: StartContext, node: Node): number =>
+  context.podsOn(nameOf(node)).reduce((end, pod) => (isMarkedPod(pod, context) ? Math.max(end, doNotDisturbMark(pod)!.end) : end), 0);
 
 /** The timeout starts when the marks begin to cost time. Counted from the start of the rollout, it could pass before a window opens. */
 export function podHoldStart(

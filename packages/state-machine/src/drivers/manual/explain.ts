@@ -67,7 +67,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
   const limit = policy.maxUnavailable === undefined ? undefined : plan?.maxUnavailable;
   const { isDrainTimeoutStated, drainTimeoutMilliseconds, updateTimeoutMilliseconds } = resolvePolicy(policy);
   const context: ReasonContext = {
-    facts: drainFacts(cluster, isDrainTimeoutStated ? { drainTimeoutMilliseconds } : {}),
+    facts: drainFacts(cluster, { now, ...(isDrainTimeoutStated && { drainTimeoutMilliseconds }) }),
     blocker: plan && currentBlocker(plan, limit),
     conducted: new Map(plan?.nodes.map((node) => [node.name, node])),
     unproven: new Set(isAboutHealth(plan?.blocker) && plan?.nodes.every(({ state }) => state === 'done') ? plan?.reliesOn : []),

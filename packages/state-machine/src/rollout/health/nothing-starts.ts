@@ -7,7 +7,7 @@ import { isoTime, minute } from '../../objects/time.js';
 import type { RolloutContext } from '../types.js';
 
 /** How long after an update the next node waits for pods to run on the updated one. */
-const timeoutMilliseconds = 30 * minute;
+export const timeoutMilliseconds = 30 * minute;
 
 /** Younger pods may still be pulling their images. That holds up the next node, but is not worth a warning. */
 export const startMilliseconds = 5 * minute;

@@ -31,11 +31,17 @@ const workloadResources: readonly ResourceType[] = [
 ];
 const isServing = (pod: Pod): boolean => isActive(pod) && isReady(pod);
 
-function ownerOf(pod: Pod): string {
+export function ownerOf(pod: Pod): string {
   const { apiVersion = '', kind = '', name = '' } = controllerOf(pod) ?? {};
   // Extensions have kinds of the same names, such as the StatefulSet of OpenKruise.
   const group = apiVersion.includes('.') ? `.${apiVersion.split('/')[0]}` : '';
   return `${kind}${group}/${pod.metadata?.namespace ?? ''}/${name}`;
+}
+
+/** The object that `ownerOf` names. Its resource is undefined unless it is a built-in one. */
+export function workloadNamed(owner: string) {
+  const [kind, namespace = '', name = ''] = owner.split('/');
+  return { resource: workloadResources.find((each) => each.kind === kind), object: { namespace, name } };
 }
 
 type Workloads = Pick<RolloutProgress, 'workloads' | 'workloadFacts'>;
@@ -95,9 +101,8 @@ export const workloadsToRead = (progress: RolloutProgress, all: readonly Pod[]):
   evictedWorkloads(progress, all)
     .filter(({ pods, before }) => pods.length < before)
     .flatMap(({ uid, owner = '' }) => {
-      const [kind, namespace = '', name = ''] = owner.split('/');
-      const resource = workloadResources.find((each) => each.kind === kind);
-      return resource === undefined ? [] : [{ uid, resource, object: { namespace, name } }];
+      const { resource, object } = workloadNamed(owner);
+      return resource === undefined ? [] : [{ uid, resource, object }];
     })
     .slice(0, maximumReads);
 

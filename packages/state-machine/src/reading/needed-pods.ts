@@ -1,0 +1,166 @@
+import { type Input, type Node, type Pod, type PodDisruptionBudget, requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import { evictionBlocker, indexBudgets } from '../drain/budgets.js';
+import { indexPods } from '../drain/disruptions.js';
+import { doNotDisturbMark } from '../drain/pods.js';
+import { viewPool } from '../drivers/machines/view.js';
+import { nodePools } from '../drivers/manual/node-pools.js';
+import { conductorLease } from '../drivers/manual/record.js';
+import type { ConductorSnapshot } from '../drivers/manual/types.js';
+import { lastUpdateTimes } from '../node/history.js';
+import { holdBlocker } from '../node/hold.js';
+import { type PoolNode, poolNodeOf } from '../node/pool-node.js';
+import { readableBudget, readableMetadata, readableNode } from '../objects/read.js';
+import { minute } from '../objects/time.js';
+import { type PoolObjects, poolSnapshots } from '../public/pool-snapshots.js';
+import { conductorProgress } from '../public/rollouts.js';
+import { timeoutMilliseconds } from '../rollout/health/nothing-starts.js';
+import type { RolloutProgress } from '../rollout/progress.js';
+import { PodLists, type PodSource } from './pod-lists.js';
+import { readBudgetsOf, readEvicted, readFailing, readReplicasOf, readUnevictable } from './related-pods.js';
+
+export type { PodQuery, PodSource } from './pod-lists.js';
+
+/** What pods are needed for. */
+export interface PodQuestion {
+  /**
+   * `reasons`: the figures, warnings and blockers of `explain` and `explainNodePool`. `reports`: their `notes` and `evacuations` too.
+   * `drains`: the result of `checkDrain`.
+   */
+  readonly about: 'reasons' | 'reports' | 'drains';
+  /** The name of a pool, or else of a node. Default: every pool, and for `drains` every node. */
+  readonly subject?: string | undefined;
+  /** The current time. */
+  readonly now: string | Date;
+}
+
+/** Everything but the pods. Pass the conductors' Leases, or a conducted rollout is misjudged. */
+type Objects = Input<Omit<PoolObjects, 'pods' | 'volumes'>> & { readonly leases?: readonly ConductorSnapshot['lease'][] | undefined };
+
+interface Pool {
+  readonly name: string;
+  readonly hasMachines: boolean;
+  readonly members: readonly PoolNode[];
+  /** Those that need an update or are in the middle of one. */
+  readonly pending: readonly PoolNode[];
+  readonly progress: readonly RolloutProgress[];
+}
+
+/**
+ * Reads the pods that a question needs, which in a large cluster are a small part of all. The answer about the subject is the same as with
+ * all pods, with one exception under `reasons`: more than a day after its pool was updated, a node on which nothing starts is found only
+ * if a pod is pending there. Do not plan with the result.
+ *
+ * @example const pods = await readNeededPods(objects, { about: 'reports', subject: 'worker-1', now: new Date() }, source);
+ */
+export async function readNeededPods(objects: Objects, question: PodQuestion, source: PodSource): Promise<readonly Pod[]> {
+  requireOptions('readNeededPods', objects, ['deployments', 'machineSets', 'machines', 'nodes', 'budgets']);
+  requireOptions('readNeededPods', question, ['about', 'now']);
+  const { about, subject } = question;
+  const now = requireTimestamp(question.now, 'readNeededPods: now');
+  const nodes = objects.nodes.map((node) => poolNodeOf(readableNode(node)));
+  const budgets = (objects.budgets ?? []).map(readableBudget);
+  const lists = new PodLists(source, nodes.length);
+  const pools = poolsOf(objects);
+  const named = pools.filter(({ name }) => name === (subject ?? name));
+  const node = named.length > 0 ? undefined : nodes.find(({ name }) => name === subject);
+  const shown = node === undefined ? named : pools.filter(({ members }) => members.some(({ name }) => name === subject));
+  const members = node === undefined ? shown.flatMap((pool) => pool.members) : [node];
+  const podsOn = (some: readonly PoolNode[]): readonly Pod[] => (lists.isComplete ? [] : namesOf(some).flatMap(indexPods(lists.pods)));
+
+  if (about === 'drains') {
+    await (subject === undefined ? lists.readAll() : lists.readNodes(namesOf(members)));
+    await readBudgetsOf(lists, podsOn(members), budgets, false);
+    await readReplicasOf(lists, podsOn(members));
+    return lists.pods;
+  }
+
+  const rolling = shown.filter(({ pending, progress }) => pending.length + progress.length > 0);
+  const progress = rolling.flatMap((pool) => pool.progress);
+  // Drains in other pools use the same budgets.
+  const away = rolling.length === 0 ? [] : nodes.filter(({ phase }) => phase !== 'Idle' && phase !== 'Candidate');
+  const described =
+    about === 'reports' || node !== undefined ? members : shown.flatMap((pool) => eventful(pool, rolling.includes(pool), now));
+  const proving = rolling.flatMap((pool) => (pool.hasMachines ? updatedWithin(pool, timeoutMilliseconds, now) : []));
+  await lists.readNodes([...namesOf([...described, ...away, ...proving]), ...progress.flatMap(judgedIn)]);
+  for (const each of progress) await readEvicted(lists, each);
+  if (node !== undefined) for (const pool of rolling) await readUntilOneIsFree(lists, pool, node, budgets, now);
+  const unseen = members.filter(({ name }) => !lists.hasNode(name));
+  if (unseen.length > 0 && shown.some((pool) => !pool.hasMachines && pool.pending.length === 0))
+    await readUnevictable(lists, unseen.map(nodeOf), budgets);
+  await readBudgetsOf(lists, podsOn(nodes.filter(({ name }) => lists.hasNode(name))), budgets, rolling.length > 0);
+  if (about === 'reports' && shown.some(({ hasMachines }) => !hasMachines)) await readReplicasOf(lists, podsOn(members));
+  await readFailing(lists, namesOf((node === undefined ? members : proving).filter((each) => updateEnd(each) !== undefined)));
+  return lists.pods;
+}
+
+const namesOf = (nodes: readonly { readonly name: string }[]): readonly string[] => nodes.map(({ name }) => name);
+const nodeOf = ({ node }: PoolNode): Node => node;
+
+function poolsOf(objects: Objects): readonly Pool[] {
+  const conducted = (pool: string): readonly RolloutProgress[] =>
+    (objects.leases ?? []).flatMap(
+      (lease) => (readableMetadata(lease).name === conductorLease(pool).name && conductorProgress(lease)) || [],
+    );
+  if (objects.deployments.length === 0) {
+    return nodePools({ nodes: objects.nodes }).map(({ name, members }) => {
+      return { name, hasMachines: false, members, pending: members.filter(({ phase }) => phase !== 'Idle'), progress: conducted(name) };
+    });
+  }
+  return poolSnapshots({ ...objects, pods: [] }).map(({ name, snapshot }) => {
+    const view = viewPool(snapshot);
+    const members = snapshot.nodes.map((node) => poolNodeOf(readableNode(node)));
+    const outdated = new Set(view.members.filter(({ isUpdated }) => !isUpdated).map(({ node }) => node?.metadata?.name));
+    const pending = members.filter((each) => each.phase !== 'Idle' || outdated.has(each.name));
+    return {
+      name,
+      hasMachines: true,
+      members,
+      pending,
+      progress: [...(view.record?.progress ? [view.record.progress] : []), ...conducted(name)],
+    };
+  });
+}
+
+const judgedIn = ({ tracked = [], running, canaries, lastWave }: RolloutProgress): readonly string[] => [
+  ...namesOf([...tracked, ...running]),
+  ...canaries,
+  ...lastWave,
+];
+
+const updateEnd = ({ updatedAt, marks }: PoolNode): number | undefined =>
+  updatedAt === undefined ? lastUpdateTimes(marks)?.ended : Math.max(Date.parse(updatedAt), lastUpdateTimes(marks)?.ended ?? 0);
+
+const updatedWithin = ({ members }: Pool, milliseconds: number, now: string): readonly PoolNode[] =>
+  members.filter((each) => (updateEnd(each) ?? -Infinity) + milliseconds > Date.parse(now));
+
+/** The nodes of a rollout, and for a day those of the last one. */
+const eventful = (pool: Pool, isRolling: boolean, now: string): readonly PoolNode[] => [
+  ...pool.pending,
+  ...updatedWithin(pool, isRolling ? Infinity : 24 * 60 * minute, now),
+];
+
+/**
+ * A node whose pods resist gets its turn only when no other node can go. An unread node would pass for one that can, so nodes are read
+ * until one is found of which that is true.
+ */
+async function readUntilOneIsFree(
+  lists: PodLists,
+  { pending }: Pool,
+  subject: PoolNode,
+  budgets: readonly PodDisruptionBudget[],
+  now: string,
+) {
+  const budgetsOf = indexBudgets(budgets);
+  const resists = (pod: Pod): boolean => doNotDisturbMark(pod) !== undefined || evictionBlocker(pod, budgetsOf(pod)) !== undefined;
+  const isAlike = ({ zone, phase, away, node }: PoolNode): boolean =>
+    zone === subject.zone && phase === subject.phase && away === subject.away && holdBlocker(node, now) === undefined;
+  const waiting = pending.filter(({ phase }) => phase === 'Idle' || phase === 'Candidate' || phase === 'Selected');
+  if (!namesOf(waiting).includes(subject.name)) return;
+  const ordered = [subject, ...waiting.filter(isAlike), ...waiting.filter((each) => !isAlike(each))];
+  for (let count = 1; !lists.isComplete && count < 2 * ordered.length; count = 2 * count + 1) {
+    const some = ordered.slice(0, count);
+    await lists.readNodes(namesOf(some));
+    const on = indexPods(lists.pods);
+    if (some.some((each) => (each === subject || isAlike(each)) && !on(each.name).some(resists))) return;
+  }
+}
