@@ -1,5 +1,7 @@
 import http, { type IncomingHttpHeaders, type IncomingMessage } from 'node:http';
 import https from 'node:https';
+import { pipeline } from 'node:stream';
+import { createGunzip } from 'node:zlib';
 import { onAbort } from '../clock/on-abort.js';
 import type { Access, Credentials } from './access/access.js';
 import { KubeError } from './error.js';
@@ -79,7 +81,7 @@ export const createTransport = (access: Access, options: { readonly maximumReque
         port: server.port === '' ? (isSecure ? 443 : 80) : server.port,
         method: wire.method,
         path: `${prefix}${wire.path}`,
-        headers: { ...headersOf(credentials), ...wire.headers },
+        headers: { 'Accept-Encoding': 'gzip', ...headersOf(credentials), ...wire.headers },
         agent: credentials.agent ?? (wire.isWatch ? watchAgent : callAgent),
         signal: wire.signal,
       });
@@ -126,7 +128,7 @@ export const createTransport = (access: Access, options: { readonly maximumReque
 
   return {
     host: server.host,
-    open: send,
+    open: async (wire) => decompressed(await send(wire)),
     close: () => {
       isClosed = true;
       // Each by itself: a destroyed agent keeps the requests that wait for their turn, and says nothing to them.
@@ -138,6 +140,24 @@ export const createTransport = (access: Access, options: { readonly maximumReque
       watchAgent.destroy();
       access.abandon?.();
       access.close?.();
+    },
+  };
+};
+
+/** Decompresses as the reader asks for more, so every bound on a size counts the decompressed bytes. */
+const decompressed = (response: IncomingMessage): WireAnswer => {
+  const { statusCode, headers } = response;
+  if (headers['content-encoding']?.toLowerCase() !== 'gzip') return response;
+  return {
+    statusCode,
+    headers,
+    async *[Symbol.asyncIterator]() {
+      try {
+        yield* pipeline(response, createGunzip({ chunkSize: 64 * 1024 }), () => undefined);
+      } catch (failure) {
+        if (!String((failure as { code?: unknown }).code).startsWith('Z_')) throw failure;
+        throw new KubeError({ code: 0, reason: 'ClientResponse', message: 'the compressed response is incomplete or damaged' });
+      }
     },
   };
 };
