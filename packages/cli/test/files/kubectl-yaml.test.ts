@@ -36,7 +36,7 @@ describe('YAML is read as kubectl reads it', () => {
     ['an infinite number', 'a: .inf'],
     ['a tag that the value contradicts', 'a: !!int x'],
     ['an invisible character', 'a: x\u0007'],
-    ['a byte order mark where two files were put together', 'a: 1\n---\n\uFEFFb: 2'],
+    ['a byte order mark where two files were put together', 'a: 1\n\uFEFFb: 2'],
   ])('refuses %s', async (_, text) => {
     expect((await runCommand(['lint', '-f', '-'], { stdin: text })).stderr).toMatch(/^error: .*\(NOT_YAML\)\n {2}where: stdin:\d/);
   });

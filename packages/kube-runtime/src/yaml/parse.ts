@@ -1,4 +1,4 @@
-import { EVENT_ID, getScalarValue } from 'js-yaml';
+import { EVENT_ID, getScalarValue } from 'js-yaml/browser';
 import { type Syntax, syntaxOf, YamlError } from './syntax.js';
 import { DocumentBuilder, startOf, type YamlOptions } from './values.js';
 

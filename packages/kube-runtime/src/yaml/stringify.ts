@@ -1,4 +1,4 @@
-import { DEFAULT_SCALAR_STYLE_RULES, dump, SCALAR_STYLE, type ScalarStyleRule } from 'js-yaml';
+import { DEFAULT_SCALAR_STYLE_RULES, dump, SCALAR_STYLE, type ScalarStyleRule } from 'js-yaml/browser';
 import { plainValue } from './scalars.js';
 
 /** Parsers disagree about a block with invisible characters, or with spaces at its start or at the end of a line. */

@@ -1,4 +1,5 @@
-import { type Event, parseEvents, YAMLException } from 'js-yaml';
+// The main ESM build gives its parser's state a new shape for each text, which makes it four times slower on Node 20.
+import { type Event, parseEvents, YAMLException } from 'js-yaml/browser';
 
 /** A mistake in YAML. It never quotes the text, which may hold a credential. */
 export class YamlError extends SyntaxError {

@@ -1,4 +1,4 @@
-import { type AliasEvent, type Event, EVENT_ID, getScalarValue, SCALAR_STYLE, type ScalarEvent } from 'js-yaml';
+import { type AliasEvent, type Event, EVENT_ID, getScalarValue, SCALAR_STYLE, type ScalarEvent } from 'js-yaml/browser';
 import { isRecord } from '../record.js';
 import { isStringElsewhere, plainValue } from './scalars.js';
 import { errorAt, type Syntax, type YamlError } from './syntax.js';
