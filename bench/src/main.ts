@@ -11,6 +11,8 @@ import { slowList, slowListRow } from './informer/slow-list.js';
 import { jsonFile } from './json-file.js';
 import { measure } from './measure.js';
 import { planGrowth } from './plan-growth/plan-growth.js';
+import { dumpRows, dumps } from './plugin/dumps.js';
+import { downloadedBytes, readRows, serverMemory } from './plugin/reads.js';
 import type { Row } from './row.js';
 
 const usage = `usage: pnpm bench [--json] [--smoke] [--only TEXT]
@@ -53,6 +55,9 @@ async function* rows(): AsyncGenerator<Row> {
   if (isAsked('informer')) yield* informerCache(values.smoke);
   if (isAsked(slowListRow)) yield await slowList();
   if (!values.smoke && isAsked('reading a JSON file')) yield await jsonFile();
+  if (isAsked(readRows.bytes)) yield* downloadedBytes();
+  if (!values.smoke && isAsked(readRows.memory)) yield* serverMemory();
+  if (Object.values(dumpRows).filter(isAsked).length > 0) yield* dumps(values.smoke);
   if (!values.smoke && isAsked('fleet')) yield* fleet();
   if (!values.smoke && process.platform === 'linux' && isAsked(controllerMemoryRow)) yield* controllerMemory();
   if (!values.smoke && process.platform === 'linux' && Object.values(conductorRows).filter(isAsked).length > 0) yield* conductorCost();

@@ -1,0 +1,56 @@
+import type { Row } from '../row.js';
+import { podsPerNode } from './cluster.js';
+import { memoryLimit, rowOf, runPlugin } from './run-plugin.js';
+import { machineNamespace, startServer } from './server.js';
+
+export const readRows = { bytes: 'plugin: bytes from the server', memory: 'plugin: peak memory with a server' } as const;
+
+const sizeOf = (nodes: number): string => `${nodes} nodes and ${nodes * podsPerNode} pods of 8 kB`;
+
+/** What a command downloads, against the compressed nodes, budgets, pods of the nodes in question and their workloads' other pods. */
+export async function* downloadedBytes(): AsyncGenerator<Row> {
+  const nodes = 500;
+  for (const isRolling of [false, true]) {
+    const server = await startServer(nodes, isRolling);
+    const isOne = (node: number): boolean => node === 10;
+    const questions = [
+      ['status', (node: number) => isRolling && node % 10 === 0],
+      ['explain node-10', isOne],
+      ['drain-check node-10', isOne],
+    ] as const;
+    try {
+      for (const [command, isAsked] of questions) {
+        const before = server.bytes();
+        await runPlugin(command, server.url);
+        const input = `${command}, ${sizeOf(nodes)}, ${isRolling ? 'a tenth of them in a rollout' : 'no rollout'}, against what is necessary`;
+        yield rowOf(readRows.bytes, input, 'MB', server.bytes() - before, server.necessaryBytes(isAsked), 3);
+      }
+    } finally {
+      server.stop();
+    }
+  }
+}
+
+/** Every command that may read all pods. */
+const longReads = [
+  'status -o json',
+  'status --watch',
+  'drain-check',
+  'simulate',
+  'features --kubelet-version 1.37.0',
+  'roll pool-0 --dry-run=client',
+  ...['status -o yaml', 'plan', 'simulate'].map((command) => `${command} -n ${machineNamespace}`),
+];
+
+export async function* serverMemory(): AsyncGenerator<Row> {
+  const nodes = 5000;
+  const server = await startServer(nodes, true);
+  try {
+    for (const command of longReads) {
+      const { peakBytes } = await runPlugin(command, server.url);
+      yield rowOf(readRows.memory, `${command}, ${sizeOf(nodes)}, against 512 MiB`, 'MB', peakBytes, memoryLimit, 1);
+    }
+  } finally {
+    server.stop();
+  }
+}
