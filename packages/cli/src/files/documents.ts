@@ -19,7 +19,7 @@ export interface FileDocument {
 const forbidden = /[\0-\u0008\v\f\u000E-\u001F\u007F-\u0084\u0086-\u009F\uFEFF]/;
 
 /** @throws Problem `NOT_YAML` with the place, `TOO_LARGE`. */
-export const documentsOf = (file: TextFile): readonly FileDocument[] => fromJson(file) ?? fromYaml(file);
+export const documentsOf = (file: TextFile, options?: YamlOptions): readonly FileDocument[] => fromJson(file) ?? fromYaml(file, options);
 
 /**
  * Reading YAML finds repeated keys. In JSON that takes another pass, which is not worth it for a dump of a cluster.

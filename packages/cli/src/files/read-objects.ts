@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isRecord } from '@gardener-inplace/api';
+import type { YamlOptions } from '@gardener-inplace/kube-runtime/yaml';
 import { withProgress } from '../output/progress.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
@@ -114,8 +115,8 @@ export async function readFiles(
 }
 
 /** Like {@link readObjects}, for texts that were read already. */
-export function objectsIn(files: readonly TextFile[], path: string): Objects {
-  const [first, ...others] = files.flatMap((file) => documentsOf(file).flatMap((document) => opened(file.name, document)));
+export function objectsIn(files: readonly TextFile[], path: string, options?: YamlOptions): Objects {
+  const [first, ...others] = files.flatMap((file) => documentsOf(file, options).flatMap((document) => opened(file.name, document)));
   if (first === undefined) throw noObject(path);
   return [first, ...others];
 }

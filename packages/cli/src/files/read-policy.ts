@@ -6,6 +6,7 @@ import { Problem } from '../problem/problem.js';
 import { documentsOf } from './documents.js';
 import { type FileObject, objectsIn, onlyObject } from './read-objects.js';
 import { readTexts, type TextFile } from './read-text.js';
+import { stepsOf } from './steps.js';
 
 type Source = Pick<Call, 'flags' | 'stdin'>;
 type PolicyFlag = (typeof policyFlags)[number];
@@ -37,7 +38,7 @@ export function warnOfIgnoredKeys({ stderr }: Pick<Call, 'stderr'>, policy: Pool
 async function policyInFile(call: Source, path: string): Promise<PoolPolicy> {
   const files = await readTexts(call, path);
   // An empty file is more likely the result of a failed command than a wish to drop all windows and canaries.
-  if (files.flatMap(documentsOf).every(({ value }) => value === null || value === undefined)) {
+  if (files.flatMap((file) => documentsOf(file)).every(({ value }) => value === null || value === undefined)) {
     throw new Problem('NO_OBJECT', {
       where: files[0]?.name ?? path,
       detail: 'the policy file is empty',
@@ -58,7 +59,13 @@ async function policyInFile(call: Source, path: string): Promise<PoolPolicy> {
 
 function policyObject(files: readonly TextFile[], path: string): FileObject {
   try {
-    return onlyObject(objectsIn(files, path));
+    const { value } = onlyObject(objectsIn(files, path));
+    const result = checkPolicy(value['policy'] ?? value);
+    // As in a configuration, a word such as `no` stays a string in a field that takes no boolean.
+    const refused = result.ok ? [] : result.errors.map(({ field }) => stepsOf(field).join('.'));
+    const isString = (steps: readonly string[]): boolean =>
+      refused.some((field) => `${steps.join('.').replace(/^policy\./, '')}.`.startsWith(`${field}.`));
+    return onlyObject(objectsIn(files, path, { isString }));
   } catch (error) {
     if (!(error instanceof Problem) || error.code !== 'NOT_AN_OBJECT') throw error;
     throw new Problem(error.code, { ...error.facts, help: 'write one key per line, such as "soak: 1h", with a space after the colon' });

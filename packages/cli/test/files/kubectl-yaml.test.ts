@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { readObjects } from '../../src/files/read-objects.js';
+import { readPolicy } from '../../src/files/read-policy.js';
 import { runCommand, textInput } from '../run-command.js';
 
 const read = async (text: string): Promise<unknown> => (await readObjects({ stdin: textInput(text) }, '-'))[0].value;
@@ -44,5 +45,19 @@ describe('YAML is read as kubectl reads it', () => {
   it('refuses merges that multiply', async () => {
     const chain = Array.from({ length: 40 }, (_, i) => `a${i + 1}: &a${i + 1} {<<: [*a${i}, *a${i}], k${i}: 1}`).join('\n');
     expect((await runCommand(['lint', '-f', '-'], { stdin: `a0: &a0 {x: 1}\n${chain}` })).stderr).toMatch(/^error: .*\(NOT_YAML\)/);
+  });
+});
+
+it.each([
+  ['alone', ''],
+  ['under its key', 'policy:\n'],
+  ['in a configuration', 'namespace: no\npolicy:\n'],
+])('a policy is read alike %s', async (_, head) => {
+  const text = `${head}  owner: no\n  skipForeignCordons: no\n  <<: {canary: 1_0}\n  window: {start: 22:00, end: 04:00}\n`;
+  expect(await readPolicy({ flags: { policy: '-' }, stdin: textInput(text) })).toEqual({
+    owner: 'no',
+    skipForeignCordons: false,
+    canary: 10,
+    window: { start: '22:00', end: '04:00' },
   });
 });
