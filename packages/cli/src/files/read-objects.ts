@@ -66,10 +66,7 @@ export async function visitObjects(source: Source, paths: readonly string[], { v
   };
   await withProgress(stderr, async (report) => {
     // One after the other: stdin can be read only once, and messages keep the order of the files.
-    for (const file of files) {
-      const reader = new FileReader(source, file);
-      await read(file, reader, report).finally(() => reader.close());
-    }
+    for (const file of files) await FileReader.use(source, file, (reader) => read(file, reader, report));
   });
   if (count === 0 && !mayBeEmpty) throw noObject(paths.join(', '));
   for (const name of blank) writeLine(stderr, `warning: ${name}: the file is empty; if an export failed, objects are missing`);

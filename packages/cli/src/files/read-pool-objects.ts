@@ -50,7 +50,10 @@ export async function readPoolObjects(call: Pick<Call, 'stdin' | 'stderr'>, path
     found.set(kind, objects);
     // A pod stays on its node, so a namesake on another one is another pod.
     const key = identityOf(value).name === '' ? objects.size : [keyOf(value), stringAt(value, 'spec', 'nodeName')].join('/');
-    if (objects.has(key)) return void copies.add(() => `${nameOf(value)} at ${where()}`);
+    if (objects.has(key)) {
+      copies.add(() => `${nameOf(value)} at ${where()}`);
+      return undefined;
+    }
     const slim = slimmed(value);
     objects.set(key, slim);
     return slim;

@@ -30,7 +30,17 @@ export class FileReader {
   readonly name: string;
   private readonly chunks: AsyncGenerator<string>;
 
-  constructor(source: Source, file: ListedFile) {
+  /** Opens a file, and closes it when `read` ends. */
+  static async use<T>(source: Source, file: ListedFile, read: (reader: FileReader) => Promise<T>): Promise<T> {
+    const reader = new FileReader(source, file);
+    try {
+      return await read(reader);
+    } finally {
+      await reader.chunks.return(undefined);
+    }
+  }
+
+  private constructor(source: Source, file: ListedFile) {
     this.name = file.name;
     this.chunks = asUtf8(chunksOf(source, file));
   }
@@ -82,10 +92,6 @@ export class FileReader {
     return part;
   }
 
-  async close(): Promise<void> {
-    await this.chunks.return(undefined);
-  }
-
   private tooLong(): Problem {
     return new Problem('TOO_LARGE', {
       where: `${this.name}:${this.line}`,
@@ -131,9 +137,6 @@ async function* asUtf8(chunks: AsyncIterable<Buffer>): AsyncGenerator<string> {
 export async function readTexts(source: Source, path: string): Promise<readonly TextFile[]> {
   const files: TextFile[] = [];
   // One after the other: a folder may hold more files than a process may open.
-  for (const file of await listFiles(source, [path])) {
-    const reader = new FileReader(source, file);
-    files.push(await reader.take(() => -1).finally(() => reader.close()));
-  }
+  for (const file of await listFiles(source, [path])) files.push(await FileReader.use(source, file, (reader) => reader.take(() => -1)));
   return files;
 }

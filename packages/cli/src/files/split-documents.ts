@@ -7,7 +7,7 @@ import type { FileReader } from './read-text.js';
 const short = 128 * 1024;
 
 /** Empty lines, comments, the lines between two documents, and the byte order mark of a file that was appended. */
-const filler = /^(?:\xEF\xBB\xBF|(?:(?:---|\.\.\.)(?=\s))?[ \t]*(?:#[\t -~]*)?\r?\n)/;
+const filler = /^(?:\xEF\xBB\xBF|(?:(?:---|\.\.\.)(?=\s))?[ \t]*(?:#[\t -~]*)?\r?\n){1,1000}/;
 
 /** `kubectl cluster-info dump` writes the logs of each container between the lists. */
 const logStart = '==== START logs for ';

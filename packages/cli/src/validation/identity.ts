@@ -1,5 +1,4 @@
 import { isRecord } from '@gardener-inplace/api';
-import type { FileObject } from '../files/read-objects.js';
 
 /** Parts that an object leaves out are empty. */
 export interface Identity {
@@ -27,7 +26,10 @@ export function keyOf(object: unknown): string {
 }
 
 /** Manifests often leave the namespace to `kubectl -n`, so a missing one matches any, as long as only one object fits. */
-export function findObject<T extends Pick<FileObject, 'value'>>(objects: readonly T[], { kind, namespace, name }: Identity): T | undefined {
+export function findObject<T extends { readonly value: Readonly<Record<string, unknown>> }>(
+  objects: readonly T[],
+  { kind, namespace, name }: Identity,
+): T | undefined {
   const namesakes = objects.filter(({ value }) => value['kind'] === kind && identityOf(value).name === name);
   const within = (wanted: string): T | undefined => namesakes.find(({ value }) => identityOf(value).namespace === wanted);
   return within(namespace) ?? within('') ?? (namespace === '' && namesakes.length === 1 ? namesakes[0] : undefined);

@@ -76,12 +76,14 @@ function indented(text: string, offset: number): string | undefined {
 /** Traces of pasting from a page or a mail, which the parser's own messages don't name. */
 const slips = [
   [/^```/, 'the line is a Markdown code fence: remove it'],
+  [/^\s*\/\//, 'a comment starts with #, not with //'],
   [/^[^#]*[\u00A0\u2007\u202F]/, 'the line has a non-breaking space: replace it with a plain one'],
   [/^[\p{L}\d$=][^:]*$/u, 'the line is not "key: value": if it is a title, remove it or start it with #'],
 ] as const;
 
 const plainer = new Map([
   [underIndented, 'a quote or a bracket before this place is not closed'],
+  ['unexpected end of the stream within a flow collection', 'the text ends before a bracket is closed'],
   ['bad indentation of a mapping entry', 'the indentation is wrong, or the value needs quotes'],
 ]);
 

@@ -78,7 +78,7 @@ describe('stringifyYaml', () => {
   });
 
   it('writes what is read back as the same value', () => {
-    const text = fc.string({ unit: fc.constantFrom(...'01_.exbo+-:# \n\t\r"\'yn\u0085\u2028\uFEFF\u001B') });
+    const text = fc.string({ unit: fc.constantFrom(...'01_.exbo+-:# \n\t\r"\'yn\u0085\u2028\uFEFF\u001B'.split('')) });
     fc.assert(
       fc.property(fc.oneof(fc.jsonValue(), fc.dictionary(text, fc.array(text))), (value) => {
         expect(JSON.stringify(parseYaml(stringifyYaml({ value })))).toBe(JSON.stringify({ value }));
