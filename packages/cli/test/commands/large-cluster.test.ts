@@ -34,7 +34,7 @@ describe('§10.6 a cluster with more objects than a page has', () => {
     const lists = countLists();
     const { stdout } = await landscape.inplace('lint', '-o', 'name');
     expect([stdout.trimEnd().split('\n').length, lists]).toEqual([1001, { nodes: 3 }]);
-    await landscape.inplace('status');
+    await landscape.inplace('plan');
     expect(lists).toEqual({ ...one, nodes: 3 + 3, pods: 3 });
   });
 

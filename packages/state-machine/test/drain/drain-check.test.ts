@@ -38,6 +38,22 @@ describe('checkDrain', () => {
   });
 
   it.each([
+    ['2h', '2026-12-01T10:00:01Z', since, true],
+    ['2h', '2026-12-01T10:00:00Z', since, false],
+    ['2h', '2026-12-01T10:00:00Z', undefined, true],
+    ['2h', undefined, since, true],
+    ['0s', undefined, since, false],
+    ['-1h', undefined, since, false],
+    ['false', undefined, since, false],
+  ])("judges Karpenter's mark %s on a pod started at %s, at %s", (value, startTime, now, isMarked) => {
+    const marked = pod('a', {
+      metadata: { annotations: { 'karpenter.sh/do-not-disrupt': value } },
+      status: { ...(startTime && { startTime }) },
+    });
+    expect(check({ pods: [marked, pod('b')] }, { now })).toEqual(isMarked ? ['DO_NOT_DISTURB disrupts'] : []);
+  });
+
+  it.each([
     [[budget(2, 1)], []],
     [[budget(2, 1), budget(2, 1)], []],
     [[budget(2, 0)], ['IMPOSSIBLE_BUDGET blocks']],

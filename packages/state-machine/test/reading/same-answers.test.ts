@@ -172,7 +172,7 @@ describe('the pods that a question needs', () => {
   it.each(Object.entries(answers))(
     'give %s as all pods do',
     async (_, [question, answer]) => {
-      const numRuns = Number(process.env['RUNS'] ?? 300);
+      const numRuns = Number(process.env['RUNS'] ?? 400);
       let partial = 0;
       const property = fc.asyncProperty(worlds, async (world) => {
         const server = podServer(world.pods, { ...world, ...world.objects });

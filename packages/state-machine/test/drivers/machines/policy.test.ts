@@ -211,6 +211,17 @@ it('a marked pod holds its node back until it has finished', () => {
   expect(pool.after(0)).toEqual(['node-01']);
 });
 
+it("Karpenter's mark with a duration holds its node back until that long after the pod's start", () => {
+  const fields = { metadata: { annotations: { 'karpenter.sh/do-not-disrupt': '2h' } }, status: { startTime: '2026-11-30T11:00:00Z' } };
+  const pool = rolling(
+    { podHoldTimeout: '24h' },
+    { ...poolBeforeUpdate({ nodes: 1 }), pods: [trimPod(pod('training', 'node-01', fields))] },
+  );
+  expect([pool.now(), pool.after(0), pool.after(59)]).toEqual(['2026-11-30T12:00:00.000Z', [], []]);
+  expect(explain(pool.world.snapshot(), { podHoldTimeout: '24h' }, pool.now()).nodes[0]?.blocker.until).toBe('2026-11-30T13:00:00Z');
+  expect(pool.after(1)).toEqual(['node-01']);
+});
+
 it('explain warns if it is not given the policy that the controller follows', () => {
   const pool = rolling({ canary: 1 });
   pool.after(0);
