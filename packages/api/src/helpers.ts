@@ -2,3 +2,4 @@ export { controllerOf, findCondition, isReady, nameOf } from './helpers/objects.
 export { groupBy, listed } from './helpers/lists.js';
 export { mergePatch, own, parseJson, sameContent } from './helpers/json.js';
 export { editDistance } from './input/near-misses.js';
+export { durationText, readDuration } from './values/typed-duration.js';

@@ -1,0 +1,33 @@
+// Durations as people write and read them. Fields of Kubernetes and Gardener objects follow Go's rules, which are in duration.ts.
+import { durationMilliseconds } from './duration.js';
+import { longestText } from './longest-text.js';
+
+const hoursIn: Readonly<Record<string, number>> = { d: 24, w: 168 };
+
+/**
+ * Reads a duration from a flag, a policy or a configuration, in milliseconds. It takes Go's syntax, days of 24 hours, weeks, spaces, and
+ * units as words. Undefined for anything else, including a negative duration and a number other than 0 without a unit.
+ *
+ * @example ['3d14h', '1h 30m', '10 min'].map(readDuration)
+ */
+export function readDuration(text: string): number | undefined {
+  if (typeof text !== 'string' || text.length > longestText) return undefined;
+  const inGoSyntax = text
+    .trim()
+    .replace(/(?<=[\d.]) ?(?:(sec(?:ond)?|min(?:ute)?|h(?:ou)?r|day|week)s?|([a-zµμ]+)) ?/g, (_, word?: string, unit?: string) => word?.[0] ?? unit!)
+    .replace(/(?<![\d.])(\d+\.?\d*|\.\d+)([dw])/g, (_, count: string, unit: string) => `${(Number(count) * hoursIn[unit]!).toFixed(10)}h`);
+  const duration = durationMilliseconds(inGoSyntax);
+  return duration.ok && duration.value >= 0 ? duration.value : undefined;
+}
+
+/**
+ * Prints milliseconds for people, rounded to two units: `45s`, `1m30s`, `2h`, `36h15m`, `3d14h`. `readDuration` reads the result.
+ *
+ * @example durationText(5_400_000) // '1h30m'
+ */
+export function durationText(milliseconds: number): string {
+  const seconds = Math.max(0, Math.round(milliseconds / 1000));
+  const [step, steps, large, small] = seconds < 3600 ? [1, 60, 'm', 's'] : seconds < 48 * 3600 ? [60, 60, 'h', 'm'] : [3600, 24, 'd', 'h'];
+  const count = Math.round(seconds / step);
+  return [`${Math.floor(count / steps)}${large}`, `${count % steps}${small}`].filter((part) => !part.startsWith('0')).join('') || '0s';
+}
