@@ -14,7 +14,10 @@ export function readDuration(text: string): number | undefined {
   if (typeof text !== 'string' || text.length > longestText) return undefined;
   const inGoSyntax = text
     .trim()
-    .replace(/(?<=[\d.]) ?(?:(sec(?:ond)?|min(?:ute)?|h(?:ou)?r|day|week)s?|([a-zµμ]+)) ?/g, (_, word?: string, unit?: string) => word?.[0] ?? unit!)
+    .replace(
+      /(?<=[\d.]) ?(?:(sec(?:ond)?|min(?:ute)?|h(?:ou)?r|day|week)s?|([a-zµμ]+)) ?/g,
+      (_, word?: string, unit?: string) => word?.[0] ?? unit!,
+    )
     .replace(/(?<![\d.])(\d+\.?\d*|\.\d+)([dw])/g, (_, count: string, unit: string) => `${(Number(count) * hoursIn[unit]!).toFixed(10)}h`);
   const duration = durationMilliseconds(inGoSyntax);
   return duration.ok && duration.value >= 0 ? duration.value : undefined;
