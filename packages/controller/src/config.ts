@@ -65,7 +65,11 @@ const format = defineConfig<ControllerConfig>(schemaWith(controllerFields.policy
  * @param name what errors call the configuration, usually its file
  * @throws ConfigError with all problems.
  */
-export const parseControllerConfig = async (content: string, name: string): Promise<ControllerConfig> => format.parse(content, name);
+export async function parseControllerConfig(content: string, name: string): Promise<ControllerConfig> {
+  const config = format.parse(content, name);
+  const policy = checkPolicy(config.policy);
+  return policy.ok ? ({ ...config, policy: policy.value } as ControllerConfig) : config;
+}
 
 /** Reads and checks the controller's configuration file. */
 export const readControllerConfig = async (path: string): Promise<ControllerConfig> =>

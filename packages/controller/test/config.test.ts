@@ -1,5 +1,6 @@
+import { defineConfig } from '@gardener-inplace/kube-runtime';
 import { describe, expect, it } from '@jest/globals';
-import { parseControllerConfig, readControllerConfig } from '../src/index.js';
+import { controllerConfigSchema, parseControllerConfig, readControllerConfig } from '../src/index.js';
 
 describe('the configuration', () => {
   it('is read from YAML', async () => {
@@ -27,8 +28,34 @@ describe('the configuration', () => {
   it('is refused with all of its problems, including those of the policy', async () => {
     await expect(parseControllerConfig('probePort: http\npolicy: { soak: 60, timeZone: Mars }', 'controller.yaml')).rejects.toMatchObject({
       code: 'CONFIG_INVALID',
-      problems: [{ path: 'probePort' }, { path: 'namespace' }, { path: 'policy.soak' }, { path: 'policy.timeZone' }],
+      problems: [{ path: 'probePort' }, { path: 'namespace' }, { path: 'policy.timeZone' }, { path: 'policy.soak' }],
     });
+  });
+
+  const spelled = {
+    soak: '1 day',
+    podHoldTimeout: 0,
+    excludedDays: '2026-12-24',
+    window: ['Sat 8:00-9:00', { days: 'Fri-Sat', start: '8:00:00', end: '9:00' }],
+  };
+
+  it('has its policy in the form of its type', async () => {
+    const times = { start: '8:00', end: '9:00' };
+    expect((await parseControllerConfig(JSON.stringify({ namespace: 'shoot', policy: spelled }), 'controller.yaml')).policy).toEqual({
+      soak: '24h',
+      podHoldTimeout: '0s',
+      excludedDays: ['2026-12-24'],
+      window: [
+        { days: ['Sat'], ...times },
+        { days: ['Fri', 'Sat'], ...times },
+      ],
+    });
+  });
+
+  it('has a schema with which editors accept the same spellings', () => {
+    const problemsOf = (policy: object) => defineConfig(controllerConfigSchema).problems({ namespace: 'shoot', policy });
+    expect([spelled, { window: 'Mon-Fri 22:00 - 04:00' }, { window: 'shoot' }].flatMap(problemsOf)).toEqual([]);
+    expect(problemsOf({ soak: 60, window: 'nightly' })).toHaveLength(2);
   });
 
   it('comes from a file', async () => {

@@ -14,8 +14,8 @@ describe('the config file', () => {
   });
 
   it('takes timeouts as durations or in seconds', () => {
-    expect(readAgentConfig({ ...good, timeouts: { poll: 0.5, reboot: '1h30m' } })).toMatchObject({
-      config: { timeouts: { poll: 500, reboot: 5_400_000 } },
+    expect(readAgentConfig({ ...good, timeouts: { poll: 0.5, reboot: '1h30m', resync: '1d' } })).toMatchObject({
+      config: { timeouts: { poll: 500, reboot: 5_400_000, resync: 86_400_000 } },
     });
   });
 

@@ -116,6 +116,7 @@ export { holdOf, holdPatch, type Hold } from './node/hold.js';
 export type { SetAside } from './rollout/set-aside.js';
 export { policyWarnings, type RolloutSchedule, type TimeWindow } from './policy/policy.js';
 export { policySchema } from './policy/schema.js';
+export { timeText } from './policy/time-zones.js';
 export { windowIntervals } from './policy/windows.js';
 export type { RolloutAssumptions } from './rollout/forecast/assumptions.js';
 export type { Interval } from './objects/time.js';

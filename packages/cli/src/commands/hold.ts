@@ -1,4 +1,5 @@
-import { durationMilliseconds, type Node, resources, timeOf } from '@gardener-inplace/api';
+import { type Node, resources, timeOf } from '@gardener-inplace/api';
+import { readDuration } from '@gardener-inplace/api/helpers';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { decodeNode, type Hold, holdPatch } from '@gardener-inplace/state-machine';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
@@ -59,14 +60,14 @@ function requestedHold(call: Call): Hold {
 
 /** A time without an offset is refused: a hold that ends hours earlier than intended would go unnoticed. */
 function endOf(text: string, now: number): string {
-  const duration = durationMilliseconds(text.replace(/^(\d+)d/, (_, days: string) => `${Number(days) * 24}h`));
+  const duration = readDuration(text);
   // `date` prints a space before the time with --rfc-3339, and an offset without a colon for %z.
   const stamp = text
     .toUpperCase()
     .replace(/(?<=^[\d-]{10}) /, 'T')
     .replace(/([+-]\d\d)(\d\d)$/, '$1:$2');
   const time = /T.+(Z|[+-]\d\d:\d\d)$/.test(stamp) ? timeOf(stamp) : undefined;
-  const end = duration.ok ? now + duration.value : time;
+  const end = duration === undefined ? time : now + duration;
   const help = 'use a duration such as 8h or 3d, or a time such as 2030-01-31T18:00:00+01:00';
   if (end === undefined) throw usage('until', `${JSON.stringify(text)} is neither a duration nor a time with a UTC offset`, help);
   if (end <= now) throw usage('until', `${JSON.stringify(text)} is not in the future`, help);

@@ -28,7 +28,7 @@ export async function execute(call: Call): Promise<void> {
     versions.map(({ version }) => version),
   );
   if (assumed !== undefined) writeLine(call.stderr, `note: ${assumed}`);
-  print(call, { data: { shoot: shoot.metadata?.name, versions }, blocks: () => blocksOf(versions) });
+  print(call, { data: { shoot: shoot.metadata?.name, versions }, blocks: () => blocksOf(versions, shoot) });
 }
 
 const usage = (detail: string): Problem =>
@@ -63,24 +63,32 @@ const reasons: Readonly<Record<MaintenanceUpdate['reason'], string>> = {
   notOffered: 'forced: no longer offered',
 };
 
-const when = ({ begin, end }: MaintenanceUpdate['window']): string => {
-  const from = `${begin.slice(0, 10)} ${begin.slice(11, 16)}`;
-  if (begin === end) return 'now';
-  return begin.slice(11) === end.slice(11) ? `within a day of ${from} UTC` : `${from} to ${end.slice(11, 16)} UTC`;
-};
+/** In the offset of the Shoot's window, which is written like `220000+0100`. */
+function when(window: MaintenanceUpdate['window'], { spec }: Shoot): string {
+  if (window.begin === window.end) return 'now';
+  const offset =
+    /^\d{6}([+-](?:[01]\d|2[0-3]))([0-5]\d)$/
+      .exec(spec.maintenance?.timeWindow?.begin ?? '')
+      ?.slice(1)
+      .join(':') ?? '+00:00';
+  const ahead = -Date.parse(`1970-01-01T00:00:00${offset}`);
+  const [begin = '', end = ''] = [window.begin, window.end].map((time) => new Date(Date.parse(time) + ahead).toISOString());
+  const [from, zone] = [`${begin.slice(0, 10)} ${begin.slice(11, 16)}`, ahead === 0 ? 'UTC' : `UTC${offset}`];
+  return begin.slice(11) === end.slice(11) ? `within a day of ${from} ${zone}` : `${from} to ${end.slice(11, 16)} ${zone}`;
+}
 
-function blocksOf(versions: readonly MaintainedVersion[]): readonly Block[] {
+function blocksOf(versions: readonly MaintainedVersion[], shoot: Shoot): readonly Block[] {
   const rows = versions.map(({ pool = '(control plane)', image = 'kubernetes', version, next }) => [
     pool,
     image,
     version,
-    ...(next === undefined ? ['', '', 'no update is due'] : [next.to ?? '', when(next.window), reasons[next.reason]]),
+    ...(next === undefined ? ['', '', 'no update is due'] : [next.to ?? '', when(next.window, shoot), reasons[next.reason]]),
   ]);
   const stuck = versions
     .filter(({ next }) => next !== undefined && next.to === undefined)
     .map(({ image = 'kubernetes', version }) => `  ${image} ${version}`);
   const refused = versions.flatMap(({ next }) =>
-    (next?.blockedBy ?? []).map(({ field, detail, rule }) => `  ${next?.window.begin.slice(0, 10)}: ${field}: ${detail} (${rule})`),
+    (next?.blockedBy ?? []).map(({ field, detail, rule }) => `  ${when(next!.window, shoot)}: ${field}: ${detail} (${rule})`),
   );
   return [
     table(['POOL', 'COMPONENT', 'VERSION', 'NEXT', 'WHEN', 'BECAUSE'], rows),

@@ -1,8 +1,8 @@
-import { durationMilliseconds } from '@gardener-inplace/api';
-import { listed } from '@gardener-inplace/api/helpers';
+import { listed, readDuration } from '@gardener-inplace/api/helpers';
 import { type ConductorOptions, runConductor } from '@gardener-inplace/controller';
 import { type KubeClient, type RequestFacts, systemClock } from '@gardener-inplace/kube-runtime';
 import {
+  checkPolicy,
   conductorLease,
   type ConductorPlan,
   nodePools,
@@ -135,9 +135,9 @@ function poolOf({ positionals }: Call): string {
 
 /** Nodes become candidates minutes after a Shoot is changed. Until `--wait` has passed, a pool without any is not yet finished. */
 function finalPlans({ flags: { follow, wait = '0s' } }: Call): (plan: ConductorPlan) => boolean {
-  const duration = durationMilliseconds(wait);
-  if (!duration.ok || duration.value < 0) throw usage(`--wait ${JSON.stringify(wait)} is not a duration`, 'use a value such as 90s or 15m');
-  let earliestEnd = performance.now() + duration.value;
+  const duration = readDuration(wait);
+  if (duration === undefined) throw usage(`--wait ${JSON.stringify(wait)} is not a duration`, 'use a value such as 90s, 15m or 2d');
+  let earliestEnd = performance.now() + duration;
   return ({ state }) => {
     // A node may be held since an earlier rollout.
     if (state !== 'done' && state !== 'held') earliestEnd = 0;
@@ -158,6 +158,15 @@ async function continuedPolicy(call: Call, cluster: Cluster, pool: string, given
     });
   }
   const policy = runningPolicy(lease, given);
+  // Earlier releases stored zones such as BST, with which the window would never open.
+  const zone = checkPolicy({ timeZone: policy.timeZone });
+  if (!zone.ok) {
+    throw new Problem('POLICY_INVALID', {
+      where: `pool ${pool}`,
+      detail: `the time zone of the running rollout ${zone.errors[0]?.detail}`,
+      help: 'run this command again with --time-zone; the rest of the policy is kept',
+    });
+  }
   if (Object.keys(policy).length > Object.keys(given).length)
     writeLine(call.stderr, `note: continuing with the policy ${JSON.stringify(policy)}; use --policy to replace it`);
   return policy;

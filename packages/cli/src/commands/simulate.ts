@@ -1,4 +1,5 @@
-import { listed } from '@gardener-inplace/api/helpers';
+import { durationText, listed } from '@gardener-inplace/api/helpers';
+import { timeText } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { type Block, table } from '../output/block.js';
@@ -14,6 +15,8 @@ import { nowOf } from '../run-options.js';
 import { forecastPage } from '../timeline/pools.js';
 
 const shownReasons = 10;
+
+const minutesText = (minutes: number): string => durationText(minutes * 60_000);
 
 /** Forecasts rollouts: which nodes go when, when the last is back, and which pods are affected. Writes nothing. */
 export async function execute(call: Call): Promise<void> {
@@ -73,25 +76,16 @@ function leftOutNotes({ pool, rollout }: SimulatedPool, isWide: boolean): readon
   return notes.map((note) => `note: pool ${pool}: not updated: ${note}`);
 }
 
-function summaryOf({ pool, isConducted, rollout }: SimulatedPool): readonly string[] {
+function summaryOf({ pool, isConducted, policy, rollout }: SimulatedPool): readonly string[] {
   const { now, endsAt, nodes, left, minutesPerNode, limit } = rollout;
   if (endsAt === undefined) return [];
-  const remaining = minutesText((Date.parse(endsAt) - Date.parse(now)) / 60_000);
+  const remaining = durationText(Date.parse(endsAt) - Date.parse(now));
   const canaries = nodes.filter(({ isCanary }) => isCanary).map(({ name }) => name);
   const roll = isConducted ? `, and that kubectl inplace roll updates up to ${counted(limit, 'node')} at a time` : '';
   return [
-    `Pool ${pool}: the last node is back at ${endsAt.replace(/\.\d+/, '')}, in ${remaining}.`,
+    `Pool ${pool}: the last node is back at ${timeText(endsAt.replace(/\.\d+/, ''), policy.timeZone)}, in ${remaining}.`,
     `  Assumes ${minutesText(minutesPerNode)} per node${roll}.`,
     ...(canaries.length > 0 ? [`  Canary: ${listed(canaries)}`] : []),
     ...(left.length > 0 ? [`  Leaves out ${counted(left.length, 'node')}.`] : []),
   ];
-}
-
-/** Like the ages that kubectl prints: minutes up to three hours, then two units. */
-function minutesText(exact: number): string {
-  const minutes = Math.round(exact);
-  const hours = Math.floor(minutes / 60);
-  if (exact > 0 && exact < 1) return `${Math.ceil(exact * 60)}s`;
-  if (hours < 3) return `${minutes}m`;
-  return hours < 48 ? `${hours}h${minutes % 60}m` : `${Math.floor(hours / 24)}d${hours % 24}h`;
 }

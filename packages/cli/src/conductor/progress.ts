@@ -1,5 +1,5 @@
-import { groupBy } from '@gardener-inplace/api/helpers';
-import type { ConductorNode, ConductorPlan, RolloutForecast } from '@gardener-inplace/state-machine';
+import { durationText, groupBy } from '@gardener-inplace/api/helpers';
+import { type ConductorNode, type ConductorPlan, type RolloutForecast, timeText } from '@gardener-inplace/state-machine';
 import { detailOf } from '../output/advice.js';
 import { table } from '../output/block.js';
 import { progressBar } from '../output/live-view.js';
@@ -12,18 +12,10 @@ export interface Progress {
   readonly plan: ConductorPlan;
   readonly forecast: Pick<RolloutForecast, 'endsAt' | 'left'> | undefined;
   readonly now: string;
+  readonly timeZone?: string | undefined;
 }
 
 const doneOf = (nodes: readonly ConductorNode[]): number => nodes.filter(({ state }) => state === 'done').length;
-
-/** @example durationOf(5_400_000) // '1h30m' */
-export function durationOf(milliseconds: number): string {
-  const seconds = Math.max(0, Math.round(milliseconds / 1000));
-  const [minutes, hours] = [Math.floor(seconds / 60), Math.floor(seconds / 3600)];
-  if (seconds < 120) return `${seconds}s`;
-  if (hours === 0) return `${minutes}m`;
-  return hours < 48 ? `${hours}h${minutes % 60}m` : `${Math.floor(hours / 24)}d${hours % 24}h`;
-}
 
 /** @example '3 of 12 nodes up to date, 2 away (limit 2), 1 failed' */
 export function countsOf({ nodes, maxUnavailable }: ConductorPlan): string {
@@ -39,11 +31,12 @@ export function countsOf({ nodes, maxUnavailable }: ConductorPlan): string {
 }
 
 /** One line, or none if no further node will be updated. */
-export function expectedEnd({ forecast, now }: Progress): readonly string[] {
+export function expectedEnd({ forecast, now, timeZone }: Progress): readonly string[] {
   if (forecast?.endsAt === undefined) return [];
   const end = Math.max(Date.parse(forecast.endsAt), Date.parse(now));
   const except = forecast.left.length === 0 ? '' : `, excluding ${counted(forecast.left.length, 'node')}`;
-  return [`expected end ${new Date(end).toISOString().slice(0, 16)}Z (in ${durationOf(end - Date.parse(now))})${except}`];
+  const toTheMinute = timeText(new Date(end), timeZone).replace(/(?<=T\d\d:\d\d):[\d.]+/, '');
+  return [`expected end ${toTheMinute} (in ${durationText(end - Date.parse(now))})${except}`];
 }
 
 /** Waiting for a slot, a canary or the current wave is what a healthy rollout does. */
@@ -81,6 +74,6 @@ export function progressView(progress: Progress, height: number, width: number):
 function rowOf(node: ConductorNode, { plan, now }: Progress): readonly string[] {
   const slot = plan.record?.slots.find((each) => each.node === node.name);
   const origin = slot?.foreignRound === undefined ? '-' : 'selected by someone else';
-  const age = slot === undefined ? '-' : durationOf(Date.parse(now) - Date.parse(slot.startedAt));
+  const age = slot === undefined ? '-' : durationText(Date.parse(now) - Date.parse(slot.startedAt));
   return [node.name, node.state, age, shorten(skipOf(node) ?? node.detail ?? (slot?.isCanary ? 'canary' : origin))];
 }

@@ -1,4 +1,4 @@
-import { listed } from '@gardener-inplace/api/helpers';
+import { durationText, listed } from '@gardener-inplace/api/helpers';
 import {
   type ConductorNode,
   type ConductorPlan,
@@ -15,7 +15,7 @@ import { createLiveView, heightOf, type LiveView } from '../output/live-view.js'
 import { counted } from '../output/summarize.js';
 import { drainRisks } from '../pools/drain-risks.js';
 import { nowOf } from '../run-options.js';
-import { countsOf, durationOf, expectedEnd, type Progress, progressView, skipOf, waitOf } from './progress.js';
+import { countsOf, expectedEnd, type Progress, progressView, skipOf, waitOf } from './progress.js';
 
 /** Returns what the drain check needs for some nodes. */
 export type ObjectsOf = (nodes: readonly string[]) => NodeObjects;
@@ -70,7 +70,7 @@ export class Reporter {
     for (const line of limited(lines, 'explain')) this.log(line);
 
     const now = nowOf(this.call);
-    const progress = { pool: snapshot.pool, plan, now, forecast: this.forecastOf(plan, snapshot, now) };
+    const progress = { pool: snapshot.pool, plan, now, timeZone: this.policy.timeZone, forecast: this.forecastOf(plan, snapshot, now) };
     if (stdout.isTTY) return this.view.update(progressView(progress, heightOf(stdout), stdout.columns || 80));
     const [counts, wait] = [countsOf(plan), waitOf(plan)];
     if (this.isNew('counts', counts)) this.log([`pool ${snapshot.pool}: ${counts}`, ...expectedEnd(progress)].join('; '));
@@ -90,7 +90,7 @@ export class Reporter {
     if (this.isNew(`verdict/${name}`, isKeptBack ? detail : undefined)) this.log(`node/${name} is not back: ${detail}`);
     if (state === 'done' && this.running.has(name)) {
       const update = record?.finished.findLast(({ node }) => node === name);
-      const took = update?.endedAt && durationOf(Date.parse(update.endedAt) - Date.parse(update.startedAt));
+      const took = update?.endedAt && durationText(Date.parse(update.endedAt) - Date.parse(update.startedAt));
       this.log(took ? `node/${name} updated in ${took}` : `node/${name} is back in service`);
     }
     if (state === 'done' || state === 'waiting' || state === 'failed') this.running.delete(name);

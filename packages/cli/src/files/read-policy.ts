@@ -75,14 +75,7 @@ function checked(value: unknown, where: (field: string) => string): PoolPolicy {
   });
 }
 
-function valueOf(flag: PolicyFlag, text: string | boolean | undefined): unknown {
-  if (typeof text !== 'string' || flag === 'soak' || flag === 'pause-between-waves') return text;
-  if (flag !== 'window' || text === 'shoot') return /^\d+$/.test(text) ? Number(text) : text;
-  const [, days, start, end] = /^(?:([a-z,]+) )?([\d:]+)-([\d:]+)$/i.exec(text) ?? [];
-  if (start !== undefined) return { ...(days !== undefined && { days: days.split(',') }), start, end };
-  throw new Problem('POLICY_INVALID', {
-    where: '--window',
-    detail: `${JSON.stringify(text)} is not a window`,
-    help: 'write 22:00-04:00, "Sat,Sun 08:00-18:00" or shoot',
-  });
-}
+const countFlags: readonly PolicyFlag[] = ['max-unavailable', 'canary', 'stop-after-failures'];
+
+const valueOf = (flag: PolicyFlag, text: string | boolean | undefined): unknown =>
+  countFlags.includes(flag) && /^\d+$/.test(String(text)) ? Number(text) : text;

@@ -171,10 +171,10 @@ describe('next', () => {
       code: 0,
       stderr: '',
       stdout: lines(
-        'POOL              COMPONENT    VERSION   NEXT     WHEN                            BECAUSE',
-        '(control plane)   kubernetes   1.33.4    <none>   <none>                          no update is due',
-        'a                 kubernetes   1.33.4    <none>   <none>                          no update is due',
-        'a                 os           10.1.0    11.0.0   2026-11-30 21:00 to 22:00 UTC   automatic update',
+        'POOL              COMPONENT    VERSION   NEXT     WHEN                                  BECAUSE',
+        '(control plane)   kubernetes   1.33.4    <none>   <none>                                no update is due',
+        'a                 kubernetes   1.33.4    <none>   <none>                                no update is due',
+        'a                 os           10.1.0    11.0.0   2026-11-30 22:00 to 23:00 UTC+01:00   automatic update',
       ),
     });
   });

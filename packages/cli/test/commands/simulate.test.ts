@@ -75,7 +75,7 @@ describe('simulate', () => {
       { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'notebook', namespace: 'dev' }, spec: { nodeName: 'b' } },
     ];
     const { stdout } = await runCommand(['simulate', '-f', '-', '--soak', '1h'], { stdin: JSON.stringify({ kind: 'List', items }) });
-    expect(stdout).toMatch(/in 80m[^]*Canary: a[^]*dev\/notebook on b/);
+    expect(stdout).toMatch(/in 1h20m[^]*Canary: a[^]*dev\/notebook on b/);
   });
 
   it.each(['0', '-1', 'ten', ''])('refuses %j minutes', async (minutes) => {
@@ -97,7 +97,11 @@ describe('--policy', () => {
     ['window:\n  start: 22:00\n  end: 04:00\nexcludedDays: [2026-11-30]', [], '2026-12-01T00:30'],
     ['soak: 1h', ['--soak', '2h'], '2026-11-30T14:30'],
     ['soak: 1h', ['--canary', '0'], '2026-11-30T12:30'],
-    ['{}', ['--window', 'Sat,Sun 08:00-18:00', '--time-zone', 'Asia/Tokyo'], '2026-12-04T23:30'],
+    ['{}', ['--window', 'Sat,Sun 08:00-18:00', '--time-zone', 'Asia/Tokyo'], '2026-12-05T08:30:00+09:00 (Asia/Tokyo)'],
+    ['{}', ['--window', 'sat, Sunday 8:00 – 18:00'], '2026-12-05T08:30'],
+    ['window: Fri-Sun 8:00 - 18:00', [], '2026-12-04T08:30'],
+    ['logLevel: warn\npolicy: {window: {days: Sat, start: 8:00, end: 24:00}}', [], '2026-12-05T08:30'],
+    ['{}', ['--soak', '2d', '--pause-between-waves', '0'], '2026-12-02T12:30'],
   ])('%j with %j ends at %s', async (file, flags, end) => {
     expect((await withPolicy(file, ...flags)).stdout).toContain(`back at ${end}`);
   });
@@ -110,6 +114,9 @@ describe('--policy', () => {
     ['policy: [1]', [], /the policy must be an object/],
     ['{}', ['--canary', 'two'], /canary must be a whole number.*\n {2}where: --canary/],
     ['{}', ['--window', 'at night'], /is not a window/],
+    ['{}', ['--window', 'Mon-Fry 22:00-04:00'], /"Fry", which is not a day.*\n {2}where: --window/],
+    ['{}', ['--time-zone', 'BST'], /Europe\/London.*\n {2}where: --time-zone/],
+    ['logLevel: warn\npolicy: {timeZone: CEST}', [], /did you mean Europe\/Berlin/],
   ])('%j with %j is refused', async (file, flags, error) => {
     expect((await withPolicy(file, ...flags)).stderr).toMatch(error);
   });

@@ -10,6 +10,7 @@ const annotation = (): string | undefined => shoot.node('a').metadata?.annotatio
 
 it.each([
   ['hold a', '{}'],
+  ['hold a --until 1.5d', '{"until":"2026-12-02T00:00:00Z"}'],
   ['hold node/a --until 2d1h --reason exam', '{"until":"2026-12-02T13:00:00Z","reason":"exam"}'],
   ['hold a --until 2026-12-01T18:00:00+01:00', '{"until":"2026-12-01T17:00:00Z"}'],
   ['hold a --until 2026-12-01T18:00:00+0100', '{"until":"2026-12-01T17:00:00Z"}'],

@@ -14,16 +14,16 @@ beforeEach(async () => {
 afterEach(() => shoot.stop());
 
 it.each([
-  ['simulate', '13:10'],
-  ['simulate --max-unavailable 1', '13:20'],
-  ['simulate --canary 0', '12:40'],
+  ['simulate', '22:10'],
+  ['simulate --max-unavailable 1', '22:20'],
+  ['simulate --canary 0', '21:40'],
   ['simulate --policy -', '12:50'],
 ])('in the middle of a soak, %s ends at %s', async (line, end) => {
   expect((await shoot.run(line, { now, stdin: '{}' })).stdout).toContain(`back at 2026-11-30T${end}`);
 });
 
 it('reads the Lease from files too', async () => {
-  expect((await runCommand(['simulate', '-f', '-'], { now, stdin: shoot.cluster.save() })).stdout).toContain('back at 2026-11-30T13:10');
+  expect((await runCommand(['simulate', '-f', '-'], { now, stdin: shoot.cluster.save() })).stdout).toContain('back at 2026-11-30T22:10');
 });
 
 it.each([

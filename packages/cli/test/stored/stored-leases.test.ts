@@ -8,9 +8,16 @@ import { interruptAt, type ShootCluster, startShootCluster } from '../conductor/
 let shoot: ShootCluster;
 afterEach(() => shoot.stop());
 
-async function open(name: string): Promise<void> {
+const recordKey = 'inplace.gardener.cloud/conductor-record';
+
+async function open(name: string, change?: (policy: object) => object): Promise<void> {
   shoot = await startShootCluster([]);
   shoot.cluster.load(readFileSync(join(import.meta.dirname, `1330c7a/${name}.golden.yaml`), 'utf8'));
+  if (change === undefined) return;
+  const { metadata } = lease()!;
+  const record = JSON.parse(metadata.annotations?.[recordKey] ?? '') as { policy: object };
+  const annotations = { [recordKey]: JSON.stringify({ ...record, policy: change(record.policy) }) };
+  shoot.cluster.store.put(resources.leases, { ...lease()!, metadata: { ...metadata, annotations } });
 }
 
 const at = (time: string) => ({ now: () => new Date(`2026-11-30T${time}:00Z`) });
@@ -20,7 +27,7 @@ const lease = () => shoot.cluster.store.list(resources.leases)[0];
 describe('a rollout that the conductor of 1330c7a left half way', () => {
   it.each(['canary-away', 'soaking', 'failed'])('%s: the record opens whole', async (name) => {
     await open(name);
-    const stored: unknown = JSON.parse(lease()?.metadata.annotations?.['inplace.gardener.cloud/conductor-record'] ?? '');
+    const stored: unknown = JSON.parse(lease()?.metadata.annotations?.[recordKey] ?? '');
     expect(readConductorRecord(lease())).toMatchObject({ ok: true, value: stored });
   });
 
@@ -37,6 +44,34 @@ describe('a rollout that the conductor of 1330c7a left half way', () => {
     await shoot.run('roll gpu --yes', { ...interruptAt('pool gpu:'), ...at('13:09') });
     expect(shoot.selections).toEqual([]);
     await expectTheEnd(['b', 'c', 'd']);
+  });
+
+  describe('with the time zone BST, which it took for Dhaka', () => {
+    // At 13:20 this window is open in Dhaka, and closed in London.
+    const window = { start: '18:00', end: '22:00' };
+    const openWithZone = () => open('soaking', (policy) => ({ ...policy, window, timeZone: 'BST' }));
+
+    it('the record opens whole, and status and simulate say why nothing starts', async () => {
+      await openWithZone();
+      expect(readConductorRecord(lease())).toMatchObject({ value: { policy: { window, timeZone: 'BST', soak: '1h' } } });
+      for (const command of ['status gpu', 'simulate gpu', 'simulate gpu -o html']) {
+        const { code, stdout, stderr } = await shoot.run(command, at('13:20'));
+        expect([code, stdout + stderr]).toEqual([0, expect.stringMatching(/BST is ambiguous.*Europe\/London/)]);
+      }
+      expect((await shoot.run('status gpu -o html', at('13:20'))).code).toBe(0);
+    });
+
+    it('roll asks for a zone, and then goes on with the rest of the policy', async () => {
+      await openWithZone();
+      expect(await shoot.run('roll gpu --yes', at('13:20'))).toMatchObject({
+        code: 1,
+        stderr: expect.stringMatching(/Europe\/London[^]*--time-zone/),
+      });
+      const waits = interruptAt('the next node can start at 2026-11-30T18:00:00+01:00 (Europe/Berlin)');
+      const { code } = await shoot.run('roll gpu --yes --time-zone Europe/Berlin', { ...waits, ...at('13:20') });
+      expect([code, shoot.selections]).toEqual([130, []]);
+      expect(readConductorRecord(lease())).toMatchObject({ value: { policy: { window, timeZone: 'Europe/Berlin', soak: '1h' } } });
+    });
   });
 
   it('failed: the running and the failed update keep their slots until they end', async () => {

@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
-import { durationMilliseconds, isRecord } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api';
+import { durationText, readDuration } from '@gardener-inplace/api/helpers';
 import { type ConfigProblem, type ConfigSchema, configTypes, defineConfig, readConfigFile } from '@gardener-inplace/kube-runtime';
 import { createHostInfo } from '../adapters/host-info.js';
 import { createRootedFiles } from '../adapters/rooted-files.js';
@@ -39,11 +40,8 @@ const command = (description: string): ConfigSchema => ({
 
 const duration = (description: string): ConfigSchema => ({ type: ['string', 'number'], title: 'a duration such as 10m', description });
 
-function timeout(name: keyof Timeouts, meaning: string): ConfigSchema {
-  const seconds = defaultTimeouts[name] / 1000;
-  const description = `${meaning} Default: ${seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`}.`;
-  return duration(description);
-}
+const timeout = (name: keyof Timeouts, meaning: string): ConfigSchema =>
+  duration(`${meaning} Default: ${durationText(defaultTimeouts[name])}.`);
 
 const timeouts: Readonly<Record<keyof Timeouts, ConfigSchema>> = {
   osCommand: timeout('osCommand', 'Limit for one run of the OS update command.'),
@@ -127,7 +125,7 @@ function* durationProblems(path: string, section: unknown, names: readonly strin
     const value = isRecord(section) ? section[name] : undefined;
     const milliseconds = millisecondsOf(value);
     if (value !== undefined && !(milliseconds >= 1 && milliseconds <= longestTimer))
-      yield { path: `${path}.${name}`, detail: 'must be a duration from 1ms to 596h', help: 'write it like 90s, 10m or 1h30m' };
+      yield { path: `${path}.${name}`, detail: 'must be a duration from 1ms to 596h', help: 'write it like 90s, 1h30m or 2d' };
   }
 }
 
@@ -162,8 +160,7 @@ function* furtherProblems({
 
 function millisecondsOf(value: unknown): number {
   if (typeof value === 'number') return value * 1000;
-  const duration = typeof value === 'string' ? durationMilliseconds(value) : undefined;
-  return duration?.ok ? duration.value : Number.NaN;
+  return (typeof value === 'string' ? readDuration(value) : undefined) ?? Number.NaN;
 }
 
 const inMilliseconds = (section: Section): object =>

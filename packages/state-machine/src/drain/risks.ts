@@ -1,4 +1,5 @@
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import { durationText } from '@gardener-inplace/api/helpers';
 import { controllerOf } from '../objects/helpers.js';
 import { type DrainBlocker, evictionBlocker, lastingRefusal } from './budgets.js';
 import { graceOf } from './grace.js';
@@ -98,7 +99,7 @@ const gracePeriod: Check = (pod, { drainTimeoutMilliseconds: timeout }) => {
     return {
       kind: 'LONG_GRACE_PERIOD',
       effect: 'disrupts',
-      detail: `has a grace period of ${inWords(grace)}, but is killed when the drain times out after ${inWords(timeout)}`,
+      detail: `has a grace period of ${durationText(grace)}, but is killed when the drain times out after ${durationText(timeout)}`,
       help: 'raise the drain timeout or lower terminationGracePeriodSeconds',
     };
   }
@@ -106,7 +107,7 @@ const gracePeriod: Check = (pod, { drainTimeoutMilliseconds: timeout }) => {
   return {
     kind: 'LONG_GRACE_PERIOD',
     effect: 'delays',
-    detail: `may take up to ${inWords(grace)} to terminate`,
+    detail: `may take up to ${durationText(grace)} to terminate`,
     help: `allow for that time${timeout === undefined ? " in the pool's drain timeout" : ''}, or lower terminationGracePeriodSeconds`,
   };
 };
@@ -186,9 +187,3 @@ const allChecks = [budget, doNotDisturb, finalizer, gracePeriod, barePod, single
 /** A drain cannot harm a pod that is already terminating, but still has to wait for it. */
 export const checksFor = ({ metadata }: Pod): readonly Check[] =>
   metadata?.deletionTimestamp === undefined ? allChecks : [finalizer, gracePeriod];
-
-function inWords(milliseconds: number): string {
-  const seconds = Math.round(milliseconds / 1000);
-  if (seconds === 0 || seconds % 60 !== 0) return `${seconds} s`;
-  return seconds % 3600 === 0 ? `${seconds / 3600} h` : `${seconds / 60} min`;
-}

@@ -48,7 +48,10 @@ export const blockerCodes = {
   PAUSE_BETWEEN_WAVES: wait('the pause after a wave has not ended'),
   WINDOW_CLOSED: wait('no window is open for long enough'),
   WINDOW_TOO_SHORT: person('no window is ever long enough for a node', 'widen the window'),
-  WINDOW_UNKNOWN: person("the Shoot's maintenance window cannot be read", 'write the window into the policy'),
+  WINDOW_UNKNOWN: person(
+    "the Shoot's maintenance window cannot be read, or the time zone is ambiguous",
+    'write the window or the zone into the policy',
+  ),
 
   // One node does not start.
   SET_ASIDE: person('a person has set the node aside', 'to end that, undo the decision'),

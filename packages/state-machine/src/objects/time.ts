@@ -23,13 +23,6 @@ const lastTime = 8.64e15;
 /** RFC 3339 with milliseconds. Caps the time, because a deadline counted from an absurd timestamp may not fit into a Date. */
 export const isoTime = (milliseconds: number): string => new Date(Math.min(milliseconds, lastTime)).toISOString();
 
-/** `1h30m`, rounded to seconds. */
-export function durationText(milliseconds: number): string {
-  const seconds = Math.round(milliseconds / 1000);
-  const parts = [`${Math.floor(seconds / 3600)}h`, `${Math.floor(seconds / 60) % 60}m`, `${seconds % 60}s`];
-  return parts.filter((part) => !part.startsWith('0')).join('') || '0s';
-}
-
 /** Whether a duration is set and valid. */
 export const isTimeoutStated = (stated: string | undefined): boolean => stated !== undefined && durationMilliseconds(stated).ok;
 

@@ -1,35 +1,7 @@
-import { day, minute, timestamp } from '../objects/time.js';
+import { day, timestamp } from '../objects/time.js';
 
 /** From, and up to but not including. */
 export type Span = readonly [from: number, to: number];
-
-/** Turns a local time into the moment at which the wall clock shows it. */
-export type TimeZone = (local: number) => number;
-
-export function isTimeZone(name: string): boolean {
-  try {
-    timeZoneNamed(name);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-/** As in RFC 5545, a time that daylight saving repeats is its first occurrence, and one that it skips moves forward by the gap. */
-export function timeZoneNamed(name: string): TimeZone {
-  if (name === 'UTC') return (local) => local;
-  const format = new Intl.DateTimeFormat('en-US', { timeZone: name, timeZoneName: 'longOffset' });
-  const offsetAt = (time: number): number => {
-    const [, sign, hours = 0, minutes = 0] = /GMT([+-])(\d\d):(\d\d)/.exec(format.format(time)) ?? [];
-    return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * minute;
-  };
-  return (local) => {
-    const before = offsetAt(local - day);
-    if (offsetAt(local - before) === before) return local - before;
-    const after = offsetAt(local + day);
-    return local - (offsetAt(local - after) === after ? after : before);
-  };
-}
 
 /** The local span of `2026-12-24` or `2026-12-24/2027-01-01`; undefined if there is no such span. */
 export function dayRange(text: string): Span | undefined {

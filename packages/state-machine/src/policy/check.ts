@@ -1,7 +1,10 @@
-import { durationMilliseconds, nearestName } from '@gardener-inplace/api';
-import { dayRange, isTimeZone } from './calendar.js';
+import { isRecord, nearestName } from '@gardener-inplace/api';
+import { readDuration } from '@gardener-inplace/api/helpers';
+import { dayRange } from './calendar.js';
 import { type KeyName, keyRows, policyKeys } from './keys.js';
 import { type PoolPolicy, twoSpellings } from './policy.js';
+import { canonicalPolicy } from './spellings.js';
+import { isAmbiguousZone, isKnownZone, zoneAdvice } from './time-zones.js';
 import { validate } from './validate.generated.js';
 
 /** One thing that is wrong with a policy. */
@@ -24,13 +27,14 @@ const maximumErrors = 100;
 /**
  * Checks a policy from a file or a form, and reports all errors at once (at most 100). Unknown keys are errors.
  *
+ * @example checkPolicy({ window: 'Sat, Sun 8:00-18:00' }) // { ok: true, value: { window: { days: ['Sat', 'Sun'], start: '8:00', … } } }
  * @example checkPolicy({ soak: 60 }) // { ok: false, errors: [{ field: 'soak', detail: 'must be a duration such as …' }] }
  */
 export function checkPolicy(value: unknown):
   | {
       /** Whether the policy is valid. */
       readonly ok: true;
-      /** The same object, typed. No defaults are filled in. */
+      /** The policy in the form of its type, with `48h` for `2d`: the same object if it had that form. No defaults are filled in. */
       readonly value: PoolPolicy;
     }
   | {
@@ -38,9 +42,26 @@ export function checkPolicy(value: unknown):
       /** At most one for each field. */
       readonly errors: readonly PolicyError[];
     } {
+  return check(value, (zone) => isKnownZone(zone) && !isAmbiguousZone(zone));
+}
+
+/**
+ * For a policy that is already in use. Earlier releases took a zone such as BST, and may have stored it. Such a policy is kept whole,
+ * but its window stays closed with `WINDOW_UNKNOWN`.
+ */
+export const checkPolicyInUse: typeof checkPolicy = (value) => check(value, isKnownZone);
+
+function check(written: unknown, isZone: (name: string) => boolean): ReturnType<typeof checkPolicy> {
+  const misspelt: PolicyError[] = [];
+  const value = canonicalPolicy(written, (field, detail) => misspelt.length < maximumErrors && misspelt.push(invalid(field, detail)));
+  const zone = isRecord(value) ? value['timeZone'] : undefined;
+  if (typeof zone === 'string' && zone.length <= 64 && !isZone(zone))
+    misspelt.push(
+      invalid('timeZone', `must be ${policyKeys.timeZone.value.schema.title}, not ${JSON.stringify(zone)}; ${zoneAdvice(zone)}`),
+    );
   const matchesSchema: { (value: unknown): boolean; errors?: readonly SchemaError[] } = validate;
   const structural = matchesSchema(value) ? [] : (matchesSchema.errors ?? []).slice(0, maximumErrors).map(describe);
-  const found = typeof value === 'object' && value !== null ? [...structural, ...errorsOfMeaning(value)] : structural;
+  const found = [...misspelt, ...structural, ...(isRecord(value) ? errorsOfMeaning(value) : [])];
   const errors = found.slice(0, maximumErrors).filter(({ field }, index) => found.findIndex((first) => first.field === field) === index);
   return errors.length === 0 ? { ok: true, value: value as PoolPolicy } : { ok: false, errors };
 }
@@ -52,7 +73,7 @@ export function checkPolicy(value: unknown):
 export function requireValidPolicy(caller: string, policy: PoolPolicy): void {
   const isChecked = ([key, value]: readonly [string, unknown]): boolean =>
     key !== 'isDrainTimeoutStated' && !twoSpellings.has(key as KeyName) && !(key === 'order' && typeof value === 'function');
-  const checked = checkPolicy(Object.fromEntries(Object.entries(policy).filter(isChecked)));
+  const checked = checkPolicyInUse(Object.fromEntries(Object.entries(policy).filter(isChecked)));
   if (!checked.ok) throw new TypeError(`${caller}: ${checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; ')}`);
 }
 
@@ -73,14 +94,13 @@ function describe({ instancePath, params: { additionalProperty, missingProperty 
 
 /** What a schema cannot express. */
 function* errorsOfMeaning(policy: Partial<Record<keyof PoolPolicy, unknown>>): Generator<PolicyError> {
-  const { timeZone, excludedDays, canary, soak } = policy;
-  if (typeof timeZone === 'string' && !isTimeZone(timeZone)) yield invalid('timeZone', `must be ${policyKeys.timeZone.value.schema.title}`);
+  const { excludedDays, canary, soak } = policy;
   for (const [index, days] of (Array.isArray(excludedDays) ? (excludedDays as unknown[]) : []).entries()) {
     if (typeof days === 'string' && dayRange(days) === undefined)
       yield invalid(`excludedDays[${index}]`, 'must be a date that exists, or two of them with the earlier one first');
   }
-  const soakTime = typeof soak === 'string' ? durationMilliseconds(soak) : undefined;
-  if (canary === 0 && soakTime?.ok && soakTime.value > 0) yield invalid('soak', 'needs a canary; raise canary or set soak to 0s');
+  if (canary === 0 && typeof soak === 'string' && readDuration(soak))
+    yield invalid('soak', 'needs a canary; raise canary or set soak to 0s');
   for (const [key, other] of twoSpellings) {
     if (policy[key] !== undefined && policy[other] !== undefined) yield invalid(key, `is also given as ${other}; remove one of the two`);
   }

@@ -1,7 +1,7 @@
 // The table of policy keys. The types, the schema, its validator and the manual's table follow from it.
 // To add a key: add a row, run `pnpm --filter schemas generate`, and read the key with `settingOf` or `millisecondsOf`.
 // Then build, and run `generate` of `configuration` and `reference` too.
-import { count, days, duration, flag, flagOr, listOf, matching, oneOf, orComparator, share, type Value, windows } from './values.js';
+import { count, dayList, duration, flag, flagOr, listOf, matching, oneOf, orComparator, share, type Value, windows } from './values.js';
 
 /** What applies a policy: `planPool` (`machines`), `planConductor` (`manual`), or `planNodes` (`nodes`). */
 export type DriverName = 'machines' | 'manual' | 'nodes';
@@ -39,16 +39,16 @@ const inMilliseconds = (key: string): Key => ({
 export const scheduleKeys = {
   window: {
     value: windows,
-    help: "When nodes may be updated: one window, a list, or `shoot` for the Shoot's maintenance window. A node starts only if it is expected to be back before the window closes.",
+    help: "When nodes may be updated: one window such as `Mon-Fri 22:00-04:00`, a list, or `shoot` for the Shoot's maintenance window. A node starts only if it is expected to be back before the window closes.",
     otherwise: 'always',
   },
   timeZone: {
     value: matching('^[A-Za-z][\\w+/-]{0,63}$', 'a time zone such as Europe/Berlin'),
-    help: 'IANA time zone of `window` and `excludedDays`.',
+    help: 'IANA time zone of `window` and `excludedDays`, such as `Europe/London`. Abbreviations such as `BST` are refused.',
     default: 'UTC',
   },
   excludedDays: {
-    value: listOf(1000, 'dates', days),
+    value: dayList,
     help: 'Days (`2026-12-24`) or inclusive ranges (`2026-12-24/2027-01-01`) on which no node is updated.',
     otherwise: 'none',
   },

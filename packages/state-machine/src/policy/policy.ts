@@ -1,4 +1,5 @@
-import { durationMilliseconds, toPlain } from '@gardener-inplace/api';
+import { toPlain } from '@gardener-inplace/api';
+import { readDuration } from '@gardener-inplace/api/helpers';
 import { type DriverName, type Key, type KeyName, keyRows, policyKeys } from './keys.js';
 import type { PoolPolicy, ResolvedPolicy } from './types.generated.js';
 
@@ -15,9 +16,9 @@ export const settingOf = <Name extends KeyWithDefault>(policy: PoolPolicy, name:
 
 /** The value of a duration, or its default, in milliseconds. */
 export function millisecondsOf(policy: PoolPolicy, name: KeyWithDefault<`${number}${string}`>): number {
-  const parsed = durationMilliseconds(settingOf(policy, name));
-  if (!parsed.ok || parsed.value < 0) throw new TypeError(`policy.${name} must be ${policyKeys[name].value.schema.title}`);
-  return parsed.value;
+  const milliseconds = readDuration(String(settingOf(policy, name)));
+  if (milliseconds === undefined) throw new TypeError(`policy.${name} must be ${policyKeys[name].value.schema.title}`);
+  return milliseconds;
 }
 
 type Duration = Parameters<typeof millisecondsOf>[1];

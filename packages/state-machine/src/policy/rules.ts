@@ -1,9 +1,11 @@
-import { checkPolicy } from './check.js';
+import { checkPolicyInUse } from './check.js';
 import { type KeyName, scheduleKeys } from './keys.js';
 import { millisecondsOf, type PoolPolicy, settingOf } from './policy.js';
+import { canonicalPolicy } from './spellings.js';
 
 /** A checked schedule with its defaults. Durations are milliseconds. */
 export interface Rules {
+  /** In its canonical form. */
   readonly policy: PoolPolicy;
   readonly canary: number;
   readonly soak: number;
@@ -23,9 +25,10 @@ export const withPodHold = (policy: PoolPolicy): PoolPolicy => ({ ...policy, pod
 const scheduleNames = Object.keys(scheduleKeys) as readonly KeyName[];
 
 /** @throws TypeError if the schedule is invalid: ignoring a misspelt window would update nodes at the wrong time. */
-export function rulesOf(policy: PoolPolicy): Rules {
-  const checked = checkPolicy(Object.fromEntries(scheduleNames.map((key) => [key, policy[key]])));
+export function rulesOf(written: PoolPolicy): Rules {
+  const checked = checkPolicyInUse(Object.fromEntries(scheduleNames.map((key) => [key, written[key]])));
   if (!checked.ok) throw new TypeError(checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; '));
+  const policy = canonicalPolicy(written);
   const soak = Math.ceil(millisecondsOf(policy, 'soak'));
   const pause = Math.ceil(millisecondsOf(policy, 'pauseBetweenWaves'));
   return {

@@ -6,14 +6,16 @@ export const defaultText = (key: Key): string | undefined => (key.default === un
 /** A key's meaning and default. */
 export const helpText = (key: Key): string => (defaultText(key) === undefined ? key.help : `${key.help} Default: ${defaultText(key)}.`);
 
-const propertyOf = (key: Key): object =>
-  key.deprecated === undefined
-    ? { ...key.value.schema, description: helpText(key) }
-    : { ...key.value.schema, description: `${helpText(key)} Deprecated. ${key.deprecated}`, deprecated: true };
+const propertyOf = (key: Key): object => ({
+  ...key.value.schema,
+  ...key.value.spelled,
+  description: helpText(key),
+  ...(key.deprecated !== undefined && { description: `${helpText(key)} Deprecated. ${key.deprecated}`, deprecated: true }),
+});
 
 type Properties = Readonly<Record<KeyName, { readonly title: string; readonly description: string; readonly deprecated?: boolean }>>;
 
-/** JSON Schema of a policy, for editors and forms. `checkPolicy` also checks that dates and the time zone exist. */
+/** JSON Schema of a policy, for editors and forms. `checkPolicy` also checks durations, days, dates and the time zone. */
 export const policySchema: {
   readonly type: 'object';
   readonly title: string;

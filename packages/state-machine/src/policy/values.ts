@@ -24,8 +24,10 @@ export interface CandidateView {
 export interface Value {
   /** Its type in TypeScript. */
   readonly type: string;
-  /** Its JSON Schema. The `title` completes the error message "must be ...". */
+  /** The JSON Schema of its canonical form. The `title` completes the error message "must be ...". */
   readonly schema: { readonly title: string; readonly [keyword: string]: unknown };
+  /** The keywords that differ for editors, which must also accept what spellings.ts reads. */
+  readonly spelled?: object;
 }
 
 export const weekdays = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'] as const;
@@ -49,7 +51,10 @@ export const share: Value = {
 
 export const matching = (pattern: string, title: string): Value => ({ type: 'string', schema: { type: 'string', pattern, title } });
 
-export const duration = matching('^(0|(\\d{1,5}(\\.\\d{1,6})?(ms|s|m|h)){1,4})$', 'a duration such as 90s, 10m or 1h30m');
+export const duration: Value = {
+  ...matching('^(0|(\\d{1,5}(\\.\\d{1,6})?(ms|s|m|h)){1,4})$', 'a duration such as 90s, 1h30m or 2d'),
+  spelled: { type: ['string', 'integer'], minimum: 0, maximum: 0, pattern: '^ *[+]?(0|([\\d.]+ ?[a-zµμ]+ ?)+) *$' },
+};
 
 export const oneOf = (...names: readonly string[]): Value => ({
   type: names.map((name) => `'${name}'`).join(' | '),
@@ -76,11 +81,16 @@ const date = '\\d{4}-\\d\\d-\\d\\d';
 
 export const days = matching(`^${date}(/${date})?$`, 'a date such as 2026-12-24, or a range such as 2026-12-24/2027-01-01');
 
-const timeOfDay = matching('^(([01]?\\d|2[0-3]):[0-5]\\d|24:00)$', 'a time of day such as "22:00"').schema;
+export const dayList: Value = {
+  ...listOf(1000, 'dates', days),
+  spelled: { type: ['array', 'string'], items: { ...days.schema, pattern: `^${date}(.+${date})?$` } },
+};
+
+export const timeOfDay = matching('^(([01]?\\d|2[0-3]):[0-5]\\d|24:00)$', 'a time of day such as "22:00"');
 
 const timeWindow = {
   type: 'object',
-  title: 'an object with start and end',
+  title: 'a window such as "Mon-Fri 22:00-04:00", or an object with start and end',
   additionalProperties: false,
   required: ['start', 'end'],
   properties: {
@@ -92,8 +102,28 @@ const timeWindow = {
       title: 'a list of 1 to 7 days such as [Sat, Sun]',
       description: 'Days on which the window opens. Default: every day.',
     },
-    start: { ...timeOfDay, description: 'When the window opens.' },
-    end: { ...timeOfDay, description: 'When the window closes: on the next day, unless it is later than start.' },
+    start: { ...timeOfDay.schema, description: 'When the window opens.' },
+    end: { ...timeOfDay.schema, description: 'When the window closes: on the next day, unless it is later than start.' },
+  },
+};
+
+const { days: dayNames, start, end } = timeWindow.properties;
+const spelledTime = { pattern: '^\\s*(([01]?\\d|2[0-3]):[0-5]\\d|24:00)(:00)?\\s*$' };
+
+const spelledWindow = {
+  ...timeWindow,
+  type: ['string', 'object'],
+  pattern: '\\d:\\d\\d.+\\d:\\d\\d',
+  properties: {
+    days: {
+      ...dayNames,
+      type: ['array', 'string'],
+      maxItems: 1000,
+      items: { type: 'string' },
+      title: 'days such as Mon-Fri or [Sat, Sun]',
+    },
+    start: { ...start, ...spelledTime },
+    end: { ...end, ...spelledTime },
   },
 };
 
@@ -106,6 +136,7 @@ export const windows: Value = {
     items: timeWindow,
     minItems: 1,
     maxItems: 50,
-    title: '"shoot", an object with start and end, or a list of 1 to 50 such objects',
+    title: '"shoot", a window such as "Mon-Fri 22:00-04:00", an object with start and end, or a list of 1 to 50 windows',
   },
+  spelled: { pattern: `^shoot$|${spelledWindow.pattern}`, properties: spelledWindow.properties, items: spelledWindow },
 };

@@ -1,9 +1,11 @@
 import { requireTime } from '@gardener-inplace/api';
+import { durationText } from '@gardener-inplace/api/helpers';
 import { blocked, type Blocker } from '../objects/blocker.js';
-import { day, durationText, type Interval, minute, timestamp } from '../objects/time.js';
-import { dayRange, joinSpans, type Span, subtractSpans, type TimeZone, timeZoneNamed } from './calendar.js';
+import { day, type Interval, minute, timestamp } from '../objects/time.js';
+import { dayRange, joinSpans, type Span, subtractSpans } from './calendar.js';
 import { type RolloutSchedule, settingOf } from './policy.js';
-import { rulesOf } from './rules.js';
+import { type Rules, rulesOf } from './rules.js';
+import { isAmbiguousZone, offsetOf, timestampAt, timeText, type TimeZone, timeZoneNamed, zoneAdvice } from './time-zones.js';
 import { type TimeWindow, weekdays } from './values.js';
 
 /** The `data` of the ConfigMap `kube-system/shoot-info`. */
@@ -31,6 +33,7 @@ const isAlwaysOpen = (schedule: RolloutSchedule): boolean => schedule.window ===
  * windows nor excluded days, or if `window: shoot` cannot be resolved.
  *
  * @param shootInfo the `data` of the ConfigMap `kube-system/shoot-info`
+ * @throws TypeError if the policy or the range is invalid
  * @example windowIntervals({ window: { start: '22:00', end: '04:00' } }, { from: monday, to: friday })
  */
 export function windowIntervals(
@@ -38,24 +41,38 @@ export function windowIntervals(
   range: { readonly from: string | Date; readonly to: string | Date },
   shootInfo?: ShootInfo,
 ): readonly Interval[] {
+  const zone = settingOf(policy, 'timeZone');
+  if (isAmbiguousZone(zone)) throw new TypeError(`windowIntervals: policy.timeZone ${zone} is ambiguous; ${zoneAdvice(zone)}`);
+  return openIntervals(rulesOf(policy), range, shootInfo);
+}
+
+/** The same for a policy that is in use. Empty if its time zone is ambiguous. */
+export function openIntervals({ policy }: Rules, range: Parameters<typeof windowIntervals>[1], shootInfo: ShootInfo): readonly Interval[] {
   const start = requireTime(range?.from, 'windowIntervals: from');
   const end = Math.min(requireTime(range.to, 'windowIntervals: to'), start + longestRange);
-  if (isAlwaysOpen(rulesOf(policy).policy)) return [];
+  if (isAlwaysOpen(policy) || isAmbiguousZone(settingOf(policy, 'timeZone'))) return [];
   return (openSpans(policy, shootInfo)?.([start, end]) ?? []).map(([from, to]) => ({ from: timestamp(from), to: timestamp(to) }));
 }
 
 /** Why a node that takes `needed` milliseconds may not start now. */
 export function windowBlocker(
-  { policy, shootInfo, now }: { readonly policy: RolloutSchedule; readonly shootInfo?: ShootInfo; readonly now: string },
+  { rules: { policy }, shootInfo, now }: { readonly rules: Rules; readonly shootInfo?: ShootInfo; readonly now: string },
   needed: number,
 ): Blocker<'WINDOW_CLOSED' | 'WINDOW_TOO_SHORT' | 'WINDOW_UNKNOWN'> | undefined {
   if (isAlwaysOpen(policy)) return undefined;
+  const zone = settingOf(policy, 'timeZone');
+  if (isAmbiguousZone(zone))
+    return blocked('WINDOW_UNKNOWN', `the time zone ${zone} is ambiguous`, { help: `change the policy's timeZone: ${zoneAdvice(zone)}` });
   const within = openSpans(policy, shootInfo);
   if (within === undefined)
     return blocked('WINDOW_UNKNOWN', 'no maintenance window could be read from the ConfigMap kube-system/shoot-info', {
       help: 'provide it, or write the window into the policy',
     });
   const time = Date.parse(now);
+  const shown = (at: number): string =>
+    policy.window === 'shoot' && policy.timeZone === undefined
+      ? timestampAt(at, offsetOf(shootInfo?.['maintenanceBegin'] ?? ''))
+      : timeText(new Date(at), zone);
   const estimate = `a node is expected to take ${durationText(needed)}`;
   for (const days of searchDays) {
     const spans = within([time, time + Math.min(needed + days * day, longestRange)]);
@@ -64,9 +81,8 @@ export function windowBlocker(
     if (next === undefined) continue;
     if (next[0] === time) return undefined;
     const [from, to] = spans[0] ?? next;
-    const cause = from === time ? `the window closes at ${timestamp(to)} and ${estimate}` : 'the window is closed';
-    const until = timestamp(next[0]);
-    return blocked('WINDOW_CLOSED', cause, { help: `the next node can start at ${until}`, until });
+    const cause = from === time ? `the window closes at ${shown(to)} and ${estimate}` : 'the window is closed';
+    return blocked('WINDOW_CLOSED', cause, { help: `the next node can start at ${shown(next[0])}`, until: timestamp(next[0]) });
   }
   const withoutExclusions = openSpans(
     { ...policy, excludedDays: [] },

@@ -8,7 +8,9 @@ import { holdsSlot } from '../node/phase.js';
 import { type PoolNode, poolNodeOf } from '../node/pool-node.js';
 import { byName } from '../objects/helpers.js';
 import { type Interval, isoTime } from '../objects/time.js';
-import { windowIntervals } from '../policy/windows.js';
+import { rulesOf } from '../policy/rules.js';
+import { isAmbiguousZone } from '../policy/time-zones.js';
+import { openIntervals } from '../policy/windows.js';
 import { parseProgress, type RolloutProgress } from '../rollout/progress.js';
 import type { NodeReport } from '../rollout/report.js';
 import type { NamedPool } from './pool-snapshots.js';
@@ -41,7 +43,7 @@ export function rolloutHistory(pool: NamedPool | NodePool, options: ExplainNodeP
   const bands = [
     ...labelled(
       'window',
-      whole.flatMap((range) => windowIntervals(policy, range, options.shootInfo)),
+      whole.flatMap((range) => openIntervals(rulesOf(policy), range, options.shootInfo)),
     ),
     ...labelled('canary', canaries),
     ...labelled('soak', soaks),
@@ -49,7 +51,8 @@ export function rolloutHistory(pool: NamedPool | NodePool, options: ExplainNodeP
   const untimed = nodes.filter(({ phases }) => phases[0]?.phase === 'Succeeded' && phases[0].from === phases[0].to).length;
   const gap = untimed === 0 ? '' : ` For ${untimed} of them only the end is known, so they are not counted as away.`;
   const note = `${facts.reports.filter(({ isUpdated }) => isUpdated).length} of ${facts.reports.length} up to date.${gap}`;
-  return { pool: pool.name, nodes, bands, limit: facts.limit ?? record?.maxUnavailable, now, timeZone: policy.timeZone, note };
+  const timeZone = isAmbiguousZone(policy.timeZone ?? '') ? undefined : policy.timeZone;
+  return { pool: pool.name, nodes, bands, limit: facts.limit ?? record?.maxUnavailable, now, timeZone, note };
 }
 
 interface PastNode extends PoolNode {

@@ -1,6 +1,7 @@
 import { because, blocked, retryAdvice } from '../objects/blocker.js';
 import { listed, nameOf } from '../objects/helpers.js';
 import { minute, timestamp } from '../objects/time.js';
+import { timeText } from '../policy/time-zones.js';
 import { windowBlocker } from '../policy/windows.js';
 import type { Observation } from './health/observe.js';
 import { areMoreDue, startingDaemon, unhealthyCanary } from './health/soak.js';
@@ -69,7 +70,9 @@ export function canariesUnproven(seen: Observation): BlockerOfPolicy | undefined
   if (soakingSince === undefined) return blocked('CANARY_UPDATING', `waiting for the canary update of ${listed(canaries, 3)}`);
   const until = timestamp(Date.parse(soakingSince) + rules.soak);
   const restart = restartedBy === undefined ? '' : ` (it started again: ${restartedBy})`;
-  return blocked('SOAKING', `the soak of ${listed(canaries, 3)} lasts until ${until}${restart}`, { until });
+  return blocked('SOAKING', `the soak of ${listed(canaries, 3)} lasts until ${timeText(until, rules.policy.timeZone)}${restart}`, {
+    until,
+  });
 }
 
 export function waveUpdating({ context: { rules, nodeNamed }, progress, verdicts }: Observation): BlockerOfPolicy | undefined {
@@ -93,5 +96,5 @@ export function podsNotReady({ context, progress: { unseenSince }, recovery }: O
 export function pauseBetweenWaves({ context: { rules, time }, progress: { lastEndedAt } }: Observation): BlockerOfPolicy | undefined {
   if (!rules.hasWaves || lastEndedAt === undefined || time >= Date.parse(lastEndedAt) + rules.pause) return undefined;
   const until = timestamp(Date.parse(lastEndedAt) + rules.pause);
-  return blocked('PAUSE_BETWEEN_WAVES', `pausing between waves until ${until}`, { until });
+  return blocked('PAUSE_BETWEEN_WAVES', `pausing between waves until ${timeText(until, rules.policy.timeZone)}`, { until });
 }

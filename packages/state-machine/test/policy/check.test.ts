@@ -30,7 +30,7 @@ describe('checkPolicy', () => {
     [{ window: { start: '1:00', end: '2:00', day: [] } }, 'window.day is not a known key; did you mean days?'],
     [{ limit: 1 }, 'order, maxUnavailable, manualMaximumParallel'],
     [{ window: [] }, 'window must be "shoot"'],
-    [{ window: 'nightly' }, 'window must be "shoot"'],
+    [{ window: 'nightly' }, 'window has "nightly", which is not a window'],
     [{ window: { start: '22:00' } }, 'window.end is required'],
     [{ window: [{ start: '25:00', end: '04:00' }] }, 'window[0].start must be a time of day'],
     [{ timeZone: 'Europe/Walldorf' }, 'timeZone must be a time zone'],
@@ -47,7 +47,7 @@ describe('checkPolicy', () => {
   });
 
   it('also guards callers who skip it', () => {
-    expect(() => planRollout(poolBeforeUpdate({ nodes: 1 }), { soak: '1 hour' }, { now })).toThrow('policy.soak must be a duration');
+    expect(() => planRollout(poolBeforeUpdate({ nodes: 1 }), { soak: '1 month' }, { now })).toThrow('policy.soak must be a duration');
   });
 
   it('takes timeouts as durations', () => {

@@ -41,10 +41,11 @@ function moduleUrl(file: string): string {
 export const loadPolicyTable = async (folder: string): Promise<PolicyTable> =>
   ({ ...(await import(moduleUrl(join(folder, 'keys.ts')))), ...(await import(moduleUrl(join(folder, 'schema.ts')))) }) as PolicyTable;
 
-/** The validator of rollout policies. */
-export function policyValidator({ policySchema }: PolicyTable): string {
-  const isForReaders = (keyword: string): boolean => keyword === 'description' || keyword === 'deprecated';
-  const schema = JSON.parse(JSON.stringify(policySchema, (key, value: unknown) => (isForReaders(key) ? undefined : value))) as object;
+/** The validator of rollout policies in their canonical form. */
+export function policyValidator({ policySchema, keyRows }: PolicyTable): string {
+  const canonical = { ...policySchema, properties: Object.fromEntries(keyRows.map(([name, key]) => [name, key.value.schema])) };
+  const isForReaders = (keyword: string): boolean => keyword === 'description';
+  const schema = JSON.parse(JSON.stringify(canonical, (key, value: unknown) => (isForReaders(key) ? undefined : value))) as object;
   const ajv = new Ajv({ allErrors: true, allowUnionTypes: true, messages: false, verbose: true, code: { source: true, esm: true } });
   const code = standalone
     .default(ajv, ajv.compile(schema))
@@ -81,7 +82,7 @@ export function policyTypes({ keyRows, scheduleKeys, helpText }: PolicyTable): s
   return `${header}import type { IntOrString } from '@gardener-inplace/api';
 import type { CandidateView, TimeWindow } from './values.js';
 
-/** The part of a policy that says when a node may start. Durations are written as \`90s\`, \`10m\` or \`1h30m\`. */
+/** The part of a policy that says when a node may start. Durations are written as \`90s\`, \`1h30m\` or \`2d\`. */
 export interface RolloutSchedule {
 ${fields(optional, ([name]) => name in scheduleKeys)}}
 

@@ -1,4 +1,5 @@
 import { marks, type Pod } from '@gardener-inplace/api';
+import { durationText } from '@gardener-inplace/api/helpers';
 import { risksOf } from '../../drain/check.js';
 import { podsToDrain } from '../../drain/pods.js';
 import type { DrainFacts, DrainRisk } from '../../drain/risks.js';
@@ -9,7 +10,6 @@ import type { PoolNode } from '../../node/pool-node.js';
 import { startingTaint } from '../../node/taints.js';
 import { advice, blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
 import { podName } from '../../objects/helpers.js';
-import { durationText } from '../../objects/time.js';
 import { deadlineOf, reasons, updateReason, waitReason } from '../../rollout/reasons.js';
 import { setAsideBlocker, type SetAsideNodes } from '../../rollout/set-aside.js';
 import type { ConductorNode, ConductorPlan } from './types.js';

@@ -1,6 +1,6 @@
 // What later releases have added to the Lease's record is stored where the first conductors leave it alone.
 import { isRecord } from '@gardener-inplace/api';
-import { checkPolicy } from '../../policy/check.js';
+import { checkPolicyInUse } from '../../policy/check.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { formatProgress, parseProgress, readProgress } from '../../rollout/progress.js';
 
@@ -36,7 +36,7 @@ export function splitPolicy(policy: PoolPolicy | undefined): { readonly policy?:
 export function joinPolicy(policy: unknown, more: unknown): { readonly policy?: PoolPolicy | undefined; readonly policyError?: string } {
   if (policy === undefined && more === undefined) return {};
   const parts = [policy, more].filter((part) => part !== undefined);
-  const checked = checkPolicy(parts.every(isRecord) ? Object.fromEntries(parts.flatMap(statedEntries)) : null);
+  const checked = checkPolicyInUse(parts.every(isRecord) ? Object.fromEntries(parts.flatMap(statedEntries)) : null);
   if (checked.ok) return { policy: checked.value };
   const [{ field, detail } = { field: '', detail: '' }] = checked.errors;
   return { policy: undefined, policyError: `${field || 'it'} ${detail.split('; ')[0]}` };

@@ -1,6 +1,7 @@
 import { readableMetadata } from '../../objects/read.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { rulesOf } from '../../policy/rules.js';
+import { canonicalPolicy } from '../../policy/spellings.js';
 import { type ConductorRecord, readConductorRecord, trimRecord } from './record.js';
 import type { ConductorPlan, ConductorSnapshot, ConductorWrite } from './types.js';
 import { recordWrite } from './writes.js';
@@ -36,7 +37,7 @@ export function runningPolicyWrites(
 ): readonly ConductorWrite[] {
   const { record, maxUnavailable } = plan;
   if (!snapshot.lease || record === undefined || record.endedAt !== undefined) return [];
-  if (record.policyError === undefined && isSame(record.policy ?? {}, policy)) return [];
+  if (record.policyError === undefined && isSame(record.policy ?? {}, canonicalPolicy(policy))) return [];
   return [recordWrite(snapshot.pool, readableMetadata(snapshot.lease), withSettings(record, policy, maxUnavailable))];
 }
 
@@ -49,7 +50,7 @@ export function withSettings(record: Omit<ConductorRecord, 'maxUnavailable'>, po
   return trimRecord({
     ...record,
     maxUnavailable,
-    policy,
+    policy: canonicalPolicy(policy),
     policyError: undefined,
     canary: canary > 0 ? { nodes: canary, soakMilliseconds: soak } : undefined,
   });

@@ -3,7 +3,7 @@ import { groupBy, nameOf, zoneOf } from '../../objects/helpers.js';
 import { type Interval, minute, timestamp } from '../../objects/time.js';
 import { joinSpans, type Span } from '../../policy/calendar.js';
 import type { Rules } from '../../policy/rules.js';
-import { windowIntervals } from '../../policy/windows.js';
+import { openIntervals } from '../../policy/windows.js';
 import { failureReason } from '../reasons.js';
 import type { NodeProgress, StartInput, Starts } from '../start-types.js';
 import { type Assumed, endOf } from './assumptions.js';
@@ -107,7 +107,7 @@ export class ForecastRecorder {
     const canary = [...this.canaries].map((name) => this.updates.get(name)?.span).filter((span) => span !== undefined);
     const spans = { canary, ...this.waits };
     const start = [...this.updates.values()].reduce((earliest, { span }) => Math.min(earliest, span[0]), this.assumed.begun);
-    const open = windowIntervals(this.rules.policy, interval([start, end]), shootInfo);
+    const open = openIntervals(this.rules, interval([start, end]), shootInfo);
     return [
       ...(['canary', 'soak', 'pause'] as const).flatMap((kind) =>
         joinSpans(spans[kind].filter(([from]) => from < end)).map((span) => ({ kind, ...interval(span) })),

@@ -58,7 +58,7 @@ describe('the grace period of a pod', () => {
     const owned = { ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'runner', uid: 'u', controller: true }] };
     const [node] = explain({ ...poolBeforeUpdate({ nodes: 1 }), pods: [named('runner', 180, owned)] }, {}, at(0)).nodes;
     expect(node?.notes).toEqual([
-      'pod default/runner has a grace period of 3 h, but is killed when the drain times out after 2 h; raise the drain timeout or lower terminationGracePeriodSeconds',
+      'pod default/runner has a grace period of 3h, but is killed when the drain times out after 2h; raise the drain timeout or lower terminationGracePeriodSeconds',
     ]);
   });
 
