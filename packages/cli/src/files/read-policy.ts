@@ -71,7 +71,7 @@ function checked(value: unknown, where: (field: string) => string): PoolPolicy {
   throw new Problem('POLICY_INVALID', {
     where: [...new Set(result.errors.map(({ field }) => where(field)))].join(', '),
     detail: result.errors.map(({ field, detail }) => `${field || 'the policy'} ${detail}`).join('; '),
-    help: 'correct the policy; docs/policy.md describes its keys',
+    help: 'correct the policy; kubectl inplace roll --help lists the usual keys as flags',
   });
 }
 

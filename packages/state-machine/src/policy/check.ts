@@ -27,7 +27,7 @@ const maximumErrors = 100;
 /**
  * Checks a policy from a file or a form, and reports all errors at once (at most 100). Unknown keys are errors.
  *
- * @example checkPolicy({ window: 'Sat, Sun 8:00-18:00' }) // { ok: true, value: { window: { days: ['Sat', 'Sun'], start: '8:00', … } } }
+ * @example checkPolicy({ soak: '2d', window: 'Mon-Fri 22:00-04:00' }) // { ok: true, value: { soak: '48h', window: { … } } }
  * @example checkPolicy({ soak: 60 }) // { ok: false, errors: [{ field: 'soak', detail: 'must be a duration such as …' }] }
  */
 export function checkPolicy(value: unknown):
