@@ -5,8 +5,8 @@ import type { CandidateView, TimeWindow } from './values.js';
 /** The part of a policy that says when a node may start. Durations are written as `90s`, `1h30m` or `2d`. */
 export interface RolloutSchedule {
   /**
-   * When nodes may be updated: one window such as `Mon-Fri 22:00-04:00`, a list, or `shoot` for the Shoot's maintenance window. A node
-   * starts only if it is expected to be back before the window closes. Default: always. Limit: 50 entries.
+   * When nodes may be updated: one window, a list, or `shoot` for the Shoot's maintenance window. A node starts only if it is expected to
+   * be back before the window closes. Default: always. Limit: 50 entries.
    */
   readonly window?: 'shoot' | TimeWindow | readonly TimeWindow[];
   /** IANA time zone of `window` and `excludedDays`, such as `Europe/London`. Abbreviations such as `BST` are refused. Default: `UTC`. */
