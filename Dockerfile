@@ -6,13 +6,13 @@ ARG BASE=docker.io/library/node:24-slim
 FROM --platform=$BUILDPLATFORM ${BUILD_BASE} AS build
 WORKDIR /source
 COPY . .
-# The cli package depends on the other programs. Versions come from the lock file.
+# Versions come from the lock file.
 RUN pnpm="npx --yes $(node --print 'require("./package.json").packageManager')" \
   && $pnpm install --frozen-lockfile --ignore-scripts \
-  && for package in packages/*; do (cd "$package" && node /source/node_modules/tsup/dist/cli-default.js) || exit 1; done \
-  && $pnpm --filter @gardener-inplace/cli deploy --prod --ignore-scripts /app \
+  && node --eval 'import("./scripts/stages/bundle.mjs").then(({ bundle }) => bundle()).then(process.exit)' \
+  && $pnpm --filter @gardener-inplace-tools/image deploy --prod --ignore-scripts /app \
   && mkdir /app/bin \
-  && ln -s ../dist/bin.js /app/bin/kubectl-inplace \
+  && ln -s ../node_modules/@gardener-inplace/cli/dist/bin.js /app/bin/kubectl-inplace \
   && ln -s ../node_modules/@gardener-inplace/controller/dist/bin.js /app/bin/gardener-inplace-controller \
   && ln -s ../node_modules/@gardener-inplace/admission/dist/bin.js /app/bin/gardener-inplace-admission
 

@@ -9,6 +9,7 @@ import { installTarballs } from './packages/install-tarballs.mjs';
 import { jestInCommonJS } from './packages/jest-in-commonjs.mjs';
 import { checkCommands, loadEntries } from './packages/load-entries.mjs';
 import { pack } from './packages/pack.mjs';
+import { checkPluginAlone } from './packages/plugin-alone.mjs';
 import { readTarballs } from './packages/read-tarballs.mjs';
 import { checkRootDependencies } from './packages/root-package.mjs';
 import { typeCheckConsumers } from './packages/type-check-consumers.mjs';
@@ -24,6 +25,7 @@ const steps = (packed) => [
   ['the packages stay below their ceilings', () => checkCeilings(packed, say)],
   ['publint and attw read the tarballs', () => readTarballs(packed)],
   ['the handlers install alone, and run without Node', () => checkHandlersAlone(packed, elsewhere, say)],
+  ['the plugin installs alone, is light, and logs in', () => checkPluginAlone(packed, say)],
   ['the tarballs install in an empty folder', () => installTarballs(packed, elsewhere, say)],
   ['every entry loads as ESM and as CJS', () => loadEntries(packed, elsewhere)],
   ['entries load and tests run in a CommonJS project of jest, without a flag', () => jestInCommonJS(packed, elsewhere)],

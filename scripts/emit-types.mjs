@@ -1,50 +1,48 @@
-// Copies the declarations that a package's entries can reach from .tsbuild/src into dist/types. They ship once, as .d.cts,
-// which both module systems can import; the .d.ts of an entry re-exports them.
+// Copies the declarations that a package's entries can reach from .tsbuild/src into dist/types, with those of the packages that it inlines.
+// They ship once, as .d.cts, which both module systems can import; the .d.ts of an entry re-exports them.
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { dirname, join, posix } from 'node:path';
+import { reachableDeclarations } from './packages/declarations.mjs';
+import { inlinedIn } from './packages/inlined.mjs';
 import { inRoot, packageNames, readJson } from './stages/root.mjs';
 
-const relativeJs = /((?:from|import)\s*\(?\s*['"])(\.{1,2}\/[^'"]+)\.js(['"])/g;
+/** Matches comments too, so that the imports in their examples stay as they are. */
+const commentOrImport = /\/\*.*?\*\/|((?:from |import\()['"])([^'"]+)/gs;
 
 /** The compiler indents with four spaces, which would be 5% of the declarations. */
 const withTabs = (text) => text.replace(/^(?: {4})+/gm, (spaces) => '\t'.repeat(spaces.length / 4));
 
-/** An exported function or constant with its comment. The compiler starts only statements and their comments at the left margin. */
-const exportedValue = /(?:^\/\*\*(?:(?!\*\/).)*\*\/\n)?^export declare (?:function|const) (\w+).*?\n(?![ }\])>])/gms;
+const exportsOf = (name) => readJson(inRoot('packages', name, 'package.json')).exports;
+const moduleOf = (target) => /^\.\/dist\/types\/(.+)\.d\.ts$/.exec(target.import?.types ?? '')?.[1];
 
-/** Drops the values that files export only to each other: no entry exports them, and no other declaration names them. */
-function withoutInternals(texts, entries) {
-  const code = [...texts.values()].join('').replace(/\/\*.*?\*\//gs, '');
-  const uses = new Map();
-  for (const [word] of code.matchAll(/\w+/g)) uses.set(word, (uses.get(word) ?? 0) + 1);
-  const starred = [...texts].flatMap(([module, text]) =>
-    [...text.matchAll(/^export (?:type )?\* (?:as \w+ )?from '(.*)\.cjs'/gm)].map(([, path]) => join(dirname(module), path)),
-  );
-  const isPublic = (module) => entries.includes(module) || starred.includes(module);
-  const pruned = (text) => text.replace(exportedValue, (whole, value) => (uses.get(value) === 1 ? '' : whole));
-  return [...texts].map(([module, text]) => [module, isPublic(module) ? text : pruned(text)]);
+/** A module is named by its path below dist/types. Those of an inlined package are in `inlined/PACKAGE`. */
+function declarationsOf(name) {
+  const inlined = inlinedIn(name);
+  const read = (module) => {
+    const [, owner = name, path] = /^(?:inlined\/([^/]+)\/)?(.*)/.exec(module);
+    return readFileSync(inRoot('packages', owner, '.tsbuild/src', `${path}.d.ts`), 'utf8');
+  };
+  const resolve = (path, module) => {
+    if (path.startsWith('.')) return posix.join(posix.dirname(module), path.replace(/\.js$/, ''));
+    const [, other, entry] = /^@gardener-inplace\/([^/]+)(.*)/.exec(path) ?? [];
+    return inlined.includes(other) ? `inlined/${other}/${moduleOf(exportsOf(other)[`.${entry}`])}` : undefined;
+  };
+  const relink = (text, module) =>
+    text.replace(commentOrImport, (whole, before, path) => {
+      const target = path && resolve(path, module);
+      return target ? `${before}${posix.relative(posix.dirname(module), target).replace(/^(?!\.)/, './')}.cjs` : whole;
+    });
+  const entries = Object.values(exportsOf(name)).flatMap((target) => moduleOf(target) ?? []);
+  return [
+    ...[...reachableDeclarations(entries, read, resolve)].map(([module, text]) => [`${module}.d.cts`, withTabs(relink(text, module))]),
+    ...entries.map((entry) => [`${entry}.d.ts`, `export * from './${posix.basename(entry)}.cjs';\n`]),
+  ];
 }
 
 for (const name of packageNames()) {
-  const [from, to] = [inRoot('packages', name, '.tsbuild/src'), inRoot('packages', name, 'dist/types')];
-  if (!existsSync(from)) continue;
-  const entries = Object.values(readJson(inRoot('packages', name, 'package.json')).exports).flatMap(
-    (target) => /^\.\/dist\/types\/(.+)\.d\.ts$/.exec(target.import?.types ?? '')?.[1] ?? [],
-  );
-  const reached = new Set(entries);
-  const texts = new Map();
-  for (const module of reached) {
-    const text = readFileSync(join(from, `${module}.d.ts`), 'utf8').replace(relativeJs, (whole, before, path, quote) => {
-      const imported = join(dirname(module), path);
-      // An example in a doc comment may import a file of the reader's.
-      if (!existsSync(join(from, `${imported}.d.ts`))) return whole;
-      reached.add(imported);
-      return `${before}${path}.cjs${quote}`;
-    });
-    texts.set(module, text);
-  }
-  const files = new Map(withoutInternals(texts, entries).map(([module, text]) => [join(to, `${module}.d.cts`), withTabs(text)]));
-  for (const entry of entries) files.set(join(to, `${entry}.d.ts`), `export * from './${basename(entry)}.cjs';\n`);
+  if (!existsSync(inRoot('packages', name, '.tsbuild/src'))) continue;
+  const to = inRoot('packages', name, 'dist/types');
+  const files = new Map(declarationsOf(name).map(([file, text]) => [join(to, file), text]));
   // Another process may be packing this folder, so it is left alone while nothing has changed.
   const present = existsSync(to) ? readdirSync(to, { recursive: true }).filter((file) => /\.d\.c?ts$/.test(file)) : [];
   const isCurrent = (file) => files.has(file) && files.get(file) === readFileSync(file, 'utf8');

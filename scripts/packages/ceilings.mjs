@@ -6,7 +6,8 @@ const ceilings = {
   'api + validation + worker-pool': 2000,
   admission: 250,
   'admission-handlers': 80,
-  cli: 900,
+  // With everything that it uses inside.
+  cli: 4800,
   controller: 350,
   'declared-features': 250,
   'kube-runtime': 600,

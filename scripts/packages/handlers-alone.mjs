@@ -1,8 +1,8 @@
-import { mkdirSync, readdirSync, statSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { build } from 'esbuild';
-import { installTarballs } from './install-tarballs.mjs';
+import { installedKilobytes, installTarballs } from './install-tarballs.mjs';
 
 const handlers = '@gardener-inplace/admission-handlers';
 
@@ -13,9 +13,6 @@ const withDependencies = (name, packed) =>
   packed
     .filter((pkg) => pkg.name === name)
     .flatMap((pkg) => [pkg, ...Object.keys(pkg.manifest.dependencies ?? {}).flatMap((each) => withDependencies(each, packed))]);
-
-const bytesIn = (path) =>
-  statSync(path).isDirectory() ? readdirSync(path).reduce((sum, name) => sum + bytesIn(join(path, name)), 0) : statSync(path).size;
 
 const program = `
 import * as everything from '${handlers}';
@@ -29,7 +26,7 @@ export const checkHandlersAlone = async (packed, parent, say) => {
   mkdirSync(folder);
   const problems = await installTarballs([...new Set(withDependencies(handlers, packed))], folder, say);
   if (problems.length > 0) return problems;
-  const size = Math.ceil(bytesIn(join(folder, 'node_modules')) / 1000);
+  const size = installedKilobytes(folder);
   say(`admission-handlers with its dependencies: ${size} kB of ${ceiling} kB`);
   if (size > ceiling) problems.push(`admission-handlers installs ${size} kB, above the ceiling of ${ceiling} kB`);
   const { outputFiles } = await build({

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { inRoot } from '../stages/root.mjs';
 import { execute } from './execute.mjs';
@@ -17,6 +17,12 @@ export const installTarballs = async (packed, folder, say) => {
   say('the registry is out of reach: the tarballs are unpacked next to the dependencies that are installed here');
   return unpack(packed, folder);
 };
+
+const bytesIn = (path) =>
+  statSync(path).isDirectory() ? readdirSync(path).reduce((sum, name) => sum + bytesIn(join(path, name)), 0) : statSync(path).size;
+
+/** The size of all that is installed in a project. */
+export const installedKilobytes = (folder) => Math.ceil(bytesIn(join(folder, 'node_modules')) / 1000);
 
 const missing = (packed, folder) =>
   packed

@@ -16,7 +16,6 @@ const known = ['@kubernetes/client-node'];
 export const jestInCommonJS = async (packed, elsewhere) => {
   const folder = join(elsewhere, 'jest-in-commonjs');
   mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs", "jest": { "testEnvironment": "node" } }');
   const entries = packed.flatMap((each) => each.entries.filter((entry) => !entry.endsWith('.json')));
   writeFileSync(join(folder, 'entries.test.js'), `it.each(${JSON.stringify(entries)})('%s loads', (entry) => void require(entry));`);
   for (const file of files) {
@@ -24,9 +23,15 @@ export const jestInCommonJS = async (packed, elsewhere) => {
     const options = { swcrc: false, module: { type: 'commonjs' }, jsc: { parser: { syntax: 'typescript' }, target: 'es2022' } };
     writeFileSync(join(folder, `${file}.js`), transformSync(source, options).code);
   }
+  return [...entries.flatMap((entry) => lateImports(entry, folder)), ...(await runJest(folder))];
+};
+
+/** Runs the tests in a folder with jest as it comes, and lists what failed. */
+export const runJest = async (folder) => {
+  writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs", "jest": { "testEnvironment": "node" } }');
   const { NODE_OPTIONS: _, ...env } = process.env;
   const result = await execute(process.execPath, [inRoot('node_modules/jest/bin/jest.js'), '--rootDir', folder], { cwd: folder, env });
-  return [...entries.flatMap((entry) => lateImports(entry, folder)), ...(result.ok ? [] : [result.stderr.trim()])];
+  return result.ok ? [] : [result.stderr.trim()];
 };
 
 const lateImports = (entry, folder) => {

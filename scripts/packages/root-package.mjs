@@ -2,6 +2,7 @@
 import { cpSync, existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { inRoot, readJson } from '../stages/root.mjs';
+import { inlinedIn } from './inlined.mjs';
 import { published } from './pack.mjs';
 
 const quickstart = inRoot('examples/quickstart');
@@ -45,7 +46,10 @@ export const assemblePrograms = async () => {
  */
 export const checkRootDependencies = () => {
   const { dependencies: listed = {} } = readJson(inRoot('package.json'));
-  const needed = [...published().map(({ manifest }) => manifest), readJson(join(quickstart, 'package.json'))]
+  // What a package inlines is needed to build it.
+  const withInlined = ({ folder, manifest }) =>
+    inlinedIn(folder).length === 0 ? manifest : { ...manifest, dependencies: { ...manifest.dependencies, ...manifest.devDependencies } };
+  const needed = [...published().map(withInlined), readJson(join(quickstart, 'package.json'))]
     .flatMap(({ name: user, dependencies = {} }) => Object.entries(dependencies).map(([name, range]) => ({ user, name, range })))
     .filter(({ range }) => !range.startsWith('workspace:'));
   return [

@@ -12,6 +12,15 @@ export const typeCheckConsumers = async (packed, folder) => {
   return [...(await compile(packed.filter(isPure), join(folder, 'pure'), [])), ...(await compile(packed, join(folder, 'whole'), ['node']))];
 };
 
+/** The plugin has its own copy of the types that it takes from our other packages. */
+const acrossPackages = `
+import { renderTimeline } from '@gardener-inplace/cli';
+import type { Timeline } from '@gardener-inplace/state-machine';
+export const draw = (timeline: Timeline): string => renderTimeline('Rollout', [timeline]);
+// @ts-expect-error: this line would compile if the copy had turned into any
+renderTimeline('Rollout', [{ pool: 'gpu', nodes: [], bands: 1 }]);
+`;
+
 const compile = async (packed, folder, types) => {
   const entries = packed.flatMap((pkg) => pkg.entries).filter((entry) => !entry.endsWith('.json'));
   mkdirSync(join(folder, 'node_modules/@types'), { recursive: true });
@@ -27,11 +36,13 @@ const compile = async (packed, folder, types) => {
     join(folder, 'cjs.cts'),
     use((entry, index) => `import entry${index} = require('${entry}');`),
   );
+  const hasBoth = ['cli', 'state-machine'].every((name) => packed.some((each) => each.folder === name));
+  writeFileSync(join(folder, 'across.mts'), hasBoth ? acrossPackages : '');
   writeFileSync(
     join(folder, 'tsconfig.json'),
     JSON.stringify({
       compilerOptions: { target: 'es2022', lib: ['es2023'], module: 'nodenext', strict: true, noEmit: true, skipLibCheck: false, types },
-      files: ['esm.mts', 'cjs.cts'],
+      files: ['esm.mts', 'cjs.cts', 'across.mts'],
     }),
   );
   const { ok, stdout, stderr } = await execute(process.execPath, [inRoot('node_modules/typescript/bin/tsc'), '-p', folder], {

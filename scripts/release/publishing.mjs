@@ -68,19 +68,21 @@ export const publish = async ({ repository, registry, npmrc }) => {
 };
 
 /**
- * A fix to a package in the middle of the graph must release neither its dependencies nor its dependents.
+ * A fix to a package in the middle of the graph must release neither its dependencies nor its dependents, but the plugin, which contains it.
  * @param {Sandbox} sandbox
  */
 export const publishFix = async ({ repository, registry, project }) => {
   const name = `${scope}/validation`;
   const before = await releasesIn(registry);
-  const next = manifestIn(repository, 'validation').version.replace(/\d+$/, (patch) => String(Number(patch) + 1));
+  const next = ['validation', 'cli'].map(
+    (folder) => `${scope}/${folder}@${manifestIn(repository, folder).version.replace(/\d+$/, (patch) => String(Number(patch) + 1))}`,
+  );
   appendFileSync(join(repository, 'packages/validation/src/index.ts'), "export const rehearsal = 'fixed';\n");
   writeFiles(repository, { '.changeset/fix.md': `---\n'${name}': patch\n---\n\nA rehearsed fix.\n` });
   await commitAll(repository, 'Fix validation');
   await runIn(repository, ['pnpm', 'run', 'release:version']);
   await publishAsWorkflow(repository, registry, 12);
-  assert.deepEqual(await releasesIn(registry), sorted([...before, `${name}@${next}`]));
+  assert.deepEqual(await releasesIn(registry), sorted([...before, ...next]));
 
   const user = project('after-fix');
   await runIn(user, ['npm', 'install', '--prefer-online', `${scope}/worker-pool`]);

@@ -1,15 +1,21 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { inlinedIn } from '../packages/inlined.mjs';
 import { contentHash } from './content-hash.mjs';
 import { inRoot, packageNames, readJson } from './root.mjs';
 import { node } from './stage.mjs';
 
 const stamp = (name) => inRoot('.cache/bundle', name);
 
+const inliningBundler = inRoot('scripts/bundle-inlined.mjs');
+const isInlining = (name) => inlinedIn(name).length > 0;
+
 const inputsHash = (name) =>
   contentHash([
-    ...['src', 'package.json', 'tsup.config.ts'].map((path) => inRoot('packages', name, path)),
-    inRoot('tsup.base.ts'),
+    ...[name, ...inlinedIn(name)].flatMap((each) => ['src', 'package.json'].map((path) => inRoot('packages', each, path))),
+    ...(isInlining(name)
+      ? [inliningBundler, inRoot('tools/generate/licenses/src')]
+      : [inRoot('packages', name, 'tsup.config.ts'), inRoot('tsup.base.ts')]),
     inRoot('pnpm-lock.yaml'),
   ]);
 
@@ -25,8 +31,8 @@ const isFresh = (name, hash) =>
 export const isBundled = (name) => isFresh(name, inputsHash(name));
 
 /**
- * Bundles the packages whose inputs changed since they were last bundled, two at a time. Every package keeps its
- * imports of the others external, so that each one's bundle depends on its own sources alone.
+ * Bundles the packages whose inputs changed since they were last bundled, two at a time. No bundle reads another,
+ * so their order does not matter.
  * @returns {Promise<number>} the exit code of the first that failed
  */
 export const bundle = async (stdio, names = packageNames(), onStart = (_name) => {}) => {
@@ -36,7 +42,8 @@ export const bundle = async (stdio, names = packageNames(), onStart = (_name) =>
     for (let next = stale.shift(); next; next = stale.shift()) {
       const { name, hash } = next;
       onStart(name);
-      const code = await node([inRoot('node_modules/tsup/dist/cli-default.js')], { cwd: inRoot('packages', name), stdio });
+      const bundler = isInlining(name) ? inliningBundler : inRoot('node_modules/tsup/dist/cli-default.js');
+      const code = await node([bundler], { cwd: inRoot('packages', name), stdio });
       if (code !== 0) {
         console.error(`bundling packages/${name} failed`);
         failed ||= code;

@@ -8,6 +8,8 @@ export interface Room {
   readonly mayUse: readonly Name[];
   /** Decides only: no Node built-in, no client, no clock, no randomness; also runs in a browser. */
   readonly pure: boolean;
+  /** Its bundle contains what its code uses, so the manifest lists that under `devDependencies`. */
+  readonly inlines?: true;
 }
 
 const pureRooms = ['validation', 'worker-pool', 'state-machine', 'declared-features', 'admission-handlers'] as const;
@@ -25,7 +27,7 @@ export const plan: Readonly<Record<Name, Room>> = {
   controller: { floor: '2', mayUse: floorsZeroAndOne, pure: false },
   'node-agent': { floor: '2', mayUse: floorsZeroAndOne, pure: false },
   admission: { floor: '2', mayUse: floorsZeroAndOne, pure: false },
-  cli: { floor: '3', mayUse: [...floorsZeroAndOne, 'controller', 'node-agent', 'admission'], pure: false },
+  cli: { floor: '3', mayUse: [...floorsZeroAndOne, 'controller', 'node-agent', 'admission'], pure: false, inlines: true },
   'test-cluster': { floor: 'beside', mayUse: ['api'], pure: false },
   simulation: { floor: 'beside', mayUse: floorsZeroAndOne, pure: false },
 };

@@ -1,10 +1,11 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { scope, type Name } from './plan.js';
+import { plan, scope, type Name } from './plan.js';
 import { readSource, type Source } from './read-source.js';
 
 export interface Package {
   readonly name: Name;
+  /** What its published code may import, whether that is installed beside it or bundled into it. */
   readonly dependencies: readonly string[];
   readonly devDependencies: readonly string[];
   readonly sources: readonly Source[];
@@ -22,11 +23,15 @@ export interface Workspace {
 export const readPackages = (root: string): readonly Package[] =>
   foldersIn(root, 'packages').map((folder) => {
     const { dependencies, devDependencies, peerDependencies, optionalDependencies } = readManifest(root, folder);
+    const name = folder.slice('packages/'.length);
+    const sources = readSources(root, `${folder}/src`);
+    const used = new Set(sources.flatMap(({ imports }) => imports.map(packageOf)));
+    const inlined = Object.keys(devDependencies ?? {}).filter((each) => plan[name]?.inlines && used.has(each));
     return {
-      name: folder.slice('packages/'.length),
-      dependencies: Object.keys({ ...dependencies, ...peerDependencies, ...optionalDependencies }),
+      name,
+      dependencies: [...Object.keys({ ...dependencies, ...peerDependencies, ...optionalDependencies }), ...inlined],
       devDependencies: Object.keys(devDependencies ?? {}),
-      sources: readSources(root, `${folder}/src`),
+      sources,
       tests: readSources(root, `${folder}/test`),
     };
   });

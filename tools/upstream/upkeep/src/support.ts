@@ -108,7 +108,7 @@ export function changeSupport(flags: SupportFlags): Report {
       ...(Object.keys(flags).length > 0 ? ['Run `pnpm node-matrix` and `pnpm release:rehearse --all`.'] : []),
       ...(dropped.length > 0 ? ['Dropping a version is a breaking change: add a changeset for every package.'] : []),
       ...(dropped.includes('oldestNode')
-        ? ['Check the Node version in the Dockerfile, tsup.base.ts and .github.', ...staleMentions(before.oldestNode)]
+        ? ['Check the Node version in the Dockerfile, tsup.base.ts, scripts and .github.', ...staleMentions(before.oldestNode)]
         : []),
     ],
   };
