@@ -63,8 +63,6 @@ const { output } = await build({
     entryFileNames: '[name].cjs',
     chunkFileNames: '[name]-[hash].cjs',
     comments: false,
-    // Each file costs time to find and open, so what every command needs is in one.
-    codeSplitting: { groups: [{ name: 'start', tags: ['$initial'], entriesAware: true }] },
   },
 });
 
