@@ -12,6 +12,7 @@ import { jsonFile } from './json-file.js';
 import { measure } from './measure.js';
 import { planGrowth } from './plan-growth/plan-growth.js';
 import { dumpRows, dumps } from './plugin/dumps.js';
+import { installedSize, lightnessRows, validateStart } from './plugin/lightness.js';
 import { downloadedBytes, readRows, serverMemory } from './plugin/reads.js';
 import type { Row } from './row.js';
 
@@ -55,6 +56,8 @@ async function* rows(): AsyncGenerator<Row> {
   if (isAsked('informer')) yield* informerCache(values.smoke);
   if (isAsked(slowListRow)) yield await slowList();
   if (!values.smoke && isAsked('reading a JSON file')) yield await jsonFile();
+  if (isAsked(lightnessRows.size)) yield installedSize();
+  if (!values.smoke && isAsked(lightnessRows.start)) yield validateStart();
   if (isAsked(readRows.bytes)) yield* downloadedBytes();
   if (!values.smoke && isAsked(readRows.memory)) yield* serverMemory();
   if (Object.values(dumpRows).filter(isAsked).length > 0) yield* dumps(values.smoke);

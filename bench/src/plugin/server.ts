@@ -63,7 +63,10 @@ export async function startServer(nodes: number, isRolling: boolean): Promise<Se
     const from = Number(query.get('continue'));
     const to = from + Number(query.get('limit') ?? Infinity);
     const metadata = JSON.stringify({ resourceVersion: '1', ...(to < items.length && { continue: String(to) }) });
-    const text = `{"metadata":${metadata},"items":[${items.slice(from, to).map((item) => item.text())}]}`;
+    const text = `{"metadata":${metadata},"items":[${items
+      .slice(from, to)
+      .map((item) => item.text())
+      .join()}]}`;
     const isGzip = isCompressible && text.length > smallestCompressed;
     return { code: 200, body: isGzip ? compressed(text) : Buffer.from(text), isGzip };
   }

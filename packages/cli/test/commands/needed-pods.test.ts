@@ -28,7 +28,7 @@ const budget = {
   metadata: { name: 'vault', namespace: 'shop' },
   spec: { minAvailable: 1, selector: { matchLabels: { app: 'vault' } } },
 };
-const nodesIn = (labels: object) =>
+const nodesIn = (labels: Record<string, string>) =>
   Array.from({ length: 60 }, (_, index) => ({
     apiVersion: 'v1',
     kind: 'Node',
@@ -38,7 +38,7 @@ const nodesIn = (labels: object) =>
 
 let landscape: Landscape;
 let dump: string;
-const start = (labels: object) => async () => {
+const start = (labels: Record<string, string>) => async () => {
   landscape = await startLandscape([]);
   const { store } = landscape.cluster;
   for (const node of nodesIn(labels)) store.put(resources.nodes, node);
