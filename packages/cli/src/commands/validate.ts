@@ -47,8 +47,10 @@ export async function execute(call: Call): Promise<number> {
     call,
     entries.filter((entry) => 'value' in entry),
   );
-  const lines = entries.map((entry) => {
+  const lines = entries.map((entry, index) => {
     const { line, notes } = 'value' in entry ? check(entry, profiles) : entry;
+    // An object that was asked for the line of a field keeps its syntax in memory.
+    entries[index] = { line, notes };
     for (const note of notes) call.stderr.write(note);
     return line;
   });

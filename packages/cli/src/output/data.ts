@@ -1,3 +1,4 @@
+import { isRecord } from '@gardener-inplace/api';
 import { stringifyYaml } from '@gardener-inplace/kube-runtime/yaml';
 import { escapedInQuotes } from './sanitize.js';
 
@@ -5,7 +6,20 @@ import { escapedInQuotes } from './sanitize.js';
 export const jsonOf = (data: unknown): string => `${escapedInQuotes(JSON.stringify(data, undefined, 2))}\n`;
 
 /** YAML likewise, which kubectl reads back as the same value. */
-export const yamlOf = (data: unknown): string => escapedInQuotes(stringifyYaml(data));
+export function yamlOf(data: unknown): string {
+  const fields = isRecord(data) ? Object.entries(data).filter(([, value]) => value !== undefined) : [];
+  return escapedInQuotes(fields.length === 0 ? stringifyYaml(data) : fields.map(([name, value]) => fieldOf(name, value)).join(''));
+}
+
+/** Writing takes twenty times the memory of its result, so a long list is written in parts. */
+function fieldOf(name: string, value: unknown): string {
+  const most = 500;
+  if (!Array.isArray(value) || value.length <= most) return stringifyYaml({ [name]: value });
+  return Array.from({ length: Math.ceil(value.length / most) }, (_, index) => {
+    const part = stringifyYaml({ [name]: value.slice(index * most, (index + 1) * most) });
+    return index === 0 ? part : part.slice(part.indexOf('\n') + 1);
+  }).join('');
+}
 
 /** A manifest to apply. */
 export const documentOf = (object: object): string => `---\n${yamlOf(object)}`;

@@ -1,8 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from '@jest/globals';
-import { stringify } from 'yaml';
+import { parse, stringify } from 'yaml';
 import { readObjects, visitObjects } from '../../src/files/read-objects.js';
+import { yamlOf } from '../../src/output/data.js';
 import { runCommand } from '../run-command.js';
 
 // Long enough to be read item by item. The note holds what a careless cut would take for the end of an item.
@@ -108,4 +109,9 @@ describe('under a small heap', () => {
   ])('%s is refused with advice', (_, input) => {
     expect(run(input())).toMatchObject({ status: 1, stderr: expect.stringMatching(/\(TOO_LARGE\)[^]*--max-old-space-size=1024/) });
   });
+});
+
+it('-o yaml writes a long list as one', () => {
+  const data = { first: 'on', left: undefined, objects: Array.from({ length: 1001 }, (_, index) => ({ index, text: 'a\n\n' })), last: [] };
+  expect(parse(yamlOf(data), { version: '1.1' })).toEqual(data);
 });
