@@ -49,7 +49,8 @@ export function rolloutHistory(pool: NamedPool | NodePool, options: ExplainNodeP
   const untimed = nodes.filter(({ phases }) => phases[0]?.phase === 'Succeeded' && phases[0].from === phases[0].to).length;
   const gap = untimed === 0 ? '' : ` For ${untimed} of them only the end is known, so they are not counted as away.`;
   const note = `${facts.reports.filter(({ isUpdated }) => isUpdated).length} of ${facts.reports.length} up to date.${gap}`;
-  return { pool: pool.name, nodes, bands, limit: facts.limit ?? record?.maxUnavailable, now, timeZone: policy.timeZone, note };
+  const { limit = record?.maxUnavailable, versions } = facts;
+  return { pool: pool.name, nodes, bands, limit, ...(versions && { versions }), now, timeZone: policy.timeZone, note };
 }
 
 interface PastNode extends PoolNode {
@@ -61,14 +62,15 @@ interface PoolFacts {
   readonly members: readonly PastNode[];
   readonly reports: readonly NodeReport[];
   readonly limit: number | undefined;
+  readonly versions: Timeline['versions'];
   readonly progress?: RolloutProgress | undefined;
 }
 
 function withMachines({ snapshot }: NamedPool, { policy = {}, now }: ExplainNodePoolOptions): PoolFacts {
   const view = viewPool(snapshot);
-  const { nodes, budget } = explain(snapshot, policy, now);
+  const { nodes, budget, versions } = explain(snapshot, policy, now);
   const members = view.members.flatMap(pastNode).sort(byName);
-  return { members, reports: nodes, limit: view.isAuto ? budget.maxUnavailable : undefined, progress: view.record?.progress };
+  return { members, reports: nodes, versions, limit: view.isAuto ? budget.maxUnavailable : undefined, progress: view.record?.progress };
 }
 
 function pastNode({ node, machine, phase }: Member): PastNode | [] {
@@ -78,8 +80,8 @@ function pastNode({ node, machine, phase }: Member): PastNode | [] {
 }
 
 function fromNodes(pool: NodePool, options: ExplainNodePoolOptions): PoolFacts {
-  const { nodes, limit } = explainNodePool(pool, options);
-  return { members: pool.members, reports: nodes, limit };
+  const { nodes, limit, versions } = explainNodePool(pool, options);
+  return { members: pool.members, reports: nodes, limit, versions };
 }
 
 /** Allows for the difference between the clocks of a conductor and a node. */

@@ -1,5 +1,6 @@
 import type { Interval } from '../objects/time.js';
 import type { RolloutForecast } from '../rollout/forecast/types.js';
+import type { PoolVersions } from '../rollout/versions.js';
 
 /** A part of a node's update. `Away` stands for the drain and the update together, if the time between them is unknown. */
 export interface TimelinePhase extends Interval {
@@ -27,6 +28,8 @@ export interface Timeline {
   readonly bands: RolloutForecast['bands'];
   /** Maximum number of nodes that may be away at the same time, if known. */
   readonly limit?: number | undefined;
+  /** From which versions to which the pool is updated, if known. */
+  readonly versions?: PoolVersions | undefined;
   readonly now?: string | undefined;
   /** When the last node is expected back. */
   readonly endsAt?: string | undefined;

@@ -10,6 +10,7 @@ import type { Evidence, Subject } from './evidence.js';
 import { nodesWithoutRunningPods, nothingRuns, type SilentNode } from './health/nothing-starts.js';
 import { type SetAsideNodes, setAsideText } from './set-aside.js';
 import type { RolloutContext } from './types.js';
+import { type NodeVersions, versionsOf } from './versions.js';
 
 /** The state of one node and what it is waiting for. */
 export interface NodeReport {
@@ -20,6 +21,8 @@ export interface NodeReport {
   readonly zone: string;
   readonly phase: Phase;
   readonly isUpdated: boolean;
+  /** The kubelet and operating system that it runs. Absent if it reports neither. */
+  readonly versions?: NodeVersions;
   /** Stable code of what it waits for. Later releases may add codes. */
   readonly waitsFor: Blocker['code'];
   /** The cause and the help of `blocker` in one sentence. */
@@ -45,12 +48,14 @@ export function nodeReport(node: Node, facts: ReportFacts, evidence: Evidence | 
   const { machine, phase, isUpdated, notes, pods, problemConditions, leader } = facts;
   const blocker = evidence?.explained(facts.blocker, { node, pods, problemConditions }) ?? facts.blocker;
   const agentProblems = agentProblemsOf(node);
+  const versions = versionsOf(node);
   return {
     node: nameOf(node),
     machine,
     zone: zoneOf(node),
     phase,
     isUpdated,
+    ...(versions && { versions }),
     waitsFor: blocker.code,
     detail: sentenceOf(blocker),
     blocker,

@@ -13,6 +13,7 @@ import { reasons } from '../../rollout/reasons.js';
 import { absentNodeReport, type NodeReport, nodeReport, type PoolWarning, setAsideWarnings } from '../../rollout/report.js';
 import type { Starts } from '../../rollout/start-types.js';
 import type { Budget } from '../../rollout/types.js';
+import { agreed, poolVersions, type PoolVersions } from '../../rollout/versions.js';
 import { isFailedAndKept, type StepContext } from './context.js';
 import { contextOf } from './driver.js';
 import { managerReason, managerStop, whyNoNode } from './explain-manager.js';
@@ -20,7 +21,8 @@ import { decisionsOf } from './plan.js';
 import { whyPreserved } from './preservation.js';
 import type { SnapshotInput } from './snapshot.js';
 import { healthOf } from './steps/health.js';
-import { leftOut, type Member, nodeNameOf } from './view.js';
+import { templateVersionOf } from './template.js';
+import { leftOut, type Member, nodeNameOf, type PoolView } from './view.js';
 import { isPolicyMissing, warningsOf } from './warnings.js';
 
 /** The state of a pool, with a reason for everything that waits. */
@@ -33,6 +35,8 @@ export interface PoolReport {
   readonly failed: number;
   /** Every machine exists, is updated and back in service, and the policy's health checks have passed. */
   readonly isComplete: boolean;
+  /** From which versions to which the pool is updated. Absent if none is known. */
+  readonly versions?: PoolVersions;
   /** Why no more nodes are selected; undefined while selection continues. */
   readonly selection: SelectionStop | undefined;
   /** Settings and states that need attention. */
@@ -78,6 +82,7 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
     updated: countOf(view.members, (member) => member.isUpdated && !member.holdsSlot && !verdicts.has(nodeNameOf(member))),
     failed: new Set([...failed, ...[...verdicts].filter(([, { isFailed }]) => isFailed).map(([name]) => name)]).size,
     isComplete: isProven && members.every(({ phase, isUpdated }) => isUpdated && phase === 'Idle') && view.members.length === view.replicas,
+    ...versionsIn(view),
     selection: isManaged ? managerStop(view) : (stop?.code as SelectionStop | undefined),
     warnings: [...warningsOf(context), ...setAsideWarnings(context.setAside, shown)],
     nodes: [
@@ -90,6 +95,14 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
     unreadable: view.unreadable,
     leader: view.snapshot.leader,
   };
+}
+
+function versionsIn({ members, deployments, snapshot }: PoolView): Pick<PoolReport, 'versions'> {
+  return poolVersions(
+    members.flatMap(({ node, phase, isUpdated }) => (node === undefined || isUpdated ? [] : { node, phase })),
+    members.flatMap(({ node, isUpdated, holdsSlot }) => (node !== undefined && isUpdated && !holdsSlot ? node : [])),
+    snapshot.expected?.kubeletVersion ?? agreed(deployments.map(({ object }) => templateVersionOf(object))),
+  );
 }
 
 /** A node that is worse or lost counts as down, unless it does already. */

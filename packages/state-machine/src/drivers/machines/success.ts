@@ -1,10 +1,9 @@
-import { marks, type ObjectMeta } from '@gardener-inplace/api';
+import { marks } from '@gardener-inplace/api';
 import type { NodeMarks } from '../../node/marks.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import { readableMetadata } from '../../objects/read.js';
 import type { Success } from '../../rollout/types.js';
 import type { PoolSnapshot } from './snapshot.js';
-import { isGrowthOff, wantedOf } from './template.js';
+import { isGrowthOff, templateVersionOf, wantedOf } from './template.js';
 import type { Member } from './view.js';
 
 /**
@@ -93,8 +92,7 @@ function isConfigurationOfTemplate({ deployment, node }: Member, { expected }: P
   const age = Date.parse(now) - Date.parse(wanted.since);
   const isChanged = wanted.checksum !== undefined && wanted.checksum !== expected?.checksum;
   if (age < (isChanged ? settlingMilliseconds : unchangedMilliseconds)) return false;
-  const template = object.spec.template.spec.nodeTemplate as { readonly metadata?: ObjectMeta } | undefined;
-  const version = readableMetadata(template).labels?.[marks.kubernetesVersion];
+  const version = templateVersionOf(object);
   const runs = node?.status?.nodeInfo?.kubeletVersion;
   return version === undefined || runs === undefined || plainVersion(version) === plainVersion(runs) ? true : undefined;
 }

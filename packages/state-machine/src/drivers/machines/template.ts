@@ -1,4 +1,5 @@
-import { type MachineDeployment, type MachineSet, type MachineTemplate, marks } from '@gardener-inplace/api';
+import { type MachineDeployment, type MachineSet, type MachineTemplate, marks, type ObjectMeta } from '@gardener-inplace/api';
+import { readableMetadata } from '../../objects/read.js';
 
 export const isSameTemplate = (a: MachineTemplate, b: MachineTemplate): boolean => identityOf(a) === identityOf(b);
 
@@ -42,6 +43,10 @@ export const hashOfSet = ({ metadata }: MachineSet): string => metadata?.labels?
 /** The pool label of the deployment or its template, or else the deployment's name. */
 export const poolNameOf = ({ metadata, spec }: MachineDeployment): string =>
   metadata?.labels?.[marks.pool] ?? spec.template.metadata?.labels?.[marks.pool] ?? metadata?.name ?? '';
+
+/** The Kubernetes version in the labels of a deployment's node template, if it has one. */
+export const templateVersionOf = ({ spec }: MachineDeployment): string | undefined =>
+  readableMetadata(spec.template.spec.nodeTemplate as { readonly metadata?: ObjectMeta } | undefined).labels?.[marks.kubernetesVersion];
 
 /** When a set's template became the current one. */
 export interface Wanted {

@@ -10,10 +10,11 @@ import { isAboutHealth } from '../../rollout/policy-gates.js';
 import { parseProgress } from '../../rollout/progress.js';
 import { absentNodeReport, type NodeReport, nodeReport, nothingStarts, type PoolWarning, setAsideWarnings } from '../../rollout/report.js';
 import { isLeftOut, setAsideNodes } from '../../rollout/set-aside.js';
+import { hasBegun, poolVersions, type PoolVersions, versionsOf } from '../../rollout/versions.js';
 import type { NodePool } from './node-pools.js';
 import { decideConductor } from './plan.js';
 import { hasVerdict, isOutdated, isTimedOut, type ReasonContext, reasonOf } from './reasons.js';
-import { readConductorRecord } from './record.js';
+import { type ConductorRecord, readConductorRecord } from './record.js';
 import type { ConductorPlan, ConductorSnapshot } from './types.js';
 
 /** Options of `explainNodePool`. */
@@ -36,9 +37,11 @@ export interface NodePoolReport {
   readonly isRolling: boolean;
   /** The pool has had an in-place update, no node needs another, and the last ones have passed the conductor's checks. */
   readonly isComplete: boolean;
+  /** From which versions to which the pool is updated. Absent if none is known. */
+  readonly versions?: PoolVersions;
   /** Maximum number of unavailable nodes, if a conductor or the policy sets one. */
   readonly limit: number | undefined;
-  /** What only the Shoot and its machines would show. */
+  /** What only the Shoot and its machines state. `versions` has the target once a node shows it. */
   readonly unknown: readonly ('strategy' | 'limit' | 'targetVersion' | 'timeouts')[];
   /** Settings and states that need attention. */
   readonly warnings: readonly PoolWarning[];
@@ -92,6 +95,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
     away: counted([...members.filter(({ away }) => away !== undefined), ...judged].map(({ name }) => name)),
     isRolling,
     isComplete: !isRolling && nodes.every(({ isUpdated }) => isUpdated),
+    ...versionsIn(members, record),
     limit,
     unknown: ['strategy', ...(limit === undefined ? ['limit' as const] : []), 'targetVersion', 'timeouts'],
     warnings: [
@@ -102,6 +106,26 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
     ],
     nodes,
   };
+}
+
+/**
+ * A node without marks may not have been labelled yet. Such nodes show the target if they were updated in this rollout, or if none of
+ * them runs what a waiting node runs.
+ */
+function versionsIn(members: readonly PoolNode[], record: ConductorRecord | undefined): Pick<NodePoolReport, 'versions'> {
+  const isPending = (member: PoolNode): boolean => member.phase !== 'Idle' || isOutdated(member);
+  const outdated = members.filter(isPending);
+  const keyOf = ({ node }: PoolNode): string => JSON.stringify(versionsOf(node));
+  const old = new Set(outdated.filter((member) => !hasBegun(member)).map(keyOf));
+  const since = outdated.map(({ marks: found }) => Date.parse(found.reasonSince ?? '')).filter((time) => !Number.isNaN(time));
+  const began = Math.min(...since, record === undefined ? Infinity : Date.parse(record.startedAt));
+  const idle = members.filter((member) => !isPending(member));
+  const recent = idle.filter(({ updatedAt = '' }) => Date.parse(updatedAt) > began);
+  const updated = recent.length > 0 ? recent : idle.some((member) => old.has(keyOf(member))) ? [] : idle;
+  return poolVersions(
+    outdated,
+    updated.map(({ node }) => node),
+  );
 }
 
 /** A plan describes the pool after its writes, under a default limit of 1. Neither may be reported as a fact. */
