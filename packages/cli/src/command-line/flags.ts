@@ -4,8 +4,13 @@ interface FlagRow {
   readonly multiple?: boolean;
   /** What stands for the value in help texts. */
   readonly value?: string;
+  /** Every value that it takes, where `value` does not list them. */
+  readonly values?: readonly string[];
   readonly about: string;
 }
+
+/** Formats that `-o` takes. */
+export const formats = ['table', 'wide', 'json', 'yaml', 'html', 'name'] as const;
 
 /** Every flag of every command: one name has one meaning in the whole program. */
 export const flags = {
@@ -20,7 +25,7 @@ export const flags = {
   },
   'all-namespaces': { type: 'boolean', short: 'A', about: 'read machines from all namespaces' },
   'request-timeout': { type: 'string', value: 'DURATION', about: 'timeout for each request, or 0 for none (default: 30s)' },
-  output: { type: 'string', short: 'o', value: 'FORMAT', about: 'table, wide, json, yaml, html or name (default: table)' },
+  output: { type: 'string', short: 'o', value: 'FORMAT', values: formats, about: 'table, wide, json, yaml, html or name (default: table)' },
   policy: { type: 'string', value: 'FILE', about: 'rollout policy, or a controller configuration that contains one' },
   'max-unavailable': {
     type: 'string',
@@ -28,13 +33,18 @@ export const flags = {
     about: 'maximum number or percentage of unavailable nodes (default: 1 in manual pools)',
   },
   canary: { type: 'string', value: 'N', about: 'nodes to update before all others (default: 0, or 1 with --soak)' },
-  soak: { type: 'string', value: 'DURATION', about: 'how long the canaries must stay healthy, for example 1h' },
+  soak: { type: 'string', value: 'DURATION', about: 'how long the canaries must stay healthy, for example 1h30m or 2d' },
   'pause-between-waves': { type: 'string', value: 'DURATION', about: 'pause after each wave, for example 10m' },
-  order: { type: 'string', value: 'ORDER', about: 'zone-balanced (default), zone-by-zone, oldest or fewest-pods' },
+  order: {
+    type: 'string',
+    value: 'ORDER',
+    values: ['zone-balanced', 'zone-by-zone', 'oldest', 'fewest-pods'],
+    about: 'zone-balanced (default), zone-by-zone, oldest or fewest-pods',
+  },
   'stop-after-failures': { type: 'string', value: 'N', about: 'start no node while this many have failed' },
   'wait-for-pods': { type: 'boolean', about: 'start a wave only when the pods of the previous one are ready again' },
-  window: { type: 'string', value: 'WINDOW', about: 'when to update: 22:00-04:00, "Sat,Sun 08:00-18:00" or shoot' },
-  'time-zone': { type: 'string', value: 'ZONE', about: 'time zone of the window, for example Europe/Berlin (default: UTC)' },
+  window: { type: 'string', value: 'WINDOW', about: 'when to update: 22:00-04:00, "Mon-Fri 22:00-04:00" or shoot' },
+  'time-zone': { type: 'string', value: 'ZONE', about: 'time zone of the window, a name such as Europe/London (default: UTC)' },
   filename: {
     type: 'string',
     short: 'f',
@@ -49,8 +59,8 @@ export const flags = {
   pod: { type: 'string', value: 'FILE', about: 'a Pod, or an object with a pod template' },
   'kubernetes-version': { type: 'string', value: 'VERSION', about: 'version of the control plane (default: that of the newest kubelet)' },
   'kubelet-version': { type: 'string', value: 'VERSION', about: 'show how updating every kubelet to this version would affect pods' },
-  from: { type: 'string', value: 'KUBERNETES,IMAGE:VERSION', about: 'current versions of the pool' },
-  to: { type: 'string', value: 'KUBERNETES,IMAGE:VERSION', about: 'target versions of the pool' },
+  from: { type: 'string', value: 'KUBERNETES[,IMAGE:VERSION]', about: 'current versions of the pool (default: those of the Shoot in -f)' },
+  to: { type: 'string', value: 'KUBERNETES,IMAGE:VERSION', about: 'target versions; if one is left out, it stays' },
   'fail-on': { type: 'string', value: 'blocks|disrupts|delays|none', about: 'mildest effect that causes exit code 1 (default: blocks)' },
   strict: { type: 'boolean', about: 'also reject risky changes that Gardener accepts' },
   vocabulary: { type: 'string', value: 'gep|shipped', about: 'use the field names of GEP-0031 or of Gardener releases (default: shipped)' },
@@ -90,6 +100,8 @@ export const flags = {
 } as const satisfies Record<string, FlagRow>;
 
 export type FlagName = keyof typeof flags;
+
+export const flagNames = Object.keys(flags) as readonly FlagName[];
 
 /** Flags that set the policy key of the same name. */
 export const policyFlags = [

@@ -9,9 +9,11 @@ import { displayName } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
 import { shorten } from '../output/sanitize.js';
 import { counted, grouped } from '../output/summarize.js';
+import { nodeVersionText, poolVersionText, versionPhrases } from '../output/versions.js';
 import { knownPools } from '../pools/find-pool.js';
 import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
+import { suggesting } from '../problem/suggestions.js';
 import { nowOf } from '../run-options.js';
 
 /** Explains the state of a node or pool, and what to do about it. */
@@ -20,12 +22,14 @@ export async function execute(call: Call): Promise<void> {
   const subject = subjectOf(call);
   const policy = await readPolicy(call);
   const loaded = await loadPools(call);
-  const answer = answerOf(subject, reportPools(loaded, policy, nowOf(call)));
+  const pools = reportPools(loaded, policy, nowOf(call));
+  const answer = answerOf(subject, pools);
   if (answer === undefined) {
+    const names = pools.flatMap(({ pool, report }) => [pool, ...report.nodes.map(({ node, missingNode = node }) => missingNode)]);
     throw new Problem('NODE_UNKNOWN', {
       where: subject,
       detail: 'no in-place pool or node has this name',
-      help: knownPools([...loaded.pools, ...loaded.nodePools]),
+      help: suggesting(subject, names, knownPools([...loaded.pools, ...loaded.nodePools])),
     });
   }
   tellUnknowns(call, loaded);
@@ -52,7 +56,7 @@ function answerOf(subject: string, pools: readonly ReportedPool[]): Answer | und
     const next = possibleTransitions(report.phase);
     return {
       data: { namespace: pool.namespace, pool: pool.pool, report, next },
-      blocks: ({ isWide }) => [nodeText(pool, report, isWide || pool.orchestration !== 'Unknown' ? next : [])],
+      blocks: ({ isWide }) => [nodeText(pool, report, isWide ? next : [])],
       names: [`node/${subject}`],
     };
   }
@@ -75,7 +79,8 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
     });
   return [
     `pool ${title}: ${updated} of ${total} nodes updated, ${failed} failed${isComplete ? ', complete' : ''}`,
-    ...(orchestration === 'Unknown' ? [`  limit: ${allowed}; away: ${away}`] : budgetLines(report, orchestration)),
+    ...versionLines((part) => poolVersionText(report, part)),
+    ...(orchestration === 'Unknown' ? [`  limit: ${allowed}; unavailable: ${away}`] : limitLines(report, orchestration, allowed)),
     ...atMost(warnings.map(({ code, detail, help }) => `  warning: ${detail} (${code}); ${help}`)),
     ...agentWarnings(nodes, limit).map((line) => `  ${line}`),
     ...grouped(nodes, ({ waitsFor }) => waitsFor).flatMap((sameCode) => atMost(reasonLines(sameCode))),
@@ -84,12 +89,22 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
   ];
 }
 
-function budgetLines({ budget, leader, selection }: PoolReport, orchestration: 'Auto' | 'Manual'): readonly string[] {
+function versionLines(textOf: Parameters<typeof versionPhrases>[0]): readonly string[] {
+  const phrases = versionPhrases(textOf);
+  return phrases.length === 0 ? [] : [`  versions: ${phrases.join('; ')}`];
+}
+
+function limitLines(
+  { budget, leader, selection }: PoolReport,
+  orchestration: 'Auto' | 'Manual',
+  allowed: number | string,
+): readonly string[] {
   const { maxUnavailable, surge, selected, down } = budget;
-  const limit = orchestration === 'Manual' ? 'none' : `${maxUnavailable + surge} (${maxUnavailable} unavailable, ${surge} surge)`;
+  const limit =
+    orchestration === 'Auto' ? `${allowed} (maxUnavailable ${maxUnavailable}, surge ${surge})` : allowed === '' ? 'none' : allowed;
   return [
     ...(leader === undefined || leader === 'nobody' ? [] : [`  led by ${leader}`]),
-    `  limit: ${limit}; away: ${selected + down} (${selected} selected, ${down} down)`,
+    `  limit: ${limit}; unavailable: ${selected + down} (${selected} selected, ${down} down)`,
     `  selection: ${selection ?? 'in progress'}`,
   ];
 }
@@ -99,7 +114,11 @@ function nextSteps({ next, leader }: PoolReport): readonly string[] {
   return next.length === 0 ? ['  next steps: none'] : ['  next steps:', ...next.map((line) => `    ${line}`)];
 }
 
-function nodeText({ pool, orchestration }: ReportedPool, report: NodeReport, next: readonly Transition[]): readonly string[] {
+function nodeText(
+  { pool, orchestration, report: { versions } }: ReportedPool,
+  report: NodeReport,
+  next: readonly Transition[],
+): readonly string[] {
   const { machine, phase, isUpdated, waitsFor, detail, evacuations, findings, notes, agentProblems = [] } = report;
   const { until } = report.blocker;
   return [
@@ -107,6 +126,7 @@ function nodeText({ pool, orchestration }: ReportedPool, report: NodeReport, nex
     `  ${waitsFor}: ${shorten(detail)}`,
     ...(until === undefined || detail.includes(until) ? [] : [`  until: ${until} at the latest`]),
     ...agentProblems.map((problem) => `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`),
+    ...versionLines((part) => nodeVersionText(report, versions, part)),
     ...(orchestration === 'Unknown' ? [] : [`  machine: ${machine}, ${isUpdated ? 'up to date' : 'outdated'}`]),
     ...(evacuations.length === 0 ? [] : [`  still being moved by their own controllers: ${evacuations.join(', ')}`]),
     ...notes.map((note) => `  note: ${note}`),

@@ -13,7 +13,7 @@ import { otherPoolLines, otherPools } from '../pools/other-pools.js';
 import { loadPools, noPools, tellUnknowns } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
-import { historyPage } from '../timeline/pools.js';
+import { contextName, historyPage } from '../timeline/pools.js';
 
 /** Shows the progress of pools and nodes, once or on every change. */
 export async function execute(call: Call): Promise<void> {
@@ -21,13 +21,13 @@ export async function execute(call: Call): Promise<void> {
   const policy = await readPolicy(call);
   if (call.flags.watch) return watch(call, policy);
   const loaded = await loadPools(call);
-  const answer = answerOf(call, loaded, policy);
+  const answer = answerOf(call, loaded, policy, await contextName(call));
   tellUnknowns(call, loaded);
   if (formatOf(call) === 'name') for (const line of otherPoolLines(otherPools(loaded))) writeLine(call.stderr, line);
   print(call, answer);
 }
 
-function answerOf(call: Call, all: LoadedPools, policy: PoolPolicy): Answer {
+function answerOf(call: Call, all: LoadedPools, policy: PoolPolicy, context: string | undefined): Answer {
   const [name] = call.positionals;
   const others = otherPools(all).filter(({ pool }) => name === undefined || pool === name);
   const isOnlyOther = name !== undefined && others.length > 0 && !all.pools.some((pool) => pool.name === name);
@@ -37,7 +37,7 @@ function answerOf(call: Call, all: LoadedPools, policy: PoolPolicy): Answer {
   return {
     data: { pools, ...(others.length > 0 && { otherPools: others }) },
     blocks: ({ isWide }) => withOthers(isWide ? statusBlocks(pools, true) : fittingBlocks(call, pools)),
-    html: () => historyPage(loaded, policy, nowOf(call), pools, withOthers(statusBlocks(pools, true))),
+    html: () => historyPage(loaded, policy, nowOf(call), pools, withOthers(statusBlocks(pools, true)), context),
     names: pools.flatMap(({ report }) => report.nodes.map(({ node }) => `node/${node}`)),
   };
 }
@@ -66,11 +66,12 @@ async function watch(call: Call, policy: PoolPolicy): Promise<void> {
   const { watchPools } = await import('../cluster/watch-pools.js');
   // The other formats promise complete output, so they are never cut to the size of the terminal.
   const view = formatOf(call) === 'table' ? createLiveView(call.stdout) : undefined;
+  const context = await contextName(call);
   let last: string | undefined;
   await watchPools(call, {
     show(loaded) {
       let text = '';
-      print({ ...call, stdout: { write: (part) => (text += part) } }, answerOf(call, loaded, policy));
+      print({ ...call, stdout: { write: (part) => (text += part) } }, answerOf(call, loaded, policy, context));
       if (last === undefined) tellUnknowns(call, loaded);
       if (last === undefined && text === '') writeLine(call.stderr, noPools);
       if (view !== undefined) view.update(text);

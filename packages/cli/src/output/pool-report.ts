@@ -1,6 +1,7 @@
 import {
   explain,
   explainNodePool,
+  holdsSlot,
   type NamedPool,
   type NodePool,
   type NodePoolReport,
@@ -15,10 +16,11 @@ import { advisedReport } from './advice.js';
 import { agentWarnings } from './agent-problems.js';
 import { type Block, table } from './block.js';
 import { shorten } from './sanitize.js';
+import { poolVersionText, unknown } from './versions.js';
 
 /** A pool with its report, as JSON shows it. Nodes alone show neither a namespace nor who selects them. */
 export type ReportedPool = { readonly namespace: string; readonly pool: string } & (
-  | { readonly orchestration: 'Auto' | 'Manual'; readonly report: PoolReport }
+  | { readonly orchestration: 'Auto' | 'Manual'; readonly report: PoolReport; readonly conductorLimit?: number }
   | { readonly orchestration: 'Unknown'; readonly report: NodePoolReport }
 );
 
@@ -32,12 +34,14 @@ export function reportPools(loaded: LoadedPools, policy: PoolPolicy, now: string
     const { isAuto } = viewPool(snapshot);
     const report = explain(snapshot, policy, now);
     const isConducted = !isAuto && (given ?? conductorFacts(objects, name).lease) !== undefined;
-    const conducted = isConducted ? nodePools(objects).find((pool) => pool.name === name) : undefined;
+    const nodePool = isConducted ? nodePools(objects).find((pool) => pool.name === name) : undefined;
+    const conducted = nodePool && fromNodes(nodePool);
     return {
       namespace,
       pool: name,
       orchestration: isAuto ? 'Auto' : 'Manual',
-      report: advisedReport(conducted ? withConductor(report, fromNodes(conducted)) : report),
+      report: advisedReport(conducted ? withConductor(report, conducted) : report),
+      ...(conducted?.limit !== undefined && { conductorLimit: conducted.limit }),
     };
   };
   return [
@@ -82,11 +86,11 @@ export function statusBlocks(pools: readonly ReportedPool[], isWide: boolean): r
   const space = ({ namespace }: ReportedPool): readonly string[] => (isMixed ? [namespace] : []);
   const titles = isMixed ? ['NAMESPACE'] : [];
   const poolTable = table(
-    [...titles, 'NAME', 'SELECTS', 'NODES', 'UPDATED', 'FAILED', 'AWAY', 'LIMIT', 'STATE'],
+    [...titles, 'NAME', 'STRATEGY', 'NODES', 'UPDATED', 'FAILED', 'UNAVAILABLE', 'LIMIT', 'STATE', 'KUBELET', 'OS'],
     pools.map((pool) => [...space(pool), ...poolCells(pool)]),
   );
   const nodeTable = table(
-    [...titles, 'NAME', 'POOL', ...(isWide ? ['ZONE', 'MACHINE'] : []), 'PHASE', 'UPDATED', 'REASON', 'DETAIL'],
+    [...titles, 'NAME', 'POOL', ...(isWide ? ['ZONE', 'MACHINE', 'KUBELET', 'OS'] : []), 'PHASE', 'UPDATED', 'REASON', 'DETAIL'],
     pools.flatMap((pool) => pool.report.nodes.map((node) => [...space(pool), ...nodeCells(pool, node, isWide)])),
   );
   const header = pools.flatMap((pool) => [...headerLines(pool), ...agentWarnings(pool.report.nodes, isWide ? Infinity : 5)]);
@@ -104,32 +108,49 @@ function headerLines({ pool, orchestration, report }: ReportedPool): readonly st
 }
 
 /** The figures that both kinds of report have, under one set of names. */
-export function figuresOf({ orchestration, report }: ReportedPool): { total: number; away: number; limit: number | string; state: string } {
-  const outcome = report.isComplete ? 'Complete' : report.failed > 0 ? 'Failed' : undefined;
-  if (orchestration === 'Unknown') {
-    const { nodes, away, limit = '<unknown>', isRolling } = report;
-    return { total: nodes.length, away, limit, state: outcome ?? (isRolling ? 'Updating' : 'Idle') };
+export function figuresOf(pool: ReportedPool): { total: number; away: number; limit: number | string; state: string } {
+  const state = stateOf(pool);
+  if (pool.orchestration === 'Unknown') {
+    const { nodes, away, limit = unknown } = pool.report;
+    return { total: nodes.length, away, limit, state };
   }
-  const { replicas, selected, down, maxUnavailable, surge } = report.budget;
-  return {
-    total: replicas,
-    away: selected + down,
-    // Gardener allows no limit in a manual pool.
-    limit: orchestration === 'Manual' ? '' : maxUnavailable + surge,
-    state: outcome ?? (report.selection === 'PAUSED' ? 'Paused' : 'Updating'),
-  };
+  const { replicas, selected, down, maxUnavailable, surge } = pool.report.budget;
+  // Gardener allows no limit in a manual pool.
+  const limit = pool.orchestration === 'Manual' ? (pool.conductorLimit ?? '') : maxUnavailable + surge;
+  return { total: replicas, away: selected + down, limit, state };
+}
+
+/** The report in one word. */
+function stateOf({ orchestration, report }: ReportedPool): string {
+  if (report.isComplete) return 'Complete';
+  if (report.failed > 0) return 'Failed';
+  if (orchestration !== 'Unknown' && report.selection === 'PAUSED') return 'Paused';
+  if (report.nodes.some(({ phase, waitsFor }) => (phase === 'Selected' || holdsSlot(phase)) && waitsFor !== 'SET_ASIDE')) return 'Updating';
+  if (report.nodes.some(({ waitsFor }) => waitsFor === 'SOAKING')) return 'Soaking';
+  return orchestration === 'Unknown' && !report.isRolling ? 'Idle' : 'Waiting';
 }
 
 function poolCells(reported: ReportedPool): readonly (string | number)[] {
   const { pool, orchestration, report } = reported;
   const { total, away, limit, state } = figuresOf(reported);
-  return [pool, orchestration === 'Unknown' ? '<unknown>' : orchestration, total, report.updated, report.failed, away, limit, state];
+  const versions = [poolVersionText(report, 'kubelet') ?? unknown, poolVersionText(report, 'os') ?? unknown];
+  return [
+    pool,
+    orchestration === 'Unknown' ? unknown : orchestration,
+    total,
+    report.updated,
+    report.failed,
+    away,
+    limit,
+    state,
+    ...versions,
+  ];
 }
 
 const nodeCells = ({ pool }: ReportedPool, report: NodeReport, isWide: boolean): readonly string[] => [
   report.missingNode ?? report.node,
   pool,
-  ...(isWide ? [report.zone, report.machine] : []),
+  ...(isWide ? [report.zone, report.machine, report.versions?.kubelet ?? unknown, report.versions?.os ?? unknown] : []),
   report.phase,
   String(report.isUpdated),
   report.waitsFor,

@@ -7,17 +7,20 @@ import { progressBar } from './live-view.js';
 import { figuresOf, type ReportedPool, spansNamespaces } from './pool-report.js';
 import { shorten } from './sanitize.js';
 import { grouped } from './summarize.js';
+import { poolVersionText, versionPhrases } from './versions.js';
 
-/** A progress bar per pool, then nodes grouped by reason, the most urgent first. Its length does not depend on the number of nodes. */
+/** A progress bar and the versions per pool, then nodes grouped by reason, the most urgent first. Its length does not depend on the number of nodes. */
 export function summaryBlocks(pools: readonly ReportedPool[], width: number): readonly Block[] {
   const isMixed = spansNamespaces(pools);
   const titleOf = ({ namespace, pool }: ReportedPool): string => (isMixed ? `${namespace}/${pool}` : pool);
   const titleWidth = Math.max(...pools.map((pool) => titleOf(pool).length));
-  const bars = pools.map((pool) => {
+  const bars = pools.flatMap((pool) => {
     const { total, away, state } = figuresOf(pool);
     const { updated, failed } = pool.report;
-    const progress = `${progressBar(updated, total, 16)} ${updated}/${total} updated, ${failed} failed, ${away} away`;
-    return `${titleOf(pool).padEnd(titleWidth)}  ${state.padEnd(8)} ${progress}`;
+    const progress = `${progressBar(updated, total, 16)} ${updated}/${total} updated, ${failed} failed, ${away} unavailable`;
+    const versions = versionPhrases((part) => poolVersionText(pool.report, part)).join('; ');
+    const below = versions === '' ? [] : wrap(versions, width - 2, /(?<=;) /).map((line) => `  ${line}`);
+    return [`${titleOf(pool).padEnd(titleWidth)}  ${state.padEnd(8)} ${progress}`, ...below];
   });
   const warnings = grouped(
     pools.flatMap(({ report }) => report.warnings),

@@ -1,4 +1,5 @@
 import type { Call } from '../command-line/command.js';
+import { formats } from '../command-line/flags.js';
 import { Problem } from '../problem/problem.js';
 import type { Block } from './block.js';
 import { jsonOf, yamlOf } from './data.js';
@@ -17,9 +18,6 @@ export interface Answer {
   /** A page of its own for `-o html`. Default: the blocks as a page. */
   readonly html?: () => string;
 }
-
-/** Formats that `-o` takes. */
-export const formats = ['table', 'wide', 'json', 'yaml', 'html', 'name'] as const;
 
 type Format = (typeof formats)[number];
 

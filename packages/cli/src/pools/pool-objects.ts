@@ -5,7 +5,7 @@ import type { Call } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
-import { hasClaims, type LoadedPools, poolsIn } from './find-pool.js';
+import { conductorFacts, hasClaims, type LoadedPools, poolsIn } from './find-pool.js';
 
 /** The client is loaded only where a cluster is asked. */
 const cluster = () => import('../cluster/from-cluster.js');
@@ -54,11 +54,20 @@ export function hasPlacedPods({ nodes, pods = [] }: PoolObjects): boolean {
 
 export const noPools = 'No in-place pools found.';
 
-/** Says what cannot be known when pools were read from their nodes alone. */
-export function tellUnknowns({ stderr, flags }: Call, { nodePools, objects }: LoadedPools): void {
+/** What a command has to assume about a pool that has neither visible machines nor a conductor. */
+const assumptions: Readonly<Record<string, string>> = {
+  simulate: 'the forecast assumes a manual pool',
+  select: 'it is unknown whether the pool is manual',
+};
+
+/** Says what is missing from the answer when pools were read from their nodes alone. */
+export function tellUnknowns({ stderr, flags, command }: Call, { nodePools, objects }: LoadedPools): void {
   const { pods, budgets } = objects;
   if (nodePools.length === 0) return;
-  writeLine(stderr, "note: no machines are visible, and nodes do not show a pool's strategy, limit, target version or timeouts");
+  const isAssumed = nodePools.some(({ name, isRolling }) => isRolling && conductorFacts(objects, name).lease === undefined);
+  if (isAssumed && command in assumptions) writeLine(stderr, `note: no machines are visible, so ${assumptions[command]}`);
+  else if (command === 'status' && flags.output === 'wide')
+    writeLine(stderr, "note: no machines are visible, and nodes do not show a pool's strategy, limit or timeouts");
   if (objects.areLeasesHidden === true)
     writeLine(stderr, "note: you may not read the conductor's Lease, so soaks and nodes that are worse, lost or set aside are not shown");
   if (pods === undefined || budgets === undefined)
@@ -67,8 +76,8 @@ export function tellUnknowns({ stderr, flags }: Call, { nodePools, objects }: Lo
     writeLine(stderr, 'note: the files contain no pods on these nodes, so none were checked');
 }
 
-const whereNodesAre = "Nodes are in the Shoot's cluster: add `kubectl get nodes,pods,pdb -A -o yaml` from there with another -f";
-const whereMachinesAre = 'Add `kubectl get machinedeployments,machinesets,machines -o yaml` from the seed with another -f';
+const whereNodesAre = "Nodes are in the Shoot's cluster: add `kubectl get nodes,pods,pdb -A -o json` from there with another -f";
+const whereMachinesAre = 'Add `kubectl get machinedeployments,machinesets,machines -o json` from the seed with another -f';
 const noNodesOrMachines = `the files contain no Node and no MachineDeployment. ${whereNodesAre}; for a Shoot, use impact or validate`;
 
 /** Gardener keeps machines and nodes in two clusters, so one dump never has both. */

@@ -22,7 +22,7 @@ const maxExpandedNodes = 100;
 
 /** The chart of one pool: time axis, bands, unavailable nodes against the limit, and the nodes by zone. */
 export function chartHtml(timeline: Timeline, scale: Scale, idOf: (node: TimelineNode) => string): string {
-  const zones = groupBy(timeline.nodes.toSorted(byZoneAndStart), ({ zone }) => zone);
+  const zones = groupBy(byZoneAndStart(timeline.nodes), ({ zone }) => zone);
   const open = timeline.nodes.length <= maxExpandedNodes ? ' open' : '';
   const domain = sharedDomain(timeline.nodes);
   const sections = [...zones].map(
@@ -30,7 +30,7 @@ export function chartHtml(timeline: Timeline, scale: Scale, idOf: (node: Timelin
       `<details${open}>${zoneSummary(zone, nodes, scale)}\n${nodes.map((node) => nodeRow(node, idOf(node), domain, scale)).join('\n')}</details>`,
   );
   const head = [backdrop(timeline, scale), axis(scale), ...bandRows(timeline, scale), unavailableRow(timeline, scale)];
-  return [legend(timeline), '<div class="chart">', ...head, ...sections, '</div>'].join('\n');
+  return [legend(timeline, scale), '<div class="chart">', ...head, ...sections, '</div>'].join('\n');
 }
 
 /** Labels are cut at their start, which would leave only `compute.internal` of every node on AWS. */
@@ -39,21 +39,26 @@ function sharedDomain(nodes: readonly TimelineNode[]): string {
   return nodes.every(({ name }) => name.endsWith(domain)) ? domain : '';
 }
 
-const collator = new Intl.Collator('en', { numeric: true });
 const startOf = ({ phases: [first] }: TimelineNode): number => (first === undefined ? Number.MAX_VALUE : Date.parse(first.from));
-const byZoneAndStart = (a: TimelineNode, b: TimelineNode): number =>
-  collator.compare(a.zone, b.zone) || startOf(a) - startOf(b) || collator.compare(a.name, b.name);
+
+function byZoneAndStart(nodes: readonly TimelineNode[]): readonly TimelineNode[] {
+  const { compare } = new Intl.Collator('en', { numeric: true });
+  return nodes.toSorted((a, b) => compare(a.zone, b.zone) || startOf(a) - startOf(b) || compare(a.name, b.name));
+}
 
 const columns = (label: string, track: string): string => `<span class="label">${label}</span><span class="track">${track}</span>`;
 const widthOf = ({ from, to }: Interval, scale: Scale): number => Number((scale.percent(to) - scale.percent(from)).toFixed(3));
 const position = (interval: Interval, scale: Scale): string =>
   `style="left:${scale.percent(interval.from)}%;width:${widthOf(interval, scale)}%"`;
 const period = ({ from, to }: Interval, scale: Scale): string =>
-  from === to ? scale.format(from) : `${scale.format(from)} to ${scale.format(to)}`;
+  `${from === to ? '' : `${scale.format(from)} to `}${scale.format(to)} (${scale.timeZone})`;
 
-function legend({ nodes }: Timeline): string {
-  const shown = new Set<string>(nodes.flatMap(({ phases }) => phases.map(({ phase }) => phase)));
-  const items = Object.entries(phaseNames).filter(([phase]) => shown.has(phase));
+function legend({ nodes, bands }: Timeline, scale: Scale): string {
+  const shown = new Set<string>([
+    ...nodes.flatMap(({ phases }) => phases.map(({ phase }) => phase)),
+    ...bands.filter((band) => widthOf(band, scale) > 0).map(({ kind }) => kind),
+  ]);
+  const items = Object.entries({ ...phaseNames, ...bandNames }).filter(([phase]) => shown.has(phase));
   return `<ul class="legend">${items.map(([phase, name]) => `<li><i class="${phase}"></i>${name}</li>`).join('')}</ul>`;
 }
 
@@ -76,7 +81,7 @@ const bandRows = ({ bands }: Timeline, scale: Scale): readonly string[] =>
   Object.entries(bandNames).flatMap(([kind, name]) => {
     const bars = bands
       .filter((band) => band.kind === kind && widthOf(band, scale) > 0)
-      .map((band) => `<i class="${kind}" role="img" title="${name}: ${period(band, scale)}" ${position(band, scale)}></i>`);
+      .map((band) => `<i class="${kind}" role="img" title="${name}: ${htmlText(period(band, scale))}" ${position(band, scale)}></i>`);
     return bars.length === 0 ? [] : [`<div class="row band">${columns(name, bars.join(''))}</div>`];
   });
 
@@ -96,7 +101,7 @@ function unavailableRow({ nodes, limit }: Timeline, scale: Scale): string {
   }
   const height = Math.max(peak, limit ?? 0, 1) * 1.25;
   const line = limit === undefined ? '' : `<path class="limit" d="M0 ${-limit}H100"/>`;
-  const label = `Nodes away<small>peak ${peak}${limit === undefined ? '' : `, limit ${htmlText(String(limit))}`}</small>`;
+  const label = `Unavailable nodes<small>peak ${peak}${limit === undefined ? '' : `, limit ${htmlText(String(limit))}`}</small>`;
   return `<div class="row unavailable">${columns(label, svg(-height, height, `<path d="${path}"/>${line}`))}</div>`;
 }
 

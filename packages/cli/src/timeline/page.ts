@@ -2,6 +2,7 @@ import { listed } from '@gardener-inplace/api/helpers';
 import type { Timeline } from '@gardener-inplace/state-machine';
 import { htmlText } from '../output/html.js';
 import { grouped } from '../output/summarize.js';
+import { changeText, versionPhrases } from '../output/versions.js';
 import { chartHtml, nodeCount } from './chart.js';
 import { scaleOf } from './scale.js';
 import { style } from './style.js';
@@ -38,9 +39,11 @@ function poolHtml(timeline: Timeline, index: number): string {
     const name = scale === undefined ? htmlText(node.name) : `<a href="#${ids.get(node)}">${htmlText(node.name)}</a>`;
     return [`<li>${name}: ${htmlText(node.failure)}</li>`];
   });
+  const versions = versionPhrases((part) => changeText(timeline.versions?.[part])).map((phrase) => phrase.replace(' -> ', ' → '));
   const end = scale && endsAt && `The last node is expected back on ${scale.format(endsAt)} (${scale.timeZone}).`;
   return [
     `<section>\n<h2>Pool ${htmlText(pool)} <small>${nodeCount(nodes.length)}</small></h2>`,
+    ...(versions.length === 0 ? [] : [`<p class="versions">${htmlText(versions.join('; '))}</p>`]),
     `<p>${htmlText([end, note].filter(Boolean).join(' '))}</p>`,
     failures.length === 0 ? '' : `<ul class="failures" aria-label="Failures">${failures.join('')}</ul>`,
     scale === undefined ? noUpdatesHtml(timeline) : chartHtml(timeline, scale, (node) => ids.get(node) ?? ''),

@@ -1,19 +1,22 @@
 import { decodeNode, type PoolPolicy, rolloutHistory, type Timeline } from '@gardener-inplace/state-machine';
+import type { Call } from '../command-line/command.js';
 import type { Block } from '../output/block.js';
 import { blocksHtml } from '../output/html.js';
-import type { ReportedPool } from '../output/pool-report.js';
+import { type ReportedPool, reportPools } from '../output/pool-report.js';
 import { conductorFacts, type LoadedPools } from '../pools/find-pool.js';
 import type { SimulatedPool } from '../pools/forecasts.js';
 import { timelinePage } from './page.js';
 
 /** The page of `status`. An empty policy means that the user gave none. */
 export function historyPage(
-  { pools, nodePools, objects }: LoadedPools,
+  loaded: LoadedPools,
   policy: PoolPolicy,
   now: string,
   reported: readonly ReportedPool[],
   details: readonly Block[],
+  context: string | undefined,
 ): string {
+  const { pools, nodePools, objects } = loaded;
   const timelines = [...pools, ...nodePools].map((pool): Timeline => {
     const namespace = 'namespace' in pool ? pool.namespace : '';
     const history = rolloutHistory(pool, { ...conductorFacts(objects, pool.name), ...(Object.keys(policy).length > 0 && { policy }), now });
@@ -26,15 +29,17 @@ export function historyPage(
     });
     return { ...history, nodes, pool: titleOf(pool.name, namespace, pools) };
   });
-  return timelinePage('Rollout so far', timelines, blocksHtml(details));
+  return timelinePage(pageTitle('Rollout so far', loaded, context), timelines, blocksHtml(details));
 }
 
 /** The page of `simulate`. */
-export function forecastPage(pools: readonly SimulatedPool[], { objects }: LoadedPools, details: readonly Block[]): string {
-  const messages = new Map(objects.nodes.map((node) => [node.metadata?.name, decodeNode(node).marks.failureMessage]));
+export function forecastPage(pools: readonly SimulatedPool[], loaded: LoadedPools, details: readonly Block[], context?: string): string {
+  const reported = pools[0] === undefined ? [] : reportPools(loaded, {}, pools[0].rollout.now);
+  const messages = new Map(loaded.objects.nodes.map((node) => [node.metadata?.name, decodeNode(node).marks.failureMessage]));
   const timelines = pools.map(({ pool, namespace, policy, rollout }): Timeline => ({
     ...rollout,
     pool: titleOf(pool, namespace, pools),
+    versions: reported.find((each) => each.pool === pool && each.namespace === namespace)?.report.versions,
     timeZone: policy.timeZone,
     note: `Assumes ${Number(rollout.minutesPerNode.toFixed(2))} min per node. The share of the drain is an estimate.`,
     nodes: rollout.nodes.map(({ outcome, reason, ...node }) => {
@@ -46,7 +51,23 @@ export function forecastPage(pools: readonly SimulatedPool[], { objects }: Loade
       };
     }),
   }));
-  return timelinePage('Expected rollout', timelines, blocksHtml(details));
+  return timelinePage(pageTitle('Expected rollout', loaded, context), timelines, blocksHtml(details));
+}
+
+/** The kubeconfig's context, if a page is made from a cluster. With two kubeconfigs, the machines' namespace names the cluster. */
+export async function contextName(call: Call): Promise<string | undefined> {
+  if (call.flags.output !== 'html' || call.flags.filename !== undefined) return undefined;
+  const { kubeconfigContexts } = await import('../cluster/context-namespace.js');
+  return (await kubeconfigContexts(call)).current;
+}
+
+/** Names the cluster by its Shoot, by the namespace of its machines, or by the kubeconfig's context. */
+function pageTitle(title: string, { pools, objects: { shootInfo } }: LoadedPools, context: string | undefined): string {
+  const { projectName, shootName } = shootInfo ?? {};
+  const namespaces = new Set(pools.map(({ namespace }) => namespace));
+  const shoot = shootName && [projectName, shootName].filter(Boolean).join('/');
+  const cluster = namespaces.size > 1 ? context : shoot || [...namespaces][0] || context;
+  return cluster ? `${title}: ${cluster}` : title;
 }
 
 const titleOf = (name: string, namespace: string, all: readonly { readonly namespace: string }[]): string =>

@@ -9,6 +9,7 @@ section { margin-bottom: 2.5rem; }
 h1 { margin: 0 0 1rem; font-size: 1.35rem; }
 h2 { margin: 0; font-size: 1.1rem; }
 p { margin: 0.25rem 0; color: var(--muted); }
+.versions { color: var(--text); }
 small { color: var(--muted); font-size: 0.75rem; font-weight: normal; }
 summary { cursor: pointer; font-weight: 600; }
 :focus-visible { outline: 2px solid var(--text); }

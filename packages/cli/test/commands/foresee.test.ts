@@ -13,7 +13,7 @@ afterAll(() => landscape.stop());
 
 describe('explain', () => {
   it('tells why a node waits and what could happen to it', async () => {
-    const { code, stdout, stderr } = await landscape.inplace('explain', 'hand-1');
+    const { code, stdout, stderr } = await landscape.inplace('explain', 'hand-1', '-o', 'wide');
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     const all = stdout.split('\n');
     expect(all.slice(0, 4)).toEqual([
@@ -29,7 +29,7 @@ describe('explain', () => {
     const { stdout } = await landscape.inplace('explain', 'auto');
     expect(stdout.split('\n').slice(0, 6)).toEqual([
       'pool auto (Auto): 0 of 3 nodes updated, 0 failed',
-      '  limit: 1 (1 unavailable, 0 surge); away: 0 (0 selected, 0 down)',
+      '  limit: 1 (maxUnavailable 1, surge 0); unavailable: 0 (0 selected, 0 down)',
       '  selection: NOTHING_TO_SELECT',
       '  NOTHING_TO_SELECT: auto-1, auto-2, auto-3: no node can be selected now; if this lasts, check that the controller is running',
       '  next steps:',

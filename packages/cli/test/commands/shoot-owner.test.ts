@@ -45,8 +45,8 @@ describe.each([403, 404])('in a cluster that answers %d for machines', (code) =>
     expect(await shoot.inplace('status')).toEqual({
       code: 0,
       stdout: lines(
-        'NAME   SELECTS     NODES   UPDATED   FAILED   AWAY   LIMIT       STATE',
-        'gpu    <unknown>   4       1         1        1      <unknown>   Failed',
+        'NAME   STRATEGY    NODES   UPDATED   FAILED   UNAVAILABLE   LIMIT       STATE    KUBELET     OS',
+        'gpu    <unknown>   4       1         1        1             <unknown>   Failed   <unknown>   <unknown>',
         '',
         'NAME    POOL   PHASE       UPDATED   REASON      DETAIL',
         'gpu-1   gpu    Idle        true      DONE        updated; nothing to do',
@@ -55,12 +55,23 @@ describe.each([403, 404])('in a cluster that answers %d for machines', (code) =>
         'gpu-4   gpu    Candidate   false     HELD        held until it is released (exam); to end the hold, run kubectl inplace release gpu-4',
       ),
       stderr: lines(
-        "note: no machines are visible, and nodes do not show a pool's strategy, limit, target version or timeouts",
         ...(code === 403
           ? ["note: you may not read the conductor's Lease, so soaks and nodes that are worse, lost or set aside are not shown"]
           : []),
       ),
     });
+  });
+
+  it.each([
+    ['status', false],
+    ['explain gpu-2', false],
+    ['retry gpu-2 --dry-run=client', false],
+    ['status -o wide', true],
+    ['simulate', true],
+    ['select gpu-3 --dry-run=client', true],
+  ])('%s mentions the machines only if its answer depends on them: %s', async (command, isMentioned) => {
+    const { code, stderr } = await shoot.inplace(...command.split(' '));
+    expect([code, stderr.includes('no machines are visible')]).toEqual([0, isMentioned]);
   });
 
   it.each(['status', 'explain gpu', 'explain gpu-3', 'drain-check gpu', 'lint'])('%s gives the same answer on files', async (command) => {
@@ -176,7 +187,7 @@ describe('with nodes alone', () => {
     await runCommand(['status', '-f', '-'], { stdin: JSON.stringify({ kind: 'List', items }), stdout });
     expect(text).toBe(
       lines(
-        'gpu  Failed   [########--------] 2500/5000 updated, 1 failed, 1 away',
+        'gpu  Failed   [########--------] 2500/5000 updated, 1 failed, 1 unavailable',
         '',
         'FAILED: gpu-4999',
         '  the node agent reported a failure; fix the cause, then run kubectl inplace',

@@ -17,9 +17,9 @@ describe('status', () => {
     expect(await landscape.inplace('status')).toEqual({
       code: 0,
       stdout: lines(
-        'NAME   SELECTS   NODES   UPDATED   FAILED   AWAY   LIMIT    STATE',
-        'auto   Auto      2       0         0        0      1        Updating',
-        'hand   Manual    1       0         0        0      <none>   Updating',
+        'NAME   STRATEGY   NODES   UPDATED   FAILED   UNAVAILABLE   LIMIT    STATE     KUBELET     OS',
+        'auto   Auto       2       0         0        0             1        Waiting   <unknown>   <unknown>',
+        'hand   Manual     1       0         0        0             <none>   Waiting   <unknown>   <unknown>',
         '',
         'NAME     POOL   PHASE       UPDATED   REASON              DETAIL',
         'auto-1   auto   Candidate   false     NOTHING_TO_SELECT   no node can be selected now; if this lasts, check that the controller is running',
@@ -33,11 +33,11 @@ describe('status', () => {
   it('shows one pool, and more columns in the wide table', async () => {
     expect((await landscape.inplace('status', 'hand', '-o', 'wide')).stdout).toBe(
       lines(
-        'NAME   SELECTS   NODES   UPDATED   FAILED   AWAY   LIMIT    STATE',
-        'hand   Manual    1       0         0        0      <none>   Updating',
+        'NAME   STRATEGY   NODES   UPDATED   FAILED   UNAVAILABLE   LIMIT    STATE     KUBELET     OS',
+        'hand   Manual     1       0         0        0             <none>   Waiting   <unknown>   <unknown>',
         '',
-        'NAME     POOL   ZONE     MACHINE          PHASE       UPDATED   REASON   DETAIL',
-        'hand-1   hand   zone-1   machine-hand-1   Candidate   false     MANUAL   waiting to be selected; use kubectl inplace roll or select',
+        'NAME     POOL   ZONE     MACHINE          KUBELET     OS          PHASE       UPDATED   REASON   DETAIL',
+        'hand-1   hand   zone-1   machine-hand-1   <unknown>   <unknown>   Candidate   false     MANUAL   waiting to be selected; use kubectl inplace roll or select',
       ),
     );
   });
@@ -67,8 +67,8 @@ describe('status', () => {
     landscape.cluster.store.put(resources.machineDeployments, { ...deployment, metadata: { ...deployment.metadata, namespace: 'far' } });
     const [titles, first] = (await landscape.inplace('status', '-A')).stdout.split('\n');
     expect([titles, first]).toEqual([
-      'NAMESPACE          NAME   SELECTS   NODES   UPDATED   FAILED   AWAY   LIMIT    STATE',
-      'far                far    Auto      0       0         0        0      0        Complete',
+      'NAMESPACE          NAME   STRATEGY   NODES   UPDATED   FAILED   UNAVAILABLE   LIMIT    STATE      KUBELET     OS',
+      'far                far    Auto       0       0         0        0             0        Complete   <unknown>   <unknown>',
     ]);
     landscape.cluster.store.remove(resources.machineDeployments, { namespace: 'far', name: 'far-z1' });
   });

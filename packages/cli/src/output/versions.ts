@@ -1,0 +1,48 @@
+import type { NodeReport, PoolReport } from '@gardener-inplace/state-machine';
+
+type Versions = NonNullable<PoolReport['versions']>;
+type Part = keyof Versions;
+
+export const unknown = '<unknown>';
+
+const labels: Readonly<Record<Part, string>> = { kubelet: 'kubelet', os: 'OS' };
+const parts = ['kubelet', 'os'] as const;
+
+/** `1.35.4 -> 1.36.2`, or one version if it stays. Undefined if nothing is known. */
+export function changeText({ from, to }: Versions[Part] = { from: [] }): string | undefined {
+  const old = from.filter((version) => version !== to);
+  const [first] = old;
+  if (first === undefined) return to;
+  return `${listText(old)} -> ${to === undefined ? unknown : withoutName(to, first)}`;
+}
+
+function listText([first = '', ...others]: readonly string[]): string {
+  return others.length > 1 ? `${first} and ${others.length} more` : [first, ...others.map((each) => withoutName(each, first))].join(', ');
+}
+
+/** An operating system is named once: `Garden Linux 1592.1 -> 1592.4`. */
+function withoutName(version: string, earlier: string): string {
+  const [name = ''] = /^\D* (?=\d)/.exec(earlier) ?? [];
+  return version.startsWith(name) && /^\d/.test(version.slice(name.length)) ? version.slice(name.length) : version;
+}
+
+/** What to show for a pool. Without a pending update there is no target, so it is what the nodes run. */
+export function poolVersionText({ versions, nodes }: Pick<PoolReport, 'versions' | 'nodes'>, part: Part): string | undefined {
+  const isPending = nodes.some(({ phase }) => phase !== 'Idle');
+  const running = [...new Set(nodes.flatMap((node) => node.versions?.[part] ?? []))].sort();
+  return changeText(versions?.[part]) ?? (isPending || running.length === 0 ? undefined : listText(running));
+}
+
+/** `kubelet 1.35.4 -> 1.36.2` and the same for the operating system, as far as they are known. */
+export const versionPhrases = (textOf: (part: Part) => string | undefined): readonly string[] =>
+  parts.flatMap((part) => {
+    const text = textOf(part);
+    return text === undefined ? [] : [`${labels[part]} ${text}`];
+  });
+
+/** What a node runs, and what it is to run if it needs an update. */
+export function nodeVersionText({ versions, isUpdated, phase }: NodeReport, pool: Versions | undefined, part: Part): string | undefined {
+  const runs = versions?.[part];
+  if (runs === undefined || isUpdated || phase === 'Idle' || phase === 'Succeeded') return runs;
+  return changeText({ from: [runs], to: pool?.[part].to });
+}
