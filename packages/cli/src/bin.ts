@@ -1,13 +1,14 @@
 #!/usr/bin/env node
 import { readFileSync } from 'node:fs';
-import { run } from './index.js';
+import { commandToken } from './command-line/arguments.js';
+import { run } from './run.js';
 
 const { version } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8')) as { readonly version: string };
 
-const [command = ''] = process.argv.slice(2);
+const command = commandToken(process.argv.slice(2))?.value ?? '';
 const interrupted = new AbortController();
 // A handler would wait for a computation or for stdin, so commands with nothing to finish keep the default and end at once.
-const endsAtOnce = ['validate', 'path', 'impact', 'next'].includes(command) || process.argv.includes('-');
+const endsAtOnce = ['validate', 'path', 'impact', 'next', '__complete'].includes(command) || process.argv.includes('-');
 // A second Ctrl-C ends the process at once, as without us.
 for (const name of endsAtOnce ? [] : ['SIGINT', 'SIGTERM']) process.once(name, () => interrupted.abort());
 // A reader that has seen enough, such as `head`, is no failure, but must not turn a finding or a half-done job into exit code 0.
@@ -20,7 +21,14 @@ for (const stream of [process.stdout, process.stderr]) {
   });
 }
 
-const { stdout, stderr, stdin, env } = process;
+// `process.stdin` opens a stream when it is first used, which most commands never need.
+const stdin = {
+  get isTTY() {
+    return process.stdin.isTTY;
+  },
+  [Symbol.asyncIterator]: () => process.stdin[Symbol.asyncIterator](),
+};
+const { stdout, stderr, env } = process;
 process.exitCode = await run(process.argv.slice(2), { stdout, stderr, stdin, env, signal: interrupted.signal, version });
 // A question that was interrupted would go on waiting for its answer.
-if (interrupted.signal.aborted) stdin.destroy();
+if (interrupted.signal.aborted) process.stdin.destroy();

@@ -10,7 +10,7 @@ const pools = [...cluster, 'filename', 'recursive', 'output', 'policy'] as const
 const nodes = [...cluster, 'filename', 'recursive', 'output'] as const satisfies Flags;
 const rules = ['cloudprofile', 'strict', 'vocabulary', 'feature-gates', 'output'] as const satisfies Flags;
 
-/** Every command: what `--help`, `docs/cli.md` and completions are printed from. */
+/** Every command: what `--help`, the manual and completions are printed from. */
 export const commands: readonly Command[] = [
   {
     name: 'validate',
@@ -25,10 +25,17 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'path',
-    positionals: '[PROFILE]',
+    positionals: '[PROFILE|SHOOT]',
     summary: 'find the shortest allowed upgrade path between two sets of versions',
-    flags: ['cloudprofile', 'from', 'to', 'output'],
-    example: 'kubectl inplace path --cloudprofile cloudprofile.yaml --from 1.34.8,gardenlinux:1443.8.0 --to 1.36.2,gardenlinux:1592.4.0',
+    about:
+      'Starts at the versions of a Shoot (-f), or at those in --from. If the files hold several Shoots, or without -f several profiles, name one.',
+    flags: ['filename', 'recursive', 'namespace', 'pool', 'cloudprofile', 'from', 'to', 'output'],
+    flagHelp: {
+      namespace: 'namespace of the Shoot, if the files hold several of one name',
+      pool: 'pool of the Shoot, if its pools differ in their versions',
+    },
+    example:
+      'kubectl inplace path -f shoot.yaml --cloudprofile cloudprofile.yaml --to 1.36\nkubectl inplace path --cloudprofile cloudprofile.yaml --from 1.34.8,gardenlinux:1443.8.0 --to 1.36.2,gardenlinux:1592.4.0',
     exitCodes: { 1: 'there is no allowed upgrade path' },
     load: () => import('./commands/path.js'),
   },
@@ -56,6 +63,8 @@ export const commands: readonly Command[] = [
     positionals: '[POOL]',
     ignoresExtraArguments: true,
     summary: 'show the progress of pools and what each node is waiting for',
+    about:
+      'A target version is <unknown> until a node of the pool shows it. To work without a cluster, save it with "kubectl get nodes,pods,pdb -A -o json", which is read much faster than YAML, and pass the file with -f.',
     flags: [...pools, 'watch'],
     example: 'kubectl inplace status gpu -n shoot--dev--demo',
     load: () => import('./commands/status.js'),
@@ -96,7 +105,7 @@ export const commands: readonly Command[] = [
     about:
       'Assumes that every update succeeds and that pods leave when they are evicted. Changes nothing. A manual pool that you name is forecast as roll would update it.',
     flags: [...pools, ...policyFlags, 'minutes-per-node'],
-    example: 'kubectl inplace simulate -f objects.yaml --minutes-per-node 15',
+    example: 'kubectl inplace simulate -f objects.json --minutes-per-node 15',
     load: () => import('./commands/simulate.js'),
   },
   {
@@ -226,6 +235,7 @@ export const commands: readonly Command[] = [
       'kubernetes-version': 'version of the API server that calls the webhook',
       output: 'yaml or json (default: yaml)',
     },
+    formats: ['yaml', 'json'],
     example: 'kubectl inplace manifests controller --image registry.example/gardener-inplace:1 -n shoot--dev--demo',
     load: () => import('./commands/manifests.js'),
   },
@@ -241,6 +251,7 @@ export const commands: readonly Command[] = [
       pool: 'worker pool, for the label of the Secret, and for its name if the config has none',
       output: 'yaml or json (default: yaml)',
     },
+    formats: ['yaml', 'json'],
     example: 'kubectl inplace config-secret -f workers.yaml --pool workers',
     exitCodes: { 1: 'the config is not valid' },
     load: () => import('./commands/config-secret.js'),
@@ -257,10 +268,22 @@ export const commands: readonly Command[] = [
     positionals: 'bash|zsh|fish|kubectl',
     ignoresExtraArguments: true,
     summary: 'print a shell completion script',
-    about: 'To complete "kubectl inplace", save the script for kubectl as an executable named kubectl_complete-inplace on your PATH.',
+    about:
+      'Completes commands, flags and their values, pools, nodes, contexts and namespaces. To complete "kubectl inplace", set up the completion of kubectl itself, and save the script for kubectl as an executable named kubectl_complete-inplace on your PATH. The scripts for the shells complete "kubectl-inplace".',
     flags: [],
-    example: 'eval "$(kubectl-inplace completion bash)"',
+    example: [
+      'kubectl inplace completion kubectl > ~/.local/bin/kubectl_complete-inplace',
+      'chmod +x ~/.local/bin/kubectl_complete-inplace',
+      'eval "$(kubectl-inplace completion bash)"',
+    ].join('\n'),
     load: () => import('./commands/completion.js'),
+  },
+  {
+    name: 'version',
+    summary: 'print the version of the plugin',
+    flags: [],
+    example: 'kubectl inplace version',
+    load: async () => ({ execute: async ({ stdout, version = 'unknown' }) => void stdout.write(`kubectl-inplace ${version}\n`) }),
   },
   {
     name: 'help',

@@ -1,11 +1,10 @@
-import { readArguments } from './command-line/arguments.js';
+import { commandToken, readArguments, refuseUnknownFlags, withSuggestedValue } from './command-line/arguments.js';
 import { commandNamed } from './command-line/command.js';
 import { commands } from './commands.js';
 import { configProblems } from './problem/config-problems.js';
 import { explainFailure } from './problem/explain-failure.js';
-import { completions } from './help/completion.js';
 import { commandHelp, overview } from './help/help.js';
-import { describeProblem } from './problem/problem.js';
+import { describeProblem, Problem } from './problem/problem.js';
 import type { RunOptions } from './run-options.js';
 
 /** Exit code of a program that was interrupted. */
@@ -29,21 +28,25 @@ export async function run(argv: readonly string[], options: RunOptions): Promise
   }
 }
 
-async function dispatch([name, ...words]: readonly string[], options: RunOptions): Promise<number> {
-  if (name === undefined || name === '--help' || name === '-h') {
+async function dispatch(words: readonly string[], options: RunOptions): Promise<number> {
+  if (words[0] === '__complete') {
+    const { completions } = await import('./help/complete.js');
+    options.stdout.write(await completions(words.slice(1), commands, options));
+    return 0;
+  }
+  const { value: name, index = words.length } = commandToken(words) ?? {};
+  const before = words.slice(0, index);
+  refuseUnknownFlags(before);
+  if (before.includes('--version')) return dispatch(['version'], options);
+  if (name === undefined) {
+    // `-n $UNSET status` leaves no command, and must not look like a success.
+    if (words.length > 0 && !words.includes('--help') && !words.includes('-h'))
+      throw new Problem('USAGE', { where: 'kubectl inplace', detail: 'no command specified', help: 'see kubectl inplace --help' });
     options.stdout.write(overview(commands));
     return 0;
   }
-  if (name === '--version') {
-    options.stdout.write(`kubectl-inplace ${options.version ?? 'unknown'}\n`);
-    return 0;
-  }
-  if (name === '__complete') {
-    options.stdout.write(completions(words, commands));
-    return 0;
-  }
   const command = commandNamed(commands, name);
-  const { positionals, extra, flags } = readArguments(command, words);
+  const { positionals, extra, flags } = readArguments(command, words, index);
   if (flags.help) {
     options.stdout.write(commandHelp(command));
     return 0;
@@ -51,5 +54,9 @@ async function dispatch([name, ...words]: readonly string[], options: RunOptions
   if (extra.length > 0)
     options.stderr.write(`warning: ignoring extra arguments: ${extra.map((word) => JSON.stringify(word)).join(', ')}\n`);
   const { execute } = await command.load();
-  return (await execute({ ...options, command: name, positionals, flags }, commands)) ?? 0;
+  try {
+    return (await execute({ ...options, command: name, positionals, flags }, commands)) ?? 0;
+  } catch (error) {
+    throw withSuggestedValue(error, command, flags);
+  }
 }

@@ -1,33 +1,112 @@
 import { spawnSync } from 'node:child_process';
-import { describe, expect, it } from '@jest/globals';
-import { commands } from '../src/commands.js';
+import { marks, resources } from '@gardener-inplace/api';
+import { policySchema } from '@gardener-inplace/state-machine';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { type Landscape, startLandscape } from './landscape/landscape.js';
+import { namespace, poolFixture } from './landscape/pools.js';
 import { lines, runCommand } from './run-command.js';
 
+let landscape: Landscape;
+
+/** The choices for the last word of a line, without their descriptions. */
+async function complete(line: string): Promise<string> {
+  const words = line.replace('$CONFIG', landscape.kubeconfig).split(' ');
+  const { code, stdout, stderr } = await runCommand(['__complete', ...words], { env: { KUBECONFIG: '/nowhere' } });
+  expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
+  return stdout.replaceAll(/\t.*/g, '').trimEnd().replaceAll('\n', ' ');
+}
+
+beforeAll(async () => {
+  landscape = await startLandscape([poolFixture('auto', 'Auto', 2), poolFixture('hand', 'Manual', 1)]);
+  landscape.cluster.store.put(resources.nodes, { metadata: { name: 'gpu-1', labels: { [marks.pool]: 'gpu' } } });
+  landscape.cluster.store.put(resources.namespaces, { metadata: { name: namespace } });
+});
+
+afterAll(() => landscape.stop());
+
 describe('completion', () => {
-  it('is a script that bash accepts, with every command in it', async () => {
-    const { stdout } = await runCommand(['completion', 'bash']);
-    expect(spawnSync('bash', ['-n'], { input: stdout, encoding: 'utf8' })).toMatchObject({ status: 0, stderr: '' });
-    const asked = `${stdout}\nCOMP_WORDS=(kubectl-inplace sel); COMP_CWORD=1; _kubectl_inplace; echo "\${COMPREPLY[@]}"\nCOMP_WORDS=(kubectl-inplace select --dr); COMP_CWORD=2; _kubectl_inplace; echo "\${COMPREPLY[@]}"\n`;
-    expect(spawnSync('bash', ['-s'], { input: asked, encoding: 'utf8' }).stdout).toBe(lines('select', '--dry-run'));
+  it.each([
+    ['re', 'release retry resume :4'],
+    ['-n foo sta', 'status :4'],
+    ['help sel', 'select :4'],
+    ['retry --dry', '--dry-run :4'],
+    ['--con', '--context :4'],
+    ['manifests co', 'controller conductor :4'],
+    ['roll gpu --order zone', 'zone-balanced zone-by-zone :4'],
+    ['roll gpu --order=o', 'oldest :4'],
+    ['status -o ', 'table wide json yaml html name :4'],
+    ['manifests agent -o=', 'yaml json :4'],
+    ['drain-check --fail-on d', 'disrupts delays :4'],
+    ['roll --time-zone Europe/Lo', 'Europe/London :4'],
+    ['roll --wait-for-pods=', 'true false :4'],
+    ['roll --soak ', ':4'],
+    ['hold --until ', ':4'],
+    ['nonsense ', ':4'],
+    ['validate ', ':0'],
+    ['status -f ', ':0'],
+    ['--kubeconfig=', ':0'],
+  ])('needs no cluster for "%s"', async (line, choices) => {
+    expect(await complete(line)).toBe(choices);
   });
 
-  it.each(['zsh', 'fish'])('names every command for %s', async (shell) => {
-    const { stdout } = await runCommand(['completion', shell]);
-    for (const { name } of commands) expect(stdout).toContain(name);
+  it('offers every order that a policy takes', async () => {
+    const orders = (await complete('roll --order ')).split(' ').slice(0, -1);
+    expect(policySchema).toMatchObject({ properties: { order: { enum: orders } } });
   });
 
-  it('needs a shell that it knows', async () => {
+  it.each([
+    [`-n ${namespace} status `, 'auto hand :4'],
+    ['status -A ', 'auto hand :4'],
+    ['roll ', 'gpu :4'],
+    ['roll gpu ', ':4'],
+    [`explain -n=${namespace} a`, 'auto auto-1 auto-2 :4'],
+    ['retry --yes auto-1 ', 'auto-2 gpu-1 hand-1 :4'],
+    ['select --pool ', 'gpu :4'],
+    [`manifests agent -n ${namespace} --pools auto,`, 'auto,hand :4'],
+    ['status -n sh', `${namespace} :4`],
+    ['status --context gone ', ':4'],
+  ])('asks the cluster on the line for "%s", and never for pods', async (line, choices) => {
+    const remove = landscape.cluster.faults.add({
+      match: { resource: 'pods' },
+      effect: { type: 'error', code: 400, reason: 'BadRequest' },
+    });
+    expect(await complete(`--kubeconfig $CONFIG --request-timeout 1m ${line}`)).toBe(choices);
+    remove();
+  });
+
+  it('knows the contexts', async () => {
+    const [, context] = /current-context"?: *"?([\w-]+)/.exec(landscape.cluster.kubeconfig()) ?? [];
+    expect(await complete('status --kubeconfig $CONFIG --context ')).toBe(`${context} :4`);
+  });
+
+  it.each([
+    ['status ', ':4'],
+    ['status -f - ', ':4'],
+    ['status -f /nowhere ', ':4'],
+    [`path -f ${import.meta.dirname}/fixtures/shoot.yaml --pool `, 'auto hand :4'],
+    [`next -f ${import.meta.dirname}/fixtures/shoot.yaml `, 'demo :4'],
+  ])('reads files, and is silent about what it cannot read: "%s"', async (line, choices) => {
+    expect(await complete(line)).toBe(choices);
+  });
+});
+
+describe('the scripts', () => {
+  it.each([
+    ['status  -o=j', 'json\\n:4', '[__complete][status][-o=j]', 'json'],
+    ['"status" ', 'gpu\\tabout\\ncpu\\n:4', '[__complete][status][]', 'gpu cpu'],
+    ['--context arn:aws:e', 'arn:aws:eks\\n:4', '[__complete][--context][arn:aws:e]', 'eks'],
+  ])('in bash pass on "%s" and take the answer', async (line, answer, asked, reply) => {
+    const { stdout: script } = await runCommand(['completion', 'bash']);
+    const program = `exec 3>&1; kubectl-inplace() { printf '[%s]' "$@" >&3; echo >&3; printf '${answer}\\n'; }`;
+    const input = `${script}\n${program}\nCOMP_LINE='kubectl-inplace ${line}'; COMP_POINT=\${#COMP_LINE}; _kubectl_inplace; echo "\${COMPREPLY[@]}"`;
+    expect(spawnSync('bash', ['-s'], { input, encoding: 'utf8' })).toMatchObject({ stdout: lines(asked, reply), stderr: '' });
+  });
+
+  it.each(['zsh', 'fish', 'kubectl'])('for %s ask the plugin', async (shell) => {
+    expect((await runCommand(['completion', shell])).stdout).toContain('kubectl-inplace __complete ');
+  });
+
+  it('need a known shell', async () => {
     expect((await runCommand(['completion', 'tcsh'])).stderr).toContain('help: one of bash, zsh, fish, kubectl');
-  });
-
-  it('answers kubectl, which asks by the words typed so far', async () => {
-    expect((await runCommand(['completion', 'kubectl'])).stdout).toContain('exec kubectl-inplace __complete "$@"\n');
-    const complete = async (...words: readonly string[]) => (await runCommand(['__complete', ...words])).stdout;
-    expect(await complete('re')).toBe(
-      lines('release\tend the hold on nodes', 'retry\tretry the update of failed nodes', 'resume\tresume a paused pool', ':4'),
-    );
-    expect(await complete('retry', '--dry')).toBe(lines('--dry-run\tprint changes (client), or submit them without saving (server)', ':4'));
-    expect(await complete('validate', '')).toBe(lines(':0'));
-    expect((await complete()).split('\n')).toHaveLength(commands.length + 2);
   });
 });

@@ -37,7 +37,7 @@ describe('the program', () => {
     [['explain', 'gpu', 'cpu'], "unexpected argument 'cpu'", 'kubectl inplace explain'],
     [['roll', 'gpu', '--window', 'Sat 8:00-9:00', '--window=shoot'], '--window can be given only once', 'kubectl inplace roll'],
     [['manifests', 'agent', '--pools', 'gpu', '--pools', 'cpu'], '--pools can be given only once', 'kubectl inplace manifests'],
-    [['status', '--watch=yes'], "option '-w, --watch' does not take an argument", 'kubectl inplace status'],
+    [['status', '--watch=yes'], '"yes" is not a valid value for --watch', 'kubectl inplace status'],
   ])('says what is wrong with %j', async (words, detail, where) => {
     const { code, stdout, stderr } = await runCommand(words);
     expect({ code, stdout }).toEqual({ code: 1, stdout: '' });

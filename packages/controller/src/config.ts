@@ -54,7 +54,7 @@ export function* furtherProblems(config: unknown, prefix = ''): Generator<Config
     yield { path: `${prefix}holdStrandedPods.kubernetesVersion`, detail: 'is not a version', help: 'write it like 1.36.2' };
   const checked = checkPolicy(isRecord(policy) ? policy : {});
   for (const { field, detail } of checked.ok ? [] : checked.errors)
-    yield { path: `${prefix}policy.${field}`, detail, help: 'the keys are described in docs/configuration.md' };
+    yield { path: `${prefix}policy.${field}`, detail, help: 'correct the policy' };
 }
 
 const format = defineConfig<ControllerConfig>(schemaWith(controllerFields.policy), (config) => [...furtherProblems(config)]);

@@ -1,7 +1,8 @@
 import { parseArgs } from 'node:util';
-import type { Command } from './command.js';
-import { flagRow, type FlagName, type FlagValues } from './flags.js';
+import { type Command, flagValues } from './command.js';
+import { flagNames, flagRow, type FlagName, type FlagValues } from './flags.js';
 import { Problem } from '../problem/problem.js';
+import { suggesting } from '../problem/suggestions.js';
 
 export interface Arguments {
   readonly positionals: readonly string[];
@@ -16,37 +17,117 @@ export interface Arguments {
  */
 const singleFlags: readonly FlagName[] = ['window', 'pools', 'secrets'];
 
-/** Reads the words after the command's name. */
-export function readArguments(command: Command, words: readonly string[]): Arguments {
-  const options = Object.fromEntries(
-    [...command.flags, 'help' as const].map((name) => {
+/** An alias may put these before any command, so there a command that needs no cluster ignores them. */
+export const globalFlags: readonly FlagName[] = ['kubeconfig', 'context', 'namespace', 'request-timeout'];
+
+const optionsOf = (names: readonly FlagName[]) =>
+  Object.fromEntries(
+    names.map((name) => {
       const { type, short, multiple } = flagRow(name);
       return [name, { type, ...(short && { short }), ...(multiple && { multiple }) }];
     }),
   );
-  try {
-    const { values, positionals, tokens } = parseArgs({ args: words.flatMap(separated), options, allowPositionals: true, tokens: true });
-    const extra = positionals.splice(maxPositionals(command));
-    if (extra.length > 0 && !command.ignoresExtraArguments && values['help'] === undefined)
-      throw new TypeError(`Unexpected argument '${extra[0]}'`);
-    const repeated = singleFlags.find((name) => tokens.filter((token) => token.kind === 'option' && token.name === name).length > 1);
-    if (repeated !== undefined) throw new TypeError(`--${repeated} can be given only once`);
-    return { positionals, extra, flags: values as FlagValues };
-  } catch (error) {
-    throw new Problem('USAGE', {
-      where: `kubectl inplace ${command.name}`,
-      detail: sentence((error as Error).message),
-      help: `see kubectl inplace ${command.name} --help`,
-    });
-  }
+
+/** A flag or an argument. */
+export interface Token {
+  /** The flag's long name, which may be unknown. Undefined for an argument. */
+  readonly flag: string | undefined;
+  /** The flag as it was typed. */
+  readonly rawName: string;
+  readonly value: string | undefined;
+  /** The value is in the same word as the flag. */
+  readonly isInline?: boolean | undefined;
+  /** Position of its word. */
+  readonly index: number;
 }
 
-const maxPositionals = ({ positionals }: Command): number => (positionals === undefined ? 0 : positionals.includes('…') ? Infinity : 1);
+/** Splits words into flags and arguments, whatever the command. It refuses nothing. */
+export function tokensOf(words: readonly string[]): readonly Token[] {
+  const end = words.includes('--') ? words.indexOf('--') : words.length;
+  // kubectl also takes `-o=json`.
+  const args = words.map((word, index) => {
+    const name = index < end && word[2] === '=' ? flagNames.find((each) => word.startsWith(`-${flagRow(each).short}=`)) : undefined;
+    return name === undefined ? word : `--${name}${word.slice(2)}`;
+  });
+  return parseArgs({ args, options: optionsOf(flagNames), strict: false, tokens: true }).tokens.flatMap((token): Token | [] => {
+    if (token.kind === 'option-terminator') return [];
+    const { value, index } = token;
+    return token.kind === 'option'
+      ? { flag: token.name, rawName: token.rawName, value, isInline: token.inlineValue, index }
+      : { flag: undefined, rawName: '', value, index };
+  });
+}
 
-/** kubectl also takes `-o=json`. */
-const separated = (word: string): readonly string[] => (/^-[A-Za-z]=/.test(word) ? [word.slice(0, 2), word.slice(3)] : [word]);
+/** The first word that is neither a flag nor its value. */
+export const commandToken = (words: readonly string[]): Token | undefined => tokensOf(words).find(({ flag }) => flag === undefined);
 
-const sentence = (message: string): string => {
-  const first = message.split(/\. |\n/)[0] ?? message;
-  return `${first.charAt(0).toLowerCase()}${first.slice(1)}`;
-};
+/** Refuses a flag that no command has. Its value, if it has one, would be taken for the command. */
+export function refuseUnknownFlags(words: readonly string[]): void {
+  const unknown = tokensOf(words).find(({ flag }) => flag !== undefined && flag !== 'version' && !flagNames.some((name) => name === flag));
+  if (unknown !== undefined) throw unknownFlag('kubectl inplace', words, unknown, flagNames);
+}
+
+/** Reads all words of a call. `at` is the position of the command's name. */
+export function readArguments(command: Command, words: readonly string[], at: number): Arguments {
+  const where = `kubectl inplace ${command.name}`;
+  const usage = (detail: string, help = `see ${where} --help`): Problem => new Problem('USAGE', { where, detail, help });
+  const known = [...command.flags, 'help' as const];
+  const positionals: string[] = [];
+  const flags: Record<string, string | boolean | readonly string[]> = {};
+  for (const token of tokensOf(words)) {
+    const { flag, rawName, value, index } = token;
+    const name = known.find((each) => each === flag);
+    if (flag === undefined && index !== at) positionals.push(value ?? '');
+    if (flag === undefined || (name === undefined && index < at && globalFlags.includes(flag as FlagName))) continue;
+    if (name === undefined) throw unknownFlag(where, words, token, known);
+    if (name in flags && singleFlags.includes(name)) throw usage(`--${name} can be given only once`);
+    const { type, multiple, short } = flagRow(name);
+    if (type === 'boolean') {
+      const meaning = booleans.get(value ?? 'true');
+      if (meaning === undefined) throw usage(`${JSON.stringify(value)} is not a valid value for --${name}`, 'use true or false');
+      flags[name] = meaning;
+      continue;
+    }
+    const title = `option '${short === undefined ? '' : `-${short}, `}--${name} <value>'`;
+    if (value === undefined) throw usage(`${title} argument missing`);
+    // A forgotten value must not swallow the next flag, which may be --dry-run.
+    if (/^-./.test(value) && !token.isInline)
+      throw usage(`option '${rawName}' argument is ambiguous`, `give it a value; write --${name}=VALUE for one that begins with a dash`);
+    flags[name] = multiple ? [...((flags[name] ?? []) as readonly string[]), value] : value;
+  }
+  const extra = positionals.splice(maxPositionals(command));
+  if (extra.length > 0 && !command.ignoresExtraArguments && flags['help'] !== true) {
+    const isValue = booleans.has(extra[0] ?? '');
+    throw usage(`unexpected argument '${extra[0]}'`, isValue ? `write --FLAG=${extra[0]} to give a switch a value` : undefined);
+  }
+  return { positionals, extra, flags: flags as FlagValues };
+}
+
+/** As Go's `strconv.ParseBool`, which kubectl uses. */
+const booleans = new Map([
+  ...['1', 't', 'T', 'true', 'True', 'TRUE'].map((word) => [word, true] as const),
+  ...['0', 'f', 'F', 'false', 'False', 'FALSE'].map((word) => [word, false] as const),
+]);
+
+export const maxPositionals = ({ positionals }: Command): number =>
+  positionals === undefined ? 0 : positionals.includes('…') ? Infinity : 1;
+
+function unknownFlag(where: string, words: readonly string[], { rawName, index }: Token, known: readonly FlagName[]): Problem {
+  // `-canary` is split into letters, so the suggestion goes by the whole word.
+  const [typed = ''] = (words[index] ?? '').split('=');
+  const names = known.map((name) => `--${name}`);
+  return new Problem('USAGE', { where, detail: `unknown option '${rawName}'`, help: suggesting(typed, names, `see ${where} --help`) });
+}
+
+/** Adds a suggestion to a command's complaint about the value of a flag. */
+export function withSuggestedValue(error: unknown, command: Command, flags: FlagValues): unknown {
+  if (!(error instanceof Problem)) return error;
+  const { where, detail, help } = error.facts;
+  for (const name of command.flags) {
+    const [typed, values] = [flags[name], flagValues(command, name)];
+    if (typeof typed !== 'string' || values.length === 0 || values.includes(typed) || /did you mean/.test(detail + help)) continue;
+    if (where.endsWith(`--${name}`) || detail.includes(JSON.stringify(typed)))
+      return new Problem(error.code, { where, detail, help: suggesting(typed, values, help) });
+  }
+  return error;
+}

@@ -1,5 +1,6 @@
 import { type FlagName, flagRow, type FlagValues } from './flags.js';
 import { Problem } from '../problem/problem.js';
+import { suggesting } from '../problem/suggestions.js';
 import type { RunOptions } from '../run-options.js';
 
 /** One call of a command. */
@@ -25,6 +26,8 @@ export interface Command {
   readonly flags: readonly FlagName[];
   /** Descriptions of flags whose values or defaults differ for this command. */
   readonly flagHelp?: Readonly<Partial<Record<FlagName, string>>>;
+  /** What `-o` takes, if not every format. */
+  readonly formats?: readonly string[];
   readonly example: string;
   /** Beyond 0 and 1. */
   readonly exitCodes?: Readonly<Record<number, string>>;
@@ -34,13 +37,20 @@ export interface Command {
 
 export const flagAbout = ({ flagHelp }: Command, name: FlagName): string => flagHelp?.[name] ?? flagRow(name).about;
 
+/** The values of a flag that takes one of a few. Empty for any other flag. */
+export function flagValues(command: Command | undefined, name: FlagName): readonly string[] {
+  const { value = '', values = value.includes('|') && value === value.toLowerCase() ? value.split('|') : [] } = flagRow(name);
+  return (name === 'output' && command?.formats) || values;
+}
+
 /** The command of that name; a `Problem` where there is none. */
 export function commandNamed(commands: readonly Command[], name: string): Command {
   const command = commands.find((row) => row.name === name);
   if (command !== undefined) return command;
+  const names = commands.map((row) => row.name);
   throw new Problem('USAGE', {
     where: 'kubectl inplace',
     detail: `unknown command ${JSON.stringify(name)}`,
-    help: `commands: ${commands.map((row) => row.name).join(', ')}`,
+    help: suggesting(name, names, `commands: ${names.join(', ')}`),
   });
 }

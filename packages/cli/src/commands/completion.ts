@@ -1,15 +1,16 @@
-import type { Call, Command } from '../command-line/command.js';
-import { completionScript, shells } from '../help/completion.js';
+import type { Call } from '../command-line/command.js';
+import { completionScripts, shells } from '../help/completion.js';
 import { Problem } from '../problem/problem.js';
+import { suggesting } from '../problem/suggestions.js';
 
-/** A script that completes commands and flags. */
-export async function execute({ positionals, stdout }: Call, commands: readonly Command[]): Promise<void> {
-  const shell = shells.find((name) => name === positionals[0]);
+/** Prints the completion script for a shell or for kubectl. */
+export async function execute({ positionals: [typed = ''], stdout }: Call): Promise<void> {
+  const shell = shells.find((name) => name === typed);
   if (shell === undefined)
     throw new Problem('USAGE', {
       where: 'kubectl inplace completion',
       detail: 'missing or unsupported shell',
-      help: `one of ${shells.join(', ')}`,
+      help: suggesting(typed, shells, `one of ${shells.join(', ')}`),
     });
-  stdout.write(completionScript(shell, commands));
+  stdout.write(completionScripts[shell]);
 }

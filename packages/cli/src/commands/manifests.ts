@@ -2,6 +2,7 @@ import type { Call } from '../command-line/command.js';
 import { components } from '../manifests/components.js';
 import { documentOf, jsonOf } from '../output/data.js';
 import { Problem } from '../problem/problem.js';
+import { suggesting } from '../problem/suggestions.js';
 
 const usage = (detail: string, help: string): Problem => new Problem('USAGE', { where: 'kubectl inplace manifests', detail, help });
 
@@ -11,7 +12,7 @@ export async function execute(call: Call): Promise<void> {
   const component = Object.hasOwn(components, name) ? components[name] : undefined;
   if (component === undefined) {
     const detail = name === '' ? 'a component is required' : `there is no component ${JSON.stringify(name)}`;
-    throw usage(detail, `use one of ${Object.keys(components).join(', ')}`);
+    throw usage(detail, suggesting(name, Object.keys(components), `use one of ${Object.keys(components).join(', ')}`));
   }
   const { output = 'yaml', ...given } = call.flags;
   if (output !== 'yaml' && output !== 'json')

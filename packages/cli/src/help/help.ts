@@ -7,7 +7,7 @@ export function overview(commands: readonly Command[]): string {
   return [
     'kubectl inplace: check, follow and control in-place node updates',
     '',
-    'usage: kubectl inplace COMMAND [ARGUMENTS] [FLAGS]',
+    'usage: kubectl inplace [FLAGS] COMMAND [ARGUMENTS] [FLAGS]',
     '',
     ...commands.map(({ name, summary }) => `  ${name.padEnd(width)}  ${summary}`),
     '',

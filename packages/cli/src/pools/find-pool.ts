@@ -11,6 +11,7 @@ import {
   poolSnapshots,
 } from '@gardener-inplace/state-machine';
 import { Problem } from '../problem/problem.js';
+import { suggesting } from '../problem/suggestions.js';
 
 export const shootInfoName = { namespace: 'kube-system', name: 'shoot-info' } as const;
 
@@ -67,7 +68,11 @@ export function onlyPool<Pool extends { readonly name: string }>(pools: readonly
   throw new Problem('POOL_UNKNOWN', {
     where: `pool ${name}`,
     detail: 'no in-place pool has this name',
-    help: knownPools(pools),
+    help: suggesting(
+      name,
+      pools.map((pool) => pool.name),
+      knownPools(pools),
+    ),
   });
 }
 

@@ -1,6 +1,7 @@
 import type { Node } from '@gardener-inplace/api';
 import { type Leader, type NodeMarks, type Phase, viewPool } from '@gardener-inplace/state-machine';
 import { Problem } from '../problem/problem.js';
+import { suggesting } from '../problem/suggestions.js';
 import { knownPools, type LoadedPools } from './find-pool.js';
 
 /** A node with what is known about its pool. */
@@ -40,7 +41,7 @@ export function indexMembers(loaded: LoadedPools): (name: string) => PoolMember 
     throw new Problem('NODE_UNKNOWN', {
       where: `node/${name}`,
       detail: 'the node is not in an in-place pool',
-      help: knownPools([...loaded.pools, ...loaded.nodePools]),
+      help: suggesting(name, [...byName.keys()], knownPools([...loaded.pools, ...loaded.nodePools])),
     });
   };
 }

@@ -19,6 +19,39 @@ describe('path', () => {
     });
   });
 
+  it.each([
+    ['-f shoot.yaml --to 1.32', 'gardenlinux:1443.8.0', '1.32.4'],
+    ['-f shoot.yaml demo --pool hand --to gardenlinux:1592.2.0', 'gardenlinux:1592.2.0', '1.31.8'],
+    ['-f shoot.yaml --from 1.32.4 --to v1.33.1,gardenlinux:1592.2.0', 'gardenlinux:1592.2.0', '1.33.1'],
+    ['--from 1.31.8,gardenlinux:1443.8.0 --to 1.32.4', 'gardenlinux:1443.8.0', '1.32.4'],
+    ['--from 1.31.8 --to 1.32.4', '<none>', '1.32.4'],
+  ])('keeps what is left out of %s', async (words, image, kubernetes) => {
+    const { code, stdout } = await withFixtures(['path', '--cloudprofile', 'cloudprofile.yaml', ...words.split(' ')]);
+    const [, ...steps] = stdout.trimEnd().split('\n');
+    expect([code, steps.map((step) => step.split(/ +/).slice(1, 3))]).toEqual([0, [[kubernetes, image]]]);
+  });
+
+  it.each([
+    ['--from 1.31.8 --to gardenlinux:1592.2.0', 'the current image version is unknown'],
+    ['--from gardenlinux:1443.8.0 --to 1.32.4', 'the current Kubernetes version is unknown'],
+    ['--from 1.31.8, --to 1.32.4', 'is not a version'],
+    ['--from 1.31.8 --to gardenlinux', 'is not a version'],
+    ['-f shoot.yaml --pool hnad --to 1.32', 'did you mean hand?'],
+    ['-f - --to 1.32', 'choose one with --pool: a, b'],
+  ])('does not guess at %s', async (words, message) => {
+    const pool = (name: string, version: string) => ({
+      name,
+      minimum: 1,
+      maximum: 1,
+      updateStrategy: 'AutoInPlaceUpdate',
+      machine: { type: 'm', image: { name: 'gardenlinux', version } },
+    });
+    const provider = { type: 'metal', workers: [pool('a', '1443.8.0'), pool('b', '1592.2.0')] };
+    const stdin = JSON.stringify({ kind: 'Shoot', spec: { region: 'dc-west', kubernetes: { version: '1.31.8' }, provider } });
+    const outcome = await withFixtures(['path', '--cloudprofile', 'cloudprofile.yaml', ...words.split(' ')], { stdin });
+    expect(outcome).toEqual({ code: 1, stdout: '', stderr: expect.stringContaining(message) });
+  });
+
   it('marks versions that have expired', async () => {
     const kubernetes = '{versions: [{version: 1.32.4, expirationDate: "2020-01-01T00:00:00Z"}, {version: 1.33.1}]}';
     const images = '[{name: os, versions: [{version: 1.0.0}]}]';
@@ -63,14 +96,14 @@ describe('path', () => {
     });
   });
 
-  it.each(['1.31.8', '1.31.8,gardenlinux', ',:', '1.31.8,garden:linux:1'])('does not take %j for versions', async (from) => {
+  it.each(['1.31.8,gardenlinux', ',:', '1.31.8,garden:linux:1'])('does not take %j for versions', async (from) => {
     expect(await path(from, '1.32.4,gardenlinux:1443.8.0')).toEqual({
       code: 1,
       stdout: '',
       stderr: lines(
-        `error: "${from}" is not a valid pair of versions (USAGE)`,
+        `error: "${from}" is not a version or a pair of versions (USAGE)`,
         '  where: kubectl inplace path --from',
-        '  help: write KUBERNETES,IMAGE:VERSION, for example 1.31.1,gardenlinux:1592.1.0',
+        '  help: write KUBERNETES, IMAGE:VERSION or both, for example 1.31.1,gardenlinux:1592.1.0',
       ),
     });
   });
