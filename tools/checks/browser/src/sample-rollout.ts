@@ -2,10 +2,15 @@ import { Readable } from 'node:stream';
 import { marks, type Node } from '@gardener-inplace/api';
 import { run } from '@gardener-inplace/cli';
 
-/** A manual pool in three zones whose nodes wait for an update. The fifth is held, and the ninth has failed if there is a `failure`. */
+/**
+ * A manual pool in three zones whose nodes wait for an update. The fifth is held, and the ninth has failed if there is a `failure`. The
+ * last is new, and has the target versions.
+ */
 const sampleNodes = (count: number, prefix: string, failure: string | undefined): readonly Node[] =>
   Array.from({ length: count }, (_, index) => {
     const isFailed = index === 8 && failure !== undefined;
+    const isNew = index === count - 1;
+    const nodeInfo = { kubeletVersion: isNew ? 'v1.36.2' : 'v1.35.4', osImage: `Garden Linux ${isNew ? '1592.4' : '1592.1'}` };
     const update = { type: marks.inPlaceCondition, status: 'True', reason: 'UpdateFailed', lastTransitionTime: '2027-03-01T21:30:00Z' };
     return {
       apiVersion: 'v1',
@@ -15,7 +20,7 @@ const sampleNodes = (count: number, prefix: string, failure: string | undefined)
         labels: {
           [marks.pool]: 'gpu',
           [marks.zone]: `rack-${'abc'.charAt(Math.floor((index * 3) / count))}`,
-          [marks.candidate]: 'true',
+          ...(!isNew && { [marks.candidate]: 'true' }),
           ...(isFailed && { [marks.selected]: 'true', [marks.updateResult]: 'failed' }),
         },
         annotations: {
@@ -23,9 +28,16 @@ const sampleNodes = (count: number, prefix: string, failure: string | undefined)
           ...(isFailed && { [marks.updateFailedReason]: failure }),
         },
       },
-      status: { conditions: [{ type: 'Ready', status: 'True' }, ...(isFailed ? [update] : [])] },
+      status: { nodeInfo, conditions: [{ type: 'Ready', status: 'True' }, ...(isFailed ? [update] : [])] },
     } as Node;
   });
+
+const shootInfo = {
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { namespace: 'kube-system', name: 'shoot-info' },
+  data: { projectName: 'dev', shootName: 'demo' },
+};
 
 export const samplePolicy = '--window 22:00-04:00 --minutes-per-node 45'.split(' ');
 
@@ -39,7 +51,7 @@ export interface Sample {
 export async function samplePage(args: readonly string[], { count, prefix, failure }: Sample): Promise<string> {
   let [page, errors] = ['', ''];
   const code = await run([...args, '-f', '-', '-o', 'html'], {
-    stdin: Readable.from([JSON.stringify({ apiVersion: 'v1', kind: 'List', items: sampleNodes(count, prefix, failure) })]),
+    stdin: Readable.from([JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [shootInfo, ...sampleNodes(count, prefix, failure)] })]),
     stdout: { write: (text) => (page += text) },
     stderr: { write: (text) => (errors += text) },
     env: {},
