@@ -21,7 +21,7 @@ export async function execute(call: Call): Promise<void> {
   formatOf(call);
   const subject = subjectOf(call);
   const policy = await readPolicy(call);
-  const loaded = await loadPools(call);
+  const loaded = await loadPools(call, { about: 'reports', subject });
   const pools = reportPools(loaded, policy, nowOf(call));
   const answer = answerOf(subject, pools);
   if (answer === undefined) {
