@@ -1,3 +1,4 @@
+import { marks } from '@gardener-inplace/api';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { type Landscape, startLandscape } from './landscape/landscape.js';
 import { namespace, poolFixture } from './landscape/pools.js';
@@ -9,6 +10,7 @@ const inplace = (line: string) =>
 
 beforeAll(async () => {
   landscape = await startLandscape([poolFixture('workers', 'Manual', 2)]);
+  landscape.changeNode('workers-1', (node) => ({ ...node, metadata: { ...node.metadata, labels: { [marks.pool]: 'workers' } } }));
 });
 
 afterAll(() => landscape.stop());
@@ -52,6 +54,11 @@ describe('a typo', () => {
     ['status wrokers', 'workers'],
     ['explain worker-2', 'workers-2'],
     ['retry worker-1', 'workers-1'],
+    ['hold worker-1', 'workers-1'],
+    ['set-aside worker-1 --because gone', 'workers-1'],
+    ['drain-check wrokers', 'workers'],
+    ['pause wrokers', 'workers'],
+    ['roll wrokers --yes', 'workers'],
   ])('in "%s" gets the suggestion %s', async (line, meant) => {
     expect(await inplace(line)).toEqual({ code: 1, stdout: '', stderr: expect.stringContaining(`help: did you mean ${meant}?`) });
   });

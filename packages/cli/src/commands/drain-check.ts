@@ -10,6 +10,7 @@ import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
 import { knownPools, type LoadedPools } from '../pools/find-pool.js';
 import { hasPlacedPods, loadObjects, noteMissingVolumes } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
+import { suggesting } from '../problem/suggestions.js';
 
 interface Target {
   /** Undefined for a node that is in no in-place pool. */
@@ -115,10 +116,11 @@ function targetsOf(
   if (subject === undefined && ofPool.length > 0 && others.length > 0)
     writeLine(call.stderr, `note: skipping ${counted(others.length, 'node')} in no in-place pool; name a node to check it`);
   if (found.length > 0) return found;
+  const names = [...byPool.flat(), ...others].flatMap(({ pool, node }) => [pool ?? node, node]);
   throw new Problem('POOL_UNKNOWN', {
     where: subject ?? 'kubectl inplace drain-check',
     detail: `found no nodes to check${subject === undefined ? '' : ' under this name'}`,
-    help: byPool.length > 0 ? knownPools([...pools, ...nodePools]) : noNodesHelp(call),
+    help: suggesting(subject ?? '', names, byPool.length > 0 ? knownPools([...pools, ...nodePools]) : noNodesHelp(call)),
   });
 }
 

@@ -114,6 +114,11 @@ function nextSteps({ next, leader }: PoolReport): readonly string[] {
   return next.length === 0 ? ['  next steps: none'] : ['  next steps:', ...next.map((line) => `    ${line}`)];
 }
 
+/** A sentence may give the time in the policy's zone. */
+const mentions = (sentence: string, time: string): boolean =>
+  sentence.match(/\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-]\d\d:\d\d)/g)?.some((each) => Math.abs(Date.parse(each) - Date.parse(time)) < 1000) ===
+  true;
+
 function nodeText(
   { pool, orchestration, report: { versions } }: ReportedPool,
   report: NodeReport,
@@ -124,7 +129,7 @@ function nodeText(
   return [
     `node/${report.missingNode ?? report.node} of pool ${pool}: ${phase}`,
     `  ${waitsFor}: ${shorten(detail)}`,
-    ...(until === undefined || detail.includes(until) ? [] : [`  until: ${until} at the latest`]),
+    ...(until === undefined || mentions(detail, until) ? [] : [`  until: ${until} at the latest`]),
     ...agentProblems.map((problem) => `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`),
     ...versionLines((part) => nodeVersionText(report, versions, part)),
     ...(orchestration === 'Unknown' ? [] : [`  machine: ${machine}, ${isUpdated ? 'up to date' : 'outdated'}`]),

@@ -1,11 +1,12 @@
 import { type Node, resources, timeOf } from '@gardener-inplace/api';
 import { readDuration } from '@gardener-inplace/api/helpers';
-import { isKubeError } from '@gardener-inplace/kube-runtime';
+import { isKubeError, listAll } from '@gardener-inplace/kube-runtime';
 import { decodeNode, type Hold, holdPatch } from '@gardener-inplace/state-machine';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
+import { suggesting } from '../problem/suggestions.js';
 import { nowOf } from '../run-options.js';
 import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
@@ -44,7 +45,10 @@ async function getNode({ target, options }: Cluster, name: string): Promise<Node
     return await target.get<Node>(resources.nodes, { name }, options);
   } catch (error) {
     if (!isKubeError(error, 'NotFound')) throw error;
-    throw new Problem('NODE_UNKNOWN', { where: `node/${name}`, detail: 'node not found', help: 'kubectl get nodes lists them' });
+    const transform = ({ metadata }: Node): Node => ({ metadata: { name: metadata?.name ?? '' } });
+    const others = await listAll(target, resources.nodes, { ...options, transform }).catch(() => undefined);
+    const help = suggesting(name, others?.items.map(({ metadata }) => metadata?.name ?? '') ?? [], 'kubectl get nodes lists them');
+    throw new Problem('NODE_UNKNOWN', { where: `node/${name}`, detail: 'node not found', help });
   }
 }
 

@@ -9,6 +9,7 @@ import { readLease } from '../conductor/start.js';
 import { writeLine } from '../output/sanitize.js';
 import { knownPools, narrowPools } from '../pools/find-pool.js';
 import { Problem } from '../problem/problem.js';
+import { suggesting } from '../problem/suggestions.js';
 import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
 import { exitCodeFor } from '../steering/unchanged.js';
@@ -78,7 +79,12 @@ async function decide(call: Call, cluster: Cluster, name: string, decision: SetA
   const where = `node/${name}`;
   if (found === undefined) {
     const help = knownPools(visible) + (wanted === undefined ? '; if it was the last node of its pool, name the pool with --pool' : '');
-    throw new Problem('NODE_UNKNOWN', { where, detail: 'the node is in no pool, and no rollout has lost it', help });
+    const names = loaded.objects.nodes.map(({ metadata }) => metadata?.name ?? '');
+    throw new Problem('NODE_UNKNOWN', {
+      where,
+      detail: 'the node is in no pool, and no rollout has lost it',
+      help: suggesting(name, names, help),
+    });
   }
   if (other !== undefined) throw usage(`several pools know ${where}`, 'name one with --pool, and its namespace with -n');
   const { pool, lease, result } = found;

@@ -12,7 +12,7 @@ import { forecastPools, type SimulatedPool } from '../pools/forecasts.js';
 import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
-import { forecastPage } from '../timeline/pools.js';
+import { contextName, forecastPage } from '../timeline/pools.js';
 
 const shownReasons = 10;
 
@@ -29,10 +29,11 @@ export async function execute(call: Call): Promise<void> {
   for (const line of pools.flatMap((pool) => leftOutNotes(pool, formatOf(call) === 'wide'))) writeLine(call.stderr, line);
   // Scripts read the column AFTER as minutes.
   const afterText = call.stdout.isTTY ? minutesText : (minutes: number) => `${Number(minutes.toFixed(2))}m`;
+  const context = await contextName(call);
   print(call, {
     data: { pools },
     blocks: ({ isWide }) => blocksOf(pools, isWide, afterText),
-    html: () => forecastPage(pools, loaded, blocksOf(pools, true)),
+    html: () => forecastPage(pools, loaded, blocksOf(pools, true), context),
     names: pools.flatMap(({ rollout }) => rollout.waves.flatMap(({ nodes }) => nodes.map((node) => `node/${node}`))),
   });
 }

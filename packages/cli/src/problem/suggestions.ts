@@ -7,7 +7,8 @@ const plain = (word: string): string => word.slice(0, 300).toLowerCase().replace
 function nearWords(typed: string, known: readonly string[]): readonly string[] {
   const word = plain(typed);
   const tolerance = word.length < 3 ? 0 : word.length < 6 ? 1 : 2;
-  const words = [...new Set(known)].filter((each) => each !== typed);
+  // A word that exists, but does not apply here, is no typo.
+  const words = known.includes(typed) ? [] : [...new Set(known)];
   const distances = words.map((each) =>
     Math.abs(plain(each).length - word.length) > tolerance ? Infinity : editDistance(word, plain(each)),
   );

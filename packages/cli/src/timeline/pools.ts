@@ -33,7 +33,12 @@ export function historyPage(
 }
 
 /** The page of `simulate`. */
-export function forecastPage(pools: readonly SimulatedPool[], loaded: LoadedPools, details: readonly Block[], context?: string): string {
+export function forecastPage(
+  pools: readonly SimulatedPool[],
+  loaded: LoadedPools,
+  details: readonly Block[],
+  context: string | undefined,
+): string {
   const reported = pools[0] === undefined ? [] : reportPools(loaded, {}, pools[0].rollout.now);
   const messages = new Map(loaded.objects.nodes.map((node) => [node.metadata?.name, decodeNode(node).marks.failureMessage]));
   const timelines = pools.map(({ pool, namespace, policy, rollout }): Timeline => ({

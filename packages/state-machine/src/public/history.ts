@@ -49,7 +49,7 @@ export function rolloutHistory(pool: NamedPool | NodePool, options: ExplainNodeP
     ...labelled('soak', soaks),
   ];
   const untimed = nodes.filter(({ phases }) => phases[0]?.phase === 'Succeeded' && phases[0].from === phases[0].to).length;
-  const gap = untimed === 0 ? '' : ` For ${untimed} of them only the end is known, so they are not counted as away.`;
+  const gap = untimed === 0 ? '' : ` For ${untimed} of them only the end is known, so they are not counted as unavailable.`;
   const note = `${facts.reports.filter(({ isUpdated }) => isUpdated).length} of ${facts.reports.length} up to date.${gap}`;
   const timeZone = isAmbiguousZone(policy.timeZone ?? '') ? undefined : policy.timeZone;
   const { limit = record?.maxUnavailable, versions } = facts;
