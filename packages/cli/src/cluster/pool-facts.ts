@@ -12,6 +12,7 @@ import {
 } from '@gardener-inplace/state-machine';
 import { type ClusterObjects, conductorFacts, type LoadedPools, type NeededPods, shootInfoName } from '../pools/find-pool.js';
 import type { Cluster } from './cluster.js';
+import { readConfiguredVersions } from './configured-versions.js';
 
 /** Who works on the pools of a namespace; nothing where the Leases can't be read. */
 export async function readLeaders(cluster: Cluster, namespace: string): Promise<ReturnType<typeof leadersOf>> {
@@ -64,7 +65,7 @@ export async function withFacts(cluster: Cluster, { pools, nodePools, objects }:
     pools: led.map((pool) => ({ ...pool, snapshot: { ...pool.snapshot, ...shootInfo, replicas } })),
     nodePools,
     leaders: new Map([...leaders].map(([namespace, { leader }]) => [namespace, leader])),
-    objects: { ...objects, ...shootInfo, replicas },
+    objects: { ...objects, ...shootInfo, replicas, configuredVersions: await readConfiguredVersions(cluster, nodes, isAsked) },
   };
 }
 

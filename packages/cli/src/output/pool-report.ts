@@ -16,7 +16,7 @@ import { advisedReport } from './advice.js';
 import { agentWarnings } from './agent-problems.js';
 import { type Block, table } from './block.js';
 import { shorten } from './sanitize.js';
-import { poolVersionText, unknown } from './versions.js';
+import { poolVersionText, unknown, withConfiguredTarget } from './versions.js';
 
 /** A pool with its report, as JSON shows it. Nodes alone show neither a namespace nor who selects them. */
 export type ReportedPool = { readonly namespace: string; readonly pool: string } & (
@@ -30,6 +30,8 @@ export function reportPools(loaded: LoadedPools, policy: PoolPolicy, now: string
   const given = Object.keys(policy).length > 0 ? policy : undefined;
   const fromNodes = (pool: NodePool): NodePoolReport =>
     explainNodePool(pool, { ...conductorFacts(objects, pool.name), policy: given, now });
+  const finished = <Report extends PoolReport | NodePoolReport>(pool: string, report: Report): Report =>
+    advisedReport(withConfiguredTarget(report, objects.configuredVersions?.get(pool)));
   const fromMachines = ({ namespace, name, snapshot }: NamedPool): ReportedPool => {
     const { isAuto } = viewPool(snapshot);
     const report = explain(snapshot, policy, now);
@@ -40,7 +42,7 @@ export function reportPools(loaded: LoadedPools, policy: PoolPolicy, now: string
       namespace,
       pool: name,
       orchestration: isAuto ? 'Auto' : 'Manual',
-      report: advisedReport(conducted ? withConductor(report, conducted) : report),
+      report: finished(name, conducted ? withConductor(report, conducted) : report),
       ...(conducted?.limit !== undefined && { conductorLimit: conducted.limit }),
     };
   };
@@ -50,7 +52,7 @@ export function reportPools(loaded: LoadedPools, policy: PoolPolicy, now: string
       namespace: '',
       pool: pool.name,
       orchestration: 'Unknown',
-      report: advisedReport(fromNodes(pool)),
+      report: finished(pool.name, fromNodes(pool)),
     })),
   ];
 }

@@ -1,4 +1,5 @@
 import type { NodeReport, PoolReport } from '@gardener-inplace/state-machine';
+import type { ConfiguredVersions } from '../pools/find-pool.js';
 
 type Versions = NonNullable<PoolReport['versions']>;
 type Part = keyof Versions;
@@ -7,6 +8,19 @@ export const unknown = '<unknown>';
 
 const labels: Readonly<Record<Part, string>> = { kubelet: 'kubelet', os: 'OS' };
 const parts = ['kubelet', 'os'] as const;
+
+/** Fills in the targets that no node shows yet. */
+export function withConfiguredTarget<Report extends Pick<PoolReport, 'versions'>>(report: Report, configured?: ConfiguredVersions): Report {
+  const { versions } = report;
+  if (versions === undefined || configured === undefined) return report;
+  const bare = (version: string): string => version.replace(/(\.0)+$/, '');
+  const change = (part: Part): Versions[Part] => {
+    const { from, to = configured[part] } = versions[part];
+    // `1592.4.0` is what a node with `Garden Linux 1592.4` runs already.
+    return to === undefined ? { from } : { from, to: from.find((each) => each.split(' ').map(bare).includes(bare(to))) ?? to };
+  };
+  return { ...report, versions: { kubelet: change('kubelet'), os: change('os') } };
+}
 
 /** `1.35.4 -> 1.36.2`, or one version if it stays. Undefined if nothing is known. */
 export function changeText({ from, to }: Versions[Part] = { from: [] }): string | undefined {

@@ -16,6 +16,9 @@ import { suggesting } from '../problem/suggestions.js';
 
 export const shootInfoName = { namespace: 'kube-system', name: 'shoot-info' } as const;
 
+/** The versions in the config of a pool's agents. That of the operating system comes without its name. */
+export type ConfiguredVersions = Readonly<Record<'kubelet' | 'os', string | undefined>>;
+
 /** Everything that was read from a cluster or from files. */
 export interface ClusterObjects extends PoolObjects {
   readonly leases?: readonly NonNullable<ConductorSnapshot['lease']>[];
@@ -23,6 +26,8 @@ export interface ClusterObjects extends PoolObjects {
   readonly areLeasesHidden?: boolean;
   /** The `data` of the ConfigMap `kube-system/shoot-info`. */
   readonly shootInfo?: Readonly<Record<string, string>>;
+  /** By pool. */
+  readonly configuredVersions?: ReadonlyMap<string, ConfiguredVersions>;
   /** The desired replicas of workloads that a rollout waits for, by UID. */
   readonly replicas?: Readonly<Record<string, number>>;
 }

@@ -27,7 +27,7 @@ export function historyPage(
       const note = node.note && (sentences.get(node.name) ?? node.note);
       return { ...node, note, failure: node.failure === node.note ? note : node.failure };
     });
-    return { ...history, nodes, pool: titleOf(pool.name, namespace, pools) };
+    return { ...history, nodes, versions: report?.versions, pool: titleOf(pool.name, namespace, pools) };
   });
   return timelinePage(pageTitle('Rollout so far', loaded, context), timelines, blocksHtml(details));
 }

@@ -1,8 +1,9 @@
-import { marks, type Node } from '@gardener-inplace/api';
+import { marks, type Node, resources } from '@gardener-inplace/api';
 import { conductorLease } from '@gardener-inplace/state-machine';
 import { describe, expect, it } from '@jest/globals';
 import { changeText } from '../../src/output/versions.js';
 import { gpuNode } from '../conductor/shoot-cluster.js';
+import { startLandscape } from '../landscape/landscape.js';
 import { poolFixture } from '../landscape/pools.js';
 import { type Given, lines, runCommand } from '../run-command.js';
 
@@ -66,6 +67,29 @@ describe('status', () => {
     const lease = { kind: 'Lease', metadata: { ...conductorLease('gpu'), annotations } };
     const row = await poolRow([deployment, oldSet, ...machines, old('gpu-1'), old('gpu-2'), lease]);
     expect(row.slice(0, 8)).toEqual(['gpu', 'Manual', '2', '0', '0', '0', '2', 'Waiting']);
+  });
+});
+
+describe("before the first node is updated, the agents' Secret", () => {
+  const config = (os: string): string => `spec:\n  inPlaceUpdates: {kubelet: 1.36.2, operatingSystemVersion: ${os}}\n`;
+  const open = ['1.35.4 -> <unknown>', 'Garden Linux 1592.1 -> <unknown>'];
+
+  it.each([
+    ['gives the target', 'new', config('1592.4.0'), ['1.35.4 -> 1.36.2', 'Garden Linux 1592.1 -> 1592.4.0']],
+    ['may keep the operating system', 'new', config('1592.1.0'), ['1.35.4 -> 1.36.2', 'Garden Linux 1592.1']],
+    ['says nothing while the nodes have applied it', 'old', config('1592.4.0'), open],
+    ['may be damaged', 'new', 'spec: [', open],
+    ['may hold something else', 'new', 'spec: {inPlaceUpdates: 5}', open],
+    ['may be missing', 'new', undefined, open],
+  ])('%s', async (_, checksum, text, cells) => {
+    const shoot = await startLandscape([]);
+    const node = old('gpu-1', { ...candidate, [marks.nodeAgentSecretName]: 'agents' });
+    shoot.cluster.store.put(resources.nodes, { ...node, metadata: { ...node.metadata, annotations: { [marks.appliedChecksum]: 'old' } } });
+    const metadata = { namespace: 'kube-system', name: 'agents', annotations: { [marks.secretChecksum]: checksum } };
+    if (text !== undefined) shoot.cluster.store.put(resources.secrets, { metadata, data: { 'osc.yaml': btoa(text) } });
+    const { stdout, stderr } = await shoot.inplace('status');
+    await shoot.stop();
+    expect([stdout.split('\n')[1]?.split(/ {3,}/).slice(-2), stderr]).toEqual([cells, '']);
   });
 });
 
