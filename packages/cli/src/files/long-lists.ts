@@ -105,7 +105,8 @@ export function itemsOfList(reader: FileReader, hasBrackets: boolean): AsyncIter
   let head: unknown;
   try {
     const part = reader.peek(layout.headLength);
-    head = parse({ ...part, text: part.text + layout.closing })[0]?.value;
+    const [first, second] = parse({ ...part, text: part.text + layout.closing });
+    if (second === undefined) head = first?.value;
   } catch {
     // These items belong to something else, or the document has a mistake, which is reported when it is parsed as a whole.
   }

@@ -131,7 +131,7 @@ describe('--policy', () => {
     },
   );
 
-  it.each(['policy: {sock: 1h}', 'policy: {waitForPods: yes}', 'logLevel: loud'])('refuses %s, as the controller does', async (line) => {
+  it.each(['policy: {sock: 1h}', 'policy: {waitForPods: maybe}', 'logLevel: loud'])('refuses %s, as the controller does', async (line) => {
     const file = `namespace: demo\n${line}`;
     await expect(parseControllerConfig(file, 'file')).rejects.toMatchObject({ name: 'ConfigError' });
     expect(await withPolicy(file)).toMatchObject({ stdout: '', stderr: expect.stringContaining('CONFIG_') });

@@ -60,6 +60,11 @@ describe('a long file', () => {
     for (const text of values.flatMap((value) => [yaml(value), json(value)])) expect(await read(text)).toHaveLength(1);
   });
 
+  it('keeps its items if a later document has items too', async () => {
+    const text = `kind: List\nitems: ${JSON.stringify(pods)}\n---\n${yaml(list)}`;
+    expect(await readObjects({ stdin: chunksOf(text, text.length * 2) }, '-')).toHaveLength(400);
+  });
+
   it.each([yaml, json])('yields its first object before its end is read (%#)', async (format) => {
     let [sent, sentAtFirst] = [0, 0];
     async function* stdin() {
