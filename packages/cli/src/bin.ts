@@ -9,6 +9,8 @@ const command = commandToken(process.argv.slice(2))?.value ?? '';
 const interrupted = new AbortController();
 // A handler would wait for a computation or for stdin, so commands with nothing to finish keep the default and end at once.
 const endsAtOnce = ['validate', 'path', 'impact', 'next', '__complete'].includes(command) || process.argv.includes('-');
+// On a machine with much memory, V8 lets the heap grow to four times what is in use, which for a large cluster is most of a gigabyte.
+if (!endsAtOnce || process.argv.includes('-')) process.getBuiltinModule('node:v8').setFlagsFromString('--heap-growing-percent=30');
 // A second Ctrl-C ends the process at once, as without us.
 for (const name of endsAtOnce ? [] : ['SIGINT', 'SIGTERM']) process.once(name, () => interrupted.abort());
 // A reader that has seen enough, such as `head`, is no failure, but must not turn a finding or a half-done job into exit code 0.
