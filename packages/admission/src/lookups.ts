@@ -40,7 +40,9 @@ function createLiveReads(client: KubeClient, sources: Sources): (name: SourceNam
   const running = new Map<string, Promise<Objects>>();
   const read = async (name: SourceName, selection: object): Promise<Objects> => {
     try {
-      const options = { ...selection, transform: trimmed(name), signal: AbortSignal.timeout(readMilliseconds) };
+      // The signal bounds all pages together. With the limit, the client begins no retry that would outlast it.
+      const limits = { signal: AbortSignal.timeout(readMilliseconds), timeoutMilliseconds: readMilliseconds };
+      const options = { ...selection, ...limits, transform: trimmed(name) };
       const { items } = await listAll(client, served[name], options);
       return new Map(items.map((object) => [keyOf(object), object]));
     } catch (error) {

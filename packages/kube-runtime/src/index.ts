@@ -16,6 +16,7 @@ export type { KubeConfigShape } from './client/access/kube-config.js';
 export type { Impersonation, ServerOptions } from './client/access/server.js';
 export { isKubeError, KubeError, type KubeErrorFacts } from './client/error.js';
 export type { KubeFetch } from './client/fetch-transport.js';
+export { createHttpAgent } from './client/proxy/agent.js';
 export { isExpired, listAll, type ListAllOptions } from './client/list-all.js';
 export type {
   CallOptions,

@@ -12,7 +12,6 @@ import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
-import { contextNamespace } from './context-namespace.js';
 
 /** The clusters that a command talks to; they are one, unless machines and nodes live apart. */
 export interface Cluster {
@@ -39,18 +38,18 @@ export async function withCluster<T>(
   const clock = createServerClock();
   const onRequest = (facts: RequestFacts): void => [clock.observe, observe].forEach((each) => each?.(facts));
   const opened: ClosableKubeClient[] = [];
-  const open = async (kubeconfig: string | undefined, context: string | undefined): Promise<KubeClient> => {
-    const client = await createKubeClient({ ...clientOptions(call), kubeconfig, context, onRequest });
+  const open = async (kubeconfig: string | undefined, context: string | undefined): Promise<ClosableKubeClient> => {
+    const client = await createKubeClient({ ...clientOptions(call), kubeconfig, context, env, onRequest });
     opened.push(client);
     return client;
   };
   try {
-    const control = await open(flags.kubeconfig ?? (env['KUBECONFIG'] || undefined), flags.context);
+    const control = await open(flags.kubeconfig || undefined, flags.context);
     const target = flags['target-kubeconfig'] === undefined ? control : await open(flags['target-kubeconfig'], undefined);
     return await work({
       control,
       target,
-      namespace: await namespaceOf(call),
+      namespace: await namespaceOf(call, control),
       options: { signal, timeoutMilliseconds },
       now: () => nowOf({ now: call.now ?? (() => new Date(clock.now())) }),
     });
@@ -65,9 +64,9 @@ const clientOptions = ({ stderr, version = 'unknown' }: Call) => ({
   onWarning: (text: string) => writeLine(stderr, `warning: ${text}`),
 });
 
-async function namespaceOf(call: Call): Promise<string | undefined> {
+async function namespaceOf(call: Call, { contextNamespace }: ClosableKubeClient): Promise<string | undefined> {
   if (call.flags['all-namespaces']) return undefined;
-  return call.flags.namespace ?? (await contextNamespace(call)) ?? (await inClusterNamespace()) ?? 'default';
+  return call.flags.namespace ?? contextNamespace ?? (await inClusterNamespace()) ?? 'default';
 }
 
 function requestTimeout({ flags, command }: Call): number | undefined {

@@ -1,14 +1,16 @@
 import { type Clock } from '../clock/clock.js';
 import { startTimeLimit, type TimeLimit } from '../clock/time-limit.js';
 import { isRecord } from '../record.js';
+import { type Answer, readAnswer, type WireAnswer } from './answer.js';
 import { KubeError } from './error.js';
 import type { CallOptions } from './port.js';
+import { type Attempt, waitAfterAnswer, waitAfterFailure, withRetries } from './retry.js';
 import { errorOfFailure, errorOfStatus, retryAfterOf } from './status.js';
-import { type Answer, readAnswer, type Transport, type WireAnswer } from './transport.js';
+import type { Transport, WireRequest } from './transport.js';
 import { userAgentOf } from './user-agent.js';
 import { warningsOf } from './warning.js';
 
-/** A finished request, for metrics. */
+/** A finished request, for metrics. Each retry is a request of its own. */
 export interface RequestFacts {
   readonly method: string;
   readonly host: string;
@@ -34,13 +36,15 @@ export interface Call extends CallOptions {
   readonly path: string;
   readonly contentType?: string;
   readonly body?: unknown;
+  /** False if the caller decides whether and when to try again. */
+  readonly retry?: boolean;
 }
 
 export interface Caller {
   /** Sends a call and parses the JSON answer; anything but 2xx rejects with a `KubeError`. */
   json(call: Call): Promise<object>;
   /** Opens a stream. The caller of this function releases the limit when it is done reading. */
-  stream(path: string, limit: TimeLimit): Promise<WireAnswer>;
+  stream(path: string, limit: TimeLimit, retry?: boolean): Promise<WireAnswer>;
   fail(failure: unknown, what: string, limit: TimeLimit): KubeError;
   readonly maximumResponseBytes: number;
   close(): void;
@@ -48,6 +52,8 @@ export interface Caller {
 
 export const defaultTimeoutMilliseconds = 30_000;
 const defaultMaximumBytes = 256 * 1024 * 1024;
+
+const nameOf = (method: string, path: string): string => `${method} ${path.split('?', 1)[0]}`;
 
 const parse = (answer: Answer, what: string): object => {
   try {
@@ -99,7 +105,7 @@ const once = (callback: ((text: string) => void) | undefined): ((text: string) =
   };
 };
 
-/** Sends calls to one API server, one way for all verbs: limit, credentials, User-Agent, warnings, errors. */
+/** Sends calls to one API server, one way for all verbs: limit, credentials, User-Agent, warnings, retries, errors. */
 export const createCaller = (transport: Transport, options: CallerOptions): Caller => {
   const { clock, onRequest, maximumResponseBytes = defaultMaximumBytes } = options;
   const warn = once(options.onWarning);
@@ -122,9 +128,30 @@ export const createCaller = (transport: Transport, options: CallerOptions): Call
     }
   };
 
+  const closing = new AbortController();
+
+  /** Resolves with a successful answer, whose body is still to be read. */
+  const send = (request: Omit<WireRequest, 'signal' | 'hold'>, limit: TimeLimit, retry = true): Promise<WireAnswer> => {
+    const { method, path, isWatch } = request;
+    const attempt = async (): Promise<Attempt<WireAnswer>> => {
+      let response: WireAnswer;
+      try {
+        response = await observed(method, () => transport.open({ ...request, signal: limit.signal, hold: limit.hold }));
+      } catch (failure) {
+        return { failure, waitSeconds: retry ? waitAfterFailure(method, failure) : undefined };
+      }
+      const { statusCode: code = 0, headers } = response;
+      if (isWatch ? code === 200 : code >= 200 && code <= 299) return { value: response };
+      const failure = errorOfAnswer(await readAnswer(response, maximumResponseBytes), nameOf(method, path), clock.now());
+      const isAsked = retry && retryAfterOf(headers, clock.now()) !== undefined;
+      return { failure, waitSeconds: isAsked ? waitAfterAnswer(code, failure.retryAfterSeconds) : undefined };
+    };
+    return withRetries(attempt, { clock, limit, closing: closing.signal });
+  };
+
   return {
-    json: async ({ method, path, contentType, body, signal, timeoutMilliseconds = defaultTimeoutMilliseconds }) => {
-      const what = `${method} ${path.split('?', 1)[0]}`;
+    json: async ({ method, path, contentType, body, retry, signal, timeoutMilliseconds = defaultTimeoutMilliseconds }) => {
+      const what = nameOf(method, path);
       const limit = startTimeLimit(clock, timeoutMilliseconds, signal);
       try {
         const text = serialize(body, what);
@@ -135,27 +162,20 @@ export const createCaller = (transport: Transport, options: CallerOptions): Call
             'Content-Length': String(Buffer.byteLength(text)),
           }),
         };
-        const response = await observed(method, () =>
-          transport.open({ method, path, headers, body: text, signal: limit.signal, hold: limit.hold }),
-        );
-        const answer = await readAnswer(response, maximumResponseBytes);
-        if (answer.code < 200 || answer.code > 299) throw errorOfAnswer(answer, what, clock.now());
-        return parse(answer, what);
+        const response = await send({ method, path, headers, body: text }, limit, retry);
+        return parse(await readAnswer(response, maximumResponseBytes), what);
       } catch (failure) {
         throw errorOfFailure(failure, what, limit);
       } finally {
         limit.release();
       }
     },
-    stream: async (path, limit) => {
-      const response = await observed('GET', () =>
-        transport.open({ method: 'GET', path, headers: common, signal: limit.signal, hold: limit.hold, isWatch: true }),
-      );
-      if (response.statusCode === 200) return response;
-      throw errorOfAnswer(await readAnswer(response, maximumResponseBytes), `GET ${path.split('?', 1)[0]}`, clock.now());
-    },
+    stream: (path, limit, retry) => send({ method: 'GET', path, headers: common, isWatch: true }, limit, retry),
     fail: errorOfFailure,
     maximumResponseBytes,
-    close: () => transport.close(),
+    close: () => {
+      closing.abort();
+      transport.close();
+    },
   };
 };

@@ -25,7 +25,12 @@ export interface KubeClientOptions {
   readonly context?: string | undefined;
   /** Address and credentials of the server, instead of a kubeconfig. */
   readonly server?: ServerOptions | undefined;
-  /** Sends the requests through another HTTP client. It replaces `kubeconfig`, `context`, `server` and `maximumRequestsInFlight`. */
+  /**
+   * Environment variables: `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY` as in kubectl, and `KUBECONFIG` and `HOME` (those of the process if
+   * both are missing). Login plugins get them on top of the process's own. Default: `process.env`.
+   */
+  readonly env?: Readonly<Record<string, string | undefined>> | undefined;
+  /** Sends the requests through another HTTP client. It replaces `kubeconfig`, `context`, `server`, `env` and `maximumRequestsInFlight`. */
   readonly fetch?: KubeFetch | undefined;
   /** Name and version of the program, as in `node-agent/1.2.3`; the platform is added. */
   readonly userAgent: string;
@@ -45,6 +50,8 @@ export interface KubeClientOptions {
 
 /** A `KubeClient` that owns its connections. */
 export interface ClosableKubeClient extends KubeClient {
+  /** The namespace of the kubeconfig's context, if it names one. Requests do not default to it. */
+  readonly contextNamespace?: string | undefined;
   /** Closes every connection; running calls and watches reject, and so do later ones. */
   close(): Promise<void>;
 }
@@ -57,7 +64,8 @@ const defaultWatchSeconds = 600;
 const watchGraceMilliseconds = 15_000;
 
 /**
- * Opens a client for one API server. Connections are made on first use and kept alive.
+ * Opens a client for one API server. Connections are made on first use and kept alive. Within its time limit, a request is repeated up
+ * to ten times after a 429 or 5xx with `Retry-After`, and a read also after a lost connection. An eviction is never repeated.
  *
  * @throws KubeError of reason `ClientConfiguration` when the configuration cannot be used.
  * @example
@@ -73,8 +81,9 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
       message: 'a client needs a userAgent, the name and version of its program',
     });
   const clock = options.clock ?? systemClock;
-  const { fetch: send, maximumRequestsInFlight = 10 } = options;
-  const transport = send === undefined ? createTransport(await openAccess(options), { maximumRequestsInFlight }) : transportThrough(send);
+  const { fetch: send, maximumRequestsInFlight = 10, env = process.env } = options;
+  const access = send === undefined ? await openAccess({ ...options, env }) : undefined;
+  const transport = access === undefined ? transportThrough(send) : createTransport(access, { maximumRequestsInFlight, env });
   const caller = createCaller(transport, { ...options, clock });
 
   const writeQuery = ({ fieldManager = options.fieldManager, dryRun, fieldValidation }: WriteOptions) => ({
@@ -84,6 +93,8 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
   });
 
   return {
+    contextNamespace: access?.namespace,
+
     get: async <T extends KubeObject>(...[resource, reference, call]: Parameters<KubeClient['get']>) =>
       (await caller.json({ ...call, method: 'GET', path: objectPath(resource, reference) })) as T,
 
@@ -100,7 +111,8 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
     },
 
     async *watch<T extends KubeObject>(...[resource, watch = {}]: Parameters<KubeClient['watch']>) {
-      const { namespace, signal, timeoutMilliseconds, timeoutSeconds = defaultWatchSeconds, idleMilliseconds = Infinity, ...query } = watch;
+      const { namespace, signal, timeoutMilliseconds, retry, ...rest } = watch;
+      const { timeoutSeconds = defaultWatchSeconds, idleMilliseconds = Infinity, ...query } = rest;
       // An answer's head comes at once, even when there is nothing to tell yet.
       const limit = startTimeLimit(clock, defaultTimeoutMilliseconds, signal);
       try {
@@ -110,7 +122,7 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
           allowWatchBookmarks: 'true',
           timeoutSeconds,
         });
-        const response = await caller.stream(path, limit);
+        const response = await caller.stream(path, limit, retry);
         const end = clock.monotonic() + (timeoutMilliseconds ?? timeoutSeconds * 1000 + watchGraceMilliseconds);
         const restart = () => limit.restart(Math.min(end - clock.monotonic(), idleMilliseconds));
         restart();
@@ -185,6 +197,8 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
         method: 'POST',
         path,
         body: { apiVersion: 'policy/v1', kind: 'Eviction', metadata, deleteOptions },
+        // A budget refuses with 429 too, and by the time it allows the eviction, the node may be on hold.
+        retry: false,
       });
     },
 

@@ -36,7 +36,7 @@ async function* chunksOf(answer: FetchAnswer, signal: AbortSignal): AsyncGenerat
 }
 
 /** HTTP through the caller's own client. */
-export const transportThrough = (send: KubeFetch): Transport => {
+export const transportThrough = (send: KubeFetch | undefined): Transport => {
   if (typeof send !== 'function') throw new KubeError({ code: 0, reason: 'ClientConfiguration', message: 'fetch must be a function' });
   const running = new Set<() => void>();
   let isClosed = false;

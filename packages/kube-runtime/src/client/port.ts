@@ -106,6 +106,11 @@ export interface WatchOptions extends CallOptions {
   readonly timeoutSeconds?: number | undefined;
   /** Rejects with `ClientTimeout` if nothing arrives for this long, not even a bookmark. Default: no limit. */
   readonly idleMilliseconds?: number | undefined;
+  /**
+   * Whether the client repeats a start that is throttled or loses its connection. A cache sets it to false, to learn at once that it is
+   * falling behind. Default: true.
+   */
+  readonly retry?: boolean | undefined;
 }
 
 /** A change to an object, or a bookmark to resume the watch from. */

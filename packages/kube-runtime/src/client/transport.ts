@@ -1,10 +1,11 @@
-import http, { type IncomingHttpHeaders, type IncomingMessage } from 'node:http';
+import http, { type IncomingMessage } from 'node:http';
 import https from 'node:https';
-import { pipeline } from 'node:stream';
-import { createGunzip } from 'node:zlib';
 import { onAbort } from '../clock/on-abort.js';
 import type { Access, Credentials } from './access/access.js';
+import { decompressed, type WireAnswer } from './answer.js';
 import { KubeError } from './error.js';
+import { agentFor, keepAliveProbeMilliseconds } from './proxy/agent.js';
+import { type Environment, hostOf, portOf, proxyFor } from './proxy/choose-proxy.js';
 
 export interface WireRequest {
   readonly method: string;
@@ -19,12 +20,6 @@ export interface WireRequest {
   readonly isWatch?: boolean;
 }
 
-/** An answer whose head has arrived. */
-export interface WireAnswer extends AsyncIterable<Buffer> {
-  readonly statusCode?: number | undefined;
-  readonly headers: IncomingHttpHeaders;
-}
-
 export interface Transport {
   /** For metrics. */
   readonly host: string;
@@ -36,73 +31,91 @@ export interface Transport {
 
 /** Below the keep-alive time of API servers and of Node's own servers (whose announced time the agent honours). */
 const idleMilliseconds = 60_000;
-const keepAliveProbeMilliseconds = 30_000;
 
 export const closed = (): KubeError => new KubeError({ code: 0, reason: 'ClientClosed', message: 'the client is closed' });
 
-const wasClosedWhileIdle = (failure: unknown, request: http.ClientRequest): boolean =>
-  request.reusedSocket && ['ECONNRESET', 'EPIPE'].includes((failure as { code?: string }).code ?? '');
+export const isConnectionLost = (failure: unknown): boolean =>
+  ['ECONNRESET', 'EPIPE'].includes((failure as { code?: string } | undefined)?.code ?? '');
 
 /** HTTP over our own keep-alive agent: one connection carries any number of consecutive calls. */
-export const createTransport = (access: Access, options: { readonly maximumRequestsInFlight: number }): Transport => {
+export const createTransport = (
+  access: Access,
+  options: { readonly maximumRequestsInFlight: number; readonly env: Environment },
+): Transport => {
   const { server } = access;
   const isSecure = server.protocol === 'https:';
-  const agentOptions = {
-    keepAlive: true,
-    keepAliveMsecs: keepAliveProbeMilliseconds,
-    timeout: idleMilliseconds,
-    scheduling: 'lifo' as const,
-  };
-  const createAgent = (maxSockets: number) => {
-    const agent = new (isSecure ? https : http).Agent({ ...agentOptions, maxSockets });
-    const connect = agent.createConnection.bind(agent);
-    // An agent connects again for requests that waited for their turn, even once it and they were destroyed.
-    agent.createConnection = (target, done) => {
-      if (!isClosed) return connect(target, done);
-      done?.(closed(), undefined as never);
-      return undefined;
-    };
-    return agent;
-  };
-  const callAgent = createAgent(options.maximumRequestsInFlight);
-  const watchAgent = createAgent(Infinity);
+  const proxy = proxyFor(server, options.env, access.proxyUrl);
+  const agentOptions = { keepAlive: true, keepAliveMsecs: keepAliveProbeMilliseconds, timeout: idleMilliseconds };
+  const [callAgent, watchAgent] = [agentFor(server, proxy, agentOptions), agentFor(server, proxy, agentOptions)];
+  const turns = createTurns(options.maximumRequestsInFlight);
   const prefix = server.pathname.replace(/\/+$/, '');
-  const running = new Map<http.ClientRequest, (failure: Error) => void>();
+  const running = new Set<(failure: Error) => void>();
   let isClosed = false;
 
   const attempt = (wire: WireRequest, credentials: Credentials): Promise<IncomingMessage> =>
     new Promise((resolve, reject) => {
       // Asked last: the client may have been closed while credentials were fetched.
       if (isClosed) throw closed();
-      // TLS facts are part of the agent's pool name: a rotated certificate opens new connections and leaves running ones alone.
-      const request = (isSecure ? https : http).request({
-        ...(isSecure && credentials.tls),
-        host: server.hostname.replace(/^\[|\]$/g, ''),
-        port: server.port === '' ? (isSecure ? 443 : 80) : server.port,
-        method: wire.method,
-        path: `${prefix}${wire.path}`,
-        headers: { 'Accept-Encoding': 'gzip', ...headersOf(credentials), ...wire.headers },
-        agent: credentials.agent ?? (wire.isWatch ? watchAgent : callAgent),
-        signal: wire.signal,
-      });
-      running.set(request, reject);
-      request.once('close', () => running.delete(request));
-      request.once('socket', (socket) => socket.setKeepAlive(true, keepAliveProbeMilliseconds));
-      let isAnswered = false;
-      request.once('response', (response) => {
-        isAnswered = true;
-        resolve(response);
-      });
-      request.on('error', (failure) => {
-        // A server may close an idle connection just as a request leaves. Reading again is harmless, writing again might not be.
-        if (wire.method === 'GET' && !isAnswered && wasClosedWhileIdle(failure, request) && !wire.signal.aborted)
-          resolve(attempt(wire, credentials));
-        else reject(failure);
-      });
-      // A server that switches protocols unasked has its socket destroyed without an error and without a response.
-      request.once('close', () => isAnswered || reject(new Error('the connection was closed without a response')));
-      request.end(wire.body);
+      wire.signal.throwIfAborted();
+      let request: http.ClientRequest | undefined;
+      // A request without a socket reports nothing when it is destroyed.
+      const cancel = (failure: Error): void => {
+        request?.destroy(failure);
+        reject(failure);
+        end();
+      };
+      const start = (): void => {
+        try {
+          if (isClosed) throw closed();
+          request = startRequest(wire, credentials, resolve, reject).once('close', end);
+        } catch (failure) {
+          cancel(failure as Error);
+        }
+      };
+      const end = (): void => {
+        running.delete(cancel);
+        stopListening();
+        turns.leave(start);
+      };
+      const stopListening = onAbort(wire.signal, () => cancel(new Error('aborted')));
+      running.add(cancel);
+      if (wire.isWatch) start();
+      else turns.enter(start);
     });
+
+  const startRequest = (
+    wire: WireRequest,
+    credentials: Credentials,
+    resolve: (response: IncomingMessage | Promise<IncomingMessage>) => void,
+    reject: (failure: Error) => void,
+  ): http.ClientRequest => {
+    // TLS facts are part of the agent's pool name: a rotated certificate opens new connections and leaves running ones alone.
+    const request = (isSecure ? https : http).request({
+      // As in Go, an intermediate authority is trusted without its root.
+      ...(isSecure && { allowPartialTrustChain: true, ...credentials.tls }),
+      host: hostOf(server),
+      port: portOf(server),
+      method: wire.method,
+      path: `${prefix}${wire.path}`,
+      headers: { ...(!access.disableCompression && { 'Accept-Encoding': 'gzip' }), ...headersOf(credentials), ...wire.headers },
+      agent: wire.isWatch ? watchAgent : callAgent,
+    });
+    request.once('socket', (socket) => socket.setKeepAlive(true, keepAliveProbeMilliseconds));
+    let isAnswered = false;
+    request.once('response', (response) => {
+      isAnswered = true;
+      resolve(response);
+    });
+    request.on('error', (failure) => {
+      // A server may close an idle connection just as a request leaves. Reading again is harmless, writing again might not be.
+      if (wire.method === 'GET' && !isAnswered && request.reusedSocket && isConnectionLost(failure)) resolve(attempt(wire, credentials));
+      else reject(failure);
+    });
+    // A server that switches protocols unasked has its socket destroyed without an error and without a response.
+    request.once('close', () => isAnswered || reject(new Error('the connection was closed without a response')));
+    // With a string as the body, Node would encode the headers a second time.
+    return request.end(wire.body === undefined ? undefined : Buffer.from(wire.body));
+  };
 
   let waiting = 0;
   /** A plugin that hangs must outlive neither the call's limit nor the last one that waits for it. */
@@ -131,39 +144,19 @@ export const createTransport = (access: Access, options: { readonly maximumReque
     open: async (wire) => decompressed(await send(wire)),
     close: () => {
       isClosed = true;
-      // Each by itself: a destroyed agent keeps the requests that wait for their turn, and says nothing to them.
-      for (const [request, reject] of running) {
-        request.destroy(closed());
-        reject(closed());
-      }
+      for (const cancel of running) cancel(closed());
       callAgent.destroy();
       watchAgent.destroy();
       access.abandon?.();
-      access.close?.();
     },
   };
 };
 
-/** Decompresses as the reader asks for more, so every bound on a size counts the decompressed bytes. */
-const decompressed = (response: IncomingMessage): WireAnswer => {
-  const { statusCode, headers } = response;
-  if (headers['content-encoding']?.toLowerCase() !== 'gzip') return response;
-  return {
-    statusCode,
-    headers,
-    async *[Symbol.asyncIterator]() {
-      try {
-        yield* pipeline(response, createGunzip({ chunkSize: 64 * 1024 }), () => undefined);
-      } catch (failure) {
-        if (!String((failure as { code?: unknown }).code).startsWith('Z_')) throw failure;
-        throw new KubeError({ code: 0, reason: 'ClientResponse', message: 'the compressed response is incomplete or damaged' });
-      }
-    },
-  };
-};
-
-const headersOf = ({ headers }: Credentials): Record<string, string | string[]> =>
-  Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, typeof value === 'string' ? value : [...value]]));
+/** Go sends names such as that of an impersonated user as UTF-8, and Node writes every character of a header as one byte. */
+const headersOf = ({ headers }: Credentials): Record<string, string[]> =>
+  Object.fromEntries(
+    Object.entries(headers).map(([name, value]) => [name, [value].flat().map((text) => Buffer.from(text).toString('latin1'))]),
+  );
 
 export const untilAborted = <T>(work: Promise<T>, signal: AbortSignal): Promise<T> =>
   new Promise((resolve, reject) => {
@@ -171,22 +164,29 @@ export const untilAborted = <T>(work: Promise<T>, signal: AbortSignal): Promise<
     work.then(resolve, reject).finally(stopListening);
   });
 
-export interface Answer {
-  readonly code: number;
-  readonly headers: IncomingHttpHeaders;
-  readonly text: string;
-}
-
-/** Reads an answer to its end. One that is larger than the bound is refused: a list that large must be paged. */
-export const readAnswer = async (response: WireAnswer, maximumBytes: number): Promise<Answer> => {
-  const chunks: Buffer[] = [];
-  let size = 0;
-  for await (const chunk of response) {
-    size += chunk.length;
-    if (size > maximumBytes) {
-      throw new KubeError({ code: 0, reason: 'ClientResponse', message: `the response is larger than ${maximumBytes} bytes` });
+/**
+ * Starts requests in order, so many at a time. An agent's `maxSockets` would not count connections that a proxy is still opening, and
+ * would forget the waiting requests if those fail.
+ */
+const createTurns = (size: number) => {
+  const [waiting, started] = [new Set<() => void>(), new Set<() => void>()];
+  const next = (): void => {
+    for (const start of waiting) {
+      if (started.size >= size) return;
+      waiting.delete(start);
+      started.add(start);
+      start();
     }
-    chunks.push(chunk);
-  }
-  return { code: response.statusCode ?? 0, headers: response.headers, text: Buffer.concat(chunks).toString('utf8') };
+  };
+  return {
+    enter: (start: () => void): void => {
+      waiting.add(start);
+      next();
+    },
+    leave: (start: () => void): void => {
+      waiting.delete(start);
+      // A request closes just before its connection returns to the pool.
+      if (started.delete(start)) queueMicrotask(next);
+    },
+  };
 };

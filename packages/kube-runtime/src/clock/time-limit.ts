@@ -6,6 +6,8 @@ export interface TimeLimit {
   readonly signal: AbortSignal;
   /** Why the signal aborted. */
   readonly cause: () => 'timeout' | 'caller' | undefined;
+  /** Milliseconds until time runs out. */
+  left(): number;
   /** Counts again from now. */
   restart(milliseconds: number): void;
   /** Stops counting; the function that comes back counts again, from its call. */
@@ -25,15 +27,18 @@ export const startTimeLimit = (clock: Clock, milliseconds: number, caller?: Abor
     cause ??= why;
     controller.abort();
   };
+  let end = clock.monotonic() + milliseconds;
   let timer = clock.startTimer(milliseconds, () => abort('timeout'));
   const stopListening = onAbort(caller, () => abort('caller'));
   const restart = (next: number): void => {
     timer.cancel();
+    end = clock.monotonic() + next;
     timer = clock.startTimer(next, () => abort('timeout'));
   };
   return {
     signal: controller.signal,
     cause: () => cause,
+    left: () => end - clock.monotonic(),
     restart,
     hold: () => {
       timer.cancel();

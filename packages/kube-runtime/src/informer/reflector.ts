@@ -94,7 +94,8 @@ export const reflect = async <T extends KubeObject>(
     const timeoutSeconds = watchSeconds.least + Math.floor(random() * watchSeconds.spread);
     const { idleMilliseconds } = options;
     const request = { ...selection, signal: limit?.signal ?? signal, resourceVersion: version, timeoutSeconds, idleMilliseconds };
-    for await (const event of client.watch<T>(resource, request)) {
+    // While the client repeated a failed start, the cache would look healthy.
+    for await (const event of client.watch<T>(resource, { ...request, retry: false })) {
       if (signal.aborted) return;
       heard();
       limit?.restart(idleMilliseconds);

@@ -40,7 +40,8 @@ export const createLeaseLock = (options: LeaseLockOptions): LeaseLock => {
   const limited = async <T>(signal: AbortSignal | undefined, send: (call: CallOptions) => Promise<T>): Promise<T> => {
     const limit = startTimeLimit(clock, requestMilliseconds, signal);
     try {
-      return await send({ signal: limit.signal });
+      // A client that knows the limit begins no retry that would outlast it.
+      return await send({ signal: limit.signal, timeoutMilliseconds: requestMilliseconds });
     } finally {
       limit.release();
     }

@@ -31,8 +31,8 @@ describe('errors', () => {
       (_, response, sequence) => json(response, 503, {}, { 'retry-after': sequence === 1 ? '7' : 'Thu, 01 Jan 2026 00:00:09 GMT' }),
       { clock },
     );
-    expect((await failureOf(client.get(nodes, { name: 'a' }))).retryAfterSeconds).toBe(7);
-    expect((await failureOf(client.get(nodes, { name: 'a' }))).retryAfterSeconds).toBe(9);
+    expect((await failureOf(client.get(nodes, { name: 'a' }, { timeoutMilliseconds: 5000 }))).retryAfterSeconds).toBe(7);
+    expect((await failureOf(client.get(nodes, { name: 'a' }, { timeoutMilliseconds: 5000 }))).retryAfterSeconds).toBe(9);
   });
 
   it('waits five minutes at most, whatever the server asks for', async () => {

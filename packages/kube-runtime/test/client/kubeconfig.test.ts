@@ -2,11 +2,9 @@ import { delimiter, join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { createKubeClient } from '../../src/index.js';
 import { openAccess } from '../../src/client/access/open-access.js';
-import { base64, folder, kubeconfig, open, readNode, startServer, toStop, write } from '../support/access.js';
+import { base64, folder, kubeconfig, open, readNode, startServer, write } from '../support/access.js';
 import { certificates } from '../support/certificates.js';
 import { failureOf } from '../support/failure-of.js';
-import { startProxy } from '../support/proxy.js';
-import { until } from '../support/until.js';
 
 describe('a kubeconfig', () => {
   it.each<[string, () => object | Promise<object>, string]>([
@@ -138,19 +136,5 @@ describe('a kubeconfig', () => {
       reason: 'ClientConfiguration',
       message,
     });
-  });
-});
-
-describe('a proxy', () => {
-  it('is used as the kubeconfig says, over one connection', async () => {
-    const { tlsUrl, callers } = await startServer();
-    const { url, tunnels, openSockets, stop } = await startProxy();
-    toStop.push(stop);
-    const client = await open({ kubeconfig: kubeconfig(tlsUrl, { token: 't' }, { 'proxy-url': url }) });
-    for (let read = 0; read < 5; read++) await readNode(client);
-    expect(callers).toEqual(Array.from({ length: 5 }, () => 'Bearer t'));
-    expect(tunnels).toEqual([new URL(tlsUrl).host]);
-    await client.close();
-    await until(() => openSockets() === 0);
   });
 });

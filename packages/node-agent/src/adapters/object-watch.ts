@@ -91,7 +91,7 @@ export async function keepWatching<T extends KubeObject>(watch: ObjectWatch<T>, 
     const timeoutSeconds = 300 + Math.floor(Math.random() * 240);
     const options = { resourceVersion, timeoutSeconds, idleMilliseconds: (timeoutSeconds + 30) * 1000, signal: attempt.signal };
     try {
-      for await (const event of watch.open(options)) {
+      for await (const event of watch.open({ ...options, retry: false })) {
         hasAnswered = true;
         resourceVersion = event.type === 'BOOKMARK' ? event.resourceVersion : event.object.metadata?.resourceVersion;
         if (event.type === 'BOOKMARK') continue;

@@ -1,5 +1,6 @@
 import { get as getPlain } from 'node:http';
 import { get as getSecure } from 'node:https';
+import { createHttpAgent } from '@gardener-inplace/kube-runtime';
 import type { FileSystem, RegistryProbe } from '../ports.js';
 import { messageOf } from '../problems/problem.js';
 
@@ -20,17 +21,28 @@ export const createRegistryProbe = (files: Pick<FileSystem, 'read'>): RegistryPr
   },
 });
 
-/** One GET without credentials. Redirects are not followed, and the body is not read. */
+/** One GET without credentials, through the environment's proxy. Redirects are not followed, and the body is not read. */
 const probe: RegistryProbe['probe'] = (url, authorities, signal) =>
   new Promise<undefined>((resolve, reject) => {
+    signal.throwIfAborted();
     const get = new URL(url).protocol === 'http:' ? getPlain : getSecure;
     const trust = authorities.length > 0 && { ca: authorities.map((pem) => Buffer.from(pem)) };
-    const request = get(url, { signal, agent: false, ...trust }, (response) => {
+    const agent = createHttpAgent(url);
+    const request = get(url, { agent, ...trust }, (response) => {
       resolve(undefined);
       response.destroy();
     });
-    const timer = setTimeout(() => request.destroy(new Error(`no answer within ${timeout / 1000} s`)), timeout);
-    request.on('error', reject).once('close', () => clearTimeout(timer));
+    // Destroying the request would not end its wait for a proxy.
+    const stop = (): void => {
+      reject(new Error(`no answer within ${timeout / 1000} s`));
+      agent.destroy();
+    };
+    const timer = setTimeout(stop, timeout);
+    signal.addEventListener('abort', stop);
+    request.on('error', reject).once('close', () => {
+      clearTimeout(timer);
+      signal.removeEventListener('abort', stop);
+    });
   }).catch((error: unknown) => {
     signal.throwIfAborted();
     return messageOf(error);

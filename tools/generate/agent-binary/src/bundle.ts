@@ -14,7 +14,7 @@ export interface Bundle {
 
 /**
  * Large libraries that most runs never load. V8 keeps all source of the main script in memory, while an asset stays on disk until it is
- * read. Only the kubeconfig reader of client-node is used, for proxies and auth providers.
+ * read. Only the kubeconfig reader of client-node is used, for auth providers.
  */
 const onDemand = [
   { name: '@kubernetes/client-node', user: 'kube-runtime', entry: "export { KubeConfig } from '@kubernetes/client-node/dist/config.js';" },

@@ -1,5 +1,3 @@
-import type { Agent } from 'node:http';
-
 /** What TLS needs to know; the same words as in `tls.connect`. */
 export interface TlsFacts {
   readonly ca?: string | Buffer;
@@ -13,13 +11,16 @@ export interface TlsFacts {
 export interface Credentials {
   readonly headers: Readonly<Record<string, string | readonly string[]>>;
   readonly tls: TlsFacts;
-  /** A proxy's agent; our own keep-alive agent when absent. */
-  readonly agent?: Agent;
 }
 
 /** The way to one API server. */
 export interface Access {
   readonly server: URL;
+  /** Wins over the environment's proxy. */
+  readonly proxyUrl?: string | undefined;
+  readonly disableCompression?: boolean | undefined;
+  /** Of the kubeconfig's context. */
+  readonly namespace?: string | undefined;
   /**
    * Asked before every request, so that rotated tokens and certificates take effect. `rejected` says that the server just answered
    * 401 to the previous credentials: whatever is cached is to be fetched again.
@@ -29,6 +30,4 @@ export interface Access {
   readonly isAttended?: boolean;
   /** Cancels a running fetch of credentials, once no request is waiting for it. */
   abandon?(): void;
-  /** Lets go of what it holds open. */
-  close?(): void;
 }

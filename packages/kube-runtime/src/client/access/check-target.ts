@@ -21,6 +21,7 @@ const clusterFields: Readonly<Record<string, Kind>> = {
   'insecure-skip-tls-verify': truth,
   'tls-server-name': text,
   'proxy-url': text,
+  'disable-compression': truth,
   extensions: { is: (value) => Array.isArray(value) && value.every(isRecord), name: 'a list of objects' },
 };
 

@@ -12,6 +12,7 @@ export interface ClusterInfo {
   /** Base64 of the PEM text, also where the kubeconfig names a file. Left out above 120 KiB. */
   readonly 'certificate-authority-data'?: string | undefined;
   readonly 'proxy-url'?: string | undefined;
+  readonly 'disable-compression'?: boolean | undefined;
   /** What the kubeconfig holds for the plugin, for example which Shoot it is for. */
   readonly config?: unknown;
 }
@@ -26,6 +27,7 @@ export const clusterInfoOf = async (cluster: DescribedCluster): Promise<ClusterI
   'insecure-skip-tls-verify': cluster['insecure-skip-tls-verify'],
   'certificate-authority-data': ifItFits(cluster['certificate-authority-data'] ?? (await base64Of(cluster['certificate-authority']))),
   'proxy-url': cluster['proxy-url'],
+  'disable-compression': cluster['disable-compression'],
   config: cluster.extensions?.find(({ name }) => name === extensionName)?.extension,
 });
 

@@ -3,6 +3,8 @@ import { type Clock, systemClock } from '../../clock/clock.js';
 import { onAbort } from '../../clock/on-abort.js';
 import { sleep } from '../../clock/sleep.js';
 import { KubeError } from '../error.js';
+import type { Environment } from '../proxy/choose-proxy.js';
+import type { Credentials } from './access.js';
 
 /** A kubeconfig's `exec` block. */
 export interface ExecPlugin {
@@ -40,6 +42,12 @@ const longestOutput = 1024 * 1024;
 export const isAttended = ({ interactiveMode }: ExecPlugin): boolean =>
   interactiveMode !== 'Never' && [process.stdin, process.stdout, process.stderr].some(({ isTTY }) => isTTY === true);
 
+/** Adds what a plugin returned to the credentials of a request. */
+export const withExecCredential = ({ headers, tls }: Credentials, { token, certificate, key }: ExecCredential = {}): Credentials => ({
+  headers: { ...headers, ...(token !== undefined && { Authorization: `Bearer ${token}` }) },
+  tls: { ...tls, ...(certificate !== undefined && { cert: certificate }), ...(key !== undefined && { key }) },
+});
+
 const failed = (message: string): KubeError => new KubeError({ code: 0, reason: 'ClientCredentials', message });
 
 /**
@@ -51,13 +59,14 @@ const failed = (message: string): KubeError => new KubeError({ code: 0, reason: 
 export const createExecCredentialSource = (
   plugin: ExecPlugin,
   cluster: () => Promise<object>,
+  environment: Environment,
   clock: Clock = systemClock,
 ): ExecCredentialSource => {
   let current: { readonly credential: ExecCredential; readonly expires: number } | undefined;
   let running: Promise<ExecCredential> | undefined;
   let stopping = new AbortController();
   const start = async (signal: AbortSignal): Promise<string> =>
-    run(plugin, plugin.provideClusterInfo === true ? await cluster() : undefined, clock, signal);
+    run(plugin, plugin.provideClusterInfo === true ? await cluster() : undefined, environment, clock, signal);
   const renew = async (): Promise<ExecCredential> => {
     const { signal } = stopping;
     const attempt = async () => read(await start(signal), plugin.command ?? '');
@@ -110,7 +119,13 @@ const read = (output: string, command: string): { readonly credential: ExecCrede
   };
 };
 
-const run = (plugin: ExecPlugin, cluster: object | undefined, clock: Clock, signal: AbortSignal): Promise<string> =>
+const run = (
+  plugin: ExecPlugin,
+  cluster: object | undefined,
+  environment: Environment,
+  clock: Clock,
+  signal: AbortSignal,
+): Promise<string> =>
   new Promise((resolve, reject) => {
     const { command, args, env, apiVersion = 'client.authentication.k8s.io/v1', interactiveMode, installHint } = plugin;
     if (command === undefined || command === '') return reject(failed('the kubeconfig has no command for its credential plugin'));
@@ -122,6 +137,7 @@ const run = (plugin: ExecPlugin, cluster: object | undefined, clock: Clock, sign
     const child = spawn(command, [...(args ?? [])], {
       env: {
         ...process.env,
+        ...environment,
         ...Object.fromEntries((env ?? []).map(({ name, value }) => [name, value ?? ''])),
         KUBERNETES_EXEC_INFO: JSON.stringify({ apiVersion, kind: 'ExecCredential', spec }),
       },

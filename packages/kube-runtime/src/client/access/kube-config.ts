@@ -1,8 +1,8 @@
-import type { Agent } from 'node:http';
 import { KubeError } from '../error.js';
+import type { Environment } from '../proxy/choose-proxy.js';
 import type { Access, Credentials, TlsFacts } from './access.js';
 import { clusterInfoOf, type DescribedCluster } from './cluster-info.js';
-import { createExecCredentialSource, type ExecPlugin, isAttended } from './exec-plugin.js';
+import { createExecCredentialSource, type ExecPlugin, isAttended, withExecCredential } from './exec-plugin.js';
 import { serverUrl } from './server.js';
 
 /** The part of a `KubeConfig` of `@kubernetes/client-node` that this package uses. It is the same in 1.x and 2.x. */
@@ -21,7 +21,6 @@ export interface KubeConfigShape {
 interface Applied extends TlsFacts {
   headers?: Record<string, string | readonly string[]>;
   auth?: string;
-  agent?: Agent;
 }
 
 const tlsOf = ({ ca, cert, key, servername, rejectUnauthorized }: Applied): TlsFacts => ({
@@ -41,34 +40,26 @@ export const isKubeConfigShape = (value: unknown): value is KubeConfigShape =>
 
 /**
  * Access through a `KubeConfig`. It is asked before every request, calls at the same time sharing one answer. Its agents are thrown
- * away, since they would open a connection per request; only a proxy's agent is kept. Exec plugins are run here: the library runs
+ * away, since they would open a connection per request. Exec plugins are run here: the library runs
  * them again for every request when they name no expiry, and never when a token is rejected.
- *
- * @param info what plugins learn of the cluster; by default what the `KubeConfig` kept of it.
  */
-export const accessThroughKubeConfig = (config: KubeConfigShape, info?: () => Promise<object>): Access => {
+export const accessThroughKubeConfig = (config: KubeConfigShape, env: Environment): Access => {
   const cluster = config.getCurrentCluster();
   if (cluster === null) throw new KubeError({ code: 0, reason: 'ClientConfiguration', message: 'the KubeConfig has no current cluster' });
   const plugin = (config.getCurrentUser()?.exec ?? undefined) as ExecPlugin | undefined;
-  const exec = plugin && createExecCredentialSource(plugin, info ?? (() => clusterInfoOf(keptOf(cluster))));
+  const exec = plugin && createExecCredentialSource(plugin, () => clusterInfoOf(keptOf(cluster)), env);
   const source = exec === undefined ? config : withoutExec(config);
-  let proxy: Agent | undefined;
   let running: Promise<Credentials> | undefined;
 
   const apply = async (rejected: boolean): Promise<Credentials> => {
     const applied: Applied = { headers: {} };
     const [credential] = await Promise.all([exec?.credential({ rejected }), source.applyToHTTPSOptions(applied)]);
-    if (cluster.proxyUrl !== undefined && applied.agent !== undefined) proxy ??= Object.assign(applied.agent, { keepAlive: true });
-    const { token, certificate, key } = credential ?? {};
-    return {
-      headers: { ...applied.headers, ...basic(applied.auth), ...(token !== undefined && { Authorization: `Bearer ${token}` }) },
-      tls: { ...tlsOf(applied), ...(certificate !== undefined && { cert: certificate }), ...(key !== undefined && { key }) },
-      ...(proxy !== undefined && { agent: proxy }),
-    };
+    return withExecCredential({ headers: { ...applied.headers, ...basic(applied.auth) }, tls: tlsOf(applied) }, credential);
   };
 
   return {
     server: serverUrl(cluster.server, cluster.skipTLSVerify === true),
+    proxyUrl: cluster.proxyUrl,
     isAttended: plugin !== undefined && isAttended(plugin),
     credentials: ({ rejected }) => {
       if (running !== undefined) return running;
@@ -82,8 +73,21 @@ export const accessThroughKubeConfig = (config: KubeConfigShape, info?: () => Pr
       running = undefined;
       exec?.abandon();
     },
-    close: () => proxy?.destroy(),
   };
+};
+
+/**
+ * Access that only adds the token of an auth provider. This is the one place that loads `@kubernetes/client-node`: importing it takes
+ * longer than most programs' first request.
+ */
+export const accessThroughProvider = async (provider: unknown, env: Environment): Promise<Access> => {
+  const { KubeConfig } = await import('@kubernetes/client-node');
+  const config = new KubeConfig();
+  config.loadFromClusterAndUser(
+    { name: 'unused', server: 'https://unused', skipTLSVerify: false },
+    { name: 'user', authProvider: provider },
+  );
+  return accessThroughKubeConfig(config, env);
 };
 
 /** The same config, except that the user has no plugin. */

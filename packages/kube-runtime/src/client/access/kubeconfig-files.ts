@@ -11,20 +11,23 @@ const fingerprintOf = async (paths: readonly string[]): Promise<string | undefin
 };
 
 /**
- * Access through kubeconfig files that may be renewed while the program runs. Undefined if none of them exists.
+ * Access through kubeconfig files that may be renewed while the program runs. Undefined if none of them exists, or if they name no context
+ * and `isOptional` is set.
  *
- * The context and the server's address stay those of the start: `kubectl config use-context` must not move a running program to another
+ * The context, the server's address and its proxy stay those of the start: `kubectl config use-context` must not move a running program to another
  * cluster, nor send another cluster's credentials to this one. Files that are unusable or half written leave the last credentials in use.
  */
 export const accessThroughFiles = async (
   paths: readonly string[],
   wantedContext: string | undefined,
   open: (target: KubeconfigTarget) => Promise<Access>,
+  isOptional = false,
 ): Promise<Access | undefined> => {
   let fingerprint = await fingerprintOf(paths);
   const first = await loadKubeconfigs(paths);
   if (first === undefined) return undefined;
   const context = wantedContext ?? first['current-context'];
+  if (context === undefined && isOptional) return undefined;
   let target = targetOf(first, context);
   let current = await open(target);
   if (fingerprint === undefined) return current;
@@ -43,7 +46,7 @@ export const accessThroughFiles = async (
   let renewing: Promise<void> = Promise.resolve();
 
   return {
-    server: current.server,
+    ...current,
     get isAttended() {
       return current.isAttended === true;
     },
@@ -52,6 +55,5 @@ export const accessThroughFiles = async (
       return current.credentials(request);
     },
     abandon: () => current.abandon?.(),
-    close: () => current.close?.(),
   };
 };

@@ -1,16 +1,16 @@
+import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { KubeError } from '../error.js';
+import type { Environment } from '../proxy/choose-proxy.js';
 import type { Access } from './access.js';
-import { kubeConfigFromText } from './client-node.js';
 import { clusterInfoOf } from './cluster-info.js';
-import { createExecCredentialSource, isAttended } from './exec-plugin.js';
+import { createExecCredentialSource, isAttended, withExecCredential } from './exec-plugin.js';
 import { inClusterServer } from './in-cluster.js';
-import { accessThroughKubeConfig, isKubeConfigShape, type KubeConfigShape } from './kube-config.js';
+import { accessThroughKubeConfig, accessThroughProvider, isKubeConfigShape, type KubeConfigShape } from './kube-config.js';
 import { accessThroughFiles } from './kubeconfig-files.js';
 import { type KubeconfigTarget, type KubeconfigUser, parseKubeconfig, targetOf } from './kubeconfig.js';
 import { accessToServer, isLoopback, type ServerOptions } from './server.js';
-import { systemRoots } from './system-roots.js';
 
 /** Text of a kubeconfig, or one or more paths separated by the system's path delimiter. */
 export type KubeconfigSource = string;
@@ -19,6 +19,7 @@ export interface AccessOptions {
   readonly kubeconfig?: KubeconfigSource | KubeConfigShape | undefined;
   readonly context?: string | undefined;
   readonly server?: ServerOptions | undefined;
+  readonly env?: Environment;
 }
 
 const unusable = (message: string): KubeError => new KubeError({ code: 0, reason: 'ClientConfiguration', message });
@@ -26,71 +27,81 @@ const unusable = (message: string): KubeError => new KubeError({ code: 0, reason
 const isText = (source: string): boolean => source.includes('\n') || source.trimStart().startsWith('{');
 
 /** Finds the way to the API server that the options, or else the surroundings, describe. */
-export const openAccess = async ({ kubeconfig, context, server }: AccessOptions): Promise<Access> => {
+export const openAccess = async ({ kubeconfig, context: wanted, server, env = process.env }: AccessOptions): Promise<Access> => {
   if (server !== undefined) return accessToServer(server);
+  // Empty counts as not set, as for kubectl.
+  const context = wanted || undefined;
   if (isKubeConfigShape(kubeconfig)) {
     if (context !== undefined) kubeconfig.setCurrentContext(context);
-    return accessThroughKubeConfig(kubeconfig);
+    return accessThroughKubeConfig(kubeconfig, env);
   }
-  if (kubeconfig !== undefined) {
-    if (typeof kubeconfig !== 'string') throw unusable('the kubeconfig must be YAML, a path or a KubeConfig');
-    if (isText(kubeconfig)) return accessToTarget(targetOf(parseKubeconfig(kubeconfig), context));
-    const access = await accessThroughFiles(kubeconfig.split(delimiter), context, accessToTarget);
-    if (access === undefined) throw unusable(`there is no kubeconfig at ${kubeconfig}`);
-    return access;
-  }
-  return accessFromSurroundings(context);
+  if (kubeconfig === undefined) return accessFromSurroundings(context, env);
+  if (typeof kubeconfig !== 'string') throw unusable('the kubeconfig must be YAML, a path or a KubeConfig');
+  if (isText(kubeconfig)) return accessToTarget(targetOf(parseKubeconfig(kubeconfig), context), env);
+  // A file that is named after a context of EKS has colons in its name.
+  const paths = existsSync(kubeconfig) ? [kubeconfig] : kubeconfig.split(delimiter);
+  const access = await accessThroughFiles(paths, context, (target) => accessToTarget(target, env));
+  if (access === undefined) throw unusable(`there is no kubeconfig at ${kubeconfig}`);
+  return access;
 };
 
-const accessFromSurroundings = async (context: string | undefined): Promise<Access> => {
-  // Set and empty counts as not set, as for kubectl.
-  const paths = process.env['KUBECONFIG'] || join(homedir(), '.kube', 'config');
-  const access = await accessThroughFiles(paths.split(delimiter), context, accessToTarget);
+const accessFromSurroundings = async (context: string | undefined, env: Environment): Promise<Access> => {
+  const { KUBECONFIG: named, HOME: home } = (env['KUBECONFIG'] ?? env['HOME']) === undefined ? process.env : env;
+  const paths = named || join(home || homedir(), '.kube', 'config');
+  const account = await inClusterServer({ ...process.env, ...env });
+  const access = await accessThroughFiles(paths.split(delimiter), context, (target) => accessToTarget(target, env), account !== undefined);
   if (access !== undefined) return access;
-  const server = await inClusterServer();
-  if (server === undefined) throw unusable('there is neither a kubeconfig (KUBECONFIG, ~/.kube/config) nor a service account');
-  return accessToServer(server);
+  if (account !== undefined) return accessToServer(account);
+  throw unusable(
+    named ? `there is no kubeconfig at ${named}` : 'there is neither a kubeconfig (KUBECONFIG, ~/.kube/config) nor a service account',
+  );
 };
 
-const accessToTarget = async (found: KubeconfigTarget): Promise<Access> => {
-  const user = withoutUnusedPlugin(found.user);
-  const target = { ...found, user, cluster: { ...found.cluster, server: addressOf(found) } };
-  const { cluster } = target;
-  const info = () => clusterInfoOf(cluster);
-  if (user['auth-provider'] !== undefined || cluster['proxy-url'] !== undefined)
-    return accessThroughKubeConfig(await kubeConfigFromText(textOf(await withSystemRoots(target))), info);
-  const direct = serverOf(target);
-  const plain = accessToServer(direct);
-  if (user.exec === undefined) return plain;
-  const plugin = createExecCredentialSource(user.exec, info);
+const accessToTarget = async (found: KubeconfigTarget, env: Environment): Promise<Access> => {
+  const cluster = { ...found.cluster, server: addressOf(found) };
+  const isOpen = isOverheard(cluster.server) && !cluster['insecure-skip-tls-verify'];
+  const user = isOpen ? withoutCredentials(found.user) : withoutUnusedPlugin(found.user);
+  const plain: Access = {
+    ...accessToServer({ ...serverOf({ ...found, cluster, user }), ...(isOpen && { insecure: true }) }),
+    proxyUrl: cluster['proxy-url'],
+    disableCompression: cluster['disable-compression'],
+    namespace: found.context.namespace,
+  };
+  if (user.exec !== undefined) {
+    const plugin = createExecCredentialSource(user.exec, () => clusterInfoOf(cluster), env);
+    return {
+      ...plain,
+      isAttended: isAttended(user.exec),
+      credentials: async (request) => {
+        const [credentials, credential] = await Promise.all([plain.credentials(request), plugin.credential(request)]);
+        return withExecCredential(credentials, credential);
+      },
+      abandon: () => plugin.abandon(),
+    };
+  }
+  if (user['auth-provider'] === undefined) return plain;
+  const provider = await accessThroughProvider(user['auth-provider'], env);
   return {
-    server: plain.server,
-    isAttended: isAttended(user.exec),
+    ...plain,
     credentials: async (request) => {
-      const [{ headers, tls }, { token, certificate, key }] = await Promise.all([plain.credentials(request), plugin.credential(request)]);
-      return {
-        headers: { ...headers, ...(token !== undefined && { Authorization: `Bearer ${token}` }) },
-        tls: { ...tls, ...(certificate !== undefined && { cert: certificate }), ...(key !== undefined && { key }) },
-      };
+      const [{ headers, tls }, provided] = await Promise.all([plain.credentials(request), provider.credentials(request)]);
+      return { headers: { ...provided.headers, ...headers }, tls };
     },
-    abandon: () => plugin.abandon(),
+    abandon: () => provider.abandon?.(),
   };
 };
+
+const isOverheard = (server: string): boolean => /^http:/i.test(server) && URL.canParse(server) && !isLoopback(new URL(server).hostname);
+
+/** Over plain HTTP, as to a `kubectl proxy` on another host, kubectl sends no credentials (clientcmd/client_config.go). */
+const withoutCredentials = (user: KubeconfigUser): KubeconfigUser =>
+  Object.fromEntries(Object.entries(user).filter(([field]) => /^as(-|$)/.test(field)));
 
 /** A token, password or certificate wins over a plugin, which then doesn't run. client-go: `UpdateTransportConfig`, exec.go. */
 const withoutUnusedPlugin = (user: KubeconfigUser): KubeconfigUser => {
   const { exec: _, ...rest } = user;
   const hasCertificate = (user['client-certificate'] ?? user['client-certificate-data']) && (user['client-key'] ?? user['client-key-data']);
   return user.token || user.tokenFile || user.username || hasCertificate ? rest : user;
-};
-
-/** client-node, which serves proxies and auth providers, trusts only Node's own authorities. */
-const withSystemRoots = async (target: KubeconfigTarget): Promise<KubeconfigTarget> => {
-  const { cluster } = target;
-  const roots = hasAuthority(target) || cluster['insecure-skip-tls-verify'] ? undefined : await systemRoots();
-  return roots === undefined
-    ? target
-    : { ...target, cluster: { ...cluster, 'certificate-authority-data': Buffer.from(roots).toString('base64') } };
 };
 
 const hasAuthority = ({ cluster }: Pick<KubeconfigTarget, 'cluster'>): boolean =>
@@ -129,14 +140,3 @@ const serverOf = ({ cluster, user }: KubeconfigTarget): ServerOptions => ({
   impersonate:
     user.as === undefined ? undefined : { user: user.as, uid: user['as-uid'], groups: user['as-groups'], extra: user['as-user-extra'] },
 });
-
-/** One context as a kubeconfig of its own; JSON is YAML. */
-const textOf = ({ context, cluster, user }: KubeconfigTarget): string =>
-  JSON.stringify({
-    apiVersion: 'v1',
-    kind: 'Config',
-    'current-context': 'target',
-    contexts: [{ name: 'target', context: { ...context, cluster: 'target', user: 'target' } }],
-    clusters: [{ name: 'target', cluster }],
-    users: [{ name: 'target', user }],
-  });

@@ -1,0 +1,75 @@
+import http from 'node:http';
+import https from 'node:https';
+import type { Duplex } from 'node:stream';
+import type { TlsFacts } from '../access/access.js';
+import { type Environment, loginHeaders, type Proxy, proxyFor } from './choose-proxy.js';
+
+/** The time that client-go gives a new connection. */
+const connectMilliseconds = 30_000;
+export const keepAliveProbeMilliseconds = 30_000;
+
+/** Node's agents have this method, and its types leave it out. */
+type Pool = http.Agent & { addRequest(request: http.ClientRequest, options: object): void };
+
+/** Node's own pool of connections to one server. A proxy changes only where the sockets come from, so TLS and credentials work alike. */
+export const agentFor = (server: URL, proxy: Proxy | undefined, options: http.AgentOptions = {}): http.Agent => {
+  const isSecure = server.protocol === 'https:';
+  const agent = new (isSecure ? https : http).Agent(options) as Pool;
+  if (proxy === undefined) return agent;
+  const [secure, add, destroy] = [agent.createConnection.bind(agent), agent.addRequest.bind(agent), agent.destroy.bind(agent)];
+  const connecting = new Set<AbortController>();
+
+  const connect = async (target: http.ClientRequestArgs): Promise<Duplex> => {
+    const attempt = new AbortController();
+    const timer = setTimeout(() => attempt.abort(), connectMilliseconds);
+    connecting.add(attempt);
+    try {
+      const { connectThrough } = await import('./tunnel.js');
+      const socket = await connectThrough(proxy, server, target as TlsFacts, attempt.signal);
+      socket.setNoDelay().setKeepAlive(true, keepAliveProbeMilliseconds);
+      return isSecure ? (secure({ ...target, socket } as http.ClientRequestArgs) as Duplex) : socket;
+    } catch (failure) {
+      // Only words are passed on: the libraries' errors carry the password.
+      const { code, message } = failure as { readonly code?: string; readonly message?: string };
+      // oxlint-disable-next-line preserve-caught-error
+      throw new Error(
+        `no connection through the proxy ${proxy.address.host} (${attempt.signal.aborted ? 'no answer' : (code ?? message)})`,
+      );
+    } finally {
+      clearTimeout(timer);
+      connecting.delete(attempt);
+    }
+  };
+
+  agent.createConnection = (target, done) =>
+    void connect(target).then(
+      (socket) => done?.(null, socket),
+      (failure: Error) => done?.(failure, undefined as never),
+    );
+  agent.destroy = () => {
+    for (const attempt of connecting) attempt.abort();
+    destroy();
+  };
+  // Plain HTTP is forwarded, as in Go: most proxies open tunnels only to ports of HTTPS.
+  if (!isSecure && proxy.address.protocol.startsWith('http')) {
+    agent.addRequest = (request, target) => {
+      request.path = `${server.origin}${request.path}`;
+      for (const [name, value] of Object.entries(loginHeaders(proxy))) request.setHeader(name, value);
+      add(request, target);
+    };
+  }
+  return agent;
+};
+
+/**
+ * An agent for `node:http` or `node:https` that reaches the server of `url` as a `KubeClient` would: directly, or through the proxy that
+ * `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY` name. Destroy it when you are done.
+ *
+ * @param env Default: `process.env`.
+ * @throws KubeError of reason `ClientConfiguration` if the proxy's address cannot be read.
+ * @example https.get(url, { agent: createHttpAgent(url) }, onResponse);
+ */
+export const createHttpAgent = (url: string, env: Environment = process.env): http.Agent => {
+  const server = new URL(url);
+  return agentFor(server, proxyFor(server, env));
+};
