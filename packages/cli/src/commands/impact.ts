@@ -4,13 +4,13 @@ import { type PoolImpact, reviewShoot, type ShootImpact, type Trigger } from '@g
 import type { Call } from '../command-line/command.js';
 import { required } from '../command-line/required.js';
 import { typed, typedWithWarning } from '../files/kinds.js';
-import { type FileObject, readFiles, readObjects } from '../files/read-objects.js';
+import type { FileObject } from '../files/read-objects.js';
 import { type Block, section, table } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
 import { readProfiles } from '../shoots/profiles.js';
-import { assumedVersions, chooseShoot, earlierShoot, versionsIn, withoutProfile } from '../shoots/shoot-files.js';
+import { assumedVersions, chooseShoot, earlierShoot, readShootFiles, versionsIn, withoutProfile } from '../shoots/shoot-files.js';
 import { nameOf } from '../validation/identity.js';
 import { ruleOptions } from '../validation/rule-options.js';
 
@@ -21,7 +21,7 @@ export async function execute(call: Call): Promise<number> {
   const { filename, old, new: changed } = call.flags;
   if (filename !== undefined && changed !== undefined) throw usage('-f and --new both name the new Shoot');
   if (filename === undefined && old === undefined) throw usage('--old FILE is missing');
-  const objects = await readFiles(call, filename ?? [required(call, 'new')]);
+  const objects = await readShootFiles(call, filename ?? [required(call, 'new')]);
   const impact = await (old === undefined ? fromServer : fromFiles)(call, objects, options);
   print(call, { data: impact, blocks: ({ isWide }) => blocksOf(impact, isWide) });
   return impact.allowed ? 0 : 1;
@@ -32,7 +32,7 @@ const usage = (detail: string): Problem =>
 
 async function fromFiles(call: Call, objects: readonly FileObject[], options: JudgeShootOptions): Promise<ShootImpact> {
   const manifest = chooseShoot(call, objects, call.positionals[0]);
-  const old = typedWithWarning<Shoot>(call, earlierShoot(call, await readObjects(call, required(call, 'old')), manifest), 'Shoot');
+  const old = typedWithWarning<Shoot>(call, earlierShoot(call, await readShootFiles(call, [required(call, 'old')]), manifest), 'Shoot');
   const shoot = typed<Shoot>(manifest, 'Shoot');
   const cloudProfile = (await readProfiles(call, objects)).ofShoot(manifest.value);
   const { impact, unresolved, old: completed } = reviewShoot({ old, shoot, cloudProfile }, options);

@@ -2,13 +2,12 @@ import type { CloudProfile, Shoot } from '@gardener-inplace/api';
 import { type MaintainedVersion, type MaintenanceUpdate, nextMaintenance } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { typedWithWarning } from '../files/kinds.js';
-import { readFiles } from '../files/read-objects.js';
 import { type Block, section, table } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
 import { readProfiles } from '../shoots/profiles.js';
-import { assumedVersions, chooseShoot } from '../shoots/shoot-files.js';
+import { assumedVersions, chooseShoot, readShootFiles } from '../shoots/shoot-files.js';
 import { nowOf } from '../run-options.js';
 
 interface Objects {
@@ -50,7 +49,7 @@ async function readObjects(call: Call): Promise<Objects> {
 }
 
 async function fromFiles(call: Call, paths: readonly string[], name: string | undefined): Promise<Objects> {
-  const objects = await readFiles(call, paths);
+  const objects = await readShootFiles(call, paths);
   const shoot = typedWithWarning<Shoot>(call, chooseShoot(call, objects, name), 'Shoot');
   const cloudProfile = (await readProfiles(call, objects)).ofShoot(shoot);
   if (cloudProfile === undefined) throw usage('--cloudprofile FILE is missing');

@@ -8,29 +8,36 @@ const byteOrderMarks = [
   ['utf-16be', [0xfe, 0xff]],
 ] as const;
 
+export function encodingOf(bytes: Uint8Array): { readonly encoding: string; readonly markLength: number } {
+  const [encoding, mark] = byteOrderMarks.find(([, known]) => known.every((byte, index) => bytes[index] === byte)) ?? ['utf-8', []];
+  return { encoding, markLength: mark.length };
+}
+
+const strictUtf8 = new TextDecoder('utf-8', { fatal: true });
+
 /**
  * Bytes as text, without a byte order mark.
  *
+ * @param firstLine The line of the file in which the bytes begin.
  * @throws Problem `NOT_TEXT` for another encoding, and for binary data.
  */
-export function decodeText(name: string, bytes: Uint8Array): string {
-  const [encoding] = byteOrderMarks.find(([, mark]) => mark.every((byte, index) => bytes[index] === byte)) ?? ['utf-8'];
+export function decodeText(name: string, bytes: Uint8Array, firstLine = 1): string {
+  const { encoding } = encodingOf(bytes);
   try {
-    const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    const text = (encoding === 'utf-8' ? strictUtf8 : new TextDecoder(encoding, { fatal: true })).decode(bytes);
     if (!text.includes('\0')) return text;
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'ERR_ENCODING_INVALID_ENCODED_DATA') throw tooLong(name);
+  } catch {
+    // The place is found below.
   }
   const lenient = new TextDecoder(encoding).decode(bytes);
-  const line = lenient.slice(0, lenient.search(/[\0\uFFFD]/)).split('\n').length;
+  const where = `${name}:${firstLine - 1 + lenient.slice(0, lenient.search(/[\0\uFFFD]/)).split('\n').length}`;
+  if (bytes[0] === 0x1f && bytes[1] === 0x8b)
+    throw new Problem('NOT_TEXT', { where: name, detail: 'the file is compressed', help: 'unpack it, or pipe it through gunzip to -f -' });
   throw new Problem('NOT_TEXT', {
-    where: `${name}:${line}`,
+    where,
     detail: lenient.includes('\0')
       ? 'there is a NUL character, so the file is UTF-16 without a byte order mark, or binary'
       : 'the text is not UTF-8',
     help: 'save the file as UTF-8',
   });
 }
-
-const tooLong = (name: string): Problem =>
-  new Problem('NOT_TEXT', { where: name, detail: 'the file is too large to read', help: 'split it' });

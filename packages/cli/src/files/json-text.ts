@@ -31,7 +31,7 @@ const afterString = (text: string, at: number): number => {
 const scalar = /[^\s,\]}]*/y;
 const [quote, openBrace, closeBrace, openBracket, closeBracket] = [0x22, 0x7b, 0x7d, 0x5b, 0x5d];
 
-/** Where the value that begins at an offset ends. Well-formed JSON is passed over; anything else ends somewhere. */
+/** Where the value that begins at an offset ends. Well-formed JSON is passed over; anything else ends somewhere, or after the text. */
 const afterValue = (text: string, start: number): number => {
   if (text[start] === '"') return afterString(text, start);
   if (text[start] !== '{' && text[start] !== '[') return Math.max(after(scalar, text, start), start + 1);
@@ -44,8 +44,15 @@ const afterValue = (text: string, start: number): number => {
     else if (code === closeBrace || code === closeBracket) depth -= 1;
     if (depth === 0) return at + 1;
   }
-  return text.length;
+  return text.length + 1;
 };
+
+/** Where the first value ends in the beginning of a file; -1 if it may go on. */
+export function endOfValue(text: string): number {
+  const start = after(space, text, 0);
+  const end = afterValue(text, start);
+  return end < text.length || (end === text.length && /[{[]/.test(text.charAt(start))) ? end : -1;
+}
 
 interface Place {
   /** Where a person looks: the name of a member, or an item. */

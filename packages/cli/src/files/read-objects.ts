@@ -1,8 +1,15 @@
+import { isDeepStrictEqual } from 'node:util';
 import { isRecord } from '@gardener-inplace/api';
-import type { Call } from '../command-line/command.js';
+import { withProgress } from '../output/progress.js';
+import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
+import { identityOf, keyOf } from '../validation/identity.js';
 import { documentsOf, type FileDocument } from './documents.js';
-import { readTexts, type TextFile } from './read-text.js';
+import { type ListedFile, listFiles, type Source } from './list-files.js';
+import { isListKind, itemOf } from './long-lists.js';
+import { createMemoryGuard } from './memory.js';
+import { FileReader, readTexts, type TextFile } from './read-text.js';
+import { splitDocuments } from './split-documents.js';
 
 /** One object as a file holds it. */
 export interface FileObject {
@@ -14,50 +21,102 @@ export interface FileObject {
   readonly value: Readonly<Record<string, unknown>>;
 }
 
-/** Where fields of one document are. */
-interface Places extends Pick<FileDocument, 'line'> {
-  readonly name: string;
+type Objects = readonly [FileObject, ...FileObject[]];
+
+/** What is done with the objects of files. */
+export interface Visitor {
+  /** Returns what it keeps in memory, if anything: the object itself, or data made from it. */
+  readonly visit: (object: FileObject) => unknown;
+  /** Called for a value in a folder's file that is no object. Default: that is an error. */
+  readonly skip?: (where: string) => void;
+  /** Whether it is fine that all files are empty Lists. Default: false. */
+  readonly mayBeEmpty?: boolean;
 }
-
-const placeOf = ({ name, line }: Places, field: string): string => `${name}:${line(field)}`;
-
-type Source = Pick<Call, 'stdin'>;
 
 /**
- * Reads every object of a YAML or JSON file, or of the files in a folder; `-` is stdin. Empty documents are skipped, a list is opened.
+ * Reads the objects of YAML and JSON files one by one, so that a dump need not fit into memory. Empty documents are skipped, a List is
+ * opened. An empty List is what kubectl saves if it finds nothing, whereas an empty file is what a failed export leaves.
  *
- * @throws Problem with the place: `FILE_UNREADABLE`, `NOT_TEXT`, `NOT_YAML`, `NOT_AN_OBJECT`, `NO_OBJECT`.
+ * @param paths Files, folders, and `-` for stdin.
+ * @throws Problem with the place: `FILE_UNREADABLE`, `NOT_TEXT`, `NOT_YAML`, `NOT_AN_OBJECT`, `NO_OBJECT`, `TOO_LARGE`.
  */
-export async function readObjects(source: Source, path: string): Promise<readonly [FileObject, ...FileObject[]]> {
-  return objectsIn(await readTexts(source, path), path);
+export async function visitObjects(source: Source, paths: readonly string[], { visit, skip, mayBeEmpty }: Visitor): Promise<void> {
+  const files = await listFiles(source, paths);
+  const { stderr = { write: () => undefined } } = source;
+  const guard = createMemoryGuard();
+  const blank: string[] = [];
+  let count = 0;
+  const read = async (file: ListedFile, reader: FileReader, report: (line: () => string) => void): Promise<void> => {
+    const progress = (): string => `Reading ${file.name}: ${count} objects, ${Math.round(reader.size / 1e6)} MB`;
+    let hasContent = false;
+    for await (const document of splitDocuments(reader)) {
+      hasContent ||= document.value !== null;
+      let { size } = document;
+      for (const object of opened(file.name, document, file.isFound ? skip : undefined)) {
+        count += 1;
+        const kept = visit(object);
+        if (kept !== undefined) guard(object.where, kept === object ? object.value : kept, kept === object ? 1000 + size : 0);
+        if (kept === object) size = 0;
+        report(progress);
+      }
+    }
+    if (!hasContent && !file.isFound) throw noObject(file.path);
+    if (reader.size === 0) blank.push(file.name);
+  };
+  await withProgress(stderr, async (report) => {
+    // One after the other: stdin can be read only once, and messages keep the order of the files.
+    for (const file of files) {
+      const reader = new FileReader(source, file);
+      await read(file, reader, report).finally(() => reader.close());
+    }
+  });
+  if (count === 0 && !mayBeEmpty) throw noObject(paths.join(', '));
+  for (const name of blank) writeLine(stderr, `warning: ${name}: the file is empty; if an export failed, objects are missing`);
 }
 
-export function objectsIn(files: readonly TextFile[], path: string): readonly [FileObject, ...FileObject[]] {
-  const [first, ...others] = files.flatMap((file) =>
-    documentsOf(file).flatMap(({ value, line }) => opened(value, '', { name: file.name, line })),
-  );
-  if (first !== undefined) return [first, ...others];
-  throw new Problem('NO_OBJECT', {
+const noObject = (path: string): Problem =>
+  new Problem('NO_OBJECT', {
     where: path === '-' ? 'stdin' : path,
     detail: 'the file contains no objects',
     help: `pass a YAML or JSON file with Kubernetes objects${path === '-' ? '; stdin can be read only once' : ''}`,
   });
+
+/** Every object of a file or folder. It throws what {@link visitObjects} throws. */
+export async function readObjects(source: Source, path: string): Promise<Objects> {
+  const objects: FileObject[] = [];
+  await visitObjects(source, [path], { visit: (object) => objects.push(object) && object });
+  return objects as unknown as Objects;
 }
 
-/** Every object of several files or folders. */
-export async function readFiles(source: Source, paths: readonly string[]): Promise<readonly FileObject[]> {
-  const files: (readonly FileObject[])[] = [];
-  // One after the other: stdin can be read only once, and messages keep the order of the files.
-  for (const path of paths) files.push(await readObjects(source, path));
-  return files.flat();
+/**
+ * The objects that a command looks for among others; one that is the same in two files counts once. The first of each other kind is
+ * there too, so that an error can say what the files hold instead.
+ */
+export async function readFiles(source: Source, paths: readonly string[], isWanted: (value: FileObject['value']) => boolean): Promise<Objects> {
+  const objects: FileObject[] = [];
+  const firsts = new Map<string, FileObject>();
+  await visitObjects(source, paths, {
+    visit: (object) => {
+      const wanted = isWanted(object.value);
+      const key = wanted ? keyOf(object.value) : identityOf(object.value).kind;
+      const first = firsts.get(key);
+      if (first !== undefined && (!wanted || isDeepStrictEqual(first.value, object.value))) return undefined;
+      firsts.set(key, first ?? object);
+      objects.push(object);
+      return object;
+    },
+  });
+  return objects as unknown as Objects;
 }
 
-/** The only object of a file. */
-export async function readObject(source: Source, path: string): Promise<FileObject> {
-  return onlyObject(await readObjects(source, path));
+/** Like {@link readObjects}, for texts that were read already. */
+export function objectsIn(files: readonly TextFile[], path: string): Objects {
+  const [first, ...others] = files.flatMap((file) => documentsOf(file).flatMap((document) => opened(file.name, document)));
+  if (first === undefined) throw noObject(path);
+  return [first, ...others];
 }
 
-export function onlyObject([object, second]: readonly [FileObject, ...FileObject[]]): FileObject {
+export function onlyObject([object, second]: Objects): FileObject {
   if (second === undefined) return object;
   throw new Problem('SEVERAL_OBJECTS', {
     where: second.where(),
@@ -66,22 +125,26 @@ export function onlyObject([object, second]: readonly [FileObject, ...FileObject
   });
 }
 
-function opened(value: unknown, at: string, places: Places): readonly FileObject[] {
+/** The only object of a file. */
+export const readObject = async (source: Source, path: string): Promise<FileObject> =>
+  onlyObject(objectsIn(await readTexts(source, path), path));
+
+function opened(name: string, { value, line }: Omit<FileDocument, 'size'>, skip?: Visitor['skip'], depth = 0): readonly FileObject[] {
   if (value === null || value === undefined) return [];
+  const where = (field = ''): string => `${name}:${line(field)}`;
   if (!isRecord(value)) {
+    if (skip !== undefined) return (skip(where()), []);
     throw new Problem('NOT_AN_OBJECT', {
-      where: placeOf(places, at),
+      where: where(),
       detail: `found ${Array.isArray(value) ? 'a list' : `a ${typeof value}`} where an object should be`,
       help: 'a Kubernetes object has apiVersion, kind, metadata and spec',
     });
   }
-  const { kind, items } = value;
-  if (typeof kind !== 'string' || !kind.endsWith('List') || !Array.isArray(items)) {
-    const inFile = (field: string | undefined): string => [at, field ?? ''].filter((part) => part !== '').join('.');
-    return [{ value, where: (field) => placeOf(places, inFile(field)), line: (field) => places.line(inFile(field)) }];
-  }
-  // Items of a typed list need not repeat their kind.
-  const common =
-    kind === 'List' ? {} : { ...('apiVersion' in value && { apiVersion: value['apiVersion'] }), kind: kind.slice(0, -'List'.length) };
-  return items.flatMap((item: unknown, index) => opened(isRecord(item) ? { ...common, ...item } : item, `${at}items[${index}]`, places));
+  // Go writes a list without items as null.
+  const items = value['items'] === null ? [] : value['items'];
+  if (!isListKind(value['kind']) || !Array.isArray(items)) return [{ value, where, line: (field = '') => line(field) }];
+  if (depth > 20) throw new Problem('NOT_AN_OBJECT', { where: where(), detail: 'Lists are nested too deeply', help: 'pass one List' });
+  return items.flatMap((item: unknown, index) =>
+    opened(name, { value: itemOf(value, item), line: (field) => line(`items[${index}].${field}`) }, skip, depth + 1),
+  );
 }

@@ -2,7 +2,7 @@ import { isRecord, type Pod } from '@gardener-inplace/api';
 import { checkStructure } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { Problem } from '../problem/problem.js';
-import { readObjects } from './read-objects.js';
+import { readFiles } from './read-objects.js';
 
 /** Where objects that make pods keep their template. */
 const templatePaths = [
@@ -17,7 +17,7 @@ const templatePaths = [
  * @throws Problem `NO_POD`, `STRUCTURE`, or what reading throws.
  */
 export async function readPod(call: Pick<Call, 'stdin'>, path: string): Promise<Pod> {
-  const objects = await readObjects(call, path);
+  const objects = await readFiles(call, [path], (object) => podIn(object) !== undefined);
   const [{ value, where } = objects[0], second] = objects.filter((object) => podIn(object.value) !== undefined);
   if (second !== undefined) {
     throw new Problem('SEVERAL_OBJECTS', {

@@ -10,10 +10,13 @@ import {
 import type { StructureKind } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
+import { counted } from '../output/summarize.js';
 import { type ClusterObjects, shootInfoName } from '../pools/find-pool.js';
-import { identityOf } from '../validation/identity.js';
+import { slimmed } from '../pools/slim.js';
+import { identityOf, keyOf, nameOf, stringAt } from '../validation/identity.js';
+import { cutOff } from './documents.js';
 import { kindError, kindOf, structureProblem, typed } from './kinds.js';
-import { type FileObject, readFiles } from './read-objects.js';
+import { type FileObject, visitObjects } from './read-objects.js';
 
 const kinds = [
   'MachineDeployment',
@@ -24,49 +27,79 @@ const kinds = [
   'PodDisruptionBudget',
 ] as const satisfies readonly StructureKind[];
 
+type Kind = (typeof kinds)[number] | 'Lease' | 'PersistentVolume' | 'ConfigMap';
+
+/** A folder such as that of must-gather holds many other files. */
+const mostWarnings = 10;
+
 /**
- * What pools are made of, from files, for example from `kubectl get -o yaml`. Objects of other kinds are left out.
+ * What pools are made of, from files, for example from `kubectl get -o yaml`. Objects are trimmed as they are read, and those of other
+ * kinds are left out. Of two copies of an object, the first counts.
  *
  * @throws Problem `STRUCTURE` for an object that is not what its kind says, or what reading throws.
  */
 export async function readPoolObjects(call: Pick<Call, 'stdin' | 'stderr'>, paths: readonly string[]): Promise<ClusterObjects> {
-  const found: Record<(typeof kinds)[number], unknown[]> = {
-    MachineDeployment: [],
-    MachineSet: [],
-    Machine: [],
-    Node: [],
-    Pod: [],
-    PodDisruptionBudget: [],
+  const found = new Map<Kind, Map<unknown, object>>();
+  const warnings = createTally(mostWarnings);
+  const copies = createTally(1);
+  const visit = (object: FileObject): object | undefined => {
+    const { value, where } = object;
+    const kind = checkedKind(object, warnings.add);
+    if (kind === undefined) return undefined;
+    const objects = found.get(kind) ?? new Map<unknown, object>();
+    found.set(kind, objects);
+    // A pod stays on its node, so a namesake on another one is another pod.
+    const key = identityOf(value).name === '' ? objects.size : [keyOf(value), stringAt(value, 'spec', 'nodeName')].join('/');
+    if (objects.has(key)) return void copies.add(() => `${nameOf(value)} at ${where()}`);
+    const slim = slimmed(value);
+    objects.set(key, slim);
+    return slim;
   };
-  const objects = await readFiles(call, paths);
-  for (const object of objects) {
-    const stated = kindOf(object.value);
-    const kind = kinds.find((name) => name === stated);
-    if (kind !== undefined) found[kind].push(typed(object, kind));
-    const error = stated === undefined ? kindError(object.value) : undefined;
-    if (error?.type === 'NotSupported') throw structureProblem(object, error);
-    if (error !== undefined) writeLine(call.stderr, `warning: ${object.where()}: skipping an object without a kind`);
-    if (kind === 'Node' && identityOf(object.value).name === '')
-      writeLine(call.stderr, `warning: ${object.where()}: the Node has no metadata.name`);
-  }
+  await visitObjects(call, paths, { visit, skip: (where) => warnings.add(() => `${where}: skipping what is not an object`) });
+  for (const line of warnings.lines) writeLine(call.stderr, `warning: ${line}`);
+  if (warnings.count() > mostWarnings) writeLine(call.stderr, `warning: and ${warnings.count() - mostWarnings} more like these`);
+  if (copies.count() > 0)
+    writeLine(call.stderr, `note: skipping ${counted(copies.count(), 'object')} listed twice, such as ${copies.lines[0]}; the first copy counts`);
+  const all = <T>(kind: Kind): readonly T[] => [...(found.get(kind)?.values() ?? [])] as T[];
   return {
-    deployments: found.MachineDeployment as readonly MachineDeployment[],
-    machineSets: found.MachineSet as readonly MachineSet[],
-    machines: found.Machine as readonly Machine[],
-    nodes: found.Node as readonly Node[],
-    pods: found.Pod as readonly Pod[],
-    budgets: found.PodDisruptionBudget as readonly PodDisruptionBudget[],
-    leases: objects.map(({ value }) => value).filter(({ kind }) => kind === 'Lease'),
-    volumes: objects.map(({ value }) => value).filter(({ kind }) => kind === 'PersistentVolume'),
-    ...shootInfoIn(objects),
+    deployments: all<MachineDeployment>('MachineDeployment'),
+    machineSets: all<MachineSet>('MachineSet'),
+    machines: all<Machine>('Machine'),
+    nodes: all<Node>('Node'),
+    pods: all<Pod>('Pod'),
+    budgets: all<PodDisruptionBudget>('PodDisruptionBudget'),
+    leases: all('Lease'),
+    volumes: all('PersistentVolume'),
+    ...shootInfoIn(all<FileObject['value']>('ConfigMap')[0]?.['data']),
   };
 }
 
-function shootInfoIn(objects: readonly FileObject[]): Pick<ClusterObjects, 'shootInfo'> {
-  const data = objects.find(({ value }) => {
-    const { namespace, name } = identityOf(value);
-    return value['kind'] === 'ConfigMap' && namespace === shootInfoName.namespace && name === shootInfoName.name;
-  })?.value['data'];
+/** Counts messages, and keeps the first ones. */
+function createTally(most: number) {
+  const lines: string[] = [];
+  let count = 0;
+  return { lines, count: () => count, add: (line: () => string): void => void (count++ < most && lines.push(line())) };
+}
+
+/** The kind of an object that pools are made of. */
+function checkedKind(object: FileObject, warn: (line: () => string) => void): Kind | undefined {
+  const { value, where } = object;
+  const { kind: given, namespace, name } = identityOf(value);
+  if (given === 'Lease' || given === 'PersistentVolume') return given;
+  if (given === 'ConfigMap') return namespace === shootInfoName.namespace && name === shootInfoName.name ? given : undefined;
+  const stated = kindOf(value);
+  const error = stated === undefined ? kindError(value) : undefined;
+  if (error?.type === 'NotSupported') throw structureProblem(object, error);
+  // kubectl writes the kind of a List last.
+  if (error !== undefined && 'apiVersion' in value && 'items' in value) throw cutOff(where(), 'the list has no kind');
+  if (error !== undefined) warn(() => `${where()}: skipping an object without a kind`);
+  const kind = kinds.find((each) => each === stated);
+  if (kind !== undefined) typed(object, kind);
+  if (kind === 'Node' && name === '') warn(() => `${where()}: the Node has no metadata.name`);
+  return kind;
+}
+
+function shootInfoIn(data: unknown): Pick<ClusterObjects, 'shootInfo'> {
   if (!isRecord(data)) return {};
   return { shootInfo: Object.fromEntries(Object.entries(data).filter((entry): entry is [string, string] => typeof entry[1] === 'string')) };
 }

@@ -2,9 +2,16 @@ import type { Shoot } from '@gardener-inplace/api';
 import { listed } from '@gardener-inplace/api/helpers';
 import type { Call } from '../command-line/command.js';
 import { ofKind } from '../files/kinds.js';
-import type { FileObject } from '../files/read-objects.js';
+import { type FileObject, readFiles } from '../files/read-objects.js';
 import { Problem } from '../problem/problem.js';
 import { findObject, identityOf, stringAt } from '../validation/identity.js';
+
+/** Whether an object is a Shoot, or a profile that a Shoot can name. */
+export const isShootOrProfile = ({ kind }: FileObject['value']): boolean =>
+  kind === 'Shoot' || kind === 'CloudProfile' || kind === 'NamespacedCloudProfile';
+
+/** The Shoots and profiles in files. */
+export const readShootFiles = (call: Call, paths: readonly string[]): Promise<readonly FileObject[]> => readFiles(call, paths, isShootOrProfile);
 
 const namesOf = (shoots: readonly FileObject[]): string =>
   shoots

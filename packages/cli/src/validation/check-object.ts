@@ -59,15 +59,18 @@ const rules: Partial<Readonly<Record<StructureKind, Check>>> = {
     ),
 };
 
+/** Whether a change of an object is judged by rules, which need its old form. */
+export const hasRules = (kind: StructureKind | undefined): boolean => kind === 'Shoot' || (kind !== undefined && kind in rules);
+
 /** Structure first, then rules: a rule reads a field of the wrong type as absent. Unknown fields are reported. */
-export function checkObject(object: Plain, old: Plain | undefined, profiles: Profiles, options: JudgeShootOptions): Checked {
+export function checkObject(object: Plain, old: Plain | undefined, profiles: Profiles | undefined, options: JudgeShootOptions): Checked {
   const kind = kindOf(object);
   if (kind === undefined) {
     const error = kindError(object);
     return error ? { depth: 'nothing', errors: [error] } : { depth: 'nothing', errors: [], note: 'this kind is not checked' };
   }
   if (kind === 'Shoot') {
-    const cloudProfile = profiles.ofShoot(object);
+    const cloudProfile = profiles?.ofShoot(object);
     const { allowed, errors, unresolved, old: completed } = reviewShoot({ old, shoot: object, cloudProfile }, options);
     if (allowed && cloudProfile === undefined) return { depth: 'rules', errors, note: withoutProfile(unresolved) };
     return { depth: 'rules', errors, note: assumedVersions(old as Shoot | undefined, versionsIn(completed)) };
@@ -75,7 +78,7 @@ export function checkObject(object: Plain, old: Plain | undefined, profiles: Pro
   const structure = checkStructure(kind, object);
   if (structure.length > 0) return { depth: 'rules', errors: structure };
   const check = rules[kind];
-  const profile = kind === 'NamespacedCloudProfile' ? profiles.parentOf(object) : undefined;
+  const profile = kind === 'NamespacedCloudProfile' ? profiles?.parentOf(object) : undefined;
   const errors = check === undefined ? [] : check({ object, old, profile, options });
   if (errors !== undefined) return { depth: 'rules', errors };
   return { depth: 'structure', errors: [], note: 'only the structure is checked; its parent is needed too (--cloudprofile)' };

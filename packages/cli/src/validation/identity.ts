@@ -20,10 +20,16 @@ export const identityOf = (object: unknown): Identity => ({
   name: stringAt(object, 'metadata', 'name'),
 });
 
+/** The same for two copies of an object. */
+export function keyOf(object: unknown): string {
+  const { kind, namespace, name } = identityOf(object);
+  return [kind, namespace, name].join('/');
+}
+
 /** Manifests often leave the namespace to `kubectl -n`, so a missing one matches any, as long as only one object fits. */
-export function findObject(objects: readonly FileObject[], { kind, namespace, name }: Identity): FileObject | undefined {
+export function findObject<T extends Pick<FileObject, 'value'>>(objects: readonly T[], { kind, namespace, name }: Identity): T | undefined {
   const namesakes = objects.filter(({ value }) => value['kind'] === kind && identityOf(value).name === name);
-  const within = (wanted: string): FileObject | undefined => namesakes.find(({ value }) => identityOf(value).namespace === wanted);
+  const within = (wanted: string): T | undefined => namesakes.find(({ value }) => identityOf(value).namespace === wanted);
   return within(namespace) ?? within('') ?? (namespace === '' && namesakes.length === 1 ? namesakes[0] : undefined);
 }
 

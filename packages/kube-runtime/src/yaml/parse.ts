@@ -2,7 +2,7 @@ import { EVENT_ID, getScalarValue } from 'js-yaml';
 import { type Syntax, syntaxOf, YamlError } from './syntax.js';
 import { DocumentBuilder, startOf, type YamlOptions } from './values.js';
 
-/** One document of a YAML text. It holds on to the text and its syntax. */
+/** One document of a YAML text. It holds on to the text. */
 export interface YamlDocument {
   /** What JSON can hold; `null` for an empty document. */
   readonly value: unknown;
@@ -18,14 +18,13 @@ export interface YamlDocument {
  */
 export function parseYamlDocuments(text: string, options: YamlOptions = {}): readonly YamlDocument[] {
   const syntax = syntaxOf(text);
-  const lineAt = lineFinder(syntax.text);
+  const linesOf = locator(syntax.text);
   const documents: YamlDocument[] = [];
   // A document's value lies between an event that opens it and one that closes it.
   for (let next = 0; next < syntax.events.length;) {
     const first = next + 1;
     const builder = new DocumentBuilder(syntax, first, options);
-    let root: Place | undefined;
-    documents.push({ value: builder.value(), line: (path) => lineAt(offsetOf((root ??= placesFrom(syntax, first)), path)) });
+    documents.push({ value: builder.value(), line: linesOf(first, startOf(syntax.events[first])) });
     next = builder.next + 1;
   }
   return documents;
@@ -41,6 +40,16 @@ export function parseYaml(text: string, options: YamlOptions = {}): unknown {
   const [first, second] = parseYamlDocuments(text, options).filter(({ value }) => value !== null);
   if (second !== undefined) throw new YamlError('SEVERAL_DOCUMENTS', 'the file has more than one YAML document', second.line([]), 1);
   return first?.value ?? null;
+}
+
+/** The syntax takes twenty times the memory of the text, so it is parsed again for the rare question about a field. */
+function locator(text: string): (firstEvent: number, start: number) => YamlDocument['line'] {
+  const lineAt = lineFinder(text);
+  let syntax: Syntax | undefined;
+  return (firstEvent, start) => {
+    let root: Place | undefined;
+    return (path) => lineAt(path.length === 0 ? start : offsetOf((root ??= placesFrom((syntax ??= syntaxOf(text)), firstEvent)), path));
+  };
 }
 
 /** Where a person looks for a field: at its key, or at the item. */
@@ -76,10 +85,11 @@ function offsetOf(root: Place, path: readonly string[]): number {
   return place.offset;
 }
 
-/** Counts the lines once, when the first one is asked for. */
-function lineFinder(text: string): (offset: number) => number {
+/** Tells the line of an offset in a text, counted from 1. It counts the lines once, when the first one is asked for. */
+export function lineFinder(text: string): (offset: number) => number {
   let ends: readonly number[] | undefined;
   return (offset) => {
+    if (offset <= 0) return 1;
     ends ??= Array.from(text.matchAll(/\n/g), ({ index }) => index);
     let [low, high] = [0, ends.length];
     while (low < high) {

@@ -12,7 +12,19 @@ export interface YamlOptions {
   readonly isString?: (path: readonly string[]) => boolean;
   /** Whether the last of two equal keys counts, as in kubectl. Default: false, they are an error. */
   readonly repeatedKeys?: boolean;
+  /** For a long document that is parsed in parts: pass the same result of `createAnchors` with each. Default: none are shared. */
+  readonly anchors?: Anchors;
 }
+
+/** The values that aliases can refer to. */
+export interface Anchors {
+  readonly byName: Map<string, { readonly value: unknown; readonly size: number }>;
+  /** How many more characters aliases may stand for. Nested aliases grow exponentially. */
+  allowance: number;
+}
+
+/** The anchors at the start of a document: none. */
+export const createAnchors = (): Anchors => ({ byName: new Map(), allowance: 4_000_000 });
 
 /** How a kubeconfig is read. Tools append to it, so keys may be repeated; a context may be called `no`. */
 export const kubeconfigYaml: YamlOptions = {
@@ -20,8 +32,6 @@ export const kubeconfigYaml: YamlOptions = {
   isString: (path) => !['insecure-skip-tls-verify', 'disable-compression', 'provideClusterInfo', 'colors'].includes(path.at(-1) ?? ''),
 };
 
-/** How many characters the aliases of a document may stand for. Nested aliases grow exponentially. */
-const maxExpansion = 4_000_000;
 /** What a value counts for, beside its characters. */
 const valueSize = 8;
 
@@ -43,17 +53,19 @@ export function startOf(event: Event | undefined): number {
 
 /** Builds the value of one document. The library's own builder differs from kubectl in merges, tags and keys. */
 export class DocumentBuilder {
-  private readonly anchors = new Map<string, { readonly value: unknown; readonly size: number }>();
+  private readonly anchors: Anchors;
   private readonly path: string[] = [];
   private size = 0;
-  private expansion = 0;
 
   /** @param next Index of the next event. */
   constructor(
     private readonly syntax: Syntax,
     public next: number,
     private readonly options: YamlOptions,
-  ) {}
+  ) {
+    this.anchors = options.anchors ?? createAnchors();
+    if (options.anchors) this.anchors.allowance += 10 * syntax.text.length;
+  }
 
   /** @throws YamlError */
   value(isKey = false): unknown {
@@ -65,7 +77,7 @@ export class DocumentBuilder {
     const value = event.type === EVENT_ID.SCALAR ? this.scalar(event, isKey) : event.type === EVENT_ID.MAPPING ? this.map() : this.list();
     // Only a finished value has a name, so there are no cycles.
     if (event.anchorStart >= 0)
-      this.anchors.set(this.syntax.text.slice(event.anchorStart, event.anchorEnd), { value, size: this.size - before });
+      this.anchors.byName.set(this.syntax.text.slice(event.anchorStart, event.anchorEnd), { value, size: this.size - before });
     return value;
   }
 
@@ -74,17 +86,18 @@ export class DocumentBuilder {
   }
 
   private alias(event: AliasEvent): unknown {
-    const anchor = this.anchors.get(this.syntax.text.slice(event.anchorStart, event.anchorEnd));
+    const anchor = this.anchors.byName.get(this.syntax.text.slice(event.anchorStart, event.anchorEnd));
     if (anchor === undefined)
       throw this.error(event, 'ALIAS', 'an alias has no anchor before it; a string that starts with * needs quotes');
     this.size += anchor.size;
-    this.expansion += anchor.size;
-    if (this.expansion > maxExpansion) throw this.error(event, 'ALIAS', 'the aliases expand to more than 4 MB');
+    this.anchors.allowance -= anchor.size;
+    if (this.anchors.allowance < 0) throw this.error(event, 'ALIAS', 'the aliases expand to more than 4 MB');
     return anchor.value;
   }
 
   private scalar(event: ScalarEvent, isKey: boolean): unknown {
-    const text = getScalarValue(this.syntax.text, event);
+    const cut = getScalarValue(this.syntax.text, event);
+    const text = isKey ? cut : detached(cut);
     this.size += text.length;
     if (event.tagStart >= 0) return this.tagged(event, text);
     if (event.style !== SCALAR_STYLE.PLAIN) return text;
@@ -164,6 +177,9 @@ export class DocumentBuilder {
     return merged;
   }
 }
+
+/** In V8, a piece of 13 characters or more keeps the whole text in memory. Joining makes a copy. */
+const detached = (piece: string): string => (piece.length < 13 ? piece : [piece[0], piece.slice(1)].join(''));
 
 function set(map: Record<string, unknown>, name: string, value: unknown): void {
   if (name === '__proto__') Object.defineProperty(map, name, { value, writable: true, enumerable: true, configurable: true });

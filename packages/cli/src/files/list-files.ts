@@ -1,0 +1,84 @@
+import { readdir, realpath, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Call } from '../command-line/command.js';
+import { writeLine } from '../output/sanitize.js';
+import { Problem } from '../problem/problem.js';
+
+/** What reading files needs of a call. Without `stderr` there are no notes. */
+export type Source = Partial<Pick<Call, 'stdin' | 'stderr' | 'flags' | 'signal'>>;
+
+/** A file to read. */
+export interface ListedFile {
+  /** `-` is stdin. */
+  readonly path: string;
+  /** As messages name it. */
+  readonly name: string;
+  /** The user named its folder, which may hold other things than Kubernetes objects. */
+  readonly isFound: boolean;
+}
+
+export const unreadable = (path: string, { code }: NodeJS.ErrnoException): Problem =>
+  new Problem('FILE_UNREADABLE', {
+    where: path,
+    detail: `the file cannot be read (${code ?? 'unknown'})`,
+    help: 'pass a readable file, or - for stdin',
+  });
+
+const statOf = (path: string) => stat(path).catch(() => undefined);
+
+/**
+ * The files that the values of a flag stand for, each once. As in kubectl, a value is a file, a folder, `-` or several of these with
+ * commas between them.
+ *
+ * @throws Problem `FILE_UNREADABLE`, or `NO_OBJECT` for a folder without YAML and JSON files.
+ */
+export async function listFiles(source: Source, values: readonly string[]): Promise<readonly ListedFile[]> {
+  const files = new Map<unknown, ListedFile>();
+  const add = async (path: string, isFound: boolean): Promise<void> => {
+    const real = await realpath(path).catch(() => path);
+    if (!files.has(real)) files.set(real, { path, name: path, isFound });
+  };
+  for (const path of (await Promise.all(values.map(pathsIn))).flat()) {
+    if (path === '-') files.set(files.size, { path, name: 'stdin', isFound: false });
+    else if ((await statOf(path))?.isDirectory()) for (const found of await filesIn(source, path)) await add(found, true);
+    else await add(path, false);
+  }
+  return [...files.values()];
+}
+
+/** A comma may also be part of a name. */
+async function pathsIn(value: string): Promise<readonly string[]> {
+  if (!value.includes(',') || (await statOf(value)) !== undefined) return [value];
+  const parts = value.split(',').filter((part) => part !== '');
+  return parts.includes('-') || (await Promise.all(parts.map(statOf))).some(Boolean) ? parts : [value];
+}
+
+/** In the order of names. Like kubectl, it follows no link to a folder, so it cannot go round in circles. */
+async function filesIn({ flags, stderr }: Source, top: string): Promise<readonly string[]> {
+  const files: string[] = [];
+  const skipped: string[] = [];
+  const walk = async (folder: string): Promise<void> => {
+    const entries = await readdir(folder, { withFileTypes: true }).catch((error: NodeJS.ErrnoException) => {
+      throw unreadable(folder, error);
+    });
+    for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
+      const path = join(folder, entry.name);
+      const isFolder = entry.isDirectory() || (entry.isSymbolicLink() && (await statOf(path))?.isDirectory() === true);
+      if (entry.isDirectory() && flags?.recursive) await walk(path);
+      else if (isFolder && !entry.name.startsWith('.')) skipped.push(path);
+      else if (!isFolder && /\.(ya?ml|json)$/i.test(entry.name)) files.push(path);
+    }
+  };
+  await walk(top);
+  const advice = flags?.recursive ? 'links to folders are not followed' : 'add -R to read subfolders';
+  if (files.length === 0) {
+    throw new Problem('NO_OBJECT', {
+      where: top,
+      detail: 'the folder contains no file that ends in .yaml, .yml or .json',
+      help: skipped.length > 0 ? advice : 'pass another folder or a file',
+    });
+  }
+  const others = skipped.length > 1 ? ` and ${skipped.length - 1} more` : '';
+  if (stderr && skipped.length > 0) writeLine(stderr, `note: skipping the folder ${skipped[0]}${others}: ${advice}`);
+  return files;
+}

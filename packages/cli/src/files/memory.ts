@@ -1,0 +1,58 @@
+import { getHeapStatistics } from 'node:v8';
+import { Problem } from '../problem/problem.js';
+
+// When the heap is full, V8 ends the process, and no error can be caught. So sizes are estimated beforehand. The heap's own figures
+// would count garbage too.
+
+export const mebibyte = 2 ** 20;
+
+/** What the heap's limit includes beside the room for data: the young generation, and the program itself. */
+const reserved = 72 * mebibyte;
+
+/** A command needs about as much again to work with what it has read. */
+const allowance = (): number => (getHeapStatistics().heap_size_limit - reserved) / 2;
+
+function noRoom(where: string): Problem {
+  const larger = Math.max(1024, 2 ** Math.ceil(Math.log2((2 * getHeapStatistics().heap_size_limit) / mebibyte)));
+  return new Problem('TOO_LARGE', {
+    where,
+    detail: 'the objects need more memory than Node.js may use',
+    help: `set NODE_OPTIONS=--max-old-space-size=${larger}, or export fewer objects`,
+  });
+}
+
+/**
+ * A parser needs up to 250 bytes for each value.
+ *
+ * @throws Problem `TOO_LARGE` unless there is room to parse the text at once.
+ */
+export function requireRoomToParse(where: string, text: string): void {
+  if (text.length < 100_000) return;
+  let size = 4 * text.length;
+  const room = allowance();
+  for (const separator = /[\n,:[{]/g; size <= room && separator.test(text);) size += 250;
+  if (size > room) throw noRoom(where);
+}
+
+/** About the bytes that parsed data takes. No Kubernetes object is as deep as the limit. */
+function sizeOf(value: unknown, depth = 0): number {
+  if (typeof value === 'string') return 16 + value.length;
+  if (typeof value !== 'object' || value === null) return 0;
+  if (depth > 200) return mebibyte;
+  let size = 24;
+  for (const member of Object.values(value)) size += 8 + sizeOf(member, depth + 1);
+  return size;
+}
+
+/**
+ * Adds up what a command keeps of its files.
+ *
+ * @returns A function that throws the Problem `TOO_LARGE` when a value, with the further bytes that it holds on to, is one too many.
+ */
+export function createMemoryGuard(): (where: () => string, value: unknown, further?: number) => void {
+  let left = allowance();
+  return (where, value, further = 0) => {
+    left -= sizeOf(value) + further;
+    if (left < 0) throw noRoom(where());
+  };
+}
