@@ -379,9 +379,6 @@ importers:
       socks:
         specifier: ^2.8.7
         version: 2.8.11
-      yaml:
-        specifier: ^2.9.1
-        version: 2.9.1
     devDependencies:
       '@gardener-inplace/api':
         specifier: workspace:^

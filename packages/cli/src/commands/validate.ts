@@ -43,7 +43,10 @@ export async function execute(call: Call): Promise<number> {
   const entries: (FileObject | Result)[] = [];
   const visit = (object: FileObject): unknown => entries[entries.push(isShootOrProfile(object.value) ? object : check(object)) - 1];
   await visitObjects(call, files, { visit });
-  const profiles = await readProfiles(call, entries.filter((entry) => 'value' in entry));
+  const profiles = await readProfiles(
+    call,
+    entries.filter((entry) => 'value' in entry),
+  );
   const lines = entries.map((entry) => {
     const { line, notes } = 'value' in entry ? check(entry, profiles) : entry;
     for (const note of notes) call.stderr.write(note);

@@ -92,7 +92,11 @@ export async function readObjects(source: Source, path: string): Promise<Objects
  * The objects that a command looks for among others; one that is the same in two files counts once. The first of each other kind is
  * there too, so that an error can say what the files hold instead.
  */
-export async function readFiles(source: Source, paths: readonly string[], isWanted: (value: FileObject['value']) => boolean): Promise<Objects> {
+export async function readFiles(
+  source: Source,
+  paths: readonly string[],
+  isWanted: (value: FileObject['value']) => boolean,
+): Promise<Objects> {
   const objects: FileObject[] = [];
   const firsts = new Map<string, FileObject>();
   await visitObjects(source, paths, {

@@ -59,7 +59,10 @@ export async function readPoolObjects(call: Pick<Call, 'stdin' | 'stderr'>, path
   for (const line of warnings.lines) writeLine(call.stderr, `warning: ${line}`);
   if (warnings.count() > mostWarnings) writeLine(call.stderr, `warning: and ${warnings.count() - mostWarnings} more like these`);
   if (copies.count() > 0)
-    writeLine(call.stderr, `note: skipping ${counted(copies.count(), 'object')} listed twice, such as ${copies.lines[0]}; the first copy counts`);
+    writeLine(
+      call.stderr,
+      `note: skipping ${counted(copies.count(), 'object')} listed twice, such as ${copies.lines[0]}; the first copy counts`,
+    );
   const all = <T>(kind: Kind): readonly T[] => [...(found.get(kind)?.values() ?? [])] as T[];
   return {
     deployments: all<MachineDeployment>('MachineDeployment'),

@@ -39,7 +39,8 @@ const isSoundProfile = ({ value }: FileObject): boolean =>
 /** @param beside the other objects of the call: a folder or a file often holds the profile too */
 export async function readProfiles(call: Call, beside: readonly FileObject[] = []): Promise<Profiles> {
   const paths = call.flags.cloudprofile;
-  const given: readonly FileObject[] = paths === undefined ? [] : ofKind(await readFiles(call, paths, ({ kind }) => kinds.some((each) => each === kind)), ...kinds);
+  const given: readonly FileObject[] =
+    paths === undefined ? [] : ofKind(await readFiles(call, paths, ({ kind }) => kinds.some((each) => each === kind)), ...kinds);
   const all = [...given, ...beside.filter(isSoundProfile)];
   const parentIn = (namespaced: unknown): FileObject | undefined => findObject(all, parentReference(namespaced));
   const parents = new Set(given.filter(isNamespaced).map(({ value }) => parentIn(value)));

@@ -11,7 +11,8 @@ export const isShootOrProfile = ({ kind }: FileObject['value']): boolean =>
   kind === 'Shoot' || kind === 'CloudProfile' || kind === 'NamespacedCloudProfile';
 
 /** The Shoots and profiles in files. */
-export const readShootFiles = (call: Call, paths: readonly string[]): Promise<readonly FileObject[]> => readFiles(call, paths, isShootOrProfile);
+export const readShootFiles = (call: Call, paths: readonly string[]): Promise<readonly FileObject[]> =>
+  readFiles(call, paths, isShootOrProfile);
 
 const namesOf = (shoots: readonly FileObject[]): string =>
   shoots

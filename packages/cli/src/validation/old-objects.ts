@@ -70,7 +70,8 @@ export async function readOldObjects(call: Call): Promise<OldObjects> {
     },
     noteUnmatched: () => {
       for (const [name, namesakes] of byName)
-        for (const { where, isMatched } of namesakes) if (!isMatched) writeLine(call.stderr, `note: ${where}: ${name}: no file has the new object`);
+        for (const { where, isMatched } of namesakes)
+          if (!isMatched) writeLine(call.stderr, `note: ${where}: ${name}: no file has the new object`);
     },
   };
 }

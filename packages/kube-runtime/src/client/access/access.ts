@@ -1,9 +1,12 @@
+import type { checkServerIdentity } from 'node:tls';
+
 /** What TLS needs to know; the same words as in `tls.connect`. */
 export interface TlsFacts {
   readonly ca?: string | Buffer;
   readonly cert?: string | Buffer;
   readonly key?: string | Buffer;
   readonly servername?: string;
+  readonly checkServerIdentity?: typeof checkServerIdentity;
   readonly rejectUnauthorized?: boolean;
 }
 

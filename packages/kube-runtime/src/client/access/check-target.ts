@@ -52,7 +52,7 @@ const pluginFields: Readonly<Record<string, Kind>> = {
   env: { is: (value) => Array.isArray(value) && value.every(isVariable), name: 'a list of names and values' },
   provideClusterInfo: truth,
   interactiveMode: {
-    is: (value) => value === '' || value === 'Never' || value === 'IfAvailable' || value === 'Always',
+    is: (value) => value === 'Never' || value === 'IfAvailable' || value === 'Always',
     name: 'Never, IfAvailable or Always',
   },
   installHint: text,
@@ -67,8 +67,9 @@ const check = (what: string, entry: object, fields: Readonly<Record<string, Kind
   }
 };
 
-/** Rejects a cluster or user with a field of the wrong type, which would otherwise fail every request or silently drop a credential. */
-export const checkTarget = (cluster: object, user: object): void => {
+/** Rejects a context, cluster or user with a field of the wrong type, which would otherwise fail every request or silently drop a credential. */
+export const checkTarget = ({ context, cluster, user }: Readonly<Record<'context' | 'cluster' | 'user', object>>): void => {
+  check('context', context, { namespace: text });
   check('cluster', cluster, clusterFields);
   check('user', user, userFields);
   check('exec', (user as { readonly exec?: object | null }).exec ?? {}, pluginFields);

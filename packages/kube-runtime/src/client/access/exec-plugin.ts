@@ -5,6 +5,7 @@ import { sleep } from '../../clock/sleep.js';
 import { KubeError } from '../error.js';
 import type { Environment } from '../proxy/choose-proxy.js';
 import type { Credentials } from './access.js';
+import { decodeText, firstDocument } from './document.js';
 
 /** A kubeconfig's `exec` block. */
 export interface ExecPlugin {
@@ -100,9 +101,9 @@ export const createExecCredentialSource = (
 const read = (output: string, command: string): { readonly credential: ExecCredential; readonly expires: number } => {
   let status: { token?: unknown; clientCertificateData?: unknown; clientKeyData?: unknown; expirationTimestamp?: unknown } | undefined;
   try {
-    status = (JSON.parse(output) as { status?: typeof status }).status;
+    status = (firstDocument(output) as { status?: typeof status } | null | undefined)?.status;
   } catch {
-    throw failed(`the credential plugin ${command} returned invalid JSON`);
+    throw failed(`the credential plugin ${command} returned neither JSON nor YAML`);
   }
   const text = (value: unknown) => (typeof value === 'string' && value !== '' ? value : undefined);
   const [token, certificate, key] = [text(status?.token), text(status?.clientCertificateData), text(status?.clientKeyData)];
@@ -172,7 +173,7 @@ const run = (
     });
     child.on('close', (code, signal) => {
       release();
-      if (code === 0) resolve(Buffer.concat(chunks).toString('utf8'));
+      if (code === 0) resolve(decodeText(Buffer.concat(chunks)));
       else reject(failed(`the credential plugin ${command} ended with ${signal ?? code}`));
     });
   });

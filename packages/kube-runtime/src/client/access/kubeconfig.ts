@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
-import { parse } from 'yaml';
-import { isYamlTooDeep } from '../../program/config-file.js';
 import { isRecord } from '../../record.js';
+import { YamlError } from '../../yaml/syntax.js';
 import { isKubeError, KubeError } from '../error.js';
 import { checkTarget } from './check-target.js';
+import { decodeText, firstDocument } from './document.js';
 import type { ExecPlugin } from './exec-plugin.js';
 
 export interface KubeconfigCluster {
@@ -59,16 +59,25 @@ const unusable = (message: string): KubeError => new KubeError({ code: 0, reason
 
 type Fields = Readonly<Record<string, unknown>>;
 
+/** Go reads null as an empty value: a field is then absent, and an argument is the empty string. */
+const withoutNulls = (value: unknown, field: string): unknown => {
+  if (field === 'extensions' && Array.isArray(value)) return value.filter((item) => item !== null);
+  if (field === 'args' && Array.isArray(value)) return value.map((item: unknown) => item ?? '');
+  return ['exec', 'as-user-extra'].includes(field) && isRecord(value) ? withoutEmpty(value) : value;
+};
+
 /** Empty fields count as absent, as in kubectl. */
 const withoutEmpty = (fields: Fields): Fields =>
-  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== null && value !== ''));
+  Object.fromEntries(
+    Object.entries(fields).flatMap(([field, value]) => (value === null || value === '' ? [] : [[field, withoutNulls(value, field)]])),
+  );
 
-/** `[{name, cluster: {…}}]` as a map; of two entries with one name the first counts. */
+/** `[{name, cluster: {…}}]` as a map; of two entries with one name the first counts. A missing name is the empty one. */
 const named = <T>(list: unknown, key: string): ReadonlyMap<string, T> => {
   const entries = new Map<string, T>();
-  for (const entry of Array.isArray(list) ? list : []) {
-    if (!isRecord(entry) || typeof entry['name'] !== 'string' || entries.has(entry['name'])) continue;
-    entries.set(entry['name'], withoutEmpty(isRecord(entry[key]) ? entry[key] : {}) as T);
+  for (const entry of Array.isArray(list) ? list.filter(isRecord) : []) {
+    const name = entry['name'] ?? '';
+    if (typeof name === 'string' && !entries.has(name)) entries.set(name, withoutEmpty(isRecord(entry[key]) ? entry[key] : {}) as T);
   }
   return entries;
 };
@@ -107,13 +116,15 @@ export const parseKubeconfig = (text: string, directory?: string): Kubeconfig =>
 };
 
 const parseYaml = (text: string): Fields => {
-  if (typeof text === 'string' && isYamlTooDeep(text)) throw unusable('the kubeconfig is nested too deeply');
+  let document: unknown;
   try {
-    const document: unknown = parse(text, { logLevel: 'error', merge: true, uniqueKeys: false });
-    if (document === null || isRecord(document)) return document ?? {};
-  } catch {
-    // The parser's message quotes the text, which holds credentials.
+    document = firstDocument(text) ?? {};
+  } catch (failure) {
+    if (!(failure instanceof YamlError)) throw failure;
+    if (failure.code === 'TOO_DEEP') throw unusable('the kubeconfig is nested too deeply');
+    throw unusable(`the kubeconfig is not a YAML or JSON object: ${failure.message}`);
   }
+  if (isRecord(document)) return document;
   throw unusable('the kubeconfig is not a YAML or JSON object');
 };
 
@@ -137,13 +148,9 @@ export const loadKubeconfigs = async (paths: readonly string[]): Promise<Kubecon
   return found.length === 0 ? undefined : mergeKubeconfigs(found);
 };
 
-/** Windows PowerShell saves redirected output as UTF-16 with a byte order mark. */
-const decode = (bytes: Buffer): string =>
-  new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8').decode(bytes);
-
 const loadKubeconfig = async (path: string): Promise<Kubeconfig | undefined> => {
   try {
-    return parseKubeconfig(decode(await readFile(path)), dirname(resolve(path)));
+    return parseKubeconfig(decodeText(await readFile(path)), dirname(resolve(path)));
   } catch (failure) {
     if ((failure as { code?: unknown }).code === 'ENOENT') return undefined;
     throw unusable(
@@ -154,15 +161,17 @@ const loadKubeconfig = async (path: string): Promise<Kubeconfig | undefined> => 
 
 /** The cluster and the user that a context (default: the current one) points at. */
 export const targetOf = (config: Kubeconfig, name = config['current-context']): KubeconfigTarget => {
-  if (name === undefined) throw unusable('the kubeconfig has no current context');
-  const context = config.contexts.get(name);
+  // Without a context, kubectl takes the cluster and the user that have no name.
+  if (name === undefined && !config.clusters.has('')) throw unusable('the kubeconfig has no current context');
+  const context = name === undefined ? {} : config.contexts.get(name);
   if (context === undefined) throw unusable(`the kubeconfig has no context ${JSON.stringify(name)}`);
   const cluster = config.clusters.get(context.cluster ?? '');
   if (cluster === undefined)
     throw unusable(`context ${JSON.stringify(name)} refers to the unknown cluster ${JSON.stringify(context.cluster ?? '')}`);
-  const user = context.user === undefined || context.user === '' ? {} : config.users.get(context.user);
+  const needsNoUser = context.user === undefined || /^http:/i.test(String(cluster.server));
+  const user = config.users.get(context.user ?? '') ?? (needsNoUser ? {} : undefined);
   if (user === undefined)
     throw unusable(`context ${JSON.stringify(name)} refers to the unknown user ${JSON.stringify(context.user ?? '')}`);
-  checkTarget(cluster, user);
+  checkTarget({ context, cluster, user });
   return { context, cluster, user };
 };

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { unescape } from 'node:querystring';
 import { KubeError } from '../error.js';
 import type { Environment } from '../proxy/choose-proxy.js';
 import type { Access } from './access.js';
@@ -60,7 +61,7 @@ const accessFromSurroundings = async (context: string | undefined, env: Environm
 const accessToTarget = async (found: KubeconfigTarget, env: Environment): Promise<Access> => {
   const cluster = { ...found.cluster, server: addressOf(found) };
   const isOpen = isOverheard(cluster.server) && !cluster['insecure-skip-tls-verify'];
-  const user = isOpen ? withoutCredentials(found.user) : withoutUnusedPlugin(found.user);
+  const user = isOpen ? withoutCredentials(found.user) : withoutUnusedPlugin(withLoginOf(cluster.server, found.user));
   const plain: Access = {
     ...accessToServer({ ...serverOf({ ...found, cluster, user }), ...(isOpen && { insecure: true }) }),
     proxyUrl: cluster['proxy-url'],
@@ -89,6 +90,13 @@ const accessToTarget = async (found: KubeconfigTarget, env: Environment): Promis
     },
     abandon: () => provider.abandon?.(),
   };
+};
+
+/** A user and password in the server's address, as for a gateway in front of it, replace any other `Authorization`, as in Go. */
+const withLoginOf = (server: string, user: KubeconfigUser): KubeconfigUser => {
+  if (!URL.canParse(server) || new URL(server).username === '') return user;
+  const [{ username, password }, { token: _, tokenFile: __, ...rest }] = [new URL(server), user];
+  return { ...rest, username: unescape(username), password: unescape(password) };
 };
 
 const isOverheard = (server: string): boolean => /^http:/i.test(server) && URL.canParse(server) && !isLoopback(new URL(server).hostname);

@@ -1,4 +1,5 @@
 import { isIP } from 'node:net';
+import { checkServerIdentity } from 'node:tls';
 import { KubeError } from '../error.js';
 import type { Access, Credentials, TlsFacts } from './access.js';
 import { createFileCache, type FileCache } from './file-cache.js';
@@ -13,7 +14,7 @@ export interface ServerOptions {
   readonly url: string;
   /** Bearer token. Takes precedence over `username`. */
   readonly token?: string | undefined;
-  /** File that contains the bearer token. Takes precedence over `token`. */
+  /** File that contains the bearer token. Takes precedence over `token`, unless it is empty or cannot be read. */
   readonly tokenFile?: string | undefined;
   /** User name for basic authentication. Used only if there is no token. */
   readonly username?: string | undefined;
@@ -65,6 +66,8 @@ export const serverUrl = (text: string, insecure: boolean): URL => {
   return url;
 };
 
+const headerNameOf = (key: string): string => encodeURIComponent(key).replaceAll('(', '%28').replaceAll(')', '%29');
+
 const impersonationHeaders = (who: Impersonation | undefined): Credentials['headers'] =>
   who === undefined
     ? {}
@@ -72,30 +75,35 @@ const impersonationHeaders = (who: Impersonation | undefined): Credentials['head
         'Impersonate-User': who.user,
         ...(who.uid !== undefined && { 'Impersonate-Uid': who.uid }),
         ...(who.groups !== undefined && who.groups.length > 0 && { 'Impersonate-Group': who.groups }),
-        ...Object.fromEntries(
-          Object.entries(who.extra ?? {}).map(([key, values]) => [`Impersonate-Extra-${encodeURIComponent(key)}`, values]),
-        ),
+        ...Object.fromEntries(Object.entries(who.extra ?? {}).map(([key, values]) => [`Impersonate-Extra-${headerNameOf(key)}`, values])),
       };
 
 const authorization = async (server: ServerOptions, files: FileCache): Promise<Credentials['headers']> => {
   // A file wins over an inline token, as in client-go: it is the one that gets renewed.
-  const token = server.tokenFile === undefined ? server.token : (await files.read(server.tokenFile)).trim();
+  const renewed = server.tokenFile === undefined ? undefined : files.read(server.tokenFile);
+  const token = (await (server.token ? renewed?.catch(() => undefined) : renewed))?.trim() || server.token;
   if (token !== undefined && token !== '') return { Authorization: `Bearer ${token}` };
   if (server.username === undefined) return {};
   return { Authorization: `Basic ${Buffer.from(`${server.username}:${server.password ?? ''}`).toString('base64')}` };
 };
+
+/** TLS does not allow an address as the name that a client asks for. */
+const expecting = (name: string): TlsFacts =>
+  isIP(name) === 0
+    ? { servername: name }
+    : { servername: '', checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate) };
 
 const tls = async (server: ServerOptions, files: FileCache): Promise<TlsFacts> => {
   const either = async (data: string | undefined, file: string | undefined) =>
     data ?? (file === undefined ? undefined : await files.read(file));
   const ca = (await either(server.caData, server.caFile)) ?? (server.insecure === true ? undefined : await systemRoots());
   const cert = await either(server.certificate, server.certificateFile);
-  const key = await either(server.key, server.keyFile);
+  const key = cert === undefined ? undefined : await either(server.key, server.keyFile);
   return {
     ...(ca !== undefined && { ca }),
     ...(cert !== undefined && { cert }),
     ...(key !== undefined && { key }),
-    ...(server.serverName !== undefined && { servername: server.serverName }),
+    ...(server.serverName !== undefined && expecting(server.serverName)),
     ...(server.insecure === true && { rejectUnauthorized: false }),
   };
 };
