@@ -44,9 +44,6 @@ importers:
       socks:
         specifier: ^2.8.7
         version: 2.8.11
-      yaml:
-        specifier: ^2.9.1
-        version: 2.9.1
     devDependencies:
       '@arethetypeswrong/core':
         specifier: 0.18.5
@@ -96,6 +93,9 @@ importers:
       typescript:
         specifier: 7.0.2
         version: 7.0.2
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
 
   bench:
     dependencies:
@@ -320,9 +320,6 @@ importers:
       '@gardener-inplace/worker-pool':
         specifier: workspace:^
         version: link:../worker-pool
-      yaml:
-        specifier: ^2.9.1
-        version: 2.9.1
     devDependencies:
       '@gardener-inplace/simulation':
         specifier: workspace:^
@@ -330,6 +327,9 @@ importers:
       '@gardener-inplace/test-cluster':
         specifier: workspace:^
         version: link:../test-cluster
+      yaml:
+        specifier: ^2.9.1
+        version: 2.9.1
 
   packages/controller:
     dependencies:

@@ -12,6 +12,7 @@
 export { createKubeClient, type ClosableKubeClient, type KubeClientOptions } from './client/client.js';
 export type { RequestFacts } from './client/call.js';
 export { inClusterNamespace } from './client/access/in-cluster.js';
+export { readKubeconfigContexts } from './client/access/kubeconfig-files.js';
 export type { KubeConfigShape } from './client/access/kube-config.js';
 export type { Impersonation, ServerOptions } from './client/access/server.js';
 export { isKubeError, KubeError, type KubeErrorFacts } from './client/error.js';

@@ -1,4 +1,4 @@
-import { durationMilliseconds } from '@gardener-inplace/api';
+import { readDuration } from '@gardener-inplace/api/helpers';
 import {
   type CallOptions,
   type ClosableKubeClient,
@@ -73,8 +73,8 @@ function requestTimeout({ flags, command }: Call): number | undefined {
   const text = flags['request-timeout'];
   if (text === undefined) return undefined;
   // As kubectl's: a bare number is in seconds, and 0 sets no limit.
-  const parsed = durationMilliseconds(/^\d+$/.test(text) ? `${text}s` : text);
-  if (parsed.ok && parsed.value >= 0) return parsed.value === 0 ? Infinity : parsed.value;
+  const milliseconds = readDuration(/^\d+$/.test(text) ? `${text}s` : text);
+  if (milliseconds !== undefined) return milliseconds === 0 ? Infinity : milliseconds;
   throw new Problem('USAGE', {
     where: `kubectl inplace ${command} --request-timeout`,
     detail: `${JSON.stringify(text)} is not a valid duration`,

@@ -125,7 +125,7 @@ describe('§9.r exec plugins', () => {
   it.each([
     ['that is missing', '/nowhere/plugin', /did not start: ENOENT$/],
     ['that fails', '/bin/false', /ended with 1$/],
-    ['that says nothing of use', '/bin/echo', /invalid JSON$/],
+    ['that says nothing of use', '/bin/echo', /no credential$/],
   ])('%s is an error in words', async (_, command, message) => {
     const { tlsUrl } = await startServer();
     const client = await open({ kubeconfig: kubeconfig(tlsUrl, { exec: { command, args: ['hunter2'] } }) });

@@ -112,7 +112,11 @@ describe('a kubeconfig', () => {
 
   it.each([
     ['that is nested too deeply', `a:\n  ${'['.repeat(300)}${']'.repeat(300)}`, 'the kubeconfig is nested too deeply'],
-    ['that is no YAML', 'a: [\nsecret: hunter2', 'the kubeconfig is not a YAML or JSON object'],
+    [
+      'that is no YAML',
+      'a: [\nsecret: hunter2',
+      expect.stringMatching(/^the kubeconfig is not a YAML or JSON object: [a-z ]+ line 2, column 1$/),
+    ],
     ['without a current context', '{}', 'the kubeconfig has no current context'],
     ['whose context is missing', '{"current-context": "x"}', 'the kubeconfig has no context "x"'],
     [

@@ -74,7 +74,9 @@ describe('§2.c §2.d watch', () => {
     '§2.c §2.6 §9.i starts at the list’s version and asks the server to end it after 5 to 10 minutes: at random %d after %d s',
     async (chance, timeoutSeconds) => {
       const { source } = await play([page('10')], { random: () => chance });
-      expect(source.watches.map(({ options }) => options)).toEqual([{ resourceVersion: '10', timeoutSeconds, idleMilliseconds: 150_000 }]);
+      expect(source.watches.map(({ options }) => options)).toEqual([
+        { resourceVersion: '10', timeoutSeconds, idleMilliseconds: 150_000, retry: false },
+      ]);
     },
   );
 

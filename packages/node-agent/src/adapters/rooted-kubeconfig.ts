@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { isRecord } from '@gardener-inplace/api';
-import { kubeconfigYaml, parseYaml } from '@gardener-inplace/kube-runtime/yaml';
+import { kubeconfigYaml, parseYamlDocuments } from '@gardener-inplace/kube-runtime/yaml';
 import { belowRoot } from './below-root.js';
 
 const paths = ['certificate-authority', 'client-certificate', 'client-key', 'tokenFile'];
@@ -14,7 +14,7 @@ export async function kubeconfigBelowRoot(root: string, text: string, folder = '
   if (root === '/') return text;
   let value: unknown;
   try {
-    value = parseYaml(text, kubeconfigYaml);
+    value = parseYamlDocuments(text, kubeconfigYaml)[0]?.value;
   } catch {
     // The client says what is wrong with it.
     return text;

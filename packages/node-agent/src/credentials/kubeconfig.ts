@@ -1,4 +1,4 @@
-import { kubeconfigYaml, parseYaml } from '@gardener-inplace/kube-runtime/yaml';
+import { kubeconfigYaml, parseYamlDocuments } from '@gardener-inplace/kube-runtime/yaml';
 
 export type Fields = Readonly<Record<string, unknown>>;
 
@@ -67,7 +67,8 @@ const userOf = (identity: Identity): Fields =>
 export async function targetOf(kubeconfig: Uint8Array | string): Promise<KubeconfigTarget | undefined> {
   let value: unknown;
   try {
-    value = parseYaml(typeof kubeconfig === 'string' ? kubeconfig : new TextDecoder().decode(kubeconfig), kubeconfigYaml);
+    value = parseYamlDocuments(typeof kubeconfig === 'string' ? kubeconfig : new TextDecoder().decode(kubeconfig), kubeconfigYaml)[0]
+      ?.value;
   } catch {
     return undefined;
   }

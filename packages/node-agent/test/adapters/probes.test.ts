@@ -57,3 +57,13 @@ it('containerd is asked for its default config and its version', async () => {
     'asked --version\n',
   ]);
 });
+
+it("a mirror is asked through the environment's proxy", async () => {
+  const asked: unknown[] = [];
+  const proxy = createServer((request, response) => void (asked.push(request.url) && response.end()));
+  await once(proxy.listen(0, '127.0.0.1'), 'listening');
+  const env = { HTTP_PROXY: `127.0.0.1:${(proxy.address() as AddressInfo).port}` };
+  const answer = await createRegistryProbe(createMemoryNode().ports.files, env).probe('http://mirror.test/v2', [], signal);
+  proxy.close();
+  expect([answer, asked]).toEqual([undefined, ['http://mirror.test/v2']]);
+});

@@ -1,6 +1,19 @@
+import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import type { Environment } from '../proxy/choose-proxy.js';
 import type { Access } from './access.js';
 import { type KubeconfigTarget, loadKubeconfigs, targetOf } from './kubeconfig.js';
+
+/** The files that were named, or else those that kubectl would read. */
+export const kubeconfigPaths = (named: string | undefined, env: Environment): readonly string[] => {
+  // A file that is named after a context of EKS has colons in its name.
+  if (named !== undefined) return existsSync(named) ? [named] : named.split(delimiter);
+  const { KUBECONFIG: paths, HOME: home } = (env['KUBECONFIG'] ?? env['HOME']) === undefined ? process.env : env;
+  // Set and empty counts as not set, as for kubectl.
+  return paths ? paths.split(delimiter) : [join(home || homedir(), '.kube', 'config')];
+};
 
 /** Changes whenever one of the files does. Undefined if one is a pipe, which can be read only once. */
 const fingerprintOf = async (paths: readonly string[]): Promise<string | undefined> => {
@@ -56,4 +69,22 @@ export const accessThroughFiles = async (
     },
     abandon: () => current.abandon?.(),
   };
+};
+
+/**
+ * The contexts of the kubeconfig files that `createKubeClient` would read with the same options. There are none if a file is unusable or
+ * is a pipe, which only the client may read.
+ *
+ * @example const { current, names } = await readKubeconfigContexts({ kubeconfig: '/etc/kubernetes/admin.conf' });
+ */
+export const readKubeconfigContexts = async ({
+  kubeconfig,
+  env = process.env,
+}: {
+  readonly kubeconfig?: string | undefined;
+  readonly env?: Readonly<Record<string, string | undefined>> | undefined;
+} = {}): Promise<{ readonly current: string | undefined; readonly names: readonly string[] }> => {
+  const paths = kubeconfigPaths(kubeconfig, env);
+  const config = (await fingerprintOf(paths)) === undefined ? undefined : await loadKubeconfigs(paths).catch(() => undefined);
+  return { current: config?.['current-context'], names: [...(config?.contexts.keys() ?? [])].filter((name) => name !== '').toSorted() };
 };

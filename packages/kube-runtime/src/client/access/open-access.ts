@@ -1,6 +1,4 @@
-import { existsSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { delimiter } from 'node:path';
 import { unescape } from 'node:querystring';
 import { KubeError } from '../error.js';
 import type { Environment } from '../proxy/choose-proxy.js';
@@ -9,7 +7,7 @@ import { clusterInfoOf } from './cluster-info.js';
 import { createExecCredentialSource, isAttended, withExecCredential } from './exec-plugin.js';
 import { inClusterServer } from './in-cluster.js';
 import { accessThroughKubeConfig, accessThroughProvider, isKubeConfigShape, type KubeConfigShape } from './kube-config.js';
-import { accessThroughFiles } from './kubeconfig-files.js';
+import { accessThroughFiles, kubeconfigPaths } from './kubeconfig-files.js';
 import { type KubeconfigTarget, type KubeconfigUser, parseKubeconfig, targetOf } from './kubeconfig.js';
 import { accessToServer, isLoopback, type ServerOptions } from './server.js';
 
@@ -39,22 +37,21 @@ export const openAccess = async ({ kubeconfig, context: wanted, server, env = pr
   if (kubeconfig === undefined) return accessFromSurroundings(context, env);
   if (typeof kubeconfig !== 'string') throw unusable('the kubeconfig must be YAML, a path or a KubeConfig');
   if (isText(kubeconfig)) return accessToTarget(targetOf(parseKubeconfig(kubeconfig), context), env);
-  // A file that is named after a context of EKS has colons in its name.
-  const paths = existsSync(kubeconfig) ? [kubeconfig] : kubeconfig.split(delimiter);
-  const access = await accessThroughFiles(paths, context, (target) => accessToTarget(target, env));
+  const access = await accessThroughFiles(kubeconfigPaths(kubeconfig, env), context, (target) => accessToTarget(target, env));
   if (access === undefined) throw unusable(`there is no kubeconfig at ${kubeconfig}`);
   return access;
 };
 
 const accessFromSurroundings = async (context: string | undefined, env: Environment): Promise<Access> => {
-  const { KUBECONFIG: named, HOME: home } = (env['KUBECONFIG'] ?? env['HOME']) === undefined ? process.env : env;
-  const paths = named || join(home || homedir(), '.kube', 'config');
+  const paths = kubeconfigPaths(undefined, env);
   const account = await inClusterServer({ ...process.env, ...env });
-  const access = await accessThroughFiles(paths.split(delimiter), context, (target) => accessToTarget(target, env), account !== undefined);
+  const access = await accessThroughFiles(paths, context, (target) => accessToTarget(target, env), account !== undefined);
   if (access !== undefined) return access;
   if (account !== undefined) return accessToServer(account);
   throw unusable(
-    named ? `there is no kubeconfig at ${named}` : 'there is neither a kubeconfig (KUBECONFIG, ~/.kube/config) nor a service account',
+    env['KUBECONFIG']
+      ? `there is no kubeconfig at ${paths.join(delimiter)}`
+      : 'there is neither a kubeconfig (KUBECONFIG, ~/.kube/config) nor a service account',
   );
 };
 
@@ -85,11 +82,17 @@ const accessToTarget = async (found: KubeconfigTarget, env: Environment): Promis
   return {
     ...plain,
     credentials: async (request) => {
-      const [{ headers, tls }, provided] = await Promise.all([plain.credentials(request), provider.credentials(request)]);
+      const [{ headers, tls }, provided] = await Promise.all([plain.credentials(request), provider.credentials(request).catch(notRenewed)]);
       return { headers: { ...provided.headers, ...headers }, tls };
     },
     abandon: () => provider.abandon?.(),
   };
+};
+
+/** kubectl writes a renewed token into the kubeconfig, where a running client finds it too. */
+const notRenewed = (): never => {
+  const message = 'the token of the auth provider could not be renewed; run any kubectl command to renew it';
+  throw new KubeError({ code: 0, reason: 'ClientCredentials', message });
 };
 
 /** A user and password in the server's address, as for a gateway in front of it, replace any other `Authorization`, as in Go. */
