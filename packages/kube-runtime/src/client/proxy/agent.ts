@@ -1,6 +1,7 @@
 import http from 'node:http';
 import https from 'node:https';
 import type { Duplex } from 'node:stream';
+import { callbackify } from 'node:util';
 import type { TlsFacts } from '../access/access.js';
 import { type Environment, loginHeaders, type Proxy, proxyFor } from './choose-proxy.js';
 
@@ -41,11 +42,8 @@ export const agentFor = (server: URL, proxy: Proxy | undefined, options: http.Ag
     }
   };
 
-  agent.createConnection = (target, done) =>
-    void connect(target).then(
-      (socket) => done?.(null, socket),
-      (failure: Error) => done?.(failure, undefined as never),
-    );
+  // An agent takes a socket that is ready later through the callback.
+  agent.createConnection = callbackify(connect) as http.Agent['createConnection'];
   agent.destroy = () => {
     for (const attempt of connecting) attempt.abort();
     destroy();
