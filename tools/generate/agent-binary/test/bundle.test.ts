@@ -24,13 +24,13 @@ function write(path: string, content: string | object): string {
   return join(root, path);
 }
 
-it("starts with the arguments of gardenlet's unit, and loads the library for proxies from its asset", async () => {
+it("starts with the arguments of gardenlet's unit, loads the library for auth providers from its asset, and uses a proxy", async () => {
   const proxy = createServer().listen(0, '127.0.0.1');
   await once(proxy, 'listening');
   const address = `127.0.0.1:${(proxy.address() as AddressInfo).port}`;
   write('kubeconfig', {
     clusters: [{ name: 'c', cluster: { server: `https://${address}`, 'proxy-url': `http://${address}` } }],
-    users: [{ name: 'u', user: { token: 'token' } }],
+    users: [{ name: 'u', user: { 'auth-provider': { name: 'oidc', config: {} } } }],
     contexts: [{ name: 'x', context: { cluster: 'c', user: 'u' } }],
     'current-context': 'x',
   });
@@ -50,7 +50,7 @@ it("starts with the arguments of gardenlet's unit, and loads the library for pro
 
 it('has the licenses of the main script and of the assets', () => {
   const licenses = licensesOf(bundle.inputs.map((file) => join(repository, file)));
-  expect(licenses).toMatch(/===== yaml \S+ =====\s+Copyright/);
+  expect(licenses).toMatch(/===== js-yaml \S+ =====[^=]+Copyright/);
   expect(licenses).toMatch(/===== @kubernetes\/client-node \S+ =====\s+Apache License/);
 });
 
