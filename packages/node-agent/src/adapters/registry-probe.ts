@@ -1,7 +1,10 @@
 import { get as getPlain } from 'node:http';
 import { get as getSecure } from 'node:https';
+import { createHttpAgent } from '@gardener-inplace/kube-runtime';
 import type { FileSystem, RegistryProbe } from '../ports.js';
 import { messageOf } from '../problems/problem.js';
+
+type Environment = Readonly<Record<string, string | undefined>>;
 
 const timeout = 2000;
 
@@ -9,28 +12,40 @@ const timeout = 2000;
 const trustStores = ['/etc/ssl/certs/ca-certificates.crt', '/etc/ssl/ca-bundle.pem', '/etc/pki/tls/certs/ca-bundle.crt'];
 
 /** Without CAs of its own, a mirror is verified against the host's, as containerd does. They are read each time: a config may add one. */
-export const createRegistryProbe = (files: Pick<FileSystem, 'read'>): RegistryProbe => ({
+export const createRegistryProbe = (files: Pick<FileSystem, 'read'>, env: Environment = process.env): RegistryProbe => ({
   probe: async (url, authorities, signal) => {
     const trusted = authorities.length > 0 ? authorities : await Promise.all(trustStores.map((path) => files.read(path)));
     return probe(
       url,
       trusted.filter((pem) => pem !== undefined),
       signal,
+      env,
     );
   },
 });
 
-/** One GET without credentials. Redirects are not followed, and the body is not read. */
-const probe: RegistryProbe['probe'] = (url, authorities, signal) =>
+/** One GET without credentials, through the environment's proxy. Redirects are not followed, and the body is not read. */
+const probe = (url: string, authorities: readonly Uint8Array[], signal: AbortSignal, env: Environment): Promise<string | undefined> =>
   new Promise<undefined>((resolve, reject) => {
+    signal.throwIfAborted();
     const get = new URL(url).protocol === 'http:' ? getPlain : getSecure;
     const trust = authorities.length > 0 && { ca: authorities.map((pem) => Buffer.from(pem)) };
-    const request = get(url, { signal, agent: false, ...trust }, (response) => {
+    const agent = createHttpAgent(url, env);
+    const request = get(url, { agent, ...trust }, (response) => {
       resolve(undefined);
       response.destroy();
     });
-    const timer = setTimeout(() => request.destroy(new Error(`no answer within ${timeout / 1000} s`)), timeout);
-    request.on('error', reject).once('close', () => clearTimeout(timer));
+    // Destroying the request would not end its wait for a proxy.
+    const stop = (): void => {
+      reject(new Error(`no answer within ${timeout / 1000} s`));
+      agent.destroy();
+    };
+    const timer = setTimeout(stop, timeout);
+    signal.addEventListener('abort', stop);
+    request.on('error', reject).once('close', () => {
+      clearTimeout(timer);
+      signal.removeEventListener('abort', stop);
+    });
   }).catch((error: unknown) => {
     signal.throwIfAborted();
     return messageOf(error);
