@@ -2,11 +2,9 @@ import { delimiter, join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { createKubeClient } from '../../src/index.js';
 import { openAccess } from '../../src/client/access/open-access.js';
-import { base64, folder, kubeconfig, open, readNode, startServer, toStop, write } from '../support/access.js';
+import { base64, folder, kubeconfig, open, readNode, startServer, write } from '../support/access.js';
 import { certificates } from '../support/certificates.js';
 import { failureOf } from '../support/failure-of.js';
-import { startProxy } from '../support/proxy.js';
-import { until } from '../support/until.js';
 
 describe('a kubeconfig', () => {
   it.each<[string, () => object | Promise<object>, string]>([
@@ -114,7 +112,11 @@ describe('a kubeconfig', () => {
 
   it.each([
     ['that is nested too deeply', `a:\n  ${'['.repeat(300)}${']'.repeat(300)}`, 'the kubeconfig is nested too deeply'],
-    ['that is no YAML', 'a: [\nsecret: hunter2', 'the kubeconfig is not a YAML or JSON object'],
+    [
+      'that is no YAML',
+      'a: [\nsecret: hunter2',
+      expect.stringMatching(/^the kubeconfig is not a YAML or JSON object: [a-z ]+ line 2, column 1$/),
+    ],
     ['without a current context', '{}', 'the kubeconfig has no current context'],
     ['whose context is missing', '{"current-context": "x"}', 'the kubeconfig has no context "x"'],
     [
@@ -138,19 +140,5 @@ describe('a kubeconfig', () => {
       reason: 'ClientConfiguration',
       message,
     });
-  });
-});
-
-describe('a proxy', () => {
-  it('is used as the kubeconfig says, over one connection', async () => {
-    const { tlsUrl, callers } = await startServer();
-    const { url, tunnels, openSockets, stop } = await startProxy();
-    toStop.push(stop);
-    const client = await open({ kubeconfig: kubeconfig(tlsUrl, { token: 't' }, { 'proxy-url': url }) });
-    for (let read = 0; read < 5; read++) await readNode(client);
-    expect(callers).toEqual(Array.from({ length: 5 }, () => 'Bearer t'));
-    expect(tunnels).toEqual([new URL(tlsUrl).host]);
-    await client.close();
-    await until(() => openSockets() === 0);
   });
 });

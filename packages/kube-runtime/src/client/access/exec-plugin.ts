@@ -3,6 +3,9 @@ import { type Clock, systemClock } from '../../clock/clock.js';
 import { onAbort } from '../../clock/on-abort.js';
 import { sleep } from '../../clock/sleep.js';
 import { KubeError } from '../error.js';
+import type { Environment } from '../proxy/choose-proxy.js';
+import type { Credentials } from './access.js';
+import { decodeText, firstDocument } from './document.js';
 
 /** A kubeconfig's `exec` block. */
 export interface ExecPlugin {
@@ -40,6 +43,12 @@ const longestOutput = 1024 * 1024;
 export const isAttended = ({ interactiveMode }: ExecPlugin): boolean =>
   interactiveMode !== 'Never' && [process.stdin, process.stdout, process.stderr].some(({ isTTY }) => isTTY === true);
 
+/** Adds what a plugin returned to the credentials of a request. */
+export const withExecCredential = ({ headers, tls }: Credentials, { token, certificate, key }: ExecCredential = {}): Credentials => ({
+  headers: { ...headers, ...(token !== undefined && { Authorization: `Bearer ${token}` }) },
+  tls: { ...tls, ...(certificate !== undefined && { cert: certificate }), ...(key !== undefined && { key }) },
+});
+
 const failed = (message: string): KubeError => new KubeError({ code: 0, reason: 'ClientCredentials', message });
 
 /**
@@ -51,13 +60,14 @@ const failed = (message: string): KubeError => new KubeError({ code: 0, reason: 
 export const createExecCredentialSource = (
   plugin: ExecPlugin,
   cluster: () => Promise<object>,
+  environment: Environment,
   clock: Clock = systemClock,
 ): ExecCredentialSource => {
   let current: { readonly credential: ExecCredential; readonly expires: number } | undefined;
   let running: Promise<ExecCredential> | undefined;
   let stopping = new AbortController();
   const start = async (signal: AbortSignal): Promise<string> =>
-    run(plugin, plugin.provideClusterInfo === true ? await cluster() : undefined, clock, signal);
+    run(plugin, plugin.provideClusterInfo === true ? await cluster() : undefined, environment, clock, signal);
   const renew = async (): Promise<ExecCredential> => {
     const { signal } = stopping;
     const attempt = async () => read(await start(signal), plugin.command ?? '');
@@ -91,9 +101,9 @@ export const createExecCredentialSource = (
 const read = (output: string, command: string): { readonly credential: ExecCredential; readonly expires: number } => {
   let status: { token?: unknown; clientCertificateData?: unknown; clientKeyData?: unknown; expirationTimestamp?: unknown } | undefined;
   try {
-    status = (JSON.parse(output) as { status?: typeof status }).status;
+    status = (firstDocument(output) as { status?: typeof status } | null | undefined)?.status;
   } catch {
-    throw failed(`the credential plugin ${command} returned invalid JSON`);
+    throw failed(`the credential plugin ${command} returned neither JSON nor YAML`);
   }
   const text = (value: unknown) => (typeof value === 'string' && value !== '' ? value : undefined);
   const [token, certificate, key] = [text(status?.token), text(status?.clientCertificateData), text(status?.clientKeyData)];
@@ -110,7 +120,13 @@ const read = (output: string, command: string): { readonly credential: ExecCrede
   };
 };
 
-const run = (plugin: ExecPlugin, cluster: object | undefined, clock: Clock, signal: AbortSignal): Promise<string> =>
+const run = (
+  plugin: ExecPlugin,
+  cluster: object | undefined,
+  environment: Environment,
+  clock: Clock,
+  signal: AbortSignal,
+): Promise<string> =>
   new Promise((resolve, reject) => {
     const { command, args, env, apiVersion = 'client.authentication.k8s.io/v1', interactiveMode, installHint } = plugin;
     if (command === undefined || command === '') return reject(failed('the kubeconfig has no command for its credential plugin'));
@@ -122,6 +138,7 @@ const run = (plugin: ExecPlugin, cluster: object | undefined, clock: Clock, sign
     const child = spawn(command, [...(args ?? [])], {
       env: {
         ...process.env,
+        ...environment,
         ...Object.fromEntries((env ?? []).map(({ name, value }) => [name, value ?? ''])),
         KUBERNETES_EXEC_INFO: JSON.stringify({ apiVersion, kind: 'ExecCredential', spec }),
       },
@@ -156,7 +173,7 @@ const run = (plugin: ExecPlugin, cluster: object | undefined, clock: Clock, sign
     });
     child.on('close', (code, signal) => {
       release();
-      if (code === 0) resolve(Buffer.concat(chunks).toString('utf8'));
+      if (code === 0) resolve(decodeText(Buffer.concat(chunks)));
       else reject(failed(`the credential plugin ${command} ended with ${signal ?? code}`));
     });
   });

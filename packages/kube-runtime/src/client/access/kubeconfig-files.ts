@@ -1,6 +1,19 @@
+import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import type { Environment } from '../proxy/choose-proxy.js';
 import type { Access } from './access.js';
 import { type KubeconfigTarget, loadKubeconfigs, targetOf } from './kubeconfig.js';
+
+/** The files that were named, or else those that kubectl would read. */
+export const kubeconfigPaths = (named: string | undefined, env: Environment): readonly string[] => {
+  // A file that is named after a context of EKS has colons in its name.
+  if (named !== undefined) return existsSync(named) ? [named] : named.split(delimiter);
+  const { KUBECONFIG: paths, HOME: home } = (env['KUBECONFIG'] ?? env['HOME']) === undefined ? process.env : env;
+  // Set and empty counts as not set, as for kubectl.
+  return paths ? paths.split(delimiter) : [join(home || homedir(), '.kube', 'config')];
+};
 
 /** Changes whenever one of the files does. Undefined if one is a pipe, which can be read only once. */
 const fingerprintOf = async (paths: readonly string[]): Promise<string | undefined> => {
@@ -11,20 +24,23 @@ const fingerprintOf = async (paths: readonly string[]): Promise<string | undefin
 };
 
 /**
- * Access through kubeconfig files that may be renewed while the program runs. Undefined if none of them exists.
+ * Access through kubeconfig files that may be renewed while the program runs. Undefined if none of them exists, or if they name no context
+ * and `isOptional` is set.
  *
- * The context and the server's address stay those of the start: `kubectl config use-context` must not move a running program to another
+ * The context, the server's address and its proxy stay those of the start: `kubectl config use-context` must not move a running program to another
  * cluster, nor send another cluster's credentials to this one. Files that are unusable or half written leave the last credentials in use.
  */
 export const accessThroughFiles = async (
   paths: readonly string[],
   wantedContext: string | undefined,
   open: (target: KubeconfigTarget) => Promise<Access>,
+  isOptional = false,
 ): Promise<Access | undefined> => {
   let fingerprint = await fingerprintOf(paths);
   const first = await loadKubeconfigs(paths);
   if (first === undefined) return undefined;
   const context = wantedContext ?? first['current-context'];
+  if (context === undefined && isOptional) return undefined;
   let target = targetOf(first, context);
   let current = await open(target);
   if (fingerprint === undefined) return current;
@@ -43,7 +59,7 @@ export const accessThroughFiles = async (
   let renewing: Promise<void> = Promise.resolve();
 
   return {
-    server: current.server,
+    ...current,
     get isAttended() {
       return current.isAttended === true;
     },
@@ -52,6 +68,23 @@ export const accessThroughFiles = async (
       return current.credentials(request);
     },
     abandon: () => current.abandon?.(),
-    close: () => current.close?.(),
   };
+};
+
+/**
+ * The contexts of the kubeconfig files that `createKubeClient` would read with the same options. There are none if a file is unusable or
+ * is a pipe, which only the client may read.
+ *
+ * @example const { current, names } = await readKubeconfigContexts({ kubeconfig: '/etc/kubernetes/admin.conf' });
+ */
+export const readKubeconfigContexts = async ({
+  kubeconfig,
+  env = process.env,
+}: {
+  readonly kubeconfig?: string | undefined;
+  readonly env?: Readonly<Record<string, string | undefined>> | undefined;
+} = {}): Promise<{ readonly current: string | undefined; readonly names: readonly string[] }> => {
+  const paths = kubeconfigPaths(kubeconfig, env);
+  const config = (await fingerprintOf(paths)) === undefined ? undefined : await loadKubeconfigs(paths).catch(() => undefined);
+  return { current: config?.['current-context'], names: [...(config?.contexts.keys() ?? [])].filter((name) => name !== '').toSorted() };
 };
