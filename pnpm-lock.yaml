@@ -23,6 +23,9 @@ importers:
       https-proxy-agent:
         specifier: ^7.0.6
         version: 7.0.6(supports-color@8.1.1)
+      js-yaml:
+        specifier: ^5.6.1
+        version: 5.6.1
       pino:
         specifier: ^10.4.0
         version: 10.4.0
@@ -44,6 +47,9 @@ importers:
       socks:
         specifier: ^2.8.7
         version: 2.8.11
+      yaml:
+        specifier: ^2.9.1
+        version: 2.9.1
     devDependencies:
       '@arethetypeswrong/core':
         specifier: 0.18.5
@@ -96,9 +102,6 @@ importers:
       typescript:
         specifier: 7.0.2
         version: 7.0.2
-      yaml:
-        specifier: 2.9.1
-        version: 2.9.1
 
   bench:
     dependencies:
