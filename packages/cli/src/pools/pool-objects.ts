@@ -32,7 +32,7 @@ export async function loadPools(call: Call, needed: NeededPods, { withVolumes = 
   if (withVolumes) noteMissingVolumes(call, loaded);
   const unlabelled = loaded.objects.nodes.length - loaded.nodePools.reduce((sum, { members }) => sum + members.length, 0);
   if (filename && loaded.objects.deployments.length === 0 && unlabelled > 0)
-    writeLine(call.stderr, `note: skipping ${counted(unlabelled, 'node')}: listed twice, or without a name or the label ${marks.pool}`);
+    writeLine(call.stderr, `note: skipping ${counted(unlabelled, 'node')} without a name or the label ${marks.pool}`);
   if (loaded.nodePools.length > 0) return loaded;
   const isEmpty = loaded.objects.nodes.length === 0 && loaded.objects.deployments.length === 0;
   const missing = filename && (isEmpty ? noNodesOrMachines : whatIsMissing(loaded.objects));
