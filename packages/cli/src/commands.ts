@@ -64,7 +64,7 @@ export const commands: readonly Command[] = [
     ignoresExtraArguments: true,
     summary: 'show the progress of pools and what each node is waiting for',
     about:
-      'Target versions come from updated nodes or, until there is one, from the Secret of the node agents if you may read it. To work without a cluster, save it with "kubectl get nodes,pods,pdb -A -o json", which is read much faster than YAML, and pass the file with -f.',
+      'Target versions come from updated nodes or, until there is one, from the Secret of the node agents if you may read it. To work without a cluster, save it with "kubectl get nodes,pods,pdb -A -o json" and pass the file with -f.',
     flags: [...pools, 'watch'],
     example: 'kubectl inplace status gpu -n shoot--dev--demo',
     load: () => import('./commands/status.js'),

@@ -43,13 +43,19 @@ export async function execute(call: Call): Promise<number> {
   );
   const pods = new Set(risks.map(({ pod }) => pod));
   const nodes = new Set(namesOf(risks));
-  const result = pods.size === 0 ? 'No problems found.' : `${counted(pods.size, 'pod')} on ${counted(nodes.size, 'node')} affected.`;
+  const result = pods.size === 0 ? noProblems(call, loaded) : `${counted(pods.size, 'pod')} on ${counted(nodes.size, 'node')} affected.`;
   print(call, {
     data: { nodes: namesOf(targets), risks },
     blocks: ({ isWide }) => [...riskBlocks(risks, isWide), [`Checked ${counted(targets.length, 'node')}. ${result}`]],
     names: [...nodes].map((node) => `node/${node}`),
   });
   return risks.some(({ effect }) => levels.indexOf(effect) <= levels.indexOf(failOn)) ? 1 : 0;
+}
+
+/** The notes on stderr are easy to miss, and the verdict alone would pass for an all-clear. */
+function noProblems({ flags }: Call, { objects: { budgets = [], gaps = [] } }: LoadedPools): string {
+  const all = flags.filename !== undefined && budgets.length === 0 ? [...gaps, 'the files contain no PodDisruptionBudget'] : gaps;
+  return all.length === 0 ? 'No problems found.' : `No problems found, but the check may be incomplete: ${all.join('; ')}.`;
 }
 
 const namesOf = (items: readonly { readonly node: string }[]): readonly string[] => items.map(({ node }) => node);

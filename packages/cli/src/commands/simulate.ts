@@ -1,4 +1,4 @@
-import { durationText, listed } from '@gardener-inplace/api/helpers';
+import { durationText, listed, readDuration } from '@gardener-inplace/api/helpers';
 import { timeText } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
@@ -49,7 +49,7 @@ const blocksOf = (pools: readonly SimulatedPool[], isWide: boolean, afterText = 
 
 function statedPace({ flags: { 'minutes-per-node': text } }: Call): { readonly minutesPerNode?: number } {
   if (text === undefined) return {};
-  const minutesPerNode = Number(text);
+  const minutesPerNode = Number(text) || (readDuration(text) ?? 0) / 60_000;
   if (minutesPerNode > 0 && minutesPerNode <= 100_000) return { minutesPerNode };
   throw new Problem('USAGE', {
     where: 'kubectl inplace simulate --minutes-per-node',

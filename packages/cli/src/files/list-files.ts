@@ -30,9 +30,10 @@ const statOf = (path: string) => stat(path).catch(() => undefined);
  * The files that the values of a flag stand for, each once. As in kubectl, a value is a file, a folder, `-` or several of these with
  * commas between them.
  *
+ * @param skip Called if subfolders are left out.
  * @throws Problem `FILE_UNREADABLE`, or `NO_OBJECT` for a folder without YAML and JSON files.
  */
-export async function listFiles(source: Source, values: readonly string[]): Promise<readonly ListedFile[]> {
+export async function listFiles(source: Source, values: readonly string[], skip?: () => void): Promise<readonly ListedFile[]> {
   const files = new Map<unknown, ListedFile>();
   const add = async (path: string, isFound: boolean): Promise<void> => {
     const real = await realpath(path).catch(() => path);
@@ -40,7 +41,7 @@ export async function listFiles(source: Source, values: readonly string[]): Prom
   };
   for (const path of (await Promise.all(values.map(pathsIn))).flat()) {
     if (path === '-') files.set(files.size, { path, name: 'stdin', isFound: false });
-    else if ((await statOf(path))?.isDirectory()) for (const found of await filesIn(source, path)) await add(found, true);
+    else if ((await statOf(path))?.isDirectory()) for (const found of await filesIn(source, path, skip)) await add(found, true);
     else await add(path, false);
   }
   return [...files.values()];
@@ -54,7 +55,7 @@ async function pathsIn(value: string): Promise<readonly string[]> {
 }
 
 /** In the order of names. Like kubectl, it follows no link to a folder, so it cannot go round in circles. */
-async function filesIn({ flags, stderr }: Source, top: string): Promise<readonly string[]> {
+async function filesIn({ flags, stderr }: Source, top: string, skip?: () => void): Promise<readonly string[]> {
   const files: string[] = [];
   const skipped: string[] = [];
   const walk = async (folder: string): Promise<void> => {
@@ -78,7 +79,9 @@ async function filesIn({ flags, stderr }: Source, top: string): Promise<readonly
       help: skipped.length > 0 ? advice : 'pass another folder or a file',
     });
   }
+  if (skipped.length === 0) return files;
+  skip?.();
   const others = skipped.length > 1 ? ` and ${skipped.length - 1} more` : '';
-  if (stderr && skipped.length > 0) writeLine(stderr, `note: skipping the folder ${skipped[0]}${others}: ${advice}`);
+  if (stderr) writeLine(stderr, `note: skipping the folder ${skipped[0]}${others}: ${advice}`);
   return files;
 }

@@ -25,7 +25,7 @@ function search(pattern: RegExp, bytes: string, from: number): number {
 }
 
 /** Where the next YAML document begins, or a log of `kubectl cluster-info dump`. */
-export const yamlEnd = (bytes: string, from: number): number => search(/^(?:(?:---|\.\.\.)\s|==== START logs for )/gm, bytes, from);
+export const yamlEnd = (bytes: string, from: number): number => search(/(?<![^\n])(?:(?:---|\.\.\.)\s|==== START logs for )/g, bytes, from);
 
 /** How the text of a List is cut into what comes before its items, each item, and what comes after them. */
 interface Layout {
@@ -54,20 +54,26 @@ function bracketLayout(reader: FileReader, parse: Parse): Layout | undefined {
     headLength: head.index + head[0].length,
     closing: ']}',
     nextItem: async () => {
-      reader.skip(Math.max(await reader.seek((bytes) => bytes.search(/[^\s,]/)), 0));
-      return reader.bytes.startsWith(']') ? undefined : takeValue('');
+      for (;;) {
+        reader.skip(Math.max(await reader.seek((bytes) => bytes.search(/[^\s,]/)), 0));
+        if (!reader.bytes.startsWith('#')) return reader.bytes.startsWith(']') ? undefined : takeValue('');
+        await reader.take((bytes) => bytes.indexOf('\n'));
+      }
     },
     parseItem: parse,
     tail: () => takeValue('{"items": ['),
   };
 }
 
-/** An item ends before the next line that is not indented further than its dash. */
+/**
+ * An item ends before the next line that is not indented further than its dash. kubectl writes Unicode's separators of lines and
+ * paragraphs, whose first byte is E2, before the indentation.
+ */
 function blockLayout(reader: FileReader, parse: Parse): Layout | undefined {
   const head = /^(["']?items["']?:(?:[ \t]*(?:#.*)?\r?\n)+)( *)-\s/m.exec(reader.bytes);
   if (head === null) return undefined;
   const [, key = '', indent = ''] = head;
-  const [dash, outside] = [new RegExp(`^${indent}-\\s`), new RegExp(`\\n {0,${indent.length}}[^\\s#\\]}]`, 'g')];
+  const [dash, outside] = [new RegExp(`^${indent}-\\s`), new RegExp(`\\n {0,${indent.length}}[^\\s#\\]}\\xE2]`, 'g')];
   const itemEnd = (bytes: string): number => search(outside, bytes, 0) + 1 || -1;
   // Two Lists without --- between them: the second key is enough for the error.
   const tailEnd = (bytes: string): number => {

@@ -11,6 +11,7 @@ import { isListKind, itemOf } from './long-lists.js';
 import { createMemoryGuard } from './memory.js';
 import { FileReader, readTexts, type TextFile } from './read-text.js';
 import { splitDocuments } from './split-documents.js';
+import { stepsOf } from './steps.js';
 
 /** One object as a file holds it. */
 export interface FileObject {
@@ -39,10 +40,12 @@ export interface Visitor {
  * opened. An empty List is what kubectl saves if it finds nothing, whereas an empty file is what a failed export leaves.
  *
  * @param paths Files, folders, and `-` for stdin.
+ * @returns Why objects may be missing, such as "subfolders were skipped".
  * @throws Problem with the place: `FILE_UNREADABLE`, `NOT_TEXT`, `NOT_YAML`, `NOT_AN_OBJECT`, `NO_OBJECT`, `TOO_LARGE`.
  */
-export async function visitObjects(source: Source, paths: readonly string[], { visit, skip, mayBeEmpty }: Visitor): Promise<void> {
-  const files = await listFiles(source, paths);
+export async function visitObjects(source: Source, paths: readonly string[], { visit, skip, mayBeEmpty }: Visitor): Promise<string[]> {
+  const gaps = new Set<string>();
+  const files = await listFiles(source, paths, () => gaps.add('subfolders were skipped'));
   const { stderr = { write: () => undefined } } = source;
   const guard = createMemoryGuard();
   const blank: string[] = [];
@@ -70,6 +73,8 @@ export async function visitObjects(source: Source, paths: readonly string[], { v
   });
   if (count === 0 && !mayBeEmpty) throw noObject(paths.join(', '));
   for (const name of blank) writeLine(stderr, `warning: ${name}: the file is empty; if an export failed, objects are missing`);
+  if (blank.length > 0) gaps.add('a file is empty');
+  return [...gaps];
 }
 
 const noObject = (path: string): Problem =>
@@ -127,9 +132,21 @@ export function onlyObject([object, second]: Objects): FileObject {
   });
 }
 
-/** The only object of a file. */
-export const readObject = async (source: Source, path: string): Promise<FileObject> =>
-  onlyObject(objectsIn(await readTexts(source, path), path));
+/**
+ * The only object of a policy or a configuration. As the programs read it, a word such as `no` stays a string in a field that takes no
+ * boolean.
+ *
+ * @param refusedIn The fields that are wrong in a value, such as `window[0].days`.
+ */
+export function settingsIn(
+  files: readonly TextFile[],
+  path: string,
+  refusedIn: (value: FileObject['value']) => readonly string[],
+): FileObject {
+  const read = (isString: (steps: readonly string[]) => boolean): FileObject => onlyObject(objectsIn(files, path, { isString }));
+  const refused = refusedIn(read(() => false).value).map(stepsOf);
+  return read((steps) => refused.some((field) => field.length > 0 && field.every((step, index) => step === steps[index])));
+}
 
 function opened(name: string, { value, line }: Omit<FileDocument, 'size'>, skip?: Visitor['skip'], depth = 0): readonly FileObject[] {
   if (value === null || value === undefined) return [];

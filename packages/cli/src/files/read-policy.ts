@@ -4,9 +4,8 @@ import { policyFlags } from '../command-line/flags.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { documentsOf } from './documents.js';
-import { type FileObject, objectsIn, onlyObject } from './read-objects.js';
+import { type FileObject, settingsIn } from './read-objects.js';
 import { readTexts, type TextFile } from './read-text.js';
-import { stepsOf } from './steps.js';
 
 type Source = Pick<Call, 'flags' | 'stdin'>;
 type PolicyFlag = (typeof policyFlags)[number];
@@ -59,13 +58,10 @@ async function policyInFile(call: Source, path: string): Promise<PoolPolicy> {
 
 function policyObject(files: readonly TextFile[], path: string): FileObject {
   try {
-    const { value } = onlyObject(objectsIn(files, path));
-    const result = checkPolicy(value['policy'] ?? value);
-    // As in a configuration, a word such as `no` stays a string in a field that takes no boolean.
-    const refused = result.ok ? [] : result.errors.map(({ field }) => stepsOf(field).join('.'));
-    const isString = (steps: readonly string[]): boolean =>
-      refused.some((field) => `${steps.join('.').replace(/^policy\./, '')}.`.startsWith(`${field}.`));
-    return onlyObject(objectsIn(files, path, { isString }));
+    return settingsIn(files, path, (value) => {
+      const result = checkPolicy(value['policy'] ?? value);
+      return result.ok ? [] : result.errors.map(({ field }) => ('policy' in value ? `policy.${field}` : field));
+    });
   } catch (error) {
     if (!(error instanceof Problem) || error.code !== 'NOT_AN_OBJECT') throw error;
     throw new Problem(error.code, { ...error.facts, help: 'write one key per line, such as "soak: 1h", with a space after the colon' });

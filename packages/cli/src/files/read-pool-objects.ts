@@ -58,7 +58,9 @@ export async function readPoolObjects(call: Pick<Call, 'stdin' | 'stderr'>, path
     objects.set(key, slim);
     return slim;
   };
-  await visitObjects(call, paths, { visit, skip: (where) => warnings.add(() => `${where}: skipping what is not an object`) });
+  const skip = (where: string): void => warnings.add(() => `${where}: skipping what is not an object`);
+  const gaps = await visitObjects(call, paths, { visit, skip });
+  if (warnings.count() > 0) gaps.push('parts of the files were skipped');
   for (const line of warnings.lines) writeLine(call.stderr, `warning: ${line}`);
   if (warnings.count() > mostWarnings) writeLine(call.stderr, `warning: and ${warnings.count() - mostWarnings} more like these`);
   if (copies.count() > 0)
@@ -74,6 +76,7 @@ export async function readPoolObjects(call: Pick<Call, 'stdin' | 'stderr'>, path
     nodes: all<Node>('Node'),
     pods: all<Pod>('Pod'),
     budgets: all<PodDisruptionBudget>('PodDisruptionBudget'),
+    gaps,
     leases: all('Lease'),
     volumes: all('PersistentVolume'),
     ...shootInfoIn(all<FileObject['value']>('ConfigMap')[0]?.['data']),

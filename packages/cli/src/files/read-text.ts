@@ -127,6 +127,8 @@ async function* asUtf8(chunks: AsyncIterable<Buffer>): AsyncGenerator<string> {
     yield (decoder ? Buffer.from(decoder.decode(chunk, { stream: true })) : chunk).toString('latin1');
   }
   if (start !== undefined) yield start.toString('latin1');
+  // UTF-16 that ends within a character becomes a byte that is refused.
+  if (decoder?.decode()) yield '\xFF';
 }
 
 /**

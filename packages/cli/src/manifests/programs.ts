@@ -4,7 +4,7 @@ import type { ControllerManifestOptions, ControllerManifests } from '@gardener-i
 import { ConfigError, type ConfigErrorFacts, type Manifest } from '@gardener-inplace/kube-runtime';
 import type { Call } from '../command-line/command.js';
 import type { FlagName } from '../command-line/flags.js';
-import { type FileObject, readObject } from '../files/read-objects.js';
+import { type FileObject, settingsIn } from '../files/read-objects.js';
 import { readPolicy } from '../files/read-policy.js';
 import { readTexts } from '../files/read-text.js';
 import { writeLine } from '../output/sanitize.js';
@@ -14,26 +14,29 @@ import { Problem } from '../problem/problem.js';
 
 export async function controller(call: Call): Promise<readonly Manifest[]> {
   const { controllerManifests } = await import('@gardener-inplace/controller');
-  const file = await readConfig(call);
   const policy = call.flags.policy !== undefined && { policy: await readPolicy(call) };
-  const config = { ...file?.value, ...policy, namespace: call.flags.namespace ?? file?.value['namespace'] };
-  const options = { ...deploymentOptions(call), config, pools: listOf(call.flags.pools) };
-  const manifests = locatingProblems(call, file, () => controllerManifests(options as ControllerManifestOptions));
+  const generate: Generate = (given = {}) => {
+    const config = { ...given, ...policy, namespace: call.flags.namespace ?? given['namespace'] };
+    return controllerManifests({ ...deploymentOptions(call), config, pools: listOf(call.flags.pools) } as ControllerManifestOptions);
+  };
+  const file = await readConfig(call, generate);
+  const manifests = locatingProblems(call, file, () => generate(file?.value));
   return forCluster(call, manifests);
 }
 
 export async function webhook(call: Call): Promise<readonly Manifest[]> {
   const { featureGateWarnings, webhookManifests } = await import('@gardener-inplace/admission');
   const { namespace, 'ca-file': caFile, 'tls-secret': tlsSecret, 'kubernetes-version': version } = call.flags;
-  const file = await readConfig(call);
-  const { kubernetesVersion, featureGates: gates = {} } = file?.value ?? {};
-  for (const warning of featureGateWarnings(gates)) writeLine(call.stderr, `warning: ${warning}`);
-  // On by default, as in `kubectl inplace validate`. With the gate off, the webhook refuses every new in-place pool.
-  const featureGates = isRecord(gates) ? { InPlaceNodeUpdates: true, ...gates } : gates;
-  const config = { ...file?.value, kubernetesVersion: version ?? kubernetesVersion, featureGates };
   const authority = caFile === undefined ? undefined : (await readTexts(call, caFile))[0]?.text;
-  const options = { ...deploymentOptions(call), namespace, config, authority, tlsSecret };
-  const manifests = locatingProblems(call, file, () => webhookManifests(options as WebhookManifestOptions));
+  const generate: Generate = ({ kubernetesVersion, featureGates: gates = {}, ...others } = {}) => {
+    // On by default, as in `kubectl inplace validate`. With the gate off, the webhook refuses every new in-place pool.
+    const featureGates = isRecord(gates) ? { InPlaceNodeUpdates: true, ...gates } : gates;
+    const config = { ...others, kubernetesVersion: version ?? kubernetesVersion, featureGates };
+    return webhookManifests({ ...deploymentOptions(call), namespace, config, authority, tlsSecret } as WebhookManifestOptions);
+  };
+  const file = await readConfig(call, generate);
+  for (const warning of featureGateWarnings(file?.value['featureGates'] ?? {})) writeLine(call.stderr, `warning: ${warning}`);
+  const manifests = locatingProblems(call, file, () => generate(file?.value));
   return forCluster(call, manifests);
 }
 
@@ -47,8 +50,22 @@ export async function agent(call: Call): Promise<readonly Manifest[]> {
   );
 }
 
-const readConfig = async (call: Call): Promise<FileObject | undefined> =>
-  call.flags.config === undefined ? undefined : readObject(call, call.flags.config);
+type Generate = (config?: FileObject['value']) => ControllerManifests;
+
+/** Reads `--config` as the program itself does. A trial run of the generator tells which fields take no boolean. */
+async function readConfig(call: Call, generate: Generate): Promise<FileObject | undefined> {
+  const { config: path } = call.flags;
+  if (path === undefined) return undefined;
+  return settingsIn(await readTexts(call, path), path, (value) => {
+    try {
+      generate(value);
+      return [];
+    } catch (error) {
+      if (!(error instanceof ConfigError)) throw error;
+      return error.problems.flatMap((problem) => /^config\.(.+)/.exec(problem.path ?? '')?.[1] ?? []);
+    }
+  });
+}
 
 const listOf = (flag: string | undefined): readonly string[] => flag?.split(',') ?? [];
 

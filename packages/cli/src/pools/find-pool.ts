@@ -24,6 +24,8 @@ export interface ClusterObjects extends PoolObjects {
   readonly leases?: readonly NonNullable<ConductorSnapshot['lease']>[];
   /** The user may not read some of the conductors' Leases. */
   readonly areLeasesHidden?: boolean;
+  /** Why objects may be missing from files, such as "subfolders were skipped". */
+  readonly gaps?: readonly string[];
   /** The `data` of the ConfigMap `kube-system/shoot-info`. */
   readonly shootInfo?: Readonly<Record<string, string>>;
   /** By pool. */

@@ -6,7 +6,7 @@ import { ofKind, typedWithWarning } from '../files/kinds.js';
 import { type FileObject, readFiles } from '../files/read-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
-import { findObject, type Identity, identityOf, stringAt } from '../validation/identity.js';
+import { findObject, type Identity, identityOf, keyOf, stringAt } from '../validation/identity.js';
 
 /** The CloudProfiles and NamespacedCloudProfiles in the files of a call. Each function throws a `Problem` that names what is missing. */
 export interface Profiles {
@@ -75,7 +75,8 @@ export async function readProfiles(call: Call, beside: readonly FileObject[] = [
   };
   const lookUp = (wanted: Identity): CloudProfile | undefined => {
     const found = findObject(all, wanted);
-    const twin = found && given.find((other) => other !== found && isDeepStrictEqual(identityOf(other.value), identityOf(found.value)));
+    const differs = ({ value }: FileObject): boolean => keyOf(value) === keyOf(found?.value) && !isDeepStrictEqual(value, found?.value);
+    const twin = (given.length > 0 ? given : all).find(differs);
     if (twin) writeLine(call.stderr, `warning: ${twin.where()}: ignoring a second ${titleOf(wanted)}`);
     if (given.length === 0) return found && tryResolve(found);
     if (found !== undefined) return resolve(found);

@@ -3,8 +3,9 @@ import { listed } from '@gardener-inplace/api/helpers';
 import type { Call } from '../command-line/command.js';
 import { ofKind } from '../files/kinds.js';
 import type { FileObject } from '../files/read-objects.js';
+import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
-import { findObject, identityOf, stringAt } from '../validation/identity.js';
+import { findObject, identityOf, keyOf, stringAt } from '../validation/identity.js';
 
 const namesOf = (shoots: readonly FileObject[]): string =>
   shoots
@@ -24,6 +25,10 @@ export function chooseShoot({ command, flags }: Call, objects: readonly FileObje
     return (name ?? identity.name) === identity.name && ['', flags.namespace ?? identity.namespace].includes(identity.namespace);
   });
   if (shoot !== undefined && second === undefined) return shoot;
+  if (shoot !== undefined && second !== undefined && keyOf(shoot.value) === keyOf(second.value)) {
+    const detail = `the Shoot ${namesOf([shoot])} differs from its copy at ${shoot.where()}`;
+    throw new Problem('SEVERAL_OBJECTS', { where: second.where(), detail, help: 'pass only one of the two' });
+  }
   throw new Problem(shoot === undefined ? 'SHOOT_UNKNOWN' : 'SEVERAL_OBJECTS', {
     where: (second ?? shoots[0]).where(),
     detail: `${shoot === undefined ? 'no Shoot has that name and namespace' : 'there are several Shoots'}; the files contain ${namesOf(shoots)}`,
@@ -36,10 +41,12 @@ export function chooseShoot({ command, flags }: Call, objects: readonly FileObje
  *
  * @throws Problem `WRONG_KIND`, `SHOOT_UNKNOWN`.
  */
-export function earlierShoot({ flags }: Call, objects: readonly FileObject[], shoot: FileObject): FileObject {
+export function earlierShoot({ flags, stderr }: Call, objects: readonly FileObject[], shoot: FileObject): FileObject {
   const shoots = ofKind(objects, 'Shoot');
   const wanted = identityOf(shoot.value);
   const found = shoots.length === 1 ? shoots[0] : findObject(shoots, { ...wanted, namespace: flags.namespace ?? wanted.namespace });
+  const twin = found && shoots.find((other) => other !== found && keyOf(other.value) === keyOf(found.value));
+  if (twin) writeLine(stderr, `warning: ${twin.where()}: ignoring a second Shoot ${namesOf([twin])}`);
   if (found !== undefined) return found;
   throw new Problem('SHOOT_UNKNOWN', {
     where: shoots[0].where(),

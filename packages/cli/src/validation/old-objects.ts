@@ -5,7 +5,7 @@ import { type FileObject, visitObjects } from '../files/read-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { hasRules } from './check-object.js';
-import { findObject, identityOf, nameOf } from './identity.js';
+import { findObject, identityOf, keyOf, nameOf } from './identity.js';
 
 /** The objects of `validate --old`. */
 export interface OldObjects {
@@ -43,8 +43,11 @@ function reduced({ value, where }: FileObject): OldObject {
 export async function readOldObjects(call: Call): Promise<OldObjects> {
   const byName = new Map<string, OldObject[]>();
   const kinds = new Set<unknown>();
-  const visit = (object: FileObject): OldObject => {
+  const keys = new Set<string>();
+  const visit = (object: FileObject): OldObject | undefined => {
     const [old, name] = [reduced(object), nameOf(object.value)];
+    if (keys.has(keyOf(old.value))) return void writeLine(call.stderr, `warning: ${old.where}: ignoring a second ${name}`);
+    keys.add(keyOf(old.value));
     if (byName.get(name)?.push(old) === undefined) byName.set(name, [old]);
     kinds.add(object.value['kind']);
     return old;

@@ -22,6 +22,13 @@ describe('kubectl inplace manifests', () => {
     ).toEqual(controllerManifests({ image: 'own:1', config, memoryMebibytes: 1024, pools: ['a', 'b'] }).control);
   });
 
+  it('reads --config as the program does: no is a name in one field and false in another', async () => {
+    const config = { namespace: 'no', policy: { waitForPods: false } };
+    expect(await objectsOf('controller --image own:1 --config -', 'namespace: no\npolicy: {waitForPods: no}')).toEqual(
+      controllerManifests({ image: 'own:1', config }).control,
+    );
+  });
+
   it('prints a List as JSON', async () => {
     const { stdout } = await manifests('agent --pools a -o json');
     expect(JSON.parse(stdout)).toEqual({ apiVersion: 'v1', kind: 'List', items: await objectsOf('agent --pools a') });

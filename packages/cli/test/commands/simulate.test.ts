@@ -78,6 +78,10 @@ describe('simulate', () => {
     expect(stdout).toMatch(/in 1h20m[^]*Canary: a[^]*dev\/notebook on b/);
   });
 
+  it('takes a duration for the minutes', async () => {
+    expect((await landscape.inplace('simulate', '--minutes-per-node', '1h30m')).stdout).toContain('Assumes 1h30m per node');
+  });
+
   it.each(['0', '-1', 'ten', ''])('refuses %j minutes', async (minutes) => {
     expect((await landscape.inplace('simulate', `--minutes-per-node=${minutes}`)).stderr).toContain('is not a number of minutes (USAGE)');
   });

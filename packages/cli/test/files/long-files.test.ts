@@ -37,6 +37,7 @@ describe('a long file', () => {
     ['a PodList in YAML whose kind comes last', yaml({ apiVersion: 'v1', items: bare, kind: 'PodList' })],
     ['a PodList in JSON whose kind comes last', json({ items: bare, kind: 'PodList', apiVersion: 'v1' })],
     ['KYAML', `---\n${json(list).replaceAll(/^( *)"(\w+)":/gm, '$1$2:')}`],
+    ['comments between items in brackets', json(list).replaceAll('\n        },\n', '\n        }, # "next [one\n')],
     ['many documents', pods.map(yaml).join('---\n')],
     ['many JSON values', pods.map((pod) => JSON.stringify(pod)).join('\n')],
     ['cluster-info dump', json(half(0)) + log + json(half(100)) + log],
@@ -45,6 +46,11 @@ describe('a long file', () => {
     const objects = await read(text);
     expect(objects.map(({ value }) => value)).toEqual(pods);
     expect(objects[177]?.where('metadata.name')).toBe(`stdin:${lineOf(text, 'pod-177')}`);
+  });
+
+  it('may have a separator of lines before the indentation, as kubectl writes it', async () => {
+    const text = yaml(list).replace('name: pod-177\n', 'name: pod-177\n    generateName: |-\n      a\n\u2028      b\n');
+    expect(await read(text)).toHaveLength(200);
   });
 
   it('may be UTF-16, or have binary logs', async () => {
@@ -82,6 +88,18 @@ describe('a long file', () => {
     ['a log', json(list) + log.slice(0, 1000)],
   ])('is refused if it is cut off: %s', async (_, text) => {
     expect(await errorOf(text)).toMatch(/^error: .* seems to be cut off \(NOT_YAML\)/);
+  });
+
+  it('is refused if it ends within a character of UTF-16', async () => {
+    await expect(read(Buffer.from(`\uFEFF${yaml(list)}x`, 'utf16le').subarray(0, -1))).rejects.toMatchObject({ code: 'NOT_TEXT' });
+  });
+
+  it('counts lines that end in a carriage return', async () => {
+    expect(await errorOf('a: 1\r---\rb: 2\r---\rc: d: e\r')).toContain('where: stdin:5:');
+  });
+
+  it("names kubectl's warning before JSON", async () => {
+    expect(await errorOf(`Warning: deprecated\n${json(list)}`)).toMatch(/message of kubectl.*\n.*stdin:1:/);
   });
 
   it('names the line of a mistake', async () => {

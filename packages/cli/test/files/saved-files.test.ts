@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from '@jest/globals';
@@ -95,4 +95,37 @@ it('an object that is in two files counts once', async () => {
   const result = await nodesIn('-f', folderWith({ 'all.yaml': `${node('a')}---\n${node('b')}`, 'some.yaml': node('b') }));
   expect(result.stdout).toBe('node/a\nnode/b\n');
   expect(result.stderr).toMatch(/^note: skipping 1 object listed twice, such as node\/b at .*some\.yaml:1;/);
+});
+
+describe('two different copies', () => {
+  const example = (name: string): string => readFileSync(new URL(`../../../../examples/quickstart/${name}.yaml`, import.meta.url), 'utf8');
+  const changed = (text: string): string => text.replace(/^metadata:\n/m, 'metadata:\n  uid: other\n');
+  const [shoot, profile] = [example('shoot'), example('cloudprofile')];
+  const folder = folderWith({ s1: shoot, s2: changed(shoot), p1: profile, p2: changed(profile) });
+
+  it.each([
+    ['validate s1 --old s1,s2', 0, /warning: .*s2:\d+: ignoring a second shoot\/demo/],
+    ['impact --new s1 --old s1,s2', 0, /warning: .*s2:\d+: ignoring a second Shoot/],
+    ['next -f s1,p1,p2', 0, /warning: .*p2:\d+: ignoring a second CloudProfile/],
+    ['next -f s1,s2,p1', 1, /differs from its copy at .*s1:/],
+  ])('are not passed over in silence: %s', async (words, code, message) => {
+    const result = await runCommand(words.split(' ').map((word) => word.replaceAll(/\b[sp]\d/g, (name) => join(folder, name))));
+    expect(result).toMatchObject({ code, stderr: expect.stringMatching(message) });
+  });
+});
+
+describe('drain-check without a finding', () => {
+  const pod = 'apiVersion: v1\nkind: Pod\nmetadata: {name: p}\nspec: {nodeName: a, containers: []}\nstatus: {phase: Succeeded}\n';
+  const budget = 'apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: b}\n';
+
+  it.each<[Record<string, string>, string]>([
+    [{ 'pdb.yaml': budget }, 'found.'],
+    [{ 'pdb.yaml': emptyList }, 'incomplete: the files contain no PodDisruptionBudget.'],
+    [{ 'pdb.yaml': budget, 'team/pods.yaml': pod }, 'incomplete: subfolders were skipped.'],
+    [{ 'pdb.yaml': budget, 'pv.yaml': '' }, 'incomplete: a file is empty.'],
+    [{ 'pdb.yaml': `${budget}---\nerror: timeout\n` }, 'incomplete: parts of the files were skipped.'],
+  ])('says in its verdict what it has not seen (%#)', async (files, end) => {
+    const result = await runCommand(['drain-check', '-f', folderWith({ 'nodes.yaml': node('a'), 'pods.yaml': pod, ...files })]);
+    expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining(end) });
+  });
 });

@@ -81,14 +81,21 @@ const slips = [
   [/^[\p{L}\d$=][^:]*$/u, 'the line is not "key: value": if it is a title, remove it or start it with #'],
 ] as const;
 
+const multilineKey = 'can not read a block mapping entry; a multiline key may not be an implicit key';
+
 const plainer = new Map([
   [underIndented, 'a quote or a bracket before this place is not closed'],
   ['unexpected end of the stream within a flow collection', 'the text ends before a bracket is closed'],
+  ['end of the stream or a document separator is expected', 'the indentation is wrong, or --- is missing before this line'],
+  [multilineKey, 'a line before this place is not "key: value"'],
   ['bad indentation of a mapping entry', 'the indentation is wrong, or the value needs quotes'],
 ]);
 
 function explained(text: string, offset: number, reason: string): YamlError {
   if (reason.includes('maxDepth')) return errorAt(text, offset, 'TOO_DEEP', 'the YAML is nested too deeply');
+  // With 2>&1, JSON follows a warning. The parser takes all of it for a key.
+  if (reason === multilineKey && text.startsWith('Warning: '))
+    return errorAt(text, 0, 'SYNTAX', 'the line is a message of kubectl: remove it');
   // The parser often stumbles only over what follows a slip: a title is read as the start of a string.
   const start = lineStart(text, offset);
   let above = start;
