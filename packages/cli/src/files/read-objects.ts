@@ -9,7 +9,7 @@ import { documentsOf, type FileDocument } from './documents.js';
 import { type ListedFile, listFiles, type Source } from './list-files.js';
 import { isListKind, itemOf } from './long-lists.js';
 import { createMemoryGuard } from './memory.js';
-import { FileReader, readTexts, type TextFile } from './read-text.js';
+import { FileReader, type TextFile } from './read-text.js';
 import { splitDocuments } from './split-documents.js';
 import { stepsOf } from './steps.js';
 

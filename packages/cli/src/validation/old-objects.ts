@@ -46,7 +46,10 @@ export async function readOldObjects(call: Call): Promise<OldObjects> {
   const keys = new Set<string>();
   const visit = (object: FileObject): OldObject | undefined => {
     const [old, name] = [reduced(object), nameOf(object.value)];
-    if (keys.has(keyOf(old.value))) return void writeLine(call.stderr, `warning: ${old.where}: ignoring a second ${name}`);
+    if (keys.has(keyOf(old.value))) {
+      writeLine(call.stderr, `warning: ${old.where}: ignoring a second ${name}`);
+      return undefined;
+    }
     keys.add(keyOf(old.value));
     if (byName.get(name)?.push(old) === undefined) byName.set(name, [old]);
     kinds.add(object.value['kind']);
