@@ -52,6 +52,9 @@ describe('the program', () => {
     expect(await runCommand(['lint', '--kubeconfig', `${folder}/config`])).toMatchObject({ code: 1, stdout: '' });
     const { stderr } = await runCommand(['lint'], { env: { KUBECONFIG: `${folder}/config` } });
     expect(stderr).toMatch(/\(ClientNetwork\)\n {2}where: API server\n {2}help: check that the server in the kubeconfig is reachable\n$/);
+    await writeFile(`${folder}/far`, kubeconfig('https://api.test'));
+    for (const HTTPS_PROXY of [stopped.url, 'ftp://a'])
+      expect((await runCommand(['lint'], { env: { KUBECONFIG: `${folder}/far`, HTTPS_PROXY } })).stderr).toContain('help: check the proxy');
     expect((await runCommand(['lint', '--kubeconfig', `${folder}/none`])).stderr).toMatch(/\(ClientConfiguration\)/);
     expect((await runCommand(['lint', '--kubeconfig', `${folder}/config`, '--request-timeout', 'soon'])).stderr).toBe(
       lines(

@@ -31,7 +31,7 @@ export function explainFailure(error: unknown): Problem {
     return new Problem(error.reason, {
       where: 'API server',
       detail: error.message,
-      help: helps[error.reason] ?? (error.code === 403 ? forbiddenHelp(error.message) : 'see the message from the server above'),
+      help: helpFor(error),
     });
   }
   return new Problem('UNEXPECTED', {
@@ -39,6 +39,12 @@ export function explainFailure(error: unknown): Problem {
     detail: error instanceof Error ? (error.message.split('\n')[0] ?? '') : String(error),
     help: 'this is a bug; please report it with the command you ran',
   });
+}
+
+function helpFor({ code, reason, message }: Refusal): string {
+  if (code === 0 && /through the proxy|^HTTPS?_PROXY/.test(message))
+    return 'check the proxy (HTTPS_PROXY, or proxy-url in the kubeconfig), or add the server to NO_PROXY';
+  return helps[reason] ?? (code === 403 ? forbiddenHelp(message) : 'see the message from the server above');
 }
 
 /** The rule that would grant it, read from the server's sentence. */

@@ -4,6 +4,7 @@ import { isRecord } from '../record.js';
 import { type Answer, readAnswer, type WireAnswer } from './answer.js';
 import { KubeError } from './error.js';
 import type { CallOptions } from './port.js';
+import { ProxyError } from './proxy/agent.js';
 import { type Attempt, waitAfterAnswer, waitAfterFailure, withRetries } from './retry.js';
 import { errorOfFailure, errorOfStatus, retryAfterOf } from './status.js';
 import type { Transport, WireRequest } from './transport.js';
@@ -130,6 +131,12 @@ export const createCaller = (transport: Transport, options: CallerOptions): Call
 
   const closing = new AbortController();
 
+  /** A proxy that was set for other traffic is easily overlooked, so timeouts and TLS errors name it. */
+  const fail: Caller['fail'] = (failure, what, limit) => {
+    const way = transport.proxy === undefined || failure instanceof ProxyError ? '' : ` through the proxy ${transport.proxy}`;
+    return errorOfFailure(failure, `${what}${way}`, limit);
+  };
+
   /** Resolves with a successful answer, whose body is still to be read. */
   const send = (request: Omit<WireRequest, 'signal' | 'hold'>, limit: TimeLimit, retry = true): Promise<WireAnswer> => {
     const { method, path, isWatch } = request;
@@ -142,8 +149,13 @@ export const createCaller = (transport: Transport, options: CallerOptions): Call
       }
       const { statusCode: code = 0, headers } = response;
       if (isWatch ? code === 200 : code >= 200 && code <= 299) return { value: response };
-      const failure = errorOfAnswer(await readAnswer(response, maximumResponseBytes), nameOf(method, path), clock.now());
       const isAsked = retry && retryAfterOf(headers, clock.now()) !== undefined;
+      const answer = await readAnswer(response, maximumResponseBytes).catch((failure: unknown) => {
+        // An overloaded gateway may not finish its page, and the head says all that a retry needs.
+        if (isAsked && !closing.signal.aborted) return { code, headers, text: '' };
+        throw failure;
+      });
+      const failure = errorOfAnswer(answer, nameOf(method, path), clock.now());
       return { failure, waitSeconds: isAsked ? waitAfterAnswer(code, failure.retryAfterSeconds) : undefined };
     };
     return withRetries(attempt, { clock, limit, closing: closing.signal });
@@ -165,13 +177,13 @@ export const createCaller = (transport: Transport, options: CallerOptions): Call
         const response = await send({ method, path, headers, body: text }, limit, retry);
         return parse(await readAnswer(response, maximumResponseBytes), what);
       } catch (failure) {
-        throw errorOfFailure(failure, what, limit);
+        throw fail(failure, what, limit);
       } finally {
         limit.release();
       }
     },
     stream: (path, limit, retry) => send({ method: 'GET', path, headers: common, isWatch: true }, limit, retry),
-    fail: errorOfFailure,
+    fail,
     maximumResponseBytes,
     close: () => {
       closing.abort();

@@ -44,7 +44,8 @@ export const retryAfterOf = (headers: IncomingHttpHeaders, now: number): number 
   const header = headers['retry-after'];
   if (header === undefined) return undefined;
   if (/^\d+$/.test(header)) return Number(header);
-  const date = Date.parse(header);
+  // `Date.parse` would read `1.5` as a day in 2001.
+  const date = /\d\d:\d\d:\d\d/.test(header) ? Date.parse(header) : NaN;
   return Number.isNaN(date) ? undefined : Math.max(0, Math.ceil((date - now) / 1000));
 };
 

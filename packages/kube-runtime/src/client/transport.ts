@@ -23,6 +23,8 @@ export interface WireRequest {
 export interface Transport {
   /** For metrics. */
   readonly host: string;
+  /** Host and port of the proxy, for messages. */
+  readonly proxy?: string | undefined;
   /** Sends, and resolves with the answer's head. Rejects with whatever the socket said. */
   open(request: WireRequest): Promise<WireAnswer>;
   /** Closes every connection; what is sent later, or again, rejects. */
@@ -92,7 +94,7 @@ export const createTransport = (
     // TLS facts are part of the agent's pool name: a rotated certificate opens new connections and leaves running ones alone.
     const request = (isSecure ? https : http).request({
       // As in Go, an intermediate authority is trusted without its root.
-      ...(isSecure && { allowPartialTrustChain: true, ...credentials.tls }),
+      ...(isSecure && { allowPartialTrustChain: true, ...credentials.tls, ca: oneByOne(credentials.tls.ca) }),
       host: hostOf(server),
       port: portOf(server),
       method: wire.method,
@@ -141,6 +143,7 @@ export const createTransport = (
 
   return {
     host: server.host,
+    proxy: proxy?.address.host,
     open: async (wire) => decompressed(await send(wire)),
     close: () => {
       isClosed = true;
@@ -151,6 +154,10 @@ export const createTransport = (
     },
   };
 };
+
+/** Node stops reading a bundle at a damaged certificate, and Go skips it. */
+const oneByOne = (bundle: string | Buffer | undefined): string[] | undefined =>
+  bundle ? [bundle].flat().flatMap((pem) => String(pem).split(/(?=-----BEGIN )/)) : undefined;
 
 /** Go sends names such as that of an impersonated user as UTF-8, and Node writes every character of a header as one byte. */
 const headersOf = ({ headers }: Credentials): Record<string, string[]> =>

@@ -29,6 +29,15 @@ describe('a kubeconfig that kubectl takes', () => {
     ['between document markers', `# made by a tool\n---\n${form()}---\n`],
     ['before a second document', `${form()}---\ncurrent-context: b\n`],
     ['before something that is not YAML', `%YAML 1.1\n---\n${form()}...\n[`],
+    ['as JSON before more JSON', kubeconfig('SERVER', { token: 't"}' }).repeat(2), 'Bearer t"}'],
+    ['as JSON before something else', `\n${kubeconfig('SERVER', { token: 't' })}\nkind: [`],
+    ['with data as a list of bytes', form({ cluster: `certificate-authority-data: [${Buffer.from(certificates.authority).join(', ')}]` })],
+    [
+      'with a damaged certificate before the authority',
+      form({
+        cluster: `certificate-authority-data: ${base64(`-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n${certificates.authority}`)}`,
+      }),
+    ],
     ['with carriage returns alone', `${form()}---\n[`.replaceAll('\n', '\r')],
     ['with the booleans of YAML 1.1', form({ cluster: 'insecure-skip-tls-verify: Yes' })],
     ['with a repeated key', form({ user: 'token: s, token: t' })],
@@ -122,6 +131,14 @@ describe('the environment that a client is given', () => {
     expect(await readKubeconfigContexts({ kubeconfig: await write('broken', 'a: [') })).toEqual({ current: undefined, names: [] });
   });
 });
+
+it.each(['https://jane:hunter2@a:x', 'https://jane:hunter2/@a', 'jane:hunter2@a/b', 'https://jane:a@hunter2@a:x'])(
+  'the address %s is refused without its password',
+  async (server) => {
+    const { reason, message } = await failureOf(open({ kubeconfig: kubeconfig(server, {}) }));
+    expect([reason, message]).toEqual(['ClientConfiguration', expect.not.stringContaining('hunter2')]);
+  },
+);
 
 it('an auth provider that cannot renew its token says what to do', async () => {
   const { tlsUrl } = await startServer();

@@ -3,6 +3,7 @@ import { get, type IncomingMessage } from 'node:http';
 import { inspect } from 'node:util';
 import { describe, expect, it } from '@jest/globals';
 import { proxyFor } from '../../src/client/proxy/choose-proxy.js';
+import { connectThrough } from '../../src/client/proxy/tunnel.js';
 import { createHttpAgent } from '../../src/index.js';
 import { base64, kubeconfig, open, plugin, readNode, startServer, toStop, write } from '../support/access.js';
 import { certificates } from '../support/certificates.js';
@@ -72,7 +73,7 @@ describe.each(['http', 'https', 'socks5'] as const)('a proxy that speaks %s', (s
   it('does not loosen the check of the server’s certificate', async () => {
     const { server, proxy, config } = await setUp();
     const client = await open({ kubeconfig: config({ token: 't' }, { 'proxy-url': proxy.url, 'tls-server-name': undefined }) });
-    expect((await failureOf(readNode(client))).message).toContain('ERR_TLS_CERT_ALTNAME_INVALID');
+    expect((await failureOf(readNode(client))).message).toContain(`through the proxy ${proxy.host} failed: ERR_TLS_CERT_ALTNAME_INVALID`);
     expect(server.callers).toEqual([]);
   });
 
@@ -103,6 +104,22 @@ describe.each(['http', 'https', 'socks5'] as const)('a proxy that speaks %s', (s
     expect(new Set(failures.map(({ message }) => message))).toEqual(
       new Set([`GET /api/v1/nodes/worker-1 failed: no connection through the proxy ${proxy.host} (ECONNREFUSED)`]),
     );
+  });
+
+  it('is not dialled once the client is closed', async () => {
+    const proxy = await startProxy(scheme, { isSilent: true });
+    const server = new URL('https://api.test');
+    const chosen = { address: new URL(proxy.url) };
+    const closing = new AbortController();
+    closing.abort(new Error('closed'));
+    await expect(connectThrough(chosen, server, {}, closing.signal)).rejects.toThrow('closed');
+  });
+
+  it('is named if a request runs out of time', async () => {
+    const { proxy, config } = await setUp({ isSilent: true });
+    const client = await open({ kubeconfig: config({}, { 'proxy-url': proxy.url }) });
+    const { message } = await failureOf(client.list(nodes, { timeoutMilliseconds: 1 }));
+    expect(message).toBe(`GET /api/v1/nodes through the proxy ${proxy.host} timed out`);
   });
 
   it('holds neither a cancelled request nor a closed client if it is silent', async () => {
@@ -149,6 +166,7 @@ describe('the proxy of the environment', () => {
     ['https://api.test', { HTTPS_PROXY: 'a:1', no_proxy: 'api.test' }, undefined],
     ['https://api.test', { HTTPS_PROXY: '://', NO_PROXY: 'api.test' }, undefined],
     ['http://api.test', { HTTPS_PROXY: 'a:1', HTTP_PROXY: 'b:1' }, 'b:1'],
+    ['http://api.localhost', { HTTP_PROXY: 'b:1' }, undefined],
     ['http://api.test', { HTTP_PROXY: 'b:1', REQUEST_METHOD: 'GET' }, undefined],
   ])('for %s with %j is %s', (server, env, proxy) => {
     expect(chosen(server, env)).toBe(proxy);

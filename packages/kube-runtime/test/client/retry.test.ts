@@ -10,10 +10,12 @@ import { until } from '../support/until.js';
 const node = { kind: 'Node', apiVersion: 'v1', metadata: { name: 'a' } };
 type Trouble = (response: ServerResponse) => void;
 const answer =
-  (code: number, seconds?: number): Trouble =>
+  (code: number, seconds?: number | string): Trouble =>
   (response) =>
     json(response, code, status(code, 'Busy', 'busy'), seconds === undefined ? {} : { 'Retry-After': String(seconds) });
 const reset: Trouble = (response) => void response.destroy();
+const damaged: Trouble = (response) => void response.writeHead(503, { 'Retry-After': '1', 'Content-Encoding': 'gzip' }).end();
+const cutOff: Trouble = (response) => void response.writeHead(429, { 'Retry-After': '1' }).write('{', () => response.destroy());
 
 const calls = {
   get: (client: KubeClient) => client.get(nodes, { name: 'a' }),
@@ -55,6 +57,8 @@ describe('a request is repeated', () => {
     ['get', '503', answer(503, 1), 1000],
     ['get', '429 that asks for no wait', answer(429, 0), 0],
     ['get', 'a lost connection', reset, 1000],
+    ['get', '503 with a damaged body', damaged, 1000],
+    ['patch', '429 whose body is cut off', cutOff, 1000],
     ['watch', '429', answer(429, 2), 2000],
     ['watch', 'a lost connection', reset, 1000],
     ['create', '429', answer(429, 1), 1000],
@@ -114,4 +118,9 @@ describe('a request is not repeated', () => {
     await failureOf(calls[verb](client));
     expect(server.seen).toHaveLength(1);
   });
+});
+
+it.each(['-1', '1.5', 'soon 5'])('a Retry-After of %j is no date in the past, and repeats nothing', async (header) => {
+  const { client, server } = await start(answer(503, header), 1);
+  expect([(await failureOf(calls.create(client))).code, server.seen.length]).toEqual([503, 1]);
 });

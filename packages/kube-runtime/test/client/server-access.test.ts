@@ -2,7 +2,8 @@ import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { createKubeClient } from '../../src/index.js';
 import { inClusterNamespace, inClusterServer } from '../../src/client/access/in-cluster.js';
-import { folder, open, readNode, startServer, write } from '../support/access.js';
+import { openAccess } from '../../src/client/access/open-access.js';
+import { folder, kubeconfig, open, readNode, startServer, write } from '../support/access.js';
 import { certificates } from '../support/certificates.js';
 import { failureOf } from '../support/failure-of.js';
 
@@ -101,6 +102,18 @@ describe('the pod’s own account', () => {
     expect(
       await inClusterServer({ KUBERNETES_SERVICE_HOST: '10.0.0.1', KUBERNETES_SERVICE_PORT: '443' }, join(folder, 'none')),
     ).toBeUndefined();
+  });
+
+  it.each([
+    ['is missing', undefined, 'https://10.0.0.1'],
+    ['is empty', '', 'https://10.0.0.1'],
+    ['names no context', 'clusters: [{name: a, cluster: {server: "https://a.test"}}]', 'https://10.0.0.1'],
+    ['names a context', kubeconfig('https://a.test', {}), 'https://a.test'],
+  ])('the account is used unless a kubeconfig names a context: one that %s', async (_, text, origin) => {
+    await write('token', 't');
+    const KUBECONFIG = text === undefined ? join(folder, 'none') : await write('config', text);
+    const env = { KUBECONFIG, KUBERNETES_SERVICE_HOST: '10.0.0.1', KUBERNETES_SERVICE_PORT: '443' };
+    expect((await openAccess({ env }, folder)).server.origin).toBe(origin);
   });
 
   it('§9.s the namespace is trimmed', async () => {

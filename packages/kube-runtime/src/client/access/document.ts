@@ -14,5 +14,22 @@ export const firstDocument = (text: string): unknown => {
   // The first line that is not a comment, a directive or the document's marker.
   const start = Math.max(text.search(/^(?!---)[ \t]*[^#%\s]/m), 0);
   const length = text.slice(start).search(/[\r\n](?:---|\.\.\.)(?:\s|$)/);
-  return parseYamlDocuments(length === -1 ? text : text.slice(0, start + length + 1), kubeconfigYaml)[0]?.value;
+  const first = leadingJson(text) ?? (length === -1 ? text : text.slice(0, start + length + 1));
+  return parseYamlDocuments(first, kubeconfigYaml)[0]?.value;
+};
+
+/** The JSON object that a text starts with. It ends its document without a marker. */
+const leadingJson = (text: string): string | undefined => {
+  if (!/^\s*\{/.test(text)) return undefined;
+  let depth = 0;
+  for (let at = 0, isQuoted = false; at < text.length; at += 1) {
+    const character = text[at];
+    if (character === '\\') at += 1;
+    else if (character === '"') isQuoted = !isQuoted;
+    // In YAML's own quotes and in comments, a brace closes nothing.
+    else if (!isQuoted && (character === "'" || character === '#')) return undefined;
+    else if (!isQuoted && character === '{') depth += 1;
+    else if (!isQuoted && character === '}' && --depth === 0) return text.slice(0, at + 1);
+  }
+  return undefined;
 };

@@ -59,8 +59,12 @@ const unusable = (message: string): KubeError => new KubeError({ code: 0, reason
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Go reads null as an empty value: a field is then absent, and an argument is the empty string. */
-const withoutNulls = (value: unknown, field: string): unknown => {
+const isByte = (value: unknown): value is number => typeof value === 'number' && value === (value & 255);
+
+/** Go reads null as an empty value: a field is then absent, and an argument is the empty string. Data may be a list of bytes. */
+const asInGo = (value: unknown, field: string): unknown => {
+  if (field.endsWith('-data') && Array.isArray(value) && value.length > 0 && value.every(isByte))
+    return Buffer.from(value).toString('base64');
   if (field === 'extensions' && Array.isArray(value)) return value.filter((item) => item !== null);
   if (field === 'args' && Array.isArray(value)) return value.map((item: unknown) => item ?? '');
   return ['exec', 'as-user-extra'].includes(field) && isRecord(value) ? withoutEmpty(value) : value;
@@ -69,7 +73,7 @@ const withoutNulls = (value: unknown, field: string): unknown => {
 /** Empty fields count as absent, as in kubectl. */
 const withoutEmpty = (fields: Fields): Fields =>
   Object.fromEntries(
-    Object.entries(fields).flatMap(([field, value]) => (value === null || value === '' ? [] : [[field, withoutNulls(value, field)]])),
+    Object.entries(fields).flatMap(([field, value]) => (value === null || value === '' ? [] : [[field, asInGo(value, field)]])),
   );
 
 /** `[{name, cluster: {…}}]` as a map; of two entries with one name the first counts. A missing name is the empty one. */

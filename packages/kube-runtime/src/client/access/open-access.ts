@@ -9,7 +9,7 @@ import { inClusterServer } from './in-cluster.js';
 import { accessThroughKubeConfig, accessThroughProvider, isKubeConfigShape, type KubeConfigShape } from './kube-config.js';
 import { accessThroughFiles, kubeconfigPaths } from './kubeconfig-files.js';
 import { type KubeconfigTarget, type KubeconfigUser, parseKubeconfig, targetOf } from './kubeconfig.js';
-import { accessToServer, isLoopback, type ServerOptions } from './server.js';
+import { accessToServer, isLoopback, quotedAddress, type ServerOptions } from './server.js';
 
 /** Text of a kubeconfig, or one or more paths separated by the system's path delimiter. */
 export type KubeconfigSource = string;
@@ -26,7 +26,10 @@ const unusable = (message: string): KubeError => new KubeError({ code: 0, reason
 const isText = (source: string): boolean => source.includes('\n') || source.trimStart().startsWith('{');
 
 /** Finds the way to the API server that the options, or else the surroundings, describe. */
-export const openAccess = async ({ kubeconfig, context: wanted, server, env = process.env }: AccessOptions): Promise<Access> => {
+export const openAccess = async (
+  { kubeconfig, context: wanted, server, env = process.env }: AccessOptions,
+  accountFolder?: string,
+): Promise<Access> => {
   if (server !== undefined) return accessToServer(server);
   // Empty counts as not set, as for kubectl.
   const context = wanted || undefined;
@@ -34,7 +37,7 @@ export const openAccess = async ({ kubeconfig, context: wanted, server, env = pr
     if (context !== undefined) kubeconfig.setCurrentContext(context);
     return accessThroughKubeConfig(kubeconfig, env);
   }
-  if (kubeconfig === undefined) return accessFromSurroundings(context, env);
+  if (kubeconfig === undefined) return accessFromSurroundings(context, env, accountFolder);
   if (typeof kubeconfig !== 'string') throw unusable('the kubeconfig must be YAML, a path or a KubeConfig');
   if (isText(kubeconfig)) return accessToTarget(targetOf(parseKubeconfig(kubeconfig), context), env);
   const access = await accessThroughFiles(kubeconfigPaths(kubeconfig, env), context, (target) => accessToTarget(target, env));
@@ -42,9 +45,9 @@ export const openAccess = async ({ kubeconfig, context: wanted, server, env = pr
   return access;
 };
 
-const accessFromSurroundings = async (context: string | undefined, env: Environment): Promise<Access> => {
+const accessFromSurroundings = async (context: string | undefined, env: Environment, accountFolder?: string): Promise<Access> => {
   const paths = kubeconfigPaths(undefined, env);
-  const account = await inClusterServer({ ...process.env, ...env });
+  const account = await inClusterServer({ ...process.env, ...env }, accountFolder);
   const access = await accessThroughFiles(paths, context, (target) => accessToTarget(target, env), account !== undefined);
   if (access !== undefined) return access;
   if (account !== undefined) return accessToServer(account);
@@ -125,7 +128,7 @@ const hasAuthority = ({ cluster }: Pick<KubeconfigTarget, 'cluster'>): boolean =
 const addressOf = ({ cluster, user }: KubeconfigTarget): string => {
   const { server = '' } = cluster;
   if (server === '' || /^[a-z][a-z0-9+.-]*:\/\//i.test(server)) return server;
-  if (/\/./.test(server)) throw unusable(`the server address ${JSON.stringify(server)} is neither a URL nor host:port`);
+  if (/\/./.test(server)) throw unusable(`the server address ${quotedAddress(server)} is neither a URL nor host:port`);
   const hasCertificate = hasAuthority({ cluster }) || Boolean(user['client-certificate'] ?? user['client-certificate-data']);
   const isLocal = URL.canParse(`http://${server}`) && isLoopback(new URL(`http://${server}`).hostname);
   return `${hasCertificate || (cluster['insecure-skip-tls-verify'] && !isLocal) ? 'https' : 'http'}://${server}`;

@@ -55,9 +55,12 @@ export const isLoopback = (hostname: string): boolean => {
   return host === 'localhost' || host.endsWith('.localhost') || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'));
 };
 
+/** An address for a message, without the user and password that may precede its host. */
+export const quotedAddress = (text: string): string => JSON.stringify(text.replace(/^(\w+:\/\/)?[^]*@/, '$1…@'));
+
 /** Checks the address of an API server. */
 export const serverUrl = (text: string, insecure: boolean): URL => {
-  if (!URL.canParse(text)) throw unusable(`the server address ${JSON.stringify(text)} is not a URL`);
+  if (!URL.canParse(text)) throw unusable(`the server address ${quotedAddress(text)} is not a URL`);
   const url = new URL(text);
   if (url.protocol !== 'https:' && url.protocol !== 'http:') throw unusable(`the server address ${url.origin} is neither https nor http`);
   if (url.protocol === 'http:' && !insecure && !isLoopback(url.hostname)) {

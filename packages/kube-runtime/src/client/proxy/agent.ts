@@ -9,6 +9,9 @@ import { type Environment, loginHeaders, type Proxy, proxyFor } from './choose-p
 const connectMilliseconds = 30_000;
 export const keepAliveProbeMilliseconds = 30_000;
 
+/** The proxy is away or has refused. The message names it. */
+export class ProxyError extends Error {}
+
 /** Node's agents have this method, and its types leave it out. */
 type Pool = http.Agent & { addRequest(request: http.ClientRequest, options: object): void };
 
@@ -33,7 +36,7 @@ export const agentFor = (server: URL, proxy: Proxy | undefined, options: http.Ag
       // Only words are passed on: the libraries' errors carry the password.
       const { code, message } = failure as { readonly code?: string; readonly message?: string };
       // oxlint-disable-next-line preserve-caught-error
-      throw new Error(
+      throw new ProxyError(
         `no connection through the proxy ${proxy.address.host} (${attempt.signal.aborted ? 'no answer' : (code ?? message)})`,
       );
     } finally {

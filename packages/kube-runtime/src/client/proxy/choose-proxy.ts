@@ -1,5 +1,6 @@
 import { BlockList, isIP } from 'node:net';
 import { domainToASCII } from 'node:url';
+import { isLoopback } from '../access/server.js';
 import { KubeError } from '../error.js';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -27,6 +28,8 @@ export const proxyFor = (server: URL, env: Environment, proxyUrl?: string): Prox
   const text = variable(name);
   // Under CGI, a request's header `Proxy` sets HTTP_PROXY.
   if (text === '' || (name === 'HTTP_PROXY' && env['REQUEST_METHOD'])) return undefined;
+  // Unlike kubectl, we send credentials over plain HTTP to this host, also under a name such as `api.localhost`.
+  if (name === 'HTTP_PROXY' && isLoopback(server.hostname)) return undefined;
   const exceptions = `127.0.0.0/8,::1,${variable('NO_PROXY')}`.toLowerCase().split(',');
   if (server.hostname === 'localhost' || exceptions.some((exception) => matches(server, exception.trim()))) return undefined;
   return readProxy(text.includes('://') ? text : `http://${text}`, name);

@@ -15,6 +15,8 @@ export const connectThrough = async (proxy: Proxy, server: URL, facts: TlsFacts,
   const isSecure = address.protocol === 'https:';
   const [host, port] = [hostOf(address), portOf(address)];
   const options = { ...(isSecure && (await tlsOfProxy(host, facts))), host, port, signal };
+  // Node dials even if the signal has aborted, and that socket then keeps the process alive.
+  signal.throwIfAborted();
   const connect = async (): Promise<net.Socket> => {
     const socket = isSecure ? tls.connect(options) : net.connect({ host, port, signal });
     await once(socket, isSecure ? 'secureConnect' : 'connect');
@@ -41,6 +43,7 @@ export const connectThrough = async (proxy: Proxy, server: URL, facts: TlsFacts,
   const socket = await agent.connect(listener as ClientRequest, { ...destination, secureEndpoint: false });
   if (status === 200) return socket;
   socket.destroy();
+  if (Number.isNaN(status)) throw new Error('its answer is not HTTP');
   throw new Error(`status ${status}${status === 407 ? ', check its user and password' : ''}`);
 };
 
