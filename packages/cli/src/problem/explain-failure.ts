@@ -43,7 +43,7 @@ export function explainFailure(error: unknown): Problem {
 
 function helpFor({ code, reason, message }: Refusal): string {
   if (code === 0 && /through the proxy|^HTTPS?_PROXY/.test(message))
-    return 'check the proxy (HTTPS_PROXY, or proxy-url in the kubeconfig), or add the server to NO_PROXY';
+    return `check the proxy (HTTPS_PROXY, NO_PROXY, or proxy-url in the kubeconfig) and ${reason === 'ClientTimeout' ? '--request-timeout' : 'the server'}`;
   return helps[reason] ?? (code === 403 ? forbiddenHelp(message) : 'see the message from the server above');
 }
 

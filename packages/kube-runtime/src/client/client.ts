@@ -42,7 +42,7 @@ export interface KubeClientOptions {
   readonly onRequest?: ((facts: RequestFacts) => void) | undefined;
   /** Maximum size of a response. Default: 256 MiB. */
   readonly maximumResponseBytes?: number | undefined;
-  /** Maximum number of concurrent requests, not counting watches. Default: 10. */
+  /** Maximum number of concurrent requests, not counting watches; 0 sets no limit. Default: 10. */
   readonly maximumRequestsInFlight?: number | undefined;
   /** Source of time and timers. Default: `systemClock`. */
   readonly clock?: Clock | undefined;

@@ -49,7 +49,7 @@ export const createTransport = (
   const proxy = proxyFor(server, options.env, access.proxyUrl);
   const agentOptions = { keepAlive: true, keepAliveMsecs: keepAliveProbeMilliseconds, timeout: idleMilliseconds };
   const [callAgent, watchAgent] = [agentFor(server, proxy, agentOptions), agentFor(server, proxy, agentOptions)];
-  const turns = createTurns(options.maximumRequestsInFlight);
+  const turns = createTurns(options.maximumRequestsInFlight || Infinity);
   const prefix = server.pathname.replace(/\/+$/, '');
   const running = new Set<(failure: Error) => void>();
   let isClosed = false;

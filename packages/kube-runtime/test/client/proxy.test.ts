@@ -34,6 +34,16 @@ const users: [string, () => object | Promise<object>, string][] = [
     'client-one',
   ],
   [
+    'an auth provider’s certificate',
+    async () => ({
+      'auth-provider': {
+        name: 'exec',
+        config: { exec: { command: 'cat', args: [await write('answer', JSON.stringify({ status: pem }))] } },
+      },
+    }),
+    'client-one',
+  ],
+  [
     'an auth provider, with impersonation',
     () => ({ 'auth-provider': { name: 'oidc', config: { 'id-token': idToken } }, as: 'jane', 'as-groups': ['dev'] }),
     `Bearer ${idToken} jane dev`,

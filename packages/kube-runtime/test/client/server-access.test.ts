@@ -14,6 +14,12 @@ describe('a server described directly', () => {
     expect(callers).toEqual(['Bearer t']);
   });
 
+  it('with 0 as the number of requests in flight, which sets no limit', async () => {
+    const { tlsUrl, callers } = await startServer();
+    await readNode(await open({ server: { url: tlsUrl, caData: certificates.authority }, maximumRequestsInFlight: 0 }));
+    expect(callers).toEqual(['']);
+  });
+
   it('with a client certificate', async () => {
     const { tlsUrl, callers } = await startServer();
     await readNode(

@@ -77,7 +77,7 @@ export const accessThroughKubeConfig = (config: KubeConfigShape, env: Environmen
 };
 
 /**
- * Access that only adds the token of an auth provider. This is the one place that loads `@kubernetes/client-node`: importing it takes
+ * Access that only adds the token or certificate of an auth provider. This is the one place that loads `@kubernetes/client-node`: importing it takes
  * longer than most programs' first request.
  */
 export const accessThroughProvider = async (provider: unknown, env: Environment): Promise<Access> => {

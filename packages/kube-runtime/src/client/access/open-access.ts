@@ -86,7 +86,8 @@ const accessToTarget = async (found: KubeconfigTarget, env: Environment): Promis
     ...plain,
     credentials: async (request) => {
       const [{ headers, tls }, provided] = await Promise.all([plain.credentials(request), provider.credentials(request).catch(notRenewed)]);
-      return { headers: { ...provided.headers, ...headers }, tls };
+      const { cert, key } = provided.tls;
+      return { headers: { ...provided.headers, ...headers }, tls: { ...tls, ...(cert && key && { cert, key }) } };
     },
     abandon: () => provider.abandon?.(),
   };
