@@ -94,7 +94,7 @@ describe('gardener-inplace-node-agent', () => {
       `CONFIG_INVALID: ${file} nodeName: must be a lowercase DNS name, got 7`,
       '  help: put the value in quotes',
       `CONFIG_INVALID: ${file} timeouts.reboot: must be a duration from 1ms to 596h`,
-      '  help: write it like 90s, 10m or 1h30m',
+      '  help: write it like 90s, 1h30m or 2d',
       '',
     ]);
   });
