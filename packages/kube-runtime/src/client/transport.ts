@@ -88,7 +88,7 @@ export const createTransport = (
   const startRequest = (
     wire: WireRequest,
     credentials: Credentials,
-    resolve: (response: IncomingMessage | Promise<IncomingMessage>) => void,
+    resolve: (response: IncomingMessage) => void,
     reject: (failure: Error) => void,
   ): http.ClientRequest => {
     // TLS facts are part of the agent's pool name: a rotated certificate opens new connections and leaves running ones alone.
@@ -110,8 +110,10 @@ export const createTransport = (
     });
     request.on('error', (failure) => {
       // A server may close an idle connection just as a request leaves. Reading again is harmless, writing again might not be.
-      if (wire.method === 'GET' && !isAnswered && request.reusedSocket && isConnectionLost(failure)) resolve(attempt(wire, credentials));
-      else reject(failure);
+      if (wire.method !== 'GET' || isAnswered || !request.reusedSocket || !isConnectionLost(failure)) return reject(failure);
+      isAnswered = true;
+      // Not `resolve(attempt())`: if the request was cancelled, nothing would handle that promise's rejection.
+      attempt(wire, credentials).then(resolve, reject);
     });
     // A server that switches protocols unasked has its socket destroyed without an error and without a response.
     request.once('close', () => isAnswered || reject(new Error('the connection was closed without a response')));

@@ -1,10 +1,10 @@
 import { get } from 'node:http';
 import { describe, expect, it } from '@jest/globals';
-import type { ClosableKubeClient } from '../../src/index.js';
+import { type ClosableKubeClient, createKubeClient } from '../../src/index.js';
 import { failureOf } from '../support/failure-of.js';
 import { machines, node, nodes, pods } from '../support/resources.js';
 import { startStubClient as start } from '../support/stub-client.js';
-import { json } from '../support/stub-server.js';
+import { json, startStubServer } from '../support/stub-server.js';
 import { until } from '../support/until.js';
 
 describe('connections', () => {
@@ -95,6 +95,19 @@ describe('connections', () => {
     await client.get(nodes, { name: 'worker-1' });
     expect(await client.get(nodes, { name: 'worker-1' })).toEqual(node('worker-1'));
     expect(server.connections().accepted).toBe(2);
+  });
+
+  it('leaves no unhandled rejection when it is closed at any moment of a read on a reused connection', async () => {
+    const server = await startStubServer((_, response) => json(response, 200, node('worker-1')));
+    for (let turns = 0; turns < 30; turns += 1) {
+      const client = await createKubeClient({ server: { url: server.url }, userAgent: 'test' });
+      await client.get(nodes, { name: 'worker-1' });
+      await new Promise((resolve) => setImmediate(resolve));
+      const reading = expect(client.get(nodes, { name: 'worker-1' })).rejects.toMatchObject({ reason: 'ClientClosed' });
+      for (let turn = 0; turn < turns; turn += 1) await Promise.resolve();
+      await Promise.all([client.close(), reading]);
+    }
+    await server.stop();
   });
 });
 

@@ -140,6 +140,14 @@ it.each(['https://jane:hunter2@a:x', 'https://jane:hunter2/@a', 'jane:hunter2@a/
   },
 );
 
+it.each([{ 'as-groups': ['ops'] }, { 'as-uid': '7' }, { 'as-user-extra': { team: ['a'] } }])(
+  '%j without a user to impersonate is refused, instead of acting with the full rights',
+  async (user) => {
+    const { reason, message } = await failureOf(open({ kubeconfig: kubeconfig('https://a', user) }));
+    expect([reason, message]).toEqual(['ClientConfiguration', expect.stringContaining(Object.keys(user).join())]);
+  },
+);
+
 it('an auth provider that cannot renew its token says what to do', async () => {
   const { tlsUrl } = await startServer();
   const config = {

@@ -72,5 +72,9 @@ export const checkTarget = ({ context, cluster, user }: Readonly<Record<'context
   check('context', context, { namespace: text });
   check('cluster', cluster, clusterFields);
   check('user', user, userFields);
+  const given = user as Readonly<Record<string, object | string | undefined>>;
+  const [stray] = given['as'] ? [] : ['as-uid', 'as-groups', 'as-user-extra'].filter((field) => Object.keys(given[field] ?? {}).length > 0);
+  if (stray !== undefined)
+    throw new KubeError({ code: 0, reason: 'ClientConfiguration', message: `${stray} of the kubeconfig's user needs the field "as"` });
   check('exec', (user as { readonly exec?: object | null }).exec ?? {}, pluginFields);
 };
