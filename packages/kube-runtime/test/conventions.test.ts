@@ -5,13 +5,15 @@ import { describe, expect, it } from '@jest/globals';
 const root = join(import.meta.dirname, '../../..');
 const read = (path: string) => readFileSync(join(root, path), 'utf8');
 
-/** Every row of the page: line, demand, who shows it: packages and quoted tests, apart by semicolons. */
+/** Every rule of the page, with the packages and quoted tests that are listed below it. */
 const rows = read('docs/maintainers/conventions.md')
-  .replaceAll('\n  ', ' ')
-  .split('\n')
-  .map((line) => /^- \*\*(\d+\.\w+)\*\* (.+)\. Shown by: (.+)$/.exec(line))
-  .filter((match) => match !== null)
-  .map(([, id = '', demand = '', shownBy = '']) => ({ id, demand, shownBy: shownBy.split('; ') }));
+  .replaceAll(/\n {2,}(?![ -])/g, ' ')
+  .split(/\n(?! )/)
+  .flatMap((item) => {
+    const [rule = '', ...shownBy] = item.split('\n  - ');
+    const id = /^- \*\*(\d+\.\w+)\*\* /.exec(rule)?.[1];
+    return id === undefined ? [] : [{ id, shownBy: shownBy.length === 0 ? ['kube-runtime'] : shownBy }];
+  });
 
 const pathOf = (shown: string): string => (shown.startsWith('tools/') ? shown : `packages/${shown}`);
 
