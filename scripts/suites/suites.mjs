@@ -67,7 +67,7 @@ export const suites = [
   },
   {
     name: 'manual',
-    after: 'docs/install.md, docs/operate.md, metrics',
+    after: 'docs/{install,webhook,operate}.md, metrics',
     command: 'npm run docs -- --only real-cluster',
     builds: [controlPlane],
   },

@@ -26,6 +26,6 @@ describe('adapters and differences', () => {
 
   it('every difference has its entry in docs/differences.md', () => {
     const marks = loaded.flatMap(({ differences }) => differences.map(({ mark }) => mark));
-    expect(marks.filter((mark) => !document.includes(`\n- **${mark}**`))).toEqual([]);
+    expect(marks.filter((mark) => !document.includes(`** <!-- ${mark} -->\n`))).toEqual([]);
   });
 });

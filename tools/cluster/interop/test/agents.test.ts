@@ -20,7 +20,7 @@ describe('an intended difference', () => {
   const page = readFileSync(join(import.meta.dirname, '../../../../docs/differences.md'), 'utf8');
 
   it.each([...new Set(intended.map(({ name }) => name))])('%s is documented', (name) => {
-    expect(page.split('\n')).toContain(`- **${name}**`);
+    expect(page).toContain(`** <!-- ${name} -->\n`);
   });
 
   it.each([

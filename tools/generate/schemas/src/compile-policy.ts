@@ -111,6 +111,6 @@ export function policyPage({ keyRows, defaultText }: PolicyTable, page: string):
     older.join('\n'),
   ].join('\n\n');
   const place = /(<!-- keys: .* -->\n)[^]*(<!-- end of keys -->)/;
-  if (!place.test(page)) throw new Error('docs/policy.md has lost the comments around its table of keys');
+  if (!place.test(page)) throw new Error('docs/rollout-details.md has lost the comments around its table of keys');
   return page.replace(place, (_, start: string, end: string) => `${start}\n${text}\n\n${end}`);
 }

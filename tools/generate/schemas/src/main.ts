@@ -39,11 +39,11 @@ const policyFiles = new Map([
   ['types.generated.ts', policyTypes(policy)],
 ]);
 const manual = '../../docs';
-const page = policyPage(policy, readFileSync(join(api, manual, 'policy.md'), 'utf8'));
+const page = policyPage(policy, readFileSync(join(api, manual, 'rollout-details.md'), 'utf8'));
 
 const targets: readonly Target[] = [
   { folder: policyFolder, isOurs: (name) => name.endsWith('.generated.ts'), files: policyFiles },
-  { folder: manual, isOurs: (name) => name === 'policy.md', files: new Map([['policy.md', page]]) },
+  { folder: manual, isOurs: (name) => name === 'rollout-details.md', files: new Map([['rollout-details.md', page]]) },
   { folder: 'src/check', isOurs: (name) => name.endsWith('.generated.ts'), files: new Map([['validators.generated.ts', checks]]) },
   { folder: 'src/schemas', isOurs: (name) => name.endsWith('.generated.ts'), files: renderModules(schemaOf) },
   { folder: 'manifests/json-schemas', isOurs: (name) => name.endsWith('.generated.json'), files: renderDocuments(schemaOf) },
