@@ -54,7 +54,7 @@ export function* furtherProblems(config: unknown, prefix = ''): Generator<Config
     yield { path: `${prefix}holdStrandedPods.kubernetesVersion`, detail: 'is not a version', help: 'write it like 1.36.2' };
   const checked = checkPolicy(isRecord(policy) ? policy : {});
   for (const { field, detail } of checked.ok ? [] : checked.errors)
-    yield { path: `${prefix}policy.${field}`, detail, help: 'the keys are described in docs/configuration.md' };
+    yield { path: `${prefix}policy.${field}`, detail, help: 'correct the policy' };
 }
 
 const format = defineConfig<ControllerConfig>(schemaWith(controllerFields.policy), (config) => [...furtherProblems(config)]);
@@ -65,7 +65,11 @@ const format = defineConfig<ControllerConfig>(schemaWith(controllerFields.policy
  * @param name what errors call the configuration, usually its file
  * @throws ConfigError with all problems.
  */
-export const parseControllerConfig = async (content: string, name: string): Promise<ControllerConfig> => format.parse(content, name);
+export async function parseControllerConfig(content: string, name: string): Promise<ControllerConfig> {
+  const config = format.parse(content, name);
+  const policy = checkPolicy(config.policy);
+  return policy.ok ? ({ ...config, policy: policy.value } as ControllerConfig) : config;
+}
 
 /** Reads and checks the controller's configuration file. */
 export const readControllerConfig = async (path: string): Promise<ControllerConfig> =>

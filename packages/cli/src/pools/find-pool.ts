@@ -7,12 +7,17 @@ import {
   type NamedPool,
   type NodePool,
   nodePools,
+  type PodQuestion,
   type PoolObjects,
   poolSnapshots,
 } from '@gardener-inplace/state-machine';
 import { Problem } from '../problem/problem.js';
+import { suggesting } from '../problem/suggestions.js';
 
 export const shootInfoName = { namespace: 'kube-system', name: 'shoot-info' } as const;
+
+/** The versions in the config of a pool's agents. That of the operating system comes without its name. */
+export type ConfiguredVersions = Readonly<Record<'kubelet' | 'os', string | undefined>>;
 
 /** Everything that was read from a cluster or from files. */
 export interface ClusterObjects extends PoolObjects {
@@ -21,9 +26,14 @@ export interface ClusterObjects extends PoolObjects {
   readonly areLeasesHidden?: boolean;
   /** The `data` of the ConfigMap `kube-system/shoot-info`. */
   readonly shootInfo?: Readonly<Record<string, string>>;
+  /** By pool. */
+  readonly configuredVersions?: ReadonlyMap<string, ConfiguredVersions>;
   /** The desired replicas of workloads that a rollout waits for, by UID. */
   readonly replicas?: Readonly<Record<string, number>>;
 }
+
+/** Which pods a command reads from a cluster: all, none, or those that its question needs. */
+export type NeededPods = 'all' | 'none' | Omit<PodQuestion, 'now'>;
 
 export const hasClaims = (pods: readonly Pod[]): boolean =>
   pods.some(({ spec }) => spec?.volumes?.some((volume) => volume.persistentVolumeClaim));
@@ -67,7 +77,11 @@ export function onlyPool<Pool extends { readonly name: string }>(pools: readonly
   throw new Problem('POOL_UNKNOWN', {
     where: `pool ${name}`,
     detail: 'no in-place pool has this name',
-    help: knownPools(pools),
+    help: suggesting(
+      name,
+      pools.map((pool) => pool.name),
+      knownPools(pools),
+    ),
   });
 }
 

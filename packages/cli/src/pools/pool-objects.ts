@@ -5,7 +5,7 @@ import type { Call } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
-import { hasClaims, type LoadedPools, poolsIn } from './find-pool.js';
+import { conductorFacts, hasClaims, type LoadedPools, type NeededPods, poolsIn } from './find-pool.js';
 
 /** The client is loaded only where a cluster is asked. */
 const cluster = () => import('../cluster/from-cluster.js');
@@ -26,9 +26,9 @@ export async function poolsOf(call: Call): Promise<readonly NamedPool[]> {
 }
 
 /** Like `poolsOf`, but falls back to the nodes alone when no machines are visible. */
-export async function loadPools(call: Call, { withVolumes = false } = {}): Promise<LoadedPools> {
+export async function loadPools(call: Call, needed: NeededPods, { withVolumes = false } = {}): Promise<LoadedPools> {
   const { filename } = call.flags;
-  const loaded = filename ? poolsIn(await readPoolObjects(call, filename)) : await (await cluster()).visiblePoolsFromCluster(call);
+  const loaded = await loadObjects(call, needed);
   if (withVolumes) noteMissingVolumes(call, loaded);
   const unlabelled = loaded.objects.nodes.length - loaded.nodePools.reduce((sum, { members }) => sum + members.length, 0);
   if (filename && loaded.objects.deployments.length === 0 && unlabelled > 0)
@@ -41,7 +41,11 @@ export async function loadPools(call: Call, { withVolumes = false } = {}): Promi
   return loaded;
 }
 
-function noteMissingVolumes({ stderr }: Call, { objects: { pods = [], volumes = [] } }: LoadedPools): void {
+/** The same without any note, for a command that also works where there are no pools. */
+export const loadObjects = async (call: Call, needed: NeededPods): Promise<LoadedPools> =>
+  call.flags.filename ? poolsIn(await readPoolObjects(call, call.flags.filename)) : (await cluster()).visiblePoolsFromCluster(call, needed);
+
+export function noteMissingVolumes({ stderr }: Call, { objects: { pods = [], volumes = [] } }: LoadedPools): void {
   if (volumes.length === 0 && hasClaims(pods))
     writeLine(stderr, 'note: no PersistentVolumes are visible, so local volumes were not checked');
 }
@@ -54,11 +58,20 @@ export function hasPlacedPods({ nodes, pods = [] }: PoolObjects): boolean {
 
 export const noPools = 'No in-place pools found.';
 
-/** Says what cannot be known when pools were read from their nodes alone. */
-export function tellUnknowns({ stderr, flags }: Call, { nodePools, objects }: LoadedPools): void {
+/** What a command has to assume about a pool that has neither visible machines nor a conductor. */
+const assumptions: Readonly<Record<string, string>> = {
+  simulate: 'the forecast assumes a manual pool',
+  select: 'it is unknown whether the pool is manual',
+};
+
+/** Says what is missing from the answer when pools were read from their nodes alone. */
+export function tellUnknowns({ stderr, flags, command }: Call, { nodePools, objects }: LoadedPools): void {
   const { pods, budgets } = objects;
   if (nodePools.length === 0) return;
-  writeLine(stderr, "note: no machines are visible, and nodes do not show a pool's strategy, limit, target version or timeouts");
+  const isAssumed = nodePools.some(({ name, isRolling }) => isRolling && conductorFacts(objects, name).lease === undefined);
+  if (isAssumed && command in assumptions) writeLine(stderr, `note: no machines are visible, so ${assumptions[command]}`);
+  else if (command === 'status' && flags.output === 'wide')
+    writeLine(stderr, "note: no machines are visible, and nodes do not show a pool's strategy, limit or timeouts");
   if (objects.areLeasesHidden === true)
     writeLine(stderr, "note: you may not read the conductor's Lease, so soaks and nodes that are worse, lost or set aside are not shown");
   if (pods === undefined || budgets === undefined)
@@ -67,8 +80,8 @@ export function tellUnknowns({ stderr, flags }: Call, { nodePools, objects }: Lo
     writeLine(stderr, 'note: the files contain no pods on these nodes, so none were checked');
 }
 
-const whereNodesAre = "Nodes are in the Shoot's cluster: add `kubectl get nodes,pods,pdb -A -o yaml` from there with another -f";
-const whereMachinesAre = 'Add `kubectl get machinedeployments,machinesets,machines -o yaml` from the seed with another -f';
+const whereNodesAre = "Nodes are in the Shoot's cluster: add `kubectl get nodes,pods,pdb -A -o json` from there with another -f";
+const whereMachinesAre = 'Add `kubectl get machinedeployments,machinesets,machines -o json` from the seed with another -f';
 const noNodesOrMachines = `the files contain no Node and no MachineDeployment. ${whereNodesAre}; for a Shoot, use impact or validate`;
 
 /** Gardener keeps machines and nodes in two clusters, so one dump never has both. */
