@@ -2,11 +2,10 @@ import type { FieldError } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { kindOf } from '../files/kinds.js';
-import { type FileObject, visitObjects } from '../files/read-objects.js';
+import { type FileObject, isShootOrProfile, visitObjects } from '../files/read-objects.js';
 import { formatOf, print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
 import { type Profiles, readProfiles } from '../shoots/profiles.js';
-import { isShootOrProfile } from '../shoots/shoot-files.js';
 import { ruleOptions } from '../validation/rule-options.js';
 import { checkObject, type Checked } from '../validation/check-object.js';
 import { nameOf } from '../validation/identity.js';
@@ -47,8 +46,10 @@ export async function execute(call: Call): Promise<number> {
     call,
     entries.filter((entry) => 'value' in entry),
   );
-  const lines = entries.map((entry) => {
+  const lines = entries.map((entry, index) => {
     const { line, notes } = 'value' in entry ? check(entry, profiles) : entry;
+    // An object that was asked for the line of a field keeps its syntax in memory.
+    entries[index] = { line, notes };
     for (const note of notes) call.stderr.write(note);
     return line;
   });

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isRecord } from '@gardener-inplace/api';
+import type { YamlOptions } from '@gardener-inplace/kube-runtime/yaml';
 import { withProgress } from '../output/progress.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
@@ -65,10 +66,7 @@ export async function visitObjects(source: Source, paths: readonly string[], { v
   };
   await withProgress(stderr, async (report) => {
     // One after the other: stdin can be read only once, and messages keep the order of the files.
-    for (const file of files) {
-      const reader = new FileReader(source, file);
-      await read(file, reader, report).finally(() => reader.close());
-    }
+    for (const file of files) await FileReader.use(source, file, (reader) => read(file, reader, report));
   });
   if (count === 0 && !mayBeEmpty) throw noObject(paths.join(', '));
   for (const name of blank) writeLine(stderr, `warning: ${name}: the file is empty; if an export failed, objects are missing`);
@@ -88,15 +86,15 @@ export async function readObjects(source: Source, path: string): Promise<Objects
   return objects as unknown as Objects;
 }
 
+/** Whether an object is a Shoot, or a profile that a Shoot can name. */
+export const isShootOrProfile = ({ kind }: FileObject['value']): boolean =>
+  kind === 'Shoot' || kind === 'CloudProfile' || kind === 'NamespacedCloudProfile';
+
 /**
  * The objects that a command looks for among others; one that is the same in two files counts once. The first of each other kind is
  * there too, so that an error can say what the files hold instead.
  */
-export async function readFiles(
-  source: Source,
-  paths: readonly string[],
-  isWanted: (value: FileObject['value']) => boolean,
-): Promise<Objects> {
+export async function readFiles(source: Source, paths: readonly string[], isWanted = isShootOrProfile): Promise<Objects> {
   const objects: FileObject[] = [];
   const firsts = new Map<string, FileObject>();
   await visitObjects(source, paths, {
@@ -114,8 +112,8 @@ export async function readFiles(
 }
 
 /** Like {@link readObjects}, for texts that were read already. */
-export function objectsIn(files: readonly TextFile[], path: string): Objects {
-  const [first, ...others] = files.flatMap((file) => documentsOf(file).flatMap((document) => opened(file.name, document)));
+export function objectsIn(files: readonly TextFile[], path: string, options?: YamlOptions): Objects {
+  const [first, ...others] = files.flatMap((file) => documentsOf(file, options).flatMap((document) => opened(file.name, document)));
   if (first === undefined) throw noObject(path);
   return [first, ...others];
 }
