@@ -23,6 +23,8 @@ export interface WireRequest {
 export interface Transport {
   /** For metrics. */
   readonly host: string;
+  /** Host and port of the proxy, for messages. */
+  readonly proxy?: string | undefined;
   /** Sends, and resolves with the answer's head. Rejects with whatever the socket said. */
   open(request: WireRequest): Promise<WireAnswer>;
   /** Closes every connection; what is sent later, or again, rejects. */
@@ -47,7 +49,7 @@ export const createTransport = (
   const proxy = proxyFor(server, options.env, access.proxyUrl);
   const agentOptions = { keepAlive: true, keepAliveMsecs: keepAliveProbeMilliseconds, timeout: idleMilliseconds };
   const [callAgent, watchAgent] = [agentFor(server, proxy, agentOptions), agentFor(server, proxy, agentOptions)];
-  const turns = createTurns(options.maximumRequestsInFlight);
+  const turns = createTurns(options.maximumRequestsInFlight || Infinity);
   const prefix = server.pathname.replace(/\/+$/, '');
   const running = new Set<(failure: Error) => void>();
   let isClosed = false;
@@ -86,13 +88,13 @@ export const createTransport = (
   const startRequest = (
     wire: WireRequest,
     credentials: Credentials,
-    resolve: (response: IncomingMessage | Promise<IncomingMessage>) => void,
+    resolve: (response: IncomingMessage) => void,
     reject: (failure: Error) => void,
   ): http.ClientRequest => {
     // TLS facts are part of the agent's pool name: a rotated certificate opens new connections and leaves running ones alone.
     const request = (isSecure ? https : http).request({
       // As in Go, an intermediate authority is trusted without its root.
-      ...(isSecure && { allowPartialTrustChain: true, ...credentials.tls }),
+      ...(isSecure && { allowPartialTrustChain: true, ...credentials.tls, ca: oneByOne(credentials.tls.ca) }),
       host: hostOf(server),
       port: portOf(server),
       method: wire.method,
@@ -108,8 +110,10 @@ export const createTransport = (
     });
     request.on('error', (failure) => {
       // A server may close an idle connection just as a request leaves. Reading again is harmless, writing again might not be.
-      if (wire.method === 'GET' && !isAnswered && request.reusedSocket && isConnectionLost(failure)) resolve(attempt(wire, credentials));
-      else reject(failure);
+      if (wire.method !== 'GET' || isAnswered || !request.reusedSocket || !isConnectionLost(failure)) return reject(failure);
+      isAnswered = true;
+      // Not `resolve(attempt())`: if the request was cancelled, nothing would handle that promise's rejection.
+      attempt(wire, credentials).then(resolve, reject);
     });
     // A server that switches protocols unasked has its socket destroyed without an error and without a response.
     request.once('close', () => isAnswered || reject(new Error('the connection was closed without a response')));
@@ -141,6 +145,7 @@ export const createTransport = (
 
   return {
     host: server.host,
+    proxy: proxy?.address.host,
     open: async (wire) => decompressed(await send(wire)),
     close: () => {
       isClosed = true;
@@ -151,6 +156,10 @@ export const createTransport = (
     },
   };
 };
+
+/** Node stops reading a bundle at a damaged certificate, and Go skips it. */
+const oneByOne = (bundle: string | Buffer | undefined): string[] | undefined =>
+  bundle ? [bundle].flat().flatMap((pem) => String(pem).split(/(?=-----BEGIN )/)) : undefined;
 
 /** Go sends names such as that of an impersonated user as UTF-8, and Node writes every character of a header as one byte. */
 const headersOf = ({ headers }: Credentials): Record<string, string[]> =>
