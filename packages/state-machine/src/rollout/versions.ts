@@ -34,6 +34,19 @@ interface OutdatedNode {
 /** From the ready mark on, a node may run either version. */
 export const hasBegun = ({ phase }: OutdatedNode): boolean => ['Ready', 'Updating', 'Succeeded', 'Failed'].includes(phase);
 
+/** Each of `some` runs a newer version than each of `others`, and no older one. */
+export function areAhead(some: readonly OutdatedNode[], others: readonly OutdatedNode[]): boolean {
+  const kinds = (members: readonly OutdatedNode[]): readonly NodeVersions[] => [
+    ...new Map(members.map(({ node }) => versionsOf(node) ?? {}).map((each) => [JSON.stringify(each), each])).values(),
+  ];
+  const isAhead = (one: NodeVersions, other: NodeVersions): boolean => {
+    const orders = (['kubelet', 'os'] as const).map((part) => (one[part] ?? '').localeCompare(other[part] ?? '', 'en', { numeric: true }));
+    return Math.min(...orders) >= 0 && Math.max(...orders) > 0;
+  };
+  const behind = kinds(others);
+  return kinds(some).every((one) => behind.every((other) => isAhead(one, other)));
+}
+
 const distinct = (values: readonly (string | undefined)[]): readonly string[] => [...new Set(values.flatMap((each) => each || []))].sort();
 
 /** Undefined if the values disagree. */

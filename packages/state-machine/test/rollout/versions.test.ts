@@ -20,6 +20,7 @@ describe('the versions of a pool, from its nodes alone', () => {
   const waiting = (version: number): Node => at(version, { labels: candidate, reason: 'CandidateForUpdate' });
   const done = (version: number, time = '2026-12-01T13:00:00Z'): Node => at(version, { reason: 'UpdateSuccessful' }, time);
   const lastMonth = '2026-11-01T00:00:00Z';
+  const left = at(34, { labels: candidate, reason: 'CandidateForUpdate' }, lastMonth);
   const annotations = { [marks.updatingOsVersion]: '36' };
   const installing = at(35, { labels: selected, reason: 'ReadyForUpdate', annotations });
   const failed = at(36, { labels: { ...selected, [marks.updateResult]: 'failed' }, reason: 'UpdateFailed', annotations });
@@ -31,6 +32,13 @@ describe('the versions of a pool, from its nodes alone', () => {
     ['a node joined with the new versions', [at(36), waiting(35)], change([35], 36)],
     ['a node is not labelled yet', [done(35, lastMonth), waiting(35)], change([35])],
     ['one is updated and another is not labelled yet', [done(36), done(35, lastMonth), waiting(35)], change([35], 36)],
+    ['a node that is not labelled yet runs older versions', [done(9, lastMonth), waiting(35)], change([35])],
+    [
+      'a second rollout begins while a node is left from the first',
+      [left, done(35, '2026-11-02T00:00:00Z'), waiting(35)],
+      change([34, 35]),
+    ],
+    ['a node was updated to older versions', [done(34), waiting(35)], change([35], 34)],
     ['the update changes neither', [done(35), waiting(35)], change([35], 35)],
     ['updated nodes disagree', [done(36), done(37), waiting(35)], change([35])],
     ['a failed node is half updated', [failed, waiting(35)], change([35])],

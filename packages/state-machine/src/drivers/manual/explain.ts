@@ -10,7 +10,7 @@ import { isAboutHealth } from '../../rollout/policy-gates.js';
 import { parseProgress } from '../../rollout/progress.js';
 import { absentNodeReport, type NodeReport, nodeReport, nothingStarts, type PoolWarning, setAsideWarnings } from '../../rollout/report.js';
 import { isLeftOut, setAsideNodes } from '../../rollout/set-aside.js';
-import { hasBegun, poolVersions, type PoolVersions, versionsOf } from '../../rollout/versions.js';
+import { areAhead, hasBegun, poolVersions, type PoolVersions } from '../../rollout/versions.js';
 import type { NodePool } from './node-pools.js';
 import { decideConductor } from './plan.js';
 import { hasVerdict, isOutdated, isTimedOut, type ReasonContext, reasonOf } from './reasons.js';
@@ -109,19 +109,24 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
 }
 
 /**
- * A node without marks may not have been labelled yet. Such nodes show the target if they were updated in this rollout, or if none of
- * them runs what a waiting node runs.
+ * A node without marks may not have been labelled yet. Such nodes show the target if they were updated in this rollout, or if each of them
+ * is ahead of every waiting node.
  */
 function versionsIn(members: readonly PoolNode[], record: ConductorRecord | undefined): Pick<NodePoolReport, 'versions'> {
   const isPending = (member: PoolNode): boolean => member.phase !== 'Idle' || isOutdated(member);
   const outdated = members.filter(isPending);
-  const keyOf = ({ node }: PoolNode): string => JSON.stringify(versionsOf(node));
-  const old = new Set(outdated.filter((member) => !hasBegun(member)).map(keyOf));
-  const since = outdated.map(({ marks: found }) => Date.parse(found.reasonSince ?? '')).filter((time) => !Number.isNaN(time));
-  const began = Math.min(...since, record === undefined ? Infinity : Date.parse(record.startedAt));
+  const timesOf = (some: readonly PoolNode[]): readonly number[] =>
+    some.map(({ marks: found }) => Date.parse(found.reasonSince ?? '')).filter((time) => !Number.isNaN(time));
+  // An earlier candidate, and the record, may be left from the previous rollout.
+  const labelled = timesOf(outdated.filter(({ phase }) => phase === 'Candidate'));
+  const began =
+    labelled.length > 0
+      ? Math.max(...labelled)
+      : Math.min(...timesOf(outdated), record === undefined ? Infinity : Date.parse(record.startedAt));
   const idle = members.filter((member) => !isPending(member));
   const recent = idle.filter(({ updatedAt = '' }) => Date.parse(updatedAt) > began);
-  const updated = recent.length > 0 ? recent : idle.some((member) => old.has(keyOf(member))) ? [] : idle;
+  const waiting = outdated.filter((member) => !hasBegun(member));
+  const updated = recent.length > 0 ? recent : areAhead(idle, waiting) ? idle : [];
   return poolVersions(
     outdated,
     updated.map(({ node }) => node),
