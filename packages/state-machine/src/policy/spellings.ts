@@ -72,7 +72,9 @@ const readWindow: Reader = (value, field, refuse) => {
   const opens = dayText === '' ? {} : { days: readDays(dayText, field, refuse) };
   const times = value.slice(at).split(dash).map(readTime) as string[];
   const wrong = times.find((time) => !isTimeOfDay(time));
-  if (wrong !== undefined) refuse(field, wrongPart(wrong, timeOfDay.schema.title));
+  const [, zone] = /:\d\d\s+([A-Z]{3}\S*|[A-Z]\w+\/\S+)\s*$/.exec(value) ?? [];
+  if (zone !== undefined) refuse(field, `has ${JSON.stringify(zone)} after the time; give a time zone with timeZone or --time-zone`);
+  else if (wrong !== undefined) refuse(field, wrongPart(wrong, timeOfDay.schema.title));
   else if (times.length === 2) return { ...opens, start: times[0], end: times[1] };
   else refuse(field, wrongPart(value.slice(at), 'a start and an end such as 22:00-04:00'));
   return value;
