@@ -1,4 +1,3 @@
-import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { isRecord } from '@gardener-inplace/api';
 import { createAnchors } from '@gardener-inplace/kube-runtime/yaml';
 import { Problem } from '../problem/problem.js';
@@ -151,7 +150,7 @@ class Shelf {
     this.parts.push(part);
     this.length += part.text.length;
     if (this.length < mebibyte / 4) return;
-    const pack = Buffer.from(deflateRawSync(JSON.stringify(this.parts), { level: 4 }));
+    const pack = Buffer.from(process.getBuiltinModule('node:zlib').deflateRawSync(JSON.stringify(this.parts), { level: 4 }));
     this.packs.push(pack);
     [this.packed, this.parts, this.length] = [this.packed + pack.length, [], 0];
     if (this.packed < 256 * mebibyte) return;
@@ -164,7 +163,7 @@ class Shelf {
 
   *[Symbol.iterator](): Generator<Part> {
     for (let pack = this.packs.shift(); pack !== undefined; pack = this.packs.shift())
-      yield* JSON.parse(inflateRawSync(pack).toString()) as Part[];
+      yield* JSON.parse(process.getBuiltinModule('node:zlib').inflateRawSync(pack).toString()) as Part[];
     yield* this.parts;
   }
 }

@@ -1,4 +1,3 @@
-import { getHeapStatistics } from 'node:v8';
 import { Problem } from '../problem/problem.js';
 
 // When the heap is full, V8 ends the process, and no error can be caught. So sizes are estimated beforehand. The heap's own figures
@@ -9,11 +8,14 @@ export const mebibyte = 2 ** 20;
 /** What the heap's limit includes beside the room for data: the young generation, and the program itself. */
 const reserved = 72 * mebibyte;
 
+/** Loading `node:v8` would slow down the start for small files, which never ask. */
+const heapLimit = (): number => process.getBuiltinModule('node:v8').getHeapStatistics().heap_size_limit;
+
 /** A command needs about as much again to work with what it has read. */
-const allowance = (): number => (getHeapStatistics().heap_size_limit - reserved) / 2;
+const allowance = (): number => (heapLimit() - reserved) / 2;
 
 function noRoom(where: string): Problem {
-  const larger = Math.max(1024, 2 ** Math.ceil(Math.log2((2 * getHeapStatistics().heap_size_limit) / mebibyte)));
+  const larger = Math.max(1024, 2 ** Math.ceil(Math.log2((2 * heapLimit()) / mebibyte)));
   return new Problem('TOO_LARGE', {
     where,
     detail: 'the objects need more memory than Node.js may use',
@@ -50,9 +52,10 @@ function sizeOf(value: unknown, depth = 0): number {
  * @returns A function that throws the Problem `TOO_LARGE` when a value, with the further bytes that it holds on to, is one too many.
  */
 export function createMemoryGuard(): (where: () => string, value: unknown, further?: number) => void {
-  let left = allowance();
+  let [used, room] = [0, Infinity];
   return (where, value, further = 0) => {
-    left -= sizeOf(value) + further;
-    if (left < 0) throw noRoom(where());
+    used += sizeOf(value) + further;
+    if (room === Infinity && used > mebibyte) room = allowance();
+    if (used > room) throw noRoom(where());
   };
 }
