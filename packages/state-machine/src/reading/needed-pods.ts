@@ -67,6 +67,8 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   const members = node === undefined ? shown.flatMap((pool) => pool.members) : [node];
   const podsOn = (some: readonly PoolNode[]): readonly Pod[] => (lists.isComplete ? [] : namesOf(some).flatMap(indexPods(lists.pods)));
 
+  const needsReplicas = about === 'drains' || (about === 'reports' && shown.some(({ hasMachines }) => !hasMachines));
+  if (needsReplicas) await lists.expectListsFor(members.length);
   if (about === 'drains') {
     await (subject === undefined ? lists.readAll() : lists.readNodes(namesOf(members)));
     await readBudgetsOf(lists, podsOn(members), budgets, false);
@@ -88,7 +90,7 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   if (unseen.length > 0 && shown.some((pool) => !pool.hasMachines && pool.pending.length === 0))
     await readUnevictable(lists, unseen.map(nodeOf), budgets);
   await readBudgetsOf(lists, podsOn(nodes.filter(({ name }) => lists.hasNode(name))), budgets, rolling.length > 0);
-  if (about === 'reports' && shown.some(({ hasMachines }) => !hasMachines)) await readReplicasOf(lists, podsOn(members));
+  if (needsReplicas) await readReplicasOf(lists, podsOn(members));
   await readFailing(lists, namesOf((node === undefined ? members : proving).filter((each) => updateEnd(each) !== undefined)));
   return lists.pods;
 }

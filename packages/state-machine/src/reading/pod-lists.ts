@@ -28,6 +28,8 @@ export interface PodSource {
 
 /** An API server compresses only answers above 128 KiB, so a pod costs about ten times as much in a short list as in a long one. */
 const costInShortList = 10;
+/** Pods of the usual 8 kB fill such an answer. */
+export const longList = 16;
 /** Assumed until a node has been read. */
 const usualPodsPerNode = 30;
 /** Up to this many nodes are read in the way of `kubectl drain`, which before Kubernetes 1.31 scans all pods in etcd. */
@@ -40,6 +42,7 @@ export class PodLists {
   private readonly asked = new Set<string>();
   private readonly nodes = new Set<string>();
   private podsOnNodes = 0;
+  private podsInShortLists = 0;
 
   constructor(
     readonly source: PodSource,
@@ -66,9 +69,16 @@ export class PodLists {
   async readNodes(names: readonly string[]): Promise<void> {
     const unread = [...new Set(names)].filter((name) => !this.hasNode(name));
     if (unread.length > 1 && unread.length > this.nodeCount / 3) return this.readAll();
-    for (const name of unread) this.nodes.add(name);
     const version = unread.length > fewNodes && { resourceVersion: '0' };
-    this.podsOnNodes += await this.send(unread.map((name) => ({ fieldSelector: `spec.nodeName=${name}`, ...version })));
+    // The first few show whether the lists are long enough to be compressed.
+    for (const some of [unread.slice(0, fewNodes), unread.slice(fewNodes)]) {
+      if (some.length > fewNodes && (await this.prefersAll((some.length * this.podsInShortLists) / this.nodes.size))) return;
+      for (const name of some) this.nodes.add(name);
+      for (const count of await this.send(some.map((name) => ({ fieldSelector: `spec.nodeName=${name}`, ...version })))) {
+        this.podsOnNodes += count;
+        this.podsInShortLists += count < longList ? count : 0;
+      }
+    }
   }
 
   /** @param podsEach how many pods each list is expected to hold */
@@ -86,24 +96,30 @@ export class PodLists {
     return this.isComplete;
   }
 
-  private async send(queries: readonly PodQuery[]): Promise<number> {
-    const pods = (await Promise.all(queries.map((query) => this.source.list(query)))).flat().map(readablePod);
-    for (const pod of pods) this.found.set(podName(pod), pod);
-    return pods.length;
+  /** Reads all pods if a short list for each pod of so many nodes would follow anyway. */
+  async expectListsFor(nodes: number): Promise<void> {
+    if (nodes > 1 && nodes * costInShortList > this.nodeCount) await this.readAll();
+  }
+
+  /** Returns the length of each list. */
+  private async send(queries: readonly PodQuery[]): Promise<readonly number[]> {
+    const answers = await Promise.all(queries.map((query) => this.source.list(query)));
+    for (const pod of answers.flat().map(readablePod)) this.found.set(podName(pod), pod);
+    return answers.map(({ length }) => length);
   }
 }
 
-/** The pods of a namespace that match all these selectors. */
-export function selected(namespace: string, ...selectors: readonly LabelSelector[]): PodQuery {
+const isLabelValue = (value: string): boolean => /^(?:[a-z\d](?:[\w.-]{0,61}[a-z\d])?)?$/i.test(value);
+
+/** The pods that match all these selectors, in one namespace or in all. */
+export function selected(namespace: string | undefined, ...selectors: readonly LabelSelector[]): PodQuery {
+  // An older API server stored budgets with values that it refuses in a list. Asking for less would lose pods; asking for more does not.
   const terms = selectors.flatMap(({ matchLabels = {}, matchExpressions = [] }) => [
-    ...Object.entries(matchLabels).map(([key, value]) => `${key}=${value}`),
-    ...matchExpressions.map(({ key, operator, values = [] }) =>
-      operator === 'In' || operator === 'NotIn'
-        ? `${key} ${operator.toLowerCase()} (${values.join()})`
-        : `${operator === 'Exists' ? '' : '!'}${key}`,
-    ),
+    ...Object.entries(matchLabels).flatMap(([key, value]) => (isLabelValue(value) ? `${key}=${value}` : [])),
+    ...matchExpressions.flatMap(({ key, operator, values = [] }) => {
+      if (operator === 'Exists' || operator === 'DoesNotExist') return `${operator === 'Exists' ? '' : '!'}${key}`;
+      return values.every(isLabelValue) ? `${key} ${operator.toLowerCase()} (${[...new Set(values)].join()})` : [];
+    }),
   ]);
-  // An older API server stored budgets with selectors that it refuses in a list. Asking for less would lose pods; asking for more does not.
-  const valid = terms.filter((term) => /^!?[\w./-]+(?:=[\w.-]*| (?:not)?in \([\w.,-]+\))?$/.test(term));
-  return { namespace, ...(valid.length > 0 && { labelSelector: [...new Set(valid)].join() }) };
+  return { ...(namespace !== undefined && { namespace }), ...(terms.length > 0 && { labelSelector: [...new Set(terms)].join() }) };
 }

@@ -8,7 +8,7 @@ import { controllerOf, groupBy, own } from '../objects/helpers.js';
 import { failingPods } from '../rollout/health/nothing-starts.js';
 import { ownerOf, workloadNamed } from '../rollout/health/workloads.js';
 import type { RolloutProgress } from '../rollout/progress.js';
-import { type PodLists, type PodQuery, selected } from './pod-lists.js';
+import { longList, type PodLists, type PodQuery, selected } from './pod-lists.js';
 
 // Pods that matter wherever they run: those of the same workload, or under the same disruption budget.
 
@@ -22,18 +22,24 @@ const withoutVarying = ({ matchLabels = {}, ...rest }: LabelSelector): LabelSele
   matchLabels: Object.fromEntries(Object.entries(matchLabels).filter(([key]) => !varyingLabels.includes(key))),
 });
 
-/** All pods of these workloads, named as by `ownerOf`. Where the selector cannot be read, the namespace stands in for it. */
-async function readWorkloads(lists: PodLists, owners: readonly string[]): Promise<void> {
+/**
+ * The pods of these workloads, named as by `ownerOf`. Where the selector cannot be read, the namespace stands in for it.
+ *
+ * @param fields by workload, a field selector for the pods that are still needed
+ */
+async function readWorkloads(lists: PodLists, owners: readonly string[], fields?: ReadonlyMap<string, string>): Promise<void> {
   const distinct = [...new Set(owners)];
   if (await lists.prefersAll(distinct.length * 2)) return;
-  const queries = distinct.map(workloadNamed).map(async ({ resource, object }) => {
+  const queries = distinct.map(async (owner) => {
+    const { resource, object } = workloadNamed(owner);
     const selector = resource && (await lists.source.selectorOf(resource, object));
-    return selected(object.namespace, withoutVarying(selector ?? {}));
+    const fieldSelector = selector && fields?.get(owner);
+    return { ...selected(object.namespace, withoutVarying(selector ?? {})), ...(fieldSelector && { fieldSelector }) };
   });
   await lists.read(await Promise.all(queries), 0);
 }
 
-/** For each of these pods, a ready replica on another node if there is one. A few pods with the same labels nearly always include one. */
+/** For each of these pods, a ready replica on another node if there is one. The first pod with the same labels nearly always is one. */
 export async function readReplicasOf(lists: PodLists, pods: readonly Pod[]): Promise<void> {
   const replicated = pods.filter((pod) => isServing(pod) && staysBecause(pod) === undefined && controllerOf(pod)?.kind !== 'Job');
   const [...firsts] = groupBy(replicated, replicatedBy);
@@ -41,26 +47,29 @@ export async function readReplicasOf(lists: PodLists, pods: readonly Pod[]): Pro
     const serving = groupBy(lists.isComplete ? [] : lists.pods.filter(isServing), replicatedBy);
     return firsts.flatMap(([key, [pod]]) => (serving.get(key)?.every(({ spec }) => spec?.nodeName === pod!.spec?.nodeName) ? pod! : []));
   };
-  const elsewhere = ({ metadata, spec }: Pod, limit: number): PodQuery => ({
-    ...selected(metadata?.namespace ?? '', withoutVarying({ matchLabels: metadata?.labels ?? {} })),
-    fieldSelector: `spec.nodeName!=${spec?.nodeName ?? ''},status.phase=Running`,
-    limit,
+  const elsewhere = ({ spec }: Pod): string => `spec.nodeName!=${spec?.nodeName ?? ''},status.phase=Running`;
+  const alike = (pod: Pod): PodQuery => ({
+    ...selected(pod.metadata?.namespace ?? '', withoutVarying({ matchLabels: pod.metadata?.labels ?? {} })),
+    fieldSelector: elsewhere(pod),
+    limit: 1,
   });
-  for (const limit of [1, usualReplicas]) await lists.read(alone().map((pod) => elsewhere(pod, limit)));
-  await readWorkloads(lists, alone().map(ownerOf));
+  await lists.read(alone().map(alike));
+  await readWorkloads(lists, alone().map(ownerOf), new Map(alone().map((pod) => [ownerOf(pod), elsewhere(pod)])));
 }
 
-const hashesPerList = 200;
+const valuesPerList = 100;
+
+const inParts = <T>(items: readonly T[]): readonly (readonly T[])[] =>
+  Array.from({ length: Math.ceil(items.length / valuesPerList) }, (_, index) =>
+    items.slice(index * valuesPerList, (index + 1) * valuesPerList),
+  );
 
 /** The pods of the workloads that the last wave evicted. Those of Deployments come in one list, which is long enough to be compressed. */
 export async function readEvicted(lists: PodLists, { workloads, workloadFacts = [] }: RolloutProgress): Promise<void> {
   const owners = workloads.map((_, index) => workloadFacts[index]?.owner ?? '');
   if (owners.includes('')) return lists.readAll();
   const hashes = [...new Set(owners.flatMap((owner) => /^ReplicaSet\/.*-(\w+)$/.exec(owner)?.[1] ?? []))];
-  const parts = Array.from({ length: Math.ceil(hashes.length / hashesPerList) }, (_, index) =>
-    hashes.slice(index * hashesPerList, (index + 1) * hashesPerList),
-  );
-  await lists.read(parts.map((part) => ({ labelSelector: `${templateHash} in (${part.join()})` })));
+  await lists.read(inParts(hashes).map((part) => ({ labelSelector: `${templateHash} in (${part.join()})` })));
   const found = new Set(lists.pods.filter(({ metadata }) => hashes.includes(metadata?.labels?.[templateHash] ?? '')).map(ownerOf));
   await readWorkloads(
     lists,
@@ -94,16 +103,26 @@ const asRunning = (pod: Pod): Pod => ({ ...pod, status: { phase: 'Running' } });
 const podsOf = (...budgets: readonly PodDisruptionBudget[]): PodQuery =>
   selected(budgets[0]?.metadata?.namespace ?? '', ...budgets.map(({ spec }) => spec?.selector ?? {}));
 
+/** Budgets that select by the same keys share a list across namespaces, if that makes it long enough to be compressed. */
+function podsOfEach(budgets: readonly PodDisruptionBudget[]): readonly PodQuery[] {
+  const labelsOf = ({ spec }: PodDisruptionBudget) => spec?.selector?.matchLabels ?? {};
+  const alike = groupBy([...new Set(budgets)], (budget) => JSON.stringify(Object.keys(labelsOf(budget)).sort()));
+  return [...alike.values()].flatMap(inParts).flatMap((some) => {
+    const keys = Object.keys(labelsOf(some[0]!));
+    const expected = some.reduce((sum, { status }) => sum + (status?.expectedPods ?? usualReplicas), 0);
+    if (keys.length === 0 || some.length === 1 || expected < longList) return some.map((budget) => podsOf(budget));
+    const matchExpressions = keys.map((key) => ({ key, operator: 'In' as const, values: some.map((budget) => labelsOf(budget)[key]!) }));
+    return selected(undefined, { matchExpressions });
+  });
+}
+
 /** The pods of budgets that cover these: to compute a status that is not current, and with `namesLacking` to name the unhealthy ones. */
 export function readBudgetsOf(lists: PodLists, pods: readonly Pod[], budgets: readonly PodDisruptionBudget[], namesLacking: boolean) {
   const isLacking = ({ status: { currentHealthy = 0, expectedPods = 0 } = {} }: PodDisruptionBudget) => currentHealthy < expectedPods;
   const isNeeded = (budget: PodDisruptionBudget): boolean =>
     allowedBy(budget) === undefined || (namesLacking && allowedBy(budget) === 0 && isLacking(budget));
   const needed = lists.isComplete ? [] : pods.flatMap(indexBudgets(budgets.filter(isNeeded)));
-  return lists.read(
-    [...new Set(needed)].map((budget) => podsOf(budget)),
-    usualReplicas,
-  );
+  return lists.read(podsOfEach(needed), usualReplicas);
 }
 
 /** More lists than this take too long, although nearly all are empty. */
@@ -123,10 +142,7 @@ export async function readUnevictable(lists: PodLists, nodes: readonly Node[], a
     ),
   );
   const isFew = pairs.length <= maximumPairs;
-  await lists.read(
-    [...budgets.filter(isSuspect), ...(isFew ? [] : new Set(pairs.flat()))].map((budget) => podsOf(budget)),
-    1,
-  );
+  await lists.read(podsOfEach([...budgets.filter(isSuspect), ...(isFew ? [] : pairs.flat())]), usualReplicas);
   await lists.read(isFew ? pairs.map((pair) => podsOf(...pair)) : [], 0);
 }
 

@@ -1,4 +1,4 @@
-import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import { marks, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { type PodQuery, type PodQuestion, readNeededPods } from '../../src/index.js';
 import { budget, candidate, node, type NodeTraits, ownedBy, pod, selected, since } from '../support/builders.js';
@@ -37,6 +37,10 @@ const waiting = { labels: candidate };
 const updated = { reason: 'UpdateSuccessful' };
 const unready = { conditions: [{ type: 'Ready', status: 'False' as const }] };
 const many = (count: number) => Object.fromEntries(Array.from({ length: count }, (_, index) => [`n${index}`, waiting]));
+const apps = [...'abcdefgh'];
+const onEach = (nodes: number, pods: number) =>
+  Array.from({ length: nodes * pods }, (_, index) => pod(`n${index % nodes}`, { metadata: { name: `web-${index}` } }));
+const cached = (indexes: readonly (number | string)[]) => indexes.map((index) => `spec.nodeName=n${index} cached`);
 const elsewhere = 'shop app=web spec.nodeName!=n1,status.phase=Running';
 const pending = 'status.phase=Pending,spec.nodeName!=';
 const later = '2026-12-03T00:00:00Z';
@@ -45,10 +49,25 @@ describe('the reasons of a pool need', () => {
   it.each<[string, World, string[]]>([
     ['no pod while nothing happens', { pods: [web('n1')], budgets: [selecting({ app: 'web' }), selecting({ app: 'db' })] }, []],
     ['the pods of a budget that allows nothing', { budgets: [selecting({ app: 'web' }, budget(2, 0))] }, ['shop app=web']],
+    ['one list for many such budgets', { budgets: apps.map((app) => selecting({ app }, budget(2, 0))) }, [`app in (${apps.join()})`]],
     ['the pods under two budgets', { budgets: [selecting({ app: 'web' }), selecting({ tier: 'front' })] }, ['shop app=web,tier=front']],
     ['the pods of the nodes in a rollout', { nodes: { n1: waiting, n2: { labels: selected } } }, ['spec.nodeName=n1', 'spec.nodeName=n2']],
     ['the cache of the server for many nodes', { nodes: many(6) }, Object.keys(many(6)).map((name) => `spec.nodeName=${name} cached`)],
     ['one list for more than a third of the nodes', { nodes: many(34) }, ['all']],
+    [
+      'one list for fewer nodes if their lists are too short to be compressed',
+      { nodes: many(20), pods: onEach(20, 4) },
+      [...cached([0, 1, 10, 11, 12]), 'all'],
+    ],
+    [
+      'a list per node if they are long',
+      { nodes: many(20), pods: onEach(20, 16) },
+      cached(
+        Object.keys(many(20))
+          .sort()
+          .map((name) => name.slice(1)),
+      ),
+    ],
     ['the pods of a node that was updated today', { nodes: { n1: updated } }, ['spec.nodeName=n1']],
     ['only pending pods after an older update', { nodes: { n1: updated }, pods: [web('n1')], now: later }, [pending]],
     [
@@ -64,17 +83,9 @@ describe('the reasons of a pool need', () => {
 describe.each(['reports', 'drains'] as const)('%s about a node need its pods, and', (about) => {
   it.each<[string, World, string[]]>([
     ['one replica elsewhere', { pods: [web('n1'), web('n2'), web('n3')] }, [`${elsewhere} limit 1`]],
-    [
-      'a few more if that one is not ready',
-      { pods: [web('n1'), web('n2', unready), web('n3')] },
-      [`${elsewhere} limit 1`, `${elsewhere} limit 3`],
-    ],
-    ["the workload's pods if there is none", { pods: [web('n1')] }, [`${elsewhere} limit 1`, `${elsewhere} limit 3`, 'shop app=web']],
-    [
-      'the namespace if the workload cannot be read',
-      { pods: [web('n1')], showsWorkloads: false },
-      [`${elsewhere} limit 1`, `${elsewhere} limit 3`, 'shop'],
-    ],
+    ['the others if that one is not ready', { pods: [web('n1'), web('n2', unready), web('n3')] }, [`${elsewhere} limit 1`, elsewhere]],
+    ['no pod twice if there is none', { pods: [web('n1')] }, [`${elsewhere} limit 1`, elsewhere]],
+    ['the namespace if the workload cannot be read', { pods: [web('n1')], showsWorkloads: false }, [`${elsewhere} limit 1`, 'shop']],
     ['no other waiting node while its own pods can go', { nodes: many(50) }, []],
   ])('%s', async (_, world, expected) => {
     expect(await listsFor({ about, subject: 'n1' }, world)).toEqual(['spec.nodeName=n1', ...expected]);
@@ -87,7 +98,19 @@ it('a node with a marked pod needs other waiting nodes until one can go first', 
   expect(lists).toEqual([9, 0, 1, 10, 11, 12, 13].map((index) => `spec.nodeName=n${index}`));
 });
 
-it('a selector that the server would refuse is widened, so that no pod is lost', async () => {
-  const budgets = [selecting({ app: 'web', tier: 'a b,c' }, budget(2, 0))];
-  expect(await listsFor({ about: 'reasons' }, { budgets })).toEqual(['shop app=web']);
+it.each(['reports', 'drains'] as const)('%s about a large pool need all pods, and read none twice', async (about) => {
+  const nodes = Object.fromEntries(Object.keys(many(11)).map((name) => [name, { labels: { [marks.pool]: 'db' } }]));
+  expect(await listsFor({ about, subject: 'db' }, { nodes })).toEqual(['all']);
 });
+
+it.each(['a b', 'a,b', '-a', 'a.', 'a'.repeat(64)])(
+  'a selector with the invalid value %s is widened, so that no pod is lost',
+  async (value) => {
+    const selector = {
+      matchLabels: { app: 'web', tier: value },
+      matchExpressions: [{ key: 'role', operator: 'NotIn' as const, values: [value] }],
+    };
+    const budgets = [{ ...budget(2, 0), spec: { selector } }];
+    expect(await listsFor({ about: 'reasons' }, { budgets })).toEqual(['shop app=web']);
+  },
+);
