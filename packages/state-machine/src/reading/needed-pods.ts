@@ -86,8 +86,9 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   await lists.readNodes([...namesOf([...described, ...away, ...proving]), ...progress.flatMap(judgedIn)]);
   for (const each of progress) await readEvicted(lists, each);
   if (node !== undefined) for (const pool of rolling) await readUntilOneIsFree(lists, pool, node, budgets, now);
+  // A node that needs no update is warned about its next drain. Without machines, that is left out during a rollout.
   const unseen = members.filter(({ name }) => !lists.hasNode(name));
-  if (unseen.length > 0 && shown.some((pool) => !pool.hasMachines && pool.pending.length === 0))
+  if (unseen.length > 0 && shown.some((pool) => pool.hasMachines || pool.pending.length === 0))
     await readUnevictable(lists, unseen.map(nodeOf), budgets);
   await readBudgetsOf(lists, podsOn(nodes.filter(({ name }) => lists.hasNode(name))), budgets, rolling.length > 0);
   if (needsReplicas) await readReplicasOf(lists, podsOn(members));

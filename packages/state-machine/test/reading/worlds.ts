@@ -10,7 +10,7 @@ export const now = '2026-12-01T12:00:00Z';
 const size = 8;
 export const nodeNames = Array.from({ length: size }, (_, index) => `node-0${index + 1}`);
 const pool = labelledPool({ nodes: size, zones: 2 });
-const ready = { type: 'Ready', status: 'True' };
+const ready = { type: 'Ready', status: 'True' } as const;
 const inStep = (reason: string, lastTransitionTime: string) => ({
   status: { conditions: [ready, { type: 'InPlaceUpdate', status: 'True', reason, lastTransitionTime }] },
 });
@@ -32,6 +32,7 @@ const rollingStates = [
 ];
 const unready = { status: { conditions: [{ type: 'Ready', status: 'False' }] } };
 const tied = { spec: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] } };
+const marked = { metadata: { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } } };
 const podStates = [
   {},
   {},
@@ -41,13 +42,11 @@ const podStates = [
   { status: { ...unready.status, containerStatuses: [{ ready: false, state: { waiting: { reason: 'CrashLoopBackOff' } } }] } },
   { spec: { nodeName: null }, status: { phase: 'Pending', conditions: [] } },
   { metadata: { labels: { role: 'primary' } } },
-  { metadata: { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } } },
+  marked,
   { metadata: { ownerReferences: [] } },
   { metadata: { deletionTimestamp: now } },
   tied,
 ];
-/** Faults that need several pods in one state would be too rare among all states. */
-const podMixes = [podStates, podStates, [{}, {}, {}, unready], [{}, unready, unready], [{}, tied, tied]];
 const owners = [
   ['web', 'ReplicaSet', 'a1'],
   ['web', 'ReplicaSet', 'b2'],
@@ -65,7 +64,7 @@ function budget(name: string, selector: object, [expectedPods, desiredHealthy, c
     ...(expectedPods && { status }),
   } as PodDisruptionBudget;
 }
-const budgetStates = fc.constantFrom([3, 3, 3], [3, 2, 2], [3, 2, 3], [3, 2, 3], [9, 9, 9], []);
+const allowing = [3, 2, 3];
 const selectors = [
   ...['web', 'db', 'queue'].map((app) => ({ matchLabels: { app } })),
   { matchLabels: { role: 'primary' } },
@@ -98,8 +97,10 @@ interface Start {
 /** Each step of a rollout takes ten minutes, and the last one is now. Even steps start updates, and odd ones end them. */
 const minutesAgo = (steps: number, step: number): number => 10 * (steps - 1 - step);
 
-function underController(start: Start, policy: PoolPolicy, steps: number) {
+function underController(start: Start, policy: PoolPolicy, steps: number, currentZones: number) {
   const driver = drive({ ...pool, ...start }, policy);
+  for (const name of ['pool-z1', 'pool-z2'].slice(0, currentZones))
+    driver.patchDeployment({ spec: { template: { spec: { class: { name: 'metal-v1' } } } } }, name);
   driver.pass(24 * 60 - 10 * steps);
   for (let step = 0; step < steps; step += 1) {
     driver.pass(10);
@@ -118,6 +119,8 @@ function underConductor(start: Start, policy: PoolPolicy, steps: number) {
   for (let step = 0; step < steps; step += 1) {
     const time = new Date(Date.parse(now) - minutesAgo(steps, step) * 60_000).toISOString();
     if (step % 2 === 1) change(({ metadata }) => metadata?.labels?.[marks.selected] !== undefined, back(time));
+    // The conductor has yet to see the end of the last wave.
+    if (step % 2 === 1 && step === steps - 1) break;
     for (const write of planConductor({ ...start, pool: 'gpu', lease, nodes }, policy, time).writes) {
       if (write.purpose === 'select') change(({ metadata }) => metadata?.name === write.object.name, away('SelectedForUpdate'));
       if (write.purpose === 'record' && 'body' in write)
@@ -129,40 +132,77 @@ function underConductor(start: Start, policy: PoolPolicy, steps: number) {
 
 const exactly = <T>(count: number, item: fc.Arbitrary<T>) => fc.array(item, { minLength: count, maxLength: count });
 
+const place = fc.constantFrom(...nodeNames, 'node-03', 'cpu-0', 'cpu-1', 'other-1', 'other-1');
+const podsIn = (states: readonly object[]) =>
+  fc.array(fc.tuple(place, fc.constantFrom(...owners), fc.constantFrom(...states)), { minLength: 6, maxLength: 30, size: 'max' });
+const budgetsIn = (states: readonly (readonly number[])[]) =>
+  fc.array(fc.tuple(fc.constantFrom<object>(...selectors), fc.constantFrom(...states)), { maxLength: 3 });
+const nodesIn = (states: readonly object[]) => exactly(size, fc.constantFrom(...states));
+
+const anything = {
+  nodes: fc.constantFrom(idleStates, rollingStates, rollingStates).chain(nodesIn),
+  others: exactly(2, fc.constantFrom<object>(...idleStates, waiting, away('SelectedForUpdate'))),
+  pods: fc.constantFrom(podStates, podStates, [{}, unready]).chain(podsIn),
+  budgets: budgetsIn([[3, 3, 3], [3, 2, 2], allowing, allowing, [9, 9, 9], []]),
+  policy: fc.constantFrom(...policies),
+  hasMachines: fc.boolean(),
+  steps: fc.integer({ min: 0, max: 4 }),
+  showsWorkloads: fc.boolean(),
+  /** Those whose machines need no update. */
+  currentZones: fc.constantFrom(0, 0, 1, 2),
+  hosts: fc.subarray(['node-03']),
+};
+// Faults that need several things at once would be too rare among those.
+const beforeUpdate = {
+  ...anything,
+  nodes: nodesIn([{}]),
+  currentZones: fc.constant(2),
+  pods: podsIn([{}, tied]),
+  budgets: budgetsIn([allowing]),
+};
+const beforeWave = {
+  ...anything,
+  nodes: nodesIn([waiting]),
+  steps: fc.constant(0),
+  budgets: budgetsIn([allowing]),
+  others: exactly(2, fc.constant(away('SelectedForUpdate'))),
+  pods: podsIn([{}]),
+};
+const allResist = { ...beforeWave, nodes: nodesIn([waiting, {}]), others: anything.others, pods: podsIn([marked]) };
+const afterWave = { ...anything, nodes: nodesIn([waiting]), steps: fc.constantFrom(2, 4), pods: podsIn([{}, {}, {}, {}, unready]) };
+const nothingStarts = {
+  ...afterWave,
+  hasMachines: fc.constant(true),
+  currentZones: fc.constant(0),
+  policy: fc.constant({ maxUnavailable: 2 }),
+  pods: podsIn([{}, unready, unready]),
+};
+
 /** The pool `gpu` at some point of a rollout or outside one, beside the pool `cpu`. */
 export const worlds = fc
-  .record({
-    nodes: fc
-      .constantFrom(idleStates, rollingStates, rollingStates, [waiting])
-      .chain((states) => exactly(size, fc.constantFrom<object>(...states))),
-    others: exactly(2, fc.constantFrom<object>(...idleStates, waiting, away('SelectedForUpdate'))),
-    pods: fc.constantFrom(...podMixes).chain((states) => {
-      const place = fc.constantFrom(...nodeNames, 'node-03', 'cpu-0', 'cpu-1', 'other-1', 'other-1');
-      return fc.array(fc.tuple(place, fc.constantFrom(...owners), fc.constantFrom<object>(...states)), {
-        minLength: 6,
-        maxLength: 30,
-        size: 'max',
-      });
-    }),
-    budgets: fc.array(fc.tuple(fc.constantFrom<object>(...selectors), budgetStates), { maxLength: 3 }),
-    policy: fc.constantFrom(...policies),
-    hasMachines: fc.boolean(),
-    steps: fc.integer({ min: 0, max: 4 }),
-    showsWorkloads: fc.boolean(),
-  })
+  .oneof(
+    ...[anything, anything, anything, beforeUpdate, beforeUpdate, beforeWave, allResist, afterWave, nothingStarts].map(
+      (parts: typeof anything) => fc.record(parts),
+    ),
+  )
   .map(({ policy, hasMachines, steps, showsWorkloads, ...given }) => {
     const nodes = pool.nodes.map((each, index) => mergePatch(each, given.nodes[index]!) as Node);
     const others = given.others.map((state, index) => mergePatch(node(`cpu-${index}`, { labels: { [marks.pool]: 'cpu' } }), state) as Node);
     const healthy = given.pods.map(([nodeName, [app, kind, hash]], index) => {
       const labels = { app, ...(hash && { 'pod-template-hash': hash }) };
       const metadata = { name: `${app}-${index}`, uid: `${index}`, labels, creationTimestamp: '2026-12-01T11:00:00Z' };
-      return pod(nodeName, { metadata: { ...metadata, ...ownedBy(kind, hash ? `${app}-${hash}` : app) } });
+      return pod(nodeName, { status: { conditions: [ready] }, metadata: { ...metadata, ...ownedBy(kind, hash ? `${app}-${hash}` : app) } });
     });
     const pods = healthy.map((each, index) => mergePatch(each, given.pods[index]![2]) as Pod);
     const budgets = given.budgets.map(([selector, state], index) => budget(`budget-${index}`, selector, state));
     // Pods and budgets were fine until now, or few rollouts would get far.
-    const after = (hasMachines ? underController : underConductor)({ nodes, pods: healthy, budgets: [] }, policy, steps);
-    const objects = { ...after, nodes: [...after.nodes, ...others, ...bystanders], budgets, volumes: [tiedVolume('node-03')] };
+    const after = (hasMachines ? underController : underConductor)(
+      { nodes, pods: healthy, budgets: [] },
+      policy,
+      steps,
+      given.currentZones,
+    );
+    const objects = { ...after, nodes: [...after.nodes, ...others, ...bystanders], budgets, volumes: given.hosts.map(tiedVolume) };
     return { policy, showsWorkloads, pods, objects };
   });
 
