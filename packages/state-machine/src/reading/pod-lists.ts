@@ -98,7 +98,7 @@ export class PodLists {
 
   /** Reads all pods if a short list for each pod of so many nodes would follow anyway. */
   async expectListsFor(nodes: number): Promise<void> {
-    if (nodes > 1 && nodes * costInShortList > this.nodeCount) await this.readAll();
+    if (nodes * costInShortList >= this.nodeCount) await this.readAll();
   }
 
   /** Returns the length of each list. */

@@ -39,7 +39,7 @@ async function readWorkloads(lists: PodLists, owners: readonly string[], fields?
   await lists.read(await Promise.all(queries), 0);
 }
 
-/** For each of these pods, a ready replica on another node if there is one. The first pod with the same labels nearly always is one. */
+/** For each of these pods, a ready replica on another node if there is one. A few pods with the same labels nearly always include one. */
 export async function readReplicasOf(lists: PodLists, pods: readonly Pod[]): Promise<void> {
   const replicated = pods.filter((pod) => isServing(pod) && staysBecause(pod) === undefined && controllerOf(pod)?.kind !== 'Job');
   const [...firsts] = groupBy(replicated, replicatedBy);
@@ -48,12 +48,12 @@ export async function readReplicasOf(lists: PodLists, pods: readonly Pod[]): Pro
     return firsts.flatMap(([key, [pod]]) => (serving.get(key)?.every(({ spec }) => spec?.nodeName === pod!.spec?.nodeName) ? pod! : []));
   };
   const elsewhere = ({ spec }: Pod): string => `spec.nodeName!=${spec?.nodeName ?? ''},status.phase=Running`;
-  const alike = (pod: Pod): PodQuery => ({
+  const alike = (pod: Pod, limit: number): PodQuery => ({
     ...selected(pod.metadata?.namespace ?? '', withoutVarying({ matchLabels: pod.metadata?.labels ?? {} })),
     fieldSelector: elsewhere(pod),
-    limit: 1,
+    limit,
   });
-  await lists.read(alone().map(alike));
+  for (const limit of [1, usualReplicas]) await lists.read(alone().map((pod) => alike(pod, limit)));
   await readWorkloads(lists, alone().map(ownerOf), new Map(alone().map((pod) => [ownerOf(pod), elsewhere(pod)])));
 }
 

@@ -37,7 +37,7 @@ const waiting = { labels: candidate };
 const updated = { reason: 'UpdateSuccessful' };
 const unready = { conditions: [{ type: 'Ready', status: 'False' as const }] };
 const many = (count: number) => Object.fromEntries(Array.from({ length: count }, (_, index) => [`n${index}`, waiting]));
-const apps = [...'abcdefgh'];
+const apps = 'abcdefgh'.split('');
 const onEach = (nodes: number, pods: number) =>
   Array.from({ length: nodes * pods }, (_, index) => pod(`n${index % nodes}`, { metadata: { name: `web-${index}` } }));
 const cached = (indexes: readonly (number | string)[]) => indexes.map((index) => `spec.nodeName=n${index} cached`);
@@ -83,9 +83,17 @@ describe('the reasons of a pool need', () => {
 describe.each(['reports', 'drains'] as const)('%s about a node need its pods, and', (about) => {
   it.each<[string, World, string[]]>([
     ['one replica elsewhere', { pods: [web('n1'), web('n2'), web('n3')] }, [`${elsewhere} limit 1`]],
-    ['the others if that one is not ready', { pods: [web('n1'), web('n2', unready), web('n3')] }, [`${elsewhere} limit 1`, elsewhere]],
-    ['no pod twice if there is none', { pods: [web('n1')] }, [`${elsewhere} limit 1`, elsewhere]],
-    ['the namespace if the workload cannot be read', { pods: [web('n1')], showsWorkloads: false }, [`${elsewhere} limit 1`, 'shop']],
+    [
+      'a few more if that one is not ready',
+      { pods: [web('n1'), web('n2', unready), web('n3')] },
+      [`${elsewhere} limit 1`, `${elsewhere} limit 3`],
+    ],
+    ['no pod twice if there is none', { pods: [web('n1')] }, [`${elsewhere} limit 1`, `${elsewhere} limit 3`, elsewhere]],
+    [
+      'the namespace if the workload cannot be read',
+      { pods: [web('n1')], showsWorkloads: false },
+      [`${elsewhere} limit 1`, `${elsewhere} limit 3`, 'shop'],
+    ],
     ['no other waiting node while its own pods can go', { nodes: many(50) }, []],
   ])('%s', async (_, world, expected) => {
     expect(await listsFor({ about, subject: 'n1' }, world)).toEqual(['spec.nodeName=n1', ...expected]);
@@ -99,7 +107,7 @@ it('a node with a marked pod needs other waiting nodes until one can go first', 
 });
 
 it.each(['reports', 'drains'] as const)('%s about a large pool need all pods, and read none twice', async (about) => {
-  const nodes = Object.fromEntries(Object.keys(many(11)).map((name) => [name, { labels: { [marks.pool]: 'db' } }]));
+  const nodes = Object.fromEntries(Object.keys(many(10)).map((name) => [name, { labels: { [marks.pool]: 'db' } }]));
   expect(await listsFor({ about, subject: 'db' }, { nodes })).toEqual(['all']);
 });
 

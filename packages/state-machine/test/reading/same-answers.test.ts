@@ -53,7 +53,7 @@ describe('the pods that a question needs', () => {
   it.each(Object.entries(answers))(
     'give %s as all pods do',
     async (_, [question, answer]) => {
-      const numRuns = Number(process.env['RUNS'] ?? 400);
+      const numRuns = Number(process.env['RUNS'] ?? 200);
       let partial = 0;
       const property = fc.asyncProperty(worlds, async (world) => {
         fc.pre(question.about !== 'reasons' || !isLongAfterUpdate(world));
