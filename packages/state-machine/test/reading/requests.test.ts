@@ -1,7 +1,9 @@
 import { marks, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { type PodQuery, type PodQuestion, readNeededPods } from '../../src/index.js';
+import { type PodQuery, type PodQuestion, type PoolPolicy, readNeededPods } from '../../src/index.js';
 import { budget, candidate, node, type NodeTraits, ownedBy, pod, selected, since } from '../support/builders.js';
+import { labelledPool } from '../support/explainers.js';
+import { drive } from '../support/pool-driver.js';
 import { podServer } from './pod-server.js';
 
 interface World {
@@ -122,3 +124,24 @@ it.each(['a b', 'a,b', '-a', 'a.', 'a'.repeat(64)])(
     expect(await listsFor({ about: 'reasons' }, { budgets })).toEqual(['shop app=web']);
   },
 );
+
+describe('a waiting node depends on an updated one', () => {
+  const bystanders = Array.from({ length: 100 }, (_, index): Node => ({ metadata: { name: `other-${index}` } }));
+
+  it.each<[string, PoolPolicy, number, boolean]>([
+    ['for half an hour, in case nothing starts there', {}, 29, true],
+    ['no longer after that', {}, 31, false],
+    ['while that is a canary', { canary: 1, soak: '2h' }, 90, true],
+  ])('%s', async (_, policy, minutes, isRead) => {
+    const pool = drive(labelledPool({ nodes: 4 }), policy);
+    pool.settle();
+    pool.report('node-01', 'successful');
+    pool.settle();
+    pool.pass(minutes);
+    const { deployments, machineSets, machines, nodes } = pool.world.snapshot();
+    const { source, queries } = podServer([]);
+    const objects = { deployments, machineSets, machines, nodes: [...nodes, ...bystanders], budgets: [] };
+    await readNeededPods(objects, { about: 'reports', subject: 'node-04', now: pool.now() }, source);
+    expect(queries.map(textOf).includes('spec.nodeName=node-01')).toBe(isRead);
+  });
+});
