@@ -43,8 +43,12 @@ export const installByName = (client) => async (sandbox) => {
 };
 
 /** @param {Sandbox} sandbox */
-export const quickstartFromRegistry = async ({ folder }) =>
-  assertRolledOut(await runIn(join(folder, 'npm'), ['node', await copyQuickstart(join(folder, 'npm/quickstart'))]));
+export const quickstartFromRegistry = async ({ folder }) => {
+  const project = join(folder, 'npm');
+  // The quickstart uses it, and no published package does.
+  await runIn(project, ['npm', 'add', 'yaml']);
+  assertRolledOut(await runIn(project, ['node', await copyQuickstart(join(project, 'quickstart'))]));
+};
 
 /** Runs a command exactly as the manual prints it. Users' projects are next to the copy of the repository, as the manual assumes. */
 const runDocumented = async (cwd, major, script) =>
