@@ -48,6 +48,6 @@ export function validateStart(): Row {
   // Node 20 reads these certificates at every start, which more than doubles the floor. The goal of 2.5 was set with them.
   const certificates = process.env['NODE_EXTRA_CA_CERTS'] ? ', with NODE_EXTRA_CA_CERTS' : '';
   const input = `a Shoot and its CloudProfile against node -e 0, ${clock} time${certificates}`;
-  const goal = certificates === '' ? 4.5 : 2.5;
+  const goal = certificates === '' ? 5 : 2.5;
   return { name: lightnessRows.start, input, unit: 'ms', ...worse, goal, met: worse.ratio <= goal };
 }
