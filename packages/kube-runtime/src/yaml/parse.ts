@@ -31,7 +31,7 @@ export function parseYamlDocuments(text: string, options: YamlOptions = {}): rea
 }
 
 /**
- * Like {@link parseYamlDocuments} for a text with one document. Empty documents don't count; without any other the result is `null`.
+ * Like {@link parseYamlDocuments} for YAML with one document. Empty documents don't count; without any other the result is `null`.
  *
  * @throws YamlError
  * @example parseYaml('mode: 0644'); // { mode: 420 }
@@ -85,7 +85,7 @@ function offsetOf(root: Place, path: readonly string[]): number {
   return place.offset;
 }
 
-/** Tells the line of an offset in a text, counted from 1. It counts the lines once, when the first one is asked for. */
+/** Returns the line of an offset in a string, counted from 1. It counts the lines once, when the first one is asked for. */
 export function lineFinder(text: string): (offset: number) => number {
   let ends: readonly number[] | undefined;
   return (offset) => {

@@ -3,7 +3,7 @@ import { isRecord } from '../record.js';
 import { isStringElsewhere, plainValue } from './scalars.js';
 import { errorAt, type Syntax, type YamlError } from './syntax.js';
 
-/** How a text is read. */
+/** How YAML is read. */
 export interface YamlOptions {
   /**
    * Whether the field at a path, such as `['users', '0', 'name']`, can only be a string. There `no`, `on` and `1_000` stay as they are

@@ -18,7 +18,7 @@ export const firstDocument = (text: string): unknown => {
   return parseYamlDocuments(first, kubeconfigYaml)[0]?.value;
 };
 
-/** The JSON object that a text starts with. It ends its document without a marker. */
+/** The JSON object that a string starts with. It ends its document without a marker. */
 const leadingJson = (text: string): string | undefined => {
   if (!/^\s*\{/.test(text)) return undefined;
   let depth = 0;
