@@ -5,11 +5,19 @@ import { Problem } from '../problem/problem.js';
 
 export const mebibyte = 2 ** 20;
 
-/** What the heap's limit includes beside the room for data: the young generation, and the program itself. */
-const reserved = 72 * mebibyte;
+/** The program itself. */
+const reserved = 24 * mebibyte;
 
-/** Loading `node:v8` would slow down the start for small files, which never ask. */
-const heapLimit = (): number => process.getBuiltinModule('node:v8').getHeapStatistics().heap_size_limit;
+/**
+ * The old generation, where kept data ends up. V8 reports it only together with the young one, which has up to 48 MiB on Node 20 and 192
+ * on Node 24. By default that is a small share, but it does not shrink with `--max-old-space-size`.
+ */
+function heapLimit(): number {
+  const flags = [process.env['NODE_OPTIONS'], ...process.execArgv].join(' ');
+  const stated = Number([...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1)?.[1]) * mebibyte || Infinity;
+  // Loading `node:v8` would slow down the start for small files, which never ask.
+  return Math.min(stated, process.getBuiltinModule('node:v8').getHeapStatistics().heap_size_limit - 48 * mebibyte);
+}
 
 /** A command needs about as much again to work with what it has read. */
 const allowance = (): number => (heapLimit() - reserved) / 2;
