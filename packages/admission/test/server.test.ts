@@ -116,7 +116,7 @@ describe('the admission server', () => {
     await expect(post(ca, '/validate', '{}')).rejects.toThrow();
   });
 
-  it('waits no longer for whoever sends slowly', async () => {
+  it('stops waiting for a slow client', async () => {
     const ca = await start({ deadlineMilliseconds: 50 });
     const code = await new Promise((resolve, reject) => {
       const call = send(
