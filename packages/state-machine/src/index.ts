@@ -57,7 +57,8 @@ export { resolveFenceposts, type Fenceposts, type StatedLimits } from './drivers
 export { leaderLeases, leadersOf, type Leader, type LeaseFacts } from './objects/leader.js';
 export { requeueAfter } from './drivers/machines/plan.js';
 export { planNodeDrain } from './drivers/machines/plan.js';
-export { planPool } from './drivers/machines/plan.js';
+export { dueCalls, planPool } from './drivers/machines/plan.js';
+export type { Call, CallAnswer } from './rollout/calls/types.js';
 export { resolvePolicy, type CandidateView, type PoolPolicy, type ResolvedPolicy } from './policy/policy.js';
 export { rehearse, type Rehearsal } from './drivers/machines/rehearse.js';
 export { poolSnapshots, type NamedPool, type PoolObjects } from './public/pool-snapshots.js';

@@ -4,7 +4,7 @@ import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { sharedSentenceOf } from '../output/advice.js';
 import { agentWarnings, problemText } from '../output/agent-problems.js';
-import { figuresOf, type ReportedPool, reportPools } from '../output/pool-report.js';
+import { checkLines, figuresOf, type ReportedPool, reportPools } from '../output/pool-report.js';
 import { displayName } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
 import { shorten } from '../output/sanitize.js';
@@ -81,6 +81,7 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
     `pool ${title}: ${updated} of ${total} nodes updated, ${failed} failed${isComplete ? ', complete' : ''}`,
     ...versionLines((part) => poolVersionText(report, part)),
     ...(orchestration === 'Unknown' ? [`  limit: ${allowed}; unavailable: ${away}`] : limitLines(report, orchestration, allowed)),
+    ...checkLines(report),
     ...atMost(warnings.map(({ code, detail, help }) => `  warning: ${detail} (${code}); ${help}`)),
     ...agentWarnings(nodes, limit).map((line) => `  ${line}`),
     ...grouped(nodes, ({ waitsFor }) => waitsFor).flatMap((sameCode) => atMost(reasonLines(sameCode))),

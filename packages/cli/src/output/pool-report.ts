@@ -73,13 +73,30 @@ function withConductor(report: PoolReport, conducted: NodePoolReport): PoolRepor
     updated: report.updated - worse.length,
     failed: Math.max(report.failed, conducted.failed),
     isComplete: report.isComplete && !conducted.isRolling,
+    ...(conducted.checks && { checks: conducted.checks }),
     warnings: [...report.warnings, ...conducted.warnings.filter(({ code }) => code === 'SET_ASIDE' || code === 'KEY_IGNORED')],
     nodes: [...nodes, ...lost],
   };
 }
 
 /** What only the conductor's Lease shows. */
-const recordedReasons = ['NODE_WORSE', 'NODE_LOST', 'SET_ASIDE', 'SOAKING', 'CANARY_UNHEALTHY', 'PODS_NOT_READY'];
+const recordedReasons = [
+  'NODE_WORSE',
+  'NODE_LOST',
+  'SET_ASIDE',
+  'SOAKING',
+  'CANARY_UNHEALTHY',
+  'PODS_NOT_READY',
+  'CHECK_PENDING',
+  'HOOK_DUE',
+];
+
+/** The stored result of each check. */
+export const checkLines = ({ checks = [] }: PoolReport | NodePoolReport): readonly string[] =>
+  checks.map(({ name, when, isOk, detail, node = 'nodes', since }) => {
+    const result = isOk === undefined ? 'no result yet' : isOk ? `passing since ${since}` : `failing since ${since} (${detail})`;
+    return `  check ${name} ${when} ${node}: ${result}`;
+  });
 
 /** One line per pool, then one line per node. Namespaces are shown if there are several. */
 export function statusBlocks(pools: readonly ReportedPool[], isWide: boolean): readonly Block[] {

@@ -46,6 +46,10 @@ export const blockerCodes = {
   WAVE_UPDATING: wait('the current wave has not finished'),
   PODS_NOT_READY: wait('pods that the last wave evicted are not ready again', 'check their workload'),
   PAUSE_BETWEEN_WAVES: wait('the pause after a wave has not ended'),
+  CHECK_FAILED: wait('a check of the policy fails', 'it is repeated, and the rollout goes on once it passes'),
+  CHECK_PENDING: wait('a check of the policy has no fresh answer', 'if this lasts, check that the rollout is running with its policy'),
+  CHECK_MISSING: wait('the rollout has a check or hook that this policy lacks', 'pass the policy that it was started with'),
+  HOOK_DUE: wait('a hook of the policy has yet to succeed', 'if this lasts, check that the rollout is running with its policy'),
   WINDOW_CLOSED: wait('no window is open for long enough'),
   WINDOW_TOO_SHORT: person('no window is ever long enough for a node', 'widen the window'),
   WINDOW_UNKNOWN: person(
@@ -105,7 +109,10 @@ export const blockerCodes = {
   NODE_NOT_READY: wait('the node is updated, but not healthy', 'check its kubelet'),
   NODE_TAINTED: wait('a taint keeps pods off the node', 'check the component that set the taint'),
   MOVE: wait('the node is updated, and returns to service next'),
-  NODE_WORSE: wait('the node is worse than before its update, and counts as failed if that lasts', 'repair it, or set it aside'),
+  NODE_WORSE: wait(
+    'the node is worse than before its update or has not passed a check, and counts as failed if that lasts',
+    'repair it, or set it aside',
+  ),
   NODE_LOST: wait('the node disappeared during or after its update, and counts as failed if that lasts', 'bring it back, or set it aside'),
   NODE_MISSING: wait('the machine has no node', 'if this lasts, check the status of the Machine'),
   REPLACEMENT_BLOCKED: wait('the machine is unhealthy, but is not replaced yet', 'wait, or repair the node'),

@@ -179,5 +179,6 @@ export const shapes = {
 export const factShapes = {
   evictions: map(object({ outcome: text, retryAt: text, detail: text, attempts: integer }, ['outcome', 'retryAt', 'detail'])),
   shootInfo: map(text),
+  answers: map(object({ isOk: flag, detail: text, at: text }, ['isOk', 'detail', 'at'])),
   replicas: map(integer),
 } as const satisfies Readonly<Record<string, Shape>>;

@@ -1,5 +1,6 @@
 import { isRecord, nearestName } from '@gardener-inplace/api';
 import { readDuration } from '@gardener-inplace/api/helpers';
+import { actionErrors } from './actions.js';
 import { dayRange } from './calendar.js';
 import { type KeyName, keyRows, policyKeys } from './keys.js';
 import { type PoolPolicy, twoSpellings } from './policy.js';
@@ -42,16 +43,17 @@ export function checkPolicy(value: unknown):
       /** At most one for each field. */
       readonly errors: readonly PolicyError[];
     } {
-  return check(value, (zone) => isKnownZone(zone) && !isAmbiguousZone(zone));
+  return check(value, false);
 }
 
 /**
  * For a policy that is already in use. Earlier releases took a zone such as BST, and may have stored it. Such a policy is kept whole,
- * but its window stays closed with `WINDOW_UNKNOWN`.
+ * but its window stays closed with `WINDOW_UNKNOWN`. A stored policy also has only the names of its checks and hooks.
  */
-export const checkPolicyInUse: typeof checkPolicy = (value) => check(value, isKnownZone);
+export const checkPolicyInUse: typeof checkPolicy = (value) => check(value, true);
 
-function check(written: unknown, isZone: (name: string) => boolean): ReturnType<typeof checkPolicy> {
+function check(written: unknown, isInUse: boolean): ReturnType<typeof checkPolicy> {
+  const isZone = (name: string): boolean => isKnownZone(name) && (isInUse || !isAmbiguousZone(name));
   const misspelt: PolicyError[] = [];
   const value = canonicalPolicy(written, (field, detail) => misspelt.length < maximumErrors && misspelt.push(invalid(field, detail)));
   const zone = isRecord(value) ? value['timeZone'] : undefined;
@@ -61,7 +63,7 @@ function check(written: unknown, isZone: (name: string) => boolean): ReturnType<
     );
   const matchesSchema: { (value: unknown): boolean; errors?: readonly SchemaError[] } = validate;
   const structural = matchesSchema(value) ? [] : (matchesSchema.errors ?? []).slice(0, maximumErrors).map(describe);
-  const found = [...misspelt, ...structural, ...(isRecord(value) ? errorsOfMeaning(value) : [])];
+  const found = [...misspelt, ...structural, ...(isRecord(value) ? errorsOfMeaning(value, isInUse) : [])];
   const errors = found.slice(0, maximumErrors).filter(({ field }, index) => found.findIndex((first) => first.field === field) === index);
   return errors.length === 0 ? { ok: true, value: value as PoolPolicy } : { ok: false, errors };
 }
@@ -93,7 +95,8 @@ function describe({ instancePath, params: { additionalProperty, missingProperty 
 }
 
 /** What a schema cannot express. */
-function* errorsOfMeaning(policy: Partial<Record<keyof PoolPolicy, unknown>>): Generator<PolicyError> {
+function* errorsOfMeaning(policy: Partial<Record<keyof PoolPolicy, unknown>>, isInUse: boolean): Generator<PolicyError> {
+  for (const [field, detail] of actionErrors(policy, isInUse)) yield invalid(field, detail);
   const { excludedDays, canary, soak } = policy;
   for (const [index, days] of (Array.isArray(excludedDays) ? (excludedDays as unknown[]) : []).entries()) {
     if (typeof days === 'string' && dayRange(days) === undefined)

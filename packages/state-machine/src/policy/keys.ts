@@ -1,7 +1,22 @@
 // The table of policy keys. The types, the schema, its validator and the manual's table follow from it.
 // To add a key: add a row, run `pnpm --filter schemas generate`, and read the key with `settingOf` or `millisecondsOf`.
 // Then build, and run `generate` of `configuration` and `reference` too.
-import { count, dayList, duration, flag, flagOr, listOf, matching, oneOf, orComparator, share, type Value, windows } from './values.js';
+import {
+  checkList,
+  count,
+  dayList,
+  duration,
+  flag,
+  flagOr,
+  hookList,
+  listOf,
+  matching,
+  oneOf,
+  orComparator,
+  share,
+  type Value,
+  windows,
+} from './values.js';
 
 /** What applies a policy: `planPool` (`machines`), `planConductor` (`manual`), or `planNodes` (`nodes`). */
 export type DriverName = 'machines' | 'manual' | 'nodes';
@@ -88,6 +103,16 @@ export const scheduleKeys = {
   mayChange: {
     value: listOf(100, 'names', matching('^[\\w./-]{1,320}\\*?$', 'a name such as nvidia.com/gpu, or a prefix such as example.com/*')),
     help: 'Resources, taint keys, condition types and workloads (`namespace/name`) that an update may change. A name that ends with `*` is a prefix.',
+    otherwise: 'none',
+  },
+  checks: {
+    value: checkList,
+    help: 'Requests, Prometheus queries or commands that must pass before a node starts, after it is back, or both. They are repeated, so they must not act.',
+    otherwise: 'none',
+  },
+  hooks: {
+    value: hookList,
+    help: 'Requests or commands that act before a node starts and after it ends, however it ends. They must be safe to repeat.',
     otherwise: 'none',
   },
 } as const satisfies Record<string, Key>;

@@ -17,6 +17,8 @@ export interface Rules {
   readonly isCompared: boolean;
   readonly recovery: number;
   readonly mayChange: (name: string) => boolean;
+  /** Whether it has checks or hooks. */
+  readonly hasCalls: boolean;
 }
 
 /** Unlike the controller, the conductor respects the autoscalers' marks on pods by default. */
@@ -43,9 +45,10 @@ export function rulesOf(written: PoolPolicy): Rules {
     recovery: Math.ceil(millisecondsOf(policy, 'recoveryTimeout')),
     mayChange: (name) =>
       policy.mayChange?.some((each) => (each.endsWith('*') ? name.startsWith(each.slice(0, -1)) : name === each)) === true,
+    hasCalls: Boolean(policy.checks?.length || policy.hooks?.length),
   };
 }
 
 /** Whether the policy depends on what happened earlier in the rollout. */
-export const needsHistory = ({ policy, canary, hasWaves }: Rules): boolean =>
-  canary > 0 || hasWaves || policy.order === 'zone-by-zone' || policy.window !== undefined || policy.excludedDays !== undefined;
+export const needsHistory = ({ policy, canary, hasWaves, hasCalls }: Rules): boolean =>
+  canary > 0 || hasWaves || hasCalls || policy.order === 'zone-by-zone' || policy.window !== undefined || policy.excludedDays !== undefined;

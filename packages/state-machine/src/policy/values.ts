@@ -11,6 +11,30 @@ export interface TimeWindow {
   readonly end: string;
 }
 
+/** A request or a command that acts before a node starts or after it ends. It must be safe to repeat. */
+export interface Hook {
+  /** Shown in reports. No other field but `when` is stored in the cluster. */
+  readonly name: string;
+  /** Default: `both`. */
+  readonly when?: 'before' | 'after' | 'both';
+  /** The address to request. `$(NODE)` and `$(POOL)` are replaced. Default: the key `url` of the credentials. */
+  readonly url?: string;
+  /** A program and its arguments, instead of a request. It runs without a shell, and only under `kubectl inplace roll`. */
+  readonly command?: readonly string[];
+  /** A Secret with the request's credentials, as `namespace/name`. */
+  readonly secret?: string;
+  /** A directory with one file for each key of such a Secret. */
+  readonly secretDirectory?: string;
+  /** Default: `10s`. Limit: `2m` for a check, `30m` for a hook. */
+  readonly timeout?: string;
+}
+
+/** A request, Prometheus query or command that has to pass before a node starts or after it is back. It must not change anything. */
+export interface Check extends Hook {
+  /** A PromQL query whose result must be empty. `url` is then the address of Prometheus. */
+  readonly query?: string;
+}
+
 /** What a candidate is compared by when slots are granted. */
 export interface CandidateView {
   readonly node: Node;
@@ -75,6 +99,50 @@ export const flagOr = ({ type, schema }: Value): Value => ({
 export const orComparator = ({ type, schema }: Value): Value => ({
   type: `${type} | ((a: CandidateView, b: CandidateView) => number)`,
   schema,
+});
+
+export const maximumActions = 10;
+
+const field = ({ schema }: Value, description: string): object => ({ ...schema, description });
+
+const hookFields = {
+  name: field(matching('^[A-Za-z0-9][\\w.-]{0,62}$', 'a name of up to 63 letters, digits, dots and dashes'), 'Shown in reports.'),
+  when: field(oneOf('before', 'after', 'both'), 'Before a node starts, after it, or both. Default: both.'),
+  url: field(
+    matching('^https?://[^\\s/?#@\\\\]{1,300}([/?]\\S{0,2000})?$', 'an http or https address without user and password'),
+    'The address to request. $(NODE) and $(POOL) are replaced. Default: the key url of the credentials.',
+  ),
+  command: {
+    ...listOf(100, 'strings', matching('^[^\\0]{1,10000}$', 'a non-empty string')).schema,
+    minItems: 1,
+    title: 'a program and its arguments as a list, such as [ceph, health]',
+    description: 'Runs without a shell, and only under kubectl inplace roll.',
+  },
+  secret: field(matching('^[a-z0-9-]{1,63}/[a-z0-9][a-z0-9.-]{0,252}$', 'a Secret as namespace/name'), "Holds the request's credentials."),
+  secretDirectory: field(matching('^[^\\0]{1,1000}$', 'a path'), 'A directory with one file for each key of such a Secret.'),
+  timeout: field(duration, 'Default: 10s.'),
+};
+
+const actions = (type: string, properties: object): Value =>
+  listOf(maximumActions, `${type.toLowerCase()}s`, {
+    type,
+    schema: {
+      type: 'object',
+      title: 'an object with a name, and a url or a command',
+      additionalProperties: false,
+      required: ['name'],
+      properties,
+    },
+  });
+
+export const hookList = actions('Hook', hookFields);
+
+export const checkList = actions('Check', {
+  ...hookFields,
+  query: field(
+    matching('^\\s{0,100}\\S[^]{0,4000}$', 'a PromQL query'),
+    'Its result must be empty. url is then the address of Prometheus.',
+  ),
 });
 
 const date = '\\d{4}-\\d\\d-\\d\\d';

@@ -3,8 +3,9 @@ import { listed, nameOf } from '../objects/helpers.js';
 import { minute, timestamp } from '../objects/time.js';
 import { timeText } from '../policy/time-zones.js';
 import { windowBlocker } from '../policy/windows.js';
+import { checkBlocker, firstUnpassed } from './calls/checks.js';
 import type { Observation } from './health/observe.js';
-import { areMoreDue, startingDaemon, unhealthyCanary } from './health/soak.js';
+import { areMoreDue, canaryProbes, startingDaemon, unhealthyCanary } from './health/soak.js';
 import { verdictBlocker } from './health/tracks.js';
 import { failureLimit } from './limit.js';
 import { hasSoaked, type RolloutProgress } from './progress.js';
@@ -16,7 +17,11 @@ const unseenWait = 60 * minute;
 /** Why a rollout without a node left to start is not over. Its last wave has to pass what a further wave would wait for. */
 export const proofBlocker = (seen: Observation): BlockerOfPolicy | undefined => canariesUnproven(seen) ?? podsNotReady(seen);
 
-const healthCodes = ['SOAKING', 'CANARY_UNHEALTHY', 'CANARY_FAILED', 'PODS_NOT_READY', 'NODE_WORSE', 'NODE_LOST'];
+const callCodes = ['CHECK_PENDING', 'CHECK_MISSING', 'HOOK_DUE'];
+const healthCodes = ['SOAKING', 'CANARY_UNHEALTHY', 'CANARY_FAILED', 'PODS_NOT_READY', 'NODE_WORSE', 'NODE_LOST', ...callCodes];
+
+/** Whether a blocker is about a check or hook that has yet to be called. */
+export const isAboutCalls = (blocker: { readonly code: string } | undefined): boolean => callCodes.includes(blocker?.code ?? '');
 
 /** Whether a blocker is about what updated nodes still have to prove. That counts even if no other node is going to start. */
 export const isAboutHealth = (blocker: { readonly code: string } | undefined): boolean => healthCodes.includes(blocker?.code ?? '');
@@ -69,6 +74,8 @@ export function canariesUnproven(seen: Observation): BlockerOfPolicy | undefined
   if (isOver || areMoreDue(context, canaries) || canaries.length === 0) return undefined;
   if (soakingSince === undefined) return blocked('CANARY_UPDATING', `waiting for the canary update of ${listed(canaries, 3)}`);
   const until = timestamp(Date.parse(soakingSince) + rules.soak);
+  const unanswered = context.time < Date.parse(until) ? undefined : firstUnpassed(canaryProbes(context, progress, seen));
+  if (unanswered !== undefined) return checkBlocker(unanswered);
   const restart = restartedBy === undefined ? '' : ` (it started again: ${restartedBy})`;
   return blocked('SOAKING', `the soak of ${listed(canaries, 3)} lasts until ${timeText(until, rules.policy.timeZone)}${restart}`, {
     until,

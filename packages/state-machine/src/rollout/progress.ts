@@ -1,6 +1,7 @@
 import { parseJson } from '../objects/helpers.js';
 import { amount, flag, list, map, moment, object, scalar, type Shape, text } from '../objects/shape.js';
 import type { Rules } from '../policy/rules.js';
+import type { CheckResult, HookedNode } from './calls/types.js';
 
 /** What a node was like before its update. */
 export interface Baseline {
@@ -85,6 +86,10 @@ export interface RolloutProgress {
   readonly targets?: Readonly<Record<string, string>> | undefined;
   /** Since when some of these have had another template, and others not. */
   readonly changingSince?: string | undefined;
+  readonly checks?: readonly CheckResult[] | undefined;
+  /** When the checks of the soaking canaries last passed, to a minute. */
+  readonly checkedAt?: string | undefined;
+  readonly hooks?: readonly HookedNode[] | undefined;
 }
 
 export const noProgress: RolloutProgress = { running: [], lastWave: [], durations: [], canaries: [], workloads: [] };
@@ -114,12 +119,14 @@ export function packTracks(tracks: readonly Track[]): Pick<RolloutProgress, 'tra
 /** Sums with a time beyond the year 9999 could overflow a Date. */
 const recent = scalar('a time', (value) => moment.fits(value) && /^\d{4}-/.test(String(value)));
 
+const oneOf = (...names: readonly unknown[]): Shape => scalar(names.join(' or '), (value) => names.includes(value));
+
 const trackedNode = object(
   {
     name: text,
     uid: text,
     startedAt: recent,
-    state: scalar('a state', (value) => trackStates.some((state) => state === value)),
+    state: oneOf(...trackStates),
     since: recent,
     hasFailed: flag,
     baseline: amount,
@@ -133,6 +140,11 @@ const baselineShape = object(
     unready: list(text),
   },
   ['unready'],
+);
+
+const hookedNode = object(
+  { node: text, target: text, event: oneOf('before', 'updated', 'failed', 'cancelled'), since: recent, due: list(text), failure: text },
+  ['node', 'event', 'since', 'due'],
 );
 
 const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
@@ -156,6 +168,11 @@ const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
   baselines: list(baselineShape),
   targets: map(text),
   changingSince: recent,
+  checks: list(
+    object({ name: text, when: oneOf('before', 'after'), isOk: flag, detail: text, node: text, since: recent }, ['name', 'when']),
+  ),
+  checkedAt: recent,
+  hooks: list(hookedNode),
 };
 
 const progressShape = object(fields, Object.keys(noProgress));

@@ -2,6 +2,7 @@ import type { Node, Pod } from '@gardener-inplace/api';
 import type { Blocker } from '../objects/blocker.js';
 import type { PoolPolicy } from '../policy/policy.js';
 import type { Rules } from '../policy/rules.js';
+import type { Call, CallAnswer } from './calls/types.js';
 import type { RolloutProgress } from './progress.js';
 import type { SetAsideNodes } from './set-aside.js';
 
@@ -13,6 +14,8 @@ export interface NodeProgress {
    * update failed. `done`: updated and back, or never needed the update.
    */
   readonly state: 'waiting' | 'updating' | 'failed' | 'done';
+  /** What it is to run, for checks and hooks. */
+  readonly target?: string | undefined;
   /** A waiting node that the caller will not start now for a reason of its own, such as a disruption budget. */
   readonly isBlocked?: boolean | undefined;
   /** When a node that is done came back, RFC 3339. Default: when it is first seen done. */
@@ -47,6 +50,8 @@ export interface Verdict {
   /** A phrase that follows the node's name. */
   readonly cause: string;
   readonly isFailed: boolean;
+  /** It is back and no worse than before, but has not passed its checks. */
+  readonly isCheck?: boolean;
   /** No node has this name. */
   readonly isAbsent?: boolean;
   /** From when it counts as failed, RFC 3339. */
@@ -69,6 +74,8 @@ export interface StartInput {
   readonly admit?: ((nodes: readonly Node[]) => Iterable<Node>) | undefined;
   /** The desired replicas of workloads, by UID, for `waitForPods`. */
   readonly replicas?: Readonly<Record<string, number>> | undefined;
+  /** The answers to earlier `calls`, by id. Undefined if the caller makes none. */
+  readonly answers?: Readonly<Record<string, CallAnswer>> | undefined;
   readonly setAside?: SetAsideNodes | undefined;
   /** The pool has a new target since `progress` was stored. */
   readonly isNewRollout?: boolean | undefined;
@@ -105,6 +112,10 @@ export type BlockerOfPolicy = Blocker<
   | 'WAVE_UPDATING'
   | 'PODS_NOT_READY'
   | 'PAUSE_BETWEEN_WAVES'
+  | 'CHECK_FAILED'
+  | 'CHECK_PENDING'
+  | 'CHECK_MISSING'
+  | 'HOOK_DUE'
   | 'WINDOW_CLOSED'
   | 'WINDOW_TOO_SHORT'
   | 'WINDOW_UNKNOWN'
@@ -126,6 +137,7 @@ export interface Starts {
   readonly verdicts: ReadonlyMap<string, Verdict>;
   /** Nodes whose health the answer rests on. */
   readonly reliesOn: readonly string[];
+  readonly calls: readonly Call[];
   /** Canaries whose soak has not ended. */
   readonly soaking: readonly string[];
   /** When the answer changes even if no object does, RFC 3339. */

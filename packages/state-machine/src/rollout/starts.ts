@@ -3,6 +3,8 @@ import { indexPods } from '../drain/disruptions.js';
 import { holdBlocker } from '../node/hold.js';
 import { isReady, nameOf, zoneOf } from '../objects/helpers.js';
 import { rulesOf } from '../policy/rules.js';
+import { decideCalls } from './calls/calls.js';
+import { isAnnounced } from './calls/hooks.js';
 import { podMarkGate, policyBlocker, requestGate, zoneGate } from './gates.js';
 import { type Observation, observe, rememberedNodes } from './health/observe.js';
 import { createRoomCheck, newTrack } from './health/tracks.js';
@@ -32,7 +34,7 @@ const isDone = ({ state }: NodeProgress): boolean => state === 'done';
  * forecast decide through it. The limit and its slots are the caller's.
  */
 export function decideStarts(given: StartContext): Starts {
-  const nothing = { start: [], blocker: undefined, skipped: new Map(), verdicts: new Map(), soaking: [], requeueAt: undefined };
+  const nothing = { start: [], blocker: undefined, skipped: new Map(), verdicts: new Map(), calls: [], soaking: [], requeueAt: undefined };
   if (given.progress === undefined && given.nodes.every(isDone)) return { ...nothing, reliesOn: [], progress: undefined };
   const seen = observe(given);
   const { context, progress: observed, verdicts } = seen;
@@ -41,7 +43,6 @@ export function decideStarts(given: StartContext): Starts {
   const free = given.freeSlots - slotsOfVerdicts(given, seen);
   const byPolicy = waiting.length > 0 ? policyBlocker(seen) : lastWaveBlocker(seen);
   const blocker = byPolicy ?? (waiting.length === 0 || free <= 0 ? firstVerdict(seen) : undefined);
-  if (blocker === undefined && context.nodes.every(isDone)) return { ...nothing, reliesOn, progress: undefined };
 
   const holds = sift(waiting, (node) => requestGate(node, context));
   const usualRoom = blocker === undefined ? Math.min(free, roomOfPolicy(seen)) : 0;
@@ -55,12 +56,17 @@ export function decideStarts(given: StartContext): Starts {
 
   const again = free < 0 ? [] : restarts(given, seen);
   const picked = again.length > 0 ? [] : pick(seen, eligible(podMarks.passed), room);
-  const progress = recordStarts(seen, { ...observed, zone, podHoldSince }, picked, blocker?.code === 'PODS_NOT_READY');
+  const { start, calls, stored, unfinished, blocker: byCheck } = decideCalls(given, seen, [...again, ...picked.map(({ name }) => name)]);
+  if (blocker === undefined && stored.hooks === undefined && context.nodes.every(isDone))
+    return { ...nothing, reliesOn, progress: undefined };
+
+  const started = picked.filter(({ name }) => start.includes(name));
+  const progress = recordStarts(seen, { ...observed, ...stored, zone, podHoldSince }, started, blocker?.code === 'PODS_NOT_READY');
   const skipped = new Map([...holds.skipped, ...zones.skipped, ...podMarks.skipped]);
   const ends = [blocker, ...skipped.values(), ...verdicts.values()].flatMap((each) => each?.until ?? []);
   const [requeueAt] = ends.sort((a, b) => Date.parse(a) - Date.parse(b));
   const soaking = hasSoaked(progress, context.rules) ? [] : progress.canaries;
-  return { start: [...again, ...picked.map(({ name }) => name)], blocker, skipped, verdicts, reliesOn, soaking, requeueAt, progress };
+  return { start, blocker: unfinished ?? blocker ?? byCheck, skipped, verdicts, calls, reliesOn, soaking, requeueAt, progress };
 }
 
 /** The updated nodes whose health is looked at. */
@@ -138,8 +144,9 @@ function pick({ context, tracks }: Observation, candidates: readonly NodeProgres
     candidates.filter(({ isBlocked }) => isBlocked !== true).map(({ node }) => node),
     context,
   );
-  const rankOf = (node: Node): number => (markedPod(context, node) === undefined ? (tracks.has(nameOf(node)) ? 0 : 1) : 2);
-  const ranked = [0, 1, 2].flatMap((rank) => ordered.filter((node) => rankOf(node) === rank));
+  const rankOf = (node: Node): number =>
+    isAnnounced(context, nameOf(node)) ? -1 : markedPod(context, node) === undefined ? (tracks.has(nameOf(node)) ? 0 : 1) : 2;
+  const ranked = [-1, 0, 1, 2].flatMap((rank) => ordered.filter((node) => rankOf(node) === rank));
   const hasRoom = createRoomCheck(tracks.values());
   const picked: Track[] = [];
   for (const node of context.admit?.(ranked) ?? ranked) {

@@ -54,6 +54,7 @@ export interface ClusterFacts {
   readonly evictions?: Readonly<Record<string, EvictionAnswer>> | undefined;
   readonly attachedNames?: Readonly<Record<string, string>> | undefined;
   readonly replicas?: Readonly<Record<string, number>> | undefined;
+  readonly answers?: Readonly<Record<string, CallAnswer>> | undefined;
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
 }
 
@@ -186,6 +187,7 @@ import type { Blocker, Cause } from '../objects/blocker.js';
 import type { Decision, Write } from '../objects/write.js';
 import type { ResolvedPolicy } from '../policy/policy.js';
 import type { Rules } from '../policy/rules.js';
+import type { CallAnswer } from './calls/types.js';
 import type { RolloutProgress } from './progress.js';
 import type { PoolRecord, Slot } from './record.js';
 import type { SetAsideNodes } from './set-aside.js';

@@ -80,7 +80,7 @@ export function policyTypes({ keyRows, scheduleKeys, helpText }: PolicyTable): s
   const required = ([name, key]: Row): string => `${docComment([key.help])}  readonly ${name}: ${key.value.type};\n`;
   const fields = (write: (row: Row) => string, has: (row: Row) => boolean): string => keyRows.filter(has).map(write).join('');
   return `${header}import type { IntOrString } from '@gardener-inplace/api';
-import type { CandidateView, TimeWindow } from './values.js';
+import type { CandidateView, Check, Hook, TimeWindow } from './values.js';
 
 /** The part of a policy that says when a node may start. Durations are written as \`90s\`, \`1h30m\` or \`2d\`. */
 export interface RolloutSchedule {

@@ -4,6 +4,7 @@ import { countOf, nameOf } from '../../objects/helpers.js';
 import type { Leader } from '../../objects/leader.js';
 import type { Unreadable } from '../../objects/shape.js';
 import type { PoolPolicy } from '../../policy/policy.js';
+import type { CheckResult } from '../../rollout/calls/types.js';
 import { type Evidence, evidenceOf, quoted } from '../../rollout/evidence.js';
 import { notesOn, phaseReason, recordedReason, selectionStop } from '../../rollout/explain.js';
 import type { SelectionStop } from '../../rollout/gates.js';
@@ -39,6 +40,8 @@ export interface PoolReport {
   readonly versions?: PoolVersions;
   /** Why no more nodes are selected; undefined while selection continues. */
   readonly selection: SelectionStop | undefined;
+  /** The last results of the policy's checks, as the record holds them. Absent if it has none. */
+  readonly checks?: readonly CheckResult[];
   /** Settings and states that need attention. */
   readonly warnings: readonly PoolWarning[];
   /** One entry for each machine and each lost node, sorted by node name. */
@@ -83,6 +86,7 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
     failed: new Set([...failed, ...[...verdicts].filter(([, { isFailed }]) => isFailed).map(([name]) => name)]).size,
     isComplete: isProven && members.every(({ phase, isUpdated }) => isUpdated && phase === 'Idle') && view.members.length === view.replicas,
     ...versionsIn(view),
+    ...(view.record?.progress?.checks && { checks: view.record.progress.checks }),
     selection: isManaged ? managerStop(view) : (stop?.code as SelectionStop | undefined),
     warnings: [...warningsOf(context), ...setAsideWarnings(context.setAside, shown)],
     nodes: [

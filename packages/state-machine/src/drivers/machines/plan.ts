@@ -2,6 +2,7 @@ import { requireTimestamp } from '@gardener-inplace/api';
 import type { DrainPlan } from '../../drain/plan.js';
 import type { Decision } from '../../objects/write.js';
 import type { PoolPolicy } from '../../policy/policy.js';
+import type { Call } from '../../rollout/calls/types.js';
 import { compatible, requeueDelay } from '../../rollout/create.js';
 import { drainOf } from '../../rollout/drain.js';
 import { planCandidates } from '../../rollout/steps/candidates.js';
@@ -64,8 +65,23 @@ export function planPool(snapshot: SnapshotInput, policy: PoolPolicy, time: stri
   return decisionsOf(contextOf(snapshot, policy, requireTimestamp(time, 'planPool: now')));
 }
 
+/**
+ * The policy's checks and hooks whose answers `planPool` needs now. Make the calls once its decisions about the record are applied, and put
+ * the answers into later snapshots.
+ *
+ * @example for (const call of dueCalls({ ...snapshot, answers }, policy, now)) start(call);
+ */
+export function dueCalls(snapshot: SnapshotInput, policy: PoolPolicy, time: string | Date): readonly Call[] {
+  const now = requireTimestamp(time, 'dueCalls: now');
+  if (!policy.checks?.length && !policy.hooks?.length) return [];
+  const context = contextOf(snapshot, policy, now);
+  return isOurs(context) ? context.starts().calls : [];
+}
+
+const isOurs = ({ view }: StepContext): boolean => !view.isUnclear && view.snapshot.leader !== 'machine-controller-manager';
+
 export function decisionsOf(context: StepContext): readonly Decision[] {
-  if (context.view.isUnclear || context.view.snapshot.leader === 'machine-controller-manager') return [];
+  if (!isOurs(context)) return [];
   // Until they are adopted, the pool seems to lack these machines.
   const adoptions = planAdoption(context.view);
   return compatible(context, adoptions.length > 0 ? [...planDeletion(context), ...adoptions] : steps.flatMap((step) => step(context)));

@@ -14,6 +14,7 @@ import type { Leader } from '../../objects/leader.js';
 import { inOrder, type ObjectInput, readList } from '../../objects/read.js';
 import { flag, list, map, object, readAs, type Shape, text, type Unreadable } from '../../objects/shape.js';
 import { factShapes } from '../../objects/shapes.js';
+import type { CallAnswer } from '../../rollout/calls/types.js';
 
 /** The objects of one pool. They may come from a cache, because every write has a precondition. */
 export interface PoolSnapshot {
@@ -36,6 +37,8 @@ export interface PoolSnapshot {
   readonly replicas?: Readonly<Record<string, number>>;
   /** For `window: shoot`: the `data` of the ConfigMap `kube-system/shoot-info`. */
   readonly shootInfo?: Readonly<Record<string, string>>;
+  /** The answers to `dueCalls`, by id. Pass `{}` while there are none. */
+  readonly answers?: Readonly<Record<string, CallAnswer>>;
   /** PodDisruptionBudgets of all namespaces. */
   readonly budgets?: readonly PodDisruptionBudget[];
   /** PersistentVolumes, to skip a node whose drain can only end by force. Default: not checked. */

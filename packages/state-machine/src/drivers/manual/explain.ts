@@ -4,6 +4,7 @@ import { podsToDrain } from '../../drain/pods.js';
 import type { PoolNode } from '../../node/pool-node.js';
 import { readableMetadata } from '../../objects/read.js';
 import { policyWarnings, type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
+import type { CheckResult } from '../../rollout/calls/types.js';
 import { type Evidence, evidenceOf } from '../../rollout/evidence.js';
 import { failingPods, startMilliseconds } from '../../rollout/health/nothing-starts.js';
 import { isAboutHealth } from '../../rollout/policy-gates.js';
@@ -43,6 +44,8 @@ export interface NodePoolReport {
   readonly limit: number | undefined;
   /** What only the Shoot and its machines state. `versions` has the target once a node shows it. */
   readonly unknown: readonly ('strategy' | 'limit' | 'targetVersion' | 'timeouts')[];
+  /** The last results of the policy's checks, as the record holds them. Absent if it has none. */
+  readonly checks?: readonly CheckResult[];
   /** Settings and states that need attention. */
   readonly warnings: readonly PoolWarning[];
   /** One entry for each node, followed by those that were lost during their update. */
@@ -66,7 +69,8 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
     pool.isRolling || record ? decideConductor({ ...cluster, pool: pool.name, lease, shootInfo, replicas }, policy, now).plan : undefined;
   const policyError = options.policy === undefined ? record?.policyError : undefined;
   const isRolling = pool.isRolling || policyError !== undefined || (plan !== undefined && plan.state !== 'done');
-  const setAside = setAsideNodes([readableMetadata(lease)], cluster.nodes, parseProgress(record?.progress));
+  const progress = parseProgress(record?.progress);
+  const setAside = setAsideNodes([readableMetadata(lease)], cluster.nodes, progress);
   const limit = policy.maxUnavailable === undefined ? undefined : plan?.maxUnavailable;
   const { isDrainTimeoutStated, drainTimeoutMilliseconds, updateTimeoutMilliseconds } = resolvePolicy(policy);
   const context: ReasonContext = {
@@ -96,6 +100,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
     isRolling,
     isComplete: !isRolling && nodes.every(({ isUpdated }) => isUpdated),
     ...versionsIn(members, record),
+    ...(progress?.checks && { checks: progress.checks }),
     limit,
     unknown: ['strategy', ...(limit === undefined ? ['limit' as const] : []), 'targetVersion', 'timeouts'],
     warnings: [

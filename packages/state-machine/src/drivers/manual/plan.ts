@@ -3,6 +3,7 @@ import { blocked } from '../../objects/blocker.js';
 import { listed } from '../../objects/helpers.js';
 import { readableMetadata } from '../../objects/read.js';
 import { timestamp } from '../../objects/time.js';
+import { withRecorded } from '../../policy/actions.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { withPodHold } from '../../policy/rules.js';
 import { formatProgress, hasSoaked } from '../../rollout/progress.js';
@@ -36,11 +37,13 @@ export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, t
 /** The plan, with no more about each node than its cause. */
 export function decideConductor(
   snapshot: ConductorSnapshot,
-  policy: PoolPolicy,
+  stated: PoolPolicy,
   now: string,
 ): { readonly plan: ConductorPlan; readonly view: ConductorView } {
-  const view = viewConductor('planConductor', snapshot, policy, now);
+  const view = viewConductor('planConductor', snapshot, stated, now);
   const { maxUnavailable, pending, stored } = view;
+  // Only `runningPolicyWrites` takes a check or hook out of a running rollout.
+  const policy = withRecorded(stated, stored.ok && stored.value?.endedAt === undefined ? stored.value?.policy : undefined);
   const stop = stopReason(view, now);
   const disruptions = disruptionsOfConductor(view, policy);
   const obstacles = obstaclesOf(view, policy, now, disruptions);
@@ -82,7 +85,16 @@ export function decideConductor(
       : { state: 'stopped' as const, blocker: stop };
   return {
     view,
-    plan: { ...status, writes, nodes, maxUnavailable, record, reliesOn: gate.reliesOn, requeueAt: requeueAt(view, gate, now) },
+    plan: {
+      ...status,
+      writes,
+      nodes,
+      maxUnavailable,
+      record,
+      reliesOn: gate.reliesOn,
+      ...(gate.calls.length > 0 && { calls: gate.calls }),
+      requeueAt: requeueAt(view, gate, now),
+    },
   };
 }
 

@@ -1,4 +1,5 @@
 import { readableMetadata } from '../../objects/read.js';
+import { withoutDefinitions } from '../../policy/actions.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { rulesOf } from '../../policy/rules.js';
 import { canonicalPolicy } from '../../policy/spellings.js';
@@ -8,7 +9,8 @@ import { recordWrite } from './writes.js';
 
 /**
  * The policy of the rollout that a conductor's Lease records as running, with some keys changed. Continuing without it would skip the
- * rollout's soak and windows. If no rollout is running, the result is `changes`.
+ * rollout's soak and windows. If no rollout is running, the result is `changes`. Of checks and hooks only the names are recorded, so
+ * a plan waits until `changes` defines them.
  *
  * @throws TypeError if the policy of a running rollout cannot be read. `readConductorRecord` reports that as `policyError`.
  * @example planConductor(snapshot, runningPolicy(snapshot.lease, { maxUnavailable: 3 }), new Date())
@@ -37,7 +39,7 @@ export function runningPolicyWrites(
 ): readonly ConductorWrite[] {
   const { record, maxUnavailable } = plan;
   if (!snapshot.lease || record === undefined || record.endedAt !== undefined) return [];
-  if (record.policyError === undefined && isSame(record.policy ?? {}, canonicalPolicy(policy))) return [];
+  if (record.policyError === undefined && isSame(record.policy ?? {}, withoutDefinitions(canonicalPolicy(policy)))) return [];
   return [recordWrite(snapshot.pool, readableMetadata(snapshot.lease), withSettings(record, policy, maxUnavailable))];
 }
 
@@ -50,7 +52,7 @@ export function withSettings(record: Omit<ConductorRecord, 'maxUnavailable'>, po
   return trimRecord({
     ...record,
     maxUnavailable,
-    policy: canonicalPolicy(policy),
+    policy: withoutDefinitions(canonicalPolicy(policy)),
     policyError: undefined,
     canary: canary > 0 ? { nodes: canary, soakMilliseconds: soak } : undefined,
   });

@@ -4,7 +4,7 @@ import { byName, listed } from '../../objects/helpers.js';
 import { evidenceOf, quoted } from '../../rollout/evidence.js';
 import { verdictBlocker } from '../../rollout/health/tracks.js';
 import { limitUsedUp } from '../../rollout/limit.js';
-import { isAboutHealth } from '../../rollout/policy-gates.js';
+import { isAboutCalls, isAboutHealth } from '../../rollout/policy-gates.js';
 import type { Starts } from '../../rollout/start-types.js';
 import type { ObservedNode } from './observe.js';
 import { failureOf } from './slots.js';
@@ -78,6 +78,8 @@ export function poolStatus(
   const failed = open.filter(({ state }) => state === 'failed');
   const blocker = byPolicy ?? (waiting.length === 0 ? undefined : (noFreeSlot(nodes, limit) ?? skipped(waiting)));
   if (open.length > waiting.length + failed.length) return { state: 'rolling', blocker };
+  // A conductor that ended now would leave a call unmade.
+  if (isAboutCalls(byPolicy)) return { state: 'waiting', blocker };
 
   const areAllHeld = waiting.every((node) => node.blocker?.code === 'HELD' || node.blocker?.code === 'SET_ASIDE');
   if (areAllHeld && failed.length === 0)

@@ -1,6 +1,7 @@
 import type { Input, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import type { Blocker } from '../../objects/blocker.js';
 import type { Write } from '../../objects/write.js';
+import type { Call, CallAnswer } from '../../rollout/calls/types.js';
 import type { BlockerOfPolicy } from '../../rollout/start-types.js';
 import type { ConductorLease, ConductorRecord } from './record.js';
 
@@ -25,6 +26,8 @@ export interface ConductorSnapshot {
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
   /** For `waitForPods`: the desired replicas of the `awaitedWorkloads` that could be read, by UID. 0 for one that is gone. */
   readonly replicas?: Readonly<Record<string, number>> | undefined;
+  /** The answers to the calls that earlier plans listed, by id. Pass `{}` while there are none. */
+  readonly answers?: Readonly<Record<string, CallAnswer>> | undefined;
   /**
    * Set it after a start or an outage, until a plan has been applied. A canary that disappeared during its soak then counts as lost,
    * because its health was not observed. Default: false.
@@ -85,6 +88,8 @@ export interface ConductorPlan {
   readonly nodes: readonly ConductorNode[];
   /** Nodes whose health the plan rests on. Before you apply it or take it as final, list their pods from the server and plan again. */
   readonly reliesOn?: readonly string[];
+  /** The checks and hooks to call once the record is stored. */
+  readonly calls?: readonly Call[];
   /** The limit, in nodes. */
   readonly maxUnavailable: number;
   /** The record once the plan is applied. */

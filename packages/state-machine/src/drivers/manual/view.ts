@@ -5,6 +5,8 @@ import type { PersistentVolume } from '../../drain/local-volumes.js';
 import { poolNodeOf } from '../../node/pool-node.js';
 import { blocked } from '../../objects/blocker.js';
 import { readableMetadata } from '../../objects/read.js';
+import { readAs } from '../../objects/shape.js';
+import { factShapes } from '../../objects/shapes.js';
 import { requireValidPolicy } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { budgetBlockerOfHandOver } from '../../rollout/budget-gate.js';
@@ -92,6 +94,7 @@ export function gateFacts(view: ConductorView, snapshot: ConductorSnapshot, isBl
     isNewRollout: before?.progress !== record?.progress,
     shootInfo: snapshot.shootInfo,
     replicas: snapshot.replicas,
+    answers: readAs(snapshot.answers, factShapes.answers).value as ConductorSnapshot['answers'],
     setAside,
     removalOf: (name, uid) => (byName.has(name) ? (isRemovedOnPurpose(byName.get(name)!, uid) ? 'intended' : undefined) : absence),
     deadlineOf: (startedAt) => Date.parse(startedAt) + deadlineMilliseconds,

@@ -44,7 +44,7 @@ const damagedRecord = blocked('RECORD_UNREADABLE', 'the record is damaged or was
 
 /** The rollout of a pool of nodes without Machines. */
 export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, now: string, options: NodesOptions) {
-  const { target, evictions, replicas, shootInfo } = snapshot;
+  const { target, evictions, replicas, shootInfo, answers } = snapshot;
   const { nodes: members, pods, budgets, volumes } = readNodeObjects('planNodes', snapshot);
   const names = new Set(members.map(nameOf));
   const others = readNodeObjects('planNodes', { nodes: snapshot.otherNodes ?? [] }).nodes.filter((node) => !names.has(nameOf(node)));
@@ -63,7 +63,7 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
     record,
     slots,
     setAside: new Map(Object.entries(snapshot.setAside ?? {})),
-    cluster: { nodes: [...byName.values()], pods, budgets, volumes, awayElsewhere, evictions, replicas, shootInfo },
+    cluster: { nodes: [...byName.values()], pods, budgets, volumes, awayElsewhere, evictions, replicas, shootInfo, answers },
     podsOn: indexPods(pods),
   };
   const driver: Driver = {

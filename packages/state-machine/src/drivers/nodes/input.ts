@@ -11,13 +11,22 @@ export function requireValidInput(snapshot: NodesSnapshot, options: NodesOptions
   if (mistake !== undefined) throw new TypeError(`planNodes: ${mistake}${mistake.endsWith('?') ? '' : '.'}`);
 }
 
-const optionalFields: readonly (keyof NodesSnapshot)[] = ['otherNodes', 'evictions', 'volumes', 'replicas', 'shootInfo', 'setAside'];
+const optionalFields: readonly (keyof NodesSnapshot)[] = [
+  'otherNodes',
+  'evictions',
+  'volumes',
+  'replicas',
+  'shootInfo',
+  'answers',
+  'setAside',
+];
 
 const isDecision = (entry: unknown): boolean => isRecord(entry) && Object.hasOwn(setAsideKinds, String(entry['as']));
 
 const maps: readonly (readonly [field: keyof NodesSnapshot, fits: Shape['fits'], entries: string])[] = [
   ['evictions', factShapes.evictions.fits, 'eviction answers by pod UID'],
   ['replicas', factShapes.replicas.fits, 'integers by workload UID'],
+  ['answers', factShapes.answers.fits, 'answers by call id, each with isOk, detail and at'],
   ['shootInfo', factShapes.shootInfo.fits, 'strings'],
   [
     'setAside',

@@ -40,6 +40,7 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
   const { unreadable } = rollout.driver;
   const selection = selectNodes(rollout, unreadable === undefined);
   const report = reportOn(rollout, left);
+  const calls = unreadable === undefined ? rollout.starts().calls : [];
   const isOver = (report.isComplete || report.nodes.length === 0) && rollout.slots.size === 0;
   // A closed slot stays until its node shows that, because the caller stores the record before the write that closes it.
   const closed = [...rollout.slots].filter(([name]) => selection.closing.get(name)?.verb === 'patch');
@@ -54,6 +55,7 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
     record: unreadable === undefined ? next : snapshot.record!,
     decisions: unreadable === undefined ? decisionsOf(rollout, selection, left) : [],
     reliesOn: selection.reliesOn,
+    ...(calls.length > 0 && { calls }),
     requeueAfter: requeueDelay(rollout.cluster, !isOver, now),
   };
 }

@@ -2,6 +2,7 @@ import type { Input, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/ap
 import type { EvictionAnswer } from '../../drain/plan.js';
 import type { Blocker } from '../../objects/blocker.js';
 import type { Decision } from '../../objects/write.js';
+import type { Call, CallAnswer } from '../../rollout/calls/types.js';
 import type { NodeReport, PoolWarning } from '../../rollout/report.js';
 import type { SetAside } from '../../rollout/set-aside.js';
 import type { Gate } from '../../rollout/types.js';
@@ -28,6 +29,8 @@ export interface NodesSnapshot {
   readonly replicas?: Readonly<Record<string, number>> | undefined;
   /** For `window: shoot`: the `data` of the ConfigMap `kube-system/shoot-info`. Without it, that window stays closed. */
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
+  /** The answers to the calls that earlier plans listed, by id. Pass `{}` while there are none. */
+  readonly answers?: Readonly<Record<string, CallAnswer>> | undefined;
   /** Nodes that the rollout goes on without, by name. Each entry applies for as long as you pass it. Default: none. */
   readonly setAside?: Readonly<Record<string, SetAside>> | undefined;
 }
@@ -62,6 +65,8 @@ export interface NodesPlan {
   readonly warnings: readonly PoolWarning[];
   /** Nodes whose health the plan rests on. A watch can be silent for minutes, so read them and their pods from the server, and plan again. */
   readonly reliesOn: readonly string[];
+  /** The checks and hooks to call once the record is stored. */
+  readonly calls?: readonly Call[];
   /** When to plan again even if no object changes, in milliseconds. Undefined if only a change can make a difference. */
   readonly requeueAfter: number | undefined;
 }

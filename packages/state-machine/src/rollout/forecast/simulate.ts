@@ -14,7 +14,7 @@ import { SimulatedPool } from './pool.js';
 import { ForecastRecorder, nextChance } from './recorder.js';
 import type { RolloutForecast } from './types.js';
 
-/** The forecast of every driver: runs `decideStarts` on a simulated clock. Every update succeeds, and failed nodes stay failed. */
+/** The forecast of every driver: runs `decideStarts` on a simulated clock. Every update, check and hook succeeds, and failed nodes stay failed. */
 export function simulate(
   caller: string,
   input: ForecastInput,
@@ -70,10 +70,13 @@ function startingPoint(input: ForecastInput, now: string) {
     .map((each) => ({ ...each, isBlocked: each.obstacle !== undefined }));
   const actual = startContext({ ...input, nodes: automatic, freeSlots: 0, now });
   const seen = observe(actual);
+  const passing = { ...input.policy, checks: [], hooks: [] };
   const restarts =
     seen.verdicts.size === 0 || input.stop !== undefined
       ? []
-      : decideStarts({ ...actual, freeSlots: seen.verdicts.size }).start.filter((name) => seen.verdicts.has(name));
+      : decideStarts(startContext({ ...actual, policy: passing, freeSlots: seen.verdicts.size })).start.filter((name) =>
+          seen.verdicts.has(name),
+        );
   const lasting = [...seen.verdicts].filter(
     ([name, { isFailed }]) => (isFailed || actual.nodeNamed(name) === undefined) && !restarts.includes(name),
   );
@@ -87,10 +90,10 @@ function startingPoint(input: ForecastInput, now: string) {
   );
   // The soak is judged on simulated pods. What is stored stays, so that it does not start again.
   const soak = { soakingSince: seen.progress.soakingSince ?? (input.isNewRollout ? undefined : input.progress?.soakingSince) };
-  const progress = { ...seen.progress, ...soak, workloads: [], tracked: followed };
+  const progress = { ...seen.progress, ...soak, workloads: [], hooks: undefined, tracked: followed };
   // Later steps see only a few nodes, so a percentage is resolved now.
   const failureBudget = resolveLimit(input.policy.failureBudget ?? '100%', nodes.length);
-  const policy = { ...input.policy, failureBudget, compareWithBaseline: false };
+  const policy = { ...passing, failureBudget, compareWithBaseline: false };
   const { shootInfo, setAside, isTargetKnown } = input;
   const pods = input.pods?.map(healthyPod);
   return {

@@ -1,11 +1,14 @@
 import { nameOf } from '../../objects/helpers.js';
-import { timestamp } from '../../objects/time.js';
+import { minute, timestamp } from '../../objects/time.js';
+import { failureText, firstUnpassed, type Probe } from '../calls/checks.js';
 import { hasSoaked, type RolloutProgress } from '../progress.js';
 import type { StartContext } from '../start-types.js';
 import { canaryProblem, isActive, isOfDaemonSet, isUnready, problemOf, type Trouble, troublesOf } from './pods.js';
-import { canaryOf, judgedPods, type Tracking } from './tracks.js';
+import { canaryOf, judgedPods, probesAfter, type Tracking } from './tracks.js';
 
 const longestCause = 500;
+/** A check leaves no trace of a failure that was not seen. So after this long without answers, the soak starts again. */
+const longestGap = 5 * minute;
 
 /** Brings the canaries and their soak up to date. */
 export function observeCanaries(context: StartContext, progress: RolloutProgress, tracking: Tracking): RolloutProgress {
@@ -22,12 +25,32 @@ export function observeCanaries(context: StartContext, progress: RolloutProgress
     const left = progress.canaries.find((name) => !canaries.includes(name));
     const cause = problem ?? (left === undefined ? 'another canary was added' : `${left} is no longer a canary`);
     const restartedBy = progress.soakingSince === undefined ? progress.restartedBy : cause.slice(0, longestCause);
-    return { ...progress, canaries, soakingSince: undefined, soakedAt: undefined, traces: undefined, restartedBy };
+    return { ...progress, canaries, soakingSince: undefined, soakedAt: undefined, traces: undefined, checkedAt: undefined, restartedBy };
   }
   const traces = progress.soakingSince !== undefined && canaries.join() === progress.canaries.join() ? progress.traces : undefined;
-  const soaking = { ...progress, canaries, ...followTroubles(context, { ...progress, canaries, traces }, tracking) };
+  const followed = { ...progress, canaries, ...followTroubles(context, { ...progress, canaries, traces }, tracking) };
+  const probes = canaryProbes(context, followed, tracking);
+  const soaking = { ...followed, ...followChecks(context, followed, probes) };
   const isOver = time >= Date.parse(soaking.soakingSince) + rules.soak && startingDaemon(context, soaking, tracking) === undefined;
-  return isOver ? { ...soaking, soakedAt: now } : soaking;
+  return isOver && firstUnpassed(probes) === undefined ? { ...soaking, soakedAt: now } : soaking;
+}
+
+/** The checks of the canaries that are back. They go on for as long as the rollout does. */
+export const canaryProbes = (context: StartContext, { canaries }: RolloutProgress, { tracks }: Tracking): readonly Probe[] =>
+  canaries.flatMap((name) =>
+    context.nodeNamed(name)?.state === 'done' && tracks.has(name) ? probesAfter(context, tracks.get(name)!) : [],
+  );
+
+function followChecks(
+  { time, now }: StartContext,
+  { soakingSince = now, checkedAt = soakingSince }: RolloutProgress,
+  probes: readonly Probe[],
+) {
+  if (probes.length === 0) return { checkedAt: undefined };
+  const gap = time - Math.max(Date.parse(checkedAt), Date.parse(soakingSince));
+  if (gap > longestGap)
+    return { soakingSince: now, soakedAt: undefined, checkedAt: now, restartedBy: 'its checks were not made for 5 minutes' };
+  return gap >= minute && firstUnpassed(probes) === undefined ? { checkedAt: now } : {};
 }
 
 /** Whether the policy asks for more canaries, and a node is left that could be one. */
@@ -79,7 +102,9 @@ export function unhealthyCanary(context: StartContext, progress: RolloutProgress
     if (verdict !== undefined) return `canary ${name} ${verdict.cause}`;
     if (found?.state !== 'done' || track === undefined) continue;
     const cordon = found.node.spec?.unschedulable === true ? 'the node is cordoned' : undefined;
-    const problem = canaryProblem(canaryOf(context, progress, track), context.time) ?? cordon;
+    const failed = probesAfter(context, track).find(({ state }) => state === 'failed');
+    const problem =
+      canaryProblem(canaryOf(context, progress, track), context.time) ?? cordon ?? (failed && `it fails ${failureText(failed)}`);
     if (problem !== undefined) return `canary ${name} is unhealthy: ${problem}`;
   }
   return undefined;

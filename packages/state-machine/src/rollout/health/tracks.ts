@@ -2,6 +2,9 @@ import type { Pod } from '@gardener-inplace/api';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
+import { actionsAt } from '../../policy/actions.js';
+import { failureText, firstUnpassed, type Probe, probesOf } from '../calls/checks.js';
+import { awaitedHook } from '../calls/hooks.js';
 import { hasSoaked, type RolloutProgress, type Track } from '../progress.js';
 import type { NodeProgress, StartContext, Verdict } from '../start-types.js';
 import { baselineOf, differences, notReady } from './baseline.js';
@@ -95,19 +98,42 @@ function follow(context: StartContext, progress: RolloutProgress, track: Track):
   }
   const isCompared = found.state === 'done' || found.isReturning === true;
   if (isCompared && worse.length > 0) {
-    const since = (state === 'worse' ? track.since : undefined) ?? context.now;
     const others = worse.length > 3 ? ` and ${worse.length - 3} more` : '';
-    const cause = `is worse than before its update: ${worse.slice(0, 3).join(', ')}${others}`;
-    // A failure is never taken back while the node is worse, so that readers and conductors with other timeouts agree.
-    const end =
-      found.state === 'failed' || (state === 'worse' && hasFailed === true) ? -Infinity : Date.parse(since) + context.rules.recovery;
-    const verdict = verdictAt(context, 'NODE_WORSE', cause, end);
-    return [{ ...present, state: 'worse', since, hasFailed: verdict.isFailed }, verdict];
+    return heldBack(context, track, present, `is worse than before its update: ${worse.slice(0, 3).join(', ')}${others}`);
   }
   if (found.state !== 'done') return [{ ...present, state: 'updating', ...(isSuccessor && { startedAt: context.now }) }];
+  const unchecked = state === 'back' || state === 'unhealthy' ? undefined : checkedBack(context, track, present);
+  if (unchecked !== undefined) return unchecked;
   const isCanary = progress.canaries.includes(name);
   const isUnhealthy = isCanary ? canaryProblem(canaryOf(context, progress, track), context.time) !== undefined : !isReady(found.node);
   return [{ ...present, state: isUnhealthy ? 'unhealthy' : 'back' }];
+}
+
+/** The checks after a node. They begin once its hooks have run. */
+export const probesAfter = (context: StartContext, { name, startedAt }: Track): readonly Probe[] =>
+  awaitedHook(context, name) === undefined ? probesOf(context, 'after', name, startedAt) : [];
+
+/** Undefined once a node that is back has passed its checks. */
+function checkedBack(context: StartContext, track: Track, present: Track): Outcome | undefined {
+  const probes = probesAfter(context, track);
+  const probe = firstUnpassed(probes);
+  const hook = actionsAt(context.policy.checks, 'after').length > 0 ? awaitedHook(context, track.name) : undefined;
+  const cause = hook === undefined ? probe && `has not passed ${failureText(probe)}` : `is checked after ${hook}`;
+  if (cause === undefined) return undefined;
+  // It fails by an answer, and not because no program was running to ask.
+  const isRefused = probes.some(({ state, isFresh }) => state === 'failed' && isFresh);
+  const isLate = track.hasFailed !== true && context.time >= Date.parse(track.since ?? '') + context.rules.recovery;
+  const [held, verdict] = heldBack(context, isLate && !isRefused ? { ...track, since: undefined } : track, present, cause);
+  return [held, { ...verdict, isCheck: true }];
+}
+
+function heldBack(context: StartContext, { state, hasFailed, since: stored }: Track, present: Track, cause: string): Required<Outcome> {
+  const since = (state === 'worse' ? stored : undefined) ?? context.now;
+  // A failure is never taken back while the node is worse, so that readers and conductors with other timeouts agree.
+  const end =
+    present.hasFailed === true || (state === 'worse' && hasFailed === true) ? -Infinity : Date.parse(since) + context.rules.recovery;
+  const verdict = verdictAt(context, 'NODE_WORSE', cause, end);
+  return [{ ...present, state: 'worse', since, hasFailed: verdict.isFailed }, verdict];
 }
 
 /** An updated node that goes down later counts as away, which holds up further starts. With none left, it holds up the end instead. */
@@ -162,12 +188,12 @@ export const canaryOf = (context: StartContext, progress: RolloutProgress, track
   startedAt: Date.parse(track.startedAt),
 });
 
-export function verdictBlocker(name: string, { code, cause, until, isAbsent }: Verdict): Blocker<Verdict['code']> {
+export function verdictBlocker(name: string, { code, cause, until, isAbsent, isCheck }: Verdict): Blocker<Verdict['code']> {
   if (until !== undefined)
     return blocked(code, `${name} ${cause}`, { help: `it keeps its slot, and counts as failed from ${until}`, until });
   const intro =
     code === 'NODE_WORSE'
-      ? 'repair it, give the pool another version, name the change under mayChange in the policy, or'
+      ? `repair it, give the pool another version, ${isCheck ? 'change the check' : 'name the change under mayChange'} in the policy, or`
       : 'to go on all the same,';
   return blocked(code, `${name} ${cause}`, advice({ type: isAbsent === true ? 'give-up' : 'accept', node: name, intro }));
 }

@@ -10,6 +10,7 @@ import { isMoment } from '../../objects/time.js';
 import type { Write } from '../../objects/write.js';
 import { rulesOf } from '../../policy/rules.js';
 import { fitting } from '../budget-gate.js';
+import { answerLifetime } from '../calls/checks.js';
 import { callerBlocker, requestGate } from '../gates.js';
 import { verdictBlocker } from '../health/tracks.js';
 import { minReadyWaits } from '../limit.js';
@@ -113,14 +114,16 @@ function pendingGrant<N extends RolloutNode>(rollout: RolloutContext<N>, each: N
 const isUnused = ({ driver }: RolloutContext, each: RolloutNode, { target }: Slot): boolean =>
   !each.isUpdated && (target === each.target || driver.isKnownTarget?.(each, target) === true);
 
-/** A crash or a pause can leave a slot unused for hours. By then the node may be held or set aside, the window closed or a canary unhealthy. */
+/** A crash or a pause can leave a slot unused for hours. By then the node may be held or set aside, the window closed, a canary unhealthy or a check stale. */
 function isTooLate(
-  { driver, cluster, policy, setAside, podsOn, starts, now }: RolloutContext,
+  { driver, cluster, policy, setAside, podsOn, record, starts, now }: RolloutContext,
   { name, node, phase, isAuto }: RolloutNode,
 ): boolean {
   if (holdsSlot(phase)) return false;
   if ((requestGate(node, { setAside, now }) ?? callerBlocker(driver.gates, node, { pods: podsOn(name), now })) !== undefined) return true;
   const { progress, blocker } = isAuto ? starts() : {};
+  if (progress?.checks !== undefined && Date.parse(now) - Date.parse(own(record?.selected, name)?.since ?? '') > answerLifetime)
+    return true;
   if (blocker?.code === 'CANARY_UNHEALTHY' || blocker?.code === 'CANARY_FAILED') return !progress?.canaries.includes(name);
   return (
     progress !== undefined && outsideWindow({ policy, rules: rulesOf(policy), shootInfo: cluster.shootInfo, now }, progress) !== undefined

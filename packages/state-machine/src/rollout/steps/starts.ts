@@ -3,8 +3,10 @@ import { lastUpdateTimes } from '../../node/history.js';
 import { isUpdatedByGardenlet } from '../../node/marks.js';
 import { problemConditionsOf, startingTaint } from '../../node/taints.js';
 import { minute, timeoutOf, timestamp } from '../../objects/time.js';
+import { withRecorded } from '../../policy/actions.js';
 import { needsHistory, rulesOf } from '../../policy/rules.js';
 import { budgetBlocker, fitting } from '../budget-gate.js';
+import { recordedActions } from '../calls/calls.js';
 import { poolBlocker } from '../gates.js';
 import { groupOf, minReadyWaits, resolveLimit } from '../limit.js';
 import { isUntouched, needsSlot } from '../nodes.js';
@@ -24,9 +26,11 @@ export const mayBegin = (rollout: RolloutContext, each: RolloutNode): boolean =>
 /** Applies the gates to the nodes that we select. Steps read the result from `rollout.starts()`. */
 export function startsOf(rollout: RolloutContext): Starts {
   const { driver, size, setAside, now } = rollout;
-  const { pods = [], otherPods = [], shootInfo, replicas } = rollout.cluster;
+  const { pods = [], otherPods = [], shootInfo, replicas, answers } = rollout.cluster;
   const { failureBudget } = rollout.policy;
-  const policy = { ...rollout.policy, ...(failureBudget !== undefined && { failureBudget: resolveLimit(failureBudget, size) }) };
+  // A caller that makes no calls, such as a report, cannot lift the checks that the record names.
+  const stated = answers === undefined ? withRecorded(rollout.policy, recordedActions(rollout.record?.progress)) : rollout.policy;
+  const policy = { ...stated, ...(failureBudget !== undefined && { failureBudget: resolveLimit(failureBudget, size) }) };
   const candidates = startable(rollout);
   const waits = minReadyWaits(rollout);
   const { targets, changing, ...stored } = driver.followTargets(rulesOf(policy));
@@ -43,6 +47,7 @@ export function startsOf(rollout: RolloutContext): Starts {
     freeSlots: free - waits.length,
     shootInfo,
     replicas,
+    answers,
     setAside,
     isTargetKnown: true,
     removalOf: driver.removalOf,
@@ -76,7 +81,13 @@ export function progressOfNodes(
     const { name, node, marks: found, phase, settings } = each;
     if (each.isGoing) return [];
     const { wantedTaints, problemConditions } = settings;
-    const base = { node, isAway: !each.isWorking, wantedTaints, problemConditions: problemConditionsOf(problemConditions) };
+    const base = {
+      node,
+      target: each.target,
+      isAway: !each.isWorking,
+      wantedTaints,
+      problemConditions: problemConditionsOf(problemConditions),
+    };
     if (phase === 'Failed') return { ...base, state: 'failed' };
     // A node that has registered again does not inherit the slot of its namesake.
     if (pool.slots.get(name)?.uid === (node.metadata?.uid ?? ''))
