@@ -71,9 +71,9 @@ export function decideStarts(given: StartContext): Starts {
 
 /** The updated nodes whose health is looked at. */
 function judgedNodes({ progress = noProgress, policy, nodeNamed }: StartContext): readonly string[] {
-  const { tracked = [], running, canaries, lastWave } = progress;
+  const { tracked = [], running, canaries, lastWave, hooks = [] } = progress;
   const names = [...[...tracked, ...running].map(({ name }) => name), ...canaries, ...(policy.waitForPods === true ? lastWave : [])];
-  return [...new Set(names)].filter((name) => nodeNamed(name)?.state === 'done');
+  return [...new Set([...names, ...hooks.map(({ node }) => node)])].filter((name) => nodeNamed(name)?.state === 'done');
 }
 
 /** While updates run there is nothing to prove yet. */

@@ -51,8 +51,8 @@ it('a resolved policy can be read back', () => {
 });
 
 it.each([
-  [{ policy: { ...known, checks: [] } }, 'checks is not a known key'],
-  [{ morePolicy: { checks: [] } }, 'checks is not a known key'],
+  [{ policy: { ...known, approvals: [] } }, 'approvals is not a known key'],
+  [{ morePolicy: { approvals: [] } }, 'approvals is not a known key'],
   [{ policy: { soak: 60 } }, 'soak must be a duration'],
   [{ morePolicy: 'soak' }, 'it must be an object'],
 ])('a running rollout with %j is not continued without its policy', (damage, error) => {

@@ -5,7 +5,7 @@ import { isCallable, timeoutOfAction } from '../../policy/actions.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { Observation } from '../health/observe.js';
 import { canaryProbes } from '../health/soak.js';
-import { probesAfter } from '../health/tracks.js';
+import { probesAfter } from '../health/verdicts.js';
 import type { RolloutProgress } from '../progress.js';
 import type { BlockerOfPolicy, StartContext } from '../start-types.js';
 import { checkBlocker, firstUnpassed, type Probe, probesOf, resultsOf } from './checks.js';

@@ -4,7 +4,8 @@ import { failureText, firstUnpassed, type Probe } from '../calls/checks.js';
 import { hasSoaked, type RolloutProgress } from '../progress.js';
 import type { StartContext } from '../start-types.js';
 import { canaryProblem, isActive, isOfDaemonSet, isUnready, problemOf, type Trouble, troublesOf } from './pods.js';
-import { canaryOf, judgedPods, probesAfter, type Tracking } from './tracks.js';
+import { canaryOf, judgedPods, type Tracking } from './tracks.js';
+import { probesAfter } from './verdicts.js';
 
 const longestCause = 500;
 /** A check leaves no trace of a failure that was not seen. So after this long without answers, the soak starts again. */

@@ -1,14 +1,11 @@
 import type { Pod } from '@gardener-inplace/api';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf } from '../../objects/helpers.js';
-import { timestamp } from '../../objects/time.js';
-import { actionsAt } from '../../policy/actions.js';
-import { failureText, firstUnpassed, type Probe, probesOf } from '../calls/checks.js';
-import { awaitedHook } from '../calls/hooks.js';
 import { hasSoaked, type RolloutProgress, type Track } from '../progress.js';
 import type { NodeProgress, StartContext, Verdict } from '../start-types.js';
 import { baselineOf, differences, notReady } from './baseline.js';
 import { type Canary, canaryProblem, isActive, isBroken, lastingNameOf } from './pods.js';
+import { checkedBack, heldBack, type Outcome, verdictAt } from './verdicts.js';
 
 /** What the tracks may take of the 256 KiB that an object's annotations have. That is about 400 nodes. */
 const maximumCharacters = 60_000;
@@ -19,8 +16,6 @@ export interface Tracking {
   readonly tracks: ReadonlyMap<string, Track>;
   readonly verdicts: ReadonlyMap<string, Verdict>;
 }
-
-type Outcome = readonly [track?: Track, verdict?: Verdict];
 
 const uidOf = ({ node }: NodeProgress): string => node.metadata?.uid ?? '';
 
@@ -109,33 +104,6 @@ function follow(context: StartContext, progress: RolloutProgress, track: Track):
   return [{ ...present, state: isUnhealthy ? 'unhealthy' : 'back' }];
 }
 
-/** The checks after a node. They begin once its hooks have run. */
-export const probesAfter = (context: StartContext, { name, startedAt }: Track): readonly Probe[] =>
-  awaitedHook(context, name) === undefined ? probesOf(context, 'after', name, startedAt) : [];
-
-/** Undefined once a node that is back has passed its checks. */
-function checkedBack(context: StartContext, track: Track, present: Track): Outcome | undefined {
-  const probes = probesAfter(context, track);
-  const probe = firstUnpassed(probes);
-  const hook = actionsAt(context.policy.checks, 'after').length > 0 ? awaitedHook(context, track.name) : undefined;
-  const cause = hook === undefined ? probe && `has not passed ${failureText(probe)}` : `is checked after ${hook}`;
-  if (cause === undefined) return undefined;
-  // It fails by an answer, and not because no program was running to ask.
-  const isRefused = probes.some(({ state, isFresh }) => state === 'failed' && isFresh);
-  const isLate = track.hasFailed !== true && context.time >= Date.parse(track.since ?? '') + context.rules.recovery;
-  const [held, verdict] = heldBack(context, isLate && !isRefused ? { ...track, since: undefined } : track, present, cause);
-  return [held, { ...verdict, isCheck: true }];
-}
-
-function heldBack(context: StartContext, { state, hasFailed, since: stored }: Track, present: Track, cause: string): Required<Outcome> {
-  const since = (state === 'worse' ? stored : undefined) ?? context.now;
-  // A failure is never taken back while the node is worse, so that readers and conductors with other timeouts agree.
-  const end =
-    present.hasFailed === true || (state === 'worse' && hasFailed === true) ? -Infinity : Date.parse(since) + context.rules.recovery;
-  const verdict = verdictAt(context, 'NODE_WORSE', cause, end);
-  return [{ ...present, state: 'worse', since, hasFailed: verdict.isFailed }, verdict];
-}
-
 /** An updated node that goes down later counts as away, which holds up further starts. With none left, it holds up the end instead. */
 function worseIn({ podsOn, rules, nodes, time }: StartContext, { name, state, baseline }: Track, found: NodeProgress): readonly string[] {
   // Once the node has been well, a pod may be starting because its DaemonSet was changed.
@@ -172,9 +140,6 @@ function isMissed(
   const others = nodes.filter((each) => each !== successor);
   return others.length === 0 || others.some(({ state }) => state !== 'done');
 }
-
-const verdictAt = ({ time }: StartContext, code: Verdict['code'], cause: string, end: number): Verdict =>
-  time >= end ? { code, cause, isFailed: true } : { code, cause, isFailed: false, until: timestamp(end) };
 
 /** The pods on an updated node, without those that were broken before the update or that the policy lets change. */
 export function judgedPods({ podsOn, rules }: StartContext, { broken = [] }: RolloutProgress, name: string, track?: Track): readonly Pod[] {

@@ -1,6 +1,6 @@
 import { marks, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
 import * as library from '../../../src/index.js';
-import type { ConductorSnapshot, NodeReport, PoolPolicy, PoolSnapshot, SetAside, Write } from '../../../src/index.js';
+import type { Call, CallAnswer, ConductorSnapshot, NodeReport, PoolPolicy, PoolSnapshot, SetAside, Write } from '../../../src/index.js';
 import { mergePatch } from '../../../src/objects/merge.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
 
@@ -41,6 +41,9 @@ export abstract class Rollout {
   minute = 0;
   pods: readonly Pod[] = [];
   replicas: Readonly<Record<string, number>> = {};
+  answers: Readonly<Record<string, CallAnswer>> = {};
+  /** Called whenever nothing is left to write. Returns whether it changed `answers`. */
+  onRest = (): boolean => false;
   /** Every start of an update, in order. */
   readonly started: string[] = [];
   protected nodes: readonly Node[];
@@ -75,7 +78,7 @@ export abstract class Rollout {
   /** Lets minutes pass, then plans and writes until nothing is left to do. Returns how many updates have started so far. */
   after(minutes: number): number {
     this.minute += minutes;
-    for (let round = 0; this.step(); round += 1) if (round > 100) throw new Error('the plans never come to rest');
+    for (let round = 0; this.step() || this.onRest(); round += 1) if (round > 100) throw new Error('the plans never come to rest');
     return this.started.length;
   }
 
@@ -115,6 +118,7 @@ export abstract class Rollout {
   }
 
   abstract report(): Outcome;
+  abstract calls(): readonly Call[];
   /** The node and its machine go, and the pool is as large as before. */
   abstract remove(name: string): this;
   /** The pool shrinks by this node. */
@@ -139,8 +143,12 @@ export class Conducted extends Rollout {
   }
 
   snapshot(): ConductorSnapshot {
-    const { lease, nodes, pods, replicas, isAfterGap } = this;
-    return { pool: 'gpu', lease, nodes, pods, budgets: [], replicas, isAfterGap };
+    const { lease, nodes, pods, replicas, isAfterGap, answers } = this;
+    return { pool: 'gpu', lease, nodes, pods, budgets: [], replicas, isAfterGap, answers };
+  }
+
+  calls(): readonly Call[] {
+    return this.plan().calls ?? [];
   }
 
   plan() {
@@ -229,8 +237,12 @@ export class Controlled extends Rollout {
   snapshot(): PoolSnapshot {
     const isHere = ({ spec }: Pod): boolean => this.nodes.some(({ metadata }) => metadata?.name === spec?.nodeName);
     const pods = this.pods.map(library.trimPod);
-    const { nodes, replicas, budgets } = this;
-    return { ...this.control, nodes, budgets, pods: pods.filter(isHere), otherPods: pods.filter((pod) => !isHere(pod)), replicas };
+    const { nodes, replicas, budgets, answers } = this;
+    return { ...this.control, nodes, budgets, pods: pods.filter(isHere), otherPods: pods.filter((pod) => !isHere(pod)), replicas, answers };
+  }
+
+  calls(): readonly Call[] {
+    return library.dueCalls(this.snapshot(), this.policy, this.time());
   }
 
   report(): Outcome {

@@ -1,0 +1,47 @@
+// Why a node that is back keeps its slot, and from when it counts as failed.
+import { minute, timestamp } from '../../objects/time.js';
+import { actionsAt } from '../../policy/actions.js';
+import { failureText, firstUnpassed, type Probe, probesOf } from '../calls/checks.js';
+import { awaitedHook } from '../calls/hooks.js';
+import type { Track } from '../progress.js';
+import type { StartContext, Verdict } from '../start-types.js';
+
+export type Outcome = readonly [track?: Track, verdict?: Verdict];
+
+/** The checks after a node. They begin once its hooks have run. */
+export const probesAfter = (context: StartContext, { name, startedAt }: Track): readonly Probe[] =>
+  awaitedHook(context, name) === undefined ? probesOf(context, 'after', name, startedAt) : [];
+
+/** Undefined once a node that is back has passed its checks. */
+export function checkedBack(context: StartContext, track: Track, present: Track): Outcome | undefined {
+  const probes = probesAfter(context, track);
+  const probe = firstUnpassed(probes);
+  const hook = actionsAt(context.policy.checks, 'after').length > 0 ? awaitedHook(context, track.name) : undefined;
+  const cause = hook === undefined ? probe && `has not passed ${failureText(probe)}` : `is checked after ${hook}`;
+  if (cause === undefined) return undefined;
+  // It fails by an answer, and not because no program was running to ask.
+  const isRefused = probes.some(({ state, isFresh }) => state === 'failed' && isFresh);
+  const [held, verdict] = heldBack(context, track, present, cause, isRefused ? 0 : (Math.floor(context.time / minute) + 2) * minute);
+  return [held, { ...verdict, isCheck: true }];
+}
+
+/** @param earliest the node does not begin to count as failed before this time */
+export function heldBack(
+  context: StartContext,
+  { state, hasFailed, since: stored }: Track,
+  present: Track,
+  cause: string,
+  earliest = 0,
+): Required<Outcome> {
+  const since = (state === 'worse' ? stored : undefined) ?? context.now;
+  // A failure is never taken back while the node is worse, so that readers and conductors with other timeouts agree.
+  const end =
+    present.hasFailed === true || (state === 'worse' && hasFailed === true)
+      ? -Infinity
+      : Math.max(earliest, Date.parse(since) + context.rules.recovery);
+  const verdict = verdictAt(context, 'NODE_WORSE', cause, end);
+  return [{ ...present, state: 'worse', since, hasFailed: verdict.isFailed }, verdict];
+}
+
+export const verdictAt = ({ time }: StartContext, code: Verdict['code'], cause: string, end: number): Verdict =>
+  time >= end ? { code, cause, isFailed: true } : { code, cause, isFailed: false, until: timestamp(end) };
