@@ -14,11 +14,14 @@ export interface Judge {
   seeRequest(request: RequestFacts): void;
   seeWrite(write: WriteRecord): void;
   seeHost(node: string, facts: HostFacts): void;
+  seeHook(node: string, when: string): void;
   seeSuccess(): void;
   /** The node was removed on purpose or set aside, so the next one is a canary again. */
   excuse(node: string): void;
   /** For how many minutes the node's host has been down or has shown the fault. Undefined if it is well. */
   unhealthyFor(node: string): number | undefined;
+  /** For how many minutes the node's host has run the new version. */
+  updatedFor(node: string): number | undefined;
 }
 
 interface NodeMarks {
@@ -48,6 +51,8 @@ export function createJudge({ version, showsAfter }: Story, elapsed: () => numbe
   const started: string[] = [];
   const excused = new Set<string>();
   const lives = new Map<string, Life>();
+  /** Nodes whose last hook was the one before them. */
+  const announced = new Set<string>();
   let violation: string | undefined;
   let hasSoaked = false;
   let burst = { at: 0, requests: 0 };
@@ -82,6 +87,7 @@ export function createJudge({ version, showsAfter }: Story, elapsed: () => numbe
       note(`${name} is started`);
       if (started.includes(name)) return;
       demandProof('a second node was started', started);
+      if (version.check && !announced.has(name)) violation ??= `${name} was started without its hook`;
       started.push(name);
     },
     seeHost: (node, { isUp, bootID, osImage }) => {
@@ -92,7 +98,18 @@ export function createJudge({ version, showsAfter }: Story, elapsed: () => numbe
       lives.set(node, { bootID, bootedAt: hasBooted ? elapsed() : osImage === newImage ? last?.bootedAt : undefined, downSince });
       note(`host ${node} ${isUp ? (hasBooted ? 'is up' : `shows the version's effect`) : 'is down'}`);
     },
-    seeSuccess: () => demandProof('success was reported', started),
+    seeHook: (node, when) => {
+      note(`hook ${when} ${node}`);
+      announced[when === 'before' ? 'add' : 'delete'](node);
+    },
+    seeSuccess: () => {
+      demandProof('success was reported', started);
+      if (announced.size > 0) violation ??= `success was reported before the hook after ${[...announced].join(', ')}`;
+    },
+    updatedFor: (node) => {
+      const { bootedAt } = lives.get(node) ?? {};
+      return bootedAt === undefined ? undefined : (elapsed() - bootedAt) / minute;
+    },
     excuse: (node) => void excused.add(node),
     unhealthyFor: (node) => {
       const { bootedAt = Infinity, downSince } = lives.get(node) ?? {};

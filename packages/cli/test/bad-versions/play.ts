@@ -1,6 +1,7 @@
 import { type Machine, type MachineDeployment, marks, type Node, resources } from '@gardener-inplace/api';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { explain, nodePools, type PoolPolicy, poolSnapshots, setAsideWrite } from '@gardener-inplace/state-machine';
+import { startEndpoint } from './endpoint.js';
 import { createJudge, type Judge } from './judge.js';
 import { deployment, namespace, type Pool, poolName, startPool } from './pool.js';
 import { conductor, controller, readLease, send, supervise, type Troubles } from './programs.js';
@@ -116,7 +117,9 @@ export async function play(planner: Planner, story: Story): Promise<Pick<Judge, 
   const elapsed = (): number => pool.time.clock.monotonic() - changedAt;
   const judge = createJudge(story, elapsed);
   const pool = await startPool(story, planner === 'controller' ? 'Auto' : 'Manual', judge.seeHost);
+  const endpoint = story.version.check && (await startEndpoint(story, pool, judge));
   const policy: PoolPolicy = {
+    ...endpoint?.policy,
     canary: 1,
     soak: `${soakMinutes}m`,
     maxUnavailable: story.maxUnavailable,
@@ -160,7 +163,7 @@ export async function play(planner: Planner, story: Story): Promise<Pick<Judge, 
     await pool.change();
     if (planner === 'conductor') {
       await pool.time.runUntil(() => objectsOf(pool).nodes.every(({ metadata }) => metadata?.labels?.[marks.candidate]));
-      const program = conductor(policy, ({ state, blocker }) => report(`${state}; ${blocker?.detail ?? ''}`, state === 'done'));
+      const program = conductor(policy, endpoint, ({ state, blocker }) => report(`${state}; ${blocker?.detail ?? ''}`, state === 'done'));
       troubles = supervise(pool, program, story.minutesAhead);
     }
     const run: Run = { planner, pool, judge, troubles, replaced: new Set() };
@@ -185,6 +188,6 @@ export async function play(planner: Planner, story: Story): Promise<Pick<Judge, 
     }
     return { log: judge.log, violation: judge.violation ?? (isFinished() ? undefined : 'a good version did not finish') };
   } finally {
-    await pool.stop();
+    await pool.stop().finally(() => endpoint?.stop());
   }
 }

@@ -12,7 +12,16 @@ import {
   silentLogger,
   sleep,
 } from '@gardener-inplace/kube-runtime';
-import { conductorLease, type ConductorPlan, planConductor, type PoolPolicy, type Write } from '@gardener-inplace/state-machine';
+import {
+  type Call,
+  type CallAnswer,
+  conductorLease,
+  type ConductorPlan,
+  planConductor,
+  type PoolPolicy,
+  type Write,
+} from '@gardener-inplace/state-machine';
+import type { Endpoint } from './endpoint.js';
 import { ahead, namespace, type Pool, poolName } from './pool.js';
 import { minute } from './story.js';
 
@@ -112,7 +121,7 @@ export const readLease = (client: KubeClient): Promise<KubeObject | undefined> =
 
 /** The loop that `planConductor` asks of its callers, like that of `roll --follow`: pods come from a cache unless a plan relies on them. */
 export const conductor =
-  (policy: PoolPolicy, onPlan: (plan: ConductorPlan) => void): Program =>
+  (policy: PoolPolicy, endpoint: Endpoint | undefined, onPlan: (plan: ConductorPlan) => void): Program =>
   async (client, clock, signal) => {
     const liveNodes = async () => (await client.list<Node>(resources.nodes)).items;
     // Like `roll`, give up at once if the API server is away at the start.
@@ -125,9 +134,15 @@ export const conductor =
     const watching = Promise.all([nodes.start(signal), pods.start(signal)]);
     await Promise.all([nodes.synced, pods.synced]);
 
+    let answers: Readonly<Record<string, CallAnswer>> = {};
+    const answer = async ({ id, kind, node, when }: Call): Promise<readonly [string, CallAnswer]> => {
+      if (kind === 'hook') endpoint!.hook(node, when);
+      const isOk = kind === 'hook' || (await endpoint!.check(node));
+      return [id, { isOk, detail: isOk ? 'passed' : 'failed', at: new Date(clock.now()).toISOString() }];
+    };
     const pass = async (isAfterGap: boolean): Promise<ConductorPlan> => {
       const lease = await readLease(client);
-      const snapshot = { pool: poolName, lease, nodes: await liveNodes(), budgets: [], ...(isAfterGap && { isAfterGap }) };
+      const snapshot = { pool: poolName, lease, nodes: await liveNodes(), budgets: [], answers, ...(isAfterGap && { isAfterGap }) };
       const decide = (known: readonly Pod[]) => planConductor({ ...snapshot, pods: known }, policy, new Date(clock.now()));
       let plan = decide(pods.list());
       const { reliesOn = [] } = plan;
@@ -147,6 +162,9 @@ export const conductor =
         isAfterGap = false;
         onPlan(plan);
         wait = plan.writes.length > 0 ? 0 : Math.min(wait, Date.parse(plan.requeueAt ?? '') - clock.now() || wait);
+        const { calls = [] } = plan;
+        if (calls.length > 0) wait = calls.every(({ id }) => id in answers) ? Math.min(wait, 15_000) : 0;
+        if (!signal.aborted) answers = Object.fromEntries(await Promise.all(calls.map(answer)));
       } catch (error) {
         if (!isKubeError(error)) throw error;
         if (error.code === 0) isAfterGap = true;

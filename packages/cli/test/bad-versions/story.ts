@@ -11,6 +11,8 @@ export interface Version {
   readonly facts: Partial<HostFacts>;
   /** A host that has died boots again, only to die once more. */
   readonly bootsAgain?: true;
+  /** The policy has a check and hooks. This is what the check does, so many minutes after a host has booted the version. */
+  readonly check?: (minutes: number, showsAfter: number) => 'passes' | 'fails' | 'hangs';
 }
 
 /** What every host has before its update. The taint and the true condition were there before, and must not count. */
@@ -50,6 +52,10 @@ export const versions: readonly Version[] = [
   good('has a container that exits with 0', daemon('completing')),
   bad('dies', { isUp: false }),
   { ...bad('dies again and again', { isUp: false }), bootsAgain: true },
+  { ...bad('fails a check', {}), check: (minutes, showsAfter) => (minutes < showsAfter ? 'passes' : 'fails') },
+  { ...bad('makes a check hang', {}), check: (minutes, showsAfter) => (minutes < showsAfter ? 'passes' : 'hangs') },
+  { ...bad('makes a check flap', {}), check: (minutes) => (minutes % 3 < 2 ? 'passes' : 'fails') },
+  { ...good('passes a check after a while', {}), check: (minutes) => (minutes < 1 ? 'hangs' : minutes < 3 ? 'fails' : 'passes') },
 ];
 
 /** The last four apply to the node that was started last, and do nothing unless it is in the state that they name. */
