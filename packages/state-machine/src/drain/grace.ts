@@ -9,6 +9,7 @@ export interface DrainTime {
 
 /** Kubernetes' own default. */
 const usualGraceSeconds = 30;
+export const usualGraceMilliseconds = 1000 * usualGraceSeconds;
 /** A draining pool is reconciled every 15 s. This leaves time for two reconciles. */
 const marginMilliseconds = 30_000;
 

@@ -1,5 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
 import { isTerminating, own, podName } from '../objects/helpers.js';
+import { goesBeforeCritical, isCritical } from './critical-pods.js';
 import { type DrainLimits, evictionIntervalMilliseconds, type ForceReason } from './force.js';
 import { type DrainTime, hasHadItsTime, isDeletedForGood, isEndOverdue, isTimeToEnd } from './grace.js';
 import { isMoving, podsToDrain } from './pods.js';
@@ -44,7 +45,7 @@ export interface DrainPlan {
   readonly evict: readonly Pod[];
   /**
    * Pods to delete with their own grace period, so that it ends before the drain times out. If the caller ignores this list, they appear
-   * in `evict` or `remove` one grace period after the timeout.
+   * in `evict` or `remove` one grace period after the timeout, or for a critical pod after twice the timeout at the latest.
    */
   readonly end: readonly Pod[];
   /** Pods to delete without a grace period, because the drain is forced or their eviction attempts are used up. */
@@ -69,22 +70,31 @@ export interface WaitingPod {
   readonly answer: EvictionAnswer['outcome'] | undefined;
 }
 
+const leftForLast = 'is critical, so it stays until the other pods and their volumes are gone';
+
+/** Whether a pod is not asked to leave yet, because it is critical. */
+export const isLeftForLast = ({ waiting }: DrainPlan, pod: Pod): boolean =>
+  waiting.some((each) => each.why === leftForLast && each.pod === podName(pod));
+
 type Step = 'evict' | 'end' | 'remove' | Omit<WaitingPod, 'pod'>;
 
 /**
  * The next step of a drain. Evicts the pods that are due, waits for those that are terminating or were just refused, and deletes those that
- * must be forced.
+ * must be forced. Pods of the system-critical priority classes leave once the others and their volumes are gone.
  *
  * @source machine-controller-manager, drain.go
  */
 export function planDrain(input: DrainInput): DrainPlan {
-  const { pods, force, limits, maximumParallel, volumes = [], time } = input;
+  const { pods, force, limits, now, maximumParallel, volumes = [], time } = input;
   const remaining = podsToDrain(pods, time?.since);
   const nothing = { isDrained: false, force, limits, evict: [], end: [], remove: [], waiting: [], volumes };
   if (remaining.length === 0) return { ...nothing, isDrained: volumes.length === 0 };
 
-  const first = remaining.filter((pod) => whyLeaving(pod) === undefined && input.held?.get(podName(pod))?.isAskedFirst === true);
-  const steps = remaining.map((pod) => [pod, stepFor(pod, input, first)] as const);
+  const first = remaining.filter((pod) => whyLeaving(pod) === undefined && isAskedFirst(pod, input.held?.get(podName(pod))));
+  const areOthersLeft = volumes.length > 0 || pods.some((pod) => goesBeforeCritical(pod, now, time?.since));
+  const steps = [...remaining.filter((pod) => !isCritical(pod)), ...remaining.filter(isCritical)].map(
+    (pod) => [pod, stepFor(pod, input, first, areOthersLeft)] as const,
+  );
   const podsFor = (step: Step): readonly Pod[] => steps.filter(([, each]) => each === step).map(([pod]) => pod);
   const waiting = steps.flatMap(([pod, step]) => (typeof step === 'string' ? [] : [{ pod: podName(pod), ...step }]));
   // A pod that is being moved, such as a migrating virtual machine, counts as a running eviction. A terminating one does not.
@@ -98,7 +108,10 @@ export function planDrain(input: DrainInput): DrainPlan {
   };
 }
 
-function stepFor(pod: Pod, input: DrainInput, first: readonly Pod[]): Step {
+/** A critical pod is asked out of turn only if its refusal can end the drain. Its budget is closed, so it stays all the same. */
+const isAskedFirst = (pod: Pod, hold: Hold | undefined): boolean => hold?.isAskedFirst === true && (hold.isGuarded || !isCritical(pod));
+
+function stepFor(pod: Pod, input: DrainInput, first: readonly Pod[], areOthersLeft: boolean): Step {
   const { evictions, force, limits, now, time, held } = input;
   const answer = own(evictions, pod.metadata?.uid ?? '');
   if (isDeletedForGood(pod)) return { why: whyLeaving(pod)!, answer: undefined };
@@ -108,10 +121,15 @@ function stepFor(pod: Pod, input: DrainInput, first: readonly Pod[]): Step {
   if (isTerminating(pod) ? !(isOver && hasHadItsTime(pod, now, time)) : isMoving(pod) && (!isOver || isGuarded))
     return { why: whyLeaving(pod)!, answer: undefined };
   if (isTerminating(pod) || isMoving(pod)) return 'remove';
+  if (areOthersLeft && isCritical(pod) && !first.includes(pod)) return { why: leftForLast, answer: undefined };
 
   if (!isGuarded && (isOver || isTimeToEnd(pod, now, time))) {
     if (answer === undefined && isOwedEviction(pod, input)) return 'evict';
-    return isOver && (answer !== undefined || isEndOverdue(pod, now, time)) ? 'remove' : 'end';
+    // The turn of a critical pod may come only after the deadline, and it still gets its grace period.
+    const isOverdue = isCritical(pod)
+      ? isEndOverdue(pod, now, time && { ...time, timeoutMilliseconds: 2 * time.timeoutMilliseconds })
+      : answer !== undefined || isEndOverdue(pod, now, time);
+    return isOver && isOverdue ? 'remove' : 'end';
   }
   if (first.length > 0 && !first.includes(pod)) return { why: `stays until pod ${podName(first[0]!)} may leave`, answer: undefined };
   if (answer === undefined) return 'evict';

@@ -1,6 +1,7 @@
 import type { Condition, Pod } from '@gardener-inplace/api';
 import { type ContainerStatus, isDown, isRejected, lastCrashOf, rejectionPrefix } from '../objects/pod-status.js';
 import { type ObjectInput, readablePod } from '../objects/read.js';
+import { priorityOf } from './critical-pods.js';
 import { doNotDisturbMark, evictionInProgress, mirrorAnnotation, toleratesCordon } from './pods.js';
 import { isAttachable } from './volumes.js';
 
@@ -30,7 +31,7 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
     },
     spec: {
       nodeName: spec?.nodeName,
-      priority: spec?.priority,
+      priority: spec && priorityOf({ spec }),
       restartPolicy: spec?.restartPolicy === 'Always' ? undefined : spec?.restartPolicy,
       terminationGracePeriodSeconds: spec?.terminationGracePeriodSeconds,
       tolerations: only(spec?.tolerations, toleratesCordon),

@@ -4,7 +4,7 @@ import { type BlockedPod, blockedPodOf } from '../drain/disruptions.js';
 import type { Eviction } from '../drain/evictions.js';
 import { drainLimits, evictionIntervalMilliseconds, forceReason, isUnreachable } from '../drain/force.js';
 import { lastingBlocker } from '../drain/override.js';
-import { type DrainPlan, type EvictionAnswer, type Hold, planDrain } from '../drain/plan.js';
+import { type DrainPlan, type EvictionAnswer, type Hold, isLeftForLast, planDrain } from '../drain/plan.js';
 import { isMoving } from '../drain/pods.js';
 import { leftAttached, leftInUse } from '../drain/volumes.js';
 import type { Attempt } from '../node/attempt.js';
@@ -62,7 +62,8 @@ export function drainOf(
   const wait = Math.max(evictionIntervalMilliseconds, isStated ? timeoutMilliseconds : Math.min(askMilliseconds, timeoutMilliseconds));
   const deadline = Date.parse(since) + timeoutMilliseconds;
   const [first] = holds
-    .flatMap(({ eviction, hold }) => (hold.isGuarded ? (stallOf(eviction, { since, wait, deadline, evictions }) ?? []) : []))
+    .filter(({ eviction, hold }) => hold.isGuarded && !isLeftForLast(plan, eviction.pod))
+    .flatMap(({ eviction }) => stallOf(eviction, { since, wait, deadline, evictions }) ?? [])
     .sort((a, b) => a.until - b.until);
   if (first === undefined) return plan;
   if (Date.parse(now) <= first.until) return { ...plan, asksUntil: isoTime(first.until) };

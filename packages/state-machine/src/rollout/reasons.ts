@@ -1,10 +1,10 @@
 import { causeOf } from '../drain/budgets.js';
 import { lastingBlocker } from '../drain/override.js';
-import type { DrainPlan, EvictionAnswer } from '../drain/plan.js';
+import { type DrainPlan, type EvictionAnswer, isLeftForLast } from '../drain/plan.js';
 import { readyMarkSince } from '../node/decode.js';
 import { holdBlocker } from '../node/hold.js';
 import { advice, because, blocked, type Blocker, type BlockerCode, retryAdvice } from '../objects/blocker.js';
-import { own, podName } from '../objects/helpers.js';
+import { listed, own, podName } from '../objects/helpers.js';
 import { timeoutOf, timestamp } from '../objects/time.js';
 import { drainOf } from './drain.js';
 import { isDrainedElsewhere } from './nodes.js';
@@ -86,7 +86,7 @@ export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker
 }
 
 function podsReason(rollout: RolloutContext, each: RolloutNode, plan: DrainPlan): Blocker {
-  const [stuck] = rollout.disruptions.blockedOn(each.name);
+  const stuck = rollout.disruptions.blockedOn(each.name).find(({ pod }) => !isLeftForLast(plan, pod));
   if (stuck !== undefined && plan.force === undefined) {
     const { blocker } = stuck;
     const end = plan.asksUntil === undefined ? 'the drain deadline' : `${plan.asksUntil}, when the node is given back`;
@@ -104,9 +104,16 @@ function podsReason(rollout: RolloutContext, each: RolloutNode, plan: DrainPlan)
   const deleted = plan.end.length + plan.remove.length;
   if (deleted > 0) return blocked('DRAIN', `${podsAre(deleted)} deleted next`);
   const [leaving] = plan.waiting;
-  if (leaving !== undefined) return blocked('PODS_LEAVING', `pod ${leaving.pod}: ${leaving.why}`);
+  const last = rollout
+    .podsOn(each.name)
+    .filter((pod) => isLeftForLast(plan, pod))
+    .map(podName);
+  const isOnlyCritical = last.length === plan.waiting.length;
+  const then = last.length === 0 ? '' : `; critical pods leave last: ${listed(last, 3)}`;
+  if (leaving !== undefined && !(isOnlyCritical && plan.volumes.length > 0))
+    return blocked('PODS_LEAVING', `pod ${leaving.pod}: ${leaving.why}${isOnlyCritical ? '' : then}`);
   const [volume = ''] = plan.volumes;
-  return blocked('VOLUMES', `volume ${volume} is still ${each.node.status?.volumesInUse?.includes(volume) ? 'in use' : 'attached'}`);
+  return blocked('VOLUMES', `volume ${volume} is still ${each.node.status?.volumesInUse?.includes(volume) ? 'in use' : 'attached'}${then}`);
 }
 
 /** Throttling and missing permissions must not be blamed on a disruption budget. */

@@ -26,6 +26,7 @@ const pods: Readonly<Record<string, Partial<Pod>>> = {
   'that is terminating': { metadata: { deletionTimestamp: noon, deletionGracePeriodSeconds: 0, finalizers: ['example.com/keep'] } },
   'that tolerates the cordon': { metadata: { creationTimestamp: noon }, spec: { tolerations: [{ operator: 'Exists' }] } },
   'with a long grace period': { spec: { terminationGracePeriodSeconds: 3600 } },
+  'that is critical by its class': { spec: { priorityClassName: 'system-node-critical' } },
   'with a claim': { metadata: ownedBy('DaemonSet'), spec: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] } },
   'that is crash-looping': { metadata: ownedBy('ReplicaSet'), status: { conditions: [ready], containerStatuses: crashing } },
   'whose init container crashes': { metadata: ownedBy('ReplicaSet'), status: { conditions: [ready], initContainerStatuses: crashing } },
