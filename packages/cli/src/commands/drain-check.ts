@@ -38,12 +38,16 @@ export async function execute(call: Call): Promise<number> {
   requirePods(call, loaded);
   if (targets.some(({ timeout }) => timeout === undefined))
     writeLine(call.stderr, 'note: nodes do not show the drain timeout; set drainTimeout with --policy to check grace periods against it');
-  const risks = grouped(targets, ({ timeout }) => String(timeout)).flatMap((group) =>
+  const found = grouped(targets, ({ timeout }) => String(timeout)).flatMap((group) =>
     drainRisks(call, loaded.objects, namesOf(group), group[0].timeout),
   );
-  const pods = new Set(risks.map(({ pod }) => pod));
-  const nodes = new Set(namesOf(risks));
-  const result = pods.size === 0 ? noProblems(call, loaded) : `${counted(pods.size, 'pod')} on ${counted(nodes.size, 'node')} affected.`;
+  // A job can span nodes with different timeouts.
+  const risks = grouped(found, ({ pod, job, detail }) => `${job ? pod.split('/')[0] : pod} ${detail}`).map(([first]) => first);
+  const checked = new Set(namesOf(targets));
+  const nodes = new Set(risks.flatMap(({ node, job }) => job?.nodes.filter((name) => checked.has(name)) ?? node));
+  const counts = { pod: new Set(risks.flatMap(({ pod, job }) => (job ? [] : pod))).size, job: risks.filter(({ job }) => job).length };
+  const affected = Object.entries(counts).flatMap(([noun, count]) => (count === 0 ? [] : counted(count, noun)));
+  const result = risks.length === 0 ? noProblems(call, loaded) : `${affected.join(' and ')} on ${counted(nodes.size, 'node')} affected.`;
   print(call, {
     data: { nodes: namesOf(targets), risks },
     blocks: ({ isWide }) => [...riskBlocks(risks, isWide), [`Checked ${counted(targets.length, 'node')}. ${result}`]],

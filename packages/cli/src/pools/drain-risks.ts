@@ -52,7 +52,7 @@ export const riskBlocks = (risks: readonly DrainRisk[], isWide: boolean): readon
     ).map((group) => {
       const shown = isWide ? group : group.slice(0, podsPerGroup);
       return [
-        `${group[0].kind}: ${title}`,
+        `${group[0].kind}: ${effect === 'delays' && group[0].job ? 'delays the job' : title}`,
         ...shown.map(({ pod, node, detail }) => `  ${pod} on ${node} ${detail}`),
         ...(shown.length < group.length ? [`  and ${group.length - shown.length} more; drain-check -o wide lists them all`] : []),
         `  help: ${group[0].help}`,

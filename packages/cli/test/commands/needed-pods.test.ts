@@ -15,7 +15,16 @@ const podOn = (nodeName: string, name: string, app?: string, spec: Pod['spec'] =
   spec: { nodeName, containers: [{ name: 'main', image: 'example' }], ...spec },
   status: { phase: 'Running', conditions },
 });
+const trainer = (nodeName: string) => {
+  const pod = podOn(nodeName, `train-${nodeName}`, undefined, {
+    containers: [{ name: 'main', resources: { limits: { 'nvidia.com/gpu': '8' } } }],
+  });
+  const ownerReferences = [{ apiVersion: 'batch/v1', kind: 'Job', name: nodeName, uid: nodeName, controller: true }];
+  return { ...pod, metadata: { ...pod.metadata, ownerReferences, labels: { 'jobset.sigs.k8s.io/jobset-name': 'train' } } };
+};
 const pods = [
+  trainer('n4'),
+  trainer('n5'),
   podOn('n1', 'notebook', undefined, { volumes: [{ name: 'work', emptyDir: {} }] }),
   podOn('n1', 'db-0', 'db'),
   podOn('n1', 'web-0', 'web'),
@@ -61,6 +70,8 @@ describe('in a pool', () => {
     ['explain gpu', 'vault-0'],
     ['drain-check n1', 'only ready replica of Shard db'],
     ['drain-check n3', 'IMPOSSIBLE_BUDGET'],
+    ['drain-check n4', 'on 2 nodes (n4, n5) with 16 nvidia.com/gpu'],
+    ['drain-check gpu', 'and 1 job on 4 nodes affected'],
   ])('%s finds what it finds in a dump of all pods', async (command, finding) => {
     const [live, saved] = [
       await landscape.inplace(...command.split(' ')),
@@ -93,7 +104,7 @@ describe('drain-check in a cluster without pools', () => {
   it.each([
     [['n1'], 0, 'Checked 1 node. 2 pods on 1 node affected.'],
     [['node/n2'], 0, 'Checked 1 node. No problems found.'],
-    [[], 1, 'Checked 60 nodes. 3 pods on 2 nodes affected.'],
+    [[], 1, 'Checked 60 nodes. 3 pods and 1 job on 4 nodes affected.'],
   ])('checks %j, also for a user who may not list machines', async (names, code, last) => {
     refuse('machinedeployments');
     for (const outcome of [

@@ -108,11 +108,15 @@ export function createNodePoolReader({ target, caches, enqueue }: Loop, source: 
   };
 }
 
-/** What `checkDrain` needs for these nodes: all nodes, and the other replicas of their pods. */
+/** What `checkDrain` needs for these nodes: all nodes, and the other pods of their workloads and jobs. */
 export function drainCheckObjects(caches: ClusterCaches, nodeNames: readonly string[]): Required<NodeObjects> {
   const own = nodeNames.flatMap((name) => podsOn(caches, name));
   const families = new Set(own.map(familyOf));
-  const objects = objectsOf(caches, new Set(nodeNames), own, own.length === 0 ? undefined : (pod) => families.has(familyOf(pod)));
+  // A job may span several controllers. The cache keeps `containers` for the pods of jobs, and for few others.
+  const mayBeJob = ({ value }: CheckedObject<Pod>): boolean => value?.spec?.containers !== undefined;
+  const withJobs = new Set(own.filter(mayBeJob).map(namespaceOf));
+  const isRelated = (pod: CheckedObject<Pod>): boolean => families.has(familyOf(pod)) || (mayBeJob(pod) && withJobs.has(namespaceOf(pod)));
+  const objects = objectsOf(caches, new Set(nodeNames), own, own.length === 0 ? undefined : isRelated);
   return { ...objects, nodes: valuesOf(caches.nodes.list()) };
 }
 

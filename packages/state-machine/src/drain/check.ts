@@ -3,6 +3,7 @@ import { controllerOf, groupBy, isReady, podName } from '../objects/helpers.js';
 import { indexBudgets, isServing } from './budgets.js';
 import { type NodeObjects, readNodeObjects } from './cluster.js';
 import { indexEvictions } from './evictions.js';
+import { jobRisks } from './jobs.js';
 import { indexLocalClaims, readVolumes } from './local-volumes.js';
 import { podsToDrain } from './pods.js';
 import { checksFor, type DrainFacts, type DrainRisk } from './risks.js';
@@ -13,7 +14,7 @@ export interface DrainCheckOptions {
   readonly nodeNames: readonly string[];
   /** Time after which the drain deletes the remaining pods, in milliseconds. Default: unknown. */
   readonly drainTimeoutMilliseconds?: number | undefined;
-  /** The current time. Default: unknown, so a do-not-disturb mark with a duration counts as running. */
+  /** The current time. Default: unknown, so a do-not-disturb mark with a duration counts as running, and no job counts as young. */
   readonly now?: string | Date | undefined;
   /** The declared features that a pod needs; see `requiredForScheduling` in `declared-features`. Default: features are not checked. */
   readonly requiredFeatures?: ((pod: Pod) => readonly string[]) | undefined;
@@ -23,7 +24,7 @@ export interface DrainCheckOptions {
 
 /**
  * Lists the pods that a drain would disrupt or wait for, each with a reason and a remedy. Pass the objects of the whole cluster, since
- * replicas and features on other nodes count.
+ * replicas, jobs and features on other nodes count.
  *
  * @throws TypeError if `nodeNames` contains a node that is not among the objects.
  * @example checkDrain({ nodes, pods, budgets }, { nodeNames: ['worker-1'] }).filter(({ effect }) => effect === 'blocks')
@@ -37,7 +38,9 @@ export function checkDrain(objects: Input<NodeObjects>, options: DrainCheckOptio
   if (unknown !== undefined) throw new TypeError(`checkDrain: node ${JSON.stringify(unknown)} is not among the nodes.`);
   const facts = drainFacts(cluster, options);
   const podsByNode = groupBy(cluster.pods, nodeOf);
-  return [...new Set(options.nodeNames)].flatMap((name) => risksOf(podsToDrain(podsByNode.get(name) ?? []), facts));
+  const names = new Set(options.nodeNames);
+  const ofPods = [...names].flatMap((name) => risksOf(podsToDrain(podsByNode.get(name) ?? []), facts));
+  return [...ofPods, ...jobRisks(cluster.pods, names, facts.now)];
 }
 
 /** The risks of pods that have to leave their node. */

@@ -1,10 +1,12 @@
 import type { Pod } from '@gardener-inplace/api';
 import { type CheckedObject, readObject } from '../objects/read.js';
+import { deviceFields, groupAnnotation, jobOf } from './jobs.js';
+import { safeToEvict } from './risks.js';
 import { trimPod } from './trim-pod.js';
 
 /** What `createPodReader` keeps beyond the fields of `trimPod`. */
 export interface PodReaderOptions {
-  /** Keeps what `explain` and `checkDrain` read too: the names of local volumes. Default: false. */
+  /** Keeps what `explain` and `checkDrain` read too: the names of local volumes, and the devices and age of jobs. Default: false. */
   readonly keepsLocalVolumes?: boolean | undefined;
   /** Such a pod keeps what declared features are inferred from: its whole spec, and the device resources in its status. Default: none. */
   readonly needsFeatures?: ((pod: Pod) => boolean) | undefined;
@@ -33,13 +35,26 @@ function createInterner(): <T>(value: T) => T {
   };
 }
 
+type Annotations = Readonly<Record<string, string>> | undefined;
 type Volumes = NonNullable<Pod['spec']>['volumes'];
 
-/** Of volumes whose data a drain loses or leaves behind, only the name and the type. */
+/** Of volumes whose data a drain loses or leaves behind, only the name, the type and the medium. */
 const localVolumesOf = ({ spec }: Pod) =>
   (spec?.volumes ?? []).flatMap((volume) =>
-    ['emptyDir', 'ephemeral', 'hostPath'].filter((type) => volume[type] !== undefined).map((type) => ({ name: volume.name, [type]: {} })),
+    ['emptyDir', 'ephemeral', 'hostPath']
+      .filter((type) => volume[type] !== undefined)
+      .map((type) => ({
+        name: volume.name,
+        [type]: type === 'emptyDir' && volume.emptyDir?.medium ? { medium: volume.emptyDir.medium } : {},
+      })),
   );
+
+const checkedAnnotations = [...safeToEvict, groupAnnotation];
+
+function withCheckedAnnotations(kept: Annotations, all: Annotations): Annotations {
+  const more = checkedAnnotations.flatMap((key) => (all?.[key] === undefined ? [] : [[key, all[key]] as const]));
+  return more.length === 0 ? kept : { ...kept, ...Object.fromEntries(more) };
+}
 
 /**
  * Returns a function that checks and trims pods for a cache or a long list. Replicas share their equal parts, so do not modify a result.
@@ -60,12 +75,15 @@ export function createPodReader({ keepsLocalVolumes, needsFeatures }: PodReaderO
     const { metadata = {}, spec = {}, status } = trimPod(checked);
     const isNeedy = needsFeatures?.(pod) === true;
     const extraNodeAllocatableResources = isNeedy ? pod.status?.extraNodeAllocatableResources : undefined;
+    const job = keepsLocalVolumes && checked.value && jobOf(checked.value) ? checked.value : undefined;
     const value = {
       metadata: {
         ...metadata,
         namespace: shared(metadata.namespace),
         labels: shared(metadata.labels),
-        annotations: shared(metadata.annotations),
+        annotations: shared(
+          keepsLocalVolumes ? withCheckedAnnotations(metadata.annotations, checked.metadata?.annotations) : metadata.annotations,
+        ),
         ownerReferences: shared(metadata.ownerReferences),
       },
       spec: isNeedy
@@ -75,8 +93,17 @@ export function createPodReader({ keepsLocalVolumes, needsFeatures }: PodReaderO
             nodeName: sharedNodeName(spec.nodeName),
             tolerations: shared(spec.tolerations),
             volumes: withLocalVolumes(spec.volumes, checked.value),
+            ...(job && shared(deviceFields(job))),
           },
-      status: shared(extraNodeAllocatableResources ? { ...status, extraNodeAllocatableResources } : status),
+      status: shared(
+        extraNodeAllocatableResources || job
+          ? {
+              ...status,
+              ...(extraNodeAllocatableResources && { extraNodeAllocatableResources }),
+              ...(job && { startTime: job.status?.startTime }),
+            }
+          : status,
+      ),
     } as Pod & Pick<CheckedObject<Pod>, 'metadata'>;
     return { ...checked, value, metadata: value.metadata };
   };

@@ -1,8 +1,9 @@
-import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import type { Pod, PodDisruptionBudget, PodVolume } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
 import { controllerOf } from '../objects/helpers.js';
 import { type DrainBlocker, evictionBlocker, lastingRefusal } from './budgets.js';
 import { graceOf } from './grace.js';
+import { runsToCompletion } from './jobs.js';
 import { doNotDisturbMark } from './pods.js';
 
 /** A pod that a drain will disrupt, or that will hold the drain up. */
@@ -22,13 +23,16 @@ export interface DrainRisk {
     | 'BARE_POD'
     | 'SINGLE_REPLICA'
     | 'LOCAL_DATA'
+    | 'RUNNING_JOB'
     | 'MISSING_FEATURES';
-  /** `blocks`: waiting does not help. `delays`: the node takes longer. `disrupts`: the workload loses data or availability. */
+  /** `blocks`: waiting does not help. `delays`: the node or a short job takes longer. `disrupts`: the workload loses data or availability. */
   readonly effect: 'blocks' | 'delays' | 'disrupts';
   /** The reason, as a phrase that follows the pod's name. */
   readonly detail: string;
   /** What to do about it. */
   readonly help: string;
+  /** For `RUNNING_JOB`, which names only one pod of each job: its kind and name, and all nodes that it runs on. */
+  readonly job?: { readonly name: string; readonly nodes: readonly string[] };
 }
 
 /** What the checks need to know about the rest of the cluster. */
@@ -125,7 +129,7 @@ const barePod: Check = (pod) => {
 
 const singleReplica: Check = (pod, { replicasOf }) => {
   const [owner, replicas] = [controllerOf(pod), replicasOf(pod)];
-  if (owner === undefined || owner.kind === 'Job' || replicas?.nodes.size !== 1) return undefined;
+  if (owner === undefined || runsToCompletion(pod) || replicas?.nodes.size !== 1) return undefined;
   const isAlone = replicas.count === 1;
   const role = isAlone ? 'is the only ready replica' : 'shares its node with every other ready replica';
   return {
@@ -136,10 +140,24 @@ const singleReplica: Check = (pod, { replicasOf }) => {
   };
 };
 
+/** The cluster autoscaler's annotations: for all local volumes of a pod, and for a list of them. */
+export const safeToEvict = [
+  'cluster-autoscaler.kubernetes.io/safe-to-evict',
+  'cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes',
+] as const;
+
+/** Whether a volume is an emptyDir in memory, such as `/dev/shm`, or one that its pod declares safe to lose. */
+function isDisposable({ metadata }: Pod, { name, emptyDir }: PodVolume): boolean {
+  const [all, some = ''] = safeToEvict.map((key) => metadata?.annotations?.[key]);
+  const isInMemory = /^(Memory|HugePages)/.test(String(emptyDir?.medium));
+  return emptyDir !== undefined && (isInMemory || all === 'true' || some.split(',').some((each) => each.trim() === name));
+}
+
 const scratch =
   (type: 'emptyDir' | 'ephemeral'): Check =>
-  ({ spec }) => {
-    const names = spec?.volumes?.filter((volume) => volume[type] !== undefined).map(({ name }) => name) ?? [];
+  (pod) => {
+    const names =
+      pod.spec?.volumes?.filter((volume) => volume[type] !== undefined && !isDisposable(pod, volume)).map(({ name }) => name) ?? [];
     if (names.length === 0) return undefined;
     return {
       kind: 'LOCAL_DATA',

@@ -16,7 +16,7 @@ import { conductorProgress } from '../public/rollouts.js';
 import { timeoutMilliseconds } from '../rollout/health/nothing-starts.js';
 import type { RolloutProgress } from '../rollout/progress.js';
 import { PodLists, type PodSource } from './pod-lists.js';
-import { readBudgetsOf, readEvicted, readFailing, readReplicasOf, readUnevictable } from './related-pods.js';
+import { readBudgetsOf, readEvicted, readFailing, readJobsOf, readReplicasOf, readUnevictable } from './related-pods.js';
 
 export type { PodQuery, PodSource } from './pod-lists.js';
 
@@ -73,6 +73,7 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
     await (subject === undefined ? lists.readAll() : lists.readNodes(namesOf(members)));
     await readBudgetsOf(lists, podsOn(members), budgets, false);
     await readReplicasOf(lists, podsOn(members));
+    await readJobsOf(lists, podsOn(members));
     return lists.pods;
   }
 

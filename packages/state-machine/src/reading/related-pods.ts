@@ -2,9 +2,10 @@ import type { LabelSelector, Node, Pod, PodDisruptionBudget } from '@gardener-in
 import { allowedBy, indexBudgets, isServing } from '../drain/budgets.js';
 import { replicatedBy } from '../drain/check.js';
 import { indexPods } from '../drain/disruptions.js';
+import { isRunning, jobOf, runsToCompletion } from '../drain/jobs.js';
 import { indexTiedClaims, readVolumes } from '../drain/local-volumes.js';
 import { staysBecause } from '../drain/pods.js';
-import { controllerOf, groupBy, own } from '../objects/helpers.js';
+import { groupBy, own } from '../objects/helpers.js';
 import { failingPods } from '../rollout/health/nothing-starts.js';
 import { ownerOf, workloadNamed } from '../rollout/health/workloads.js';
 import type { RolloutProgress } from '../rollout/progress.js';
@@ -41,7 +42,7 @@ async function readWorkloads(lists: PodLists, owners: readonly string[], fields?
 
 /** For each of these pods, a ready replica on another node if there is one. A few pods with the same labels nearly always include one. */
 export async function readReplicasOf(lists: PodLists, pods: readonly Pod[]): Promise<void> {
-  const replicated = pods.filter((pod) => isServing(pod) && staysBecause(pod) === undefined && controllerOf(pod)?.kind !== 'Job');
+  const replicated = pods.filter((pod) => isServing(pod) && staysBecause(pod) === undefined && !runsToCompletion(pod));
   const [...firsts] = groupBy(replicated, replicatedBy);
   const alone = (): readonly Pod[] => {
     const serving = groupBy(lists.isComplete ? [] : lists.pods.filter(isServing), replicatedBy);
@@ -55,6 +56,16 @@ export async function readReplicasOf(lists: PodLists, pods: readonly Pod[]): Pro
   });
   for (const limit of [1, usualReplicas]) await lists.read(alone().map((pod) => alike(pod, limit)));
   await readWorkloads(lists, alone().map(ownerOf), new Map(alone().map((pod) => [ownerOf(pod), elsewhere(pod)])));
+}
+
+/** The other pods of the jobs that these belong to. Where no label is known to select them, the namespace stands in. */
+export function readJobsOf(lists: PodLists, pods: readonly Pod[]): Promise<void> {
+  const queries = pods.filter(isRunning).flatMap((pod) => {
+    const job = jobOf(pod);
+    const unfinished = 'status.phase!=Succeeded,status.phase!=Failed';
+    return job === undefined ? [] : { ...selected(pod.metadata?.namespace ?? '', { matchLabels: job.labels }), fieldSelector: unfinished };
+  });
+  return lists.read(queries);
 }
 
 const valuesPerList = 100;

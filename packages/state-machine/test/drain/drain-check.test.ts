@@ -23,7 +23,11 @@ describe('checkDrain', () => {
     ],
     ['our mark', { metadata: { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } } }, ['DO_NOT_DISTURB disrupts']],
     ['a finalizer', { metadata: { finalizers: ['example.com/backup'] } }, ['FINALIZER delays']],
-    ['the pod of a Job', { metadata: { ...ownedBy('Job', 'report'), finalizers: ['batch.kubernetes.io/job-tracking'] } }, []],
+    [
+      'the pod of a Job',
+      { metadata: { ...ownedBy('Job', 'report'), finalizers: ['batch.kubernetes.io/job-tracking'] } },
+      ['RUNNING_JOB disrupts'],
+    ],
     ['10 minutes of grace', { spec: { terminationGracePeriodSeconds: 600 } }, []],
     ['an hour of grace', { spec: { terminationGracePeriodSeconds: 3600 } }, ['LONG_GRACE_PERIOD delays']],
     ['more grace than the drain allows', { spec: { terminationGracePeriodSeconds: 3601 } }, ['LONG_GRACE_PERIOD disrupts']],
