@@ -54,14 +54,17 @@ function answerOf(subject: string, pools: readonly ReportedPool[]): Answer | und
     const report = pool.report.nodes.find(({ node, missingNode = node }) => missingNode === subject);
     if (report === undefined) continue;
     const next = possibleTransitions(report.phase);
+    const warnings = pool.report.warnings.filter(({ nodes }) => nodes?.includes(subject));
     return {
-      data: { namespace: pool.namespace, pool: pool.pool, report, next },
-      blocks: ({ isWide }) => [nodeText(pool, report, isWide ? next : [])],
+      data: { namespace: pool.namespace, pool: pool.pool, report, next, ...(warnings.length > 0 && { warnings }) },
+      blocks: ({ isWide }) => [[...nodeText(pool, report, isWide ? next : []), ...warnings.map(warningLine)]],
       names: [`node/${subject}`],
     };
   }
   return undefined;
 }
+
+const warningLine = ({ code, detail, help }: PoolReport['warnings'][number]): string => `  warning: ${detail} (${code}); ${help}`;
 
 /** `limit` bounds every list, so that large pools stay readable. */
 function poolText(reported: ReportedPool, limit: number): readonly string[] {
@@ -82,7 +85,7 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
     ...versionLines((part) => poolVersionText(report, part)),
     ...(orchestration === 'Unknown' ? [`  limit: ${allowed}; unavailable: ${away}`] : limitLines(report, orchestration, allowed)),
     ...checkLines(report),
-    ...atMost(warnings.map(({ code, detail, help }) => `  warning: ${detail} (${code}); ${help}`)),
+    ...atMost(warnings.map(warningLine)),
     ...agentWarnings(nodes, limit).map((line) => `  ${line}`),
     ...grouped(nodes, ({ waitsFor }) => waitsFor).flatMap((sameCode) => atMost(reasonLines(sameCode))),
     ...(noted === 0 ? [] : [`  note: a drain would affect pods on ${counted(noted, 'node')}; see kubectl inplace drain-check ${pool}`]),

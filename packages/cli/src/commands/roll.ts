@@ -87,6 +87,7 @@ async function roll(call: Call, cluster: Cluster, rollout: Rollout, dryRun: DryR
       await requireRollable(call, cluster, pool, plan, objectsOf);
       // A pool that is scaled to zero may get nodes later.
       if (plan.nodes.length === 0) reporter.warn(`pool ${pool} has no nodes`);
+      reporter.warnAbout(plan);
       if (dryRun === 'none' && !call.flags.yes && !isFinal(plan)) await ask(call, pool, policy, plan, objectsOf);
       isRolling = dryRun === 'none';
     },

@@ -42,8 +42,13 @@ export class Reporter {
     if (this.isNew('warning', text)) this.view.log(`warning: ${text}`, this.call.stderr);
   }
 
+  warnAbout({ warnings = [] }: ConductorPlan): void {
+    for (const { code, detail, help } of warnings) if (this.isNew(code, detail)) this.warn(`${detail}; ${help}`);
+  }
+
   /** Reports what has happened since the last plan, and the pods that this one puts at risk. */
   beforeWrites(plan: ConductorPlan, objectsOf: ObjectsOf): void {
+    this.warnAbout(plan);
     const names = plan.writes.filter(({ purpose }) => purpose === 'select').map(({ object }) => object.name);
     for (const node of plan.nodes) if (!names.includes(node.name)) this.logChange(node, plan);
     if (names.length === 0 || !this.isNew('risks', names.join())) return;

@@ -74,12 +74,13 @@ function withConductor(report: PoolReport, conducted: NodePoolReport): PoolRepor
     failed: Math.max(report.failed, conducted.failed),
     isComplete: report.isComplete && !conducted.isRolling,
     ...(conducted.checks && { checks: conducted.checks }),
-    warnings: [...report.warnings, ...conducted.warnings.filter(({ code }) => code === 'SET_ASIDE' || code === 'KEY_IGNORED')],
+    warnings: [...report.warnings, ...conducted.warnings.filter(({ code }) => recordedWarnings.includes(code))],
     nodes: [...nodes, ...lost],
   };
 }
 
 /** What only the conductor's Lease shows. */
+const recordedWarnings = ['SET_ASIDE', 'KEY_IGNORED', 'FITS_NO_WINDOW'];
 const recordedReasons = [
   'NODE_WORSE',
   'NODE_LOST',

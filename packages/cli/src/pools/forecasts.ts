@@ -39,6 +39,7 @@ export function forecastPools(
       pods: objects.pods,
     });
     for (const caveat of caveats) writeLine(call.stderr, notes[caveat](pool.name));
+    for (const { detail, help } of rollout.warnings ?? []) writeLine(call.stderr, `warning: pool ${pool.name}: ${detail}; ${help}`);
     if (isConducted) warnOfIgnoredKeys(call, policy, `pool ${pool.name}: `);
     const pending = rollout.nodes.filter(({ outcome }) => outcome !== 'done').map(({ name }) => name);
     const risks = pending.length === 0 ? [] : drainRisks(call, objects, pending, drainTimeoutMilliseconds);

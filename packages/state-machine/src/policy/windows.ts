@@ -26,7 +26,8 @@ interface Recurrence {
 const searchDays = [1, 15, 740];
 const longestRange = 3660 * day;
 
-const isAlwaysOpen = (schedule: RolloutSchedule): boolean => schedule.window === undefined && (schedule.excludedDays ?? []).length === 0;
+export const isAlwaysOpen = (schedule: RolloutSchedule): boolean =>
+  schedule.window === undefined && (schedule.excludedDays ?? []).length === 0;
 
 /**
  * When the policy's windows are open within a range of at most ten years, without the excluded days. Empty if the policy has neither
@@ -54,11 +55,59 @@ export function openIntervals({ policy }: Rules, range: Parameters<typeof window
   return (openSpans(policy, shootInfo)?.([start, end]) ?? []).map(([from, to]) => ({ from: timestamp(from), to: timestamp(to) }));
 }
 
+interface Calendar {
+  readonly rules: Rules;
+  readonly shootInfo?: ShootInfo;
+  readonly now: string;
+}
+
+/** A time as messages about windows give it. */
+export const windowTime = ({ rules: { policy }, shootInfo }: Calendar, at: number): string =>
+  policy.window === 'shoot' && policy.timeZone === undefined
+    ? timestampAt(at, offsetOf(shootInfo?.['maintenanceBegin'] ?? ''))
+    : timeText(new Date(at), settingOf(policy, 'timeZone'));
+
+/** The open spans between two offsets from now. Undefined if the windows are unknown. */
+function spansAround({ rules, shootInfo, now }: Calendar, [from, to]: Span, policy = rules.policy): readonly Span[] | undefined {
+  const time = Date.parse(now);
+  return isAmbiguousZone(settingOf(policy, 'timeZone')) ? undefined : openSpans(policy, shootInfo)?.([time + from, time + to]);
+}
+
+/**
+ * The length of the longest window of an ordinary week, or `Infinity` if the windows are unknown. It must occur in two fortnights: the
+ * extra hour at the end of daylight saving time is not worth a year's wait.
+ */
+export function longestWindow(calendar: Calendar): number {
+  const weekly = { ...calendar.rules.policy, excludedDays: [] };
+  const longestIn = (range: Span): number =>
+    Math.max(...(spansAround(calendar, range, weekly)?.map(([from, to]) => to - from) ?? [Infinity]));
+  return Math.min(longestIn([0, 14 * day]), longestIn([14 * day, 28 * day]));
+}
+
+/** When the current window opened, but at most a week ago. Undefined if none is open. */
+export const openSince = (calendar: Calendar): number | undefined =>
+  spansAround(calendar, [-7 * day, 1])?.find(([, to]) => to > Date.parse(calendar.now))?.[0];
+
+/** When the next window that is longer than `needed` opens, RFC 3339. */
+export function nextOpening(calendar: Calendar, needed: number): string | undefined {
+  for (const days of searchDays) {
+    const spans = spansAround(calendar, [0, Math.min(needed + days * day, longestRange)]);
+    const next = spans?.find(([from, to]) => from > Date.parse(calendar.now) && to - from > needed);
+    if (next !== undefined) return timestamp(next[0]);
+  }
+  return undefined;
+}
+
 /** Why a node that takes `needed` milliseconds may not start now. */
 export function windowBlocker(
-  { rules: { policy }, shootInfo, now }: { readonly rules: Rules; readonly shootInfo?: ShootInfo; readonly now: string },
+  calendar: Calendar,
   needed: number,
 ): Blocker<'WINDOW_CLOSED' | 'WINDOW_TOO_SHORT' | 'WINDOW_UNKNOWN'> | undefined {
+  const {
+    rules: { policy },
+    shootInfo,
+    now,
+  } = calendar;
   if (isAlwaysOpen(policy)) return undefined;
   const zone = settingOf(policy, 'timeZone');
   if (isAmbiguousZone(zone))
@@ -69,10 +118,7 @@ export function windowBlocker(
       help: 'provide it, or write the window into the policy',
     });
   const time = Date.parse(now);
-  const shown = (at: number): string =>
-    policy.window === 'shoot' && policy.timeZone === undefined
-      ? timestampAt(at, offsetOf(shootInfo?.['maintenanceBegin'] ?? ''))
-      : timeText(new Date(at), zone);
+  const shown = (at: number): string => windowTime(calendar, at);
   const estimate = `a node is expected to take ${durationText(needed)}`;
   for (const days of searchDays) {
     const spans = within([time, time + Math.min(needed + days * day, longestRange)]);

@@ -32,15 +32,19 @@ export function firstVerdict({ verdicts }: Observation): BlockerOfPolicy | undef
   return found && verdictBlocker(...found);
 }
 
-/** One update that fits no window, among others that do, is an outlier. No newer measurement could ever replace it. */
-export function outsideWindow(
-  context: Pick<StartContext, 'policy' | 'rules' | 'shootInfo' | 'now'>,
-  { durations }: RolloutProgress,
-): BlockerOfPolicy | undefined {
-  const [longest = context.rules.expected, next = longest] = durations.toSorted((a, b) => b - a);
-  const blocker = windowBlocker(context, longest);
-  return blocker?.code === 'WINDOW_TOO_SHORT' && next < longest ? windowBlocker(context, next) : blocker;
+type Calendar = Pick<StartContext, 'rules' | 'shootInfo' | 'now'>;
+
+/**
+ * How long a node is expected to take, apart from long grace periods. One update that fits no window, among others that do, is an outlier.
+ * No newer measurement could ever replace it.
+ */
+export function estimateOf(context: Calendar, { durations, netDurations = durations }: RolloutProgress): number {
+  const [longest = context.rules.expected, next = longest] = netDurations.toSorted((a, b) => b - a);
+  return next < longest && windowBlocker(context, longest)?.code === 'WINDOW_TOO_SHORT' ? next : longest;
 }
+
+export const outsideWindow = (context: Calendar, progress: RolloutProgress): BlockerOfPolicy | undefined =>
+  windowBlocker(context, estimateOf(context, progress));
 
 export function tooManyFailures({ context: { nodes, policy }, verdicts }: Observation): BlockerOfPolicy | undefined {
   const failed = nodes.filter(({ state }) => state === 'failed').map(({ node }) => nameOf(node));

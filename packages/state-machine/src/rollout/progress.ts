@@ -50,12 +50,21 @@ export interface WorkloadFacts {
 /** What `decideStarts` remembers between calls. It is plain JSON: store it and hand it back unchanged. Times are RFC 3339. */
 export interface RolloutProgress {
   /** Nodes that are being updated. `since` is absent where the time would say nothing about other nodes, as after a failure. */
-  readonly running: readonly { readonly name: string; readonly since?: string }[];
+  readonly running: readonly {
+    readonly name: string;
+    readonly since?: string;
+    /** The milliseconds that its window allowed for long grace periods. */
+    readonly grace?: number | undefined;
+  }[];
   /** The nodes that finished last, at most 100, and when the last one did. */
   readonly lastWave: readonly string[];
   readonly lastEndedAt?: string | undefined;
   /** Milliseconds that the last five nodes took. */
   readonly durations: readonly number[];
+  /** The same without long grace periods, which windows add for each node. Absent while that makes no difference. */
+  readonly netDurations?: readonly number[] | undefined;
+  /** Since when a node that fits no window has been waiting for one to open, although it could have had a slot. */
+  readonly lateSince?: string | undefined;
   /** The policy's `expectedNodeDuration` while they were measured, in milliseconds. */
   readonly expected?: number | undefined;
   readonly canaries: readonly string[];
@@ -147,11 +156,15 @@ const hookedNode = object(
   ['node', 'event', 'since', 'due'],
 );
 
+const durations = scalar('at most 100 durations', (value) => Array.isArray(value) && value.length <= 100 && value.every(amount.fits));
+
 const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
-  running: list(object({ name: text, since: recent }, ['name'])),
+  running: list(object({ name: text, since: recent, grace: amount }, ['name'])),
   lastWave: list(text),
   lastEndedAt: recent,
-  durations: scalar('at most 100 durations', (value) => Array.isArray(value) && value.length <= 100 && value.every(amount.fits)),
+  durations,
+  netDurations: durations,
+  lateSince: recent,
   expected: amount,
   canaries: list(text),
   soakingSince: recent,
@@ -180,7 +193,7 @@ const progressShape = object(fields, Object.keys(noProgress));
 /** The same progress always gives the same text. */
 export function formatProgress(progress: RolloutProgress): string {
   const known = Object.fromEntries(Object.keys(fields).map((key) => [key, progress[key as keyof RolloutProgress]]));
-  return JSON.stringify({ ...known, running: progress.running.map(({ name, since }) => ({ name, since })) });
+  return JSON.stringify({ ...known, running: progress.running.map(({ name, since, grace }) => ({ name, since, grace })) });
 }
 
 /** Undefined if the text is damaged. The rollout then continues with new canaries. */

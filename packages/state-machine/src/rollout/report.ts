@@ -72,9 +72,19 @@ export const absentNodeReport = (name: string, blocker: Blocker): NodeReport =>
 
 /** A setting or state of a pool that needs attention. */
 export interface PoolWarning {
-  readonly code: 'BUDGET_RAISED' | 'KEY_IGNORED' | 'LIMIT_UNREADABLE' | 'NOBODY_LEADS' | 'NOTHING_STARTS' | 'POLICY_UNKNOWN' | 'SET_ASIDE';
+  readonly code:
+    | 'BUDGET_RAISED'
+    | 'FITS_NO_WINDOW'
+    | 'KEY_IGNORED'
+    | 'LIMIT_UNREADABLE'
+    | 'NOBODY_LEADS'
+    | 'NOTHING_STARTS'
+    | 'POLICY_UNKNOWN'
+    | 'SET_ASIDE';
   readonly detail: string;
   readonly help: string;
+  /** For `FITS_NO_WINDOW`: all nodes that it is about. */
+  readonly nodes?: readonly string[];
 }
 
 export const nothingStarts = (found: Pick<SilentNode, 'node' | 'pods'>): PoolWarning => ({

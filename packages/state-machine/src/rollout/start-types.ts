@@ -4,6 +4,7 @@ import type { PoolPolicy } from '../policy/policy.js';
 import type { Rules } from '../policy/rules.js';
 import type { Call, CallAnswer } from './calls/types.js';
 import type { RolloutProgress } from './progress.js';
+import type { PoolWarning } from './report.js';
 import type { SetAsideNodes } from './set-aside.js';
 
 /** A node of the pool and how far the rollout has come with it. */
@@ -32,6 +33,8 @@ export interface NodeProgress {
   readonly hasSuccess?: boolean | undefined;
   /** That update belongs to this rollout. */
   readonly isUpdated?: boolean | undefined;
+  /** Its own drain timeout, unchecked. Default: the policy's. */
+  readonly drainTimeout?: string | undefined;
   /** The taints that it is meant to have, unchecked. */
   readonly wantedTaints?: unknown;
   /** The conditions that make it unhealthy when they are true. */
@@ -142,6 +145,7 @@ export interface Starts {
   readonly soaking: readonly string[];
   /** When the answer changes even if no object does, RFC 3339. */
   readonly requeueAt: string | undefined;
+  readonly warnings?: readonly PoolWarning[];
   /** Includes `start`, so store it in the same write as the slots. Undefined once every node is done and has passed all checks. */
   readonly progress: RolloutProgress | undefined;
 }

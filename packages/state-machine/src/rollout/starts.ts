@@ -14,6 +14,7 @@ import { markedPod, podHoldStart } from './pod-marks.js';
 import { firstVerdict, outsideWindow, proofBlocker, tooManyFailures } from './policy-gates.js';
 import { hasSoaked, noProgress, packTracks, type RolloutProgress, type Track } from './progress.js';
 import type { BlockerOfPolicy, NodeProgress, StartContext, StartInput, Starts } from './start-types.js';
+import { graceOn, missesWindow, windowTurns, windowWarnings } from './window-gate.js';
 
 export function startContext(input: StartInput): StartContext {
   // Under the default policy, most calls need no index.
@@ -53,20 +54,44 @@ export function decideStarts(given: StartContext): Starts {
   const zones = sift(holds.passed, (node) => zoneGate(node, zone));
   const podHoldSince = podHoldStart(context, eligible(zones.passed), zone === observed.zone ? observed.podHoldSince : undefined, room);
   const podMarks = sift(zones.passed, (node) => podMarkGate(context, node, podHoldSince));
+  const windows = windowTurns(context, observed, eligible(podMarks.passed));
 
   const again = free < 0 ? [] : restarts(given, seen);
-  const picked = again.length > 0 ? [] : pick(seen, eligible(podMarks.passed), room);
+  const picked = again.length > 0 ? [] : pick(seen, windows.passed, room, windows.first);
   const { start, calls, stored, unfinished, blocker: byCheck } = decideCalls(given, seen, [...again, ...picked.map(({ name }) => name)]);
   if (blocker === undefined && stored.hooks === undefined && context.nodes.every(isDone))
     return { ...nothing, reliesOn, progress: undefined };
 
   const started = picked.filter(({ name }) => start.includes(name));
-  const progress = recordStarts(seen, { ...observed, ...stored, zone, podHoldSince }, started, blocker?.code === 'PODS_NOT_READY');
-  const skipped = new Map([...holds.skipped, ...zones.skipped, ...podMarks.skipped]);
+  const lateSince = windows.lateSince(room, started.length);
+  const progress = recordStarts(
+    seen,
+    { ...observed, ...stored, zone, podHoldSince, lateSince },
+    started,
+    blocker?.code === 'PODS_NOT_READY',
+  );
+  const skipped = new Map([
+    ...holds.skipped,
+    ...zones.skipped,
+    ...podMarks.skipped,
+    ...(blocker === undefined || room > 0 ? windows.skipped : []),
+  ]);
   const ends = [blocker, ...skipped.values(), ...verdicts.values()].flatMap((each) => each?.until ?? []);
   const [requeueAt] = ends.sort((a, b) => Date.parse(a) - Date.parse(b));
   const soaking = hasSoaked(progress, context.rules) ? [] : progress.canaries;
-  return { start, blocker: unfinished ?? blocker ?? byCheck, skipped, verdicts, calls, reliesOn, soaking, requeueAt, progress };
+  const warnings = windowWarnings(context, observed);
+  return {
+    start,
+    warnings,
+    blocker: unfinished ?? blocker ?? windows.blocker ?? byCheck,
+    skipped,
+    verdicts,
+    calls,
+    reliesOn,
+    soaking,
+    requeueAt,
+    progress,
+  };
 }
 
 /** The updated nodes whose health is looked at. */
@@ -93,6 +118,7 @@ function restarts(given: StartContext, seen: Observation): readonly string[] {
   const nodes = [...verdicts.keys()]
     .flatMap((name) => given.nodeNamed(name) ?? [])
     .filter(({ node, state, isBlocked }) => state === 'waiting' && isBlocked !== true && holdBlocker(node, given.now) === undefined)
+    .filter((each) => !missesWindow(given, progress, each))
     .map(({ node }) => node);
   if (nodes.length === 0 || (tooManyFailures(seen) ?? outsideWindow(given, progress)) !== undefined) return [];
   return [...(given.admit?.(nodes) ?? nodes)].map(nameOf);
@@ -138,12 +164,17 @@ function currentZone({ policy, nodes }: StartContext, { zone }: RolloutProgress,
 }
 
 /** Nodes that were left behind go first: little is lost on them, and they show whether this version is the fix. */
-function pick({ context, tracks }: Observation, candidates: readonly NodeProgress[], room: number): readonly Track[] {
+function pick(
+  { context, tracks }: Observation,
+  candidates: readonly NodeProgress[],
+  room: number,
+  first: ReadonlySet<Node>,
+): readonly Track[] {
   if (room <= 0) return [];
   const ordered = orderCandidates(
     candidates.filter(({ isBlocked }) => isBlocked !== true).map(({ node }) => node),
     context,
-  );
+  ).toSorted((a, b) => Number(first.has(b)) - Number(first.has(a)));
   const rankOf = (node: Node): number =>
     isAnnounced(context, nameOf(node)) ? -1 : markedPod(context, node) === undefined ? (tracks.has(nameOf(node)) ? 0 : 1) : 2;
   const ranked = [-1, 0, 1, 2].flatMap((rank) => ordered.filter((node) => rankOf(node) === rank));
@@ -161,8 +192,9 @@ function recordStarts(seen: Observation, progress: RolloutProgress, picked: read
   const { context, tracks } = seen;
   const { rules, policy, podsOn, pods = [], now } = context;
   const start = picked.map(({ name }) => name);
+  const begun = start.map((name) => ({ name, since: now, grace: graceOn(context, context.nodeNamed(name)!)?.time }));
   // Sorted, so that the order of a list from the server causes no write.
-  const running = [...progress.running, ...start.map((name) => ({ name, since: now }))].sort((a, b) => (a.name < b.name ? -1 : 1));
+  const running = [...progress.running, ...begun].sort((a, b) => (a.name < b.name ? -1 : 1));
   if (start.length === 0) return { ...progress, running };
   const canaries = missingCanaries(context, progress) === undefined ? progress.canaries : [...progress.canaries, ...start];
   const kept = [...tracks.values()].filter(({ name, state }) => !start.includes(name) && (state !== 'back' || canaries.includes(name)));

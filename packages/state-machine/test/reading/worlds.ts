@@ -46,6 +46,9 @@ const podStates = [
   { metadata: { ownerReferences: [] } },
   { metadata: { deletionTimestamp: now } },
   tied,
+  { spec: { restartPolicy: 'Never' } },
+  { metadata: { labels: { 'jobset.sigs.k8s.io/jobset-name': 'train' } } },
+  { spec: { terminationGracePeriodSeconds: 5400 } },
 ];
 const owners = [
   ['web', 'ReplicaSet', 'a1'],
@@ -78,6 +81,7 @@ const policies: readonly PoolPolicy[] = [
   { waitForPods: true, maxUnavailable: 4 },
   { canary: 2, soak: '10m', maxUnavailable: 4 },
   { order: 'fewest-pods', maxUnavailable: 3 },
+  { window: { start: '11:20', end: '12:30' }, maxUnavailable: 2 },
 ];
 const tiedVolume = (host: string) => ({
   spec: {

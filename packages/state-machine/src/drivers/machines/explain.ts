@@ -88,7 +88,11 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
     ...versionsIn(view),
     ...(view.record?.progress?.checks && { checks: view.record.progress.checks }),
     selection: isManaged ? managerStop(view) : (stop?.code as SelectionStop | undefined),
-    warnings: [...warningsOf(context), ...setAsideWarnings(context.setAside, shown)],
+    warnings: [
+      ...warningsOf(context),
+      ...((isManaged ? undefined : context.starts().warnings) ?? []),
+      ...setAsideWarnings(context.setAside, shown),
+    ],
     nodes: [
       ...view.members.map((member) => memberReport(member, context, evidence, reasonOf(member), verdicts.has(nodeNameOf(member)))),
       ...[...verdicts]

@@ -105,6 +105,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
     unknown: ['strategy', ...(limit === undefined ? ['limit' as const] : []), 'targetVersion', 'timeouts'],
     warnings: [
       ...members.flatMap((member) => warningsOn(member, pool, now)),
+      ...(plan?.warnings ?? []),
       ...setAsideWarnings(setAside, names),
       ...(policyError === undefined ? [] : [storedPolicyUnreadable(policyError)]),
       ...policyWarnings(policy, 'manual'),

@@ -83,10 +83,12 @@ export function decideConductor(
     stop === undefined
       ? waitingFor([...unwritten], view, poolStatus(nodes, maxUnavailable, gate.blocker))
       : { state: 'stopped' as const, blocker: stop };
+  const warned = gate.warnings?.length ? { warnings: gate.warnings } : {};
   return {
     view,
     plan: {
       ...status,
+      ...warned,
       writes,
       nodes,
       maxUnavailable,

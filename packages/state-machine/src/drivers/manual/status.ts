@@ -50,9 +50,9 @@ export function withEvidence(view: ConductorView, nodes: readonly ConductorNode[
   });
 }
 
-/** A pod's mark expires, and removing it does not help a node that is blocked for another reason too. */
+/** A pod's mark expires and a window opens, which does not help a node that is blocked for another reason too. */
 const firstCause = (skipped: BlockerOfConductor | undefined, obstacle: BlockerOfConductor | undefined): BlockerOfConductor | undefined =>
-  skipped?.code === 'HELD_BY_POD' ? (obstacle ?? skipped) : (skipped ?? obstacle);
+  skipped?.code === 'HELD_BY_POD' || skipped?.code === 'WINDOW_CLOSED' ? (obstacle ?? skipped) : (skipped ?? obstacle);
 
 function nodeStatus(view: ConductorView, seen: ObservedNode, blocker: BlockerOfConductor | undefined): ConductorNode {
   const { name, zone, step, isCandidate, outOfService } = seen;

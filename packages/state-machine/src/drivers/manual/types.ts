@@ -2,6 +2,7 @@ import type { Input, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/ap
 import type { Blocker } from '../../objects/blocker.js';
 import type { Write } from '../../objects/write.js';
 import type { Call, CallAnswer } from '../../rollout/calls/types.js';
+import type { PoolWarning } from '../../rollout/report.js';
 import type { BlockerOfPolicy } from '../../rollout/start-types.js';
 import type { ConductorLease, ConductorRecord } from './record.js';
 
@@ -90,6 +91,8 @@ export interface ConductorPlan {
   readonly reliesOn?: readonly string[];
   /** The checks and hooks to call once the record is stored. */
   readonly calls?: readonly Call[];
+  /** Nodes that fit no window. Absent if there are none. */
+  readonly warnings?: readonly PoolWarning[];
   /** The limit, in nodes. */
   readonly maxUnavailable: number;
   /** The record once the plan is applied. */

@@ -5,6 +5,7 @@ import { groupBy, nameOf, zoneOf } from '../../objects/helpers.js';
 import { orderCandidates } from '../order.js';
 import { markEnd } from '../pod-marks.js';
 import type { StartContext } from '../start-types.js';
+import { graceOn } from '../window-gate.js';
 import type { BudgetModel } from './budgets.js';
 import type { SimulatedNode } from './capacity.js';
 import type { ForecastGroup } from './input.js';
@@ -64,9 +65,18 @@ export class Queues {
   ) {
     const byNode = new Map<Node, SimulatedNode>(waiting.map((each) => [each.node, each]));
     const groups = [...new Set(waiting.map(({ group }) => group))];
-    const kindOf = ({ node, group, isBlocked }: SimulatedNode): string => {
+    const kindOf = (each: SimulatedNode): string => {
+      const { node, group, isBlocked } = each;
       const hold = holdBlocker(node, context.now);
-      return [groups.indexOf(group), zoneOf(node), hold?.code, hold?.until, markEnd(context, node), isBlocked].join();
+      return [
+        groups.indexOf(group),
+        zoneOf(node),
+        hold?.code,
+        hold?.until,
+        markEnd(context, node),
+        graceOn(context, each)?.time,
+        isBlocked,
+      ].join();
     };
     const ordered = orderCandidates([...byNode.keys()], context).map((node) => byNode.get(node)!);
     this.queues = [...groupBy(ordered, kindOf).values()].map((nodes) => new Queue(nodes, budgets));

@@ -7,6 +7,7 @@ import { resolveLimit } from '../limit.js';
 import { isLeftOut, setAsideBlocker } from '../set-aside.js';
 import type { NodeProgress, StartContext } from '../start-types.js';
 import { decideStarts, startContext } from '../starts.js';
+import { windowWarnings } from '../window-gate.js';
 import { assume, healthyPod, type RolloutAssumptions } from './assumptions.js';
 import type { SimulatedNode } from './capacity.js';
 import type { ForecastGroup, ForecastInput } from './input.js';
@@ -54,13 +55,15 @@ export function simulate(
   const failed = nodes.flatMap(({ node, state, obstacle }) => (state === 'failed' && obstacle ? [[nameOf(node), obstacle] as const] : []));
   const [judged] = verdicts.values();
   const ended = [...pool.nodes.values()];
-  return recorder.forecast({
+  const forecast = recorder.forecast({
     nodes: [...ended, ...lost],
     limit: input.maxUnavailable,
     shootInfo: input.shootInfo,
     failures: new Map([...failed, ...stillDown(actual, ended), ...verdicts]),
     whyLeft: pool.whyLeft(judged),
   });
+  const warnings = windowWarnings(context, progress);
+  return warnings.length === 0 ? forecast : { ...forecast, warnings };
 }
 
 /** Pods and nodes that are worse than before are assumed to recover, unless their time is up. A lost node does not come back, but one that has registered again `restarts` in its slot. */

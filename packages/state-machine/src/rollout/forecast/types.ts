@@ -1,5 +1,6 @@
 import type { Blocker } from '../../objects/blocker.js';
 import type { Interval } from '../../objects/time.js';
+import type { PoolWarning } from '../report.js';
 
 /** What a simulation expects for one node. */
 export interface NodeForecast {
@@ -44,6 +45,8 @@ export interface RolloutForecast extends Rollout {
   /** The time for one node that the simulation used. */
   readonly minutesPerNode: number;
   readonly nodes: readonly NodeForecast[];
+  /** Nodes that fit no window. Absent if there are none. */
+  readonly warnings?: readonly PoolWarning[];
   /** When canaries are updated and soak, the rollout pauses between waves, and windows are open. */
   readonly bands: readonly (Interval & { readonly kind: 'canary' | 'soak' | 'pause' | 'window' })[];
 }

@@ -25,12 +25,13 @@ export const rememberedNodes = 100;
 export function observe(given: StartContext): Observation {
   const { progress: stored = noProgress, rules, policy, now } = given;
   const isNew = given.isNewRollout === true || wasChangedAgain(given, stored);
-  const durations = stored.expected === rules.expected ? stored.durations : [];
+  const { durations, netDurations } = stored.expected === rules.expected ? stored : noProgress;
   // The pods that the last version took down are still missed, and excuse nothing.
   const { broken, workloads, workloadFacts, unseenSince: since } = stored;
   const base = {
     ...(isNew ? { ...noProgress, broken, workloads, workloadFacts, unseenSince: since } : stored),
     durations,
+    netDurations,
     expected: rules.expected,
   };
   const tracking = trackNodes(given, base, isNew ? withoutVerdicts(given, stored) : tracksOf(stored));
@@ -78,24 +79,29 @@ function withVerdicts(context: StartContext, { tracks, verdicts }: Tracking, zon
   return { ...context, nodes, nodeNamed: (name) => changed.get(name) ?? context.nodeNamed(name) };
 }
 
-function observeNodes({ nodes, nodeNamed, time }: StartContext, progress: RolloutProgress): RolloutProgress {
+function observeNodes({ nodes, nodeNamed, time, rules }: StartContext, progress: RolloutProgress): RolloutProgress {
   const started = new Map(progress.running.map((each) => [each.name, each]));
   const running = nodes
     .filter(({ state }) => state === 'updating' || state === 'failed')
     .map(({ node, state }) => (state === 'updating' ? started.get(nameOf(node)) : undefined) ?? { name: nameOf(node) });
-  const finished = progress.running.flatMap(({ name, since = '' }) => {
+  const finished = progress.running.flatMap(({ name, since = '', grace = 0 }) => {
     const found = nodeNamed(name);
     if (found?.state !== 'done') return [];
     const ended = Math.min(time, Date.parse(found.endedAt ?? '') || time);
-    return [{ name, ended, duration: ended - Date.parse(since) }];
+    return [{ name, ended, grace, duration: ended - Date.parse(since) }];
   });
   if (finished.length === 0) return { ...progress, running };
-  const measured = finished.map(({ duration }) => duration).filter((duration) => duration > 0);
+  const measured = finished.filter(({ duration }) => duration > 0).sort((a, b) => a.duration - b.duration);
+  const durations = [...progress.durations, ...measured.map(({ duration }) => duration)].slice(-measuredNodes);
+  // The pods may have used only a part of their grace period, so the rest is not taken to be faster than expected.
+  const net = measured.map(({ duration, grace }) => Math.max(duration - grace, Math.min(duration, rules.expected)));
+  const netDurations = [...(progress.netDurations ?? progress.durations), ...net].slice(-measuredNodes);
   return {
     ...progress,
     running,
     lastWave: [...new Set([...progress.lastWave, ...finished.map(({ name }) => name)])].slice(-rememberedNodes),
     lastEndedAt: timestamp(Math.max(Date.parse(progress.lastEndedAt ?? '') || 0, ...finished.map(({ ended }) => ended))),
-    durations: [...progress.durations, ...measured.toSorted((a, b) => a - b)].slice(-measuredNodes),
+    durations,
+    netDurations: netDurations.join() === durations.join() ? undefined : netDurations,
   };
 }

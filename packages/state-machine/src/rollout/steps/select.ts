@@ -20,7 +20,8 @@ import type { RolloutProgress } from '../progress.js';
 import { type PoolRecord, type Slot, slotId } from '../record.js';
 import type { Starts } from '../start-types.js';
 import type { Pool, RolloutContext, RolloutNode } from '../types.js';
-import { mayBegin } from './starts.js';
+import { missesWindow } from '../window-gate.js';
+import { drainTimeoutOf, mayBegin } from './starts.js';
 
 /** A slot that is granted now, with the write that claims its node. */
 export interface Grant<N extends RolloutNode = RolloutNode> {
@@ -49,7 +50,7 @@ export interface Selection<N extends RolloutNode = RolloutNode> {
 export function selectNodes<N extends RolloutNode>(rollout: RolloutContext<N>, mayGrant = true): Selection<N> {
   const isGranting = mayGrant && !rollout.isPaused;
   const pending = isGranting ? rollout.nodes.flatMap((each) => pendingGrant(rollout, each) ?? []) : [];
-  const withdrawn = new Set(pending.map(({ node }) => node).filter((each) => isTooLate(rollout, each)));
+  const withdrawn = new Set(pending.filter((each) => isTooLate(rollout, each)).map(({ node }) => node));
   const starts = mayGrant && needsStarts(rollout) ? rollout.starts() : undefined;
   const added = isGranting ? [...selectedByPeople(rollout), ...nodesNamed(rollout, starts?.start ?? [])] : [];
   const grants = [
@@ -114,19 +115,19 @@ function pendingGrant<N extends RolloutNode>(rollout: RolloutContext<N>, each: N
 const isUnused = ({ driver }: RolloutContext, each: RolloutNode, { target }: Slot): boolean =>
   !each.isUpdated && (target === each.target || driver.isKnownTarget?.(each, target) === true);
 
-/** A crash or a pause can leave a slot unused for hours. By then the node may be held or set aside, the window closed, a canary unhealthy or a check stale. */
-function isTooLate(
-  { driver, cluster, policy, setAside, podsOn, record, starts, now }: RolloutContext,
-  { name, node, phase, isAuto }: RolloutNode,
-): boolean {
+/** A crash or a pause can leave a slot unused for hours. By then the node may be held or set aside, the window closed or a check stale. */
+function isTooLate({ driver, cluster, policy, setAside, podsOn, starts, now }: RolloutContext, { node: each, slot }: Grant): boolean {
+  const { name, node, phase, isAuto } = each;
   if (holdsSlot(phase)) return false;
   if ((requestGate(node, { setAside, now }) ?? callerBlocker(driver.gates, node, { pods: podsOn(name), now })) !== undefined) return true;
   const { progress, blocker } = isAuto ? starts() : {};
-  if (progress?.checks !== undefined && Date.parse(now) - Date.parse(own(record?.selected, name)?.since ?? '') > answerLifetime)
-    return true;
+  if (progress?.checks !== undefined && Date.parse(now) - Date.parse(slot.since) > answerLifetime) return true;
   if (blocker?.code === 'CANARY_UNHEALTHY' || blocker?.code === 'CANARY_FAILED') return !progress?.canaries.includes(name);
+  if (progress === undefined) return false;
+  const context = { rules: rulesOf(policy), shootInfo: cluster.shootInfo, podsOn, now, time: Date.parse(now) };
   return (
-    progress !== undefined && outsideWindow({ policy, rules: rulesOf(policy), shootInfo: cluster.shootInfo, now }, progress) !== undefined
+    outsideWindow(context, progress) !== undefined ||
+    missesWindow(context, progress, { node, drainTimeout: drainTimeoutOf(each) }, slot.since)
   );
 }
 

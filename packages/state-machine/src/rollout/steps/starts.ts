@@ -85,6 +85,7 @@ export function progressOfNodes(
       node,
       target: each.target,
       isAway: !each.isWorking,
+      drainTimeout: drainTimeoutOf(each),
       wantedTaints,
       problemConditions: problemConditionsOf(problemConditions),
     };
@@ -106,6 +107,10 @@ export function progressOfNodes(
     return { ...done, endedAt: isEndKnown ? timestamp(times.ended + returnAllowance) : undefined };
   });
 }
+
+/** A forced drain gives its pods no time. */
+export const drainTimeoutOf = ({ settings }: RolloutNode): string | undefined =>
+  settings.isDrainForced === true ? '0s' : settings.drainTimeout;
 
 const isTracked = ({ record }: Pool, { name }: RolloutNode): boolean =>
   record?.progress?.tracked?.some((track) => track.name === name) === true;

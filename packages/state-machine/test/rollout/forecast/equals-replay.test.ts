@@ -64,6 +64,8 @@ const scenes = fc.record({
     maxLength: 2,
   }),
   markedPodOn: sometimes(fc.nat(2)),
+  /** Nodes with a pod that takes so many minutes to stop. */
+  slowPods: fc.array(fc.tuple(fc.nat(5), fc.constantFrom(20, 115)), { maxLength: 3 }),
   policy: policies,
   events: fc.array(events, { maxLength: 6 }),
 });
@@ -71,7 +73,7 @@ type Scene = typeof scenes extends fc.Arbitrary<infer T> ? T : never;
 
 const nodeName = (index: number): string => `node-${String(index + 1).padStart(2, '0')}`;
 
-function snapshotOf({ pool, workloads, markedPodOn }: Scene): PoolSnapshot {
+function snapshotOf({ pool, workloads, markedPodOn, slowPods }: Scene): PoolSnapshot {
   const status = { conditions: [{ type: 'Ready', status: 'True' }] } as const;
   const pods = workloads.flatMap(({ on }, app) =>
     on.map((index) => pod(`app-${app}-${index}`, nodeName(index), { metadata: { labels: { app: `app-${app}` } }, status })),
@@ -89,7 +91,10 @@ function snapshotOf({ pool, workloads, markedPodOn }: Scene): PoolSnapshot {
   }));
   const annotations = { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' };
   const marked = markedPodOn === undefined ? [] : [pod('job', nodeName(markedPodOn), { metadata: { annotations }, status })];
-  return { ...poolBeforeUpdate(pool), pods: [...pods, ...marked], budgets };
+  const slow = slowPods.map(([on, minutes], index) =>
+    pod(`slow-${index}`, nodeName(on), { spec: { terminationGracePeriodSeconds: 60 * minutes }, status }),
+  );
+  return { ...poolBeforeUpdate(pool), pods: [...pods, ...marked, ...slow], budgets };
 }
 
 const notReady = { status: { conditions: [{ type: 'Ready', status: 'False' }] } };
