@@ -4,7 +4,7 @@ import { controllerOf, groupBy, isTerminating, listed, podName } from '../object
 import { limit, list, map, object, readAs, text } from '../objects/shape.js';
 import { minute } from '../objects/time.js';
 import { staysBecause } from './pods.js';
-import type { DrainRisk } from './risks.js';
+import { type DrainRisk, runsToCompletion } from './risks.js';
 
 // A job is work that an eviction throws away: pods that run to completion, or that only work as a group.
 
@@ -28,12 +28,6 @@ export interface JobOfPod {
   readonly name: string;
   /** Labels that all its pods have. Empty if none is known. */
   readonly labels: Readonly<Record<string, string>>;
-}
-
-/** Only a controller of finite work creates pods that are not restarted when they succeed. */
-export function runsToCompletion(pod: Pod): boolean {
-  const kind = controllerOf(pod)?.kind;
-  return kind !== undefined && (String(kind).endsWith('Job') || (pod.spec?.restartPolicy ?? 'Always') !== 'Always');
 }
 
 /** Undefined for a pod that is simply replaced. */

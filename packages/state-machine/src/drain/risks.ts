@@ -3,7 +3,6 @@ import { durationText } from '@gardener-inplace/api/helpers';
 import { controllerOf } from '../objects/helpers.js';
 import { type DrainBlocker, evictionBlocker, lastingRefusal } from './budgets.js';
 import { graceOf } from './grace.js';
-import { runsToCompletion } from './jobs.js';
 import { doNotDisturbMark } from './pods.js';
 
 /** A pod that a drain will disrupt, or that will hold the drain up. */
@@ -126,6 +125,12 @@ const barePod: Check = (pod) => {
     help: 'save its work, or run it from a Deployment, StatefulSet or Job',
   };
 };
+
+/** Only a controller of finite work creates pods that are not restarted when they succeed. */
+export function runsToCompletion(pod: Pod): boolean {
+  const kind = controllerOf(pod)?.kind;
+  return kind !== undefined && (String(kind).endsWith('Job') || (pod.spec?.restartPolicy ?? 'Always') !== 'Always');
+}
 
 const singleReplica: Check = (pod, { replicasOf }) => {
   const [owner, replicas] = [controllerOf(pod), replicasOf(pod)];

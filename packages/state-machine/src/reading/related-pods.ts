@@ -2,9 +2,10 @@ import type { LabelSelector, Node, Pod, PodDisruptionBudget } from '@gardener-in
 import { allowedBy, indexBudgets, isServing } from '../drain/budgets.js';
 import { replicatedBy } from '../drain/check.js';
 import { indexPods } from '../drain/disruptions.js';
-import { isRunning, jobOf, runsToCompletion } from '../drain/jobs.js';
+import { isRunning, jobOf } from '../drain/jobs.js';
 import { indexTiedClaims, readVolumes } from '../drain/local-volumes.js';
 import { staysBecause } from '../drain/pods.js';
+import { runsToCompletion } from '../drain/risks.js';
 import { groupBy, own } from '../objects/helpers.js';
 import { failingPods } from '../rollout/health/nothing-starts.js';
 import { ownerOf, workloadNamed } from '../rollout/health/workloads.js';

@@ -4,7 +4,6 @@ import type { PoolPolicy } from '../policy/policy.js';
 import type { Rules } from '../policy/rules.js';
 import type { Call, CallAnswer } from './calls/types.js';
 import type { RolloutProgress } from './progress.js';
-import type { PoolWarning } from './report.js';
 import type { SetAsideNodes } from './set-aside.js';
 
 /** A node of the pool and how far the rollout has come with it. */
@@ -130,6 +129,14 @@ export type BlockerOfPolicy = Blocker<
   | 'OTHER_ZONE_FIRST'
 >;
 
+/** The `PoolWarning` about nodes that fit no window. */
+export interface WindowWarning {
+  readonly code: 'FITS_NO_WINDOW';
+  readonly detail: string;
+  readonly help: string;
+  readonly nodes: readonly string[];
+}
+
 export interface Starts {
   /** Names of the nodes to start now, in order. */
   readonly start: readonly string[];
@@ -145,7 +152,7 @@ export interface Starts {
   readonly soaking: readonly string[];
   /** When the answer changes even if no object does, RFC 3339. */
   readonly requeueAt: string | undefined;
-  readonly warnings?: readonly PoolWarning[];
+  readonly warnings?: readonly WindowWarning[];
   /** Includes `start`, so store it in the same write as the slots. Undefined once every node is done and has passed all checks. */
   readonly progress: RolloutProgress | undefined;
 }

@@ -10,8 +10,7 @@ import { millisecondsOf } from '../policy/policy.js';
 import { isAlwaysOpen, longestWindow, nextOpening, openSince, windowBlocker, windowTime } from '../policy/windows.js';
 import { estimateOf } from './policy-gates.js';
 import type { RolloutProgress } from './progress.js';
-import type { PoolWarning } from './report.js';
-import type { BlockerOfPolicy, NodeProgress, StartContext } from './start-types.js';
+import type { BlockerOfPolicy, NodeProgress, StartContext, WindowWarning } from './start-types.js';
 
 // The pool's gate (`outsideWindow`) allows for the time that any node takes. This one adds the grace periods of each node's pods.
 
@@ -105,7 +104,7 @@ export function windowTurns(context: Context, progress: RolloutProgress, nodes: 
 }
 
 /** One warning for all nodes that fit no window, until their drain is over. */
-export function windowWarnings(context: StartContext, progress: RolloutProgress): readonly PoolWarning[] {
+export function windowWarnings(context: StartContext, progress: RolloutProgress): readonly WindowWarning[] {
   const { fitsNone } = judgeWindows(context, progress);
   const nodes = context.nodes
     .filter((each) => (each.state === 'waiting' || each.isUntouched === true) && fitsNone(each))
