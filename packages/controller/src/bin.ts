@@ -26,7 +26,7 @@ async function run({ config, log, metrics, signal, clientOptions, serveProbes, d
 
   let cacheCheck = (): string | undefined => 'the rights are not checked yet';
   const url = await serveProbes({ healthz: { lease: () => elector?.check() }, readyz: { caches: () => cacheCheck() } });
-  await checkAccess({ control, target, namespace, log, signal });
+  await checkAccess({ control, target, namespace, policy, log, signal });
   if (signal.aborted) return 0;
   log.info({ url }, 'Probes started');
   // A standby replica has no caches, and counts as ready.

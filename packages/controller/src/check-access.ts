@@ -1,10 +1,14 @@
 import { type Clock, type KubeClient, type Logger, MissingAccessError, requireAccess } from '@gardener-inplace/kube-runtime';
+import type { PoolPolicy } from '@gardener-inplace/state-machine';
 import { controlAccess, targetAccess } from './access.js';
+import { callSecretAccess } from './calls/policy.js';
 
 export interface AccessCheck {
   readonly control: Pick<KubeClient, 'create'>;
   readonly target: Pick<KubeClient, 'create'>;
   readonly namespace: string;
+  /** Its checks and hooks may name Secrets. */
+  readonly policy?: PoolPolicy | undefined;
   readonly log: Pick<Logger, 'warn'>;
   /** Aborts at shutdown. Checks that it interrupts log no warning. */
   readonly signal?: AbortSignal | undefined;
@@ -19,15 +23,17 @@ const patienceMilliseconds = 120_000;
  *
  * @throws AggregateError of a MissingAccessError for each place where rights are missing.
  */
-export async function checkAccess({ control, target, namespace, log, signal, clock }: AccessCheck): Promise<void> {
+export async function checkAccess({ control, target, namespace, policy, log, signal, clock }: AccessCheck): Promise<void> {
   const onFailure = (err: unknown): void => log.warn({ err }, 'Waiting for the API server');
   const question = { signal, clock, patienceMilliseconds, onFailure };
-  const [machines, nodes] = await Promise.allSettled([
+  const results = await Promise.allSettled([
     requireAccess(control, controlAccess, { ...question, namespace }),
     requireAccess(target, targetAccess, question),
+    ...callSecretAccess(policy).map((secrets) => requireAccess(target, secrets.rules, { ...question, namespace: secrets.namespace })),
   ]);
   const missing: MissingAccessError[] = [];
-  for (const [clusterOf, result] of Object.entries({ machines, nodes })) {
+  for (const [at, result] of results.entries()) {
+    const clusterOf = at === 0 ? 'machines' : 'nodes';
     if (result.status === 'fulfilled') continue;
     if (result.reason instanceof MissingAccessError) missing.push(result.reason);
     else if (signal?.aborted !== true) log.warn({ err: result.reason, clusterOf }, 'Rights could not be checked');

@@ -1,6 +1,7 @@
 import { isRecord, parseVersion } from '@gardener-inplace/api';
 import { type ConfigProblem, type ConfigSchema, configTypes, defineConfig, readConfigFile } from '@gardener-inplace/kube-runtime';
 import { checkPolicy, policySchema, type PoolPolicy } from '@gardener-inplace/state-machine';
+import { commandProblems } from './calls/policy.js';
 
 /** The configuration file of `gardener-inplace-controller`. */
 export interface ControllerConfig {
@@ -55,6 +56,8 @@ export function* furtherProblems(config: unknown, prefix = ''): Generator<Config
   const checked = checkPolicy(isRecord(policy) ? policy : {});
   for (const { field, detail } of checked.ok ? [] : checked.errors)
     yield { path: `${prefix}policy.${field}`, detail, help: 'correct the policy' };
+  for (const { field, ...problem } of checked.ok ? commandProblems(checked.value) : [])
+    yield { path: `${prefix}policy.${field}`, ...problem };
 }
 
 const format = defineConfig<ControllerConfig>(schemaWith(controllerFields.policy), (config) => [...furtherProblems(config)]);

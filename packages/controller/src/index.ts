@@ -12,6 +12,7 @@
 
 export { agentSecretAccess, controlAccess, disruptionAccess, eventAccess, shootInfoAccess, targetAccess } from './access.js';
 export { applyDecision, type ApplyDecisionOptions, type ApplyDecisionResult } from './apply-decision.js';
+export { callSecretAccess } from './calls/policy.js';
 export { createEvictionMemory, type EvictionMemory } from './loop/eviction-memory.js';
 export { poolKey } from './machines/caches.js';
 export { controllerManifests, type ControllerManifestOptions, type ControllerManifests } from './manifests/controller-manifests.js';

@@ -17,16 +17,22 @@ const away = {
   create: (() => Promise.reject(new KubeError({ code: 0, reason: 'ClientNetwork', message: 'ECONNREFUSED' }))) as never,
 };
 
-async function check(control: ReturnType<typeof without>, target: ReturnType<typeof without>, clock = createManualClock()) {
+async function check(control: ReturnType<typeof without>, target: ReturnType<typeof without>, clock = createManualClock(), policy = {}) {
   const warned: unknown[] = [];
   const log = { warn: ({ clusterOf }: object & { readonly clusterOf?: string }) => void (clusterOf && warned.push(clusterOf)) };
-  const told = checkAccess({ control, target, namespace: 'shoot--dev--demo', log: log as never, clock }).then(
+  const told = checkAccess({ control, target, namespace: 'shoot--dev--demo', policy, log: log as never, clock }).then(
     () => 'nothing',
     describeStartFailure,
   );
   await clock.advance(600_000);
   return { told: await told, warned };
 }
+
+it('needs the right to get the Secrets of checks and hooks, in the cluster with the nodes', async () => {
+  const policy = { hooks: [{ name: 'chat', secret: 'ops/chat' }] };
+  expect((await check(without('get secrets'), without(), undefined, policy)).told).toBe('nothing');
+  expect((await check(without(), without('get secrets'), undefined, policy)).told).toMatch(/may not get secrets.*chat.* in namespace ops/);
+});
 
 describe('§12.5 rights that are missing are told before the controller begins', () => {
   it('those with the machines and those with the nodes at once, each with the rule that grants it', async () => {

@@ -12,6 +12,7 @@ import {
   type ReconcileReport,
   runController,
 } from '@gardener-inplace/kube-runtime';
+import { createPoolCalls, type PoolCallOptions, type PoolCalls } from '../calls/pool-calls.js';
 import type { PodReader } from './cached-objects.js';
 import { type ClusterCaches, createClusterCaches, type Enqueue, followCluster } from './cluster-caches.js';
 import type { Driver } from './driver.js';
@@ -38,6 +39,8 @@ export interface LoopOptions {
   readonly syncTimeoutMilliseconds?: number | undefined;
   /** Called once if PersistentVolumes may not be read. The loop works without them. */
   readonly onVolumesRefused: (error: unknown) => void;
+  /** For checks and hooks. */
+  readonly calling?: Pick<PoolCallOptions, 'allowCommands' | 'describeTarget' | 'onAnswer'> | undefined;
   readonly onReconciled?: ((report: ReconcileReport) => void) | undefined;
   /** Called once when the caches start, with a check for a readiness probe. */
   readonly onWatching?: ((check: () => string | undefined) => void) | undefined;
@@ -47,6 +50,7 @@ export interface LoopOptions {
 export interface Loop extends Pick<LoopOptions, 'target' | 'log' | 'clock'> {
   readonly caches: ClusterCaches;
   readonly evictions: EvictionMemory;
+  readonly calls: PoolCalls;
   readonly metrics: PoolMetrics | undefined;
   readonly enqueue: Enqueue;
   /** Whether the pool was enqueued since the last call. If not, it is reconciled only because its plan asked for that. */
@@ -55,7 +59,7 @@ export interface Loop extends Pick<LoopOptions, 'target' | 'log' | 'clock'> {
   readonly onWatchFailure: (error: unknown) => void;
   /** Adds a cache of the driver's own, before `run`. The loop starts it, waits for it, and tracks writes to this resource in it. */
   addCache<T extends KubeObject>(name: string, plural: string, cache: Informer<T>): Informer<T>;
-  /** Resolves when all work has stopped. `signal` lets running reconciles finish; `cancelled` aborts them. */
+  /** Resolves when all work has stopped. `signal` lets running reconciles finish; `cancelled` aborts them. Both abort calls. */
   run(driver: Driver, signal: AbortSignal, cancelled?: AbortSignal): Promise<void>;
 }
 
@@ -86,6 +90,14 @@ export function createLoop(options: LoopOptions): Loop {
   const writtenTo: Record<string, Informer<KubeObject>> = { [resources.nodes.plural]: caches.nodes };
   const evictions = createEvictionMemory(() => new Date(clock.now()));
   const poolMetrics = metrics && createPoolMetrics(metrics);
+  const calls = createPoolCalls({
+    ...options.calling,
+    target,
+    clock,
+    log,
+    enqueue,
+    count: (...answer) => poolMetrics?.countCall(...answer),
+  });
 
   async function run(driver: Driver, signal: AbortSignal, cancelled?: AbortSignal): Promise<void> {
     running = driver;
@@ -95,6 +107,8 @@ export function createLoop(options: LoopOptions): Loop {
     const watches = Object.values(informers).map((informer) => informer.start(watching.signal));
     options.onWatching?.(informerCheck(informers));
     const trackWrites = createPoolWrites(writtenTo, clock);
+    const stopCalls = (): void => void calls.stop();
+    for (const each of [signal, cancelled]) each?.addEventListener('abort', stopCalls);
     try {
       await runController({
         name: 'pool',
@@ -118,10 +132,11 @@ export function createLoop(options: LoopOptions): Loop {
       });
     } finally {
       watching.abort();
-      await Promise.all(watches);
+      for (const each of [signal, cancelled]) each?.removeEventListener('abort', stopCalls);
+      await Promise.all([...watches, calls.stop()]);
     }
   }
 
   const addCache: Loop['addCache'] = (name, plural, cache) => (informers[name] = writtenTo[plural] = cache);
-  return { target, log, clock, caches, evictions, metrics: poolMetrics, enqueue, takeChange, onWatchFailure, addCache, run };
+  return { target, log, clock, caches, evictions, calls, metrics: poolMetrics, enqueue, takeChange, onWatchFailure, addCache, run };
 }

@@ -11,6 +11,7 @@ import {
   systemClock,
 } from '@gardener-inplace/kube-runtime';
 import type { Decision, PoolPolicy } from '@gardener-inplace/state-machine';
+import { refuseCommands } from '../calls/policy.js';
 import { createPlanPodReader } from '../loop/cached-objects.js';
 import { createLoop } from '../loop/loop.js';
 import { type Caches, createCaches } from './caches.js';
@@ -69,11 +70,17 @@ export class RivalControllerError extends Error {
  *
  * @param cancelled abort it when leadership is lost, to cancel running reconciles at once.
  * @throws RivalControllerError if machine-controller-manager is running in the namespace; KubeError if its Leases cannot be read at
- * startup, in 15 attempts.
+ * startup, in 15 attempts; TypeError if a check or hook is a command.
  * @example await runPoolController({ control: client, namespace: 'shoot--dev--demo', log }, signal);
  */
 export async function runPoolController(options: ControllerOptions, signal: AbortSignal, cancelled?: AbortSignal): Promise<void> {
   const { control, target = control, namespace, log, clock = systemClock, policy = {}, recorder, metrics } = options;
+  const policyOf = (pool: string): PoolPolicy => {
+    const found = typeof policy === 'function' ? policy(pool) : policy;
+    refuseCommands('runPoolController', found);
+    return found;
+  };
+  if (typeof policy !== 'function') refuseCommands('runPoolController', policy);
   const stopping = new AbortController();
   const stop = (): void => stopping.abort();
   signal.addEventListener('abort', stop, { once: true });
@@ -94,7 +101,7 @@ export async function runPoolController(options: ControllerOptions, signal: Abor
     caches,
     kubernetesVersion,
     recorder,
-    policyOf: typeof policy === 'function' ? policy : () => policy,
+    policyOf,
     isMachineControllerRunning: guard.isMachineControllerRunning,
     reportUnmanaged: createUnmanagedReporter(caches, { log, clock, recorder, metrics }),
     onDecision: options.onDecision,

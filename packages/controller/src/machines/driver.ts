@@ -1,9 +1,11 @@
+import { resources } from '@gardener-inplace/api';
 import { type EventRecorder, readReplicas } from '@gardener-inplace/kube-runtime';
 import {
   agentSecretOf,
   awaitedWorkloads,
   type CheckedSnapshot,
   type Decision,
+  dueCalls,
   needsChecksum,
   type Phase,
   planPool,
@@ -12,6 +14,7 @@ import {
   requeueAfter,
   viewPool,
 } from '@gardener-inplace/state-machine';
+import type { Answers } from '../calls/runner.js';
 import { nodeNameOf } from '../loop/cluster-caches.js';
 import { type Driver, nothingToDo, type Plan } from '../loop/driver.js';
 import { recordEvents } from '../loop/events.js';
@@ -41,6 +44,7 @@ interface Pass {
   readonly key: string;
   readonly policy: PoolPolicy;
   readonly now: Date;
+  readonly answers: Answers;
   readonly reportAgain: number | undefined;
   readonly signal: AbortSignal;
 }
@@ -62,7 +66,7 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): Driver
     // An embedder's function is only asked about pools that exist.
     const policy = caches.deployments.byIndex(index.pool, key).some(({ isInPlace }) => isInPlace) ? options.policyOf(key) : {};
     const shootInfo = policy.window === 'shoot' ? await readShootInfo(signal) : undefined;
-    const now = new Date(clock.now());
+    const [now, answers] = [new Date(clock.now()), loop.calls.answers(key)];
     const objects = snapshotOf(caches, key, {
       evictions: loop.evictions.answers(now),
       needsOtherPods: policy.waitForPods === true,
@@ -71,27 +75,28 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): Driver
     });
     if (objects === undefined) {
       loop.metrics?.countNodes(key, []);
+      loop.calls.follow(key, [], answers);
       active.delete(key);
       return nothingToDo(reportAgain);
     }
     const secret = needsChecksum(objects) ? agentSecretOf(objects) : undefined;
     const checksum = secret && (await agentSecrets.checksumOf(secret, signal));
-    const pool = readSnapshot({ ...objects, shootInfo, ...(checksum !== undefined && { expected: { checksum } }) });
-    return planOf(pool, { key, policy, now, reportAgain, signal });
+    const pool = readSnapshot({ ...objects, shootInfo, answers, ...(checksum !== undefined && { expected: { checksum } }) });
+    return planOf(pool, { key, policy, now, answers, reportAgain, signal });
   }
 
-  async function decide(pool: CheckedSnapshot, { policy, now, signal }: Pass): Promise<readonly Decision[]> {
+  async function withReplicas(pool: CheckedSnapshot, { policy, signal }: Pass): Promise<CheckedSnapshot> {
     // Reading a snapshot again would forget that a deployment is unreadable.
-    if (pool.isUnclear) return [];
-    const awaited = policy.waitForPods === true ? awaitedWorkloads(pool) : [];
-    if (awaited.length === 0) return planPool(pool, policy, now);
-    return planPool(readSnapshot({ ...pool.snapshot, replicas: await readReplicas(target, awaited, { signal }) }), policy, now);
+    const awaited = policy.waitForPods === true && !pool.isUnclear ? awaitedWorkloads(pool) : [];
+    return awaited.length === 0 ? pool : readSnapshot({ ...pool.snapshot, replicas: await readReplicas(target, awaited, { signal }) });
   }
 
   async function planOf(pool: CheckedSnapshot, pass: Pass): Promise<Plan> {
-    const { key, now } = pass;
+    const { key, policy, now } = pass;
     const { snapshot } = pool;
-    const decisions = await decide(pool, pass);
+    const complete = await withReplicas(pool, pass);
+    const decisions = pool.isUnclear ? [] : planPool(complete, policy, now);
+    const unstored = new Set(decisions.filter(writesDeployment));
     const pauses = decisions.map(statusPace.waitFor);
     const due = decisions.filter((_, at) => pauses[at] === 0);
     const replan = async (live: LiveRead): Promise<Plan> => {
@@ -99,6 +104,7 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): Driver
       return planOf(readSnapshot({ ...snapshot, nodes, ...pods }), pass);
     };
     const onApplied = (decision: Decision): void => {
+      unstored.delete(decision);
       statusPace.written(decision);
       if (recorder !== undefined) recordEvents(recorder, decision, snapshot);
       options.onDecision?.(key, decision);
@@ -107,6 +113,7 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): Driver
       reliesOn: { nodes: decisions.flatMap(({ reliesOn = [] }) => reliesOn), replan },
       begin: () => due.map((decision) => ({ ...decision, onApplied: () => onApplied(decision) })),
       end(refusals) {
+        if (unstored.size === 0 && !pool.isUnclear) loop.calls.follow(key, dueCalls(complete, policy, now), pass.answers);
         if (due.length > 0 && refusals.length === 0) return 0;
         if (key !== orphanedSetsKey) loop.metrics?.countNodes(key, phasesOf(pool));
         if (refusals.length > 0) return undefined;
@@ -126,6 +133,10 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): Driver
     poolsOfBudget: () => [...active],
   };
 }
+
+/** The pool record is an annotation of a deployment. */
+const writesDeployment = ({ writes }: Decision): boolean =>
+  writes.some((write) => write.resource.plural === resources.machineDeployments.plural && write.verb === 'patch' && !write.subresource);
 
 function phasesOf(pool: CheckedSnapshot): readonly Phase[] {
   const { members, record } = viewPool(pool);

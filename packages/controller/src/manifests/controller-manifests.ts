@@ -16,6 +16,7 @@ import {
   targetAccess,
   workloadAccess,
 } from '../access.js';
+import { callSecretAccess } from '../calls/policy.js';
 import { type ControllerConfig, controllerFields, furtherProblems } from '../config.js';
 
 /** Options of `controllerManifests`. */
@@ -97,6 +98,7 @@ export function controllerManifests(options: ControllerManifestOptions): Control
       namespace: 'kube-system',
       rules: config.policy?.window === 'shoot' ? shootInfoAccess : [],
     }),
+    ...callSecretAccess(config.policy).flatMap((access) => accessManifests({ program, name: `${bindingName}:calls`, subject, ...access })),
   ];
   const file = target === undefined ? config : { ...config, targetKubeconfig: `${targetFolder}/kubeconfig` };
   const workload = programManifests({

@@ -10,6 +10,8 @@ import {
 } from '@gardener-inplace/kube-runtime';
 import {
   awaitedWorkloads,
+  type Call,
+  type CallAnswer,
   conductorLease,
   type ConductorPlan,
   type ConductorSnapshot,
@@ -22,6 +24,7 @@ import {
   readConductorRecord,
   runningPolicyWrites,
 } from '@gardener-inplace/state-machine';
+import { refuseCommands } from '../calls/policy.js';
 import type { NodePoolPlanner } from './planner.js';
 import { isLabel } from './reader.js';
 import { runNodePool } from './run.js';
@@ -34,9 +37,13 @@ export interface ConductorOptions {
   readonly pool: string;
   /** The limit and the rollout policy. Default: one node at a time. */
   readonly policy?: PoolPolicy | undefined;
+  /** Whether checks and hooks may be commands. They run as this process, so set it only if you trust the policy. Default: false. */
+  readonly allowCommands?: boolean | undefined;
+  /** Returns what the nodes are updated to, which a conductor cannot see. It is asked before each hook. Default: hooks get no target. */
+  readonly describeTarget?: (() => Promise<string | undefined>) | undefined;
   /** Whether to end with this plan. Default: never, so the pool is rolled whenever it has candidates. */
   readonly isFinal?: ((plan: ConductorPlan) => boolean) | undefined;
-  /** Applies one plan without storing anything, and retries nothing. `server` sends the writes as dry runs. Default: off. */
+  /** Applies one plan without storing, calling or retrying anything. `server` sends the writes as dry runs. Default: off. */
   readonly dryRun?: 'client' | 'server' | undefined;
   /** Pass a `createServerClock()` so that a wrong clock cannot shorten a soak. Default: the system clock. */
   readonly clock?: Clock | undefined;
@@ -57,6 +64,11 @@ export interface ConductorOptions {
   readonly onWrite?: ((write: ConductorWrite) => void) | undefined;
   /** Called when a plan has been applied completely. The snapshot holds only the objects that concern the pool. */
   readonly onApplied?: ((plan: ConductorPlan, snapshot: ConductorSnapshot) => void) | undefined;
+  /**
+   * Called after each hook, and when a check fails, fails differently or passes again. `output` is the end of what a failed command has
+   * printed, and may hold secrets.
+   */
+  readonly onAnswer?: ((call: Call, answer: CallAnswer, output: string | undefined) => void) | undefined;
   /** Called with a sentence about trouble that the conductor waits out or works around. The same one may come many times. */
   readonly onWarning?: ((text: string) => void) | undefined;
 }
@@ -74,6 +86,7 @@ export async function runConductor(options: ConductorOptions, signal: AbortSigna
   const { pool, dryRun = 'client' } = options;
   if (pool === '' || !isLabel([marks.pool, pool])) throw new TypeError('runConductor: "pool" must be the name of one pool.');
   if (dryRun !== 'client' && dryRun !== 'server') throw new TypeError('runConductor: "dryRun" must be "client" or "server".');
+  if (options.allowCommands !== true) refuseCommands('runConductor', options.policy ?? {}, 'use a url instead, or set "allowCommands"');
   return runNodePool(manualPlanner(options), options, signal);
 }
 
@@ -90,11 +103,14 @@ const manualPlanner = ({ target, pool, policy = {} }: ConductorOptions): NodePoo
   policy,
   labels: { [marks.pool]: pool },
   lease: conductorLease(pool),
-  async plan(objects, { now, isFirst, isAfterGap, skipped, signal }) {
+  async plan(objects, { now, isFirst, isAfterGap, skipped, answers, signal }) {
     const replicas = await readReplicas(target, awaitedWorkloads(objects), { signal });
-    const snapshot = { ...objects, pool, isAfterGap, replicas, unwritable: Object.fromEntries(skipped) };
+    const snapshot = { ...objects, pool, isAfterGap, replicas, answers, unwritable: Object.fromEntries(skipped) };
     const plan = planConductor(snapshot, policy, now);
     const forPolicy = isFirst ? runningPolicyWrites(snapshot, plan, policy) : [];
+    // The plan still waits for the checks and hooks that this write takes out of the record.
+    if (forPolicy.length > 0 && plan.blocker?.code === 'CHECK_MISSING')
+      return { snapshot, plan: { ...plan, writes: forPolicy, blocker: undefined, requeueAt: now.toISOString() } };
     return { snapshot, plan: { ...plan, writes: [...forPolicy, ...plan.writes] } };
   },
   kindOf: ({ purpose }) => kinds[purpose],

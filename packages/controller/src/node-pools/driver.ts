@@ -1,6 +1,7 @@
 import { resources } from '@gardener-inplace/api';
 import { systemClock } from '@gardener-inplace/kube-runtime';
 import type { Decision, Write } from '@gardener-inplace/state-machine';
+import type { Answers } from '../calls/runner.js';
 import { type Driver, nothingToDo, type Plan, type Step } from '../loop/driver.js';
 import { find } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
@@ -11,6 +12,8 @@ import { createNodePoolReader, type NodePoolObjects } from './reader.js';
 
 interface Hooks<P extends NodePoolPlan, S> {
   readonly isFinal: (plan: P) => boolean;
+  /** Nothing is stored, so no check or hook is called. */
+  readonly isDryRun: boolean;
   /** Called before the first write, and again after a rejection. */
   readonly onStart: (planned: Planned<P, S>) => Promise<void> | void;
   readonly onPlan: (planned: Planned<P, S>) => void;
@@ -28,6 +31,7 @@ interface Hooks<P extends NodePoolPlan, S> {
 interface Pass {
   /** Stands for all that the pass has polled. */
   readonly version: string;
+  readonly answers: Answers | undefined;
   readonly signal: AbortSignal;
 }
 
@@ -71,6 +75,7 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, plan
       skipped: faulty.skipped(),
       otherNodes: reader.otherNodes,
       evictions: loop.evictions.answers(now),
+      answers: options.isDryRun ? undefined : loop.calls.answers(pool),
     };
     const decide = async (objects: NodePoolObjects): Promise<Planned<P, S>> => ({
       objects,
@@ -82,7 +87,7 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, plan
       return nothingToDo(0);
     }
     const preview = isAfterGap ? undefined : await decide(cached);
-    const pass = { version, signal };
+    const pass = { version, answers: facts.answers, signal };
     if (preview !== undefined && isIdle(preview.plan) && !isFinal(preview.plan)) return planOf(preview, false, pass);
     const listed = await decide(await reader.withLiveNodes(cached, signal));
     return {
@@ -94,7 +99,7 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, plan
     };
   }
 
-  function planOf(planned: Planned<P, S>, isLive: boolean, { version, signal }: Pass): Plan {
+  function planOf(planned: Planned<P, S>, isLive: boolean, { version, answers, signal }: Pass): Plan {
     const { state, requeueAt, writes, decisions = [] } = planned.plan;
     let written = 0;
     const requiredStep = (write: P['writes'][number]): Step => {
@@ -114,11 +119,14 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, plan
         if (written < writes.length) return undefined;
         lastApplied = systemClock.now();
         if (state === 'done') reader.ignoreWorkloads();
+        if (answers !== undefined) loop.calls.follow(pool, planned.plan.calls ?? [], answers);
         options.onApplied(planned);
         if (refusals.length > 0) return undefined;
         if (isLive && isFinal(planned.plan) && (await isOnCurrentLease(planned, signal))) options.onFinal(planned.plan);
         // A refused eviction changes no object, but the next plan has to see it.
         if (decisions.length > 0) return 0;
+        // A hook is called only once the stored record says that it is due.
+        if (planner.policy.hooks?.length && writes.some(isRecordWrite)) return 0;
         // A status report frees the slot of a skipped node, but does not count as a change.
         const lifetime = faulty.skipped().size > 0 ? pollMilliseconds : resyncMilliseconds;
         const until = Math.min(clock.now() + lifetime, requeueAt === undefined ? Infinity : Date.parse(requeueAt));

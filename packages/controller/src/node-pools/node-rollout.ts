@@ -15,6 +15,7 @@ import {
   type PoolPolicy,
   type Write,
 } from '@gardener-inplace/state-machine';
+import { refuseCommands } from '../calls/policy.js';
 import type { ConductorOptions } from './conductor.js';
 import { isOver } from './observe.js';
 import type { NodePoolPlan, NodePoolPlanner } from './planner.js';
@@ -22,7 +23,10 @@ import { hasLabels, isLabel } from './reader.js';
 import { runNodePool } from './run.js';
 
 /** The nodes that `runNodeRollout` updates, what to, and where it keeps its record. The inherited options are those of a conductor. */
-export interface NodeRolloutOptions extends Pick<ConductorOptions, 'clock' | 'recorder' | 'metrics' | 'onWatching' | 'onWarning'> {
+export interface NodeRolloutOptions extends Pick<
+  ConductorOptions,
+  'clock' | 'recorder' | 'metrics' | 'onWatching' | 'onAnswer' | 'onWarning'
+> {
   /** API server that holds Nodes and Pods. */
   readonly client: KubeClient;
   /** A node with all of these labels belongs to the pool. At least one is required. Pools must not overlap. */
@@ -67,16 +71,17 @@ const updatingAnnotation = 'inplace.gardener.cloud/nodes-updating';
  */
 export async function runNodeRollout(options: NodeRolloutOptions, signal: AbortSignal): Promise<NodesPlan | undefined> {
   requireOptions('runNodeRollout', options, ['client', 'labels', 'lease', 'target']);
-  const { client, labels, lease, clock, recorder, metrics, onWatching, onWarning, isFinal, onApplied } = options;
+  const { client, labels, lease, clock, recorder, metrics, onWatching, onAnswer, onWarning, isFinal, onApplied } = options;
   requireOptions('runNodeRollout: lease', lease, ['namespace', 'name']);
   if (!isRecord(labels) || !Object.entries(labels).every(isLabel))
     throw new TypeError('runNodeRollout: "labels" must map label keys to label values, such as { pool: "metal" }.');
   if (Object.keys(labels).length === 0) throw new TypeError('runNodeRollout: "labels" is empty, which would select every node.');
   if (Object.hasOwn(labels, marks.pool)) throw new TypeError(`runNodeRollout: Gardener updates ${marks.pool} pools; use runConductor.`);
+  refuseCommands('runNodeRollout', options.policy ?? {});
   const last = await runNodePool(
     nodesPlanner(options),
     {
-      ...{ target: client, clock, recorder, metrics, onWatching, onWarning },
+      ...{ target: client, clock, recorder, metrics, onWatching, onAnswer, onWarning },
       isFinal: ({ source }) => isFinal?.(source) ?? false,
       onApplied({ source }, snapshot) {
         for (const { detail, help } of source.warnings) onWarning?.(`${detail}; ${help}`);
@@ -102,13 +107,22 @@ function nodesPlanner(options: NodeRolloutOptions): NodePoolPlanner<RolloutPlan,
     policy,
     settings,
     followsLeavers: true,
-    async plan({ lease, ...objects }, { now, skipped, evictions, otherNodes, signal }) {
+    async plan({ lease, ...objects }, { now, skipped, evictions, answers, otherNodes, signal }) {
       const matched = objects.nodes.filter((node) => hasLabels(node, labels));
       const nodes = matched.filter((node) => !isGardeners(node));
       const others = new Map([...otherNodes(), ...objects.nodes].map((node) => [nameOf(node), node]));
       const stored = { record: annotationOf(lease, recordAnnotation), pods: objects.pods };
       const replicas = await readReplicas(client, awaitedWorkloads(stored), { signal });
-      const snapshot = { ...objects, ...stored, ...settings(), nodes, otherNodes: [...others.values()], evictions, replicas };
+      const snapshot = {
+        ...objects,
+        ...stored,
+        ...settings(),
+        nodes,
+        otherNodes: [...others.values()],
+        evictions,
+        replicas,
+        ...(answers && { answers }),
+      };
       const { target } = snapshot;
       const writable: Gate = (node) =>
         skipped.has(nameOf(node)) ? { code: 'NODES_SKIPPED', cause: skipped.get(nameOf(node))! } : undefined;

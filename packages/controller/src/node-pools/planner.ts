@@ -1,6 +1,7 @@
 import type { Node } from '@gardener-inplace/api';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import type { ConductorNode, ConductorPlan, Decision, DecisionKind, EvictionAnswer, Write } from '@gardener-inplace/state-machine';
+import type { Answers } from '../calls/runner.js';
 import type { NodePoolObjects, NodePoolSource } from './reader.js';
 
 /**
@@ -21,7 +22,7 @@ export interface NodePoolPlanner<Plan extends NodePoolPlan, Snapshot> extends No
 }
 
 /** What the loop reads of a plan. */
-export interface NodePoolPlan extends Pick<ConductorPlan, 'state' | 'reliesOn' | 'requeueAt'> {
+export interface NodePoolPlan extends Pick<ConductorPlan, 'state' | 'reliesOn' | 'requeueAt' | 'calls'> {
   /** Sent in order, up to the first refusal. */
   readonly writes: readonly Write[];
   /** Sent once all `writes` are accepted. They are independent of each other. */
@@ -43,6 +44,8 @@ export interface PassFacts {
   readonly otherNodes: () => readonly Node[];
   /** The answers to recent evictions, by pod UID. */
   readonly evictions: Readonly<Record<string, EvictionAnswer>>;
+  /** The latest answers of checks and hooks. Undefined if none are called. */
+  readonly answers: Answers | undefined;
   readonly signal: AbortSignal;
 }
 

@@ -11,7 +11,7 @@ import {
 } from '@gardener-inplace/kube-runtime';
 import type { Decision, NodeObjects } from '@gardener-inplace/state-machine';
 import { createDrainCheckPodReader } from '../loop/cached-objects.js';
-import { createLoop } from '../loop/loop.js';
+import { createLoop, type LoopOptions } from '../loop/loop.js';
 import type { Refusal } from '../loop/perform.js';
 import { createNodePoolDriver, isRecordWrite } from './driver.js';
 import { createObserver } from './observe.js';
@@ -22,7 +22,7 @@ import { drainCheckObjects } from './reader.js';
 type ObjectsOf = (nodes: readonly string[]) => NodeObjects;
 
 /** `ConductorOptions` describes them. */
-export interface NodePoolOptions<P extends NodePoolPlan, S> {
+export interface NodePoolOptions<P extends NodePoolPlan, S> extends NonNullable<LoopOptions['calling']> {
   readonly target: KubeClient;
   readonly isFinal?: ((plan: P) => boolean) | undefined;
   readonly dryRun?: 'client' | 'server' | undefined;
@@ -52,7 +52,7 @@ export async function runNodePool<P extends NodePoolPlan, S>(
   options: NodePoolOptions<P, S>,
   signal: AbortSignal,
 ): Promise<P | undefined> {
-  const { dryRun, clock = systemClock, metrics, onWarning = () => undefined } = options;
+  const { dryRun, clock = systemClock, metrics, allowCommands, describeTarget, onWarning = () => undefined } = options;
   const stopping = new AbortController();
   const stop = (): void => stopping.abort();
   let end: { readonly plan: P } | { readonly error: unknown } | undefined;
@@ -102,6 +102,15 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     waitOut(missing, `${detail}; ${help}`, why);
   }
 
+  /** It is called outside a reconcile, where an error would end the process. */
+  const onAnswer: typeof options.onAnswer = (...answered) => {
+    try {
+      options.onAnswer?.(...answered);
+    } catch (error) {
+      endWith({ error });
+    }
+  };
+
   const loop = createLoop({
     target: withCompleteWrites(options.target, dryRun),
     readPod: createDrainCheckPodReader(),
@@ -109,6 +118,7 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     clock,
     metrics,
     settleMilliseconds,
+    calling: { allowCommands, describeTarget, onAnswer },
     // The outage decides when to give up.
     syncTimeoutMilliseconds: Infinity,
     onVolumesRefused: () => onWarning('may not list PersistentVolumes, so pods that are tied to their node are not noticed'),
@@ -118,6 +128,7 @@ export async function runNodePool<P extends NodePoolPlan, S>(
   const objectsOf: ObjectsOf = (nodes) => drainCheckObjects(loop.caches, nodes);
   const driver = createNodePoolDriver(loop, planner, {
     isFinal: options.isFinal ?? (() => false),
+    isDryRun: dryRun !== undefined,
     onStart: ({ plan }) => options.onStart?.(plan, objectsOf),
     onPlan({ plan, objects }) {
       hasSeenLease ||= objects.lease !== undefined;

@@ -1,0 +1,13 @@
+/**
+ * Why a call did not pass. The message is stored and shown, so it is always a phrase of ours: it never quotes an address, a query, a
+ * credential, or what a server or a library said.
+ */
+export class CallFailure extends Error {
+  override readonly name = 'CallFailure';
+}
+
+/** The code of a system error in parentheses, such as ` (ECONNREFUSED)`. Its message would name the host or the path. */
+export function codeOf(error: unknown): string {
+  const { code } = (error ?? {}) as { readonly code?: unknown };
+  return typeof code === 'string' && /^[A-Z][A-Z\d_]{1,50}$/.test(code) ? ` (${code})` : '';
+}

@@ -1,0 +1,41 @@
+import { groupBy } from '@gardener-inplace/api/helpers';
+import type { AccessRule } from '@gardener-inplace/kube-runtime';
+import type { PoolPolicy } from '@gardener-inplace/state-machine';
+
+type Actions = Pick<PoolPolicy, 'checks' | 'hooks'>;
+
+/** A program that runs unattended runs no commands: the right to edit its configuration must not be the right to run code as it. */
+export const commandProblems = (policy: Actions): readonly { readonly field: string; readonly detail: string; readonly help: string }[] =>
+  (['checks', 'hooks'] as const).flatMap((key) =>
+    (Array.isArray(policy[key]) ? policy[key] : []).flatMap(({ command }: { readonly command?: unknown }, at) =>
+      command === undefined
+        ? []
+        : {
+            field: `${key}[${at}].command`,
+            detail: 'is allowed only for kubectl inplace roll in a terminal or pipeline',
+            help: 'use a url instead',
+          },
+    ),
+  );
+
+/** @throws TypeError if a check or hook is a command. */
+export function refuseCommands(caller: string, policy: Actions, help?: string): void {
+  const [first] = commandProblems(policy);
+  if (first !== undefined) throw new TypeError(`${caller}: policy.${first.field} ${first.detail}; ${help ?? first.help}.`);
+}
+
+/**
+ * Permissions to read exactly the Secrets that the checks and hooks of a policy name, by namespace of the cluster with the nodes.
+ *
+ * @example callSecretAccess({ hooks: [{ name: 'chat', secret: 'ops/chat' }] }); // may get Secret chat in the namespace ops
+ */
+export function callSecretAccess({ checks = [], hooks = [] }: PoolPolicy = {}): readonly {
+  readonly namespace: string;
+  readonly rules: readonly AccessRule[];
+}[] {
+  const references = [...new Set([...checks, ...hooks].flatMap(({ secret }) => secret ?? []))].sort().map((each) => each.split('/'));
+  return [...groupBy(references, ([namespace = '']) => namespace)].map(([namespace, found]) => ({
+    namespace,
+    rules: [{ apiGroups: [''], resources: ['secrets'], resourceNames: found.map(([, name = '']) => name), verbs: ['get'] }],
+  }));
+}

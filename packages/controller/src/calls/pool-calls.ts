@@ -1,0 +1,56 @@
+import type { Clock, Logger } from '@gardener-inplace/kube-runtime';
+import type { Call, CallAnswer } from '@gardener-inplace/state-machine';
+import { type Caller, makeCall } from './make-call.js';
+import { type Answers, type CallRunner, createCallRunner } from './runner.js';
+
+/** The checks and hooks of all pools of a loop. The methods are those of `CallRunner`, by the pool's key in the work queue. */
+export interface PoolCalls {
+  answers(pool: string): Answers;
+  follow(pool: string, calls: readonly Call[], seen: Answers): void;
+  stop(): Promise<void>;
+}
+
+export interface PoolCallOptions extends Caller {
+  readonly clock: Clock;
+  readonly log: Pick<Logger, 'info' | 'warn'>;
+  readonly enqueue: (pool: string) => void;
+  /** Called for every answer. */
+  readonly count: (pool: string, call: Call, isOk: boolean) => void;
+  /** Called for the answers that are logged. */
+  readonly onAnswer?: ((call: Call, answer: CallAnswer, output: string | undefined) => void) | undefined;
+}
+
+const messages = { check: ['Check failed', 'Check passes again'], hook: ['Hook failed', 'Hook called'] } as const;
+
+export function createPoolCalls(options: PoolCallOptions): PoolCalls {
+  const { clock, log } = options;
+  const runners = new Map<string, CallRunner>();
+  let isStopped = false;
+
+  const createRunner = (pool: string): CallRunner =>
+    createCallRunner({
+      clock,
+      // The key of a pool with Machines begins with its namespace.
+      make: (call, signal) => makeCall({ ...call, pool: pool.slice(pool.indexOf('/') + 1) }, options, signal),
+      enqueue: () => options.enqueue(pool),
+      onAnswer(call, answer, { isNews, output }) {
+        const [{ kind, name, when, node }, { isOk, detail }] = [call, answer];
+        options.count(pool, call, isOk);
+        if (!isNews) return;
+        log[isOk ? 'info' : 'warn']({ pool, [kind]: name, when, node, detail }, messages[kind][isOk ? 1 : 0]);
+        options.onAnswer?.(call, answer, output);
+      },
+    });
+
+  return {
+    answers: (pool) => runners.get(pool)?.answers() ?? {},
+    follow(pool, calls, seen) {
+      if (!isStopped && calls.length > 0 && !runners.has(pool)) runners.set(pool, createRunner(pool));
+      runners.get(pool)?.follow(calls, seen);
+    },
+    async stop() {
+      isStopped = true;
+      await Promise.all([...runners.values()].map((runner) => runner.stop()));
+    },
+  };
+}
