@@ -11,27 +11,44 @@ import type { Cluster } from './cluster.js';
  * A pool is left out if its Secret cannot be read.
  */
 export async function readConfiguredVersions(
-  { target, options }: Cluster,
+  cluster: Cluster,
   nodes: readonly Node[],
   isAsked: (pool: string) => boolean,
 ): Promise<ReadonlyMap<string, ConfiguredVersions>> {
   const pools = nodePools({ nodes }).filter(({ name, members }) => isAsked(name) && members.every(({ phase }) => phase !== 'Idle'));
-  const entries = pools.map(async ({ name: pool, members }) => {
-    const [name, other] = new Set(members.map(({ node }) => node.metadata?.labels?.[marks.nodeAgentSecretName]));
-    if (name === undefined || other !== undefined) return [];
-    try {
-      const secret = await target.get<Secret>(resources.secrets, { namespace: 'kube-system', name }, options);
-      const checksum = secret.metadata?.annotations?.[marks.secretChecksum];
-      // gardenlet may write the config after the template. Until then it is the one that waiting nodes have applied.
-      if (members.some(({ phase, node }) => phase === 'Candidate' && node.metadata?.annotations?.[marks.appliedChecksum] === checksum))
-        return [];
-      return [[pool, await versionsIn(secret)] as const];
-    } catch (error) {
-      if (!options.signal?.aborted && (isKubeError(error) || error instanceof Problem)) return [];
-      throw error;
-    }
+  const entries = pools.map(async (pool) => {
+    const versions = await versionsOf(cluster, pool);
+    return versions === undefined ? [] : [[pool.name, versions] as const];
   });
   return new Map((await Promise.all(entries)).flat());
+}
+
+/** What the pool's agents are to install, such as `kubelet 1.36.2, OS 1592.4.0`. Undefined if their Secret cannot be read. */
+export async function describeTarget(cluster: Cluster, nodes: readonly Node[], name: string): Promise<string | undefined> {
+  const pool = nodePools({ nodes }).find((each) => each.name === name);
+  const { kubelet, os } = (pool && (await versionsOf(cluster, pool))) ?? {};
+  // The text reaches the commands of hooks.
+  const part = (label: string, version = ''): readonly string[] => (/^\w[\w.+-]{0,62}$/.test(version) ? [`${label} ${version}`] : []);
+  return [...part('kubelet', kubelet), ...part('OS', os)].join(', ') || undefined;
+}
+
+async function versionsOf(
+  { target, options }: Cluster,
+  { members }: ReturnType<typeof nodePools>[number],
+): Promise<ConfiguredVersions | undefined> {
+  const [name, other] = new Set(members.map(({ node }) => node.metadata?.labels?.[marks.nodeAgentSecretName]));
+  if (name === undefined || other !== undefined) return undefined;
+  try {
+    const secret = await target.get<Secret>(resources.secrets, { namespace: 'kube-system', name }, options);
+    const checksum = secret.metadata?.annotations?.[marks.secretChecksum];
+    // gardenlet may write the config after the template. Until then it is the one that waiting nodes have applied.
+    if (members.some(({ phase, node }) => phase === 'Candidate' && node.metadata?.annotations?.[marks.appliedChecksum] === checksum))
+      return undefined;
+    return await versionsIn(secret);
+  } catch (error) {
+    if (!options.signal?.aborted && (isKubeError(error) || error instanceof Problem)) return undefined;
+    throw error;
+  }
 }
 
 async function versionsIn({ data }: Secret): Promise<ConfiguredVersions> {

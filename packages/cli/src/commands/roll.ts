@@ -12,8 +12,10 @@ import {
   runningPolicy,
 } from '@gardener-inplace/state-machine';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
+import { describeTarget } from '../cluster/configured-versions.js';
 import type { Call } from '../command-line/command.js';
 import { isPoolName } from '../conductor/access.js';
+import { refuseCommands, warnOfDroppedCalls, warnOfUnknownCalls, withoutCalls } from '../conductor/calls.js';
 import { type Probes, withEvents, withProbes } from '../conductor/deployment.js';
 import { type ObjectsOf, Reporter } from '../conductor/reporter.js';
 import { outlastRestart, readLease, requireManual, requireRights, throwWithAdvice } from '../conductor/start.js';
@@ -35,6 +37,7 @@ export const execute = (call: Call): Promise<number> =>
   withProbes(call, async (probes) => {
     const [pool, dryRun, isFinal] = [poolOf(call), dryRunOf(call), finalPlans(call)];
     let policy = await readPolicy(call);
+    if (call.flags['probe-port'] !== undefined) refuseCommands(policy, '--policy');
     let isReached = false;
     const observe = (facts: RequestFacts): void => {
       isReached ||= facts.code !== 0 && facts.code !== 401;
@@ -51,6 +54,7 @@ export const execute = (call: Call): Promise<number> =>
         policy = await patiently(() => continuedPolicy(call, cluster, pool, policy));
         warnOfIgnoredKeys(call, policy);
         if (dryRun !== 'client') await patiently(() => requireRights(cluster, pool, policy));
+        if (dryRun !== 'none') policy = withoutCalls(call, policy);
         return await roll(call, cluster, { ...probes, pool, policy, isFinal }, dryRun);
       } catch (error) {
         return throwWithAdvice(error, cluster, pool, policy);
@@ -78,12 +82,16 @@ async function roll(call: Call, cluster: Cluster, rollout: Rollout, dryRun: DryR
   const { pool, policy, isFinal } = rollout;
   const reporter = new Reporter({ ...call, now: () => new Date(cluster.now()) }, policy);
   let isRolling = false;
+  let latest: ObjectsOf | undefined;
   const options: ConductorOptions = {
     ...rollout,
     target: withTimeout(cluster),
     dryRun: dryRun === 'none' ? undefined : dryRun,
     clock: { ...systemClock, now: () => Date.parse(cluster.now()) },
+    allowCommands: true,
+    describeTarget: () => describeTarget(cluster, latest?.([]).nodes ?? [], pool),
     async onStart(plan, objectsOf) {
+      latest = objectsOf;
       await requireRollable(call, cluster, pool, plan, objectsOf);
       // A pool that is scaled to zero may get nodes later.
       if (plan.nodes.length === 0) reporter.warn(`pool ${pool} has no nodes`);
@@ -94,6 +102,7 @@ async function roll(call: Call, cluster: Cluster, rollout: Rollout, dryRun: DryR
     onPlan: (plan, objectsOf) => reporter.beforeWrites(plan, objectsOf),
     onWrite: (write) => reporter.written(write, dryRunSuffix(dryRun)),
     onApplied: (plan, snapshot) => reporter.show(plan, snapshot),
+    onAnswer: (...answered) => reporter.answered(...answered),
     onWarning: (text) => reporter.warn(text),
   };
   const { signal = new AbortController().signal } = call;
@@ -148,9 +157,12 @@ function finalPlans({ flags: { follow, wait = '0s' } }: Call): (plan: ConductorP
 
 /** Without this, someone who continues a rollout and leaves out the flags would skip its soak and its windows. */
 async function continuedPolicy(call: Call, cluster: Cluster, pool: string, given: PoolPolicy): Promise<PoolPolicy> {
-  if (call.flags.policy !== undefined) return given;
   const lease = await readLease(cluster, pool);
   const stored = readConductorRecord(lease);
+  if (call.flags.policy !== undefined) {
+    if (stored.ok && stored.value?.endedAt === undefined) warnOfDroppedCalls(call, stored.value?.policy ?? {}, given);
+    return given;
+  }
   if (stored.ok && stored.value?.policyError !== undefined && stored.value.endedAt === undefined) {
     throw new Problem('POLICY_INVALID', {
       where: `pool ${pool}`,
@@ -170,6 +182,7 @@ async function continuedPolicy(call: Call, cluster: Cluster, pool: string, given
   }
   if (Object.keys(policy).length > Object.keys(given).length)
     writeLine(call.stderr, `note: continuing with the policy ${JSON.stringify(policy)}; use --policy to replace it`);
+  warnOfUnknownCalls(call, policy);
   return policy;
 }
 

@@ -1,5 +1,5 @@
 import { durationText, groupBy } from '@gardener-inplace/api/helpers';
-import { type ConductorNode, type ConductorPlan, type RolloutForecast, timeText } from '@gardener-inplace/state-machine';
+import { type Blocker, type ConductorNode, type ConductorPlan, type RolloutForecast, timeText } from '@gardener-inplace/state-machine';
 import { detailOf } from '../output/advice.js';
 import { table } from '../output/block.js';
 import { progressBar } from '../output/live-view.js';
@@ -45,6 +45,10 @@ export const waitOf = ({ state, blocker }: ConductorPlan): string | undefined =>
   (state === 'rolling' && ['NO_FREE_SLOT', 'CANARY_UPDATING', 'WAVE_UPDATING', 'NODES_SKIPPED'].includes(blocker.code))
     ? undefined
     : `${state === 'stopped' ? 'stopped' : 'waiting'}: ${detailOf(blocker)}`;
+
+/** Every node waits a moment for its first answers, which is worth no line in a log. Only the cause tells that from a failure. */
+export const awaitsAnswer = ({ code, cause }: Pick<Blocker, 'code' | 'cause'>): boolean =>
+  code === 'CHECK_PENDING' || /(checked after hook [\w.-]+|\(no answer yet\))$/.test(cause);
 
 /** Why a node is skipped, unless it is merely not its turn. */
 export const skipOf = ({ state, blocker }: ConductorNode): string | undefined =>

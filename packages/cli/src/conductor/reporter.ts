@@ -1,5 +1,7 @@
 import { durationText, listed } from '@gardener-inplace/api/helpers';
 import {
+  type Call as PolicyCall,
+  type CallAnswer,
   type ConductorNode,
   type ConductorPlan,
   type ConductorSnapshot,
@@ -15,12 +17,13 @@ import { createLiveView, heightOf, type LiveView } from '../output/live-view.js'
 import { counted } from '../output/summarize.js';
 import { drainRisks } from '../pools/drain-risks.js';
 import { nowOf } from '../run-options.js';
-import { countsOf, expectedEnd, type Progress, progressView, skipOf, waitOf } from './progress.js';
+import { awaitsAnswer, countsOf, expectedEnd, type Progress, progressView, skipOf, waitOf } from './progress.js';
 
 /** Returns what the drain check needs for some nodes. */
 export type ObjectsOf = (nodes: readonly string[]) => NodeObjects;
 
 const maxLinesOfOneKind = 10;
+const linesOfOutput = 5;
 const forecastLifetimeMilliseconds = 60_000;
 
 /** Prints a line for each event of a rollout. On a terminal it also keeps a summary below them, redrawn in place. */
@@ -67,6 +70,12 @@ export class Reporter {
     }
   }
 
+  answered({ kind, name, when, node }: PolicyCall, { isOk, detail }: CallAnswer, output = ''): void {
+    this.log(`${kind} ${name} ${when} node/${node} ${!isOk ? 'failed' : kind === 'hook' ? 'called' : 'passes again'}: ${detail}`);
+    const lines = output.split(/\r?\n/).filter((line) => line.trim() !== '');
+    for (const line of lines.slice(-linesOfOutput)) this.view.log(`${kind} ${name}: ${line}`, this.call.stderr);
+  }
+
   show(plan: ConductorPlan, snapshot: ConductorSnapshot): void {
     const { stdout } = this.call;
     this.printed.delete('warning');
@@ -77,7 +86,7 @@ export class Reporter {
     const now = nowOf(this.call);
     const progress = { pool: snapshot.pool, plan, now, timeZone: this.policy.timeZone, forecast: this.forecastOf(plan, snapshot, now) };
     if (stdout.isTTY) return this.view.update(progressView(progress, heightOf(stdout), stdout.columns || 80));
-    const [counts, wait] = [countsOf(plan), waitOf(plan)];
+    const [counts, wait] = [countsOf(plan), plan.blocker && awaitsAnswer(plan.blocker) ? undefined : waitOf(plan)];
     if (this.isNew('counts', counts)) this.log([`pool ${snapshot.pool}: ${counts}`, ...expectedEnd(progress)].join('; '));
     if (this.isNew('wait', wait)) this.log(wait);
   }
@@ -92,7 +101,8 @@ export class Reporter {
     const detail = node.detail && shorten(node.detail);
     if (this.isNew(`failure/${name}`, state === 'failed' ? detail : undefined)) this.log(`node/${name} failed: ${detail}`);
     const isKeptBack = state !== 'failed' && state !== 'waiting' && blocker !== undefined;
-    if (this.isNew(`verdict/${name}`, isKeptBack ? detail : undefined)) this.log(`node/${name} is not back: ${detail}`);
+    if (this.isNew(`verdict/${name}`, isKeptBack && !awaitsAnswer(blocker) ? detail : undefined))
+      this.log(`node/${name} is not back: ${detail}`);
     if (state === 'done' && this.running.has(name)) {
       const update = record?.finished.findLast(({ node }) => node === name);
       const took = update?.endedAt && durationText(Date.parse(update.endedAt) - Date.parse(update.startedAt));

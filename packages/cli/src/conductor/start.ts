@@ -1,4 +1,5 @@
 import { type Machine, type MachineDeployment, marks, orchestrationTypeOf, resources } from '@gardener-inplace/api';
+import { callSecretAccess } from '@gardener-inplace/controller';
 import {
   type AccessQuestion,
   isKubeError,
@@ -39,6 +40,7 @@ export async function requireRights(
   const question = { ...options, ...retries };
   await requireAccess(target, clusterRules, question);
   await requireAccess(target, systemRules(pool, policy.window === 'shoot'), { ...question, namespace: conductorLease(pool).namespace });
+  for (const { namespace, rules } of callSecretAccess(policy)) await requireAccess(target, rules, { ...question, namespace });
 }
 
 /** How long the checks at the start wait for an API server. */

@@ -1,9 +1,10 @@
-import { eventAccess } from '@gardener-inplace/controller';
+import { callSecretAccess, eventAccess } from '@gardener-inplace/controller';
 import { accessManifests, configTypes, defineConfig, type Manifest, programManifests } from '@gardener-inplace/kube-runtime';
 import { conductorLease, type PoolPolicy } from '@gardener-inplace/state-machine';
 import { stringifyYaml } from '@gardener-inplace/kube-runtime/yaml';
 import type { Call } from '../command-line/command.js';
 import { clusterRules, optionalRules, systemRules, workloadRules } from '../conductor/access.js';
+import { refuseCommands, warnOfUnmountedDirectories } from '../conductor/calls.js';
 import { readPolicy, warnOfIgnoredKeys } from '../files/read-policy.js';
 import { conductorAdmission } from './conductor-admission.js';
 import { locatingProblems, mebibytesOf } from './programs.js';
@@ -34,7 +35,9 @@ export async function conductor(call: Call): Promise<readonly Manifest[]> {
   const given = { image, namespace, pools: pools?.split(','), memoryMebibytes: mebibytesOf(memory) };
   const options = locatingProblems(call, undefined, () => format.check(given, 'conductor'));
   const policy = await readPolicy(call);
+  refuseCommands(policy, '--policy');
   warnOfIgnoredKeys(call, policy);
+  warnOfUnmountedDirectories(call, policy);
   return [...new Set(options.pools)].flatMap((pool) => poolManifests(pool, policy, options));
 }
 
@@ -82,6 +85,7 @@ function poolManifests(pool: string, policy: PoolPolicy, { image, namespace, mem
       subject,
     }),
     ...accessManifests({ program: name, namespace: 'default', rules: eventAccess, subject }),
+    ...callSecretAccess(policy).flatMap((access) => accessManifests({ program: name, name: `${name}:calls`, subject, ...access })),
     // The conductor may be evicted at any moment, by a drain of its own as well.
     ...program.filter(({ kind }) => kind !== 'PodDisruptionBudget'),
   ];

@@ -2,8 +2,10 @@ import type { WebhookManifestOptions } from '@gardener-inplace/admission';
 import { isRecord } from '@gardener-inplace/api';
 import type { ControllerManifestOptions, ControllerManifests } from '@gardener-inplace/controller';
 import { ConfigError, type ConfigErrorFacts, type Manifest } from '@gardener-inplace/kube-runtime';
+import type { PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import type { FlagName } from '../command-line/flags.js';
+import { warnOfUnmountedDirectories } from '../conductor/calls.js';
 import { type FileObject, settingsIn } from '../files/read-objects.js';
 import { readPolicy } from '../files/read-policy.js';
 import { readTexts } from '../files/read-text.js';
@@ -21,6 +23,7 @@ export async function controller(call: Call): Promise<readonly Manifest[]> {
   };
   const file = await readConfig(call, generate);
   const manifests = locatingProblems(call, file, () => generate(file?.value));
+  warnOfUnmountedDirectories(call, ({ ...file?.value, ...policy }.policy ?? {}) as PoolPolicy);
   return forCluster(call, manifests);
 }
 
@@ -108,6 +111,8 @@ const flagOfOption = new Map<string, FlagName>([
 /** Reports a generator's problems at the flag or the line that caused them. */
 export function locatingProblems<T>(call: Call, file: FileObject | undefined, generate: () => T): T {
   const locate = ({ path = '', detail, help }: ConfigErrorFacts): ConfigErrorFacts => {
+    if (path.startsWith('config.policy.') && call.flags.policy !== undefined)
+      return { object: call.flags.policy, path: path.replace('config.policy.', ''), detail, help };
     const flag = flagOfOption.get(path.replace(/\[\d+\]$/, ''));
     const field = path.replace(/^config\.?/, '');
     return file !== undefined && field !== path && (flag === undefined || call.flags[flag] === undefined)

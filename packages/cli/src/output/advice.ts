@@ -23,6 +23,7 @@ const helps = new Map<string, (help: string) => string>([
   ['RECORD_UNREADABLE', () => "upgrade kubectl inplace, or stop all conductors and remove the annotation from the pool's Lease"],
   ['SET_ASIDE', () => `to stop showing a node, ${commands['undo-set-aside']('NODE')}`],
   ['POLICY_UNKNOWN', (help) => `${help} with --policy`],
+  ['CHECK_MISSING', () => 'run kubectl inplace roll with --policy and the file that defines it'],
   ['ACCESS_MISSING', () => 'grant this right; "kubectl inplace manifests agent" prints the roles'],
 ]);
 
