@@ -61,8 +61,8 @@ export const suites = [
   },
   {
     name: 'e2e',
-    after: '`declared-features`, `admission`, `simulation`',
-    command: 'npm run e2e -- declared-features manifests webhook-down life --require',
+    after: '`declared-features`, `admission`, `simulation`, checks and hooks',
+    command: 'npm run e2e -- declared-features manifests webhook-down prometheus life --require',
     builds: [controlPlane],
   },
   {

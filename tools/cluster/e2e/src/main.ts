@@ -1,5 +1,6 @@
 import { ControlPlaneProblem, findControlPlane, withOwnLogs } from '@gardener-inplace-tools/control-plane';
 import { type Suite, Unavailable } from './check.js';
+import { prometheusChecks } from './checks/suite.js';
 import { declaredFeatures } from './declared-features/suite.js';
 import { image } from './image/suite.js';
 import { manifests } from './manifests/suite.js';
@@ -18,6 +19,7 @@ const suites: Readonly<Record<string, Suite>> = {
   'declared-features': declaredFeatures,
   manifests,
   'webhook-down': webhookDown,
+  prometheus: prometheusChecks,
   image,
   'real-node': () => realNode(askedScenes),
   life: lifeChecks,

@@ -17,7 +17,7 @@ import { isAway, isWaiting, labelOf, nameOf, type Observer, startObserver } from
 const size = 12;
 const limit = 3;
 const soakSeconds = 20;
-const limitSeconds = 420;
+export const limitSeconds = 420;
 const hour = 3_600_000;
 
 export const twelveManualNodes = (pools: readonly ShootWorker[]): readonly ShootWorker[] =>
@@ -65,7 +65,7 @@ export async function* conductRollout(stage: Stage): AsyncIterable<Check> {
   }
 }
 
-const until = (title: string, holds: () => boolean | Promise<boolean>): Promise<Check> =>
+export const until = (title: string, holds: () => boolean | Promise<boolean>): Promise<Check> =>
   eventually(title, async () => ({ problems: unless(await holds(), 'it did not happen') }), limitSeconds);
 
 async function* acts(cast: Cast): AsyncIterable<Check> {

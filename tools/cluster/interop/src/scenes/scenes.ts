@@ -2,6 +2,7 @@ import type { Check } from '@gardener-inplace-tools/e2e/check';
 import type { GardenerProgram } from '@gardener-inplace-tools/oracle/gardener-programs';
 import { liveUnderAuthorizer } from '../agents/authorizer.js';
 import { compareOnGardenletSecrets, compareOnSequence } from '../agents/compare-agents.js';
+import { conductWithChecks, threeManualNodes } from '../conductor/checks.js';
 import { conductRollout, twelveManualNodes } from '../conductor/conductor.js';
 import type { Ending, Leader } from '../programs/leaders.js';
 import { scaleDown } from './autoscaler.js';
@@ -184,6 +185,15 @@ export const scenes: readonly Scene[] = [
     pools: twelveManualNodes,
     isDefault: false,
     play: conductRollout,
+  },
+  {
+    name: 'checks',
+    title: 'two conductors roll a manual pool under machine-controller-manager, with a check that closes and opens',
+    leader: 'original',
+    agents: 'ours',
+    pools: threeManualNodes,
+    isDefault: false,
+    play: conductWithChecks,
   },
   underOurController('newer-image', 'a newer image is asked for after a node got its order', (stage) =>
     overtake(stage, image('1592.4.0'), image('1877.2.0')),
