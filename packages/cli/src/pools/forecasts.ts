@@ -23,6 +23,14 @@ const notes: Readonly<Record<PoolForecast['caveats'][number], (pool: string) => 
   RECORD_UNREADABLE: (pool) => `warning: pool ${pool}: ignoring the conductor's Lease, which cannot be read`,
 };
 
+/** A forecast is passed around, so it says no more about checks and hooks than a rollout's record does. */
+function withNamesOnly(policy: PoolPolicy): PoolPolicy {
+  const [checks, hooks] = [policy.checks, policy.hooks].map((actions) =>
+    actions?.map(({ name, when }) => ({ name, ...(when && { when }) })),
+  );
+  return { ...policy, ...(checks && { checks }), ...(hooks && { hooks }) };
+}
+
 /** As with `roll`, flags change the policy of a running rollout, and `--policy` replaces it. */
 export function forecastPools(
   call: Call,
@@ -47,7 +55,7 @@ export function forecastPools(
       namespace: 'namespace' in pool ? pool.namespace : '',
       pool: pool.name,
       isConducted,
-      policy,
+      policy: withNamesOnly(policy),
       rollout: advisedForecast(rollout),
       risks,
     };
