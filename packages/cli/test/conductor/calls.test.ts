@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { EventEmitter, once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
-import { createServer, type Server, type ServerResponse } from 'node:http';
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
@@ -24,11 +24,12 @@ let respond: (response: ServerResponse) => unknown;
 beforeEach(async () => {
   shoot = await startShootCluster(['a', 'b']);
   [received, respond] = [[], (response) => response.end('{"status":"success","data":{"resultType":"vector","result":[]}}')];
-  server = createServer(async (request, response) => {
+  async function receive(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const body = await text(request);
     received.push(body === '' ? (request.url ?? '') : (JSON.parse(body) as { readonly text: string }).text);
     respond(response);
-  });
+  }
+  server = createServer((request, response) => void receive(request, response));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 });

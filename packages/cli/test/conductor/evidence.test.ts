@@ -108,11 +108,11 @@ describe('roll', () => {
   it('stops at a stored policy that it cannot read, until the policy is replaced', async () => {
     await shoot.run('roll gpu --yes --soak 1h', interruptAt('lasts until'));
     const [lease] = shoot.cluster.store.list(resources.leases);
-    const newer = JSON.stringify({ ...(JSON.parse(lease?.metadata.annotations?.[record] ?? '') as object), morePolicy: { checks: [] } });
+    const newer = JSON.stringify({ ...(JSON.parse(lease?.metadata.annotations?.[record] ?? '') as object), morePolicy: { later: [] } });
     shoot.cluster.store.put(resources.leases, { ...lease, metadata: { ...lease?.metadata, annotations: { [record]: newer } } });
     expect(await shoot.run('roll gpu --yes --max-unavailable 2')).toMatchObject({
       code: 1,
-      stderr: expect.stringContaining('cannot be read: checks is not a known key'),
+      stderr: expect.stringContaining('cannot be read: later is not a known key'),
     });
     expect((await shoot.run('status')).stdout).toContain('the running rollout cannot be read');
     expect([(await shoot.run('roll gpu --yes --policy -', { stdin: '{}' })).code, shoot.selections]).toEqual([0, ['a', 'b']]);

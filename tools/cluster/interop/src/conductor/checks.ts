@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
-import { createServer } from 'node:http';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
@@ -35,14 +35,15 @@ export async function* conductWithChecks(stage: Stage): AsyncIterable<Check> {
   const { clusters, directory } = stage.landscape;
   yield await restCheck('every node is in service', clusters, [manual], limitSeconds);
   const storage: Storage = { isHealthy: false, refusals: 0, hooks: [] };
-  const server = createServer(async (request, response) => {
+  async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     if (request.headers.authorization !== `Bearer ${token}`) response.statusCode = 401;
     else if (request.method === 'POST') {
       const { node, when, outcome = when } = (await json(request)) as { node: string; when: string; outcome?: string };
       storage.hooks.push({ node, event: outcome, at: Date.now() });
     } else if (!storage.isHealthy) [response.statusCode, storage.refusals] = [503, storage.refusals + 1];
     response.end();
-  });
+  }
+  const server = createServer((request, response) => void answer(request, response));
   await once(server.listen(0, '127.0.0.1').unref(), 'listening');
   const request = { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/$(NODE)`, secret: 'default/storage' };
   const secret = { metadata: { namespace: 'default', name: 'storage' }, stringData: { token } };
