@@ -44,7 +44,7 @@ const rolesOf = (manifests: readonly Manifest[], cluster = ''): string[] =>
   );
 
 const pools = ['workers'];
-const config = { namespace: 'shoot--dev--demo', policy: { window: 'shoot' } } as const;
+const config = { namespace: 'shoot--dev--demo', policy: { window: 'shoot', hooks: [{ name: 'chat', secret: 'ops/chat' }] } } as const;
 const { control, target } = controllerManifests({ image: 'image', config, pools, target: { user: 'user', secret: 'secret' } });
 
 const section = (title: string, lines: readonly string[]): string => `${title}\n\n${lines.join('\n')}\n`;
