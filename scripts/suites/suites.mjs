@@ -61,7 +61,7 @@ export const suites = [
   },
   {
     name: 'e2e',
-    after: '`declared-features`, `admission`, `simulation`, checks and hooks',
+    after: '`declared-features`, `admission`, `simulation`, checks',
     command: 'npm run e2e -- declared-features manifests webhook-down prometheus life --require',
     builds: [controlPlane],
   },
