@@ -8,6 +8,7 @@ import { figuresOf, type ReportedPool, reportPools } from '../output/pool-report
 import { displayName } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
 import { shorten } from '../output/sanitize.js';
+import { softTaintLines } from '../output/soft-taints.js';
 import { counted, grouped } from '../output/summarize.js';
 import { nodeVersionText, poolVersionText, versionPhrases } from '../output/versions.js';
 import { knownPools } from '../pools/find-pool.js';
@@ -81,6 +82,7 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
     `pool ${title}: ${updated} of ${total} nodes updated, ${failed} failed${isComplete ? ', complete' : ''}`,
     ...versionLines((part) => poolVersionText(report, part)),
     ...(orchestration === 'Unknown' ? [`  limit: ${allowed}; unavailable: ${away}`] : limitLines(report, orchestration, allowed)),
+    ...softTaintLines(nodes).map((line) => `  ${line}`),
     ...atMost(warnings.map(({ code, detail, help }) => `  warning: ${detail} (${code}); ${help}`)),
     ...agentWarnings(nodes, limit).map((line) => `  ${line}`),
     ...grouped(nodes, ({ waitsFor }) => waitsFor).flatMap((sameCode) => atMost(reasonLines(sameCode))),
@@ -133,6 +135,7 @@ function nodeText(
     ...agentProblems.map((problem) => `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`),
     ...versionLines((part) => nodeVersionText(report, versions, part)),
     ...(orchestration === 'Unknown' ? [] : [`  machine: ${machine}, ${isUpdated ? 'up to date' : 'outdated'}`]),
+    ...softTaintLines([report], 'it until it is updated').map((line) => `  ${line}`),
     ...(evacuations.length === 0 ? [] : [`  still being moved by their own controllers: ${evacuations.join(', ')}`]),
     ...notes.map((note) => `  note: ${note}`),
     ...findings.filter(({ code }) => code !== waitsFor).map((found) => `  warning: ${found.detail} (${found.code}); ${found.help}`),

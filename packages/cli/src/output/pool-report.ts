@@ -16,6 +16,7 @@ import { advisedReport } from './advice.js';
 import { agentWarnings } from './agent-problems.js';
 import { type Block, table } from './block.js';
 import { shorten } from './sanitize.js';
+import { softTaintLines } from './soft-taints.js';
 import { poolVersionText, unknown, withConfiguredTarget } from './versions.js';
 
 /** A pool with its report, as JSON shows it. Nodes alone show neither a namespace nor who selects them. */
@@ -105,6 +106,7 @@ function headerLines({ pool, orchestration, report }: ReportedPool): readonly st
   const leader = orchestration === 'Unknown' ? undefined : report.leader;
   return [
     ...(leader === undefined || leader === 'nobody' ? [] : [`pool ${pool} is led by ${leader}`]),
+    ...softTaintLines(report.nodes).map((line) => `pool ${pool}: ${line}`),
     ...report.warnings.slice(0, 3).map(({ detail, help }) => `warning: pool ${pool}: ${detail}; ${help}`),
   ];
 }

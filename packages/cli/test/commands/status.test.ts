@@ -4,6 +4,29 @@ import { type Landscape, startLandscape } from '../landscape/landscape.js';
 import { poolFixture } from '../landscape/pools.js';
 import { lines } from '../run-command.js';
 
+it('status and explain show the taint of waiting nodes with its owner', async () => {
+  const landscape = await startLandscape([poolFixture('auto', 'Auto', 2)]);
+  try {
+    const taints = [{ key: 'deployment.machine.sapcloud.io/prefer-no-schedule', value: 'True', effect: 'PreferNoSchedule' }];
+    const annotations = { 'inplace.gardener.cloud/tainted-by': 'ops' };
+    landscape.changeNode('auto-1', (node) => ({ ...node, metadata: { ...node.metadata, annotations }, spec: { taints } }));
+    const shown = async (...words: string[]) => (await landscape.inplace(...words)).stdout.match(/.*new pods avoid.*/)?.[0];
+    expect([
+      await shown('status'),
+      await shown('explain', 'auto'),
+      await shown('explain', 'auto-1'),
+      await shown('explain', 'auto-2'),
+    ]).toEqual([
+      'pool auto: new pods avoid 1 outdated node (PreferNoSchedule taint, set by ops)',
+      '  new pods avoid 1 outdated node (PreferNoSchedule taint, set by ops)',
+      '  new pods avoid it until it is updated (PreferNoSchedule taint, set by ops)',
+      undefined,
+    ]);
+  } finally {
+    await landscape.stop();
+  }
+});
+
 describe('status', () => {
   let landscape: Landscape;
 

@@ -1,8 +1,17 @@
-import { type Condition, type InPlaceReason, marks, type Node, type Taint } from '@gardener-inplace/api';
+import { type Condition, type InPlaceReason, marks, type Node } from '@gardener-inplace/api';
 import { inPlaceConditionFor } from './condition.js';
 import { isCordonOfMachineController } from './decode.js';
 import { type Claim, claimId, type NodeMarks } from './marks.js';
 import { type Draft, type NodePatch, patchOf } from './patch.js';
+import {
+  hasSoftTaint,
+  hasTaintOfRollout,
+  rolloutAnnotation,
+  taintOwnerAnnotation,
+  taintOwnerOf,
+  withoutSoftTaint,
+  withSoftTaint,
+} from './soft-taint.js';
 import { taintsBefore } from './taints.js';
 import type { Effect } from './transitions.js';
 
@@ -24,11 +33,24 @@ export interface EncodeContext {
   readonly keepsSelection?: boolean;
 }
 
+/** Not in the table of transitions: whether a node is tainted depends on more than its phase. */
+export type TaintEffect = 'add soft taint' | 'suspend soft taint' | 'remove soft taint';
+
+interface Context extends EncodeContext {
+  /** Names the rollout on its candidates. */
+  readonly rollout?: string | undefined;
+}
+
 /**
  * Turns the effects of one transition into one patch. Undefined if the node already has them. A patch that changes the condition goes to
  * the status subresource. If a cordon is due as well, the condition goes first; the next plan adds the missing cordon.
  */
-export function encodeEffects(node: Node, before: NodeMarks, effects: readonly Effect[], context: EncodeContext): NodePatch | undefined {
+export function encodeEffects(
+  node: Node,
+  before: NodeMarks,
+  effects: readonly (Effect | TaintEffect)[],
+  context: Context,
+): NodePatch | undefined {
   const draft: Draft = { labels: {}, annotations: {}, unschedulable: undefined, taints: undefined, condition: undefined };
   for (const effect of effects) writers[effect](draft, before, context, node);
   return patchOf(node, draft);
@@ -38,12 +60,9 @@ const resultLabels = [marks.updateResult, marks.updateSuccessful, marks.updateFa
 /** If the last of these stays, Gardener's agent treats the next update as failed and does not start it. */
 const resultTexts = [marks.updateFailedReason, marks.updateFailureMessage, marks.updatingOsVersion];
 
-const isSoftTaint = ({ key, value, effect }: Taint): boolean =>
-  key === marks.preferNoSchedule && value === 'True' && effect === 'PreferNoSchedule';
+type Writer = (draft: Draft, found: NodeMarks, context: Context, node: Node) => void;
 
-type Writer = (draft: Draft, found: NodeMarks, context: EncodeContext, node: Node) => void;
-
-const writers: Readonly<Record<Effect, Writer>> = {
+const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
   'add candidate': (draft) => {
     draft.labels[marks.candidate] = 'true';
   },
@@ -145,9 +164,23 @@ const writers: Readonly<Record<Effect, Writer>> = {
     for (const effect of ['remove selected', 'drop claim', 'remove result'] as const) writers[effect](draft, found, context, node);
     draft.labels[marks.readyForUpdate] = null;
     draft.labels[marks.readyToUpdate] = null;
-    // machine-controller-manager sets this taint when it starts a rollout.
-    const existing = node.spec?.taints ?? [];
-    if (existing.some(isSoftTaint)) draft.taints = existing.filter((taint) => !isSoftTaint(taint));
+    writers['remove soft taint'](draft, found, context, node);
+  },
+  'add soft taint': (draft, _, { owner, rollout }, node) => {
+    if (!hasSoftTaint(node)) draft.taints = withSoftTaint(node);
+    // An existing taint belongs to someone else, and stays after the update.
+    draft.annotations[taintOwnerAnnotation] = hasSoftTaint(node) ? (taintOwnerOf(node) ?? '') : owner;
+    draft.annotations[rolloutAnnotation] = rollout ?? null;
+  },
+  'suspend soft taint': (draft, found, { rollout }, node) => {
+    if (hasTaintOfRollout(node, found)) draft.taints = withoutSoftTaint(node);
+    draft.annotations[taintOwnerAnnotation] = '';
+    draft.annotations[rolloutAnnotation] = rollout ?? null;
+  },
+  'remove soft taint': (draft, found, _, node) => {
+    if (hasTaintOfRollout(node, found)) draft.taints = withoutSoftTaint(node);
+    draft.annotations[taintOwnerAnnotation] = null;
+    draft.annotations[rolloutAnnotation] = null;
   },
   // Goes into the same patch as the uncordon, so that no pod is scheduled in between. The taint is never added twice.
   taint: (draft, _, __, node) => {

@@ -2,6 +2,7 @@ import { type Condition, marks, type Node, resources, type Taint } from '@garden
 import type { Write } from '../objects/write.js';
 import { mergeCondition } from './condition.js';
 import { inPlaceCondition } from './marks.js';
+import { taintOwnerAnnotation } from './soft-taint.js';
 
 /** One patch of one node. `metadata.resourceVersion` in the body is its precondition. */
 export interface NodePatch {
@@ -24,8 +25,9 @@ export function patchOf(node: Node, draft: Draft): NodePatch | undefined {
   const spec = specOf(node, draft);
   const hasSpec = spec !== undefined;
   const hasCondition = draft.condition !== undefined && draft.condition.reason !== inPlaceCondition(node)?.reason;
-  // The status subresource ignores `spec`, so the cordon is not written and must not get an owner.
+  // The status subresource ignores `spec`, so the cordon and the taint are not written and must not get an owner.
   if (hasCondition && hasSpec) delete draft.annotations[marks.cordonOwner];
+  if (hasCondition && draft.taints !== undefined && draft.annotations[taintOwnerAnnotation]) draft.annotations[taintOwnerAnnotation] = '';
   const labels = changed(draft.labels, node.metadata?.labels ?? {});
   const annotations = changed(draft.annotations, node.metadata?.annotations ?? {});
   const metadata: { resourceVersion?: string; labels?: object; annotations?: object } = {};
@@ -44,7 +46,7 @@ export function patchOf(node: Node, draft: Draft): NodePatch | undefined {
 function specOf({ spec }: Node, { unschedulable, taints }: Draft): object | undefined {
   const hasCordon = unschedulable !== undefined && unschedulable !== (spec?.unschedulable ?? false);
   if (!hasCordon && taints === undefined) return undefined;
-  return { ...(hasCordon ? { unschedulable } : {}), ...(taints === undefined ? {} : { taints }) };
+  return { ...(hasCordon ? { unschedulable } : {}), ...(taints === undefined ? {} : { taints: taints.length === 0 ? null : taints }) };
 }
 
 function changed(wanted: Readonly<Record<string, string | null>>, have: Readonly<Record<string, string>>): object | undefined {

@@ -1,6 +1,6 @@
 import type { Node } from '@gardener-inplace/api';
 import { isDrainedByMachineController, isRunOver, type NodeState } from '../node/decode.js';
-import { encodeEffects } from '../node/encode.js';
+import { encodeEffects, type TaintEffect } from '../node/encode.js';
 import type { Claim } from '../node/marks.js';
 import { nodePatch } from '../node/patch.js';
 import { holdsSlot } from '../node/phase.js';
@@ -30,13 +30,13 @@ type Marked = Pick<RolloutNode, 'node' | 'marks'> & { readonly isAuto?: boolean 
 
 /** The write that gives a node the effects of a transition. Empty if it has them. */
 export function markNode(
-  { policy, now }: Pick<RolloutContext, 'policy' | 'now'>,
+  { policy, now, id: rollout }: Pick<RolloutContext, 'policy' | 'now' | 'id'>,
   { node, marks: found, isAuto }: Marked,
-  effects: readonly Effect[],
+  effects: readonly (Effect | TaintEffect)[],
   facts: { claim?: Claim; message?: string } = {},
 ): readonly Write[] {
   const { vocabulary, owner } = policy;
-  const patch = encodeEffects(node, found, effects, { vocabulary, owner, now, keepsSelection: isAuto === false, ...facts });
+  const patch = encodeEffects(node, found, effects, { vocabulary, owner, now, rollout, keepsSelection: isAuto === false, ...facts });
   return patch === undefined ? [] : [nodePatch(node, patch)];
 }
 

@@ -3,6 +3,7 @@ import { isMoving } from '../drain/pods.js';
 import { type AgentProblem, agentProblemsOf } from '../node/agent-problems.js';
 import { type Finding, lint } from '../node/lint.js';
 import { holdsSlot, type Phase } from '../node/phase.js';
+import { taintedBy } from '../node/soft-taint.js';
 import { type Blocker, sentenceOf } from '../objects/blocker.js';
 import { nameOf, podName, zoneOf } from '../objects/helpers.js';
 import type { Leader } from '../objects/leader.js';
@@ -36,6 +37,8 @@ export interface NodeReport {
   readonly findings: readonly Finding[];
   /** What the node's agent reports as wrong. Absent if there is nothing. */
   readonly agentProblems?: readonly AgentProblem[];
+  /** The policy's `owner`, while the node has our `PreferNoSchedule` taint. New pods avoid such a node until it is updated. */
+  readonly taintedBy?: string;
   /** Warnings about pods that a drain would disrupt or wait for. `checkDrain` returns them as data. */
   readonly notes: readonly string[];
 }
@@ -49,6 +52,7 @@ export function nodeReport(node: Node, facts: ReportFacts, evidence: Evidence | 
   const blocker = evidence?.explained(facts.blocker, { node, pods, problemConditions }) ?? facts.blocker;
   const agentProblems = agentProblemsOf(node);
   const versions = versionsOf(node);
+  const taintOwner = taintedBy(node);
   return {
     node: nameOf(node),
     machine,
@@ -62,6 +66,7 @@ export function nodeReport(node: Node, facts: ReportFacts, evidence: Evidence | 
     evacuations: holdsSlot(phase) ? [] : pods.filter(isMoving).map(podName),
     findings: lint(node, leader),
     ...(agentProblems.length > 0 && { agentProblems }),
+    ...(taintOwner !== undefined && { taintedBy: taintOwner }),
     notes,
   };
 }

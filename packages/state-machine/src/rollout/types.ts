@@ -41,6 +41,8 @@ export interface NodeSettings {
   readonly problemConditions?: string | undefined;
   /** The taints that it is meant to have, unchecked. */
   readonly wantedTaints?: unknown;
+  /** machine-controller-manager has given the nodes of its set the `PreferNoSchedule` taint. */
+  readonly isTaintedByManager?: boolean | undefined;
 }
 
 /** What the core reads of the cluster. `PoolSnapshot` documents the fields. */
@@ -60,6 +62,8 @@ export interface ClusterFacts {
 /** Which nodes a driver rolls, and what it has stored about them. */
 export interface Pool<N extends RolloutNode = RolloutNode> {
   readonly nodes: readonly N[];
+  /** Tells this rollout's candidates from those of other pools, for a driver that has no other way. */
+  readonly id?: string | undefined;
   /** How many nodes the pool should have. */
   readonly size: number;
   readonly isAuto: boolean;

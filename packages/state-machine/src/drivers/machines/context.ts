@@ -64,6 +64,7 @@ export function machineNodeOf(view: PoolView, member: Member): MachineNode | und
       howToForce: `label machine ${nameOf(machine)} ${marks.forceDrain}=True`,
       problemConditions: machine.spec.nodeConditions,
       wantedTaints: spec.template.spec.nodeTemplate?.spec?.taints,
+      isTaintedByManager: member.set.metadata?.annotations?.[marks.preferNoSchedule] !== undefined,
     },
   };
 }

@@ -7,6 +7,7 @@ import { drainOf } from '../../rollout/drain.js';
 import { planCandidates } from '../../rollout/steps/candidates.js';
 import { planReleases } from '../../rollout/steps/release.js';
 import { planRepairs } from '../../rollout/steps/repair.js';
+import { planSoftTaints } from '../../rollout/steps/soft-taints.js';
 import { planGivenUp, planUpdates } from '../../rollout/steps/update.js';
 import type { StepContext } from './context.js';
 import { contextOf } from './driver.js';
@@ -44,6 +45,7 @@ const steps: readonly Step[] = [
   planSelection,
   planHealth,
   planPreservation,
+  planSoftTaints,
   planMachines,
   planSizes,
   planConfiguration,

@@ -2,9 +2,10 @@ import { isRecord, marks, type Node } from '@gardener-inplace/api';
 import { readNodeObjects } from '../../drain/cluster.js';
 import { indexPods } from '../../drain/disruptions.js';
 import { decodeNode, type NodeState } from '../../node/decode.js';
-import { readMarks } from '../../node/marks.js';
+import { annotationsOf, isUpdatedByGardenlet, readMarks } from '../../node/marks.js';
 import { holdsSlot, type Phase } from '../../node/phase.js';
 import { poolNodeOf } from '../../node/pool-node.js';
+import { rolloutAnnotation } from '../../node/soft-taint.js';
 import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
 import { blocked } from '../../objects/blocker.js';
 import { countOf, isReady, isTerminating, nameOf, own, parseJson } from '../../objects/helpers.js';
@@ -22,22 +23,25 @@ import type { NodesOptions, NodesSnapshot } from './types.js';
 export interface NodesRecord extends PoolRecord {
   /** When the rollout began. A new target in the middle continues it. */
   readonly startedAt?: string | undefined;
+  /** Names the rollout on its candidates, for as long as it lasts. */
+  readonly id?: string | undefined;
 }
 
-export const formatNodesRecord = ({ startedAt, ...record }: NodesRecord): string =>
-  JSON.stringify({ version: 1, startedAt, ...(JSON.parse(formatRecord(record)) as object) });
+export const formatNodesRecord = ({ startedAt, id, ...record }: NodesRecord): string =>
+  JSON.stringify({ version: 1, startedAt, id, ...(JSON.parse(formatRecord(record)) as object) });
 
 /** Undefined if any part is damaged: going on without it would forget a soak or a lost node. */
 export function parseNodesRecord(text: string): NodesRecord | undefined {
   const value = parseJson(text);
   const record = recordOf(value);
   if (record === undefined || !isRecord(value) || value['version'] !== 1) return undefined;
-  const { startedAt, progress, selected } = value;
+  const { startedAt, id, progress, selected } = value;
   const isWhole =
     (progress === undefined || record.progress !== undefined) &&
     isRecord(selected) &&
     Object.keys(selected).length === Object.keys(record.selected).length;
-  return isWhole ? { ...record, startedAt: typeof startedAt === 'string' && isMoment(startedAt) ? startedAt : undefined } : undefined;
+  const began = typeof startedAt === 'string' && isMoment(startedAt) ? startedAt : undefined;
+  return isWhole ? { ...record, startedAt: began, id: typeof id === 'string' ? id : undefined } : undefined;
 }
 
 const damagedRecord = blocked('RECORD_UNREADABLE', 'the record is damaged or was written by a newer version');
@@ -57,6 +61,8 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
   const awayElsewhere = others.filter((node) => isUpdating(poolNodeOf(node).phase)).map(nameOf);
   const pool: Pool = {
     nodes,
+    // Two pools may begin at the same time, but not with the same node.
+    id: record?.id ?? `${nodes[0]?.name ?? ''}@${record?.startedAt ?? now}`,
     size: nodes.length,
     isAuto: true,
     isPaused: false,
@@ -93,8 +99,16 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
       return whyBeingRemoved(node) === undefined ? undefined : removalOfLeaving(node, decodeNode(node), uid);
     },
   };
-  return { rollout: createRollout(pool, driver, policy, now), record, left };
+  const leftWaiting = others.flatMap((node) => (isOurCandidate(record, node) ? { node, ...decodeNode(node) } : []));
+  return { rollout: createRollout(pool, driver, policy, now), record, left: [...left, ...leftWaiting] };
 }
+
+/** Whether this rollout made the node a candidate, and no pool has taken it further. */
+const isOurCandidate = (record: NodesRecord | undefined, node: Node): boolean =>
+  record?.id !== undefined &&
+  annotationsOf(node)[rolloutAnnotation] === record.id &&
+  ['Idle', 'Candidate'].includes(decodeNode(node).phase) &&
+  !isUpdatedByGardenlet(node);
 
 /** A claim that is renewed, or turned to the record's target, is written before the slot shows that. Any other is another pool's. */
 function hasOurClaim(record: NodesRecord | undefined, node: Node): boolean {

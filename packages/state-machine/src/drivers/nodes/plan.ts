@@ -16,6 +16,7 @@ import { planCandidates } from '../../rollout/steps/candidates.js';
 import { giveBack, planReleases, reachedTarget } from '../../rollout/steps/release.js';
 import { planRepairs } from '../../rollout/steps/repair.js';
 import { type Selection, selectNodes } from '../../rollout/steps/select.js';
+import { planSoftTaints } from '../../rollout/steps/soft-taints.js';
 import { planGivenUp, planUpdates } from '../../rollout/steps/update.js';
 import type { RolloutContext, RolloutNode } from '../../rollout/types.js';
 import { formatNodesRecord, rolloutOfNodes } from './driver.js';
@@ -40,14 +41,14 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
   const { unreadable } = rollout.driver;
   const selection = selectNodes(rollout, unreadable === undefined);
   const report = reportOn(rollout, left);
-  const isOver = (report.isComplete || report.nodes.length === 0) && rollout.slots.size === 0;
+  const isOver = (report.isComplete || report.nodes.length === 0) && rollout.slots.size === 0 && left.length === 0;
   // A closed slot stays until its node shows that, because the caller stores the record before the write that closes it.
   const closed = [...rollout.slots].filter(([name]) => selection.closing.get(name)?.verb === 'patch');
   const next = formatNodesRecord({
     templateHash: snapshot.target,
     selected: { ...Object.fromEntries(closed), ...selection.selected },
     ...(selection.progress && { progress: selection.progress }),
-    startedAt: isOver ? undefined : (record?.startedAt ?? now),
+    ...(!isOver && { startedAt: record?.startedAt ?? now, id: rollout.id }),
   });
   return {
     ...report,
@@ -58,7 +59,7 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
   };
 }
 
-/** The nodes that left the pool and still have our claim. */
+/** The nodes that left the pool and still have our marks. */
 type Leavers = readonly Pick<RolloutNode, 'node' | 'phase'>[];
 
 function decisionsOf(rollout: RolloutContext, { closing, grants }: Selection, left: Leavers): readonly Decision[] {
@@ -75,6 +76,7 @@ function decisionsOf(rollout: RolloutContext, { closing, grants }: Selection, le
       decide('record', `Node/${name}`, 'its slot is not used', write.verb === 'patch' ? [write] : []),
     ),
     ...decideEach(grants, ({ node, writes }) => decide('select', `Node/${node.name}`, 'the node has a slot', writes)),
+    ...planSoftTaints(rollout),
   ]);
 }
 

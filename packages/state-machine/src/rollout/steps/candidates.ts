@@ -1,8 +1,10 @@
 import { isTakenUpElsewhere } from '../../node/decode.js';
+import { transitionFor } from '../../node/transitions.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { isDrainedElsewhere, markNode, transition } from '../nodes.js';
-import type { RolloutContext } from '../types.js';
+import type { RolloutContext, RolloutNode } from '../types.js';
 import { staysProtected } from './release.js';
+import { taintOfCandidate } from './soft-taints.js';
 
 /**
  * Makes outdated nodes candidates, and lets those go that turn out to need no update before theirs has started.
@@ -13,10 +15,7 @@ export const planCandidates = (rollout: RolloutContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     const { name, marks: found, phase, target } = each;
     if (target === undefined) return undefined;
-    if (!each.isUpdated)
-      return phase === 'Idle' && !each.isPaused && !each.isLeaving
-        ? transition(rollout, each, ['candidate', 'template-changed'])
-        : undefined;
+    if (!each.isUpdated) return phase === 'Idle' && !each.isPaused && !each.isLeaving ? markCandidate(rollout, each) : undefined;
     // machine-controller-manager protects updated nodes from the autoscaler too. What it left behind goes with the rollout.
     if (phase === 'Idle' && !staysProtected(rollout, each))
       return decide('release', `Node/${name}`, 'the node is no longer being updated', markNode(rollout, each, ['release autoscaler']));
@@ -27,3 +26,8 @@ export const planCandidates = (rollout: RolloutContext): readonly Decision[] =>
     const why = 'the machine controller would otherwise keep draining the node';
     return decide('repair', `Node/${name}`, why, markNode(rollout, each, ['cordon', 'start over']));
   });
+
+function markCandidate(rollout: RolloutContext, each: RolloutNode): Decision | undefined {
+  const { why, then } = transitionFor('Idle', 'template-changed', 'orchestrator')!;
+  return decide('candidate', `Node/${each.name}`, why, markNode(rollout, each, [...then, ...taintOfCandidate(rollout, each)]));
+}

@@ -187,6 +187,8 @@ describe('machines', () => {
     ];
     const pool = drive(poolBeforeUpdate({ nodes: 1 }), { taintAfterUpdate: true });
     pool.patchNode('node-01', { spec: { taints: [soft, ...others] } });
+    const [set] = pool.world.snapshot().machineSets;
+    pool.world.change('machinesets', set?.metadata?.name ?? '', { metadata: { annotations: { [soft.key]: 'True' } } });
     pool.settle();
     expect(pool.world.snapshot().nodes[0]?.spec?.taints).toEqual([soft, ...others]);
     pool.report('node-01', 'successful');

@@ -1,0 +1,38 @@
+import { marks, type Node, type Taint } from '@gardener-inplace/api';
+import { annotationsOf, type NodeMarks } from './marks.js';
+
+// The PreferNoSchedule taint of waiting nodes. It sends evicted pods to updated nodes, where they are not evicted again.
+
+/** Who set the taint. Empty on a candidate that we have not tainted, so a taint there is someone else's. */
+export const taintOwnerAnnotation = 'inplace.gardener.cloud/tainted-by';
+
+/** In a pool without Machines: the rollout that the node waits for. Nothing else shows that once the node has left the pool. */
+export const rolloutAnnotation = 'inplace.gardener.cloud/candidate-of';
+
+/** @source machine-controller-manager, deployment_inplace.go */
+const softTaint = { key: marks.preferNoSchedule, value: 'True', effect: 'PreferNoSchedule' } as const;
+
+/** The API server allows one taint for a key and an effect, whatever its value. */
+const hasItsName = ({ key, effect }: Taint): boolean => key === softTaint.key && effect === softTaint.effect;
+
+const isSoftTaint = (taint: Taint): boolean => hasItsName(taint) && taint.value === softTaint.value;
+
+const taintsOf = ({ spec }: Node): readonly Taint[] => spec?.taints ?? [];
+
+export const hasSoftTaint = (node: Node): boolean => taintsOf(node).some(hasItsName);
+
+export const taintOwnerOf = (node: Node): string | undefined => annotationsOf(node)[taintOwnerAnnotation];
+
+/** Whether the node has a taint that goes with its rollout. machine-controller-manager records no owner for those of its candidates. */
+export function hasTaintOfRollout(node: Node, { candidate, claim }: NodeMarks): boolean {
+  const owner = taintOwnerOf(node);
+  return taintsOf(node).some(isSoftTaint) && (owner === undefined ? candidate || claim !== undefined : owner !== '');
+}
+
+/** The owner of the taint, if the node has it from us. */
+export const taintedBy = (node: Node): string | undefined => (taintsOf(node).some(isSoftTaint) && taintOwnerOf(node)) || undefined;
+
+/** A patch replaces the whole list of taints. Its precondition keeps it from undoing what others have changed meanwhile. */
+export const withSoftTaint = (node: Node): readonly Taint[] => [...taintsOf(node), softTaint];
+
+export const withoutSoftTaint = (node: Node): readonly Taint[] => taintsOf(node).filter((taint) => !isSoftTaint(taint));
