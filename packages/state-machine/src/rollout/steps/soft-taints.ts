@@ -22,7 +22,7 @@ export function taintOfCandidate(rollout: RolloutContext, each: RolloutNode): re
 export const planSoftTaints = (rollout: RolloutContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     const { name, node, phase } = each;
-    const change = (why: string, effect: TaintEffect) => decide('repair', `Node/${name}`, why, markNode(rollout, each, [effect]));
+    const change = (why: string, effect: TaintEffect) => decide('configure', `Node/${name}`, why, markNode(rollout, each, [effect]));
     const owner = taintOwnerOf(node);
     if (phase === 'Idle') return owner === undefined ? undefined : change('the node no longer waits for an update', 'remove soft taint');
     if (!isAwaited(rollout, each))
