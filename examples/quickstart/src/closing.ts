@@ -15,7 +15,17 @@ export function close({ observer, landscape: { controller }, manifests, screen }
   const now = new Date().toISOString();
   const pools = poolsOf(manifests).map(({ name }) => ({ name, figures: observer.figures(name, now) }));
   const rows = pools.map(({ name, figures }) => rowOf(name, figures));
-  const head = ['POOL', 'NODES', 'UPDATED', 'WAVES', 'AT ONCE', 'LONGEST DOWNTIME', 'CONTROLLER WRITES/NODE', 'AGENT WRITES/NODE'];
+  const head = [
+    'POOL',
+    'NODES',
+    'UPDATED',
+    'WAVES',
+    'AT ONCE',
+    'LONGEST DOWNTIME',
+    'EVICTIONS/POD',
+    'CONTROLLER WRITES/NODE',
+    'AGENT WRITES/NODE',
+  ];
   table([head, ...rows]).forEach((line) => screen.line(line));
   const outside = observer.writesOutsidePools();
   screen.line(
@@ -48,7 +58,7 @@ export function close({ observer, landscape: { controller }, manifests, screen }
 
 const rowOf = (
   pool: string,
-  { nodes, updated, waves, mostAtOnce, longestUnavailableMilliseconds, writes }: PoolFigures,
+  { nodes, updated, waves, mostAtOnce, longestUnavailableMilliseconds, evictionsPerPod, writes }: PoolFigures,
 ): readonly string[] => [
   pool,
   String(nodes),
@@ -56,6 +66,7 @@ const rowOf = (
   String(waves),
   String(mostAtOnce),
   `${(longestUnavailableMilliseconds / 1000).toFixed(1)} s`,
+  evictionsPerPod?.toFixed(2) ?? '-',
   perNode(writes[controllerProgram] ?? 0, nodes),
   perNode(writes[agentProgram] ?? 0, nodes),
 ];

@@ -39,6 +39,7 @@ const deployment = (selected: object, more: object = {}) =>
     spec: { replicas: 1, template: { spec: { class: { name: 'new' } } } },
     ...more,
   });
+const softTaint = { spec: { taints: [{ key: 'deployment.machine.sapcloud.io/prefer-no-schedule', effect: 'PreferNoSchedule' }] } };
 const slot = { n1: { uid: 'n1', target: 'h2', since: '1' } };
 
 describe('10: the observer of restarts', () => {
@@ -112,6 +113,14 @@ describe('9: the observer of progress', () => {
     ]);
   });
 
+  it.each([
+    ['gardener-inplace-controller/1', ['nodes/n1: left behind: the PreferNoSchedule taint']],
+    ['kubectl/1', []],
+  ])('judges a PreferNoSchedule taint that %s set', (userAgent, expected) => {
+    const tainted = write('nodes', 'n1', { ...node({}), ...softTaint }, userAgent);
+    expect(complaints(deployment({}), machine('new'), updated, tainted)).toEqual(expected);
+  });
+
   const unmoved = 'machines/m1: is not in the set of the wanted template, or its node did not reach it';
   it.each([
     ['in the old set', [updated, machine('old')], unmoved],
@@ -132,6 +141,21 @@ describe('9: the observer of progress', () => {
         .conclude(now)
         .verdicts.map(({ number, broken }) => [number, broken]),
     ).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10].map((number) => [number, 0]));
+  });
+});
+
+describe('8: the observer of the PreferNoSchedule taint', () => {
+  const candidate = { labels: { 'node.machine.sapcloud.io/candidate-for-update': 'true' } };
+  it.each([
+    ['ours removed', node({ 'tainted-by': 'us' }), node({}), []],
+    ['that of machine-controller-manager removed', node({}, candidate), node({}), []],
+    ['one of others removed', node({}), node({}), [8]],
+    ['one of others removed from a candidate', node({ 'tainted-by': '' }, candidate), node({}), [8]],
+    ['one of others declared ours', node({}), { ...node({ 'tainted-by': 'us' }), ...softTaint }, [8]],
+  ])('judges %s', (_, before, after, expected) => {
+    const observer = createObserver(pools);
+    [{ ...before, ...softTaint }, after].forEach((each) => observer.see(write('nodes', 'n1', each)));
+    expect(observer.violations.map(({ invariant }) => invariant)).toEqual(expected);
   });
 });
 
@@ -156,6 +180,16 @@ describe('the figures', () => {
     writes.forEach((each) => observer.see(each));
     expect(observer.figures('auto', now).writes).toEqual({ 'gardener-inplace-controller': 5 });
     expect(observer.writesOutsidePools()).toEqual({ 'gardener-inplace-controller': 1 });
+  });
+
+  it('count the evictions of a pod with those of its replacements', () => {
+    const observer = createObserver(pools);
+    const evicted = { conditions: [{ type: 'DisruptionTarget', status: 'True', reason: 'EvictionByEvictionAPI' }] };
+    const pod = (name: string, status = {}) => write('pods', name, { metadata: { name, uid: name }, spec: { nodeName: 'n1' }, status });
+    [write('nodes', 'n1', node({})), pod('a'), pod('b'), pod('daemon')].forEach((each) => observer.see(each));
+    expect(observer.figures('auto', now).evictionsPerPod).toBeUndefined();
+    [pod('a', evicted), pod('a', evicted), pod('a2'), pod('b', evicted), pod('a2', evicted)].forEach((each) => observer.see(each));
+    expect(observer.figures('auto', now).evictionsPerPod).toBe(1.5);
   });
 
   it('close an absence that goes on at the time of asking', () => {

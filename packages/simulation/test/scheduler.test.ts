@@ -54,6 +54,21 @@ describe('the simulated scheduler', () => {
     expect(placed()).toEqual({ a: 'n2', b: 'n2' });
   });
 
+  const soft = { key: 'old', effect: 'PreferNoSchedule' };
+  it.each([
+    ['avoids a node with a PreferNoSchedule taint', [], [], ['n2', 'n2']],
+    ['ignores that taint if the pod tolerates it', [], [soft], ['n1', 'n2']],
+    ['uses such a node if there is no other', [soft], [], ['n1', 'n2']],
+  ])('%s', async (_, taints, tolerations, expected) => {
+    await start();
+    addNode('n1', { spec: { taints: [soft] } });
+    addNode('n2', { spec: { taints } });
+    await add('a', { tolerations });
+    await add('b', { tolerations });
+    await world.until(() => Object.values(placed()).every((node) => node !== undefined));
+    expect(Object.values(placed()).sort()).toEqual(expected);
+  });
+
   it('lets a pod wait until a node declares what it needs', async () => {
     await start();
     addNode('n1');

@@ -14,6 +14,8 @@ export interface PoolFigures {
   readonly mostAtOnce: number;
   /** The longest time that a node was not ready or cordoned, including outages that are still going on. */
   readonly longestUnavailableMilliseconds: number;
+  /** How often a pod that had to leave was evicted on average, with the pods that replaced it. At least 1; absent without evictions. */
+  readonly evictionsPerPod?: number;
   /** Writes to anything of the pool (nodes, machines, sets, records, status, evictions, events), by program. */
   readonly writes: Readonly<Record<string, number>>;
 }
@@ -32,6 +34,9 @@ interface Tally {
   readonly moved: Map<string, string>;
   readonly awaySince: Map<string, number>;
   readonly writes: Map<string, number>;
+  /** The UIDs of the evicted pods, and of all pods that existed at the first eviction. */
+  readonly evicted: Set<string>;
+  originals: ReadonlySet<string> | undefined;
   waves: number;
   lastTake: number;
   mostAtOnce: number;
@@ -46,6 +51,8 @@ const emptyTally = (): Tally => ({
   moved: new Map(),
   awaySince: new Map(),
   writes: new Map(),
+  evicted: new Set(),
+  originals: undefined,
   waves: 0,
   lastTake: 0,
   mostAtOnce: 0,
@@ -78,25 +85,37 @@ export function createFigures(world: World): FigureKeeper {
       const [before, after] = [write.before as Observed | undefined, write.after as Observed | undefined];
       if (write.resource.plural === 'machines' && before !== undefined && ownerOf(after) !== ownerOf(before))
         tally.moved.set(write.name, ownerOf(after) ?? '');
+      if (write.resource.plural === 'pods' && isEvicted(after ?? before)) {
+        const uid = uidOf(after ?? before);
+        tally.originals ??= new Set([uid, ...world.all('pods').map(uidOf)]);
+        tally.evicted.add(uid);
+      }
       if (write.resource.plural === 'nodes') {
         const taken = world.all('nodes').filter((node) => poolOf(node) === pool && isTaken(node)).length;
         seeNode(tally, write, before, after, taken);
       }
     },
     of: (pool, now) => {
-      const { nodes, moved, awaySince, waves, mostAtOnce, longest, writes } = tallyOf(pool);
+      const { nodes, moved, awaySince, waves, mostAtOnce, longest, writes, evicted, originals } = tallyOf(pool);
+      const pods = [...evicted].filter((uid) => originals?.has(uid)).length;
       return {
         nodes: nodes.size,
         updated: [...moved.values()].filter(isWanted).length,
         waves,
         mostAtOnce,
         longestUnavailableMilliseconds: Math.max(longest, ...[...awaySince.values()].map((since) => Date.parse(now) - since)),
+        ...(pods > 0 && { evictionsPerPod: evicted.size / pods }),
         writes: Object.fromEntries(writes),
       };
     },
     outsidePools: () => Object.fromEntries(tallyOf(nowhere).writes),
   };
 }
+
+const uidOf = (object: Observed | undefined): string => object?.metadata?.uid ?? '';
+
+const isEvicted = (pod: Observed | undefined): boolean =>
+  pod?.status?.conditions?.some(({ type, reason }) => type === 'DisruptionTarget' && reason === 'EvictionByEvictionAPI') === true;
 
 const classOf = (object: Observed | undefined): string | undefined => object?.spec?.template?.spec?.class?.name;
 

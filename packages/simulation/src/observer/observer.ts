@@ -3,7 +3,7 @@ import { complaintsOf, invariants } from './invariants/invariants.js';
 import { progressTitle, unfinished } from './invariants/progress.js';
 import { createRestartJudge, restartTitle } from './invariants/restart.js';
 import { type JudgedPrograms, programsNamed } from './programs.js';
-import type { Observed, ObservedWrite, PoolExpectation, Violation, World } from './world.js';
+import { hasSoftTaint, type Observed, type ObservedWrite, type PoolExpectation, type Violation, type World } from './world.js';
 
 /** An invariant and the number of times it was violated. */
 export interface Verdict {
@@ -61,6 +61,7 @@ export function createObserver(pools: readonly PoolExpectation[], judged: Judged
     get: (plural, name) => [...(tables.get(plural)?.values() ?? [])].find(({ metadata }) => metadata?.name === name),
   };
   const isRepeated = createRestartJudge();
+  const tainted = new Set<string>();
   let figures = createFigures(world);
   let writes = 0;
   return {
@@ -76,6 +77,8 @@ export function createObserver(pools: readonly PoolExpectation[], judged: Judged
       const after = write.after as Observed | undefined;
       if (after === undefined) table.delete(key);
       else table.set(key, after);
+      if (plural === 'nodes' && !hasSoftTaint(after)) tainted.delete(write.name);
+      else if (plural === 'nodes' && !hasSoftTaint(before) && programs.isOurs(write.userAgent)) tainted.add(write.name);
       const sight = { write, before, after, world, pools, programs };
       const repeated = isRepeated(sight);
       violations.push(
@@ -86,7 +89,7 @@ export function createObserver(pools: readonly PoolExpectation[], judged: Judged
     },
     violations,
     conclude: (now) => {
-      const all = [...violations, ...unfinished(world, pools).map((complaint) => ({ invariant: 9, at: now, ...complaint }))];
+      const all = [...violations, ...unfinished(world, pools, tainted).map((complaint) => ({ invariant: 9, at: now, ...complaint }))];
       const promises = [...invariants, { number: 9, title: progressTitle }, { number: 10, title: restartTitle }];
       return {
         verdicts: promises

@@ -92,6 +92,10 @@ export const mayBegin = (node: Observed | undefined): boolean =>
   label(node, 'node.machine.sapcloud.io/ready-for-update') !== undefined;
 export const poolOf = (object: Observed | undefined): string | undefined => label(object, 'worker.gardener.cloud/pool');
 
+export const softTaintKey = 'deployment.machine.sapcloud.io/prefer-no-schedule';
+export const hasSoftTaint = (node: Observed | undefined): boolean =>
+  node?.spec?.taints?.some(({ key, effect }) => key === softTaintKey && effect === 'PreferNoSchedule') === true;
+
 export interface ObservedAttempt {
   readonly target?: string;
   readonly started?: string;

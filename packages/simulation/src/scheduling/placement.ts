@@ -23,6 +23,14 @@ const tolerates = ({ key, operator = 'Equal', value = '', effect }: Toleration, 
   (effect === undefined || effect === '' || effect === taint.effect) &&
   (key === undefined || key === '' ? operator === 'Exists' : key === taint.key && (operator === 'Exists' || value === (taint.value ?? '')));
 
+/** The nodes with the fewest `PreferNoSchedule` taints that the pod does not tolerate. In kube-scheduler, that outweighs the load too. */
+export function preferred(nodes: readonly Node[], { spec }: Pod): readonly Node[] {
+  const isAvoided = (taint: Taint): boolean => !spec?.tolerations?.some((toleration) => tolerates(toleration, taint));
+  const counts = nodes.map((node) => node.spec?.taints?.filter(isAvoided).length ?? 0);
+  const fewest = Math.min(...counts);
+  return nodes.filter((_, index) => counts[index] === fewest);
+}
+
 /** The least loaded of the nodes; names decide between equals. */
 export function leastLoaded(nodes: readonly Node[], load: (node: string) => number): Node | undefined {
   const name = (node: Node): string => node.metadata?.name ?? '';

@@ -2,7 +2,7 @@ import { type Node, type Pod, resources } from '@gardener-inplace/api';
 import { feasibleNodes, type Scheduler as FeatureScheduler } from '@gardener-inplace/declared-features';
 import { createInformer, keyOf, type ReconcileResult } from '@gardener-inplace/kube-runtime';
 import { asInformers, startActor, type SimulationOptions, unlessGone } from '../actor/actor.js';
-import { accepts, leastLoaded } from './placement.js';
+import { accepts, leastLoaded, preferred } from './placement.js';
 import { demandGiven, isClient, isLog, isObject } from '../actor/demand-given.js';
 
 /** The cluster and the Kubernetes release that `startScheduler` schedules for. */
@@ -11,7 +11,7 @@ export interface SchedulerOptions extends SimulationOptions {
   readonly features: FeatureScheduler;
 }
 
-/** Binds pods to nodes that declare what they need, least loaded first. Resolves when stopped. */
+/** Binds pods to nodes that declare what they need: those without `PreferNoSchedule` taints first, then the least loaded. */
 export function startScheduler(
   options: SchedulerOptions,
   signal: AbortSignal,
@@ -36,7 +36,7 @@ export function startScheduler(
     waiting.delete(key);
     if (pod === undefined || pod.spec?.nodeName !== undefined || pod.metadata?.deletionTimestamp !== undefined || isOver(pod)) return;
     const accepting = nodes.list().filter((node) => accepts(node, pod));
-    const node = leastLoaded(feasibleNodes(pod, accepting, features), load);
+    const node = leastLoaded(preferred(feasibleNodes(pod, accepting, features), pod), load);
     if (node === undefined) {
       waiting.add(key);
       return;

@@ -1,4 +1,4 @@
-import type { Observed } from '../world.js';
+import { annotation, hasSoftTaint, isTaken, label, type Observed, softTaintKey } from '../world.js';
 import { type Invariant, isNode } from './invariant.js';
 
 export const foreignMarks: Invariant = {
@@ -9,17 +9,23 @@ export const foreignMarks: Invariant = {
     if (!isNode(sight) || before === undefined || after === undefined || !programs.isOurs(write.userAgent)) return undefined;
     const kept = marksOf(after);
     const lost = [...marksOf(before)].filter(([mark, value]) => kept.get(mark) !== value).map(([mark]) => mark);
+    if (hasForeignSoftTaint(before) && (!hasSoftTaint(after) || taintOwner(after))) lost.push(`taint ${softTaintKey}:PreferNoSchedule`);
     return lost.length === 0 ? undefined : `lost or changed ${lost.join(', ')}`;
   },
 };
 
 const ourMarks =
   /^(node\.machine\.sapcloud\.io\/|cluster-autoscaler\.kubernetes\.io\/scale-down-disabled|inplace\.gardener\.cloud\/|worker\.gardener\.cloud\/kubernetes-version$|checksum\/cloud-config-data$|node-agent\.gardener\.cloud\/)/;
-const ourTaints: readonly string[] = [
-  'deployment.machine.sapcloud.io/prefer-no-schedule',
-  'node.gardener.cloud/critical-components-not-ready',
-];
+const ourTaints: readonly string[] = [softTaintKey, 'node.gardener.cloud/critical-components-not-ready'];
 const ourCondition = 'InPlaceUpdate';
+
+const taintOwner = (node: Observed): string | undefined => annotation(node, 'inplace.gardener.cloud/tainted-by');
+
+/** On a candidate without a recorded owner, the taint belongs to a rollout that machine-controller-manager began. */
+function hasForeignSoftTaint(node: Observed): boolean {
+  const isInRollout = label(node, 'node.machine.sapcloud.io/candidate-for-update') !== undefined || isTaken(node);
+  return hasSoftTaint(node) && (taintOwner(node) === undefined ? !isInRollout : taintOwner(node) === '');
+}
 
 /** Every mark of others on a node with what it says. */
 function marksOf({ metadata, spec, status }: Observed): ReadonlyMap<string, string> {

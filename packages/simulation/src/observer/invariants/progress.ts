@@ -1,6 +1,7 @@
 import {
   annotation,
   attemptOf,
+  hasSoftTaint,
   label,
   mayBegin,
   type Observed,
@@ -22,26 +23,30 @@ const labels = ['candidate-for-update', 'selected-for-update', 'ready-for-update
   .concat(['update-result', 'update-successful', 'update-failed'])
   .map((name) => `node.machine.sapcloud.io/${name}`);
 const annotations = [
-  ...['target', 'selected-since', 'ready-for', 'ready-since', 'cordoned-by', 'autoscaler-previous'].map(
+  ...['target', 'selected-since', 'ready-for', 'ready-since', 'cordoned-by', 'autoscaler-previous', 'tainted-by', 'candidate-of'].map(
     (name) => `inplace.gardener.cloud/${name}`,
   ),
   'cluster-autoscaler.kubernetes.io/scale-down-disabled-by-mcm',
 ];
 
-/** What is unfinished in a world that came to rest. */
-export const unfinished = (world: World, pools: readonly PoolExpectation[]): readonly Complaint[] => [
-  ...inPools(world, pools, 'nodes').flatMap((node) => leftOn(node)),
+/**
+ * What is unfinished in a world that came to rest.
+ * @param tainted the nodes that our programs gave the `PreferNoSchedule` taint
+ */
+export const unfinished = (world: World, pools: readonly PoolExpectation[], tainted: ReadonlySet<string>): readonly Complaint[] => [
+  ...inPools(world, pools, 'nodes').flatMap((node) => leftOn(node, tainted)),
   ...inPools(world, pools, 'machinedeployments').flatMap((deployment) => unmoved(world, deployment)),
 ];
 
 const inPools = (world: World, pools: readonly PoolExpectation[], plural: string): readonly Observed[] =>
   world.all(plural).filter((object) => pools.some(({ name }) => name === poolOf(object)));
 
-function leftOn(node: Observed): readonly Complaint[] {
+function leftOn(node: Observed, tainted: ReadonlySet<string>): readonly Complaint[] {
   const attempt = attemptOf(node);
   const left = [
     ...labels.filter((key) => label(node, key) !== undefined),
     ...annotations.filter((key) => annotation(node, key) !== undefined),
+    ...(hasSoftTaint(node) && tainted.has(node.metadata?.name ?? '') ? ['the PreferNoSchedule taint'] : []),
     ...(mayBegin(node) ? ['an open gate'] : []),
     ...(attempt !== undefined && attempt.ended === undefined ? ['an attempt that did not end'] : []),
   ];
