@@ -14,6 +14,9 @@ export interface NodeFacts {
   readonly isReadyMarked: boolean;
   readonly isCordoned: boolean;
   readonly cordonOwner: string | undefined;
+  /** It has the `PreferNoSchedule` taint of waiting nodes. */
+  readonly isAvoided: boolean;
+  readonly taintOwner: string | undefined;
   readonly result: 'successful' | 'failed' | undefined;
   readonly isUp: boolean;
   /** What it remembers of its last update. */
@@ -25,6 +28,8 @@ export interface NodeFacts {
 
 const prefix = 'node.machine.sapcloud.io';
 const ours = 'inplace.gardener.cloud';
+
+export const softTaint = { key: 'deployment.machine.sapcloud.io/prefer-no-schedule', value: 'True', effect: 'PreferNoSchedule' };
 
 export const nodeFacts = once(({ object }: Content): NodeFacts => {
   const { labels = {}, annotations = {}, name = '' } = object.metadata;
@@ -43,6 +48,8 @@ export const nodeFacts = once(({ object }: Content): NodeFacts => {
     isReadyMarked: condition?.reason === 'ReadyForUpdate' || labels[`${prefix}/ready-for-update`] !== undefined,
     isCordoned: object.spec?.['unschedulable'] === true,
     cordonOwner: annotations[`${ours}/cordoned-by`],
+    isAvoided: ((object.spec?.['taints'] ?? []) as readonly { key: string }[]).some(({ key }) => key === softTaint.key),
+    taintOwner: annotations[`${ours}/tainted-by`],
     result: hasFailed ? 'failed' : hasSucceeded ? 'successful' : undefined,
     lastUpdate: annotations[`${ours}/last-update`],
     reached: annotations[`${ours}/reached-target`],

@@ -3,7 +3,7 @@ import { isLiving, machinesOf, missedNodes, nodeNamed, nodesOf, poolFacts } from
 import { wantedClass } from '../model/agents.js';
 import { policyOf } from '../model/configuration.js';
 import { ofKind } from '../model/edit.js';
-import { autoscalerAnnotation } from '../model/initial.js';
+import { autoscalerAnnotation, hasOwnSoftTaint } from '../model/initial.js';
 import type { Model } from '../model/model.js';
 import { snapshotOf } from '../model/plan.js';
 import type { State } from '../model/state.js';
@@ -32,6 +32,9 @@ function forgotten({ configuration }: Model, state: State, { nodes, isComplete, 
   });
 }
 
+export const hasOurTaint = (state: State, name: string): boolean =>
+  nodeNamed(state, name)?.isAvoided === true && !hasOwnSoftTaint(state.target.contents.get(`Node/${name}`)?.object.metadata.uid);
+
 /** What is left of ours on a node whose update is over. */
 export function unclean(state: State, name: string): readonly string[] {
   const node = nodeNamed(state, name);
@@ -47,6 +50,8 @@ export function unclean(state: State, name: string): readonly string[] {
     ...(node.isReadyMarked ? ['a ready mark'] : []),
     ...(node.cordonOwner === undefined ? [] : ['a cordon owner']),
     ...(node.isCordoned && state.hosts.byNode[name]?.isForeignCordon !== true ? ['a cordon'] : []),
+    ...(hasOurTaint(state, name) ? ['the soft taint'] : []),
+    ...(node.taintOwner === undefined ? [] : ['a taint owner']),
     ...(isProtected || annotation === (uid === 'uid-n1' ? 'false' : undefined) ? [] : [`the autoscaler annotation ${annotation}`]),
     ...(poolFacts(state).recorded.includes(name) ? ['an entry in the pool record'] : []),
   ];

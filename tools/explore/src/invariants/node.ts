@@ -1,7 +1,7 @@
 import type { Write } from '@gardener-inplace/state-machine';
 import type { Node } from '@gardener-inplace/api';
 import { readyMark, wantedClass } from '../model/agents.js';
-import { foreign } from '../model/initial.js';
+import { foreign, hasOwnSoftTaint } from '../model/initial.js';
 import { mustLeave, podsOn } from '../store/perform.js';
 import { deploymentOfNode, isManual } from '../model/owners.js';
 import { begunPlan } from './availability.js';
@@ -82,6 +82,7 @@ export const foreignMarks: Invariant = (before, step) => {
       if (!conditions.some(({ type }) => type === foreign.condition)) problems.push(`8 foreign marks: ${key} lost a condition`);
       if (labels?.[foreign.label] === undefined) problems.push(`8 foreign marks: ${key} lost a label`);
       const [was, is] = [nodeNamed(before, object.metadata.name!), nodeNamed(next, object.metadata.name!)];
+      if (hasOwnSoftTaint(object.metadata.uid) && is?.isAvoided !== true) problems.push(`8 foreign marks: ${key} lost its own soft taint`);
       if (was?.result !== 'successful' && is?.result === 'successful')
         problems.push(`8 actors: the orchestrator wrote a success on ${key}`);
     }

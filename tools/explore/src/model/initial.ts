@@ -1,4 +1,5 @@
 import type { MachineDeployment } from '@gardener-inplace/api';
+import { softTaint } from '../invariants/facts.js';
 import { intern, type Stored } from '../store/content.js';
 import { versionOf } from '../store/version.js';
 import type { Subject } from '../subject.js';
@@ -21,6 +22,8 @@ export const foreign = {
 };
 /** The first node's person wants it kept by the autoscaler for a reason of their own. */
 export const autoscalerAnnotation = 'cluster-autoscaler.kubernetes.io/scale-down-disabled';
+/** The second node has the taint of waiting nodes before any rollout, so it must keep it. */
+export const hasOwnSoftTaint = (uid: string | undefined): boolean => uid === 'uid-n2';
 
 /** Deployments whose class was just changed from `v1` to `v2`; every machine was made for `v1`. */
 export function initialState({ subject, configuration }: Model): State {
@@ -125,7 +128,7 @@ const node = (number: number): Stored =>
 export const nodeOf = (name: string, uid: string, system: string, annotations: Readonly<Record<string, string>> = {}): Stored => ({
   kind: 'Node',
   metadata: { name, uid, labels: { [foreign.label]: 'a' }, annotations: { [foreign.annotation]: 'keep', ...annotations } },
-  spec: { taints: [{ key: foreign.taint, effect: 'PreferNoSchedule' }] },
+  spec: { taints: [{ key: foreign.taint, effect: 'PreferNoSchedule' }, ...(hasOwnSoftTaint(uid) ? [softTaint] : [])] },
   status: {
     conditions: [
       { type: 'Ready', status: 'True' },

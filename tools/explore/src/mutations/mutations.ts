@@ -173,6 +173,14 @@ export const mutations: readonly Mutation[] = [
     taintAfterUpdate: true,
   }),
   mutation(
+    'take over a soft taint that was there before',
+    '8 foreign marks',
+    encode,
+    ["(taintOwnerOf(node) ?? '') : owner", 'owner : owner'],
+    {},
+  ),
+  mutation('leave the soft taint on an updated node', '9 progress', 'node/soft-taint.ts', ['!isSoftTaint(taint))', 'taint)'], {}),
+  mutation(
     'forget what the autoscaler annotation was',
     '9 progress',
     encode,

@@ -1,7 +1,7 @@
 import type { NodeReport } from '@gardener-inplace/state-machine';
 import { type NodeFacts, nodeNamed, nodesOf, poolFacts } from '../invariants/facts.js';
 import { type Invariant, isOurs } from '../invariants/invariant.js';
-import { type Reasons, reasons, unclean, unjustified } from '../invariants/judge.js';
+import { hasOurTaint, type Reasons, reasons, unclean, unjustified } from '../invariants/judge.js';
 import type { Model } from '../model/model.js';
 import { planFor } from '../model/plan.js';
 import type { State } from '../model/state.js';
@@ -110,6 +110,9 @@ export function judge(model: Model, state: State, isHelped: boolean): readonly s
     ...left
       .filter(({ claim, cordonOwner, isReadyMarked }) => claim !== undefined || cordonOwner !== undefined || isReadyMarked)
       .map(({ name }) => `9 progress: ${name} has left the pool and is not given back`),
+    ...nodesOf(state)
+      .filter(({ name }) => hasOurTaint(state, name) && (has(state, name, leftLabel) || isAside(state, name)))
+      .map(({ name }) => `9 progress: the rollout goes on without ${name}, but its soft taint stays`),
     ...(isOpen && nodes.every(isDone) ? ['9 progress: every node is done, but the plan is not complete'] : []),
     ...(isOpen && requeueAfter === undefined ? ['9 progress: the plan is not complete, and asks for no other'] : []),
   ];
