@@ -6,7 +6,7 @@ import { type Draft, type NodePatch, patchOf } from './patch.js';
 import {
   hasSoftTaint,
   hasTaintOfRollout,
-  rolloutAnnotation,
+  poolAnnotation,
   taintOwnerAnnotation,
   taintOwnerOf,
   withoutSoftTaint,
@@ -37,8 +37,8 @@ export interface EncodeContext {
 export type TaintEffect = 'add soft taint' | 'suspend soft taint' | 'remove soft taint';
 
 interface Context extends EncodeContext {
-  /** Names the rollout on its candidates. */
-  readonly rollout?: string | undefined;
+  /** Names the pool on its candidates. */
+  readonly pool?: string | undefined;
 }
 
 /**
@@ -166,21 +166,21 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     draft.labels[marks.readyToUpdate] = null;
     writers['remove soft taint'](draft, found, context, node);
   },
-  'add soft taint': (draft, _, { owner, rollout }, node) => {
+  'add soft taint': (draft, _, { owner, pool }, node) => {
     if (!hasSoftTaint(node)) draft.taints = withSoftTaint(node);
     // An existing taint belongs to someone else, and stays after the update.
     draft.annotations[taintOwnerAnnotation] = hasSoftTaint(node) ? (taintOwnerOf(node) ?? '') : owner;
-    draft.annotations[rolloutAnnotation] = rollout ?? null;
+    draft.annotations[poolAnnotation] = pool ?? null;
   },
-  'suspend soft taint': (draft, found, { rollout }, node) => {
+  'suspend soft taint': (draft, found, { pool }, node) => {
     if (hasTaintOfRollout(node, found)) draft.taints = withoutSoftTaint(node);
     draft.annotations[taintOwnerAnnotation] = '';
-    draft.annotations[rolloutAnnotation] = rollout ?? null;
+    draft.annotations[poolAnnotation] = pool ?? null;
   },
   'remove soft taint': (draft, found, _, node) => {
     if (hasTaintOfRollout(node, found)) draft.taints = withoutSoftTaint(node);
     draft.annotations[taintOwnerAnnotation] = null;
-    draft.annotations[rolloutAnnotation] = null;
+    draft.annotations[poolAnnotation] = null;
   },
   // Goes into the same patch as the uncordon, so that no pod is scheduled in between. The taint is never added twice.
   taint: (draft, _, __, node) => {

@@ -6,8 +6,8 @@ import { annotationsOf, type NodeMarks } from './marks.js';
 /** Who set the taint. Empty on a candidate that we have not tainted, so a taint there is someone else's. */
 export const taintOwnerAnnotation = 'inplace.gardener.cloud/tainted-by';
 
-/** In a pool without Machines: the rollout that the node waits for. Nothing else shows that once the node has left the pool. */
-export const rolloutAnnotation = 'inplace.gardener.cloud/candidate-of';
+/** In a pool without Machines: which pool made the node a candidate. Nothing else shows that once the node has left the pool. */
+export const poolAnnotation = 'inplace.gardener.cloud/candidate-of';
 
 /** @source machine-controller-manager, deployment_inplace.go */
 const softTaint = { key: marks.preferNoSchedule, value: 'True', effect: 'PreferNoSchedule' } as const;

@@ -30,13 +30,13 @@ type Marked = Pick<RolloutNode, 'node' | 'marks'> & { readonly isAuto?: boolean 
 
 /** The write that gives a node the effects of a transition. Empty if it has them. */
 export function markNode(
-  { policy, now, id: rollout }: Pick<RolloutContext, 'policy' | 'now' | 'id'>,
+  { policy, now, id: pool }: Pick<RolloutContext, 'policy' | 'now' | 'id'>,
   { node, marks: found, isAuto }: Marked,
   effects: readonly (Effect | TaintEffect)[],
   facts: { claim?: Claim; message?: string } = {},
 ): readonly Write[] {
   const { vocabulary, owner } = policy;
-  const patch = encodeEffects(node, found, effects, { vocabulary, owner, now, rollout, keepsSelection: isAuto === false, ...facts });
+  const patch = encodeEffects(node, found, effects, { vocabulary, owner, now, pool, keepsSelection: isAuto === false, ...facts });
   return patch === undefined ? [] : [nodePatch(node, patch)];
 }
 

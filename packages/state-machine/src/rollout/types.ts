@@ -62,7 +62,7 @@ export interface ClusterFacts {
 /** Which nodes a driver rolls, and what it has stored about them. */
 export interface Pool<N extends RolloutNode = RolloutNode> {
   readonly nodes: readonly N[];
-  /** Tells this rollout's candidates from those of other pools, for a driver that has no other way. */
+  /** Tells this pool's candidates from those of other pools, for a driver that has no other way. */
   readonly id?: string | undefined;
   /** How many nodes the pool should have. */
   readonly size: number;

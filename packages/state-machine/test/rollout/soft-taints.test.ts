@@ -210,6 +210,14 @@ describe('without Machines', () => {
     expect([marksOn(pool.node('b')), pool.inPhase('Idle').join('')]).toEqual([clean, names]);
   });
 
+  it('so is a node that was set aside, after the rollout has ended without it', () => {
+    const pool = new Pool('ab').patch('b', held);
+    pool.finish();
+    pool.facts = { setAside: { b: { as: 'repair' } } };
+    pool.step(0);
+    expect(marksOn(pool.patch('b', leaving).settle().node('b'))).toEqual(clean);
+  });
+
   it('the rollout is not complete before that', () => {
     const pool = new Pool('ab').patch('b', held);
     pool.finish();

@@ -5,7 +5,7 @@ import { decodeNode, type NodeState } from '../../node/decode.js';
 import { annotationsOf, isUpdatedByGardenlet, readMarks } from '../../node/marks.js';
 import { holdsSlot, type Phase } from '../../node/phase.js';
 import { poolNodeOf } from '../../node/pool-node.js';
-import { rolloutAnnotation } from '../../node/soft-taint.js';
+import { poolAnnotation } from '../../node/soft-taint.js';
 import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
 import { blocked } from '../../objects/blocker.js';
 import { countOf, isReady, isTerminating, nameOf, own, parseJson } from '../../objects/helpers.js';
@@ -23,7 +23,7 @@ import type { NodesOptions, NodesSnapshot } from './types.js';
 export interface NodesRecord extends PoolRecord {
   /** When the rollout began. A new target in the middle continues it. */
   readonly startedAt?: string | undefined;
-  /** Names the rollout on its candidates, for as long as it lasts. */
+  /** Names the pool on its candidates. It outlasts a rollout, because a node that is set aside stays a candidate. */
   readonly id?: string | undefined;
 }
 
@@ -62,7 +62,7 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
   const pool: Pool = {
     nodes,
     // Two pools may begin at the same time, but not with the same node.
-    id: record?.id ?? `${nodes[0]?.name ?? ''}@${record?.startedAt ?? now}`,
+    id: record?.id ?? (nodes[0] && `${nodes[0].name}@${now}`),
     size: nodes.length,
     isAuto: true,
     isPaused: false,
@@ -103,10 +103,10 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
   return { rollout: createRollout(pool, driver, policy, now), record, left: [...left, ...leftWaiting] };
 }
 
-/** Whether this rollout made the node a candidate, and no pool has taken it further. */
+/** Whether this pool made the node a candidate, and no pool has taken it further. */
 const isOurCandidate = (record: NodesRecord | undefined, node: Node): boolean =>
   record?.id !== undefined &&
-  annotationsOf(node)[rolloutAnnotation] === record.id &&
+  annotationsOf(node)[poolAnnotation] === record.id &&
   ['Idle', 'Candidate'].includes(decodeNode(node).phase) &&
   !isUpdatedByGardenlet(node);
 

@@ -41,14 +41,15 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
   const { unreadable } = rollout.driver;
   const selection = selectNodes(rollout, unreadable === undefined);
   const report = reportOn(rollout, left);
-  const isOver = (report.isComplete || report.nodes.length === 0) && rollout.slots.size === 0 && left.length === 0;
+  const isOver = (report.isComplete || report.nodes.length === 0) && rollout.slots.size === 0;
   // A closed slot stays until its node shows that, because the caller stores the record before the write that closes it.
   const closed = [...rollout.slots].filter(([name]) => selection.closing.get(name)?.verb === 'patch');
   const next = formatNodesRecord({
     templateHash: snapshot.target,
     selected: { ...Object.fromEntries(closed), ...selection.selected },
     ...(selection.progress && { progress: selection.progress }),
-    ...(!isOver && { startedAt: record?.startedAt ?? now, id: rollout.id }),
+    startedAt: isOver ? undefined : (record?.startedAt ?? now),
+    id: rollout.id,
   });
   return {
     ...report,
