@@ -23,7 +23,7 @@ import type { NodesOptions, NodesSnapshot } from './types.js';
 export interface NodesRecord extends PoolRecord {
   /** When the rollout began. A new target in the middle continues it. */
   readonly startedAt?: string | undefined;
-  /** Names the pool on its candidates. It outlasts a rollout, because a node that is set aside stays a candidate. */
+  /** Names the pool on its candidates, for as long as it may have any. */
   readonly id?: string | undefined;
 }
 
@@ -103,11 +103,11 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
   return { rollout: createRollout(pool, driver, policy, now), record, left: [...left, ...leftWaiting] };
 }
 
-/** Whether this pool made the node a candidate, and no pool has taken it further. */
+/** Whether this pool made the node a candidate, and no pool has given it a slot. */
 const isOurCandidate = (record: NodesRecord | undefined, node: Node): boolean =>
   record?.id !== undefined &&
   annotationsOf(node)[poolAnnotation] === record.id &&
-  ['Idle', 'Candidate'].includes(decodeNode(node).phase) &&
+  !holdsSlot(decodeNode(node).phase) &&
   !isUpdatedByGardenlet(node);
 
 /** A claim that is renewed, or turned to the record's target, is written before the slot shows that. Any other is another pool's. */

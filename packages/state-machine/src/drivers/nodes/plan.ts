@@ -49,7 +49,8 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
     selected: { ...Object.fromEntries(closed), ...selection.selected },
     ...(selection.progress && { progress: selection.progress }),
     startedAt: isOver ? undefined : (record?.startedAt ?? now),
-    id: rollout.id,
+    // A node that has left or is set aside may be a candidate although the rollout is over.
+    id: isOver && left.length === 0 && rollout.setAside.size === 0 ? undefined : rollout.id,
   });
   return {
     ...report,
