@@ -108,6 +108,9 @@ importers:
       '@gardener-inplace-tools/agent-binary':
         specifier: workspace:^
         version: link:../tools/generate/agent-binary
+      '@gardener-inplace-tools/control-plane':
+        specifier: workspace:^
+        version: link:../tools/cluster/control-plane
       '@gardener-inplace-tools/oracle':
         specifier: workspace:^
         version: link:../tools/upstream/oracle

@@ -4,6 +4,7 @@ import { planRow } from './comparisons/pool-plan.js';
 import { featureMemory, memoryRow } from './comparisons/feature-memory.js';
 import { conductorCost, conductorRows } from './controller-memory/conductor-cost.js';
 import { controllerMemory, controllerMemoryRow } from './controller-memory/controller-memory.js';
+import { evictionRows, realEvictions, simulatedEvictions } from './evictions/evictions.js';
 import { fleet } from './fleet/fleet.js';
 import { idleAgent, idleAgentRow } from './idle-agent/idle-agent.js';
 import { informerCache } from './informer/informer-cache.js';
@@ -61,6 +62,8 @@ async function* rows(): AsyncGenerator<Row> {
   if (isAsked(readRows.bytes)) yield* downloadedBytes();
   if (!values.smoke && isAsked(readRows.memory)) yield* serverMemory();
   if (Object.values(dumpRows).filter(isAsked).length > 0) yield* dumps(values.smoke);
+  if (isAsked(evictionRows.simulated)) yield await simulatedEvictions();
+  if (!values.smoke && isAsked(evictionRows.real)) yield* realEvictions();
   if (!values.smoke && isAsked('fleet')) yield* fleet();
   if (!values.smoke && process.platform === 'linux' && isAsked(controllerMemoryRow)) yield* controllerMemory();
   if (!values.smoke && process.platform === 'linux' && Object.values(conductorRows).filter(isAsked).length > 0) yield* conductorCost();
