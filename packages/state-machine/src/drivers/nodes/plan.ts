@@ -16,6 +16,7 @@ import { planCandidates } from '../../rollout/steps/candidates.js';
 import { giveBack, planReleases, reachedTarget } from '../../rollout/steps/release.js';
 import { planRepairs } from '../../rollout/steps/repair.js';
 import { type Selection, selectNodes } from '../../rollout/steps/select.js';
+import { planSoftTaints } from '../../rollout/steps/soft-taints.js';
 import { planGivenUp, planUpdates } from '../../rollout/steps/update.js';
 import type { RolloutContext, RolloutNode } from '../../rollout/types.js';
 import { formatNodesRecord, rolloutOfNodes } from './driver.js';
@@ -49,6 +50,8 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
     selected: { ...Object.fromEntries(closed), ...selection.selected },
     ...(selection.progress && { progress: selection.progress }),
     startedAt: isOver ? undefined : (record?.startedAt ?? now),
+    // A node that has left or is set aside may be a candidate although the rollout is over.
+    id: isOver && left.length === 0 && rollout.setAside.size === 0 ? undefined : rollout.id,
   });
   return {
     ...report,
@@ -60,7 +63,7 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
   };
 }
 
-/** The nodes that left the pool and still have our claim. */
+/** The nodes that left the pool and still have our marks. */
 type Leavers = readonly Pick<RolloutNode, 'node' | 'phase'>[];
 
 function decisionsOf(rollout: RolloutContext, { closing, grants }: Selection, left: Leavers): readonly Decision[] {
@@ -77,6 +80,7 @@ function decisionsOf(rollout: RolloutContext, { closing, grants }: Selection, le
       decide('record', `Node/${name}`, 'its slot is not used', write.verb === 'patch' ? [write] : []),
     ),
     ...decideEach(grants, ({ node, writes }) => decide('select', `Node/${node.name}`, 'the node has a slot', writes)),
+    ...planSoftTaints(rollout),
   ]);
 }
 
