@@ -108,6 +108,8 @@ export const marks = {
   gardenletNeedsDrain: 'in-place-update.node-agent.gardener.cloud/needs-drain',
   /** gardenlet: since when it drains the node, RFC 3339. */
   gardenletDrainStart: 'in-place-update.node-agent.gardener.cloud/drain-start-time',
+  /** Taint, `NoSchedule`: the node takes no new pods while its jobs finish before the drain. The value names who has set it. */
+  closed: 'inplace.gardener.cloud/closed',
   /** Keys of the taints that the node had when it was selected, with commas between them. */
   taintsBefore: 'inplace.gardener.cloud/taints-before',
   /** Human-readable note on what the agent defers until the node is drained, or why it cannot apply a config. */

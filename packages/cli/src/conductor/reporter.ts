@@ -57,6 +57,11 @@ export class Reporter {
     if (purpose === 'select') {
       this.running.add(name);
       this.log(`node/${name} selected${suffix}`);
+    } else if (purpose === 'close') {
+      this.log(`node/${name} closed to new pods${suffix}, so that its jobs can finish`);
+    } else if (purpose === 'open') {
+      // The cordon takes over from the taint when the drain begins.
+      if (!this.running.has(name)) this.log(`node/${name} opened to new pods${suffix}`);
     } else if (purpose === 'remove-stray-selection') {
       this.log(`node/${name} unselected${suffix}: it is not a candidate, and would be drained as soon as the next rollout begins`);
     }

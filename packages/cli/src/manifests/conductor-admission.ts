@@ -1,26 +1,54 @@
 import { marks } from '@gardener-inplace/api';
 import type { Manifest } from '@gardener-inplace/kube-runtime';
 
-/** All that the conductor writes on a Node: the selection, and what keeps the cluster autoscaler away from a canary. */
+/** The labels and annotations that the conductor writes on a Node: the selection, and what keeps the cluster autoscaler away from a canary. */
 const ownMarks = {
   labels: [marks.selected],
   annotations: [marks.autoscalerScaleDownDisabled, marks.autoscalerPrevious, 'inplace.gardener.cloud/canary-protection'],
 };
 
 /** The other fields that a patch of a Node can change. The server ignores `status` there, and `managedFields` changes with every write. */
-const foreignFields = ['spec', 'metadata.finalizers', 'metadata.ownerReferences', 'metadata.generateName'];
+const foreignFields = ['metadata.finalizers', 'metadata.ownerReferences', 'metadata.generateName'];
 
 /** CEL that gives the optional value of a field. */
 const fieldOf = (object: 'object' | 'oldObject', path: string): string => [object, ...path.split('.')].join('.?');
 
 const refusing = (expression: string, message: string): object => ({ expression, message, reason: 'Forbidden' });
 
-function onlyOwnKeys(map: keyof typeof ownMarks): object {
-  const [now, before] = [fieldOf('object', `metadata.${map}`), fieldOf('oldObject', `metadata.${map}`)];
-  const isAllowed = `key in ${JSON.stringify(ownMarks[map])} || ${now}[?key] == ${before}[?key]`;
-  return refusing(
-    `[${now}, ${before}].all(side, side.orValue({}).all(key, ${isAllowed}))`,
+/** CEL that holds if the entries of a map or the fields of an object are unchanged, apart from those for which `isOwn` holds. */
+const unchangedExcept = (now: string, before: string, isOwn: string): string =>
+  `[${now}, ${before}].all(side, side.orValue({}).all(key, ${isOwn} || ${now}[?key] == ${before}[?key]))`;
+
+const onlyOwnKeys = (map: keyof typeof ownMarks): object =>
+  refusing(
+    unchangedExcept(fieldOf('object', `metadata.${map}`), fieldOf('oldObject', `metadata.${map}`), `key in ${JSON.stringify(ownMarks[map])}`),
     `the conductor may change only the ${map} ${ownMarks[map].join(', ')}`,
+  );
+
+const isUnchanged = (path: string): string => `${fieldOf('object', path)} == ${fieldOf('oldObject', path)}`;
+
+/** The taint that closes a node names its owner. No other taint may change, and no other field of `spec`. */
+function onlyOwnTaint(owner: string): readonly object[] {
+  const others = (object: 'object' | 'oldObject'): string => `${taintsOf(object)}.filter(taint, !(${isOwnTaint(owner)}))`;
+  const message = `the conductor may not change spec, except for the taint ${marks.closed}=${owner}:NoSchedule`;
+  return [
+    refusing(unchangedExcept('dyn(object).?spec', 'dyn(oldObject).?spec', 'key == "taints"'), message),
+    refusing(`${others('object')} == ${others('oldObject')}`, message),
+  ];
+}
+
+const taintsOf = (object: 'object' | 'oldObject'): string => `${fieldOf(object, 'spec.taints')}.orValue([])`;
+
+const isOwnTaint = (owner: string): string =>
+  `taint.key == "${marks.closed}" && taint.?value.orValue("") == "${owner}" && taint.effect == "NoSchedule"`;
+
+/** A node that has left the pool while it was closed may still be opened. */
+function onlyOwnPool(pool: string, owner: string): object {
+  const isClosed = (object: 'object' | 'oldObject'): string => `${taintsOf(object)}.exists(taint, ${isOwnTaint(owner)})`;
+  const isOpened = [isClosed('oldObject'), `!${isClosed('object')}`, isUnchanged('metadata.labels'), isUnchanged('metadata.annotations')];
+  return refusing(
+    `${fieldOf('oldObject', 'metadata.labels')}[?"${marks.pool}"].orValue("") == "${pool}" || (${isOpened.join(' && ')})`,
+    `the conductor may change only nodes of pool ${pool}`,
   );
 }
 
@@ -38,14 +66,12 @@ export function conductorAdmission(pool: string, { name, namespace }: { name: st
     // An error in this condition would refuse a kubelet too, so it tolerates a missing name.
     matchConditions: [{ name: 'conductor', expression: `request.userInfo.?username.orValue("") == "${user}"` }],
     validations: [
-      refusing(
-        `${fieldOf('oldObject', 'metadata.labels')}[?"${marks.pool}"].orValue("") == "${pool}"`,
-        `the conductor may change only nodes of pool ${pool}`,
-      ),
+      onlyOwnPool(pool, name),
       onlyOwnKeys('labels'),
       onlyOwnKeys('annotations'),
+      ...onlyOwnTaint(name),
       ...foreignFields.map((path) =>
-        refusing(`${fieldOf('object', path)} == ${fieldOf('oldObject', path)}`, `the conductor may not change ${path}`),
+        refusing(isUnchanged(path), `the conductor may not change ${path}`),
       ),
     ],
   };

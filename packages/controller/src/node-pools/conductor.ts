@@ -22,6 +22,7 @@ import {
   readConductorRecord,
   runningPolicyWrites,
 } from '@gardener-inplace/state-machine';
+import { type ClosedNodes, createClosedNodes } from './closed-nodes.js';
 import type { NodePoolPlanner } from './planner.js';
 import { isLabel } from './reader.js';
 import { runNodePool } from './run.js';
@@ -63,7 +64,8 @@ export interface ConductorOptions {
 
 /**
  * Selects the nodes of a manual pool, a few at a time, as `kubectl inplace roll` does. It needs no Machine objects. Resolves with the
- * first final plan, or with undefined once the signal aborts. A write that is on its way is not aborted.
+ * first final plan, or with undefined once the signal aborts. A write that is on its way is not aborted. However it ends, it first opens
+ * the nodes that are closed to new pods.
  *
  * @throws KubeError if requests have failed for ten minutes or one is invalid; StartError `LEASE_MISSING` if the pool's Lease does not
  * exist and may not be created; TypeError if an option is invalid.
@@ -74,7 +76,12 @@ export async function runConductor(options: ConductorOptions, signal: AbortSigna
   const { pool, dryRun = 'client' } = options;
   if (pool === '' || !isLabel([marks.pool, pool])) throw new TypeError('runConductor: "pool" must be the name of one pool.');
   if (dryRun !== 'client' && dryRun !== 'server') throw new TypeError('runConductor: "dryRun" must be "client" or "server".');
-  return runNodePool(manualPlanner(options), options, signal);
+  const closed = createClosedNodes(options);
+  const onPlan: ConductorOptions['onPlan'] = (plan, objectsOf) => {
+    closed.begin();
+    options.onPlan?.(plan, objectsOf);
+  };
+  return runNodePool(manualPlanner(options, closed), { ...options, onPlan }, signal).finally(() => closed.reopen());
 }
 
 const kinds: Readonly<Record<ConductorWrite['purpose'], DecisionKind>> = {
@@ -82,10 +89,12 @@ const kinds: Readonly<Record<ConductorWrite['purpose'], DecisionKind>> = {
   select: 'select',
   'remove-stray-selection': 'repair',
   autoscaler: 'configure',
+  close: 'configure',
+  open: 'configure',
 };
 
 /** A conductor only selects nodes; machine-controller-manager drains and updates them. */
-const manualPlanner = ({ target, pool, policy = {} }: ConductorOptions): NodePoolPlanner<ConductorPlan, ConductorSnapshot> => ({
+const manualPlanner = ({ target, pool, policy = {} }: ConductorOptions, closed: ClosedNodes): NodePoolPlanner<ConductorPlan, ConductorSnapshot> => ({
   pool,
   policy,
   labels: { [marks.pool]: pool },
@@ -94,9 +103,11 @@ const manualPlanner = ({ target, pool, policy = {} }: ConductorOptions): NodePoo
     const replicas = await readReplicas(target, awaitedWorkloads(objects), { signal });
     const snapshot = { ...objects, pool, isAfterGap, replicas, unwritable: Object.fromEntries(skipped) };
     const plan = planConductor(snapshot, policy, now);
+    closed.note(snapshot, plan);
     const forPolicy = isFirst ? runningPolicyWrites(snapshot, plan, policy) : [];
-    return { snapshot, plan: { ...plan, writes: [...forPolicy, ...plan.writes] } };
+    return { snapshot, plan: { ...plan, writes: [...forPolicy, ...closed.allowed(plan.writes)] } };
   },
+  doesWithout: (write, refusal) => closed.isDenied(write, refusal),
   kindOf: ({ purpose }) => kinds[purpose],
   startsRollout: ({ record }, lease) => storedRecord(lease)?.startedAt !== record?.startedAt,
   updating(lease) {

@@ -103,7 +103,9 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, plan
         written += 1;
         options.onWrite(write, planned);
       };
-      return { ...stepOf({ ...decision, writes: [write] }, planned, onApplied), isRequired: true };
+      const step = stepOf({ ...decision, writes: [write] }, planned, onApplied);
+      const onRefused = (refusal: Refusal): void => (planner.doesWithout?.(write, refusal) ? undefined : step.onRefused?.(refusal));
+      return { ...step, onRefused, isRequired: true };
     };
     return {
       begin() {

@@ -1,6 +1,7 @@
 import type { Node } from '@gardener-inplace/api';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import type { ConductorNode, ConductorPlan, Decision, DecisionKind, EvictionAnswer, Write } from '@gardener-inplace/state-machine';
+import type { Refusal } from '../loop/perform.js';
 import type { NodePoolObjects, NodePoolSource } from './reader.js';
 
 /**
@@ -12,6 +13,8 @@ export interface NodePoolPlanner<Plan extends NodePoolPlan, Snapshot> extends No
   plan(objects: NodePoolObjects, facts: PassFacts): Promise<{ readonly plan: Plan; readonly snapshot: Snapshot }>;
   /** What the plan depends on beside the objects. It is read with every poll, and a change causes a new plan. */
   settings?(): unknown;
+  /** Whether the next plans do without a write that was refused. The refusal then does not count against its node. */
+  doesWithout?(write: Plan['writes'][number], refusal: Refusal): boolean;
   /** For the metrics and Events. */
   kindOf(write: Plan['writes'][number]): DecisionKind;
   /** Whether the record that the plan writes is that of another rollout than the stored one. */

@@ -124,8 +124,8 @@ function poolsOf(objects: Objects): readonly Pool[] {
   });
 }
 
-const judgedIn = ({ tracked = [], running, canaries, lastWave }: RolloutProgress): readonly string[] => [
-  ...namesOf([...tracked, ...running]),
+const judgedIn = ({ tracked = [], closed = [], running, canaries, lastWave }: RolloutProgress): readonly string[] => [
+  ...namesOf([...tracked, ...closed, ...running]),
   ...canaries,
   ...lastWave,
 ];

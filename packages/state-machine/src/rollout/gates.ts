@@ -1,16 +1,15 @@
 import { isRecord, type Node, requireTimestamp } from '@gardener-inplace/api';
-import { doNotDisturbMark } from '../drain/pods.js';
 import { holdBlocker } from '../node/hold.js';
 import { isUpdatedByGardenlet, readMarks } from '../node/marks.js';
 import { startingTaint, whyBeingRemoved } from '../node/taints.js';
 import { blocked, type Blocker, type BlockerCode, blockerOf, retryAdvice } from '../objects/blocker.js';
-import { isReady, nameOf, podName, zoneOf } from '../objects/helpers.js';
+import { isReady, nameOf, zoneOf } from '../objects/helpers.js';
 import { timestamp } from '../objects/time.js';
 import type { PoolPolicy } from '../policy/policy.js';
 import { podsNotStarting } from './health/nothing-starts.js';
 import type { Observation } from './health/observe.js';
 import { isFailureBudgetSpent, noFreeSlot } from './limit.js';
-import { markedPod, markEnd } from './pod-marks.js';
+import { markCause, markedPod, markEnd } from './pod-marks.js';
 import { canariesUnproven, outsideWindow, pauseBetweenWaves, podsNotReady, tooManyFailures, waveUpdating } from './policy-gates.js';
 import { reasons } from './reasons.js';
 import { setAsideBlocker, type SetAsideNodes } from './set-aside.js';
@@ -105,10 +104,8 @@ export const zoneGate = (node: Node, zone: string | undefined): BlockerOfPolicy 
     : blocked('OTHER_ZONE_FIRST', `the nodes ${zone === '' ? 'without a zone' : `in zone ${zone}`} are updated first`);
 
 export function podMarkGate(context: StartContext, node: Node, podHoldSince: string | undefined): BlockerOfPolicy | undefined {
-  const pod = markedPod(context, node);
-  if (pod === undefined) return undefined;
-  const mark = doNotDisturbMark(pod)!;
-  const cause = `pod ${podName(pod)} is marked ${mark.key}=${mark.value}`;
+  if (markedPod(context, node) === undefined) return undefined;
+  const cause = markCause(context, node);
   if (podHoldSince === undefined)
     return blocked('HELD_BY_POD', `${cause}, so other nodes go first`, { help: 'remove the mark to change that' });
   const end = Math.min(Date.parse(podHoldSince) + context.rules.podHold, markEnd(context, node));

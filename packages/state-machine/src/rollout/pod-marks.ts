@@ -1,6 +1,6 @@
 import type { Node, Pod } from '@gardener-inplace/api';
 import { doNotDisturbMark, hasOwnMark, staysBecause } from '../drain/pods.js';
-import { nameOf } from '../objects/helpers.js';
+import { nameOf, podName } from '../objects/helpers.js';
 import type { NodeProgress, StartContext } from './start-types.js';
 
 /** Marks that were set for an autoscaler must not slow down a pool whose owner has not asked for that. */
@@ -13,6 +13,22 @@ const isMarkedPod = (pod: Pod, context: StartContext): boolean =>
 
 export const markedPod = (context: StartContext, node: Node): Pod | undefined =>
   context.podsOn(nameOf(node)).find((pod) => isMarkedPod(pod, context));
+
+/** Why a node that has a marked pod waits. */
+export function markCause(context: StartContext, node: Node): string {
+  const pod = markedPod(context, node)!;
+  const { key, value } = doNotDisturbMark(pod)!;
+  return `pod ${podName(pod)} is marked ${key}=${value}`;
+}
+
+/** The pods of Jobs and other batch systems are never restarted once they have succeeded. */
+const endsByItself = (pod: Pod): boolean => (pod.spec?.restartPolicy ?? 'Always') !== 'Always' || doNotDisturbMark(pod)!.end < Infinity;
+
+/** Whether the node has marked pods, and all of them end by themselves. */
+export function hasOnlyJobs(context: StartContext, node: Node): boolean {
+  const marked = context.podsOn(nameOf(node)).filter((pod) => isMarkedPod(pod, context));
+  return marked.length > 0 && marked.every(endsByItself);
+}
 
 /** When the last mark on a node ends by itself, in milliseconds: `Infinity` for most marks, and 0 without any. */
 export const markEnd = (context: StartContext, node: Node): number =>

@@ -46,6 +46,15 @@ export interface WorkloadFacts {
   readonly isFinite?: boolean | undefined;
 }
 
+/** A waiting node whose turn has come, and whose marked pods may finish first. */
+export interface ClosedNode {
+  readonly name: string;
+  /** When it was closed to new pods. Up to a time in the future, it is open. */
+  readonly since: string;
+  /** Since when something other than its pods has kept it from starting. */
+  readonly stuckSince?: string | undefined;
+}
+
 /** What `decideStarts` remembers between calls. It is plain JSON: store it and hand it back unchanged. Times are RFC 3339. */
 export interface RolloutProgress {
   /** Nodes that are being updated. `since` is absent where the time would say nothing about other nodes, as after a failure. */
@@ -70,6 +79,8 @@ export interface RolloutProgress {
   readonly zone?: string | undefined;
   /** Since when only nodes with do-not-disturb pods have been left to start. */
   readonly podHoldSince?: string | undefined;
+  /** Sorted by name. Each uses a slot. */
+  readonly closed?: readonly ClosedNode[] | undefined;
   /** The controllers of the pods that the last wave evicted, by UID, each with its number of ready pods before. */
   readonly workloads: readonly (readonly [uid: string, ready: number])[];
   /** One entry for each of the first `workloads`. */
@@ -148,6 +159,7 @@ const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
   restartedBy: text,
   zone: text,
   podHoldSince: recent,
+  closed: list(object({ name: text, since: recent, stuckSince: recent }, ['name', 'since'])),
   workloads: list(scalar('a UID and a count', (value) => Array.isArray(value) && text.fits(value[0]) && amount.fits(value[1]))),
   workloadFacts: list(object({ owner: text, crashing: amount, isFinite: flag })),
   unseenSince: recent,

@@ -1,10 +1,11 @@
-import type { Node } from '@gardener-inplace/api';
+import { marks, type Node } from '@gardener-inplace/api';
 import { isMoving } from '../drain/pods.js';
 import { type AgentProblem, agentProblemsOf } from '../node/agent-problems.js';
+import { closedBy } from '../node/closed.js';
 import { type Finding, lint } from '../node/lint.js';
 import { holdsSlot, type Phase } from '../node/phase.js';
 import { type Blocker, sentenceOf } from '../objects/blocker.js';
-import { nameOf, podName, zoneOf } from '../objects/helpers.js';
+import { groupBy, listed, nameOf, podName, zoneOf } from '../objects/helpers.js';
 import type { Leader } from '../objects/leader.js';
 import type { Evidence, Subject } from './evidence.js';
 import { nodesWithoutRunningPods, nothingRuns, type SilentNode } from './health/nothing-starts.js';
@@ -72,7 +73,7 @@ export const absentNodeReport = (name: string, blocker: Blocker): NodeReport =>
 
 /** A setting or state of a pool that needs attention. */
 export interface PoolWarning {
-  readonly code: 'BUDGET_RAISED' | 'KEY_IGNORED' | 'LIMIT_UNREADABLE' | 'NOBODY_LEADS' | 'NOTHING_STARTS' | 'POLICY_UNKNOWN' | 'SET_ASIDE';
+  readonly code: 'BUDGET_RAISED' | 'KEY_IGNORED' | 'LIMIT_UNREADABLE' | 'NOBODY_LEADS' | 'NODE_CLOSED' | 'NOTHING_STARTS' | 'POLICY_UNKNOWN' | 'SET_ASIDE';
   readonly detail: string;
   readonly help: string;
 }
@@ -89,6 +90,14 @@ export function setAsideWarnings(setAside: SetAsideNodes, shown: readonly string
   const help = 'to stop showing a node, undo the decision';
   return absent.length === 0 ? [] : [{ code: 'SET_ASIDE', detail: `set aside: ${absent.join('; ')}`, help }];
 }
+
+/** The objects do not show whether the owner of the taint is still running, so every closed node is named. */
+export const closedWarnings = (nodes: readonly { readonly node: Node }[]): readonly PoolWarning[] =>
+  [...groupBy(nodes, ({ node }) => closedBy(node))].map(([owner, closed]) => ({
+    code: 'NODE_CLOSED',
+    detail: `closed to new pods by ${owner || 'an unknown owner'}: ${listed(closed.map(({ node }) => nameOf(node)).sort())}`,
+    help: `if that rollout is no longer running, start it again or remove the taint ${marks.closed}`,
+  }));
 
 export const lastingSilence = (rollout: RolloutContext): readonly PoolWarning[] =>
   nodesWithoutRunningPods(rollout)

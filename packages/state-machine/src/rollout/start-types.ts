@@ -67,6 +67,12 @@ export interface StartInput {
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
   /** Picks, from nodes in the policy's order, those that can be drained together. Default: all. */
   readonly admit?: ((nodes: readonly Node[]) => Iterable<Node>) | undefined;
+  /** Whether a waiting node is going to be removed instead of updated, so that `admit` never picks it. Default: none is. */
+  readonly isSurplus?: ((node: Node) => boolean) | undefined;
+  /** The caller starts no node until a person acts, so none stays closed. */
+  readonly isStopped?: boolean | undefined;
+  /** The timeout of a node that has its turn but is not closed starts again. Default: it runs, because the taint may be refused for good. */
+  readonly restartsOpenNodes?: boolean | undefined;
   /** The desired replicas of workloads, by UID, for `waitForPods`. */
   readonly replicas?: Readonly<Record<string, number>> | undefined;
   readonly setAside?: SetAsideNodes | undefined;

@@ -2,7 +2,9 @@ import type { Node } from '@gardener-inplace/api';
 import { indexPods } from '../drain/disruptions.js';
 import { holdBlocker } from '../node/hold.js';
 import { isReady, nameOf, zoneOf } from '../objects/helpers.js';
+import { timestamp } from '../objects/time.js';
 import { rulesOf } from '../policy/rules.js';
+import { closeForJobs, closingTimes, type Turns, turnsOf, waitsForJobs } from './closing.js';
 import { podMarkGate, policyBlocker, requestGate, zoneGate } from './gates.js';
 import { type Observation, observe, rememberedNodes } from './health/observe.js';
 import { createRoomCheck, newTrack } from './health/tracks.js';
@@ -51,16 +53,18 @@ export function decideStarts(given: StartContext): Starts {
   const zone = currentZone(context, observed, eligible(holds.passed));
   const zones = sift(holds.passed, (node) => zoneGate(node, zone));
   const podHoldSince = podHoldStart(context, eligible(zones.passed), zone === observed.zone ? observed.podHoldSince : undefined, room);
-  const podMarks = sift(zones.passed, (node) => podMarkGate(context, node, podHoldSince));
+  const turns = turnsOf(context, observed, holds.passed, blocker);
+  const podMarks = sift(zones.passed, (node) => (waitsForJobs(context, turns, node) ? undefined : podMarkGate(context, node, podHoldSince)));
 
   const again = free < 0 ? [] : restarts(given, seen);
-  const picked = again.length > 0 ? [] : pick(seen, eligible(podMarks.passed), room);
-  const progress = recordStarts(seen, { ...observed, zone, podHoldSince }, picked, blocker?.code === 'PODS_NOT_READY');
-  const skipped = new Map([...holds.skipped, ...zones.skipped, ...podMarks.skipped]);
+  const chosen = again.length > 0 ? [] : pick(seen, eligible(podMarks.passed), room, turns);
+  const { picked, closed, ...jobs } = closeForJobs(context, turns, { candidates: podMarks.passed, chosen, room, blocker });
+  const progress = recordStarts(seen, { ...observed, zone, podHoldSince, closed }, picked, blocker?.code === 'PODS_NOT_READY');
+  const skipped = new Map([...holds.skipped, ...zones.skipped, ...podMarks.skipped, ...jobs.skipped]);
   const ends = [blocker, ...skipped.values(), ...verdicts.values()].flatMap((each) => each?.until ?? []);
-  const [requeueAt] = ends.sort((a, b) => Date.parse(a) - Date.parse(b));
+  const [requeueAt] = [...ends, ...closingTimes(progress, context.time).map(timestamp)].sort((a, b) => Date.parse(a) - Date.parse(b));
   const soaking = hasSoaked(progress, context.rules) ? [] : progress.canaries;
-  return { start: [...again, ...picked.map(({ name }) => name)], blocker, skipped, verdicts, reliesOn, soaking, requeueAt, progress };
+  return { start: [...again, ...picked.map(({ name }) => name)], blocker: blocker ?? jobs.blocker, skipped, verdicts, reliesOn, soaking, requeueAt, progress };
 }
 
 /** The updated nodes whose health is looked at. */
@@ -132,7 +136,7 @@ function currentZone({ policy, nodes }: StartContext, { zone }: RolloutProgress,
 }
 
 /** Nodes that were left behind go first: little is lost on them, and they show whether this version is the fix. */
-function pick({ context, tracks }: Observation, candidates: readonly NodeProgress[], room: number): readonly Track[] {
+function pick({ context, tracks }: Observation, candidates: readonly NodeProgress[], room: number, turns: Turns): readonly Track[] {
   if (room <= 0) return [];
   const ordered = orderCandidates(
     candidates.filter(({ isBlocked }) => isBlocked !== true).map(({ node }) => node),
@@ -140,6 +144,8 @@ function pick({ context, tracks }: Observation, candidates: readonly NodeProgres
   );
   const rankOf = (node: Node): number => (markedPod(context, node) === undefined ? (tracks.has(nameOf(node)) ? 0 : 1) : 2);
   const ranked = [0, 1, 2].flatMap((rank) => ordered.filter((node) => rankOf(node) === rank));
+  // A node that is closed keeps its turn.
+  ranked.sort((a, b) => Number(turns.has(nameOf(b))) - Number(turns.has(nameOf(a))));
   const hasRoom = createRoomCheck(tracks.values());
   const picked: Track[] = [];
   for (const node of context.admit?.(ranked) ?? ranked) {

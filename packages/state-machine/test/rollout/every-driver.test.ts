@@ -49,6 +49,7 @@ const podStates = [
   { spec: { terminationGracePeriodSeconds: 3600 } },
   { metadata: { finalizers: ['example.com/keep'] } },
   { metadata: { annotations: { 'karpenter.sh/do-not-disrupt': 'true' } } },
+  { ...annotated({ 'inplace.gardener.cloud/do-not-disturb': 'true' }), spec: { restartPolicy: 'Never' } },
   { metadata: { ownerReferences: [] } },
 ];
 const policies: readonly PoolPolicy[] = [{}, { maxUnavailable: 3 }, { canary: 1, soak: '1h', waitForPods: true, maxUnavailable: 2 }];

@@ -18,6 +18,7 @@ const ourMarks =
 const ourTaints: readonly string[] = [
   'deployment.machine.sapcloud.io/prefer-no-schedule',
   'node.gardener.cloud/critical-components-not-ready',
+  'inplace.gardener.cloud/closed',
 ];
 const ourCondition = 'InPlaceUpdate';
 

@@ -1,4 +1,5 @@
 import { requireTimestamp } from '@gardener-inplace/api';
+import { closedBy } from '../../node/closed.js';
 import { blocked, type Blocker, blockerOf, withFacts } from '../../objects/blocker.js';
 import { countOf, nameOf } from '../../objects/helpers.js';
 import type { Leader } from '../../objects/leader.js';
@@ -105,11 +106,12 @@ function versionsIn({ members, deployments, snapshot }: PoolView): Pick<PoolRepo
   );
 }
 
-/** A node that is worse or lost counts as down, unless it does already. */
+/** A node that is closed holds a slot. One that is worse or lost counts as down, unless it does already. */
 function budgetWith(verdicts: Starts['verdicts'], { nodes, driver: { limit, missingCount = 0 } }: StepContext): Budget {
   const judged = nodes.filter(({ name, isGoing }) => !isGoing && verdicts.has(name));
   const more = countOf(judged, (each) => each.isWorking) + Math.max(0, verdicts.size - judged.length - missingCount);
-  return { ...limit, down: limit.down + more, free: Math.max(0, limit.free - more) };
+  const closed = countOf(nodes, ({ name, node, isWorking }) => isWorking && !verdicts.has(name) && closedBy(node) !== undefined);
+  return { ...limit, selected: limit.selected + closed, down: limit.down + more, free: Math.max(0, limit.free - more - closed) };
 }
 
 function memberReport(member: Member, context: StepContext, evidence: Evidence, reason: Blocker, hasVerdict: boolean): NodeReport {

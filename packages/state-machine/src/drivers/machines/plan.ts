@@ -5,6 +5,7 @@ import type { PoolPolicy } from '../../policy/policy.js';
 import { compatible, requeueDelay } from '../../rollout/create.js';
 import { drainOf } from '../../rollout/drain.js';
 import { planCandidates } from '../../rollout/steps/candidates.js';
+import { planOpenings } from '../../rollout/steps/closing.js';
 import { planReleases } from '../../rollout/steps/release.js';
 import { planRepairs } from '../../rollout/steps/repair.js';
 import { planGivenUp, planUpdates } from '../../rollout/steps/update.js';
@@ -34,6 +35,7 @@ const steps: readonly Step[] = [
   planRollbacks,
   planRepairs,
   planOrphanedNodes,
+  planOpenings,
   planGivenUp,
   planUpdates,
   planMoves,

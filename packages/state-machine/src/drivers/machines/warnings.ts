@@ -2,7 +2,7 @@ import { type IntOrString, resolveIntOrPercent } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
 import { policyWarnings, type ResolvedPolicy } from '../../policy/policy.js';
 import { needsHistory, rulesOf } from '../../policy/rules.js';
-import { lastingSilence, type PoolWarning } from '../../rollout/report.js';
+import { closedWarnings, lastingSilence, type PoolWarning } from '../../rollout/report.js';
 import { isBudgetRaised } from './budget.js';
 import type { StepContext } from './context.js';
 import { statedLimitsOf } from './fenceposts.js';
@@ -10,6 +10,7 @@ import type { PoolView } from './view.js';
 
 export const warningsOf = (context: StepContext): readonly PoolWarning[] => [
   ...lastingSilence(context),
+  ...closedWarnings(context.nodes),
   ...settingWarnings(context),
   ...(context.view.snapshot.leader === 'nobody' ? [nobodyLeads] : []),
 ];

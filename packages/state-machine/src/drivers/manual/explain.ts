@@ -1,6 +1,7 @@
 import { marks, requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import { drainFacts, notesOf, risksOf } from '../../drain/check.js';
 import { podsToDrain } from '../../drain/pods.js';
+import { closedBy } from '../../node/closed.js';
 import type { PoolNode } from '../../node/pool-node.js';
 import { readableMetadata } from '../../objects/read.js';
 import { policyWarnings, type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
@@ -8,7 +9,7 @@ import { type Evidence, evidenceOf } from '../../rollout/evidence.js';
 import { failingPods, startMilliseconds } from '../../rollout/health/nothing-starts.js';
 import { isAboutHealth } from '../../rollout/policy-gates.js';
 import { parseProgress } from '../../rollout/progress.js';
-import { absentNodeReport, type NodeReport, nodeReport, nothingStarts, type PoolWarning, setAsideWarnings } from '../../rollout/report.js';
+import { absentNodeReport, closedWarnings, type NodeReport, nodeReport, nothingStarts, type PoolWarning, setAsideWarnings } from '../../rollout/report.js';
 import { isLeftOut, setAsideNodes } from '../../rollout/set-aside.js';
 import { areAhead, hasBegun, poolVersions, type PoolVersions } from '../../rollout/versions.js';
 import type { NodePool } from './node-pools.js';
@@ -92,7 +93,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
   return {
     updated: nodes.filter(({ isUpdated }) => isUpdated).length,
     failed: counted([...failed, ...judged.filter(({ state }) => state === 'failed').map(({ name }) => name)]),
-    away: counted([...members.filter(({ away }) => away !== undefined), ...judged].map(({ name }) => name)),
+    away: counted([...members.filter(({ away, node }) => (away ?? closedBy(node)) !== undefined), ...judged].map(({ name }) => name)),
     isRolling,
     isComplete: !isRolling && nodes.every(({ isUpdated }) => isUpdated),
     ...versionsIn(members, record),
@@ -100,6 +101,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
     unknown: ['strategy', ...(limit === undefined ? ['limit' as const] : []), 'targetVersion', 'timeouts'],
     warnings: [
       ...members.flatMap((member) => warningsOn(member, pool, now)),
+      ...closedWarnings(members),
       ...setAsideWarnings(setAside, names),
       ...(policyError === undefined ? [] : [storedPolicyUnreadable(policyError)]),
       ...policyWarnings(policy, 'manual'),

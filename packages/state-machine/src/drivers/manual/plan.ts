@@ -8,12 +8,13 @@ import { withPodHold } from '../../policy/rules.js';
 import { formatProgress, hasSoaked } from '../../rollout/progress.js';
 import type { Starts } from '../../rollout/start-types.js';
 import { decideStarts, startContext } from '../../rollout/starts.js';
+import { closingWrites } from './closing.js';
 import { isWaiting, type ObservedNode } from './observe.js';
 import type { ConductorRecord } from './record.js';
 import { withSettings } from './running-policy.js';
 import { deadlineOf, newSlot, quietMilliseconds, seemsAutomatic } from './slots.js';
 import { nodeStatuses, poolStatus, withEvidence } from './status.js';
-import type { BlockerOfConductor, ConductorPlan, ConductorSnapshot } from './types.js';
+import type { BlockerOfConductor, ConductorPlan, ConductorSnapshot, ConductorWrite } from './types.js';
 import { type ConductorView, disruptionsOfConductor, gateFacts, obstaclesOf, takesSlot, viewConductor } from './view.js';
 import { autoscalerWrite, labelWrite, recordWrite } from './writes.js';
 
@@ -52,6 +53,8 @@ export function decideConductor(
     policy: withPodHold(policy),
     freeSlots: stop === undefined ? maxUnavailable - away.length : -1,
     admit: (ordered) => disruptions.reservations().admit(ordered),
+    isStopped: stop !== undefined,
+    restartsOpenNodes: snapshot.isAfterGap,
     now,
   });
   const gate = decideStarts(input);
@@ -62,16 +65,20 @@ export function decideConductor(
   // By the stored soak, so that conductors with different ones don't undo each other's writes.
   const isSoaking = gate.progress !== undefined && !hasSoaked(gate.progress, { soak: record?.canary?.soakMilliseconds ?? 0 });
   const soaking = isSoaking ? gate.progress.canaries : [];
-  const wanted = [
+  const { open, close } = closingWrites(view, snapshot.pool, gate, now);
+  const rest = [
     ...view.nodes.filter((seen) => seen.hasStraySelection).map((seen) => labelWrite('remove-stray-selection', seen)),
     ...(isChanged ? [recordWrite(snapshot.pool, snapshot.lease ? readableMetadata(snapshot.lease) : undefined, record)] : []),
     ...starting.map((seen) => labelWrite('select', seen)),
     // A write to a waiting node would make its selection fail.
     ...view.nodes.flatMap((seen) => (stored.ok && !isWaiting(seen) ? autoscalerWrite(seen, soaking.includes(seen.name)) : [])),
   ];
+  // A slot is free only once its node is open. A second write to that node would conflict. Closing comes last, because it may be denied.
+  const isOpened = ({ purpose, object }: ConductorWrite): boolean => purpose !== 'record' && open.some((each) => each.object.name === object.name);
+  const wanted = [...open, ...rest.filter((write) => !isOpened(write)), ...close];
   // A stray selection that is not removed still counts against the limit, so no other write depends on those that are left out.
   const writes = wanted.filter(({ purpose, object }) => purpose === 'record' || !view.unwritable.has(object.name));
-  const nodes = nodeStatuses(view, gate, obstacles);
+  const nodes = nodeStatuses(view, gate, obstacles, now);
   const unwritten = new Set([
     ...nodes.filter(({ blocker }) => blocker?.code === 'NODES_SKIPPED').map(({ name }) => name),
     ...wanted.filter((write) => !writes.includes(write)).map(({ object }) => object.name),

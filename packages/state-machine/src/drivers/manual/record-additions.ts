@@ -46,8 +46,8 @@ export function joinPolicy(policy: unknown, more: unknown): { readonly policy?: 
 export function splitProgress(text: string | undefined): { readonly progress?: string; readonly moreProgress?: object } {
   const progress = parseProgress(text);
   if (progress === undefined) return {};
-  const { tracked, baselines, traces, unseenSince, broken, ...first } = progress;
-  const more = { tracked, baselines, traces, unseenSince, broken };
+  const { tracked, baselines, traces, unseenSince, broken, closed, ...first } = progress;
+  const more = { tracked, baselines, traces, unseenSince, broken, closed };
   return Object.values(more).some((value) => value !== undefined) ? { progress: formatProgress(first), moreProgress: more } : {};
 }
 

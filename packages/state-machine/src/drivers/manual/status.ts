@@ -1,6 +1,7 @@
 import { agentProblemsOf } from '../../node/agent-problems.js';
 import { blocked, needsPerson, retryAdvice, withFacts } from '../../objects/blocker.js';
 import { byName, listed } from '../../objects/helpers.js';
+import { closedNames } from '../../rollout/closing.js';
 import { evidenceOf, quoted } from '../../rollout/evidence.js';
 import { verdictBlocker } from '../../rollout/health/tracks.js';
 import { limitUsedUp } from '../../rollout/limit.js';
@@ -16,6 +17,7 @@ export function nodeStatuses(
   view: ConductorView,
   gate: Starts,
   obstacles: ReadonlyMap<string, BlockerOfConductor>,
+  now: string,
 ): readonly ConductorNode[] {
   const nodes = new Map(
     view.nodes.map((seen) => [seen.name, nodeStatus(view, seen, firstCause(gate.skipped.get(seen.name), obstacles.get(seen.name)))]),
@@ -31,6 +33,7 @@ export function nodeStatuses(
       blocker: verdictBlocker(name, gate.verdicts.get(name)!),
     });
   }
+  for (const name of closedNames(gate.progress, now)) nodes.set(name, { ...nodes.get(name)!, isAway: true });
   for (const name of gate.start) nodes.set(name, { name, zone: nodes.get(name)?.zone, state: 'selected', isAway: true });
   return [...nodes.values()].sort(byName);
 }

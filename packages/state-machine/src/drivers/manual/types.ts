@@ -27,7 +27,7 @@ export interface ConductorSnapshot {
   readonly replicas?: Readonly<Record<string, number>> | undefined;
   /**
    * Set it after a start or an outage, until a plan has been applied. A canary that disappeared during its soak then counts as lost,
-   * because its health was not observed. Default: false.
+   * because its health was not observed, and the timeout of a node that has yet to be closed starts again. Default: false.
    */
   readonly isAfterGap?: boolean | undefined;
   /**
@@ -67,7 +67,8 @@ export interface ConductorNode {
 
 /** Creates or merge-patches one object. A patch carries the `resourceVersion` that it was decided on. */
 export type ConductorWrite = Extract<Write, { readonly verb: 'create' | 'patch' }> & {
-  readonly purpose: 'record' | 'select' | 'remove-stray-selection' | 'autoscaler';
+  /** `close` and `open` set and remove the taint `marks.closed`. If `close` is denied, go on without it: the node then waits open. */
+  readonly purpose: 'record' | 'select' | 'remove-stray-selection' | 'autoscaler' | 'close' | 'open';
 };
 
 /** What a conductor does next, and why. */

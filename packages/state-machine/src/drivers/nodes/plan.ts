@@ -1,4 +1,5 @@
-import { marks, requireTimestamp } from '@gardener-inplace/api';
+import { marks, type Node, requireTimestamp } from '@gardener-inplace/api';
+import { isClosedBy } from '../../node/closed.js';
 import { annotateNode } from '../../node/patch.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { listed, nameOf } from '../../objects/helpers.js';
@@ -10,9 +11,11 @@ import { evidenceOf } from '../../rollout/evidence.js';
 import { notesOn, phaseReason, recordedReason, selectionStop } from '../../rollout/explain.js';
 import { verdictBlocker } from '../../rollout/health/tracks.js';
 import { isAboutHealth } from '../../rollout/policy-gates.js';
-import { absentNodeReport, lastingSilence, nodeReport, type NodeReport, setAsideWarnings } from '../../rollout/report.js';
+import { noProgress, type RolloutProgress } from '../../rollout/progress.js';
+import { absentNodeReport, closedWarnings, lastingSilence, nodeReport, type NodeReport, setAsideWarnings } from '../../rollout/report.js';
 import { isLeftOut } from '../../rollout/set-aside.js';
 import { planCandidates } from '../../rollout/steps/candidates.js';
+import { closingsOf, opening, planOpenings } from '../../rollout/steps/closing.js';
 import { giveBack, planReleases, reachedTarget } from '../../rollout/steps/release.js';
 import { planRepairs } from '../../rollout/steps/repair.js';
 import { type Selection, selectNodes } from '../../rollout/steps/select.js';
@@ -43,10 +46,11 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
   const isOver = (report.isComplete || report.nodes.length === 0) && rollout.slots.size === 0;
   // A closed slot stays until its node shows that, because the caller stores the record before the write that closes it.
   const closed = [...rollout.slots].filter(([name]) => selection.closing.get(name)?.verb === 'patch');
+  const progress = withClosedLeavers(rollout, selection.progress);
   const next = formatNodesRecord({
     templateHash: snapshot.target,
     selected: { ...Object.fromEntries(closed), ...selection.selected },
-    ...(selection.progress && { progress: selection.progress }),
+    ...(progress && { progress }),
     startedAt: isOver ? undefined : (record?.startedAt ?? now),
   });
   return {
@@ -61,11 +65,26 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
 /** The nodes that left the pool and still have our claim. */
 type Leavers = readonly Pick<RolloutNode, 'node' | 'phase'>[];
 
-function decisionsOf(rollout: RolloutContext, { closing, grants }: Selection, left: Leavers): readonly Decision[] {
+/** Other pools may have the same owner, so only the record shows that the taint on a node outside the pool is ours. */
+const closedLeavers = ({ record, nodes, cluster, policy }: RolloutContext): readonly Node[] =>
+  (record?.progress?.closed ?? [])
+    .filter(({ name }) => !nodes.some((each) => each.name === name))
+    .flatMap(({ name }) => cluster.nodes.filter((node) => nameOf(node) === name && isClosedBy(node, policy.owner)));
+
+/** They stay in the record until they are open, because the caller stores it before it sends that write. */
+function withClosedLeavers(rollout: RolloutContext, progress: RolloutProgress | undefined): RolloutProgress | undefined {
+  const names = closedLeavers(rollout).map(nameOf);
+  const kept = rollout.record?.progress?.closed?.filter(({ name }) => names.includes(name)) ?? [];
+  return kept.length === 0 ? progress : { ...(progress ?? noProgress), closed: [...(progress?.closed ?? []), ...kept] };
+}
+
+function decisionsOf(rollout: RolloutContext, { closing, grants, progress }: Selection, left: Leavers): readonly Decision[] {
   return compatible(rollout, [
     ...planRepairs(rollout),
     // Pods must not return while the agent is at work.
     ...decideEach(left, ({ node, phase }) => (phase === 'Updating' ? undefined : giveBack(rollout, node, 'the node left the pool'))),
+    ...decideEach(closedLeavers(rollout), (node) => opening(rollout, node)),
+    ...planOpenings(rollout),
     ...planCandidates(rollout),
     ...planGivenUp(rollout),
     ...planUpdates(rollout),
@@ -75,6 +94,7 @@ function decisionsOf(rollout: RolloutContext, { closing, grants }: Selection, le
       decide('record', `Node/${name}`, 'its slot is not used', write.verb === 'patch' ? [write] : []),
     ),
     ...decideEach(grants, ({ node, writes }) => decide('select', `Node/${node.name}`, 'the node has a slot', writes)),
+    ...closingsOf(rollout, { progress, grants }),
   ]);
 }
 
@@ -118,11 +138,13 @@ function reportOn(rollout: RolloutContext, left: Leavers): Pick<NodesPlan, 'isCo
   const waiting = open.find(({ phase }) => phase === 'Candidate') ?? open.find(({ phase }) => phase === 'Failed') ?? open[0];
   const blocker = stop?.code === 'NOTHING_TO_SELECT' ? waiting?.blocker : stop;
   const awaited = left.filter(({ node, phase }) => phase !== 'Updating' || !isLeftOut(setAside, nameOf(node)));
+  // The caller is running, so its own taints are not left over.
+  const closedByOthers = nodes.filter(({ node }) => !isClosedBy(node, rollout.policy.owner));
   const last = awaited.length > 0 ? notGivenBack(awaited) : nodes.length === 0 ? emptyPool : undefined;
   return {
     isComplete: isDone && last === undefined,
     blocker: isDone ? last : blocker,
     nodes: [...reports, ...lost].sort((a, b) => (a.node < b.node ? -1 : 1)),
-    warnings: [...lastingSilence(rollout), ...policyWarnings(rollout.policy, 'nodes'), ...setAsideWarnings(setAside, names)],
+    warnings: [...lastingSilence(rollout), ...closedWarnings(closedByOthers), ...policyWarnings(rollout.policy, 'nodes'), ...setAsideWarnings(setAside, names)],
   };
 }

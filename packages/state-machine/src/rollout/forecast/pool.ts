@@ -2,6 +2,7 @@ import type { Node } from '@gardener-inplace/api';
 import type { Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
+import { closingTimes } from '../closing.js';
 import { requestGate } from '../gates.js';
 import { setAsideBlocker } from '../set-aside.js';
 import type { StartContext, Starts } from '../start-types.js';
@@ -72,7 +73,8 @@ export class SimulatedPool {
   /** The next time at which something happens that the policy does not decide. */
   get nextEvent(): number {
     const stopEnds = Date.parse(this.stop?.until ?? '') || Infinity;
-    return Math.min(...this.ends.values(), ...this.notBack.values(), this.capacity.isJoining ? this.joinsAt : Infinity, stopEnds);
+    const closings = closingTimes(this.context.progress, this.context.time);
+    return Math.min(...closings, ...this.ends.values(), ...this.notBack.values(), this.capacity.isJoining ? this.joinsAt : Infinity, stopEnds);
   }
 
   start(name: string, end: number): void {
@@ -174,7 +176,8 @@ export class SimulatedPool {
       away,
     );
     const behind = this.leftBehind.flatMap((name) => this.nodes.get(name) ?? []).filter(({ state }) => state === 'waiting');
-    const seen = new Map([...surplus, ...capacity.away, ...behind, ...heads].filter(isAutomatic).map((each) => [each.node, each]));
+    const closed = (this.context.progress?.closed ?? []).flatMap(({ name }) => this.nodes.get(name) ?? []);
+    const seen = new Map([...surplus, ...capacity.away, ...behind, ...heads, ...closed].filter(isAutomatic).map((each) => [each.node, each]));
     function* admit(ordered: readonly Node[]): Iterable<Node> {
       const reserved = budgets.reservedBy(away);
       for (const node of ordered) {
@@ -187,7 +190,8 @@ export class SimulatedPool {
         yield node;
       }
     }
-    return decideStarts({ ...this.context, nodes: [...seen.values(), ...this.lost], freeSlots, admit });
+    const isSurplus = (node: Node): boolean => rooms.get(seen.get(node)!.group)!.remaining <= 0;
+    return decideStarts({ ...this.context, nodes: [...seen.values(), ...this.lost], freeSlots, admit, isSurplus });
   }
 
   /** People set the limit for the nodes that they select, unless the policy does. */

@@ -3,7 +3,7 @@ import type { Reservations } from '../../drain/evictions.js';
 import { holdBlocker } from '../../node/hold.js';
 import { groupBy, nameOf, zoneOf } from '../../objects/helpers.js';
 import { orderCandidates } from '../order.js';
-import { markEnd } from '../pod-marks.js';
+import { hasOnlyJobs, markEnd } from '../pod-marks.js';
 import type { StartContext } from '../start-types.js';
 import type { BudgetModel } from './budgets.js';
 import type { SimulatedNode } from './capacity.js';
@@ -66,7 +66,7 @@ export class Queues {
     const groups = [...new Set(waiting.map(({ group }) => group))];
     const kindOf = ({ node, group, isBlocked }: SimulatedNode): string => {
       const hold = holdBlocker(node, context.now);
-      return [groups.indexOf(group), zoneOf(node), hold?.code, hold?.until, markEnd(context, node), isBlocked].join();
+      return [groups.indexOf(group), zoneOf(node), hold?.code, hold?.until, markEnd(context, node), hasOnlyJobs(context, node), isBlocked].join();
     };
     const ordered = orderCandidates([...byNode.keys()], context).map((node) => byNode.get(node)!);
     this.queues = [...groupBy(ordered, kindOf).values()].map((nodes) => new Queue(nodes, budgets));

@@ -1,4 +1,4 @@
-import { compareQuantities, type Node, type Pod, type Taint } from '@gardener-inplace/api';
+import { compareQuantities, marks, type Node, type Pod, type Taint } from '@gardener-inplace/api';
 import { removalTaints } from '../../node/taints.js';
 import { isReady, own, podName } from '../../objects/helpers.js';
 import type { Rules } from '../../policy/rules.js';
@@ -30,11 +30,13 @@ export const devicesOf = ({ status }: Node): readonly (readonly [name: string, a
     .map(([name, amount]) => [name, String(amount)] as const)
     .sort(([a], [b]) => Number(/gpu|hugepages/.test(b)) - Number(/gpu|hugepages/.test(a)) || (a < b ? -1 : 1));
 
-/** A cordon and a scale-down are decisions of others, not effects of an update. */
+/** A cordon, a closing and a scale-down are decisions, not effects of an update. */
+const decided: readonly string[] = ['node.kubernetes.io/unschedulable', marks.closed, ...removalTaints];
+
 const hardTaints = ({ spec }: Node): readonly Taint[] =>
   (spec?.taints ?? []).filter(
     ({ key, effect }) =>
-      (effect === 'NoSchedule' || effect === 'NoExecute') && key !== 'node.kubernetes.io/unschedulable' && !removalTaints.includes(key),
+      (effect === 'NoSchedule' || effect === 'NoExecute') && !decided.includes(key),
   );
 
 const taintName = ({ key, effect }: Taint): string => `${key}:${effect}`;

@@ -2,9 +2,12 @@ import type { Node } from '@gardener-inplace/api';
 import { lastUpdateTimes } from '../../node/history.js';
 import { isUpdatedByGardenlet } from '../../node/marks.js';
 import { problemConditionsOf, startingTaint } from '../../node/taints.js';
+import { needsPerson } from '../../objects/blocker.js';
+import { nameOf } from '../../objects/helpers.js';
 import { minute, timeoutOf, timestamp } from '../../objects/time.js';
 import { needsHistory, rulesOf } from '../../policy/rules.js';
 import { budgetBlocker, fitting } from '../budget-gate.js';
+import { closedNames } from '../closing.js';
 import { poolBlocker } from '../gates.js';
 import { groupOf, minReadyWaits, resolveLimit } from '../limit.js';
 import { isUntouched, needsSlot } from '../nodes.js';
@@ -30,11 +33,13 @@ export function startsOf(rollout: RolloutContext): Starts {
   const candidates = startable(rollout);
   const waits = minReadyWaits(rollout);
   const { targets, changing, ...stored } = driver.followTargets(rulesOf(policy));
-  const stop = poolBlocker(rollout, candidates)?.code;
+  const halt = poolBlocker(rollout, candidates);
+  const stop = halt?.code;
   const isHalted = (stop !== undefined && stop !== 'NO_FREE_SLOT') || changing !== undefined || isWorseNodeDue(rollout);
   const free = isHalted ? -1 : stop === undefined ? driver.limit.free : 0;
   const automatic = rollout.nodes.filter(({ isAuto }) => isAuto);
   const open = candidates.filter((each) => groupOf(rollout, each).free > 0 || isDownSinceUpdate(rollout, each));
+  const surplus = new Set(open.filter((each) => groupOf(rollout, each).remaining <= 0).map(({ node }) => node));
   const input = startContext({
     ...stored,
     nodes: progressOfNodes(rollout, automatic, new Set(open)),
@@ -49,6 +54,9 @@ export function startsOf(rollout: RolloutContext): Starts {
     countedMissing: driver.missingCount,
     deadlineOf: (_, missingSince) => Date.parse(missingSince) + timeoutOf(driver.updateTimeout, policy.updateTimeoutMilliseconds),
     admit: (nodes) => admit(rollout, candidates, nodes),
+    isSurplus: (node) => surplus.has(node),
+    isStopped: halt !== undefined && needsPerson(halt),
+    restartsOpenNodes: true,
     now,
   });
   const result = decideStarts({ ...input, podsOn: rollout.podsOn });
@@ -115,14 +123,15 @@ const isWorseNodeDue = (pool: Pool): boolean =>
   );
 
 /** Under the default policy the record stays small: it holds the tracked nodes, and nothing while there are none. */
-const withoutHistory = ({ tracked, baselines, podHoldSince }: RolloutProgress): RolloutProgress | undefined =>
-  (tracked ?? podHoldSince) === undefined ? undefined : { ...noProgress, tracked, baselines, podHoldSince };
+const withoutHistory = ({ tracked, baselines, podHoldSince, closed }: RolloutProgress): RolloutProgress | undefined =>
+  (tracked ?? podHoldSince ?? closed) === undefined ? undefined : { ...noProgress, tracked, baselines, podHoldSince, closed };
 
 function* admit(rollout: RolloutContext, candidates: readonly RolloutNode[], ordered: readonly Node[]): Iterable<Node> {
   const byNode = new Map(candidates.map((each) => [each.node, each]));
   const nodes = ordered.map((node) => byNode.get(node)!);
+  const closed = closedNames(rollout.record?.progress, rollout.now);
   // Nodes that already run the current configuration go last: the new one may not have been written yet.
-  const isLast = (each: RolloutNode): boolean => rollout.driver.appliedConfiguration?.(each) !== undefined;
+  const isLast = (each: RolloutNode): boolean => !closed.includes(each.name) && rollout.driver.appliedConfiguration?.(each) !== undefined;
   const rooms = new Map<NodeGroup, NodeGroup>();
   const takeRoom = (each: RolloutNode): boolean => {
     const group = groupOf(rollout, each);
@@ -132,5 +141,8 @@ function* admit(rollout: RolloutContext, candidates: readonly RolloutNode[], ord
     if (fits) rooms.set(group, left);
     return fits;
   };
+  // A closed node that cannot start now still uses the limit of its group.
+  const idle = closed.filter((name) => !ordered.some((node) => nameOf(node) === name));
+  if (idle.length > 0) rollout.nodes.filter((each) => idle.includes(each.name) && each.isWorking).forEach(takeRoom);
   for (const { node } of fitting(rollout, [...nodes.filter((each) => !isLast(each)), ...nodes.filter(isLast)], takeRoom)) yield node;
 }

@@ -64,6 +64,7 @@ const scenes = fc.record({
     maxLength: 2,
   }),
   markedPodOn: sometimes(fc.nat(2)),
+  jobsOn: sometimes(fc.uniqueArray(fc.nat(9), { minLength: 1, maxLength: 6 })),
   policy: policies,
   events: fc.array(events, { maxLength: 6 }),
 });
@@ -71,7 +72,7 @@ type Scene = typeof scenes extends fc.Arbitrary<infer T> ? T : never;
 
 const nodeName = (index: number): string => `node-${String(index + 1).padStart(2, '0')}`;
 
-function snapshotOf({ pool, workloads, markedPodOn }: Scene): PoolSnapshot {
+function snapshotOf({ pool, workloads, markedPodOn, jobsOn = [] }: Scene): PoolSnapshot {
   const status = { conditions: [{ type: 'Ready', status: 'True' }] } as const;
   const pods = workloads.flatMap(({ on }, app) =>
     on.map((index) => pod(`app-${app}-${index}`, nodeName(index), { metadata: { labels: { app: `app-${app}` } }, status })),
@@ -89,7 +90,9 @@ function snapshotOf({ pool, workloads, markedPodOn }: Scene): PoolSnapshot {
   }));
   const annotations = { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' };
   const marked = markedPodOn === undefined ? [] : [pod('job', nodeName(markedPodOn), { metadata: { annotations }, status })];
-  return { ...poolBeforeUpdate(pool), pods: [...pods, ...marked], budgets };
+  const spec = { restartPolicy: 'Never' };
+  const jobs = jobsOn.map((index) => pod(`batch-${index}`, nodeName(index), { metadata: { annotations }, spec, status }));
+  return { ...poolBeforeUpdate(pool), pods: [...pods, ...marked, ...jobs], budgets };
 }
 
 const notReady = { status: { conditions: [{ type: 'Ready', status: 'False' }] } };

@@ -4,6 +4,7 @@ import { nameOf } from '../../../src/objects/helpers.js';
 import { day, timestamp } from '../../../src/objects/time.js';
 import { type PoolPolicy, resolvePolicy } from '../../../src/policy/policy.js';
 import { rulesOf } from '../../../src/policy/rules.js';
+import { closingTimes } from '../../../src/rollout/closing.js';
 import { assume, type Assumed, type RolloutAssumptions } from '../../../src/rollout/forecast/assumptions.js';
 import { ForecastRecorder, nextChance } from '../../../src/rollout/forecast/recorder.js';
 import type { RolloutForecast } from '../../../src/rollout/forecast/types.js';
@@ -80,7 +81,8 @@ function play(start: PoolView, policy: PoolPolicy, assumed: Assumed, recorder: F
     }
     recorder.note(starts());
     const waits = minReadyWaits(context).map(({ until }) => Date.parse(until!));
-    time = Math.min(nextChance(starts(), pending.size > 0), ...waits, ...[...pending.values()].map(({ end }) => end));
+    const closings = closingTimes(starts().progress, time);
+    time = Math.min(nextChance(starts(), pending.size > 0), ...waits, ...closings, ...[...pending.values()].map(({ end }) => end));
   }
   return { last: cluster.snapshot(), now };
 }

@@ -17,6 +17,9 @@ const protection = 'inplace.gardener.cloud/canary-protection';
 const labels = (value: object): object => ({ metadata: { labels: value } });
 const annotations = (value: object): object => ({ metadata: { annotations: value } });
 const selection = labels({ [marks.selected]: 'true' });
+const closing = { key: marks.closed, value: 'inplace-conductor-gpu', effect: 'NoSchedule' } as const;
+const dedicated = { key: 'dedicated', effect: 'NoSchedule' } as const;
+const taints = (...value: readonly object[]): object => ({ spec: { taints: value } });
 const ready = { type: 'Ready', status: 'True' } as const;
 const owner = { apiVersion: 'v1', kind: 'Namespace', name: 'default', uid: '1' };
 
@@ -36,6 +39,13 @@ const refusals: readonly (readonly [string, object, string])[] = [
   ['gpu-1', { spec: { unschedulable: true } }, 'not change spec'],
   ['gpu-1', { spec: { taints: [{ key: 'team', effect: 'NoExecute' }] } }, 'not change spec'],
   ['gpu-2', { spec: { taints: null } }, 'not change spec'],
+  ['gpu-1', taints({ ...closing, effect: 'NoExecute' }), 'not change spec'],
+  ['gpu-1', taints({ ...closing, value: 'inplace-conductor-storage' }), 'not change spec'],
+  ['gpu-1', { spec: { taints: [closing], providerID: 'other' } }, 'not change spec'],
+  ['gpu-2', taints(closing), 'not change spec'],
+  ['storage-1', taints(closing), 'only nodes of pool gpu'],
+  ['left', { ...taints(), ...selection }, 'only nodes of pool gpu'],
+  ['left', taints(dedicated), 'not change spec'],
   ['gpu-1', { metadata: { finalizers: ['example.com/keep'] } }, 'not change metadata.finalizers'],
   ['gpu-2', { metadata: { finalizers: null } }, 'not change metadata.finalizers'],
   ['gpu-1', { metadata: { ownerReferences: [owner] } }, 'not change metadata.ownerReferences'],
@@ -108,7 +118,11 @@ export async function* conductorChecks(controlPlane: ControlPlane, installer: In
 
   // A new policy takes a moment to become active.
   yield await eventually('conductor: it may write its own marks on nodes of its pool, and nothing else', async () => {
-    const problems = [...(await refused(conductor, 'gpu-1', ownMarks)), ...(await refused(conductor, 'gpu-2', ownMarks))];
+    const problems = [
+      ...(await refused(conductor, 'gpu-1', [...ownMarks, taints(closing)])),
+      ...(await refused(conductor, 'gpu-2', [...ownMarks, taints(dedicated, closing)])),
+      ...(await refused(conductor, 'left', [{ spec: { taints: null } }])),
+    ];
     for (const [name, body, words] of refusals) {
       const answer = await answerTo(conductor, name, body);
       problems.push(...unless(answer.includes(words), `${name} ${JSON.stringify(body)}: ${answer}`));
@@ -152,10 +166,10 @@ function nodes(): readonly Node[] {
     const metadata = { name: `${pool}-2`, labels, annotations: { note: 'kept' }, finalizers: ['example.com/keep'] };
     return [
       { metadata: { name: `${pool}-1`, labels }, status },
-      { metadata, spec: { taints: [{ key: 'dedicated', effect: 'NoSchedule' }] }, status },
+      { metadata, spec: { taints: [dedicated] }, status },
     ];
   });
-  return [...candidates, { metadata: { name: 'bare' }, status }];
+  return [...candidates, { metadata: { name: 'bare' }, status }, { metadata: { name: 'left' }, spec: { taints: [closing] }, status }];
 }
 
 /** Plays machine-controller-manager, which updates each selected node, until the conductors have ended. */
@@ -174,6 +188,7 @@ async function rolloutCheck(client: KubeClient, rolling: Promise<readonly Promis
     ...(await rolling).flatMap((result) => (result.status === 'rejected' ? String(result.reason).split('\n') : [])),
     ...namesOf(found, 'labels', marks.candidate).map((name) => `${name} was not updated`),
     ...namesOf(found, 'annotations', marks.autoscalerScaleDownDisabled).map((name) => `${name} is still protected`),
+    ...unless(!JSON.stringify(found.map(({ spec }) => spec)).includes(marks.closed), 'a node is still closed'),
     ...unless(canaries.size === pools.length, `protected canaries: ${[...canaries].join(', ')}`),
   ];
   return { title: 'conductor: two of them roll their pools side by side, with canaries', problems };

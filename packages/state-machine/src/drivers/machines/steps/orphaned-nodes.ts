@@ -4,6 +4,7 @@ import { claimId } from '../../../node/marks.js';
 import { nameOf, own } from '../../../objects/helpers.js';
 import { decideEach, type Decision } from '../../../objects/write.js';
 import { slotId } from '../../../rollout/record.js';
+import { opening } from '../../../rollout/steps/closing.js';
 import { giveBack } from '../../../rollout/steps/release.js';
 import type { StepContext } from '../context.js';
 import { hashOfSet, poolNameOf } from '../template.js';
@@ -16,7 +17,7 @@ export function planOrphanedNodes(context: StepContext): readonly Decision[] {
   const kept = new Set(view.snapshot.machines.map(({ metadata }) => metadata?.labels?.[marks.machineNode]));
   return decideEach(
     view.orphanedNodes.filter((node) => !kept.has(nameOf(node)) && wasOurs(view, node)),
-    (node) => giveBack(context, node, 'its machine left the pool'),
+    (node) => giveBack(context, node, 'its machine left the pool') ?? opening(context, node),
   );
 }
 

@@ -2,6 +2,7 @@ import { marks, resources } from '@gardener-inplace/api';
 import { nameOf } from '../../../objects/helpers.js';
 import type { Decision, Write } from '../../../objects/write.js';
 import { formatRecord } from '../../../rollout/record.js';
+import { closingsOf } from '../../../rollout/steps/closing.js';
 import { type Grant, selectNodes } from '../../../rollout/steps/select.js';
 import type { MachineNode, StepContext } from '../context.js';
 import { formerHolders } from '../record.js';
@@ -24,14 +25,16 @@ export function planSelection(context: StepContext): readonly Decision[] {
     ...(isStale ? [recordPatch(view.holder, text)] : []),
     ...former.map((deployment) => recordPatch(deployment, null)),
   ];
-  const claims = claimsOf(view, grants);
+  const closings = closingsOf(context, { progress, grants });
+  const claims = [...claimsOf(view, grants), ...closings.flatMap(({ writes }) => writes)];
   if (record.length === 0 && claims.length === 0) return [];
   const names = grants.map(({ node }) => node.name);
+  const notes = [...failures, ...closings.map(({ subject, why }) => `${subject}: ${why}`)];
   return [
     {
       kind: names.length > 0 ? 'select' : failures.length > 0 ? 'judge' : 'record',
       subject: `MachineDeployment/${nameOf(view.holder)}`,
-      why: [...(names.length > 0 ? [`slots for ${names.join(', ')}`] : []), ...failures].join('; ') || 'the pool record is out of date',
+      why: [...(names.length > 0 ? [`slots for ${names.join(', ')}`] : []), ...notes].join('; ') || 'the pool record is out of date',
       writes: [...record, ...claims],
       ...(reliesOn.length > 0 && { reliesOn }),
     },

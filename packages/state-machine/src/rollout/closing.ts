@@ -1,0 +1,139 @@
+// Jobs keep landing on a node that takes pods, so waiting for them would never end. When the turn of such a node comes, it is closed to new
+// pods instead of started. It stays a waiting node: no deadline of an update runs, and it has to pass every gate again to be drained.
+import type { Node } from '@gardener-inplace/api';
+import { closedBy } from '../node/closed.js';
+import { blocked, needsPerson } from '../objects/blocker.js';
+import { listed, nameOf } from '../objects/helpers.js';
+import { minute, timestamp } from '../objects/time.js';
+import { hasOnlyJobs, markCause, markEnd } from './pod-marks.js';
+import type { ClosedNode, RolloutProgress, Track } from './progress.js';
+import type { BlockerOfPolicy, NodeProgress, StartContext } from './start-types.js';
+
+/** How long a node stays closed while something else keeps it from starting. That may be a pod which fits nowhere but on this node. */
+const patience = 60 * minute;
+
+/** Their `until` is when the next node can start. */
+const scheduledWaits: readonly string[] = ['WINDOW_CLOSED', 'SOAKING', 'PAUSE_BETWEEN_WAVES'];
+
+/** The nodes whose turn has come, by name. */
+export type Turns = ReadonlyMap<string, ClosedNode>;
+
+/**
+ * The stored turns that still hold. A node loses its turn when it is no longer wanted or the rollout waits for a person.
+ *
+ * @param wanted the waiting nodes that are neither held nor set aside
+ */
+export function turnsOf(
+  context: StartContext,
+  { closed = [] }: RolloutProgress,
+  wanted: readonly NodeProgress[],
+  blocker: BlockerOfPolicy | undefined,
+): Turns {
+  const { nodes, freeSlots, isStopped, restartsOpenNodes, rules, time, now } = context;
+  if (closed.length === 0 || isStopped === true || (blocker !== undefined && needsPerson(blocker))) return new Map();
+  if (freeSlots <= 0 && nodes.some(({ state }) => state === 'failed')) return new Map();
+  const byName = new Map(wanted.map((each) => [nameOf(each.node), each]));
+  // During a long wait the node takes pods. It is closed again early enough for them to finish: a window may be shorter than a job.
+  const closesAt = isScheduled(blocker) ? Date.parse(blocker.until) - rules.podHold : -Infinity;
+  return new Map(
+    closed.flatMap((turn): [string, ClosedNode][] => {
+      const { name } = turn;
+      const { node, isBlocked } = byName.get(name) ?? {};
+      if (node === undefined || (isBlocked === true && node.spec?.unschedulable === true)) return [];
+      if (!isDueToClose(turn, time)) return [[name, isScheduled(blocker) ? turn : { name, since: now }]];
+      if (closesAt > time) return [[name, { name, since: timestamp(closesAt) }]];
+      return [[name, restartsOpenNodes === true && closedBy(node) === undefined ? { ...turn, since: now } : turn]];
+    }),
+  );
+}
+
+const isScheduled = (blocker: BlockerOfPolicy | undefined): blocker is BlockerOfPolicy & { readonly until: string } =>
+  blocker?.until !== undefined && scheduledWaits.includes(blocker.code);
+
+const isDueToClose = ({ since }: ClosedNode, time: number): boolean => Date.parse(since) <= time;
+
+/** Whether the node's marked pods are waited for here, and not by the timeout that the other marked nodes share. */
+export const waitsForJobs = (context: StartContext, turns: Turns, node: Node): boolean =>
+  turns.has(nameOf(node)) || hasOnlyJobs(context, node);
+
+interface Choice {
+  /** The nodes that have passed the gates for single nodes. */
+  readonly candidates: readonly NodeProgress[];
+  /** Those that were chosen for the `room`, with the nodes of `turns` first. */
+  readonly chosen: readonly Track[];
+  readonly room: number;
+  /** Why no node of the pool may start. */
+  readonly blocker: BlockerOfPolicy | undefined;
+}
+
+interface Closing {
+  /** The chosen nodes that have no pod to wait for. */
+  readonly picked: readonly Track[];
+  readonly closed: RolloutProgress['closed'];
+  readonly skipped: ReadonlyMap<string, BlockerOfPolicy>;
+  /** Set if closed nodes are why nothing starts. */
+  readonly blocker: BlockerOfPolicy | undefined;
+}
+
+/** Closes the chosen nodes that run marked jobs, and lets the others through. Each turn uses a slot, even while its node cannot start. */
+export function closeForJobs(context: StartContext, turns: Turns, { candidates, chosen, room, blocker }: Choice): Closing {
+  const { nodeNamed, rules, time, now } = context;
+  const withJobs = candidates.filter(({ node }) => waitsForJobs(context, turns, node));
+  if (turns.size + withJobs.length === 0) return { picked: chosen, closed: undefined, skipped: new Map(), blocker: undefined };
+  // The jobs of a node that is removed instead of updated are waited for in the same way.
+  const surplus = room > 0 ? withJobs.filter(({ node, isBlocked }) => isBlocked !== true && context.isSurplus?.(node) === true) : [];
+  const offered = [...chosen.map(({ name }) => name), ...surplus.map(({ node }) => nameOf(node)).sort()];
+  const endOf = ({ name, since }: ClosedNode): number =>
+    Math.min(Date.parse(since) + rules.podHold, markEnd(context, nodeNamed(name)!.node));
+
+  const isMoving = isScheduled(blocker) || context.nodes.some(({ state }) => state === 'updating');
+  const kept = [...turns.values()].flatMap((turn): ClosedNode | [] => {
+    const { name, since, stuckSince = now } = turn;
+    if (isMoving || (offered.includes(name) && time < endOf(turn))) return { name, since };
+    return time < Date.parse(stuckSince) + patience ? { name, since, stuckSince } : [];
+  });
+  const idle = kept.filter(({ name }) => !offered.includes(name) && nodeNamed(name)!.isAway !== true);
+  const returning = offered.filter((name) => turns.has(name));
+  const added = offered.filter((name) => !turns.has(name)).slice(0, Math.max(0, room - returning.length - idle.length));
+  const opened = added.filter((name) => hasOnlyJobs(context, nodeNamed(name)!.node)).map((name) => ({ name, since: now }));
+  const closed = [...kept, ...opened].sort((a, b) => (a.name < b.name ? -1 : 1));
+
+  const waits = new Map(closed.filter((turn) => time < endOf(turn)).map((turn) => [turn.name, turn]));
+  const isNext = (name: string): boolean => (returning.includes(name) || added.includes(name)) && !waits.has(name);
+  const picked = chosen.filter(({ name }) => isNext(name));
+  const skipped = withJobs.flatMap(({ node }): [string, BlockerOfPolicy][] => {
+    const [name, turn] = [nameOf(node), waits.get(nameOf(node))];
+    if (turn !== undefined) return [[name, jobBlocker(context, node, turn, timestamp(endOf(turn)))]];
+    const help = 'when its turn comes, the node is closed to new pods so that its jobs can finish';
+    const isOver = turns.has(name) ? time >= endOf(turns.get(name)!) : isNext(name);
+    return isOver ? [] : [[name, blocked('HELD_BY_POD', markCause(context, node), { help })]];
+  });
+  const holders = [...idle, ...chosen.filter(({ name }) => waits.has(name))].map(({ name }) => name).sort();
+  return {
+    picked,
+    closed: closed.length > 0 ? closed : undefined,
+    skipped: new Map(skipped),
+    blocker: room > 0 && picked.length === 0 && holders.length > 0 ? turnBlocker(holders) : undefined,
+  };
+}
+
+function jobBlocker(context: StartContext, node: Node, turn: ClosedNode, until: string): BlockerOfPolicy {
+  const cause = markCause(context, node);
+  if (!isDueToClose(turn, context.time))
+    return blocked('HELD_BY_POD', cause, { help: `the node takes pods until ${turn.since}, and is then closed again`, until });
+  const state = closedBy(node) === undefined ? 'has its turn' : 'is closed to new pods';
+  return blocked('HELD_BY_POD', cause, { help: `the node ${state}, and waits for its marked pods until ${until} at most`, until });
+}
+
+const turnBlocker = (names: readonly string[]): BlockerOfPolicy =>
+  blocked('HELD_BY_POD', `it is the turn of ${listed(names, 3)}, where marked pods may finish first`, { help: 'no action needed' });
+
+/** The nodes that are to have the taint. */
+export const closedNames = (progress: RolloutProgress | undefined, now: string): readonly string[] =>
+  progress?.closed?.filter((turn) => isDueToClose(turn, Date.parse(now))).map(({ name }) => name) ?? [];
+
+/** When nodes are closed or opened even if no object changes, in milliseconds. */
+export const closingTimes = (progress: RolloutProgress | undefined, time: number): readonly number[] =>
+  (progress?.closed ?? [])
+    .map(({ since, stuckSince }) => (stuckSince === undefined ? Date.parse(since) : Date.parse(stuckSince) + patience))
+    .filter((each) => each > time);
