@@ -20,6 +20,10 @@ const selection = labels({ [marks.selected]: 'true' });
 const closing = { key: marks.closed, value: 'inplace-conductor-gpu', effect: 'NoSchedule' } as const;
 const dedicated = { key: 'dedicated', effect: 'NoSchedule' } as const;
 const taints = (...value: readonly object[]): object => ({ spec: { taints: value } });
+const job = {
+  metadata: { namespace: 'default', name: 'training', annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } },
+  spec: { nodeName: 'gpu-2', restartPolicy: 'Never', containers: [{ name: 'main', image: 'registry.example/training:1' }] },
+};
 const ready = { type: 'Ready', status: 'True' } as const;
 const owner = { apiVersion: 'v1', kind: 'Namespace', name: 'default', uid: '1' };
 
@@ -111,7 +115,15 @@ export async function* conductorChecks(controlPlane: ControlPlane, installer: In
   const kubeconfigOf = (name: string, from = namespace): Promise<string> =>
     accountKubeconfig(controlPlane, installer, { name, namespace: from });
   const administrator = await connect(controlPlane.kubeconfig());
-  for (const node of nodes()) await administrator.create(resources.nodes, node);
+  for (const node of nodes()) {
+    const { metadata } = await administrator.create(resources.nodes, node);
+    // The server taints a new node as not ready, and no controller is there to undo that.
+    await administrator.patch(
+      resources.nodes,
+      { name: metadata?.name ?? '' },
+      { type: 'merge', body: taints(...(node.spec?.taints ?? [])) },
+    );
+  }
   for (const pool of pools)
     await apply(`conductor --image registry.example/inplace:1 -n ${namespace} --pools ${pool} --canary 1 --soak 2s`);
   const conductor = await connect(await kubeconfigOf('inplace-conductor-gpu'));
@@ -151,6 +163,7 @@ export async function* conductorChecks(controlPlane: ControlPlane, installer: In
     const words = await rollArguments(controlPlane, installer, folder, { pool, namespace });
     return run('timeout', ['90', process.execPath, programOf('cli'), ...words]);
   };
+  await administrator.create(resources.pods, job);
   yield await rolloutCheck(administrator, Promise.allSettled(pools.map(roll)));
   yield await eventually('conductor: it records Events about nodes and about the rollout', async () => {
     const events = await kubectl('get events -A --no-headers -o custom-columns=ON:.involvedObject.name,REASON:.reason');
@@ -178,9 +191,15 @@ async function rolloutCheck(client: KubeClient, rolling: Promise<readonly Promis
   const namesOf = (found: readonly Node[], map: 'labels' | 'annotations', key: string): readonly string[] =>
     found.flatMap(({ metadata }) => (metadata?.[map]?.[key] === undefined ? [] : (metadata.name ?? [])));
   const canaries = new Set<string>();
+  const isClosed = ({ spec }: Node): boolean => spec?.taints?.some(({ key }) => key === marks.closed) === true;
+  let hasJob = true;
   while ((await Promise.race([rolling, sleep(100)])) === undefined) {
     const found = await list();
     for (const name of namesOf(found, 'annotations', protection)) canaries.add(name);
+    if (hasJob && found.some((node) => node.metadata?.name === job.spec.nodeName && isClosed(node))) {
+      await client.delete(resources.pods, { namespace: 'default', name: job.metadata.name }, { gracePeriodSeconds: 0 });
+      hasJob = false;
+    }
     for (const name of namesOf(found, 'labels', marks.selected)) await finishUpdate(client, name);
   }
   const found = await list();
@@ -188,8 +207,8 @@ async function rolloutCheck(client: KubeClient, rolling: Promise<readonly Promis
     ...(await rolling).flatMap((result) => (result.status === 'rejected' ? String(result.reason).split('\n') : [])),
     ...namesOf(found, 'labels', marks.candidate).map((name) => `${name} was not updated`),
     ...namesOf(found, 'annotations', marks.autoscalerScaleDownDisabled).map((name) => `${name} is still protected`),
-    ...unless(!JSON.stringify(found.map(({ spec }) => spec)).includes(marks.closed), 'a node is still closed'),
+    ...unless(!found.some(isClosed), 'a node is still closed'),
     ...unless(canaries.size === pools.length, `protected canaries: ${[...canaries].join(', ')}`),
   ];
-  return { title: 'conductor: two of them roll their pools side by side, with canaries', problems };
+  return { title: 'conductor: two of them roll their pools side by side, with canaries and a job', problems };
 }
