@@ -21,7 +21,11 @@ const unchangedExcept = (now: string, before: string, isOwn: string): string =>
 
 const onlyOwnKeys = (map: keyof typeof ownMarks): object =>
   refusing(
-    unchangedExcept(fieldOf('object', `metadata.${map}`), fieldOf('oldObject', `metadata.${map}`), `key in ${JSON.stringify(ownMarks[map])}`),
+    unchangedExcept(
+      fieldOf('object', `metadata.${map}`),
+      fieldOf('oldObject', `metadata.${map}`),
+      `key in ${JSON.stringify(ownMarks[map])}`,
+    ),
     `the conductor may change only the ${map} ${ownMarks[map].join(', ')}`,
   );
 
@@ -70,9 +74,7 @@ export function conductorAdmission(pool: string, { name, namespace }: { name: st
       onlyOwnKeys('labels'),
       onlyOwnKeys('annotations'),
       ...onlyOwnTaint(name),
-      ...foreignFields.map((path) =>
-        refusing(isUnchanged(path), `the conductor may not change ${path}`),
-      ),
+      ...foreignFields.map((path) => refusing(isUnchanged(path), `the conductor may not change ${path}`)),
     ],
   };
   return [

@@ -1,6 +1,12 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { isKubeError, listAll, systemClock } from '@gardener-inplace/kube-runtime';
-import { conductorLease, type ConductorPlan, type ConductorSnapshot, type ConductorWrite, reopeningWrites } from '@gardener-inplace/state-machine';
+import {
+  conductorLease,
+  type ConductorPlan,
+  type ConductorSnapshot,
+  type ConductorWrite,
+  reopeningWrites,
+} from '@gardener-inplace/state-machine';
 import { find } from '../loop/live-nodes.js';
 import type { Refusal } from '../loop/perform.js';
 import { sendWrites } from '../send-writes.js';
@@ -49,7 +55,8 @@ export function createClosedNodes({ target, pool, dryRun, clock = systemClock, o
   return {
     note({ nodes }, { writes }) {
       mayBeClosed ||=
-        writes.some(({ purpose }) => purpose === 'close') || nodes.some(({ spec }) => spec?.taints?.some((taint) => taint?.key === marks.closed));
+        writes.some(({ purpose }) => purpose === 'close') ||
+        nodes.some(({ spec }) => spec?.taints?.some((taint) => taint?.key === marks.closed));
     },
     begin: () => void (hasBegun = true),
     isDenied({ purpose, object }, { error }) {

@@ -94,7 +94,10 @@ const kinds: Readonly<Record<ConductorWrite['purpose'], DecisionKind>> = {
 };
 
 /** A conductor only selects nodes; machine-controller-manager drains and updates them. */
-const manualPlanner = ({ target, pool, policy = {} }: ConductorOptions, closed: ClosedNodes): NodePoolPlanner<ConductorPlan, ConductorSnapshot> => ({
+const manualPlanner = (
+  { target, pool, policy = {} }: ConductorOptions,
+  closed: ClosedNodes,
+): NodePoolPlanner<ConductorPlan, ConductorSnapshot> => ({
   pool,
   policy,
   labels: { [marks.pool]: pool },

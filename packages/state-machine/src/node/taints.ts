@@ -10,7 +10,8 @@ const builtInPrefix = 'node.kubernetes.io/';
 export const removalTaints: readonly string[] = ['ToBeDeletedByClusterAutoscaler', 'karpenter.sh/disrupted', 'karpenter.sh/disruption'];
 
 /** Whether a taint keeps pods off and is neither one of Kubernetes' own nor the one that closes a node. */
-const isHard = ({ key, effect }: Taint): boolean => (effect === 'NoSchedule' || effect === 'NoExecute') && !key.startsWith(builtInPrefix) && key !== marks.closed;
+const isHard = ({ key, effect }: Taint): boolean =>
+  (effect === 'NoSchedule' || effect === 'NoExecute') && !key.startsWith(builtInPrefix) && key !== marks.closed;
 
 /**
  * Startup taints, which a component removes once it is running: those of Gardener's critical components, Cilium, CSI drivers, cloud

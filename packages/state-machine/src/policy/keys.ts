@@ -72,7 +72,7 @@ export const scheduleKeys = {
   },
   podHoldTimeout: {
     value: duration,
-    help: 'How long to wait for pods with a do-not-disturb mark once no other node can start. `0s` ignores the marks. In automatic pools, the marks of the cluster autoscaler and Karpenter count only if this is set.',
+    help: 'How long to wait for pods with a do-not-disturb mark: for jobs from when their node is closed to new pods, for others once no other node can start. `0s` ignores the marks. In automatic pools, the marks of the cluster autoscaler and Karpenter count only if this is set.',
     default: '1h',
   },
   compareWithBaseline: {

@@ -26,8 +26,9 @@ export interface RolloutSchedule {
   /** Whether a wave starts only when the pods of the previous one are ready again and none is crash-looping. Default: `false`. */
   readonly waitForPods?: boolean;
   /**
-   * How long to wait for pods with a do-not-disturb mark once no other node can start. `0s` ignores the marks. In automatic pools, the
-   * marks of the cluster autoscaler and Karpenter count only if this is set. Default: `1h`.
+   * How long to wait for pods with a do-not-disturb mark: for jobs from when their node is closed to new pods, for others once no other
+   * node can start. `0s` ignores the marks. In automatic pools, the marks of the cluster autoscaler and Karpenter count only if this is
+   * set. Default: `1h`.
    */
   readonly podHoldTimeout?: string;
   /**

@@ -80,9 +80,11 @@ export function closeForJobs(context: StartContext, turns: Turns, { candidates, 
   const { nodeNamed, rules, time, now } = context;
   const withJobs = candidates.filter(({ node }) => waitsForJobs(context, turns, node));
   if (turns.size + withJobs.length === 0) return { picked: chosen, closed: undefined, skipped: new Map(), blocker: undefined };
-  // The jobs of a node that is removed instead of updated are waited for in the same way.
-  const surplus = room > 0 ? withJobs.filter(({ node, isBlocked }) => isBlocked !== true && context.isSurplus?.(node) === true) : [];
-  const offered = [...chosen.map(({ name }) => name), ...surplus.map(({ node }) => nameOf(node)).sort()];
+  // The jobs of a node that is removed instead of updated are waited for in the same way, but the pool can spare it without a slot.
+  const mayGo = blocker === undefined && context.freeSlots >= 0;
+  const surplus = withJobs.filter(({ node }) => mayGo && context.isSurplus?.(node) === true).map(({ node }) => nameOf(node));
+  const names = chosen.map(({ name }) => name);
+  const offered = [...names, ...surplus];
   const endOf = ({ name, since }: ClosedNode): number =>
     Math.min(Date.parse(since) + rules.podHold, markEnd(context, nodeNamed(name)!.node));
 
@@ -93,10 +95,10 @@ export function closeForJobs(context: StartContext, turns: Turns, { candidates, 
     return time < Date.parse(stuckSince) + patience ? { name, since, stuckSince } : [];
   });
   const idle = kept.filter(({ name }) => !offered.includes(name) && nodeNamed(name)!.isAway !== true);
-  const returning = offered.filter((name) => turns.has(name));
-  const added = offered.filter((name) => !turns.has(name)).slice(0, Math.max(0, room - returning.length - idle.length));
-  const opened = added.filter((name) => hasOnlyJobs(context, nodeNamed(name)!.node)).map((name) => ({ name, since: now }));
-  const closed = [...kept, ...opened].sort((a, b) => (a.name < b.name ? -1 : 1));
+  const returning = names.filter((name) => turns.has(name));
+  const added = names.filter((name) => !turns.has(name)).slice(0, Math.max(0, room - returning.length - idle.length));
+  const closing = [...added, ...surplus].filter((name) => !turns.has(name) && hasOnlyJobs(context, nodeNamed(name)!.node));
+  const closed = [...kept, ...closing.map((name) => ({ name, since: now }))].sort((a, b) => (a.name < b.name ? -1 : 1));
 
   const waits = new Map(closed.filter((turn) => time < endOf(turn)).map((turn) => [turn.name, turn]));
   const isNext = (name: string): boolean => (returning.includes(name) || added.includes(name)) && !waits.has(name);
@@ -108,7 +110,7 @@ export function closeForJobs(context: StartContext, turns: Turns, { candidates, 
     const isOver = turns.has(name) ? time >= endOf(turns.get(name)!) : isNext(name);
     return isOver ? [] : [[name, blocked('HELD_BY_POD', markCause(context, node), { help })]];
   });
-  const holders = [...idle, ...chosen.filter(({ name }) => waits.has(name))].map(({ name }) => name).sort();
+  const holders = [...idle.map(({ name }) => name), ...names.filter((name) => waits.has(name))].sort();
   return {
     picked,
     closed: closed.length > 0 ? closed : undefined,

@@ -73,7 +73,15 @@ export const absentNodeReport = (name: string, blocker: Blocker): NodeReport =>
 
 /** A setting or state of a pool that needs attention. */
 export interface PoolWarning {
-  readonly code: 'BUDGET_RAISED' | 'KEY_IGNORED' | 'LIMIT_UNREADABLE' | 'NOBODY_LEADS' | 'NODE_CLOSED' | 'NOTHING_STARTS' | 'POLICY_UNKNOWN' | 'SET_ASIDE';
+  readonly code:
+    | 'BUDGET_RAISED'
+    | 'KEY_IGNORED'
+    | 'LIMIT_UNREADABLE'
+    | 'NOBODY_LEADS'
+    | 'NODE_CLOSED'
+    | 'NOTHING_STARTS'
+    | 'POLICY_UNKNOWN'
+    | 'SET_ASIDE';
   readonly detail: string;
   readonly help: string;
 }

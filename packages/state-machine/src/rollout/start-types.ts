@@ -67,7 +67,7 @@ export interface StartInput {
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
   /** Picks, from nodes in the policy's order, those that can be drained together. Default: all. */
   readonly admit?: ((nodes: readonly Node[]) => Iterable<Node>) | undefined;
-  /** Whether a waiting node is going to be removed instead of updated, so that `admit` never picks it. Default: none is. */
+  /** Whether a waiting node is only left to be removed, because its group has all the updated nodes that it needs. Default: none is. */
   readonly isSurplus?: ((node: Node) => boolean) | undefined;
   /** The caller starts no node until a person acts, so none stays closed. */
   readonly isStopped?: boolean | undefined;

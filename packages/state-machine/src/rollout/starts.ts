@@ -54,7 +54,9 @@ export function decideStarts(given: StartContext): Starts {
   const zones = sift(holds.passed, (node) => zoneGate(node, zone));
   const podHoldSince = podHoldStart(context, eligible(zones.passed), zone === observed.zone ? observed.podHoldSince : undefined, room);
   const turns = turnsOf(context, observed, holds.passed, blocker);
-  const podMarks = sift(zones.passed, (node) => (waitsForJobs(context, turns, node) ? undefined : podMarkGate(context, node, podHoldSince)));
+  const podMarks = sift(zones.passed, (node) =>
+    waitsForJobs(context, turns, node) ? undefined : podMarkGate(context, node, podHoldSince),
+  );
 
   const again = free < 0 ? [] : restarts(given, seen);
   const chosen = again.length > 0 ? [] : pick(seen, eligible(podMarks.passed), room, turns);
@@ -64,7 +66,16 @@ export function decideStarts(given: StartContext): Starts {
   const ends = [blocker, ...skipped.values(), ...verdicts.values()].flatMap((each) => each?.until ?? []);
   const [requeueAt] = [...ends, ...closingTimes(progress, context.time).map(timestamp)].sort((a, b) => Date.parse(a) - Date.parse(b));
   const soaking = hasSoaked(progress, context.rules) ? [] : progress.canaries;
-  return { start: [...again, ...picked.map(({ name }) => name)], blocker: blocker ?? jobs.blocker, skipped, verdicts, reliesOn, soaking, requeueAt, progress };
+  return {
+    start: [...again, ...picked.map(({ name }) => name)],
+    blocker: blocker ?? jobs.blocker,
+    skipped,
+    verdicts,
+    reliesOn,
+    soaking,
+    requeueAt,
+    progress,
+  };
 }
 
 /** The updated nodes whose health is looked at. */

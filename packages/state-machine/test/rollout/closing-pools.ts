@@ -116,7 +116,10 @@ export class AnyPool {
   report(number: number, result: 'succeeded' | 'failed' = 'succeeded'): this {
     if (this.driver === 'manual') {
       if (result === 'failed')
-        return this.patch(number, { metadata: { labels: { [marks.updateResult]: result } }, status: condition('UpdateFailed', this.now()) });
+        return this.patch(number, {
+          metadata: { labels: { [marks.updateResult]: result } },
+          status: condition('UpdateFailed', this.now()),
+        });
       const labels = { [marks.candidate]: null, [marks.selected]: null };
       return this.patch(number, { metadata: { labels }, spec: { unschedulable: null }, status: condition('UpdateSuccessful', this.now()) });
     }

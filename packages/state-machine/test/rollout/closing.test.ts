@@ -58,7 +58,12 @@ describe.each(drivers)('a node with marked jobs (%s)', (driver) => {
     const pool = new AnyPool(driver, 2, [job(1), job(2)]);
     pool.after(0);
     expect(pool.node(1).spec?.taints).toContainEqual({ key: marks.closed, value: owners[driver], effect: 'NoSchedule' });
-    expect(pool.endJob(2).explain().nodes.map(({ blocker }) => blocker)).toMatchObject([
+    expect(
+      pool
+        .endJob(2)
+        .explain()
+        .nodes.map(({ blocker }) => blocker),
+    ).toMatchObject([
       { code: 'HELD_BY_POD', help: expect.stringContaining('is closed to new pods'), until: '2026-11-30T13:00:00Z' },
       { code: 'HELD_BY_POD', cause: 'it is the turn of node-01, where marked pods may finish first' },
     ]);
@@ -104,7 +109,12 @@ describe.each(drivers)('a node with marked jobs (%s)', (driver) => {
 
   it('is the only closed node until the canary has soaked', () => {
     const pool = busy(3, { maxUnavailable: 2, soak: '1h' });
-    expect([pool.after(0), pool.endJob(1).after(5), pool.report(1).after(5), pool.after(60)]).toEqual(['closed 1', 'away 1', '', 'closed 23']);
+    expect([pool.after(0), pool.endJob(1).after(5), pool.report(1).after(5), pool.after(60)]).toEqual([
+      'closed 1',
+      'away 1',
+      '',
+      'closed 23',
+    ]);
   });
 
   it.each([2, 3, 4])('keeps the limit if the process dies after every %i writes', (writes) => {

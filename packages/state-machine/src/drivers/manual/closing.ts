@@ -53,5 +53,8 @@ export function reopeningWrites(snapshot: Pick<ConductorSnapshot, 'pool' | 'leas
   const progress = parseProgress(record?.progress);
   // Writing the record would drop a policy that this version cannot read.
   if (record === undefined || record.policyError !== undefined || progress?.closed === undefined) return writes;
-  return [...writes, recordWrite(pool, readableMetadata(lease), { ...record, progress: formatProgress({ ...progress, closed: undefined }) })];
+  return [
+    ...writes,
+    recordWrite(pool, readableMetadata(lease), { ...record, progress: formatProgress({ ...progress, closed: undefined }) }),
+  ];
 }

@@ -9,7 +9,15 @@ import { type Evidence, evidenceOf } from '../../rollout/evidence.js';
 import { failingPods, startMilliseconds } from '../../rollout/health/nothing-starts.js';
 import { isAboutHealth } from '../../rollout/policy-gates.js';
 import { parseProgress } from '../../rollout/progress.js';
-import { absentNodeReport, closedWarnings, type NodeReport, nodeReport, nothingStarts, type PoolWarning, setAsideWarnings } from '../../rollout/report.js';
+import {
+  absentNodeReport,
+  closedWarnings,
+  type NodeReport,
+  nodeReport,
+  nothingStarts,
+  type PoolWarning,
+  setAsideWarnings,
+} from '../../rollout/report.js';
 import { isLeftOut, setAsideNodes } from '../../rollout/set-aside.js';
 import { areAhead, hasBegun, poolVersions, type PoolVersions } from '../../rollout/versions.js';
 import type { NodePool } from './node-pools.js';

@@ -74,7 +74,8 @@ export function decideConductor(
     ...view.nodes.flatMap((seen) => (stored.ok && !isWaiting(seen) ? autoscalerWrite(seen, soaking.includes(seen.name)) : [])),
   ];
   // A slot is free only once its node is open. A second write to that node would conflict. Closing comes last, because it may be denied.
-  const isOpened = ({ purpose, object }: ConductorWrite): boolean => purpose !== 'record' && open.some((each) => each.object.name === object.name);
+  const isOpened = ({ purpose, object }: ConductorWrite): boolean =>
+    purpose !== 'record' && open.some((each) => each.object.name === object.name);
   const wanted = [...open, ...rest.filter((write) => !isOpened(write)), ...close];
   // A stray selection that is not removed still counts against the limit, so no other write depends on those that are left out.
   const writes = wanted.filter(({ purpose, object }) => purpose === 'record' || !view.unwritable.has(object.name));

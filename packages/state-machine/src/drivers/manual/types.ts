@@ -57,7 +57,7 @@ export interface ConductorNode {
   readonly zone: string | undefined;
   /** `returning`: updated, but not yet taking pods, or worse than before. `done`: needs no update. */
   readonly state: 'waiting' | 'selected' | 'draining' | 'updating' | 'returning' | 'failed' | 'done';
-  /** Whether the node counts against the limit. */
+  /** Whether the node counts against the limit. A waiting node does so while it is closed to new pods. */
   readonly isAway: boolean;
   /** Why the node failed or takes no pods. */
   readonly detail?: string | undefined;

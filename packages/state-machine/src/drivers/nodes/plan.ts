@@ -145,6 +145,11 @@ function reportOn(rollout: RolloutContext, left: Leavers): Pick<NodesPlan, 'isCo
     isComplete: isDone && last === undefined,
     blocker: isDone ? last : blocker,
     nodes: [...reports, ...lost].sort((a, b) => (a.node < b.node ? -1 : 1)),
-    warnings: [...lastingSilence(rollout), ...closedWarnings(closedByOthers), ...policyWarnings(rollout.policy, 'nodes'), ...setAsideWarnings(setAside, names)],
+    warnings: [
+      ...lastingSilence(rollout),
+      ...closedWarnings(closedByOthers),
+      ...policyWarnings(rollout.policy, 'nodes'),
+      ...setAsideWarnings(setAside, names),
+    ],
   };
 }

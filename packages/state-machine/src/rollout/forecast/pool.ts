@@ -74,7 +74,13 @@ export class SimulatedPool {
   get nextEvent(): number {
     const stopEnds = Date.parse(this.stop?.until ?? '') || Infinity;
     const closings = closingTimes(this.context.progress, this.context.time);
-    return Math.min(...closings, ...this.ends.values(), ...this.notBack.values(), this.capacity.isJoining ? this.joinsAt : Infinity, stopEnds);
+    return Math.min(
+      ...closings,
+      ...this.ends.values(),
+      ...this.notBack.values(),
+      this.capacity.isJoining ? this.joinsAt : Infinity,
+      stopEnds,
+    );
   }
 
   start(name: string, end: number): void {
@@ -177,7 +183,9 @@ export class SimulatedPool {
     );
     const behind = this.leftBehind.flatMap((name) => this.nodes.get(name) ?? []).filter(({ state }) => state === 'waiting');
     const closed = (this.context.progress?.closed ?? []).flatMap(({ name }) => this.nodes.get(name) ?? []);
-    const seen = new Map([...surplus, ...capacity.away, ...behind, ...heads, ...closed].filter(isAutomatic).map((each) => [each.node, each]));
+    const seen = new Map(
+      [...surplus, ...capacity.away, ...behind, ...heads, ...closed].filter(isAutomatic).map((each) => [each.node, each]),
+    );
     function* admit(ordered: readonly Node[]): Iterable<Node> {
       const reserved = budgets.reservedBy(away);
       for (const node of ordered) {
@@ -190,7 +198,7 @@ export class SimulatedPool {
         yield node;
       }
     }
-    const isSurplus = (node: Node): boolean => rooms.get(seen.get(node)!.group)!.remaining <= 0;
+    const isSurplus = (node: Node): boolean => surplus.some((each) => each.node === node && each.obstacle === undefined);
     return decideStarts({ ...this.context, nodes: [...seen.values(), ...this.lost], freeSlots, admit, isSurplus });
   }
 

@@ -66,7 +66,15 @@ export class Queues {
     const groups = [...new Set(waiting.map(({ group }) => group))];
     const kindOf = ({ node, group, isBlocked }: SimulatedNode): string => {
       const hold = holdBlocker(node, context.now);
-      return [groups.indexOf(group), zoneOf(node), hold?.code, hold?.until, markEnd(context, node), hasOnlyJobs(context, node), isBlocked].join();
+      return [
+        groups.indexOf(group),
+        zoneOf(node),
+        hold?.code,
+        hold?.until,
+        markEnd(context, node),
+        hasOnlyJobs(context, node),
+        isBlocked,
+      ].join();
     };
     const ordered = orderCandidates([...byNode.keys()], context).map((node) => byNode.get(node)!);
     this.queues = [...groupBy(ordered, kindOf).values()].map((nodes) => new Queue(nodes, budgets));

@@ -34,10 +34,7 @@ export const devicesOf = ({ status }: Node): readonly (readonly [name: string, a
 const decided: readonly string[] = ['node.kubernetes.io/unschedulable', marks.closed, ...removalTaints];
 
 const hardTaints = ({ spec }: Node): readonly Taint[] =>
-  (spec?.taints ?? []).filter(
-    ({ key, effect }) =>
-      (effect === 'NoSchedule' || effect === 'NoExecute') && !decided.includes(key),
-  );
+  (spec?.taints ?? []).filter(({ key, effect }) => (effect === 'NoSchedule' || effect === 'NoExecute') && !decided.includes(key));
 
 const taintName = ({ key, effect }: Taint): string => `${key}:${effect}`;
 

@@ -12,10 +12,18 @@ const writeOf = (node: Node, body: object | undefined): readonly Write[] =>
   body === undefined ? [] : [nodePatch(node, { subresource: undefined, body })];
 
 /** Send these after the record that holds `progress`, so that no node is closed without its slot. */
-export function closingsOf({ nodes, policy, now }: RolloutContext, { progress, grants }: Pick<Selection, 'progress' | 'grants'>): readonly Decision[] {
+export function closingsOf(
+  { nodes, policy, now }: RolloutContext,
+  { progress, grants }: Pick<Selection, 'progress' | 'grants'>,
+): readonly Decision[] {
   const names = closedNames(progress, now).filter((name) => !grants.some(({ node }) => node.name === name));
   return decideEach(names.length === 0 ? [] : nodes.filter(({ name }) => names.includes(name)), ({ name, node }) =>
-    decide('configure', `Node/${name}`, 'it is closed to new pods, so that its jobs can finish', writeOf(node, closingPatch(node, policy.owner))),
+    decide(
+      'configure',
+      `Node/${name}`,
+      'it is closed to new pods, so that its jobs can finish',
+      writeOf(node, closingPatch(node, policy.owner)),
+    ),
   );
 }
 

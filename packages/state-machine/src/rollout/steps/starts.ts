@@ -3,14 +3,14 @@ import { lastUpdateTimes } from '../../node/history.js';
 import { isUpdatedByGardenlet } from '../../node/marks.js';
 import { problemConditionsOf, startingTaint } from '../../node/taints.js';
 import { needsPerson } from '../../objects/blocker.js';
-import { nameOf } from '../../objects/helpers.js';
+import { lazy, nameOf } from '../../objects/helpers.js';
 import { minute, timeoutOf, timestamp } from '../../objects/time.js';
 import { needsHistory, rulesOf } from '../../policy/rules.js';
 import { budgetBlocker, fitting } from '../budget-gate.js';
 import { closedNames } from '../closing.js';
 import { poolBlocker } from '../gates.js';
 import { groupOf, minReadyWaits, resolveLimit } from '../limit.js';
-import { isUntouched, needsSlot } from '../nodes.js';
+import { hasSlot, isUntouched, needsSlot } from '../nodes.js';
 import { noProgress, type RolloutProgress } from '../progress.js';
 import type { NodeProgress, Starts } from '../start-types.js';
 import { decideStarts, startContext } from '../starts.js';
@@ -39,7 +39,7 @@ export function startsOf(rollout: RolloutContext): Starts {
   const free = isHalted ? -1 : stop === undefined ? driver.limit.free : 0;
   const automatic = rollout.nodes.filter(({ isAuto }) => isAuto);
   const open = candidates.filter((each) => groupOf(rollout, each).free > 0 || isDownSinceUpdate(rollout, each));
-  const surplus = new Set(open.filter((each) => groupOf(rollout, each).remaining <= 0).map(({ node }) => node));
+  const surplus = lazy(() => surplusAmong(rollout, candidates));
   const input = startContext({
     ...stored,
     nodes: progressOfNodes(rollout, automatic, new Set(open)),
@@ -54,7 +54,7 @@ export function startsOf(rollout: RolloutContext): Starts {
     countedMissing: driver.missingCount,
     deadlineOf: (_, missingSince) => Date.parse(missingSince) + timeoutOf(driver.updateTimeout, policy.updateTimeoutMilliseconds),
     admit: (nodes) => admit(rollout, candidates, nodes),
-    isSurplus: (node) => surplus.has(node),
+    isSurplus: (node) => surplus().has(node),
     isStopped: halt !== undefined && needsPerson(halt),
     restartsOpenNodes: true,
     now,
@@ -102,6 +102,12 @@ export function progressOfNodes(
     const isEndKnown = times !== undefined && times.ended > times.begun && times.ended < Date.UTC(9999, 0);
     return { ...done, endedAt: isEndKnown ? timestamp(times.ended + returnAllowance) : undefined };
   });
+}
+
+function surplusAmong(rollout: RolloutContext, candidates: readonly RolloutNode[]): ReadonlySet<Node> {
+  const busy = new Set(rollout.nodes.filter((each) => hasSlot(rollout, each)).map((each) => groupOf(rollout, each)));
+  const isFull = (group: NodeGroup): boolean => group.remaining <= 0 && !busy.has(group);
+  return new Set(candidates.filter((each) => isFull(groupOf(rollout, each))).map(({ node }) => node));
 }
 
 const isTracked = ({ record }: Pool, { name }: RolloutNode): boolean =>

@@ -64,7 +64,6 @@ const scenes = fc.record({
     maxLength: 2,
   }),
   markedPodOn: sometimes(fc.nat(2)),
-  jobsOn: sometimes(fc.uniqueArray(fc.nat(9), { minLength: 1, maxLength: 6 })),
   policy: policies,
   events: fc.array(events, { maxLength: 6 }),
 });
@@ -72,7 +71,7 @@ type Scene = typeof scenes extends fc.Arbitrary<infer T> ? T : never;
 
 const nodeName = (index: number): string => `node-${String(index + 1).padStart(2, '0')}`;
 
-function snapshotOf({ pool, workloads, markedPodOn, jobsOn = [] }: Scene): PoolSnapshot {
+function snapshotOf({ pool, workloads, markedPodOn }: Scene): PoolSnapshot {
   const status = { conditions: [{ type: 'Ready', status: 'True' }] } as const;
   const pods = workloads.flatMap(({ on }, app) =>
     on.map((index) => pod(`app-${app}-${index}`, nodeName(index), { metadata: { labels: { app: `app-${app}` } }, status })),
@@ -90,9 +89,7 @@ function snapshotOf({ pool, workloads, markedPodOn, jobsOn = [] }: Scene): PoolS
   }));
   const annotations = { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' };
   const marked = markedPodOn === undefined ? [] : [pod('job', nodeName(markedPodOn), { metadata: { annotations }, status })];
-  const spec = { restartPolicy: 'Never' };
-  const jobs = jobsOn.map((index) => pod(`batch-${index}`, nodeName(index), { metadata: { annotations }, spec, status }));
-  return { ...poolBeforeUpdate(pool), pods: [...pods, ...marked, ...jobs], budgets };
+  return { ...poolBeforeUpdate(pool), pods: [...pods, ...marked], budgets };
 }
 
 const notReady = { status: { conditions: [{ type: 'Ready', status: 'False' }] } };
@@ -141,21 +138,36 @@ const essence = ({ waves, nodes, endsAt, isComplete, limit, bands }: RolloutFore
 /** Where the replay names these, the forecast may name what else keeps the node from starting. */
 const passing = ['OTHER_ZONE_FIRST', 'PAUSED', 'START'];
 
+function compare(scene: Scene, snapshot: PoolSnapshot): void {
+  const pool = drive(snapshot, scene.policy);
+  for (const { metadata } of pool.world.snapshot().deployments)
+    pool.patchDeployment({ spec: { minReadySeconds: scene.minReadySeconds } }, metadata?.name);
+  for (const event of scene.events) happen(pool, event);
+  fc.pre(!isBecomingCandidate(pool));
+  const given = [pool.world.snapshot(), scene.policy, { now: pool.now(), minutesPerNode: 10 }] as const;
+  const [forecast, replayed] = [planRollout(...given), replay(...given)];
+  expect(essence(forecast)).toEqual(essence(replayed));
+  const codes = new Map(forecast.nodes.map(({ name, blocker }) => [name, blocker?.code]));
+  const decisive = replayed.nodes.filter(({ blocker }) => !passing.includes(blocker?.code ?? ''));
+  expect(decisive.map(({ name }) => codes.get(name))).toEqual(decisive.map(({ blocker }) => blocker?.code));
+}
+
 it.each([1, 2, 3, 4])('the forecast with Machines equals a replay of planPool (seed %i)', (seed) => {
   fc.assert(
-    fc.property(scenes, (scene) => {
-      const pool = drive(snapshotOf(scene), scene.policy);
-      for (const { metadata } of pool.world.snapshot().deployments)
-        pool.patchDeployment({ spec: { minReadySeconds: scene.minReadySeconds } }, metadata?.name);
-      for (const event of scene.events) happen(pool, event);
-      fc.pre(!isBecomingCandidate(pool));
-      const given = [pool.world.snapshot(), scene.policy, { now: pool.now(), minutesPerNode: 10 }] as const;
-      const [forecast, replayed] = [planRollout(...given), replay(...given)];
-      expect(essence(forecast)).toEqual(essence(replayed));
-      const codes = new Map(forecast.nodes.map(({ name, blocker }) => [name, blocker?.code]));
-      const decisive = replayed.nodes.filter(({ blocker }) => !passing.includes(blocker?.code ?? ''));
-      expect(decisive.map(({ name }) => codes.get(name))).toEqual(decisive.map(({ blocker }) => blocker?.code));
-    }),
+    fc.property(scenes, (scene) => compare(scene, snapshotOf(scene))),
     { numRuns: 25, seed, unbiased: true },
+  );
+});
+
+// Without budgets: the replay holds each node against the nodes that are away, but not against those and the closed ones together.
+it('so it does with marked jobs', () => {
+  const fields = { metadata: { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } }, spec: { restartPolicy: 'Never' } };
+  fc.assert(
+    fc.property(scenes, fc.uniqueArray(fc.nat(9), { minLength: 2 }), (scene, on) => {
+      const { pods = [], ...snapshot } = snapshotOf({ ...scene, workloads: [] });
+      const jobs = on.map((index) => pod(`batch-${index}`, nodeName(index), fields));
+      compare({ ...scene, policy: { ...scene.policy, podHoldTimeout: '910s' } }, { ...snapshot, pods: [...pods, ...jobs] });
+    }),
+    { numRuns: 25, seed: 1, unbiased: true },
   );
 });

@@ -1,0 +1,85 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { fileURLToPath } from 'node:url';
+import { marks, resources } from '@gardener-inplace/api';
+import { afterEach, beforeEach, expect, it } from '@jest/globals';
+import { interruptAt, type ShootCluster, startShootCluster } from './shoot-cluster.js';
+
+const program = fileURLToPath(new URL('../../dist/bin.js', import.meta.url));
+const closing = 'node/a closed to new pods';
+const ownTaint = { key: marks.closed, value: 'inplace-conductor-gpu', effect: 'NoSchedule' };
+const dedicated = { key: 'dedicated', effect: 'NoSchedule' } as const;
+
+let shoot: ShootCluster;
+const putJob = (phase: string): void =>
+  void shoot.cluster.store.put(resources.pods, {
+    metadata: { namespace: 'lab', name: 'training', annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } },
+    spec: { nodeName: 'a', restartPolicy: 'Never' },
+    status: { phase },
+  });
+const taints = () => shoot.node('a').spec?.taints;
+
+beforeEach(async () => {
+  shoot = await startShootCluster(['a']);
+  shoot.cluster.store.put(resources.nodes, { ...shoot.node('a'), spec: { taints: [dedicated] } });
+  putJob('Running');
+});
+afterEach(() => shoot.stop());
+
+/** Sends the signal to the built program once it has closed the node. Resolves with its exit code. */
+async function stopped(signal: NodeJS.Signals): Promise<unknown> {
+  const child = spawn(process.execPath, [program, 'roll', 'gpu', '--yes', '--kubeconfig', shoot.kubeconfig]);
+  child.stdout.on('data', (text: Buffer) => void (text.includes(closing) && child.kill(signal)));
+  const exit: readonly unknown[] = await once(child, 'exit');
+  return exit[0];
+}
+
+it('closes the node, and selects it once its job has ended', async () => {
+  const stdout = { write: (line: string) => line.includes(closing) && putJob('Succeeded') };
+  const atSelection: unknown[] = [];
+  shoot.onSelected = (name) => (atSelection.push(taints()), shoot.finish(name));
+  expect([(await shoot.run('roll gpu --yes', { stdout })).code, atSelection]).toEqual([0, [[dedicated, ownTaint]]]);
+});
+
+it.each(['SIGINT', 'SIGTERM'] as const)(
+  'opens the node at %s',
+  async (signal) => {
+    expect([await stopped(signal), taints(), shoot.selections]).toEqual([130, [dedicated], []]);
+    expect((await shoot.run('status gpu')).stdout).not.toContain('closed to new pods by');
+  },
+  60_000,
+);
+
+it('after a kill, status shows the closed node, and the next run opens it if it is not wanted', async () => {
+  expect([await stopped('SIGKILL'), taints()]).toEqual([null, [dedicated, ownTaint]]);
+  expect((await shoot.run('status gpu')).stdout).toContain('closed to new pods by inplace-conductor-gpu: a');
+  await shoot.run('hold a');
+  expect(await shoot.run('roll gpu --yes')).toMatchObject({ code: 3, stdout: expect.stringContaining('node/a opened to new pods') });
+  expect(taints()).toEqual([dedicated]);
+}, 60_000);
+
+it('opens a node that has left the pool', async () => {
+  shoot.cluster.store.put(resources.nodes, { metadata: { name: 'gone' }, spec: { taints: [ownTaint] } });
+  putJob('Succeeded');
+  expect([(await shoot.run('roll gpu --yes')).code, shoot.node('gone').spec?.taints]).toEqual([0, undefined]);
+});
+
+it('says so if it cannot open the node', async () => {
+  const { signal, stdout } = interruptAt(closing);
+  signal?.addEventListener('abort', () => shoot.cluster.faults.add({ match: { verb: 'patch' }, effect: { type: 'error', code: 500 } }));
+  const { stderr } = await shoot.run('roll gpu --yes', { signal: signal!, stdout: stdout! });
+  expect(stderr).toContain('nodes of pool gpu may still be closed');
+}, 60_000);
+
+it('warns once and goes on if it may not close nodes', async () => {
+  const match = { verb: 'patch', resource: 'nodes' } as const;
+  shoot.cluster.faults.add({ match, effect: { type: 'error', code: 403, message: 'the conductor may not change spec' }, times: 1 });
+  let minutes = 0;
+  const stdout = { write: (line: string) => line.includes('has its turn') && ((minutes = 60), putJob('Pending')) };
+  const { code, stderr } = await shoot.run('roll gpu --yes', { stdout, now: () => new Date(Date.UTC(2026, 10, 30, 12, minutes)) });
+  expect([code, shoot.selections, stderr.match(/may not close node a/g)?.length]).toEqual([0, ['a'], 1]);
+}, 60_000);
+
+it.each(['client', 'server'])('closes nothing with --dry-run=%s', async (mode) => {
+  expect([(await shoot.run(`roll gpu --dry-run=${mode}`)).stdout, taints()]).toEqual([expect.stringContaining(closing), [dedicated]]);
+});
