@@ -81,7 +81,11 @@ export async function runConductor(options: ConductorOptions, signal: AbortSigna
     closed.begin();
     options.onPlan?.(plan, objectsOf);
   };
-  return runNodePool(manualPlanner(options, closed), { ...options, onPlan }, signal).finally(() => closed.reopen());
+  try {
+    return await runNodePool(manualPlanner(options, closed), { ...options, onPlan }, signal);
+  } finally {
+    await closed.reopen();
+  }
 }
 
 const kinds: Readonly<Record<ConductorWrite['purpose'], DecisionKind>> = {
