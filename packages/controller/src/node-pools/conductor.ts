@@ -25,6 +25,7 @@ import {
   runningPolicyWrites,
 } from '@gardener-inplace/state-machine';
 import { refuseCommands } from '../calls/policy.js';
+import { type ClosedNodes, createClosedNodes } from './closed-nodes.js';
 import type { NodePoolPlanner } from './planner.js';
 import { isLabel } from './reader.js';
 import { runNodePool } from './run.js';
@@ -75,7 +76,8 @@ export interface ConductorOptions {
 
 /**
  * Selects the nodes of a manual pool, a few at a time, as `kubectl inplace roll` does. It needs no Machine objects. Resolves with the
- * first final plan, or with undefined once the signal aborts. A write that is on its way is not aborted.
+ * first final plan, or with undefined once the signal aborts. A write that is on its way is not aborted. However it ends, it first opens
+ * the nodes that are closed to new pods.
  *
  * @throws KubeError if requests have failed for ten minutes or one is invalid; StartError `LEASE_MISSING` if the pool's Lease does not
  * exist and may not be created; TypeError if an option is invalid.
@@ -87,7 +89,16 @@ export async function runConductor(options: ConductorOptions, signal: AbortSigna
   if (pool === '' || !isLabel([marks.pool, pool])) throw new TypeError('runConductor: "pool" must be the name of one pool.');
   if (dryRun !== 'client' && dryRun !== 'server') throw new TypeError('runConductor: "dryRun" must be "client" or "server".');
   if (options.allowCommands !== true) refuseCommands('runConductor', options.policy ?? {}, 'use a url instead, or set "allowCommands"');
-  return runNodePool(manualPlanner(options), options, signal);
+  const closed = createClosedNodes(options);
+  const onPlan: ConductorOptions['onPlan'] = (plan, objectsOf) => {
+    closed.begin();
+    options.onPlan?.(plan, objectsOf);
+  };
+  try {
+    return await runNodePool(manualPlanner(options, closed), { ...options, onPlan }, signal);
+  } finally {
+    await closed.reopen();
+  }
 }
 
 const kinds: Readonly<Record<ConductorWrite['purpose'], DecisionKind>> = {
@@ -95,10 +106,15 @@ const kinds: Readonly<Record<ConductorWrite['purpose'], DecisionKind>> = {
   select: 'select',
   'remove-stray-selection': 'repair',
   autoscaler: 'configure',
+  close: 'configure',
+  open: 'configure',
 };
 
 /** A conductor only selects nodes; machine-controller-manager drains and updates them. */
-const manualPlanner = ({ target, pool, policy = {} }: ConductorOptions): NodePoolPlanner<ConductorPlan, ConductorSnapshot> => ({
+const manualPlanner = (
+  { target, pool, policy = {} }: ConductorOptions,
+  closed: ClosedNodes,
+): NodePoolPlanner<ConductorPlan, ConductorSnapshot> => ({
   pool,
   policy,
   labels: { [marks.pool]: pool },
@@ -107,12 +123,14 @@ const manualPlanner = ({ target, pool, policy = {} }: ConductorOptions): NodePoo
     const replicas = await readReplicas(target, awaitedWorkloads(objects), { signal });
     const snapshot = { ...objects, pool, isAfterGap, replicas, answers, unwritable: Object.fromEntries(skipped) };
     const plan = planConductor(snapshot, policy, now);
+    closed.note(snapshot, plan);
     const forPolicy = isFirst ? runningPolicyWrites(snapshot, plan, policy) : [];
     // The plan still waits for the checks and hooks that this write takes out of the record.
     if (forPolicy.length > 0 && plan.blocker?.code === 'CHECK_MISSING')
       return { snapshot, plan: { ...plan, writes: forPolicy, blocker: undefined, requeueAt: now.toISOString() } };
-    return { snapshot, plan: { ...plan, writes: [...forPolicy, ...plan.writes] } };
+    return { snapshot, plan: { ...plan, writes: [...forPolicy, ...closed.allowed(plan.writes)] } };
   },
+  doesWithout: (write, refusal) => closed.isDenied(write, refusal),
   kindOf: ({ purpose }) => kinds[purpose],
   startsRollout: ({ record }, lease) => storedRecord(lease)?.startedAt !== record?.startedAt,
   updating(lease) {

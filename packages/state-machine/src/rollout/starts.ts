@@ -2,9 +2,11 @@ import type { Node } from '@gardener-inplace/api';
 import { indexPods } from '../drain/disruptions.js';
 import { holdBlocker } from '../node/hold.js';
 import { isReady, nameOf, zoneOf } from '../objects/helpers.js';
+import { timestamp } from '../objects/time.js';
 import { rulesOf } from '../policy/rules.js';
 import { decideCalls } from './calls/calls.js';
 import { isAnnounced } from './calls/hooks.js';
+import { closeForJobs, closingTimes, type Turns, turnsOf, waitsForJobs } from './closing.js';
 import { podMarkGate, policyBlocker, requestGate, zoneGate } from './gates.js';
 import { type Observation, observe, rememberedNodes } from './health/observe.js';
 import { createRoomCheck, newTrack } from './health/tracks.js';
@@ -53,37 +55,35 @@ export function decideStarts(given: StartContext): Starts {
   const zone = currentZone(context, observed, eligible(holds.passed));
   const zones = sift(holds.passed, (node) => zoneGate(node, zone));
   const podHoldSince = podHoldStart(context, eligible(zones.passed), zone === observed.zone ? observed.podHoldSince : undefined, room);
-  const podMarks = sift(zones.passed, (node) => podMarkGate(context, node, podHoldSince));
+  const turns = turnsOf(context, observed, holds.passed, blocker);
+  const hasJobs = (node: Node): boolean => waitsForJobs(context, turns, node);
+  const podMarks = sift(zones.passed, (node) => (hasJobs(node) ? undefined : podMarkGate(context, node, podHoldSince)));
   const windows = windowTurns(context, observed, eligible(podMarks.passed));
+  const fitting = new Set(windows.passed.map(({ node }) => nameOf(node)));
 
   const again = free < 0 ? [] : restarts(given, seen);
-  const picked = again.length > 0 ? [] : pick(seen, windows.passed, room, windows.first);
+  // Jobs that finish need no grace period, so their node is closed whether it fits the window or not.
+  const candidates = eligible(podMarks.passed).filter(({ node }) => fitting.has(nameOf(node)) || hasJobs(node));
+  const chosen = again.length > 0 ? [] : pick(seen, candidates, room, turns, windows.first);
+  const { closed, ...jobs } = closeForJobs(context, turns, { candidates: podMarks.passed, chosen, room, blocker });
+  const picked = jobs.picked.filter(({ name }) => fitting.has(name));
   const { start, calls, stored, unfinished, blocker: byCheck } = decideCalls(given, seen, [...again, ...picked.map(({ name }) => name)]);
   if (blocker === undefined && stored.hooks === undefined && context.nodes.every(isDone))
     return { ...nothing, reliesOn, progress: undefined };
 
   const started = picked.filter(({ name }) => start.includes(name));
-  const lateSince = windows.lateSince(room, started.length);
-  const progress = recordStarts(
-    seen,
-    { ...observed, ...stored, zone, podHoldSince, lateSince },
-    started,
-    blocker?.code === 'PODS_NOT_READY',
-  );
-  const skipped = new Map([
-    ...holds.skipped,
-    ...zones.skipped,
-    ...podMarks.skipped,
-    ...(blocker === undefined || room > 0 ? windows.skipped : []),
-  ]);
+  const next = { ...observed, ...stored, zone, podHoldSince, closed, lateSince: windows.lateSince(room, started.length) };
+  const progress = recordStarts(seen, next, started, blocker?.code === 'PODS_NOT_READY');
+  const late = blocker === undefined || room > 0 ? windows.skipped : [];
+  const skipped = new Map([...holds.skipped, ...zones.skipped, ...podMarks.skipped, ...late, ...jobs.skipped]);
   const ends = [blocker, ...skipped.values(), ...verdicts.values()].flatMap((each) => each?.until ?? []);
-  const [requeueAt] = ends.sort((a, b) => Date.parse(a) - Date.parse(b));
+  const [requeueAt] = [...ends, ...closingTimes(progress, context.time).map(timestamp)].sort((a, b) => Date.parse(a) - Date.parse(b));
   const soaking = hasSoaked(progress, context.rules) ? [] : progress.canaries;
   const warnings = windowWarnings(context, observed);
   return {
     start,
     warnings,
-    blocker: unfinished ?? blocker ?? windows.blocker ?? byCheck,
+    blocker: unfinished ?? blocker ?? jobs.blocker ?? windows.blocker ?? byCheck,
     skipped,
     verdicts,
     calls,
@@ -168,16 +168,22 @@ function pick(
   { context, tracks }: Observation,
   candidates: readonly NodeProgress[],
   room: number,
+  turns: Turns,
   first: ReadonlySet<Node>,
 ): readonly Track[] {
   if (room <= 0) return [];
   const ordered = orderCandidates(
     candidates.filter(({ isBlocked }) => isBlocked !== true).map(({ node }) => node),
     context,
-  ).toSorted((a, b) => Number(first.has(b)) - Number(first.has(a)));
-  const rankOf = (node: Node): number =>
-    isAnnounced(context, nameOf(node)) ? -1 : markedPod(context, node) === undefined ? (tracks.has(nameOf(node)) ? 0 : 1) : 2;
-  const ranked = [-1, 0, 1, 2].flatMap((rank) => ordered.filter((node) => rankOf(node) === rank));
+  );
+  const rankOf = (node: Node): number => {
+    // A node that was announced or closed keeps its turn.
+    if (isAnnounced(context, nameOf(node))) return 0;
+    if (turns.has(nameOf(node))) return 1;
+    return markedPod(context, node) === undefined ? (tracks.has(nameOf(node)) ? 2 : 3) : 4;
+  };
+  const ranks = new Map(ordered.map((node) => [node, rankOf(node)]));
+  const ranked = ordered.toSorted((a, b) => ranks.get(a)! - ranks.get(b)! || Number(first.has(b)) - Number(first.has(a)));
   const hasRoom = createRoomCheck(tracks.values());
   const picked: Track[] = [];
   for (const node of context.admit?.(ranked) ?? ranked) {

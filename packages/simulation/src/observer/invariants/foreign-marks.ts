@@ -16,7 +16,7 @@ export const foreignMarks: Invariant = {
 
 const ourMarks =
   /^(node\.machine\.sapcloud\.io\/|cluster-autoscaler\.kubernetes\.io\/scale-down-disabled|inplace\.gardener\.cloud\/|worker\.gardener\.cloud\/kubernetes-version$|checksum\/cloud-config-data$|node-agent\.gardener\.cloud\/)/;
-const ourTaints: readonly string[] = [softTaintKey, 'node.gardener.cloud/critical-components-not-ready'];
+const ourTaints: readonly string[] = [softTaintKey, 'node.gardener.cloud/critical-components-not-ready', 'inplace.gardener.cloud/closed'];
 const ourCondition = 'InPlaceUpdate';
 
 const taintOwner = (node: Observed): string | undefined => annotation(node, 'inplace.gardener.cloud/tainted-by');

@@ -6,6 +6,7 @@ import type { Call } from '../../rollout/calls/types.js';
 import { compatible, requeueDelay } from '../../rollout/create.js';
 import { drainOf } from '../../rollout/drain.js';
 import { planCandidates } from '../../rollout/steps/candidates.js';
+import { planOpenings } from '../../rollout/steps/closing.js';
 import { planReleases } from '../../rollout/steps/release.js';
 import { planRepairs } from '../../rollout/steps/repair.js';
 import { planSoftTaints } from '../../rollout/steps/soft-taints.js';
@@ -36,6 +37,7 @@ const steps: readonly Step[] = [
   planRollbacks,
   planRepairs,
   planOrphanedNodes,
+  planOpenings,
   planGivenUp,
   planUpdates,
   planMoves,

@@ -3,7 +3,7 @@ import type { Reservations } from '../../drain/evictions.js';
 import { holdBlocker } from '../../node/hold.js';
 import { groupBy, nameOf, zoneOf } from '../../objects/helpers.js';
 import { orderCandidates } from '../order.js';
-import { markEnd } from '../pod-marks.js';
+import { hasOnlyJobs, markEnd } from '../pod-marks.js';
 import type { StartContext } from '../start-types.js';
 import { graceOn } from '../window-gate.js';
 import type { BudgetModel } from './budgets.js';
@@ -75,6 +75,7 @@ export class Queues {
         hold?.until,
         markEnd(context, node),
         graceOn(context, each)?.time,
+        hasOnlyJobs(context, node),
         isBlocked,
       ].join();
     };

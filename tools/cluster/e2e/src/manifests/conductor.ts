@@ -17,6 +17,13 @@ const protection = 'inplace.gardener.cloud/canary-protection';
 const labels = (value: object): object => ({ metadata: { labels: value } });
 const annotations = (value: object): object => ({ metadata: { annotations: value } });
 const selection = labels({ [marks.selected]: 'true' });
+const closing = { key: marks.closed, value: 'inplace-conductor-gpu', effect: 'NoSchedule' } as const;
+const dedicated = { key: 'dedicated', effect: 'NoSchedule' } as const;
+const taints = (...value: readonly object[]): object => ({ spec: { taints: value } });
+const job = {
+  metadata: { namespace: 'default', name: 'training', annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } },
+  spec: { nodeName: 'gpu-2', restartPolicy: 'Never', containers: [{ name: 'main', image: 'registry.example/training:1' }] },
+};
 const ready = { type: 'Ready', status: 'True' } as const;
 const owner = { apiVersion: 'v1', kind: 'Namespace', name: 'default', uid: '1' };
 
@@ -36,6 +43,13 @@ const refusals: readonly (readonly [string, object, string])[] = [
   ['gpu-1', { spec: { unschedulable: true } }, 'not change spec'],
   ['gpu-1', { spec: { taints: [{ key: 'team', effect: 'NoExecute' }] } }, 'not change spec'],
   ['gpu-2', { spec: { taints: null } }, 'not change spec'],
+  ['gpu-1', taints({ ...closing, effect: 'NoExecute' }), 'not change spec'],
+  ['gpu-1', taints({ ...closing, value: 'inplace-conductor-storage' }), 'not change spec'],
+  ['gpu-1', { spec: { taints: [closing], providerID: 'other' } }, 'not change spec'],
+  ['gpu-2', taints(closing), 'not change spec'],
+  ['storage-1', taints(closing), 'only nodes of pool gpu'],
+  ['left', { ...taints(), ...selection }, 'only nodes of pool gpu'],
+  ['left', taints(dedicated), 'not change spec'],
   ['gpu-1', { metadata: { finalizers: ['example.com/keep'] } }, 'not change metadata.finalizers'],
   ['gpu-2', { metadata: { finalizers: null } }, 'not change metadata.finalizers'],
   ['gpu-1', { metadata: { ownerReferences: [owner] } }, 'not change metadata.ownerReferences'],
@@ -101,14 +115,26 @@ export async function* conductorChecks(controlPlane: ControlPlane, installer: In
   const kubeconfigOf = (name: string, from = namespace): Promise<string> =>
     accountKubeconfig(controlPlane, installer, { name, namespace: from });
   const administrator = await connect(controlPlane.kubeconfig());
-  for (const node of nodes()) await administrator.create(resources.nodes, node);
+  for (const node of nodes()) {
+    const { metadata } = await administrator.create(resources.nodes, node);
+    // The server taints a new node as not ready, and no controller is there to undo that.
+    await administrator.patch(
+      resources.nodes,
+      { name: metadata?.name ?? '' },
+      { type: 'merge', body: taints(...(node.spec?.taints ?? [])) },
+    );
+  }
   for (const pool of pools)
     await apply(`conductor --image registry.example/inplace:1 -n ${namespace} --pools ${pool} --canary 1 --soak 2s`);
   const conductor = await connect(await kubeconfigOf('inplace-conductor-gpu'));
 
   // A new policy takes a moment to become active.
   yield await eventually('conductor: it may write its own marks on nodes of its pool, and nothing else', async () => {
-    const problems = [...(await refused(conductor, 'gpu-1', ownMarks)), ...(await refused(conductor, 'gpu-2', ownMarks))];
+    const problems = [
+      ...(await refused(conductor, 'gpu-1', [...ownMarks, taints(closing)])),
+      ...(await refused(conductor, 'gpu-2', [...ownMarks, taints(dedicated, closing)])),
+      ...(await refused(conductor, 'left', [{ spec: { taints: null } }])),
+    ];
     for (const [name, body, words] of refusals) {
       const answer = await answerTo(conductor, name, body);
       problems.push(...unless(answer.includes(words), `${name} ${JSON.stringify(body)}: ${answer}`));
@@ -137,6 +163,7 @@ export async function* conductorChecks(controlPlane: ControlPlane, installer: In
     const words = await rollArguments(controlPlane, installer, folder, { pool, namespace });
     return run('timeout', ['90', process.execPath, programOf('cli'), ...words]);
   };
+  await administrator.create(resources.pods, job);
   yield await rolloutCheck(administrator, Promise.allSettled(pools.map(roll)));
   yield await eventually('conductor: it records Events about nodes and about the rollout', async () => {
     const events = await kubectl('get events -A --no-headers -o custom-columns=ON:.involvedObject.name,REASON:.reason');
@@ -152,10 +179,10 @@ function nodes(): readonly Node[] {
     const metadata = { name: `${pool}-2`, labels, annotations: { note: 'kept' }, finalizers: ['example.com/keep'] };
     return [
       { metadata: { name: `${pool}-1`, labels }, status },
-      { metadata, spec: { taints: [{ key: 'dedicated', effect: 'NoSchedule' }] }, status },
+      { metadata, spec: { taints: [dedicated] }, status },
     ];
   });
-  return [...candidates, { metadata: { name: 'bare' }, status }];
+  return [...candidates, { metadata: { name: 'bare' }, status }, { metadata: { name: 'left' }, spec: { taints: [closing] }, status }];
 }
 
 /** Plays machine-controller-manager, which updates each selected node, until the conductors have ended. */
@@ -164,9 +191,15 @@ async function rolloutCheck(client: KubeClient, rolling: Promise<readonly Promis
   const namesOf = (found: readonly Node[], map: 'labels' | 'annotations', key: string): readonly string[] =>
     found.flatMap(({ metadata }) => (metadata?.[map]?.[key] === undefined ? [] : (metadata.name ?? [])));
   const canaries = new Set<string>();
+  const isClosed = ({ spec }: Node): boolean => spec?.taints?.some(({ key }) => key === marks.closed) === true;
+  let hasJob = true;
   while ((await Promise.race([rolling, sleep(100)])) === undefined) {
     const found = await list();
     for (const name of namesOf(found, 'annotations', protection)) canaries.add(name);
+    if (hasJob && found.some((node) => node.metadata?.name === job.spec.nodeName && isClosed(node))) {
+      await client.delete(resources.pods, { namespace: 'default', name: job.metadata.name }, { gracePeriodSeconds: 0 });
+      hasJob = false;
+    }
     for (const name of namesOf(found, 'labels', marks.selected)) await finishUpdate(client, name);
   }
   const found = await list();
@@ -174,7 +207,8 @@ async function rolloutCheck(client: KubeClient, rolling: Promise<readonly Promis
     ...(await rolling).flatMap((result) => (result.status === 'rejected' ? String(result.reason).split('\n') : [])),
     ...namesOf(found, 'labels', marks.candidate).map((name) => `${name} was not updated`),
     ...namesOf(found, 'annotations', marks.autoscalerScaleDownDisabled).map((name) => `${name} is still protected`),
+    ...unless(!found.some(isClosed), 'a node is still closed'),
     ...unless(canaries.size === pools.length, `protected canaries: ${[...canaries].join(', ')}`),
   ];
-  return { title: 'conductor: two of them roll their pools side by side, with canaries', problems };
+  return { title: 'conductor: two of them roll their pools side by side, with canaries and a job', problems };
 }
