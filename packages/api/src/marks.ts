@@ -112,6 +112,12 @@ export const marks = {
   taintsBefore: 'inplace.gardener.cloud/taints-before',
   /** Human-readable note on what the agent defers until the node is drained, or why it cannot apply a config. */
   heldBack: 'inplace.gardener.cloud/held-back',
+  /** Whether the agent has fetched what the held-back config needs, or why not, as JSON. */
+  staging: 'inplace.gardener.cloud/staging',
+  /** A rollout asks the agent to stage a config at once, including its operating system. JSON with the rollout's owner. */
+  stagingRequest: 'inplace.gardener.cloud/staging-request',
+  /** Set by a person. `always`: the agent stages the operating system without a request. `never`: it stages nothing. */
+  stagingMode: 'inplace.gardener.cloud/staging-mode',
   /** What keeps the node's agent from doing its work. Removed when the problems are over. */
   agentProblems: 'inplace.gardener.cloud/agent-problems',
   /** On the MachineSet: when machines were moved to it last, RFC 3339. */

@@ -101,6 +101,7 @@ export {
   lint,
   readMarks,
   readiness,
+  stagingOf,
   transitionNode,
   type TransitionNodeOptions,
 } from './public/nodes.js';
@@ -115,6 +116,7 @@ export { conductorLease, readConductorRecord, type ConductedUpdate, type Conduct
 export * from './public/deprecated.js';
 export { checkPolicy, type PolicyError } from './policy/check.js';
 export { holdOf, holdPatch, type Hold } from './node/hold.js';
+export type { Staging, StagingReport } from './node/staging.js';
 export type { SetAside } from './rollout/set-aside.js';
 export { policyWarnings, type RolloutSchedule, type TimeWindow } from './policy/policy.js';
 export { policySchema } from './policy/schema.js';

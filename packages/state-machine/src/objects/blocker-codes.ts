@@ -75,6 +75,8 @@ export const blockerCodes = {
   BUDGET_IN_USE: wait('a disruption budget of its pods has no room now', 'wait for its other pods to be ready'),
   OTHER_ZONE_FIRST: wait('another zone is updated first'),
   HELD_BY_POD: wait('a pod on the node asks not to be disturbed', 'remove the mark to let the node start'),
+  STAGING: wait('the next node fetches what its update needs before it is drained'),
+  STAGING_FAILED: wait('the node could not fetch what its update needs, so it is not drained', 'fix the cause; the agent keeps retrying'),
   SELECTED_WITHOUT_CANDIDATE: person('the node is labelled as selected, but needs no update', 'remove the label'),
 
   // The drain.

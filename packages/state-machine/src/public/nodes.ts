@@ -17,6 +17,7 @@ import * as encode from '../node/encode.js';
 import * as linter from '../node/lint.js';
 import * as marks from '../node/marks.js';
 import * as next from '../node/next.js';
+import * as staging from '../node/staging.js';
 import type { NodePatch } from '../node/patch.js';
 import { type Effect, type NodeEvent, transitions } from '../node/transitions.js';
 import type { Leader } from '../objects/leader.js';
@@ -105,6 +106,14 @@ export const lint = (node: ObjectInput<Node>, leader?: Leader): readonly linter.
  * @example if (readiness(node).ready) await update();
  */
 export const readiness = (node: ObjectInput<Node>): agent.Readiness => agent.readiness(readableNode(node));
+
+/**
+ * Whether the node's agent has fetched what its update needs, and whether a rollout has asked it to. A stale report is left out, and one
+ * that cannot be read counts as a failure.
+ *
+ * @example stagingOf(node).report?.state // 'staged'
+ */
+export const stagingOf = (node: ObjectInput<Node>): staging.Staging => staging.stagingOf(readableNode(node));
 
 /**
  * Turns the effects of one transition into one patch. Undefined if the node already has them. The ready mark goes to the status

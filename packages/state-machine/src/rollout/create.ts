@@ -9,6 +9,7 @@ import { nodeToTry, updatesAround } from './budget-gate.js';
 import { callerBlocker, nodeBlocker, type NodeFacts, requestGate } from './gates.js';
 import { isMeltdown } from './limit.js';
 import { hasSlot } from './nodes.js';
+import { stagingWaitOfSelected } from './steps/staging.js';
 import { startsOf } from './steps/starts.js';
 import type { ClusterFacts, Driver, Pool, RolloutContext, RolloutNode } from './types.js';
 
@@ -28,7 +29,8 @@ export function createRollout<N extends RolloutNode>(
     isMeltdown: isMeltdown(pool.nodes, driver.limit),
     disruptions: disruptionsOfPool(pool, { budgets: policy.drainDespiteImpossibleBudgets, rolloutStart: driver.startedAt }),
     updatesAround: lazy(() => updatesAround(pool)),
-    obstacleOf: (each) => (obstacles.has(each) ? obstacles : obstacles.set(each, obstacleOf(rollout, each))).get(each),
+    obstacleOf: (each) =>
+      (obstacles.has(each) ? obstacles : obstacles.set(each, obstacleOf(rollout, each) ?? stagingWaitOfSelected(rollout, each))).get(each),
     nodeToTry: lazy(() => nodeToTry(rollout)),
     starts: lazy(() => startsOf(rollout)),
   };

@@ -14,6 +14,7 @@ import { markedPod, markEnd } from './pod-marks.js';
 import { canariesUnproven, outsideWindow, pauseBetweenWaves, podsNotReady, tooManyFailures, waveUpdating } from './policy-gates.js';
 import { reasons } from './reasons.js';
 import { setAsideBlocker, type SetAsideNodes } from './set-aside.js';
+import { stagingFailure } from './staging.js';
 import type { BlockerOfPolicy, StartContext } from './start-types.js';
 import type { Gate, GateFacts, RolloutContext, RolloutNode } from './types.js';
 
@@ -123,7 +124,7 @@ export const policyBlocker = (seen: Observation) => firstOf(policyGates, seen);
 
 export function nodeBlocker(node: Node, facts: NodeFacts): Blocker | undefined {
   const cause = firstOf(nodeGates, node, facts);
-  return cause && blockerOf(cause);
+  return cause === undefined ? stagingFailure(node, facts) : blockerOf(cause);
 }
 
 /** An answer that is not a blocker, such as a promise or `false`, must not pass for consent. */

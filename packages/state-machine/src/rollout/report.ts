@@ -3,6 +3,7 @@ import { isMoving } from '../drain/pods.js';
 import { type AgentProblem, agentProblemsOf } from '../node/agent-problems.js';
 import { type Finding, lint } from '../node/lint.js';
 import { holdsSlot, type Phase } from '../node/phase.js';
+import { type Staging, stagingOf } from '../node/staging.js';
 import { type Blocker, sentenceOf } from '../objects/blocker.js';
 import { nameOf, podName, zoneOf } from '../objects/helpers.js';
 import type { Leader } from '../objects/leader.js';
@@ -36,6 +37,8 @@ export interface NodeReport {
   readonly findings: readonly Finding[];
   /** What the node's agent reports as wrong. Absent if there is nothing. */
   readonly agentProblems?: readonly AgentProblem[];
+  /** Whether the agent has fetched what the update needs, and who asked it to. Absent if the Node says nothing about that. */
+  readonly staging?: Staging;
   /** Warnings about pods that a drain would disrupt or wait for. `checkDrain` returns them as data. */
   readonly notes: readonly string[];
 }
@@ -48,6 +51,7 @@ export function nodeReport(node: Node, facts: ReportFacts, evidence: Evidence | 
   const { machine, phase, isUpdated, notes, pods, problemConditions, leader } = facts;
   const blocker = evidence?.explained(facts.blocker, { node, pods, problemConditions }) ?? facts.blocker;
   const agentProblems = agentProblemsOf(node);
+  const staging = stagingOf(node);
   const versions = versionsOf(node);
   return {
     node: nameOf(node),
@@ -62,6 +66,7 @@ export function nodeReport(node: Node, facts: ReportFacts, evidence: Evidence | 
     evacuations: holdsSlot(phase) ? [] : pods.filter(isMoving).map(podName),
     findings: lint(node, leader),
     ...(agentProblems.length > 0 && { agentProblems }),
+    ...((staging.report ?? staging.request) && { staging }),
     notes,
   };
 }

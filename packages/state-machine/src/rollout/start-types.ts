@@ -80,6 +80,8 @@ export interface StartInput {
   readonly countedMissing?: number | undefined;
   /** When a node that disappeared during its update counts as failed, in milliseconds. Default: as for a node that is worse. */
   readonly deadlineOf?: ((startedAt: string, missingSince: string) => number) | undefined;
+  /** Makes nodes stage before they start, with the checksum of the pool's config if it is known. A forecast leaves it out. */
+  readonly staging?: { readonly checksum?: string | undefined } | undefined;
   /** RFC 3339. */
   readonly now: string;
 }
@@ -121,6 +123,8 @@ export interface Starts {
   readonly start: readonly string[];
   /** Why no node of the pool may start, or why it is not finished. A lack of free slots is reported only if verdicts cause it. */
   readonly blocker: BlockerOfPolicy | undefined;
+  /** Waiting nodes whose agents are to be asked to stage the update. */
+  readonly toStage?: readonly string[];
   /** Waiting nodes that the policy skips, by name. */
   readonly skipped: ReadonlyMap<string, BlockerOfPolicy>;
   readonly verdicts: ReadonlyMap<string, Verdict>;

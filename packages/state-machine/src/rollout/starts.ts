@@ -11,6 +11,7 @@ import { orderCandidates } from './order.js';
 import { markedPod, podHoldStart } from './pod-marks.js';
 import { firstVerdict, outsideWindow, proofBlocker, tooManyFailures } from './policy-gates.js';
 import { hasSoaked, noProgress, packTracks, type RolloutProgress, type Track } from './progress.js';
+import { canaryPlaces, stageFirst } from './staging.js';
 import type { BlockerOfPolicy, NodeProgress, StartContext, StartInput, Starts } from './start-types.js';
 
 export function startContext(input: StartInput): StartContext {
@@ -49,18 +50,21 @@ export function decideStarts(given: StartContext): Starts {
   const room = repairs.length === 0 ? usualRoom : Math.min(free || repairs.length, roomOfPolicy(seen));
   const eligible = (nodes: readonly NodeProgress[]) => (repairs.length === 0 ? nodes : nodes.filter((each) => repairs.includes(each)));
   const zone = currentZone(context, observed, eligible(holds.passed));
-  const zones = sift(holds.passed, (node) => zoneGate(node, zone));
+  const canaries = canaryPlaces(holds.passed, missingCanaries(context, observed));
+  const zones = sift(holds.passed, (node) => zoneGate(node, zone) ?? canaries.gate(node));
   const podHoldSince = podHoldStart(context, eligible(zones.passed), zone === observed.zone ? observed.podHoldSince : undefined, room);
   const podMarks = sift(zones.passed, (node) => podMarkGate(context, node, podHoldSince));
 
   const again = free < 0 ? [] : restarts(given, seen);
-  const picked = again.length > 0 ? [] : pick(seen, eligible(podMarks.passed), room);
+  const candidates = again.length > 0 ? [] : eligible(podMarks.passed);
+  const { picked, waits, ask } = stageFirst(context, { picked: pick(seen, candidates, room), candidates, places: canaries.left, blocker });
   const progress = recordStarts(seen, { ...observed, zone, podHoldSince }, picked, blocker?.code === 'PODS_NOT_READY');
-  const skipped = new Map([...holds.skipped, ...zones.skipped, ...podMarks.skipped]);
+  const skipped = new Map([...holds.skipped, ...zones.skipped, ...podMarks.skipped, ...waits]);
   const ends = [blocker, ...skipped.values(), ...verdicts.values()].flatMap((each) => each?.until ?? []);
   const [requeueAt] = ends.sort((a, b) => Date.parse(a) - Date.parse(b));
   const soaking = hasSoaked(progress, context.rules) ? [] : progress.canaries;
-  return { start: [...again, ...picked.map(({ name }) => name)], blocker, skipped, verdicts, reliesOn, soaking, requeueAt, progress };
+  const staging = { blocker: blocker ?? (picked.length === 0 ? [...waits.values()][0] : undefined), toStage: ask.map(nameOf) };
+  return { start: [...again, ...picked.map(({ name }) => name)], ...staging, skipped, verdicts, reliesOn, soaking, requeueAt, progress };
 }
 
 /** The updated nodes whose health is looked at. */

@@ -117,6 +117,8 @@ export interface Driver<N extends RolloutNode = RolloutNode> {
   followTargets(rules: Rules): Targets;
   /** Whether a slot for another target than the node's is still to be taken up. */
   isKnownTarget?(node: N, target: string): boolean;
+  /** Of the config that the pool's agents follow, if the driver has read it. */
+  readonly checksum?: string | undefined;
   /** When the rollout began, in milliseconds. */
   readonly startedAt: number;
 

@@ -59,6 +59,7 @@ function driverOf(pool: Pool<MachineNode>, facts: Pick<StepContext, 'view' | 'po
 
     followTargets: (rules) => followTargets(view, rules, now),
     isKnownTarget: ({ member }, target) => target === member.deployment.hash || setWithHash(member, target) !== undefined,
+    checksum: snapshot.expected?.checksum,
     startedAt: rolloutStart(view),
 
     hasMachineController: snapshot.isMachineControllerRunning,

@@ -7,6 +7,7 @@ import { drainOf } from '../../rollout/drain.js';
 import { planCandidates } from '../../rollout/steps/candidates.js';
 import { planReleases } from '../../rollout/steps/release.js';
 import { planRepairs } from '../../rollout/steps/repair.js';
+import { planStaging } from '../../rollout/steps/staging.js';
 import { planGivenUp, planUpdates } from '../../rollout/steps/update.js';
 import type { StepContext } from './context.js';
 import { contextOf } from './driver.js';
@@ -42,6 +43,7 @@ const steps: readonly Step[] = [
   planSets,
   planCandidates,
   planSelection,
+  planStaging,
   planHealth,
   planPreservation,
   planMachines,

@@ -10,6 +10,7 @@ import { isAboutHealth } from '../../rollout/policy-gates.js';
 import { parseProgress } from '../../rollout/progress.js';
 import { absentNodeReport, type NodeReport, nodeReport, nothingStarts, type PoolWarning, setAsideWarnings } from '../../rollout/report.js';
 import { isLeftOut, setAsideNodes } from '../../rollout/set-aside.js';
+import { isAsked } from '../../rollout/staging.js';
 import { areAhead, hasBegun, poolVersions, type PoolVersions } from '../../rollout/versions.js';
 import type { NodePool } from './node-pools.js';
 import { decideConductor } from './plan.js';
@@ -62,8 +63,10 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
   const record = stored.ok && stored.value?.endedAt === undefined ? stored.value : undefined;
   const policy = { ...(record && { maxUnavailable: record.maxUnavailable }), ...(options.policy ?? record?.policy) };
   const { lease, shootInfo, replicas } = options;
-  const plan =
-    pool.isRolling || record ? decideConductor({ ...cluster, pool: pool.name, lease, shootInfo, replicas }, policy, now).plan : undefined;
+  // Without a request no conductor may be running, and then a node waits for its selection.
+  const stages = members.some(({ node }) => isAsked(node));
+  const snapshot = { ...cluster, pool: pool.name, lease, shootInfo, replicas };
+  const plan = pool.isRolling || record ? decideConductor(snapshot, policy, now, stages).plan : undefined;
   const policyError = options.policy === undefined ? record?.policyError : undefined;
   const isRolling = pool.isRolling || policyError !== undefined || (plan !== undefined && plan.state !== 'done');
   const setAside = setAsideNodes([readableMetadata(lease)], cluster.nodes, parseProgress(record?.progress));

@@ -3,7 +3,7 @@ import { blocked } from '../../objects/blocker.js';
 import { listed } from '../../objects/helpers.js';
 import { readableMetadata } from '../../objects/read.js';
 import { timestamp } from '../../objects/time.js';
-import type { PoolPolicy } from '../../policy/policy.js';
+import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { withPodHold } from '../../policy/rules.js';
 import { formatProgress, hasSoaked } from '../../rollout/progress.js';
 import type { Starts } from '../../rollout/start-types.js';
@@ -15,7 +15,7 @@ import { deadlineOf, newSlot, quietMilliseconds, seemsAutomatic } from './slots.
 import { nodeStatuses, poolStatus, withEvidence } from './status.js';
 import type { BlockerOfConductor, ConductorPlan, ConductorSnapshot } from './types.js';
 import { type ConductorView, disruptionsOfConductor, gateFacts, obstaclesOf, takesSlot, viewConductor } from './view.js';
-import { autoscalerWrite, labelWrite, recordWrite } from './writes.js';
+import { autoscalerWrite, labelWrite, recordWrite, stagingWrites } from './writes.js';
 
 /**
  * Decides which nodes of a manual pool to select next, from nodes, pods and disruption budgets alone. No node is selected while
@@ -33,11 +33,16 @@ export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, t
   return { ...plan, nodes: withEvidence(view, plan.nodes) };
 }
 
-/** The plan, with no more about each node than its cause. */
+/**
+ * The plan, with no more about each node than its cause.
+ *
+ * @param stages false to leave out the wait for staging
+ */
 export function decideConductor(
   snapshot: ConductorSnapshot,
   policy: PoolPolicy,
   now: string,
+  stages = true,
 ): { readonly plan: ConductorPlan; readonly view: ConductorView } {
   const view = viewConductor('planConductor', snapshot, policy, now);
   const { maxUnavailable, pending, stored } = view;
@@ -51,6 +56,7 @@ export function decideConductor(
     ...gateFacts(view, snapshot, isBlocked),
     policy: withPodHold(policy),
     freeSlots: stop === undefined ? maxUnavailable - away.length : -1,
+    staging: stages ? {} : undefined,
     admit: (ordered) => disruptions.reservations().admit(ordered),
     now,
   });
@@ -62,13 +68,14 @@ export function decideConductor(
   // By the stored soak, so that conductors with different ones don't undo each other's writes.
   const isSoaking = gate.progress !== undefined && !hasSoaked(gate.progress, { soak: record?.canary?.soakMilliseconds ?? 0 });
   const soaking = isSoaking ? gate.progress.canaries : [];
-  const wanted = [
+  const others = [
     ...view.nodes.filter((seen) => seen.hasStraySelection).map((seen) => labelWrite('remove-stray-selection', seen)),
     ...(isChanged ? [recordWrite(snapshot.pool, snapshot.lease ? readableMetadata(snapshot.lease) : undefined, record)] : []),
     ...starting.map((seen) => labelWrite('select', seen)),
     // A write to a waiting node would make its selection fail.
     ...view.nodes.flatMap((seen) => (stored.ok && !isWaiting(seen) ? autoscalerWrite(seen, soaking.includes(seen.name)) : [])),
   ];
+  const wanted = [...others, ...(stored.ok ? stagingWrites(view.nodes, gate, others, resolvePolicy(policy).owner, now) : [])];
   // A stray selection that is not removed still counts against the limit, so no other write depends on those that are left out.
   const writes = wanted.filter(({ purpose, object }) => purpose === 'record' || !view.unwritable.has(object.name));
   const nodes = nodeStatuses(view, gate, obstacles);

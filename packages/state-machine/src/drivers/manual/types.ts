@@ -67,6 +67,7 @@ export interface ConductorNode {
 
 /** Creates or merge-patches one object. A patch carries the `resourceVersion` that it was decided on. */
 export type ConductorWrite = Extract<Write, { readonly verb: 'create' | 'patch' }> & {
+  /** `autoscaler` is any write that only annotates a node: the protection of a canary, or a request to stage. */
   readonly purpose: 'record' | 'select' | 'remove-stray-selection' | 'autoscaler';
 };
 

@@ -1,4 +1,6 @@
 import { marks, type ObjectMeta, resources } from '@gardener-inplace/api';
+import { requestText, stagingOf } from '../../node/staging.js';
+import type { Starts } from '../../rollout/start-types.js';
 import type { ObservedNode } from './observe.js';
 import { conductorLease, type ConductorRecord, formatRecord, recordAnnotation } from './record.js';
 import type { ConductorWrite } from './types.js';
@@ -38,6 +40,24 @@ export function autoscalerWrite({ name, node }: ObservedNode, isSoaking: boolean
     ? { [key]: 'true', [protectionAnnotation]: replaced ?? found[key] ?? '' }
     : { [found[byController] === undefined ? key : autoscalerPrevious]: replaced || null, [protectionAnnotation]: null };
   return [nodeWrite('autoscaler', { name, node }, { annotations })];
+}
+
+/** Asks the next nodes to stage their update, and removes our requests that are left over. A node gets one write per plan. */
+export function stagingWrites(
+  nodes: readonly ObservedNode[],
+  { toStage = [] }: Starts,
+  earlier: readonly ConductorWrite[],
+  owner: string,
+  now: string,
+): readonly ConductorWrite[] {
+  return nodes.flatMap((seen) => {
+    const { report, request } = stagingOf(seen.node);
+    const isLeftOver = request?.owner === owner && (report === undefined || !seen.isCandidate);
+    if (!(isLeftOver || toStage.includes(seen.name)) || earlier.some(({ object }) => object.name === seen.name)) return [];
+    return nodeWrite('autoscaler', seen, {
+      annotations: { [marks.stagingRequest]: isLeftOver ? null : requestText(seen.node, owner, now) },
+    });
+  });
 }
 
 /** Sets or removes the label. The patch fails if the node has changed at all: if it was held, say, or is no longer a candidate. */

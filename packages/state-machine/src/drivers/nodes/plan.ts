@@ -16,6 +16,7 @@ import { planCandidates } from '../../rollout/steps/candidates.js';
 import { giveBack, planReleases, reachedTarget } from '../../rollout/steps/release.js';
 import { planRepairs } from '../../rollout/steps/repair.js';
 import { type Selection, selectNodes } from '../../rollout/steps/select.js';
+import { planStaging } from '../../rollout/steps/staging.js';
 import { planGivenUp, planUpdates } from '../../rollout/steps/update.js';
 import type { RolloutContext, RolloutNode } from '../../rollout/types.js';
 import { formatNodesRecord, rolloutOfNodes } from './driver.js';
@@ -75,6 +76,7 @@ function decisionsOf(rollout: RolloutContext, { closing, grants }: Selection, le
       decide('record', `Node/${name}`, 'its slot is not used', write.verb === 'patch' ? [write] : []),
     ),
     ...decideEach(grants, ({ node, writes }) => decide('select', `Node/${node.name}`, 'the node has a slot', writes)),
+    ...planStaging(rollout),
   ]);
 }
 

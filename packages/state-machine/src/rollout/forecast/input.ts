@@ -149,7 +149,7 @@ function updateFacts(rollout: RolloutContext, each: RolloutNode): Partial<Foreca
 
 /** A hold that ends may hide another obstacle, so the gates are asked again for that time. */
 function lastingObstacle(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
-  const found = rollout.obstacleOf(each);
+  const found = each.isAuto ? rollout.obstacleOf(each) : obstacleOf(rollout, each);
   const obstacle =
     found?.code === 'HELD' && found.until !== undefined && each.isAuto ? obstacleOf({ ...rollout, now: found.until }, each) : found;
   if (each.isPaused && each.phase === 'Idle') return reasons.paused;

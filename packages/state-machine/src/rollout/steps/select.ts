@@ -17,6 +17,7 @@ import { isDrainedElsewhere, markNode } from '../nodes.js';
 import { outsideWindow } from '../policy-gates.js';
 import type { RolloutProgress } from '../progress.js';
 import { type PoolRecord, type Slot, slotId } from '../record.js';
+import { stagingFailure } from '../staging.js';
 import type { Starts } from '../start-types.js';
 import type { Pool, RolloutContext, RolloutNode } from '../types.js';
 import { mayBegin } from './starts.js';
@@ -120,6 +121,7 @@ function isTooLate(
 ): boolean {
   if (holdsSlot(phase)) return false;
   if ((requestGate(node, { setAside, now }) ?? callerBlocker(driver.gates, node, { pods: podsOn(name), now })) !== undefined) return true;
+  if (stagingFailure(node, { policy, now }) !== undefined) return true;
   const { progress, blocker } = isAuto ? starts() : {};
   if (blocker?.code === 'CANARY_UNHEALTHY' || blocker?.code === 'CANARY_FAILED') return !progress?.canaries.includes(name);
   return (

@@ -45,6 +45,7 @@ export function startsOf(rollout: RolloutContext): Starts {
     replicas,
     setAside,
     isTargetKnown: true,
+    staging: { checksum: driver.checksum },
     removalOf: driver.removalOf,
     countedMissing: driver.missingCount,
     deadlineOf: (_, missingSince) => Date.parse(missingSince) + timeoutOf(driver.updateTimeout, policy.updateTimeoutMilliseconds),
