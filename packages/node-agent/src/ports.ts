@@ -23,6 +23,10 @@ export interface FileSystem {
   locate?(path: string): Promise<string>;
   /** The file's permission bits; `undefined` when there is no such file. */
   modeOf?(path: string): Promise<number | undefined>;
+  /** Copies a file with the guarantees of `write`. Without this method a staged file passes through memory. */
+  copy?(from: string, to: string, mode: number): Promise<void>;
+  /** Bytes of the file system that holds the path; `undefined` if there is no such path. Without this method the disk is never short. */
+  space?(path: string): Promise<{ readonly free: number; readonly total: number } | undefined>;
 }
 
 /** The init system. Every call resolves when the job is finished and rejects when it failed. The agent sets no time limit. */
@@ -194,6 +198,12 @@ export interface TokenSync {
 export interface ImageExtractor {
   /** Puts the file in place with the same guarantees as `FileSystem.write`. */
   extract(file: ImageFile, signal: AbortSignal): Promise<void>;
+  /** Downloads an image. Without this method a new sandbox image is not staged. */
+  pull?(image: string, signal: AbortSignal): Promise<void>;
+  /** Whether the node has the image. With this method and `remove`, images that were staged in vain are removed. */
+  has?(image: string, signal: AbortSignal): Promise<boolean>;
+  /** Succeeds if the node does not have the image. */
+  remove?(image: string): Promise<void>;
 }
 
 /** A file inside a container image, with the path and mode that it gets on the node. */

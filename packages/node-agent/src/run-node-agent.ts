@@ -41,7 +41,10 @@ export async function runNodeAgent({ ports, timeouts, signal, ...settings }: Nod
   };
   const { poll, resync } = agent.settings.timeouts;
   const notifier = createNotifier();
-  const secrets = watchNamedSecret(agent, notifier.notify);
+  const secrets = watchNamedSecret(agent, () => {
+    agent.memory?.staging?.onSecretChange?.();
+    notifier.notify();
+  });
   const credentials = createCredentialManager(agent, notifier.notify);
   try {
     ports.api.watchNode(notifier.notify, agent.signal);

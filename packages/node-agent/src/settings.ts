@@ -31,6 +31,8 @@ export interface Settings {
   readonly unmanagedFiles?: readonly string[];
   /** The only field of /etc/os-release that gives the OS version. Default: `PRETTY_NAME` and `VERSION_ID`. */
   readonly osVersionField?: string;
+  /** Program and first arguments that download an OS version, the last argument, before the drain. Default: the OS is not staged. */
+  readonly osStageCommand?: readonly string[];
   /** The agent's kubeconfig; renewed with a certificate authority rotation. */
   readonly agentKubeconfig: string;
   /** URL of the API server for kubeconfigs that are written. Default: the one that the replaced kubeconfig names. */

@@ -1,12 +1,11 @@
 import { createHash } from 'node:crypto';
-import { constants } from 'node:fs';
-import { type FileHandle, open, readdir, rm, writeFile } from 'node:fs/promises';
+import { readdir, rm } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { paths } from '../paths.js';
 import type { ImageExtractor, ImageFile } from '../ports.js';
 import { belowRoot } from './below-root.js';
 import { execute } from './execute.js';
-import { directoriesAbove, makeDirectory, replaceFile, syncDirectory, unlessCode } from './rooted-files.js';
+import { copyInto, directoriesAbove, makeDirectory, replaceFile, syncDirectory, unlessCode } from './rooted-files.js';
 
 /** How `createContainerdImages` calls `ctr`, and where it writes. */
 export interface ContainerdImagesOptions {
@@ -19,7 +18,8 @@ export interface ContainerdImagesOptions {
 }
 
 const mountPrefix = 'image-mount-';
-const unmountMilliseconds = 30_000;
+/** Time limit of the calls that download nothing. */
+const briefMilliseconds = 30_000;
 
 /** Extracts files from container images with `ctr`, one at a time. */
 export function createContainerdImages(options: ContainerdImagesOptions = {}): ImageExtractor {
@@ -30,6 +30,12 @@ export function createContainerdImages(options: ContainerdImagesOptions = {}): I
       last = next.catch(() => undefined);
       return next;
     },
+    pull: (image, signal) => pull(image, options, signal),
+    has: async (image, signal) => {
+      const brief = { ...options, deadlineMilliseconds: briefMilliseconds };
+      return (await ctr(['list', '--quiet', `name==${JSON.stringify(image)}`], brief, signal)).trim() !== '';
+    },
+    remove: async (image) => void (await ctr(['remove', '--sync', image], { ...options, deadlineMilliseconds: briefMilliseconds })),
   };
 }
 
@@ -78,7 +84,7 @@ async function pull(image: string, options: ContainerdImagesOptions, signal: Abo
 
 /** Takes no signal, so that an agent that is stopping still unmounts. ctr succeeds if nothing is mounted. */
 async function unmount(view: string, options: ContainerdImagesOptions): Promise<void> {
-  await ctr(['unmount', '--rm', view], { ...options, deadlineMilliseconds: unmountMilliseconds });
+  await ctr(['unmount', '--rm', view], { ...options, deadlineMilliseconds: briefMilliseconds });
   await rm(view, { recursive: true, force: true });
   await syncDirectory(dirname(view));
 }
@@ -94,13 +100,7 @@ const ctr = (
   execute(program, ['--namespace', 'k8s.io', 'images', ...args], {
     deadlineMilliseconds,
     // A pull redraws its progress ten times a second, even into a pipe.
-    discardsOutput: true,
+    discardsOutput: args[0] !== 'list',
     environment: { INPLACE_ROOT: root },
     ...(signal && { signal }),
   });
-
-/** Never follows a link, which could lead out of the image. */
-async function copyInto(file: FileHandle, from: string): Promise<void> {
-  const source = await open(from, constants.O_RDONLY | constants.O_NOFOLLOW);
-  await writeFile(file, source.createReadStream());
-}

@@ -1,5 +1,5 @@
 import { constants } from 'node:fs';
-import { type FileHandle, mkdir, open, readdir, readFile, rename, rm, rmdir, stat } from 'node:fs/promises';
+import { type FileHandle, mkdir, open, readdir, readFile, rename, rm, rmdir, stat, statfs, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { FileSystem } from '../ports.js';
 import { belowRoot } from './below-root.js';
@@ -39,6 +39,14 @@ export const createRootedFiles = (root: string): FileSystem => {
     locate: (path) => belowRoot(root, path, 'itself'),
     makeDirectory: async (path) => makeDirectory(await settle(await belowRoot(root, path, 'followed'))),
     write: async (path, content, mode) => replaceFile(await placeOf(path), mode, (file) => file.writeFile(content)),
+    copy: async (from, to, mode) => {
+      const source = await belowRoot(root, from, 'itself');
+      await replaceFile(await placeOf(to), mode, (file) => copyInto(file, source));
+    },
+    space: async (path) => {
+      const usage = await statfs(await belowRoot(root, path, 'followed')).catch(unlessCode('ENOENT', 'ENOTDIR'));
+      return usage && { free: usage.bavail * usage.bsize, total: usage.blocks * usage.bsize };
+    },
     remove: removeWith(async (place) => {
       await rm(temporaryOf(place), { force: true }).catch(unlessCode('ENAMETOOLONG', 'ENOTDIR'));
       await rm(place, { force: true }).catch(unlessCode('ENAMETOOLONG', 'ENOTDIR', 'ERR_FS_EISDIR'));
@@ -67,6 +75,7 @@ export function createAgentFiles(root: string): FileSystem {
   return {
     ...files,
     read: (path) => cleanOnce(path).then(() => files.read(path)),
+    copy: (from, to, mode) => cleanOnce(to).then(() => files.copy!(from, to, mode)),
     write: (path, content, mode) => cleanOnce(path).then(() => files.write(path, content, mode)),
   };
 }
@@ -117,6 +126,12 @@ async function writeWhole(path: string, mode: number, fill: (file: FileHandle) =
   } finally {
     await file.close();
   }
+}
+
+/** Never follows a link, which could lead out of an image. */
+export async function copyInto(file: FileHandle, from: string): Promise<void> {
+  const source = await open(from, constants.O_RDONLY | constants.O_NOFOLLOW);
+  await writeFile(file, source.createReadStream());
 }
 
 export async function syncDirectory(path: string): Promise<void> {

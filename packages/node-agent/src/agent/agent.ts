@@ -1,4 +1,5 @@
 import type { Schedule } from '../decide/delay.js';
+import type { Setback } from '../decide/staging.js';
 import type { Ports } from '../ports.js';
 import type { Settings } from '../settings.js';
 
@@ -19,4 +20,19 @@ export interface AgentMemory {
   hasRepairedContainerd?: boolean;
   /** When the journal was first found damaged, in monotonic milliseconds. */
   damagedSince?: number | undefined;
+  staging?: StagingMemory | undefined;
+}
+
+/** How the staging of one held-back config has gone so far. */
+export interface StagingMemory {
+  readonly checksum: string;
+  /** When this process first saw the config, in monotonic milliseconds. */
+  readonly seenAt: number;
+  /** In a row. */
+  failures: number;
+  setback: Setback | undefined;
+  /** Paths of the files that this process has staged. */
+  fetched?: Set<string>;
+  /** Set during a download. */
+  onSecretChange?: (() => void) | undefined;
 }

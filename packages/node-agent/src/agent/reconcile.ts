@@ -1,5 +1,5 @@
 import { inPlaceSpecOf, type OperatingSystemConfig } from '@gardener-inplace/api';
-import { readiness, type Readiness } from '@gardener-inplace/state-machine';
+import { readiness, type Readiness, type StagingReport } from '@gardener-inplace/state-machine';
 import { scheduleChange } from '../decide/delay.js';
 import { decideNext, mustFinish, type Next } from '../decide/next.js';
 import { damagedState, writeJournal } from '../journal/journal-file.js';
@@ -11,6 +11,8 @@ import { mergeLeftovers } from '../plan/leftovers.js';
 import { disruptionsOf, emptyPlan, type Plan } from '../plan/plan.js';
 import { isBadConfig } from '../plan/read-config.js';
 import type { Ports } from '../ports.js';
+import { nextStaging } from '../staging/stage.js';
+import { readStaged, stopStageCommand } from '../staging/store.js';
 import { otherKubelet } from '../steps/await-node-status.js';
 import { unchangedJobs } from '../steps/command-units.js';
 import { appliedPatch, heldBackPatch } from '../steps/node-patch.js';
@@ -72,9 +74,17 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
       if (await checkContainerd(journal, next.for === 'change' && seen.isOtherOs !== true, agent)) return { then: 'again', secretName };
       if (next.for === 'change') await forgetUnstarted(journal, ports.files);
       await forgetAnsweredOrder({ ...seen, journal: await keepShared(journal, ports.files) }, ports);
-      if (next.for !== 'retry') await showHeldBack(reasonOf(next, seen.osHint), seen, ports);
-      return { then: 'wait', waitsFor: [next.for, reasonOf(next) ?? []].flat().join(': '), secretName };
+      return { ...(await wait(next, seen, agent)), secretName };
   }
+}
+
+/** Shows what is held back, and stages it one download at a time. */
+async function wait(next: Waiting, seen: Observation, agent: Agent): Promise<Reconciliation> {
+  const { report, work, ...timer } = await nextStaging(next, seen, agent);
+  const isShown = next.for === 'retry' || (await showHeldBack(reasonOf(next, seen.osHint), seen, agent.ports, report));
+  if (work === undefined) return { then: 'wait', waitsFor: [next.for, reasonOf(next) ?? []].flat().join(': '), ...timer };
+  if (isShown) await work();
+  return { then: isShown ? 'again' : 'again-soon', waitsFor: 'staging' };
 }
 
 type Waiting = Extract<Next, { readonly do: 'wait' }>;
@@ -85,10 +95,10 @@ function reasonOf({ plan, problem }: Waiting, osHint = ''): string | undefined {
   return plan === undefined ? undefined : disruptionsOf(plan.flags).join(', ') + (plan.flags.operatingSystem ? osHint : '');
 }
 
-/** A conflict can be ignored: the change to the Node triggers another reconciliation. */
-async function showHeldBack(why: string | undefined, { node }: Observation, { api }: Ports): Promise<void> {
-  const patch = node && heldBackPatch(node, why);
-  if (patch !== undefined) await api.patchNode(patch);
+/** Returns false after a conflict. The change to the Node triggers another reconciliation. */
+async function showHeldBack(why: string | undefined, { node }: Observation, { api }: Ports, staging?: StagingReport): Promise<boolean> {
+  const patch = node && heldBackPatch(node, why, staging);
+  return patch === undefined || (await api.patchNode(patch)) !== undefined;
 }
 
 function remainingDelay({ checksum, node }: Observation, { ports, memory = {} }: Agent): number {
@@ -114,6 +124,8 @@ async function start(
   if (order === undefined) await showHeldBack(undefined, seen, ports);
   ports.logger.info({ checksum, inPlace: disruptionsOf(plan.flags), ordered: order !== undefined }, 'applying a config');
   forgetContainerdFault(ports);
+  ports.problems?.clear('staging');
+  await stopStageCommand(ports, await readStaged(ports.files));
   // Write the config before the journal refers to it.
   await ports.files.write(paths.inProgress, text, 0o600);
   const earlier = slowJobs(journal.run?.failure === undefined ? jobs : journal.run.jobs);

@@ -27,6 +27,8 @@ export interface AgentConfig {
   readonly unmanagedFiles?: readonly string[];
   /** The only field of /etc/os-release that gives the OS version. Default: `PRETTY_NAME` and `VERSION_ID`. */
   readonly osVersionField?: string;
+  /** Program and first arguments that download an OS version, the last argument, before the drain. */
+  readonly osStageCommand?: readonly string[];
   readonly containerd?: readonly string[];
   /** Whether registry mirrors that ask for it are probed. Default: only if `root` is `/`. */
   readonly probeRegistries?: boolean;

@@ -78,6 +78,9 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
     title: 'the name of a field, such as IMAGE_VERSION',
     description: 'The only field of /etc/os-release that gives the OS version. Default: PRETTY_NAME and VERSION_ID.',
   },
+  osStageCommand: command(
+    'Downloads an OS version, its last argument, before the drain. It must not change what the next boot runs. Default: none.',
+  ),
   commandPrefix: command("Put before the OS update command. `[systemd-run, --scope, --quiet]` lets it outlive the agent's unit."),
   tokens: {
     type: 'array',

@@ -13,6 +13,7 @@ export const settingsOf = ({
   unmanagedUnits,
   unmanagedFiles,
   osVersionField,
+  osStageCommand,
 }: AgentConfig): Pick<Settings, 'nodeName'> & Partial<Omit<Settings, 'timeouts'>> => ({
   nodeName,
   ...(secretName && { secretName }),
@@ -20,6 +21,7 @@ export const settingsOf = ({
   ...(unmanagedUnits && { unmanagedUnits }),
   ...(unmanagedFiles && { unmanagedFiles }),
   ...(osVersionField && { osVersionField }),
+  ...(osStageCommand && { osStageCommand }),
   ...(apiServer && { apiServer }),
   // Is a path on the node; one on this machine, into the root, means the same file.
   ...(clusterCA && { clusterCA: root !== '/' && clusterCA.startsWith(`${root}/`) ? clusterCA.slice(root.length) : clusterCA }),

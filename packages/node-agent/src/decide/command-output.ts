@@ -19,9 +19,9 @@ export function classifyCommand({ exitCode, output }: CommandResult): CommandVer
 const shownOutput = 2000;
 
 /** The failure message for the Node. */
-export function describeCommandFailure({ exitCode, output, problem }: CommandResult): string {
+export function describeCommandFailure({ exitCode, output, problem }: CommandResult, name = 'the OS update command'): string {
   const end = problem ?? `exit status ${exitCode ?? 'unknown'}`;
   const fatal = /invalid arguments|system failure/iu.exec(output)?.[0];
   const said = output.trim() === '' ? 'without output' : `output: ${output.trim().slice(-shownOutput)}`;
-  return `the OS update command failed${fatal === undefined ? '' : ` (${fatal.toLowerCase()})`}: ${end}, ${said}`;
+  return `${name} failed${fatal === undefined ? '' : ` (${fatal.toLowerCase()})`}: ${end}, ${said}`;
 }

@@ -6,7 +6,7 @@ import type { AgentConfig } from '../config/agent-config.js';
 import { openClient } from '../config/ports-from-config.js';
 import { messageOf } from '../problems/problem.js';
 
-const notes = [marks.agentProblems, marks.heldBack];
+const notes = [marks.agentProblems, marks.heldBack, marks.staging, marks.stagingRequest];
 
 /**
  * Removes the annotations that only this agent keeps current. The way back must not depend on the API server, so a failure resolves to a

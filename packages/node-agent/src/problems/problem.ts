@@ -6,6 +6,7 @@ export type ProblemCode =
   | 'UNIT_STARTING'
   | 'UNIT_UNHEALTHY'
   | 'IMAGE_PULL_FAILED'
+  | 'OS_STAGING_FAILED'
   | 'DISK_FULL'
   | 'DISK_READ_ONLY'
   | 'JOURNAL_UNREADABLE'

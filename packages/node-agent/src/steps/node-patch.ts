@@ -1,4 +1,5 @@
 import { marks, type Node, type OperatingSystemConfig } from '@gardener-inplace/api';
+import { stagingOf, type StagingReport } from '@gardener-inplace/state-machine';
 import { kubernetesVersionOf, roleLabelsOf } from '../plan/gardener-agent.js';
 
 type Texts = Readonly<Record<string, string | null>>;
@@ -39,11 +40,24 @@ export const withFailedOsVersion = (body: object, version: string): object =>
 export const appliedPatch = (node: Node, checksum: string, config: OperatingSystemConfig): object =>
   withApplied(precondition(node), checksum, config);
 
-/** Nothing is held back any more: it is being done. */
-export const withoutHeldBack = (body: object): object => withMetadata(body, {}, { [marks.heldBack]: null });
+/** The annotations that have to change. A request to stage goes with the config that it was for. */
+function changedNotes(node: Node, why: string | undefined, staging: StagingReport | undefined): Texts {
+  const found = node.metadata?.annotations ?? {};
+  const isRequestCurrent = staging !== undefined && stagingOf(node).request?.checksum === staging.checksum;
+  const wanted = {
+    [marks.heldBack]: why,
+    [marks.staging]: staging && JSON.stringify(staging),
+    [marks.stagingRequest]: isRequestCurrent ? found[marks.stagingRequest] : undefined,
+  };
+  return Object.fromEntries(Object.entries(wanted).flatMap(([key, value]) => (found[key] === value ? [] : [[key, value ?? null]])));
+}
 
-/** Tells people what waits and for what; undefined when the node says so already. */
-export function heldBackPatch(node: Node, why: string | undefined): object | undefined {
-  if (node.metadata?.annotations?.[marks.heldBack] === why) return undefined;
-  return withMetadata(precondition(node), {}, { [marks.heldBack]: why ?? null });
+/** Nothing is held back any more: it is being done. */
+export const withoutHeldBack = (body: object, node: Node): object =>
+  withMetadata(body, {}, { ...changedNotes(node, undefined, undefined), [marks.heldBack]: null });
+
+/** Shows what waits, for what, and how far it is staged; undefined when the node says so already. */
+export function heldBackPatch(node: Node, why: string | undefined, staging?: StagingReport): object | undefined {
+  const notes = changedNotes(node, why, staging);
+  return Object.keys(notes).length === 0 ? undefined : withMetadata(precondition(node), {}, notes);
 }

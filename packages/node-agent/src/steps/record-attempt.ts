@@ -15,6 +15,6 @@ export const recordAttempt: Step = {
     if (order === undefined || node === undefined) return { is: 'pending' };
     const now = readiness(node);
     if (!now.ready || now.claim !== order.claim) return { is: 'withdrawn' };
-    return (await ports.api.patchNode(withoutHeldBack(attemptPatch(node, order.attempt)))) === undefined ? { is: 'pending' } : done;
+    return (await ports.api.patchNode(withoutHeldBack(attemptPatch(node, order.attempt), node))) === undefined ? { is: 'pending' } : done;
   },
 };

@@ -6,6 +6,7 @@ import { gardenerSettingsText } from '../plan/gardener-agent.js';
 import { removerFor } from '../plan/wanted-paths.js';
 import { errorDetail } from '../problems/error-detail.js';
 import { ProblemError } from '../problems/problem.js';
+import { installStaged } from '../staging/store.js';
 import { withContainerdSettings } from './configure-containerd.js';
 import { done, type Step, type StepContext } from './step.js';
 
@@ -114,8 +115,10 @@ async function contentOf({ path, content }: File, { ports }: StepContext): Promi
 
 async function extractFile({ path, permissions, content }: File, { ports, signal }: StepContext): Promise<void> {
   if (content.imageRef === undefined) return;
+  const file = { ...content.imageRef, destination: path, mode: permissions ?? defaultMode };
+  if (await installStaged(ports.files, file)) return;
   if (ports.images === undefined) throw new Error(`${path} comes from image ${content.imageRef.image}, and no image extractor is set up`);
-  await ports.images.extract({ ...content.imageRef, destination: path, mode: permissions ?? defaultMode }, signal);
+  await ports.images.extract(file, signal);
 }
 
 const fromBase64 = (text: string): Uint8Array => Buffer.from(text, 'base64');

@@ -76,6 +76,20 @@ describe('a file out of a container image', () => {
     expect(readFileSync(join(root, 'opt/bin/kubelet'), 'utf8')).toBe('binary\n');
   });
 
+  it.each([
+    ['echo registry/kubelet:v1', true],
+    ['', false],
+  ])('is in an image that the node has if ctr lists it: %j', async (answer, isThere) => {
+    const images = createContainerdImages({ root, program: ctr(answer) });
+    expect(await images.has?.(file.image, signal)).toBe(isThere);
+    await images.remove?.(file.image);
+    expect(readFileSync(join(root, 'calls'), 'utf8').split('\n')).toEqual([
+      '--namespace k8s.io images list --quiet name=="registry/kubelet:v1"',
+      '--namespace k8s.io images remove --sync registry/kubelet:v1',
+      '',
+    ]);
+  });
+
   it('says why a pull failed', async () => {
     const program = ctr('echo "no such image" >&2; exit 1');
     await expect(createContainerdImages({ root, program }).extract(file, signal)).rejects.toThrow('exit 1: no such image');

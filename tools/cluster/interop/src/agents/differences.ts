@@ -47,7 +47,7 @@ export const intended: readonly Intended[] = [
   },
   { name: 'no-reload-without-changes', key: /^job daemon-reload$/, values: { ours: undefined }, needsSameUnits: true },
   { name: 'progress-is-annotated', key: /^annotation inplace\.gardener\.cloud\/attempt$/ },
-  { name: 'progress-is-annotated', key: /^annotation inplace\.gardener\.cloud\/held-back$/, at: /waits for the drain$/ },
+  { name: 'progress-is-annotated', key: /^annotation inplace\.gardener\.cloud\/(held-back|staging)$/, at: /waits for the drain$/ },
   { ...afterReboot, values: { original: undefined, ours: '1' } },
   { ...afterReboot, values: { original: '1', ours: '2' } },
   { name: 'setuid-bits-are-kept', key: /^mode \/etc\/setuid$/, values: { original: '755', ours: '4755' } },
