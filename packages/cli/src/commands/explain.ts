@@ -8,6 +8,7 @@ import { figuresOf, type ReportedPool, reportPools } from '../output/pool-report
 import { displayName } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
 import { shorten } from '../output/sanitize.js';
+import { stagingOfNode, stagingOfPool } from '../output/staging.js';
 import { counted, grouped } from '../output/summarize.js';
 import { nodeVersionText, poolVersionText, versionPhrases } from '../output/versions.js';
 import { knownPools } from '../pools/find-pool.js';
@@ -82,7 +83,7 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
     ...versionLines((part) => poolVersionText(report, part)),
     ...(orchestration === 'Unknown' ? [`  limit: ${allowed}; unavailable: ${away}`] : limitLines(report, orchestration, allowed)),
     ...atMost(warnings.map(({ code, detail, help }) => `  warning: ${detail} (${code}); ${help}`)),
-    ...agentWarnings(nodes, limit).map((line) => `  ${line}`),
+    ...[...stagingOfPool(nodes), ...agentWarnings(nodes, limit)].map((line) => `  ${line}`),
     ...grouped(nodes, ({ waitsFor }) => waitsFor).flatMap((sameCode) => atMost(reasonLines(sameCode))),
     ...(noted === 0 ? [] : [`  note: a drain would affect pods on ${counted(noted, 'node')}; see kubectl inplace drain-check ${pool}`]),
     ...(orchestration === 'Unknown' ? [] : atMost(nextSteps(report))),
@@ -131,6 +132,7 @@ function nodeText(
     `  ${waitsFor}: ${shorten(detail)}`,
     ...(until === undefined || mentions(detail, until) ? [] : [`  until: ${until} at the latest`]),
     ...agentProblems.map((problem) => `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`),
+    ...stagingOfNode(report).map((line) => `  ${line}`),
     ...versionLines((part) => nodeVersionText(report, versions, part)),
     ...(orchestration === 'Unknown' ? [] : [`  machine: ${machine}, ${isUpdated ? 'up to date' : 'outdated'}`]),
     ...(evacuations.length === 0 ? [] : [`  still being moved by their own controllers: ${evacuations.join(', ')}`]),

@@ -1,10 +1,15 @@
 import { marks } from '@gardener-inplace/api';
 import type { Manifest } from '@gardener-inplace/kube-runtime';
 
-/** All that the conductor writes on a Node: the selection, and what keeps the cluster autoscaler away from a canary. */
+/** All that the conductor writes on a Node: the selection, the request to stage, and what keeps the cluster autoscaler away from a canary. */
 const ownMarks = {
   labels: [marks.selected],
-  annotations: [marks.autoscalerScaleDownDisabled, marks.autoscalerPrevious, 'inplace.gardener.cloud/canary-protection'],
+  annotations: [
+    marks.autoscalerScaleDownDisabled,
+    marks.autoscalerPrevious,
+    'inplace.gardener.cloud/canary-protection',
+    marks.stagingRequest,
+  ],
 };
 
 /** The other fields that a patch of a Node can change. The server ignores `status` there, and `managedFields` changes with every write. */

@@ -16,6 +16,7 @@ import { advisedReport } from './advice.js';
 import { agentWarnings } from './agent-problems.js';
 import { type Block, table } from './block.js';
 import { shorten } from './sanitize.js';
+import { stagingOfPool } from './staging.js';
 import { poolVersionText, unknown, withConfiguredTarget } from './versions.js';
 
 /** A pool with its report, as JSON shows it. Nodes alone show neither a namespace nor who selects them. */
@@ -95,7 +96,11 @@ export function statusBlocks(pools: readonly ReportedPool[], isWide: boolean): r
     [...titles, 'NAME', 'POOL', ...(isWide ? ['ZONE', 'MACHINE', 'KUBELET', 'OS'] : []), 'PHASE', 'UPDATED', 'REASON', 'DETAIL'],
     pools.flatMap((pool) => pool.report.nodes.map((node) => [...space(pool), ...nodeCells(pool, node, isWide)])),
   );
-  const header = pools.flatMap((pool) => [...headerLines(pool), ...agentWarnings(pool.report.nodes, isWide ? Infinity : 5)]);
+  const header = pools.flatMap((pool) => [
+    ...headerLines(pool),
+    ...stagingOfPool(pool.report.nodes, `staging in pool ${pool.pool}`),
+    ...agentWarnings(pool.report.nodes, isWide ? Infinity : 5),
+  ]);
   return [...(header.length === 0 ? [] : [header]), poolTable, nodeTable];
 }
 

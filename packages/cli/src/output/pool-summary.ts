@@ -6,6 +6,7 @@ import type { Block } from './block.js';
 import { progressBar } from './live-view.js';
 import { figuresOf, type ReportedPool, spansNamespaces } from './pool-report.js';
 import { shorten } from './sanitize.js';
+import { stagingOfPool } from './staging.js';
 import { grouped } from './summarize.js';
 import { poolVersionText, versionPhrases } from './versions.js';
 
@@ -32,7 +33,7 @@ export function summaryBlocks(pools: readonly ReportedPool[], width: number): re
   return [
     bars,
     warnings.flatMap(([{ detail, help }]) => wrap(`warning: ${detail}; ${help}`, width)),
-    agentWarnings(nodes, 2).flatMap((line) => wrap(line, width)),
+    [...stagingOfPool(nodes), ...agentWarnings(nodes, 2)].flatMap((line) => wrap(line, width)),
     groups.flatMap((group) => groupLines(group, width)),
   ].filter((lines) => lines.length > 0);
 }

@@ -69,6 +69,13 @@ it('allows in its admission policy exactly the marks that a rollout with canarie
     const [old, now] = [before, after].map((node: Node | undefined) => ({ ...node?.metadata?.labels, ...node?.metadata?.annotations }));
     for (const key of Object.keys({ ...old, ...now })) if (old?.[key] !== now?.[key]) written.add(key);
   });
+  const report = (state: string): void => {
+    const annotations = { [marks.staging]: JSON.stringify({ state, checksum: 'new' }) };
+    shoot.cluster.store.put(resources.nodes, { ...shoot.node('a'), metadata: { ...shoot.node('a')?.metadata, annotations } });
+  };
+  report('waiting');
+  await shoot.run('roll gpu --yes --canary 1 --soak 1h', interruptAt('stages its update first'));
+  report('staged');
   await shoot.run('roll gpu --yes --canary 1 --soak 1h', interruptAt('lasts until'));
   const { code } = await shoot.run('roll gpu --yes', { now: () => new Date('2026-11-30T13:00:00Z') });
   await shoot.stop();

@@ -25,6 +25,7 @@ import {
 import type { NodePoolPlanner } from './planner.js';
 import { isLabel } from './reader.js';
 import { runNodePool } from './run.js';
+import { withdrawingRequests } from './staging-requests.js';
 
 /** The pool that `runConductor` rolls, when it ends, and where it reports. */
 export interface ConductorOptions {
@@ -74,7 +75,7 @@ export async function runConductor(options: ConductorOptions, signal: AbortSigna
   const { pool, dryRun = 'client' } = options;
   if (pool === '' || !isLabel([marks.pool, pool])) throw new TypeError('runConductor: "pool" must be the name of one pool.');
   if (dryRun !== 'client' && dryRun !== 'server') throw new TypeError('runConductor: "dryRun" must be "client" or "server".');
-  return runNodePool(manualPlanner(options), options, signal);
+  return withdrawingRequests(options, (observed) => runNodePool(manualPlanner(options), observed, signal));
 }
 
 const kinds: Readonly<Record<ConductorWrite['purpose'], DecisionKind>> = {

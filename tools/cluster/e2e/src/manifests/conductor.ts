@@ -46,6 +46,7 @@ const ownMarks = [
   selection,
   annotations({ [marks.autoscalerScaleDownDisabled]: 'true', [protection]: '' }),
   annotations({ [marks.autoscalerPrevious]: 'false' }),
+  annotations({ [marks.stagingRequest]: '{}' }),
 ];
 
 /** The answer to a patch that is not stored: `allowed`, or the error. */
