@@ -34,6 +34,25 @@ const startReady = async (update: AgentsOptions['update']): Promise<void> => {
 };
 
 describe('a stand-in for a node agent', () => {
+  it.each([
+    [undefined, 'staged'],
+    ['no such version', 'failed'],
+  ])('stages an operating system when it is asked to, with the failure %s', async (failure, end) => {
+    world = await startVirtualWorld();
+    const kubelets = startKubelets({ ...world.surroundings, leases: 'none' }, world.signal);
+    const host = memoryHost({ osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.35.4' });
+    const staging = () => ({ checksum: 'new', milliseconds: 600_000, hasOs: true, ...(failure && { failure }) });
+    actors = [kubelets, startAgents({ ...world.surroundings, hosts: () => host, update: () => ({}), staging }, world.signal)];
+    kubelets.join(nodeNamed('n1'), host);
+    const report = (): { state?: string; detail?: string } =>
+      JSON.parse(node()?.metadata?.annotations?.[`${own}/staging`] ?? '{}') as object;
+    await world.time.runUntil(() => report().state === 'waiting');
+    const annotations = { [`${own}/staging-request`]: '{"owner":"us","checksum":"new","since":"2026-12-01T08:00:00Z"}' };
+    await world.client.patch(resources.nodes, { name: 'n1' }, { type: 'merge', body: { metadata: { annotations } } });
+    await world.time.runUntil(() => report().state === end);
+    expect([report().detail, Math.round(world.time.clock.monotonic() / 60_000)]).toEqual([failure, 10]);
+  });
+
   it('records its attempt, lets the machine reboot into what the update makes of it, and reports success', async () => {
     await startReady(() => ({ osImage: 'Garden Linux 1592.4.0', kubeletVersion: '1.36.2' }));
     await world.time.runUntil(() => !isReady());

@@ -2,6 +2,7 @@ import { type Node, resources } from '@gardener-inplace/api';
 import { createInformer, type ReconcileResult, systemClock } from '@gardener-inplace/kube-runtime';
 import { attemptPatch, readiness, resultPatch } from '@gardener-inplace/state-machine';
 import { asInformers, startActor, type SimulationOptions, unlessGone, waking } from '../actor/actor.js';
+import { createStager, type SimulatedStaging } from './staging.js';
 import type { HostFacts, MemoryHost, Reboot } from '../kubelets/host.js';
 import { demandGiven, isClient, isFunction, isLog } from '../actor/demand-given.js';
 
@@ -14,6 +15,11 @@ export interface AgentsOptions extends SimulationOptions {
    * A host that is down reports nothing.
    */
   readonly update: (node: Node) => (Partial<Omit<HostFacts, 'bootID'>> & Pick<Reboot, 'later'>) | { readonly failure: string };
+  /**
+   * Returns what the node's agent stages before the drain, or undefined if no config is held back. It is asked at the start and whenever
+   * the Node changes. Default: the agents report nothing about staging, like Gardener's.
+   */
+  readonly staging?: (node: Node) => SimulatedStaging | undefined;
   /** Duration of the reboot. Default: 60,000. */
   readonly rebootMilliseconds?: number;
   /** Maximum number of nodes processed at the same time. Default: 8. */
@@ -36,12 +42,18 @@ export function startAgents(
   const nodes = createInformer<Node>(client, resources.nodes);
   /** Claims whose machine is away, by node. */
   const away = new Map<string, string>();
+  const stage = createStager(clock);
   const time = (): string => new Date(clock.now()).toISOString();
 
   const reconcile = async (name: string, abort: AbortSignal): Promise<ReconcileResult> => {
     const [node, host] = [nodes.get(name), hosts(name)];
     if (node === undefined || host === undefined || away.has(name)) return;
     const { ready, result, vocabulary, target, claim = '', attempt } = readiness(node);
+    if (!ready && options.staging !== undefined && (await host.facts()).isUp) {
+      const { body, againAfterMilliseconds } = stage(node, options.staging(node));
+      if (body !== undefined) await patch(name, body, abort);
+      return againAfterMilliseconds === undefined ? undefined : { againAfterMilliseconds };
+    }
     if (!ready || result !== undefined) return;
     const wanted = update(node);
     const { bootID, isUp } = await host.facts();
