@@ -35,7 +35,11 @@ export class Rollout {
     const { cluster, server, host } = machine;
     cluster.setToken('first token');
     cluster.setConfig(configOf(this.#change));
-    if (scenario.isOrdered) cluster.order();
+    if (scenario.isStaged === true) cluster.requestStaging();
+    else if (scenario.isOrdered) cluster.order();
+    host.onPull = (image) => {
+      if (scenario.isStaged === true && cluster.orders > 0) this.problems.push(`${image} was pulled on the drained node`);
+    };
     server.onWrite(({ resource, before, after }) => {
       if (resource.plural !== 'nodes') return;
       // Only now, so that it takes the update to fetch the token, and not the agent's start.
@@ -96,6 +100,10 @@ export class Rollout {
     const { run, applied } = JSON.parse(disk.read(paths.journal) ?? '{}') as Journal;
     const result = resultOf(cluster.node);
     const annotations = cluster.node.metadata?.annotations ?? {};
+    if (this.#scenario.isStaged === true && cluster.orders === 0 && this.stage === 0) {
+      if (annotations[marks.staging]?.includes('"staged"') !== true) return 'waiting';
+      return this.#nextChange() ? 'changed' : this.#order();
+    }
     if (run?.finished === false || (isOrdered && result === undefined)) return 'waiting';
     // A fall back to the old system is a real failure. The operator retries, and then the end must be the usual one.
     if (this.#hasFallenBack && host.system !== this.#wantedSystem) {

@@ -21,6 +21,8 @@ export interface Scenario {
   readonly changes: readonly Change[];
   /** The changes need a drained node. */
   readonly isOrdered: boolean;
+  /** The rollout asks the agent to stage each change, and goes on only once it has. */
+  readonly isStaged?: boolean;
 }
 
 const system = '1.1.0';
@@ -31,12 +33,14 @@ const everything = { system, kubelet, cpuManagerPolicy, rotatesCA: true, rotates
 export const scenarios: readonly Scenario[] = [
   { name: 'system', isOrdered: true, changes: [{ system }] },
   { name: 'kubelet', isOrdered: true, changes: [{ kubelet, cpuManagerPolicy }] },
+  { name: 'staged', isOrdered: true, isStaged: true, changes: [{ kubelet, sandboxImage: 'pause:2' }] },
   { name: 'ca', isOrdered: true, changes: [{ rotatesCA: true }] },
   { name: 'key', isOrdered: true, changes: [{ rotatesKey: true }] },
   { name: 'all', isOrdered: true, changes: [everything] },
   { name: 'changed', isOrdered: false, changes: [{ service: 'second', sandboxImage: 'pause:2' }, { service: 'third' }] },
   { name: 'reverted', isOrdered: false, changes: [{ service: 'second' }, {}] },
   { name: 'reverted-update', isOrdered: true, changes: [{ cpuManagerPolicy }, {}] },
+  { name: 'reverted-staging', isOrdered: false, isStaged: true, changes: [{ kubelet }, {}] },
 ];
 
 /** Brings a bare machine to the state that all other scenarios start from. */

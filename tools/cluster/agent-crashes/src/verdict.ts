@@ -3,6 +3,7 @@ import { type Journal, paths } from '@gardener-inplace/node-agent';
 import type { RecordedCrash } from './crash-points.js';
 import { signedPrefix } from './machine/cluster.js';
 import type { Disk, Tree } from './machine/disk.js';
+import { kubeletBinary } from './machine/host.js';
 import type { Image, Machine } from './machine/machine.js';
 
 export interface Outcome {
@@ -40,7 +41,12 @@ export function leftovers({ disk, host }: Machine): readonly string[] {
   const files = disk.scan();
   return [
     ...[...host.mounts].map((path) => `${path} is still mounted`),
-    ...[...files.keys()].filter((path) => /^\/tmp\/|\.lock|[.-]new$|image-mount/.test(path)).map((path) => `${path} was left behind`),
+    ...[...files.keys()]
+      .filter((path) => /^\/tmp\/|\.lock|[.-]new$|image-mount|\/staged/.test(path))
+      .map((path) => `${path} was left behind`),
+    ...[...host.images]
+      .filter((image) => image.startsWith('kubelet:') && image !== `kubelet:${disk.read(kubeletBinary)}`)
+      .map((image) => `image ${image} was left behind`),
     ...differingKeys(factsOfFiles(files), factsOfFiles(disk.tree('visible'))).map((path) => `${path} was changed unseen by the probe`),
     ...repeatedEntries(JSON.parse(disk.read(paths.journal) ?? '{}')).map((entry) => `the journal repeats ${entry}`),
   ];

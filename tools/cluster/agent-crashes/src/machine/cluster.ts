@@ -58,6 +58,14 @@ export class Cluster {
     this.#store.put(resources.secrets, { metadata: { name: tokenSecret, namespace }, data: { token: btoa(token) } });
   }
 
+  /** Asks the agent to stage the config in the Secret at once. */
+  requestStaging(): void {
+    const { node } = this;
+    const request = JSON.stringify({ owner: 'test', checksum: this.checksum, since: '2026-01-01T00:00:00Z' });
+    const annotations = { ...node.metadata?.annotations, [marks.stagingRequest]: request };
+    this.#store.put(resources.nodes, { ...node, metadata: { ...node.metadata, annotations } });
+  }
+
   /** Marks the node as drained and ready for its update, and removes an earlier result. */
   order(): void {
     this.orders += 1;

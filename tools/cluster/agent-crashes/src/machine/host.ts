@@ -21,6 +21,10 @@ export class Host {
   readonly jobs: string[] = [];
   /** Mount points of images. containerd keeps their snapshots across a reboot. */
   readonly mounts = new Set<string>();
+  /** The images that were pulled and not removed. */
+  readonly images = new Set<string>();
+  /** Called for every pull. */
+  onPull: (image: string) => void = () => undefined;
   /** Version of the kubelet while it is healthy. */
   kubeletVersion: string | undefined;
   #loaded = new Map<string, string>();
@@ -95,7 +99,12 @@ export class Host {
     } else if (verb === 'unmount') {
       this.mounts.delete(target);
       this.#disk.remove(`${target}/kubelet`);
-    } else if (verb !== 'pull' && verb !== 'version') throw new Error(`there is no stand-in for ctr ${verb}`);
+    } else if (verb === 'pull') {
+      this.images.add(target);
+      this.onPull(target);
+    } else if (verb === 'remove') this.images.delete(target);
+    else if (verb === 'list') return { output: [...this.images].filter((image) => target === `name=="${image}"`).join('\n') };
+    else if (verb !== 'version') throw new Error(`there is no stand-in for ctr ${verb}`);
     return {};
   }
 

@@ -17,6 +17,8 @@ export function observeAgentFiles(processes: () => readonly number[]): void {
       operation(fs.existsSync(path) ? 'read' : 'mkdir', [path], () => fs.mkdirSync(path, options)),
     rm: async (path: string, options: fs.RmOptions) =>
       operation(fs.existsSync(path) ? 'remove' : 'read', [path], () => fs.rmSync(path, options)),
+    // The disk of the machine that runs the suite must not decide whether an agent stages.
+    statfs: async () => ({ bsize: 4096, blocks: 2 ** 24, bavail: 2 ** 23, files: 0, ffree: 0 }),
     rmdir: observed('remove', fs.rmdirSync),
     rename: observed('rename', fs.renameSync, 2),
     link: observed('link', fs.linkSync, 2),

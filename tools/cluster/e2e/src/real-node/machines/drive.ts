@@ -26,7 +26,7 @@ export async function createDrive(root: string, home: string): Promise<Drive> {
     await run('mount', ['-t', 'overlay', 'overlay', '-o', `lowerdir=${root},upperdir=${device}/changes,workdir=${device}/work`, top]);
   };
   for (const folder of [device, top]) await mkdir(folder);
-  await run('mkfs.ext4', ['-q', '-m', '0', image, '1G']);
+  await run('mkfs.ext4', ['-q', '-m', '0', image, '3G']);
   await mount();
   return {
     path: top,

@@ -20,6 +20,8 @@ export interface Image {
 export interface Registry {
   /** The URLs that were requested so far. */
   readonly requests: readonly string[];
+  /** When each of them arrived, in milliseconds since the epoch. */
+  readonly requestTimes: readonly number[];
   /** Makes an image available under another name. */
   tag(image: string, name: string): void;
   /** Sends only the first half of the next layer that is requested, and then nothing more. */
@@ -64,9 +66,11 @@ export async function startRegistry(images: Readonly<Record<string, Image>>, fol
   }
 
   const requests: string[] = [];
+  const requestTimes: number[] = [];
   let stall: { isStalled: boolean } | undefined;
   const server = createServer(({ url = '', method }, response) => {
     requests.push(url);
+    requestTimes.push(Date.now());
     const [, name, reference = ''] = /^\/v2\/(.+)\/(?:manifests|blobs)\/([^?]+)/.exec(url) ?? [];
     const blob = blobs.get(manifests.get(`${name}:${reference}`) ?? reference);
     if (url === '/v2/') return void response.end('{}');
@@ -83,6 +87,7 @@ export async function startRegistry(images: Readonly<Record<string, Image>>, fol
   await once(server.listen(Number(port), host), 'listening');
   return {
     requests,
+    requestTimes,
     dropConnections: () => server.closeAllConnections(),
     tag: (image, name) => void manifests.set(name, manifests.get(image) ?? ''),
     stallNextLayer: () => (stall = { isStalled: false }),

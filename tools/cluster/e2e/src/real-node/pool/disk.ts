@@ -2,6 +2,7 @@ import { marks, type Node } from '@gardener-inplace/api';
 import { stringify } from 'yaml';
 import { tokenSecret } from '../credentials.js';
 import type { Drive } from '../machines/drive.js';
+import { stageCommand } from './operating-system.js';
 
 /** Paths on a node. */
 export const onNode = {
@@ -38,6 +39,7 @@ export async function writeUserData(
     apiServer,
     secretName,
     tokens: [{ secretName: tokenSecret, path: onNode.token }],
+    osStageCommand: [stageCommand],
     kubeletHealthURL: `http://127.0.0.1:${healthPort}/healthz`,
     // Shorter than the defaults, because scenes wait for them.
     timeouts: { kubeletHealth: '45s', osRetryPause: '15s' },

@@ -4,6 +4,7 @@ import type { Drive } from '../machines/drive.js';
 import { run } from '../parts/run.js';
 
 export const updateCommand = '/opt/bin/update-os';
+export const stageCommand = '/opt/bin/stage-os';
 export const agentUnit = 'gardener-node-agent.service';
 
 const state = '/var/lib/test-linux';
@@ -26,6 +27,16 @@ systemctl reboot
 if [ -e outlives-reboot ]; then sleep 600; fi
 `;
 
+/** Stands for the download of a version. It only notes when it ran. */
+const stageScript = `#!/bin/sh
+date +%s%3N >>"${state}/downloads-$1"
+sync "${state}/downloads-$1" ${state}
+`;
+
+/** When the staging command was started for a version, in milliseconds since the epoch. */
+export const stagingTimes = async (drive: Drive, version: string): Promise<readonly number[]> =>
+  ((await drive.read(`${state}/downloads-${version}`)) ?? '').split('\n').filter(Boolean).map(Number);
+
 export const addQuirk = async (drive: Drive, quirk: Quirk): Promise<void> => {
   await drive.remove(`${state}/${quirk}.reached`);
   await drive.write(`${state}/${quirk}`, '');
@@ -47,6 +58,7 @@ export async function installSystem(drive: Drive, hostname: string, version: str
   await drive.write('/etc/hostname', `${hostname}\n`);
   await drive.write('/etc/hosts', '127.0.0.1 localhost\n');
   await drive.write(updateCommand, updateScript, 0o755);
+  await drive.write(stageCommand, stageScript, 0o755);
   await drive.write(`${state}/staged`, version);
 }
 

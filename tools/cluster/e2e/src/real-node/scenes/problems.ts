@@ -81,7 +81,7 @@ export const fullDisk: Scene = async (stage) => {
   const { machine } = stage;
   await machine.drive.sync();
   // fallocate is fast but leaves a few blocks, which dd takes.
-  const fill = 'fallocate --length 2G /ballast; dd if=/dev/zero of=/ballast-rest bs=1k count=100k oflag=sync';
+  const fill = 'fallocate --length 4G /ballast; dd if=/dev/zero of=/ballast-rest bs=1k count=100k oflag=sync';
   const output = await machine.run('sh', '-c', fill).catch(String);
   stage.check('the disk is full', unless(/dd: .*No space left/.test(output), output));
   const arrives = await changeFile(stage);

@@ -6,12 +6,13 @@ import { executable, takeover } from './installation.js';
 import { kill, powerCut } from './interruptions.js';
 import { failingUnit, fullDisk, missingImage, missingRight, readOnlyDisk, refusedWatch, slowUnit, tornJournal } from './problems.js';
 import { cutRotation, rotation } from './rotation.js';
+import { staging } from './staging.js';
 import { stockFiles } from './stock-files.js';
 import { endedCommand, reservedCpus, resetEtc, update } from './updates.js';
 
 /**
- * The clusters run side by side and should take about equally long. Each can move to the new kubelet once (`update`, `kill`, `power-cut`)
- * and rotate its credentials once.
+ * The clusters run side by side and should take about equally long. Each can move to the new kubelet once (`update`, `kill`, `power-cut`,
+ * `staging`) and rotate its credentials once.
  */
 const clusters: readonly { readonly name: string; readonly nodes: number; readonly scenes: Readonly<Record<string, Scene>> }[] = [
   { name: 'pair', nodes: 2, scenes: { update, rotation, 'crash-loop': crashLoop } },
@@ -46,6 +47,7 @@ const clusters: readonly { readonly name: string; readonly nodes: number; readon
       'torn-journal': tornJournal,
       'missing-right': missingRight,
       'refused-watch': refusedWatch,
+      staging,
       'hung-kubelet': hung('kubelet'),
       executable,
       takeover,
