@@ -9,6 +9,7 @@ import { displayName } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
 import { shorten } from '../output/sanitize.js';
 import { softTaintLines } from '../output/soft-taints.js';
+import { stagingOfNode, stagingOfPool } from '../output/staging.js';
 import { counted, grouped } from '../output/summarize.js';
 import { nodeVersionText, poolVersionText, versionPhrases } from '../output/versions.js';
 import { knownPools } from '../pools/find-pool.js';
@@ -88,7 +89,7 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
     ...softTaintLines(nodes).map((line) => `  ${line}`),
     ...checkLines(report),
     ...atMost(warnings.map(warningLine)),
-    ...agentWarnings(nodes, limit).map((line) => `  ${line}`),
+    ...[...stagingOfPool(nodes), ...agentWarnings(nodes, limit)].map((line) => `  ${line}`),
     ...grouped(nodes, ({ waitsFor }) => waitsFor).flatMap((sameCode) => atMost(reasonLines(sameCode))),
     ...(noted === 0 ? [] : [`  note: a drain would affect pods on ${counted(noted, 'node')}; see kubectl inplace drain-check ${pool}`]),
     ...(orchestration === 'Unknown' ? [] : atMost(nextSteps(report))),
@@ -137,6 +138,7 @@ function nodeText(
     `  ${waitsFor}: ${shorten(detail)}`,
     ...(until === undefined || mentions(detail, until) ? [] : [`  until: ${until} at the latest`]),
     ...agentProblems.map((problem) => `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`),
+    ...stagingOfNode(report).map((line) => `  ${line}`),
     ...versionLines((part) => nodeVersionText(report, versions, part)),
     ...(orchestration === 'Unknown' ? [] : [`  machine: ${machine}, ${isUpdated ? 'up to date' : 'outdated'}`]),
     ...softTaintLines([report], 'it until it is updated').map((line) => `  ${line}`),

@@ -29,6 +29,7 @@ import { type ClosedNodes, createClosedNodes } from './closed-nodes.js';
 import type { NodePoolPlanner } from './planner.js';
 import { isLabel } from './reader.js';
 import { runNodePool } from './run.js';
+import { withdrawingRequests } from './staging-requests.js';
 
 /** The pool that `runConductor` rolls, when it ends, and where it reports. */
 export interface ConductorOptions {

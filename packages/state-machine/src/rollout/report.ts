@@ -5,6 +5,7 @@ import { closedBy } from '../node/closed.js';
 import { type Finding, lint } from '../node/lint.js';
 import { holdsSlot, type Phase } from '../node/phase.js';
 import { taintedBy } from '../node/soft-taint.js';
+import { type Staging, stagingOf } from '../node/staging.js';
 import { type Blocker, sentenceOf } from '../objects/blocker.js';
 import { groupBy, listed, nameOf, podName, zoneOf } from '../objects/helpers.js';
 import type { Leader } from '../objects/leader.js';
@@ -40,6 +41,8 @@ export interface NodeReport {
   readonly agentProblems?: readonly AgentProblem[];
   /** The policy's `owner`, while the node has our `PreferNoSchedule` taint. New pods avoid such a node until it is updated. */
   readonly taintedBy?: string;
+  /** Whether the agent has fetched what the update needs, and who asked it to. Absent if the Node says nothing about that. */
+  readonly staging?: Staging;
   /** Warnings about pods that a drain would disrupt or wait for. `checkDrain` returns them as data. */
   readonly notes: readonly string[];
 }
@@ -52,6 +55,7 @@ export function nodeReport(node: Node, facts: ReportFacts, evidence: Evidence | 
   const { machine, phase, isUpdated, notes, pods, problemConditions, leader } = facts;
   const blocker = evidence?.explained(facts.blocker, { node, pods, problemConditions }) ?? facts.blocker;
   const agentProblems = agentProblemsOf(node);
+  const staging = stagingOf(node);
   const versions = versionsOf(node);
   const taintOwner = taintedBy(node);
   return {
@@ -68,6 +72,7 @@ export function nodeReport(node: Node, facts: ReportFacts, evidence: Evidence | 
     findings: lint(node, leader),
     ...(agentProblems.length > 0 && { agentProblems }),
     ...(taintOwner !== undefined && { taintedBy: taintOwner }),
+    ...((staging.report ?? staging.request) && { staging }),
     notes,
   };
 }

@@ -15,6 +15,7 @@ import { orderCandidates } from './order.js';
 import { markedPod, podHoldStart } from './pod-marks.js';
 import { firstVerdict, outsideWindow, proofBlocker, tooManyFailures } from './policy-gates.js';
 import { hasSoaked, noProgress, packTracks, type RolloutProgress, type Track } from './progress.js';
+import { canaryPlaces, stageFirst } from './staging.js';
 import type { BlockerOfPolicy, NodeProgress, StartContext, StartInput, Starts } from './start-types.js';
 import { graceOn, missesWindow, windowTurns, windowWarnings } from './window-gate.js';
 
@@ -53,7 +54,8 @@ export function decideStarts(given: StartContext): Starts {
   const room = repairs.length === 0 ? usualRoom : Math.min(free || repairs.length, roomOfPolicy(seen));
   const eligible = (nodes: readonly NodeProgress[]) => (repairs.length === 0 ? nodes : nodes.filter((each) => repairs.includes(each)));
   const zone = currentZone(context, observed, eligible(holds.passed));
-  const zones = sift(holds.passed, (node) => zoneGate(node, zone));
+  const canaries = canaryPlaces(holds.passed, missingCanaries(context, observed));
+  const zones = sift(holds.passed, (node) => zoneGate(node, zone) ?? canaries.gate(node));
   const podHoldSince = podHoldStart(context, eligible(zones.passed), zone === observed.zone ? observed.podHoldSince : undefined, room);
   const turns = turnsOf(context, observed, holds.passed, blocker);
   const hasJobs = (node: Node): boolean => waitsForJobs(context, turns, node);
@@ -64,7 +66,9 @@ export function decideStarts(given: StartContext): Starts {
   const again = free < 0 ? [] : restarts(given, seen);
   // Jobs that finish need no grace period, so their node is closed whether it fits the window or not.
   const candidates = eligible(podMarks.passed).filter(({ node }) => fitting.has(nameOf(node)) || hasJobs(node));
-  const chosen = again.length > 0 ? [] : pick(seen, candidates, room, turns, windows.first);
+  const inTurn = again.length > 0 ? [] : pick(seen, candidates, room, turns, windows.first);
+  const upcoming = again.length > 0 ? [] : eligible(podMarks.passed);
+  const { picked: chosen, waits, ask } = stageFirst(context, { picked: inTurn, candidates: upcoming, places: canaries.left, blocker });
   const { closed, ...jobs } = closeForJobs(context, turns, { candidates: podMarks.passed, chosen, room, blocker });
   const picked = jobs.picked.filter(({ name }) => fitting.has(name));
   const { start, calls, stored, unfinished, blocker: byCheck } = decideCalls(given, seen, [...again, ...picked.map(({ name }) => name)]);
@@ -75,7 +79,7 @@ export function decideStarts(given: StartContext): Starts {
   const next = { ...observed, ...stored, zone, podHoldSince, closed, lateSince: windows.lateSince(room, started.length) };
   const progress = recordStarts(seen, next, started, blocker?.code === 'PODS_NOT_READY');
   const late = blocker === undefined || room > 0 ? windows.skipped : [];
-  const skipped = new Map([...holds.skipped, ...zones.skipped, ...podMarks.skipped, ...late, ...jobs.skipped]);
+  const skipped = new Map([...holds.skipped, ...zones.skipped, ...podMarks.skipped, ...late, ...jobs.skipped, ...waits]);
   const ends = [blocker, ...skipped.values(), ...verdicts.values()].flatMap((each) => each?.until ?? []);
   const [requeueAt] = [...ends, ...closingTimes(progress, context.time).map(timestamp)].sort((a, b) => Date.parse(a) - Date.parse(b));
   const soaking = hasSoaked(progress, context.rules) ? [] : progress.canaries;
@@ -83,7 +87,9 @@ export function decideStarts(given: StartContext): Starts {
   return {
     start,
     warnings,
-    blocker: unfinished ?? blocker ?? jobs.blocker ?? windows.blocker ?? byCheck,
+    blocker:
+      unfinished ?? blocker ?? jobs.blocker ?? windows.blocker ?? byCheck ?? (chosen.length === 0 ? [...waits.values()][0] : undefined),
+    toStage: ask.map(nameOf),
     skipped,
     verdicts,
     calls,

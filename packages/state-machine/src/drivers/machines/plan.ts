@@ -10,6 +10,7 @@ import { planOpenings } from '../../rollout/steps/closing.js';
 import { planReleases } from '../../rollout/steps/release.js';
 import { planRepairs } from '../../rollout/steps/repair.js';
 import { planSoftTaints } from '../../rollout/steps/soft-taints.js';
+import { planStaging } from '../../rollout/steps/staging.js';
 import { planGivenUp, planUpdates } from '../../rollout/steps/update.js';
 import type { StepContext } from './context.js';
 import { contextOf } from './driver.js';
@@ -46,6 +47,7 @@ const steps: readonly Step[] = [
   planSets,
   planCandidates,
   planSelection,
+  planStaging,
   planHealth,
   planPreservation,
   planSoftTaints,

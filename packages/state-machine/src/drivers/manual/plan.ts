@@ -11,13 +11,13 @@ import type { Starts } from '../../rollout/start-types.js';
 import { decideStarts, startContext } from '../../rollout/starts.js';
 import { closingWrites } from './closing.js';
 import { isWaiting, type ObservedNode } from './observe.js';
-import type { ConductorRecord } from './record.js';
+import { conductorLease, type ConductorRecord } from './record.js';
 import { withSettings } from './running-policy.js';
 import { deadlineOf, newSlot, quietMilliseconds, seemsAutomatic } from './slots.js';
 import { nodeStatuses, poolStatus, withEvidence } from './status.js';
 import type { BlockerOfConductor, ConductorPlan, ConductorSnapshot, ConductorWrite } from './types.js';
 import { type ConductorView, disruptionsOfConductor, gateFacts, obstaclesOf, takesSlot, viewConductor } from './view.js';
-import { autoscalerWrite, labelWrite, recordWrite } from './writes.js';
+import { autoscalerWrite, labelWrite, recordWrite, stagingWrites } from './writes.js';
 
 /**
  * Decides which nodes of a manual pool to select next, from nodes, pods and disruption budgets alone. No node is selected while
@@ -35,11 +35,16 @@ export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, t
   return { ...plan, nodes: withEvidence(view, plan.nodes) };
 }
 
-/** The plan, with no more about each node than its cause. */
+/**
+ * The plan, with no more about each node than its cause.
+ *
+ * @param stages false to leave out the wait for staging
+ */
 export function decideConductor(
   snapshot: ConductorSnapshot,
   stated: PoolPolicy,
   now: string,
+  stages = true,
 ): { readonly plan: ConductorPlan; readonly view: ConductorView } {
   const view = viewConductor('planConductor', snapshot, stated, now);
   const { maxUnavailable, pending, stored } = view;
@@ -55,6 +60,7 @@ export function decideConductor(
     ...gateFacts(view, snapshot, isBlocked),
     policy: withPodHold(policy),
     freeSlots: stop === undefined ? maxUnavailable - away.length : -1,
+    staging: stages ? {} : undefined,
     admit: (ordered) => disruptions.reservations().admit(ordered),
     isStopped: stop !== undefined,
     restartsOpenNodes: snapshot.isAfterGap,
@@ -79,7 +85,9 @@ export function decideConductor(
   // A slot is free only once its node is open. A second write to that node would conflict. Closing comes last, because it may be denied.
   const isOpened = ({ purpose, object }: ConductorWrite): boolean =>
     purpose !== 'record' && open.some((each) => each.object.name === object.name);
-  const wanted = [...open, ...rest.filter((write) => !isOpened(write)), ...close];
+  const others = [...open, ...rest.filter((write) => !isOpened(write))];
+  const requests = stored.ok ? stagingWrites(view.nodes, gate, [...others, ...close], conductorLease(snapshot.pool).name, now) : [];
+  const wanted = [...others, ...requests, ...close];
   // A stray selection that is not removed still counts against the limit, so no other write depends on those that are left out.
   const writes = wanted.filter(({ purpose, object }) => purpose === 'record' || !view.unwritable.has(object.name));
   const nodes = nodeStatuses(view, gate, obstacles, now);

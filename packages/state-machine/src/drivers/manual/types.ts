@@ -72,7 +72,7 @@ export interface ConductorNode {
 /** Creates or merge-patches one object. A patch carries the `resourceVersion` that it was decided on. */
 export type ConductorWrite = Extract<Write, { readonly verb: 'create' | 'patch' }> & {
   /** `close` and `open` set and remove the taint `marks.closed`. If `close` is denied, go on without it: the node then waits open. */
-  readonly purpose: 'record' | 'select' | 'remove-stray-selection' | 'autoscaler' | 'close' | 'open';
+  readonly purpose: 'record' | 'select' | 'remove-stray-selection' | 'autoscaler' | 'stage' | 'close' | 'open';
 };
 
 /** What a conductor does next, and why. */

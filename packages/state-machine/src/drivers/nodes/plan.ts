@@ -20,6 +20,7 @@ import { giveBack, planReleases, reachedTarget } from '../../rollout/steps/relea
 import { planRepairs } from '../../rollout/steps/repair.js';
 import { type Selection, selectNodes } from '../../rollout/steps/select.js';
 import { planSoftTaints } from '../../rollout/steps/soft-taints.js';
+import { planStaging } from '../../rollout/steps/staging.js';
 import { planGivenUp, planUpdates } from '../../rollout/steps/update.js';
 import type { RolloutContext, RolloutNode } from '../../rollout/types.js';
 import { formatNodesRecord, rolloutOfNodes } from './driver.js';
@@ -99,6 +100,7 @@ function decisionsOf(rollout: RolloutContext, { closing, grants, progress }: Sel
       decide('record', `Node/${name}`, 'its slot is not used', write.verb === 'patch' ? [write] : []),
     ),
     ...decideEach(grants, ({ node, writes }) => decide('select', `Node/${node.name}`, 'the node has a slot', writes)),
+    ...planStaging(rollout),
     ...closingsOf(rollout, { progress, grants }),
     ...planSoftTaints(rollout),
   ]);

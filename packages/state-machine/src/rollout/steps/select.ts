@@ -18,6 +18,7 @@ import { isDrainedElsewhere, markNode } from '../nodes.js';
 import { outsideWindow } from '../policy-gates.js';
 import type { RolloutProgress } from '../progress.js';
 import { type PoolRecord, type Slot, slotId } from '../record.js';
+import { stagingFailure } from '../staging.js';
 import type { Starts } from '../start-types.js';
 import type { Pool, RolloutContext, RolloutNode } from '../types.js';
 import { missesWindow } from '../window-gate.js';
@@ -120,6 +121,7 @@ function isTooLate({ driver, cluster, policy, setAside, podsOn, starts, now }: R
   const { name, node, phase, isAuto } = each;
   if (holdsSlot(phase)) return false;
   if ((requestGate(node, { setAside, now }) ?? callerBlocker(driver.gates, node, { pods: podsOn(name), now })) !== undefined) return true;
+  if (stagingFailure(node, { policy, now }) !== undefined) return true;
   const { progress, blocker } = isAuto ? starts() : {};
   if (progress?.checks !== undefined && Date.parse(now) - Date.parse(slot.since) > answerLifetime) return true;
   if (blocker?.code === 'CANARY_UNHEALTHY' || blocker?.code === 'CANARY_FAILED') return !progress?.canaries.includes(name);

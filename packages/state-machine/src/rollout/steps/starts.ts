@@ -55,6 +55,7 @@ export function startsOf(rollout: RolloutContext): Starts {
     answers,
     setAside,
     isTargetKnown: true,
+    staging: { checksum: driver.checksum },
     removalOf: driver.removalOf,
     countedMissing: driver.missingCount,
     deadlineOf: (_, missingSince) => Date.parse(missingSince) + timeoutOf(driver.updateTimeout, policy.updateTimeoutMilliseconds),
