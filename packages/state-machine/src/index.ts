@@ -133,7 +133,7 @@ export type * from './drivers/nodes/types.js';
 export type { Gate } from './rollout/types.js';
 export { planConductor } from './drivers/manual/plan.js';
 export { forecastConductor } from './drivers/manual/forecast.js';
-export { reopeningWrites } from './drivers/manual/closing.js';
+export { withdrawalWrites } from './drivers/manual/closing.js';
 export { runningPolicy, runningPolicyWrites } from './drivers/manual/running-policy.js';
 export type { ConductorNode, ConductorPlan, ConductorSnapshot, ConductorWrite } from './drivers/manual/types.js';
 export { rolloutHistory } from './public/history.js';

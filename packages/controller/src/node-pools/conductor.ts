@@ -25,11 +25,10 @@ import {
   runningPolicyWrites,
 } from '@gardener-inplace/state-machine';
 import { refuseCommands } from '../calls/policy.js';
-import { type ClosedNodes, createClosedNodes } from './closed-nodes.js';
 import type { NodePoolPlanner } from './planner.js';
 import { isLabel } from './reader.js';
 import { runNodePool } from './run.js';
-import { withdrawingRequests } from './staging-requests.js';
+import { createUnusedMarks, type UnusedMarks } from './unused-marks.js';
 
 /** The pool that `runConductor` rolls, when it ends, and where it reports. */
 export interface ConductorOptions {
@@ -90,15 +89,15 @@ export async function runConductor(options: ConductorOptions, signal: AbortSigna
   if (pool === '' || !isLabel([marks.pool, pool])) throw new TypeError('runConductor: "pool" must be the name of one pool.');
   if (dryRun !== 'client' && dryRun !== 'server') throw new TypeError('runConductor: "dryRun" must be "client" or "server".');
   if (options.allowCommands !== true) refuseCommands('runConductor', options.policy ?? {}, 'use a url instead, or set "allowCommands"');
-  const closed = createClosedNodes(options);
+  const unused = createUnusedMarks(options);
   const onPlan: ConductorOptions['onPlan'] = (plan, objectsOf) => {
-    closed.begin();
+    unused.begin();
     options.onPlan?.(plan, objectsOf);
   };
   try {
-    return await runNodePool(manualPlanner(options, closed), { ...options, onPlan }, signal);
+    return await runNodePool(manualPlanner(options, unused), { ...options, onPlan }, signal);
   } finally {
-    await closed.reopen();
+    await unused.withdraw();
   }
 }
 
@@ -107,6 +106,7 @@ const kinds: Readonly<Record<ConductorWrite['purpose'], DecisionKind>> = {
   select: 'select',
   'remove-stray-selection': 'repair',
   autoscaler: 'configure',
+  stage: 'configure',
   close: 'configure',
   open: 'configure',
 };
@@ -114,7 +114,7 @@ const kinds: Readonly<Record<ConductorWrite['purpose'], DecisionKind>> = {
 /** A conductor only selects nodes; machine-controller-manager drains and updates them. */
 const manualPlanner = (
   { target, pool, policy = {} }: ConductorOptions,
-  closed: ClosedNodes,
+  unused: UnusedMarks,
 ): NodePoolPlanner<ConductorPlan, ConductorSnapshot> => ({
   pool,
   policy,
@@ -124,14 +124,14 @@ const manualPlanner = (
     const replicas = await readReplicas(target, awaitedWorkloads(objects), { signal });
     const snapshot = { ...objects, pool, isAfterGap, replicas, answers, unwritable: Object.fromEntries(skipped) };
     const plan = planConductor(snapshot, policy, now);
-    closed.note(snapshot, plan);
+    unused.note(snapshot, plan);
     const forPolicy = isFirst ? runningPolicyWrites(snapshot, plan, policy) : [];
     // The plan still waits for the checks and hooks that this write takes out of the record.
     if (forPolicy.length > 0 && plan.blocker?.code === 'CHECK_MISSING')
       return { snapshot, plan: { ...plan, writes: forPolicy, blocker: undefined, requeueAt: now.toISOString() } };
-    return { snapshot, plan: { ...plan, writes: [...forPolicy, ...closed.allowed(plan.writes)] } };
+    return { snapshot, plan: { ...plan, writes: [...forPolicy, ...unused.allowed(plan.writes)] } };
   },
-  doesWithout: (write, refusal) => closed.isDenied(write, refusal),
+  doesWithout: (write, refusal) => unused.isDenied(write, refusal),
   kindOf: ({ purpose }) => kinds[purpose],
   startsRollout: ({ record }, lease) => storedRecord(lease)?.startedAt !== record?.startedAt,
   updating(lease) {

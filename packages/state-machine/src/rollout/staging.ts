@@ -20,18 +20,14 @@ export interface StagingFacts {
 /** A live agent answers within seconds. One that does not has died or was replaced, so its report no longer counts. */
 const answerMilliseconds = minute;
 
-/** These codes are not in `BlockerOfPolicy`, because widening that type would break exhaustive switches. */
-const stagingBlocker = (code: 'STAGING' | 'STAGING_FAILED', cause: string, more?: Parameters<typeof blocked>[2]): BlockerOfPolicy =>
-  blocked(code, cause, more) as unknown as BlockerOfPolicy;
-
 /** Why a node must not be drained until its agent reports again. Other nodes go first. */
 export function stagingFailure(node: Node, { policy, now }: StagingFacts): BlockerOfPolicy | undefined {
   const staging = stagingOf(node);
   const { state, detail = 'the agent names no cause' } = staging.report ?? {};
-  if (state === 'failed') return stagingBlocker('STAGING_FAILED', `staging failed: ${detail}`);
+  if (state === 'failed') return blocked('STAGING_FAILED', `staging failed: ${detail}`);
   const asked = state === 'staging' ? askedAt(staging) : undefined;
   if (asked === undefined || Date.parse(now) < asked + resolvePolicy(policy).updateTimeoutMilliseconds) return undefined;
-  return stagingBlocker('STAGING_FAILED', 'staging has not ended within the update timeout', {
+  return blocked('STAGING_FAILED', 'staging has not ended within the update timeout', {
     help: `check the node agent, or remove the annotation ${marks.staging} if another agent runs there now`,
   });
 }
@@ -44,11 +40,11 @@ export function stagingWait(node: Node, { policy, now, checksum }: StagingFacts)
   const asked = askedAt(staging) ?? Date.parse(now);
   if (report.state === 'staging') {
     const until = isoTime(asked + resolvePolicy(policy).updateTimeoutMilliseconds);
-    return stagingBlocker('STAGING', `${nameOf(node)} is staging its update${report.detail ? `: ${report.detail}` : ''}`, { until });
+    return blocked('STAGING', `${nameOf(node)} is staging its update${report.detail ? `: ${report.detail}` : ''}`, { until });
   }
   const isDue = report.state === 'waiting' || report.checksum !== (checksum ?? report.checksum);
   if (!isDue || Date.parse(now) >= asked + answerMilliseconds) return undefined;
-  return stagingBlocker('STAGING', `${nameOf(node)} stages its update first`, { until: isoTime(asked + answerMilliseconds) });
+  return blocked('STAGING', `${nameOf(node)} stages its update first`, { until: isoTime(asked + answerMilliseconds) });
 }
 
 export const isAsked = (node: Node): boolean => askedAt(stagingOf(node)) !== undefined;
@@ -72,7 +68,7 @@ export function canaryPlaces(waiting: readonly NodeProgress[], missing: number |
   const blocker =
     chosen.length === 0 || left > 0
       ? undefined
-      : stagingBlocker('STAGING', `the new operating system is first staged and tried on ${listed(chosen.map(nameOf), 3)}`, {
+      : blocked('STAGING', `the new operating system is first staged and tried on ${listed(chosen.map(nameOf), 3)}`, {
           help: 'to choose another canary, hold that node',
         });
   return { left, gate: (node: Node) => (blocker && isExposed(node) ? undefined : blocker) };

@@ -126,6 +126,8 @@ export type BlockerOfPolicy = Blocker<
   | 'CHECK_PENDING'
   | 'CHECK_MISSING'
   | 'HOOK_DUE'
+  | 'STAGING'
+  | 'STAGING_FAILED'
   | 'WINDOW_CLOSED'
   | 'WINDOW_TOO_SHORT'
   | 'WINDOW_UNKNOWN'

@@ -1,6 +1,6 @@
 import { marks, type Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { forecastConductor, holdPatch, planRollout, type PoolPolicy, reopeningWrites, type Write } from '../../src/index.js';
+import { forecastConductor, holdPatch, planRollout, type PoolPolicy, withdrawalWrites, type Write } from '../../src/index.js';
 import { pod, poolBeforeUpdate } from '../support/pool-builder.js';
 import { drive } from '../support/pool-driver.js';
 import { AnyPool, drivers, job, marked, nameOf } from './closing-pools.js';
@@ -189,8 +189,8 @@ describe('a conductor', () => {
   it('that stops opens its node, which then gets a new timeout', () => {
     const pool = new AnyPool('manual', 1, [job(1)]);
     pool.after(0);
-    for (const write of reopeningWrites(pool.snapshot())) pool.send(write);
-    expect([pool.state(), reopeningWrites(pool.snapshot())]).toEqual(['', []]);
+    for (const write of withdrawalWrites(pool.snapshot())) pool.send(write);
+    expect([pool.state(), withdrawalWrites(pool.snapshot())]).toEqual(['', []]);
     expect([pool.after(50), pool.after(59), pool.after(1)]).toEqual(['closed 1', 'closed 1', 'away 1']);
   });
 });

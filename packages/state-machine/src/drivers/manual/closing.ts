@@ -1,6 +1,7 @@
-import { type Node, requireOptions, resources } from '@gardener-inplace/api';
+import { marks, type Node, requireOptions, resources } from '@gardener-inplace/api';
 import { readNodeObjects } from '../../drain/cluster.js';
 import { closingPatch, openingPatch } from '../../node/closed.js';
+import { stagingOf } from '../../node/staging.js';
 import { nameOf } from '../../objects/helpers.js';
 import { readableMetadata } from '../../objects/read.js';
 import { closedNames } from '../../rollout/closing.js';
@@ -10,7 +11,7 @@ import type { ObservedNode } from './observe.js';
 import { conductorLease, readConductorRecord } from './record.js';
 import type { ConductorSnapshot, ConductorWrite } from './types.js';
 import type { ConductorView } from './view.js';
-import { recordWrite } from './writes.js';
+import { nodeWrite, recordWrite } from './writes.js';
 
 /** The taint names the pool's Lease as its owner, so every conductor of the pool knows it, even on a node that has left. */
 function taintWrites(purpose: 'close' | 'open', pool: string, nodes: readonly Node[]): readonly ConductorWrite[] {
@@ -38,16 +39,24 @@ export function closingWrites(view: ConductorView, pool: string, { progress, sta
 }
 
 /**
- * The writes with which a conductor that stops opens the nodes that it has closed to new pods, and gives up their turns. Nothing else would
- * open them before its next run. The writes are independent of each other. If one is refused, read again and ask again.
+ * The writes with which a conductor that stops takes back its unused marks: it opens the nodes that it has closed to new pods, gives up
+ * their turns, and withdraws its requests to stage. Nothing else would before its next run. The writes are independent of each other. If one is refused, read again and ask again.
  *
  * @throws TypeError if a field of the snapshot is missing
- * @example for (const write of reopeningWrites({ pool: 'gpu', lease, nodes })) await send(write);
+ * @example for (const write of withdrawalWrites({ pool: 'gpu', lease, nodes })) await send(write);
  */
-export function reopeningWrites(snapshot: Pick<ConductorSnapshot, 'pool' | 'lease' | 'nodes'>): readonly ConductorWrite[] {
-  requireOptions('reopeningWrites', snapshot, ['pool', 'nodes'], ['lease']);
+export function withdrawalWrites(snapshot: Pick<ConductorSnapshot, 'pool' | 'lease' | 'nodes'>): readonly ConductorWrite[] {
+  requireOptions('withdrawalWrites', snapshot, ['pool', 'nodes'], ['lease']);
   const { pool, lease } = snapshot;
-  const writes = taintWrites('open', pool, readNodeObjects('reopeningWrites', { nodes: snapshot.nodes }).nodes);
+  const { nodes } = readNodeObjects('withdrawalWrites', { nodes: snapshot.nodes });
+  const opened = taintWrites('open', pool, nodes);
+  const withdrawn = { [marks.stagingRequest]: null };
+  const writes = nodes.flatMap((node): ConductorWrite | [] => {
+    const open = opened.find(({ object }) => object.name === nameOf(node));
+    if (stagingOf(node).request?.owner !== conductorLease(pool).name) return open ?? [];
+    const write = nodeWrite('stage', { name: nameOf(node), node }, { annotations: withdrawn });
+    return open === undefined ? write : { ...open, body: { ...open.body, ...write.body } };
+  });
   const stored = readConductorRecord(lease);
   const record = stored.ok ? stored.value : undefined;
   const progress = parseProgress(record?.progress);

@@ -54,7 +54,7 @@ export function stagingWrites(
     const { report, request } = stagingOf(seen.node);
     const isLeftOver = request?.owner === owner && (report === undefined || !seen.isCandidate);
     if (!(isLeftOver || toStage.includes(seen.name)) || earlier.some(({ object }) => object.name === seen.name)) return [];
-    return nodeWrite('autoscaler', seen, {
+    return nodeWrite('stage', seen, {
       annotations: { [marks.stagingRequest]: isLeftOver ? null : requestText(seen.node, owner, now) },
     });
   });
@@ -64,7 +64,7 @@ export function stagingWrites(
 export const labelWrite = (purpose: 'select' | 'remove-stray-selection', seen: ObservedNode): ConductorWrite =>
   nodeWrite(purpose, seen, { labels: { [marks.selected]: purpose === 'select' ? 'true' : null } });
 
-const nodeWrite = (
+export const nodeWrite = (
   purpose: ConductorWrite['purpose'],
   { name, node }: Pick<ObservedNode, 'name' | 'node'>,
   metadata: object,

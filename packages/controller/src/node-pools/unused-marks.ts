@@ -5,15 +5,15 @@ import {
   type ConductorPlan,
   type ConductorSnapshot,
   type ConductorWrite,
-  reopeningWrites,
+  withdrawalWrites,
 } from '@gardener-inplace/state-machine';
 import { find } from '../loop/live-nodes.js';
 import type { Refusal } from '../loop/perform.js';
 import { sendWrites } from '../send-writes.js';
 import type { NodePoolOptions } from './run.js';
 
-/** Looks after the taints with which a conductor closes nodes to new pods. It is safe to lose. */
-export interface ClosedNodes {
+/** Looks after the marks that a conductor sets ahead of a drain: the taint that closes a node, and the request to stage. It is safe to lose. */
+export interface UnusedMarks {
   /** Call it with each plan. */
   note(snapshot: ConductorSnapshot, plan: ConductorPlan): void;
   /** The conductor has begun to write. Before that, it leaves the nodes as it found them. */
@@ -22,29 +22,29 @@ export interface ClosedNodes {
   isDenied(write: ConductorWrite, refusal: Refusal): boolean;
   /** The writes without those that were just denied. */
   allowed(writes: readonly ConductorWrite[]): readonly ConductorWrite[];
-  /** Opens the pool's nodes, because nothing else would before the next run. A failure is a warning. */
-  reopen(): Promise<void>;
+  /** Takes the marks back, because nothing else would before the next run. A failure is a warning. */
+  withdraw(): Promise<void>;
 }
 
 type Options = NodePoolOptions<ConductorPlan, ConductorSnapshot> & { readonly pool: string };
 
 const retryMilliseconds = 60_000;
 /** Well within the 30 seconds that a pod has to stop. */
-const reopenMilliseconds = 10_000;
+const withdrawMilliseconds = 10_000;
 /** Kubelets and other conductors write too. */
 const attempts = 5;
 
-export function createClosedNodes({ target, pool, dryRun, clock = systemClock, onWrite, onWarning }: Options): ClosedNodes {
+export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, onWrite, onWarning }: Options): UnusedMarks {
   let deniedAt: number | undefined;
-  let mayBeClosed = false;
+  let mayBeMarked = false;
   let hasBegun = false;
 
-  /** Returns why nodes may still be closed. */
-  async function open(signal: AbortSignal): Promise<string | undefined> {
+  /** Returns why marks may be left. */
+  async function takeBack(signal: AbortSignal): Promise<string | undefined> {
     const lease = await find(target, resources.leases, conductorLease(pool), signal);
     const { items: nodes } = await listAll<Node>(target, resources.nodes, { labelSelector: `${marks.pool}=${pool}`, signal });
     let failure: string | undefined;
-    for (const write of reopeningWrites({ pool, lease, nodes })) {
+    for (const write of withdrawalWrites({ pool, lease, nodes })) {
       const result = await sendWrites([write], target, { signal });
       if (result.applied) onWrite?.(write);
       else failure ??= result.reason;
@@ -54,9 +54,12 @@ export function createClosedNodes({ target, pool, dryRun, clock = systemClock, o
 
   return {
     note({ nodes }, { writes }) {
-      mayBeClosed ||=
-        writes.some(({ purpose }) => purpose === 'close') ||
-        nodes.some(({ spec }) => spec?.taints?.some((taint) => taint?.key === marks.closed));
+      mayBeMarked ||=
+        writes.some(({ purpose }) => purpose === 'close' || purpose === 'stage') ||
+        nodes.some(
+          ({ metadata, spec }) =>
+            metadata?.annotations?.[marks.stagingRequest] ?? spec?.taints?.some((taint) => taint?.key === marks.closed),
+        );
     },
     begin: () => void (hasBegun = true),
     isDenied({ purpose, object }, { error }) {
@@ -68,19 +71,21 @@ export function createClosedNodes({ target, pool, dryRun, clock = systemClock, o
     },
     allowed: (writes) =>
       clock.monotonic() - (deniedAt ?? -Infinity) < retryMilliseconds ? writes.filter(({ purpose }) => purpose !== 'close') : writes,
-    async reopen() {
-      if (!hasBegun || !mayBeClosed || dryRun !== undefined) return;
-      const signal = AbortSignal.timeout(reopenMilliseconds);
+    async withdraw() {
+      if (!hasBegun || !mayBeMarked || dryRun !== undefined) return;
+      const signal = AbortSignal.timeout(withdrawMilliseconds);
       let failure: string | undefined;
       for (let attempt = 0; attempt < attempts && !signal.aborted; attempt += 1) {
-        failure = await open(signal).catch((error: unknown) => {
+        failure = await takeBack(signal).catch((error: unknown) => {
           if (isKubeError(error)) return error.message;
           if (signal.aborted) return 'the server did not answer in time';
           throw error;
         });
         if (failure === undefined) return;
       }
-      onWarning?.(`nodes of pool ${pool} may still be closed (${failure}); run again, or remove the taint ${marks.closed}`);
+      onWarning?.(
+        `nodes of pool ${pool} may still be closed or asked to stage (${failure}); run again, or remove the taint ${marks.closed} and the annotation ${marks.stagingRequest}`,
+      );
     },
   };
 }
