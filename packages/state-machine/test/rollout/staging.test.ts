@@ -103,10 +103,10 @@ const started = (world: World) =>
 const asked = (world: World) => namesWith(world, (node) => stagingOf(node).request !== undefined);
 
 describe.each([
-  ['planPool', withMachines],
-  ['planConductor', withConductor],
-  ['planNodes', withoutMachines],
-])('staging under %s', (_, create) => {
+  ['planPool', withMachines, 'gardener-inplace'],
+  ['planConductor', withConductor, 'inplace-conductor-gpu'],
+  ['planNodes', withoutMachines, 'gardener-inplace'],
+])('staging under %s', (_, create, owner) => {
   const settled = (reports: readonly Annotations[], policy: PoolPolicy = {}): World => {
     const world = create(policy);
     for (const [at, annotations] of reports.entries()) world.annotate(names[at]!, annotations);
@@ -140,7 +140,7 @@ describe.each([
   it('a node keeps its turn while it stages, and starts once it is staged', () => {
     const world = settled([reporting('staging', { detail: 'fetching kubelet:2' }), reporting('staged')]);
     expect(world.blockerOf(a)).toMatchObject({ code: 'STAGING', cause: 'node-01 is staging its update: fetching kubelet:2' });
-    expect(stagingOf(world.nodes()[0]!).request).toMatchObject({ owner: 'gardener-inplace', checksum: 'new' });
+    expect(stagingOf(world.nodes()[0]!).request).toMatchObject({ owner, checksum: 'new' });
     then(world, a, reporting('staged'));
     expect(started(world)).toEqual([a]);
   });
@@ -170,12 +170,12 @@ describe.each([
   });
 
   it('a request for an earlier config is made again', () => {
-    const world = settled([{ ...reporting('waiting'), ...request('gardener-inplace', 'earlier') }]);
+    const world = settled([{ ...reporting('waiting'), ...request(owner, 'earlier') }]);
     expect([started(world), stagingOf(world.nodes()[0]!).request?.checksum]).toEqual([[], 'new']);
   });
 
   it("a request that is left over is removed, unless it is another owner's", () => {
-    expect(asked(settled([{}, request('gardener-inplace'), request('other')]))).toEqual([c]);
+    expect(asked(settled([{}, request(owner), request('other')]))).toEqual([c]);
   });
 
   describe('with a command for the operating system', () => {
