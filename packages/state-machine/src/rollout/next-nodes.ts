@@ -40,8 +40,9 @@ export function nextNodes(given: StartContext, seen: Observation, blocker: Block
   const room = repairs.length === 0 ? usualRoom : Math.min(free || repairs.length, roomOfPolicy(seen));
   const eligible = (nodes: readonly NodeProgress[]) => (repairs.length === 0 ? nodes : nodes.filter((each) => repairs.includes(each)));
 
-  const zone = currentZone(context, progress, eligible(holds.passed));
-  const canaries = canaryPlaces(holds.passed, missingCanaries(context, progress));
+  // Canaries that have staged decide the zone and give way to repairs. Otherwise each would wait for the other.
+  const canaries = canaryPlaces(eligible(holds.passed), missingCanaries(context, progress));
+  const zone = currentZone(context, progress, sift(eligible(holds.passed), canaries.gate).passed);
   const zones = sift(holds.passed, (node) => zoneGate(node, zone) ?? canaries.gate(node));
   const podHoldSince = podHoldStart(context, eligible(zones.passed), zone === progress.zone ? progress.podHoldSince : undefined, room);
   const turns = turnsOf(context, progress, holds.passed, blocker);
@@ -54,7 +55,8 @@ export function nextNodes(given: StartContext, seen: Observation, blocker: Block
   const candidates = again.length > 0 ? [] : eligible(podMarks.passed);
   // Jobs that finish need no grace period, so their node is closed whether it fits the window or not.
   const due = candidates.filter(({ node }) => fitting.has(node) || hasJobs(node));
-  const staging = stageFirst(context, { picked: pick(seen, due, room, turns, windows.first), candidates, places: canaries.left, blocker });
+  const inOrder = (nodes: readonly Node[]) => inTurn(seen, nodes, turns, windows.first);
+  const staging = stageFirst(context, { picked: pick(seen, due, room, inOrder), candidates, inOrder, places: canaries.left, blocker });
   const jobs = closeForJobs(context, turns, { candidates: podMarks.passed, chosen: staging.picked, room, blocker });
   const late = blocker === undefined || room > 0 ? windows.skipped : [];
   return {
@@ -119,18 +121,8 @@ function currentZone({ policy, nodes }: StartContext, { zone }: RolloutProgress,
 }
 
 /** Nodes that were left behind go first: little is lost on them, and they show whether this version is the fix. */
-function pick(
-  { context, tracks }: Observation,
-  candidates: readonly NodeProgress[],
-  room: number,
-  turns: Turns,
-  first: ReadonlySet<Node>,
-): readonly Track[] {
-  if (room <= 0) return [];
-  const ordered = orderCandidates(
-    candidates.filter(({ isBlocked }) => isBlocked !== true).map(({ node }) => node),
-    context,
-  );
+function inTurn({ context, tracks }: Observation, nodes: readonly Node[], turns: Turns, first: ReadonlySet<Node>): readonly Node[] {
+  const ordered = orderCandidates(nodes, context);
   const rankOf = (node: Node): number => {
     // A node that was announced or closed keeps its turn.
     if (isAnnounced(context, nameOf(node))) return 0;
@@ -138,7 +130,17 @@ function pick(
     return markedPod(context, node) === undefined ? (tracks.has(nameOf(node)) ? 2 : 3) : 4;
   };
   const ranks = new Map(ordered.map((node) => [node, rankOf(node)]));
-  const ranked = ordered.toSorted((a, b) => ranks.get(a)! - ranks.get(b)! || Number(first.has(b)) - Number(first.has(a)));
+  return ordered.toSorted((a, b) => ranks.get(a)! - ranks.get(b)! || Number(first.has(b)) - Number(first.has(a)));
+}
+
+function pick(
+  { context, tracks }: Observation,
+  candidates: readonly NodeProgress[],
+  room: number,
+  inOrder: (nodes: readonly Node[]) => readonly Node[],
+): readonly Track[] {
+  if (room <= 0) return [];
+  const ranked = inOrder(candidates.filter(({ isBlocked }) => isBlocked !== true).map(({ node }) => node));
   const hasRoom = createRoomCheck(tracks.values());
   const picked: Track[] = [];
   for (const node of context.admit?.(ranked) ?? ranked) {

@@ -5,7 +5,6 @@ import { blocked } from '../objects/blocker.js';
 import { countOf, listed, nameOf } from '../objects/helpers.js';
 import { isoTime, minute } from '../objects/time.js';
 import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
-import { orderCandidates } from './order.js';
 import type { Track } from './progress.js';
 import type { BlockerOfPolicy, NodeProgress, StartContext } from './start-types.js';
 
@@ -78,6 +77,8 @@ interface Turn {
   readonly picked: readonly Track[];
   /** The nodes that could be picked now or next. */
   readonly candidates: readonly NodeProgress[];
+  /** Sorts nodes as they would be picked. */
+  readonly inOrder: (nodes: readonly Node[]) => readonly Node[];
   /** `left` of `canaryPlaces`. */
   readonly places: number;
   readonly blocker: BlockerOfPolicy | undefined;
@@ -87,7 +88,8 @@ interface Turn {
 const harmlessWaits: readonly string[] = ['WINDOW_CLOSED', 'PAUSE_BETWEEN_WAVES', 'WAVE_UPDATING'];
 
 /** Splits the picked nodes into those that start and those that stage first, and says which agents to ask. */
-export function stageFirst(context: StartContext, { picked, candidates, places, blocker }: Turn) {
+export function stageFirst(context: StartContext, turn: Turn) {
+  const { picked, places, blocker } = turn;
   const [ready, ask]: [Track[], Node[]] = [[], []];
   const waits = new Map<string, BlockerOfPolicy>();
   if (context.staging === undefined) return { picked, waits, ask };
@@ -102,7 +104,7 @@ export function stageFirst(context: StartContext, { picked, candidates, places, 
     if (wait !== undefined && !isAsked(node)) ask.push(node);
   }
   if (left > 0 && context.freeSlots >= 0 && (blocker === undefined || harmlessWaits.includes(blocker.code)))
-    ask.push(...nextToStage(context, candidates, new Set(picked.map(({ name }) => name))).slice(0, left));
+    ask.push(...nextToStage(context, turn).slice(0, left));
   return { picked: ready, waits, ask };
 }
 
@@ -110,13 +112,14 @@ export function stageFirst(context: StartContext, { picked, candidates, places, 
  * An operating system takes minutes to stage, so the next nodes begin ahead of their turn. As many stage at a time as the limit lets
  * update. Images need no request: each agent fetches them after its own delay.
  */
-function nextToStage(context: StartContext, candidates: readonly NodeProgress[], picked: ReadonlySet<string>): readonly Node[] {
+function nextToStage(context: StartContext, { picked, candidates, inOrder }: Turn): readonly Node[] {
+  const names = new Set(picked.map(({ name }) => name));
   const open = candidates.flatMap(({ node, isBlocked }) => {
     const { os, state } = stagingOf(node).report ?? {};
     return os !== undefined && (state === 'waiting' || state === 'staging') && isBlocked !== true ? [node] : [];
   });
-  const unasked = open.filter((node) => !isExposed(node) && !picked.has(nameOf(node)));
+  const unasked = open.filter((node) => !isExposed(node) && !names.has(nameOf(node)));
   if (unasked.length === 0) return [];
   const limit = context.freeSlots + countOf(context.nodes, ({ state }) => state === 'updating');
-  return orderCandidates(unasked, context).slice(0, Math.max(0, limit - (open.length - unasked.length)));
+  return inOrder(unasked).slice(0, Math.max(0, limit - (open.length - unasked.length)));
 }
