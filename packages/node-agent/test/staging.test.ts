@@ -166,6 +166,24 @@ describe('the images of a held-back config', () => {
     expect([...world.images]).toEqual(['kubelet:1.31.1', 'kubelet:1.32.0']);
   });
 
+  it.each([
+    ['a newer', withContainerd(config({ kubelet: '1.33.0' }), { sandboxImage: 'pause:3' })],
+    ['an invalid', config({ files: [{ path: '/etc/empty', content: {} }] })],
+  ])('stay once they are in use, even if %s config arrived during the update', async (_, other) => {
+    let isOrdered = false;
+    const { memory, world, run } = await stagingNode(withContainerd(config(), {}), {
+      beforeEffect: (effect) => {
+        if (effect === 'restart kubelet.service' && isOrdered) memory.setSecret(secretOf(other));
+      },
+    });
+    memory.setSecret(secretOf(withContainerd(next, { sandboxImage: 'pause:2' })));
+    await run();
+    isOrdered = true;
+    makeReady(memory);
+    await run();
+    expect([labelsOf(memory)[marks.updateResult], world.images.has('pause:2')]).toEqual(['successful', true]);
+  });
+
   it('are not fetched again for a newer config that has the same', async () => {
     const { memory, run, report, pulled } = await stagingNode();
     const newer = config({ kubelet: '1.32.0', reserved: '2Gi' });
@@ -240,6 +258,18 @@ describe('a download that fails', () => {
     world.beforePull = () => void during.push(report()?.state);
     await run();
     expect([during, report()?.state]).toEqual([['failed'], 'staged']);
+  });
+
+  it('is named, but not waited for, if it is that of the sandbox image', async () => {
+    const { memory, world, run, report, pulled } = await stagingNode(withContainerd(config(), {}));
+    world.beforePull = (image) => (image === 'pause:2' ? refuse('pause:2: unauthorized')() : undefined);
+    memory.setSecret(secretOf(withContainerd(next, { sandboxImage: 'pause:2' })));
+    await run();
+    await run();
+    expect([report(), pulled()]).toMatchObject([
+      { state: 'skipped', detail: 'cannot pull the sandbox image: pause:2: unauthorized' },
+      ['kubelet:1.32.0', 'pause:2'],
+    ]);
   });
 
   it.each([

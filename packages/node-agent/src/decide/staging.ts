@@ -10,6 +10,8 @@ export interface StagingFacts {
   readonly image: string | undefined;
   /** Undefined if the operating system stays. `begun`: the command has run for this version, but has not succeeded. */
   readonly os: 'no-command' | 'wanted' | 'begun' | 'staged' | undefined;
+  /** Why the sandbox image was left for containerd to pull. */
+  readonly missed: string | undefined;
   /** Why the disk has no room. */
   readonly shortage: string | undefined;
   /** How the last try ended, unless it succeeded. */
@@ -32,8 +34,9 @@ export interface StagingDecision extends Pick<StagingReport, 'state' | 'detail'>
 }
 
 /** Decides what the Node reports about staging, and what the agent fetches next. Images come first. */
-export function decideStaging({ node, checksum, image, os, shortage, setback, seenAt, now }: StagingFacts): StagingDecision {
+export function decideStaging({ node, checksum, image, os, missed, shortage, setback, seenAt, now }: StagingFacts): StagingDecision {
   const next = image !== undefined ? 'image' : os === 'wanted' || os === 'begun' ? 'os' : undefined;
+  if (next === undefined && missed !== undefined) return { state: 'skipped', detail: `cannot pull the sandbox image: ${missed}` };
   if (next === undefined)
     return os === 'no-command' ? { state: 'skipped', detail: 'the agent has no osStageCommand for the OS' } : { state: 'staged' };
   const mode = node.metadata?.annotations?.[marks.stagingMode];

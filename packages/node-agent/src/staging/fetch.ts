@@ -20,16 +20,18 @@ export async function fetchFile(agent: Agent, staged: Staged, { image, filePathI
   await images.extract({ image, filePathInImage, destination, mode: 0o600 }, agent.signal);
 }
 
-/** A failure is only logged, because containerd may have credentials for its sandbox image that the agent lacks. */
+/** A failure does not keep the node from its drain, because containerd may have credentials for its sandbox image that the agent lacks. */
 export async function fetchSandboxImage(agent: Agent, before: Staged, image: string): Promise<void> {
   const { ports, signal } = agent;
   const staged = await withImage(agent, before, image);
   await writeStaged(ports.files, staged);
+  let sandboxFailure: string | undefined;
   await ports.images?.pull?.(image, signal).catch((error: unknown) => {
     signal.throwIfAborted();
     ports.logger.error({ image, detail: errorDetail(error) }, 'cannot stage the sandbox image');
+    sandboxFailure = errorDetail(error).slice(-500);
   });
-  await writeStaged(ports.files, { ...staged, sandboxImage: image });
+  await writeStaged(ports.files, { ...staged, sandboxImage: image, sandboxFailure });
 }
 
 /** Runs `osStageCommand` with the version as its last argument. A run whose end no agent saw is stopped and repeated. */

@@ -33,7 +33,9 @@ export async function nextStaging(next: Waiting, seen: Observation, agent: Agent
   const { node, checksum } = seen;
   const desired = usable(seen.config);
   const hostName = await ports.host.hostname();
-  const images = imagesOf(desired, hostName);
+  const applied = next.for === 'change' ? desired : usable(await readApplied(ports.files));
+  // What was staged for the last update is in use now.
+  const images = [...imagesOf(desired, hostName), ...imagesOf(applied, hostName)];
   const isHeldBack = next.for === 'ready' && next.plan !== undefined && desired !== undefined && node !== undefined;
   if (!isHeldBack || checksum !== memory.staging?.checksum) {
     memory.staging = undefined;
@@ -43,7 +45,7 @@ export async function nextStaging(next: Waiting, seen: Observation, agent: Agent
     if (isOver(next, seen)) await discardAll(ports, images);
     return {};
   }
-  const needs = needsOf(next.plan, usable(await readApplied(ports.files)), desired, hostName);
+  const needs = needsOf(next.plan, applied, desired, hostName);
   const staged = await discardOthers(ports, { files: needs.files.map(stagedPath), images, osVersion: needs.osVersion });
   const now = monotonic(ports.clock);
   const isFirstLook = memory.staging === undefined;
@@ -52,7 +54,9 @@ export async function nextStaging(next: Waiting, seen: Observation, agent: Agent
   const sandboxImage = ports.images?.pull === undefined || staged.sandboxImage === needs.sandboxImage ? undefined : needs.sandboxImage;
   const os = osStateOf(needs, staged, settings.osStageCommand);
   const { seenAt, setback } = remembered;
-  const facts = { node, checksum, image: file?.image ?? sandboxImage, os, shortage: await shortageOf(ports.files), setback, seenAt, now };
+  const missed = needs.sandboxImage !== undefined && sandboxImage === undefined ? staged.sandboxFailure : undefined;
+  const shortage = await shortageOf(ports.files);
+  const facts = { node, checksum, image: file?.image ?? sandboxImage, os, missed, shortage, setback, seenAt, now };
   const { do: kind, requeueAfter, ...said } = decideStaging(facts);
   if (said.state !== 'failed') ports.problems?.clear('staging');
   const fetch = async (own: Agent): Promise<void> => {

@@ -17,6 +17,8 @@ export interface Staged {
   readonly images: readonly string[];
   /** The sandbox image, once its pull has been tried. */
   readonly sandboxImage?: string | undefined;
+  /** Why that pull failed. */
+  readonly sandboxFailure?: string | undefined;
   readonly os?: { readonly version: string; readonly attempt: string; readonly isDone: boolean } | undefined;
 }
 
@@ -43,6 +45,7 @@ export async function readStaged(files: FileSystem): Promise<Staged | undefined>
     files: strings(value['files']).filter((path) => posix.dirname(path) === directory),
     images: strings(value['images']),
     sandboxImage: strings([value['sandboxImage']])[0],
+    sandboxFailure: strings([value['sandboxFailure']])[0],
     os: typeof version === 'string' && typeof attempt === 'string' ? { version, attempt, isDone: isDone === true } : undefined,
   };
 }
@@ -78,6 +81,7 @@ export async function discardOthers(ports: Ports, wanted: Wanted): Promise<Stage
     files: staged.files.filter((path) => wanted.files.includes(path)),
     images: staged.images.filter((image) => wanted.images.includes(image)),
     sandboxImage: wanted.images.find((image) => image === staged.sandboxImage),
+    sandboxFailure: staged.sandboxFailure,
     os: staged.os?.version === wanted.osVersion ? staged.os : undefined,
   };
   if (JSON.stringify(kept) === JSON.stringify(staged)) return staged;
