@@ -41,6 +41,18 @@ it("roll takes back its request when it is interrupted, and leaves another owner
   expect([requests, requestOf('b'), shoot.selections]).toEqual([[true, false], expect.stringContaining('other'), []]);
 });
 
+it('roll warns once and goes on if it may not ask nodes to stage, but leaves a node whose staging has failed', async () => {
+  report('a', 'failed', 'kubelet:2: not found');
+  report('b', 'waiting');
+  const effect = { type: 'error', code: 403, message: 'the conductor may change only some annotations' } as const;
+  shoot.cluster.faults.add({ match: { verb: 'patch', resource: 'nodes' }, effect, times: 1 });
+  const interrupt = new AbortController();
+  shoot.onSelected = () => interrupt.abort();
+  shoot.cluster.onWrite(() => requestOf('b') !== undefined && interrupt.abort());
+  const { stderr } = await shoot.run('roll gpu --yes', { signal: interrupt.signal });
+  expect([shoot.selections, stderr.match(/may not ask node b to stage.*apply the manifests again/g)?.length]).toEqual([['b'], 1]);
+}, 60_000);
+
 it.each([
   ['status', 'staging in pool gpu: 1 failed, 1 staging; requested by gardener-inplace on b'],
   ['explain gpu', 'staging: 1 failed, 1 staging; requested by gardener-inplace on b'],

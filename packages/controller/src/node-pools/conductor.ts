@@ -122,7 +122,8 @@ const manualPlanner = (
   lease: conductorLease(pool),
   async plan(objects, { now, isFirst, isAfterGap, skipped, answers, signal }) {
     const replicas = await readReplicas(target, awaitedWorkloads(objects), { signal });
-    const snapshot = { ...objects, pool, isAfterGap, replicas, answers, unwritable: Object.fromEntries(skipped) };
+    const refused = { unwritable: Object.fromEntries(skipped), isStagingDenied: unused.wasDenied('stage') };
+    const snapshot = { ...objects, pool, isAfterGap, replicas, answers, ...refused };
     const plan = planConductor(snapshot, policy, now);
     unused.note(snapshot, plan);
     const forPolicy = isFirst ? runningPolicyWrites(snapshot, plan, policy) : [];

@@ -18,8 +18,10 @@ export interface UnusedMarks {
   note(snapshot: ConductorSnapshot, plan: ConductorPlan): void;
   /** The conductor has begun to write. Before that, it leaves the nodes as it found them. */
   begin(): void;
-  /** Whether the server denies closing a node, as an admission policy of an earlier release does. */
+  /** Whether the server denies setting such a mark, as an admission policy of an earlier release does. */
   isDenied(write: ConductorWrite, refusal: Refusal): boolean;
+  /** Whether writes with this purpose were just denied. */
+  wasDenied(purpose: ConductorWrite['purpose']): boolean;
   /** The writes without those that were just denied. */
   allowed(writes: readonly ConductorWrite[]): readonly ConductorWrite[];
   /** Takes the marks back, because nothing else would before the next run. A failure is a warning. */
@@ -35,7 +37,8 @@ const withdrawMilliseconds = 10_000;
 const attempts = 5;
 
 export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, onWrite, onWarning }: Options): UnusedMarks {
-  let deniedAt: number | undefined;
+  const deniedAt = new Map<ConductorWrite['purpose'], number>();
+  const wasDenied: UnusedMarks['wasDenied'] = (purpose) => clock.monotonic() - (deniedAt.get(purpose) ?? -Infinity) < retryMilliseconds;
   let mayBeMarked = false;
   let hasBegun = false;
 
@@ -63,14 +66,17 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
     },
     begin: () => void (hasBegun = true),
     isDenied({ purpose, object }, { error }) {
-      if (purpose !== 'close' || error === undefined || ![400, 403, 422].includes(error.code)) return false;
-      const help = 'apply the manifests again to let its jobs finish';
-      if (deniedAt === undefined) onWarning?.(`may not close node ${object.name} to new pods (${error.message}); ${help}`);
-      deniedAt = clock.monotonic();
+      if ((purpose !== 'close' && purpose !== 'stage') || error === undefined || ![400, 403, 422].includes(error.code)) return false;
+      const [what, help] =
+        purpose === 'close'
+          ? [`close node ${object.name} to new pods`, 'let its jobs finish']
+          : [`ask node ${object.name} to stage its update`, 'let nodes download before their drain'];
+      if (!deniedAt.has(purpose)) onWarning?.(`may not ${what} (${error.message}); apply the manifests again to ${help}`);
+      deniedAt.set(purpose, clock.monotonic());
       return true;
     },
-    allowed: (writes) =>
-      clock.monotonic() - (deniedAt ?? -Infinity) < retryMilliseconds ? writes.filter(({ purpose }) => purpose !== 'close') : writes,
+    wasDenied,
+    allowed: (writes) => writes.filter(({ purpose }) => !wasDenied(purpose)),
     async withdraw() {
       if (!hasBegun || !mayBeMarked || dryRun !== undefined) return;
       const signal = AbortSignal.timeout(withdrawMilliseconds);

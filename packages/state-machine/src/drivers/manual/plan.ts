@@ -44,7 +44,7 @@ export function decideConductor(
   snapshot: ConductorSnapshot,
   stated: PoolPolicy,
   now: string,
-  stages = true,
+  stages = snapshot.isStagingDenied !== true,
 ): { readonly plan: ConductorPlan; readonly view: ConductorView } {
   const view = viewConductor('planConductor', snapshot, stated, now);
   const { maxUnavailable, pending, stored } = view;

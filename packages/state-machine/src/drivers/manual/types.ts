@@ -39,6 +39,8 @@ export interface ConductorSnapshot {
    * not end without them. One that already has a slot keeps it. Leave a node out now and then to try it again. Default: none.
    */
   readonly unwritable?: Readonly<Record<string, string>> | undefined;
+  /** Set it while `stage` writes are denied. Nodes are then selected without waiting for their staging, unless it has failed. Default: false. */
+  readonly isStagingDenied?: boolean | undefined;
 }
 
 /** Why a pool or a node waits under a conductor. Later releases may return other codes of `blockerCodes`. */
