@@ -8,6 +8,9 @@ type Actions = Pick<PoolPolicy, 'checks' | 'hooks'>;
 
 const longestTimeouts = { checks: '2m', hooks: '30m' } as const;
 const lists = ['checks', 'hooks'] as const;
+const unknownPlaceholder = 'has an unknown placeholder; use $(NODE) or $(POOL)';
+/** A script for `sh -c` may contain `$(date)`, so only what looks like a placeholder is refused. */
+const misspeltInCommand = /\$\((?!NODE\)|POOL\))([A-Z_]+|[Nn]ode|[Pp]ool)\)/;
 
 export type Moment = 'before' | 'after';
 
@@ -54,9 +57,10 @@ export function* actionErrors(policy: Readonly<Record<string, unknown>>, mayBeBa
       for (const field of ['url', 'query', 'secret', 'secretDirectory']) {
         const value = action[field];
         if (command !== undefined && value !== undefined) yield [`${at}.${field}`, 'is for requests; remove it or the command'];
-        if (typeof value === 'string' && /\$\((?!NODE\)|POOL\))/.test(value))
-          yield [`${at}.${field}`, 'has an unknown placeholder; use $(NODE) or $(POOL)'];
+        if (typeof value === 'string' && /\$\((?!NODE\)|POOL\))/.test(value)) yield [`${at}.${field}`, unknownPlaceholder];
       }
+      if (Array.isArray(command) && command.some((word) => typeof word === 'string' && misspeltInCommand.test(word)))
+        yield [`${at}.command`, unknownPlaceholder];
       if (action['secret'] !== undefined && action['secretDirectory'] !== undefined)
         yield [`${at}.secretDirectory`, 'is given together with secret; remove one of the two'];
       const milliseconds = typeof timeout === 'string' ? readDuration(timeout) : undefined;

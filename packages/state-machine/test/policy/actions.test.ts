@@ -13,6 +13,7 @@ describe('checks and hooks', () => {
     { url, query: 'ALERTS{alertstate="firing",\n  node="$(NODE)"}', secret: 'ops/prometheus', timeout: '2m' },
     { secretDirectory: '/var/run/chat' },
     { command: ['sh', '-c', 'test "$(date +%u)" -lt 6'] },
+    { command: ['sh', '-c', 'ping -c1 $(NODE) && echo $(POOL) $(date)'] },
   ])('accept %j', (check) => {
     expect(errorsOf({ checks: [{ name: 'a', ...check }] })).toEqual([]);
   });
@@ -28,6 +29,10 @@ describe('checks and hooks', () => {
     ],
     [{ checks: [{ name: 'a', url: 'file:///etc/passwd' }] }, 'checks[0].url must be an http or https address without user and password'],
     [{ checks: [{ name: 'a', url, query: 'up{node="$(node)"}' }] }, 'checks[0].query has an unknown placeholder; use $(NODE) or $(POOL)'],
+    ...['$(node)', '--host=$(INPLACE_NODE)', '$(TARGET)'].map((word): [object, string] => [
+      { hooks: [{ name: 'a', command: ['notify', word] }] },
+      'hooks[0].command has an unknown placeholder; use $(NODE) or $(POOL)',
+    ]),
     [{ checks: [{ name: 'a', url, query: ' ' }] }, 'checks[0].query must be a PromQL query'],
     [{ checks: [{ name: 'a', url, command: ['true'] }] }, 'checks[0].url is for requests; remove it or the command'],
     [
