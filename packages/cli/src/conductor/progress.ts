@@ -48,7 +48,7 @@ export const waitOf = ({ state, blocker }: ConductorPlan): string | undefined =>
 
 /** Every node waits a moment for its first answers, which is worth no line in a log. Only the cause tells that from a failure. */
 export const awaitsAnswer = ({ code, cause }: Pick<Blocker, 'code' | 'cause'>): boolean =>
-  code === 'CHECK_PENDING' || /(checked after hook [\w.-]+|\(no answer yet\))$/.test(cause);
+  code === 'CHECK_PENDING' || /(checks wait for hook [\w.-]+|\(no answer yet\))$/.test(cause);
 
 /** Why a node is skipped, unless it is merely not its turn. */
 export const skipOf = ({ state, blocker }: ConductorNode): string | undefined =>

@@ -33,6 +33,8 @@ export interface TrackedNode<BaselineType = number> {
   /** Since when it has been worse or lost. */
   readonly since?: string | undefined;
   readonly hasFailed?: boolean | undefined;
+  /** It has failed by a check, and is otherwise no worse than before. */
+  readonly hasFailedCheck?: boolean | undefined;
   /** An index into `baselines`. Absent if the update was first seen after its drain. */
   readonly baseline?: BaselineType | undefined;
 }
@@ -130,8 +132,9 @@ export function packTracks(tracks: readonly Track[]): Pick<RolloutProgress, 'tra
   };
   const tracked = tracks
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))
-    .map(({ name, uid, startedAt, state, since, hasFailed, baseline }) => {
-      return { name, uid, startedAt, state, since, hasFailed: hasFailed || undefined, baseline: baseline && indexOf(baseline) };
+    .map(({ name, uid, startedAt, state, since, hasFailed, hasFailedCheck, baseline }) => {
+      const failures = { hasFailed: hasFailed || undefined, hasFailedCheck: (hasFailed && hasFailedCheck) || undefined };
+      return { name, uid, startedAt, state, since, ...failures, baseline: baseline && indexOf(baseline) };
     });
   return { tracked: tracked.length > 0 ? tracked : undefined, baselines: baselines.length > 0 ? baselines : undefined };
 }
@@ -149,6 +152,7 @@ const trackedNode = object(
     state: oneOf(...trackStates),
     since: recent,
     hasFailed: flag,
+    hasFailedCheck: flag,
     baseline: amount,
   },
   ['name', 'uid', 'startedAt', 'state'],

@@ -22,8 +22,11 @@ const isFinal = (event: HookEvent): boolean => event === 'updated' || event === 
 export function awaitedHook({ policy, progress }: StartContext, node: string): string | undefined {
   const entry = progress?.hooks?.find((each) => each.node === node);
   const names = actionsAt(policy.hooks, 'after').map(({ name }) => name);
-  const name = entry?.event === 'before' ? names[0] : entry?.due.find((each) => names.includes(each));
-  return name && `hook ${name}${entry?.failure === undefined || entry.event === 'before' ? '' : ` (${entry.failure})`}`;
+  if (entry === undefined) return undefined;
+  // The hooks have yet to learn that the node is back.
+  if (!isFinal(entry.event)) return names[0] && `hook ${names[0]}`;
+  const name = entry.due.find((each) => names.includes(each));
+  return name && `hook ${name}${entry.failure === undefined ? '' : ` (${entry.failure})`}`;
 }
 
 /** Whether hooks were told that the node is about to start. It then stays first in line. */

@@ -84,7 +84,7 @@ function follow(context: StartContext, progress: RolloutProgress, track: Track):
   const isSuccessor = uidOf(found) !== track.uid || state === 'lost' || state === 'lost-later';
   if (isSuccessor && (found.state === 'waiting' || (found.state === 'done' && found.hasSuccess !== true)))
     return followAbsent(context, progress, track, found);
-  const present: Track = { ...track, uid: uidOf(found), since: undefined, hasFailed: found.state === 'failed' };
+  const present: Track = { ...track, uid: uidOf(found), since: undefined, hasFailed: found.state === 'failed', hasFailedCheck: false };
   const worse = worseIn(context, track, found);
 
   if (found.state === 'waiting') {

@@ -8,21 +8,30 @@ import type { StartContext, Verdict } from '../start-types.js';
 
 export type Outcome = readonly [track?: Track, verdict?: Verdict];
 
+/** Checks that have begun go on while the hooks learn that the node has failed by them, or has recovered. */
+const hookBeforeChecks = (context: StartContext, { name, state, hasFailedCheck }: Track): string | undefined =>
+  state === 'back' || state === 'unhealthy' || (state === 'worse' && hasFailedCheck === true) ? undefined : awaitedHook(context, name);
+
 /** The checks after a node. They begin once its hooks have run. */
-export const probesAfter = (context: StartContext, { name, startedAt }: Track): readonly Probe[] =>
-  awaitedHook(context, name) === undefined ? probesOf(context, 'after', name, startedAt) : [];
+export const probesAfter = (context: StartContext, track: Track): readonly Probe[] =>
+  hookBeforeChecks(context, track) === undefined ? probesOf(context, 'after', track.name, track.startedAt) : [];
 
 /** Undefined once a node that is back has passed its checks. */
 export function checkedBack(context: StartContext, track: Track, present: Track): Outcome | undefined {
   const probes = probesAfter(context, track);
   const probe = firstUnpassed(probes);
-  const hook = actionsAt(context.policy.checks, 'after').length > 0 ? awaitedHook(context, track.name) : undefined;
-  const cause = hook === undefined ? probe && `has not passed ${failureText(probe)}` : `is checked after ${hook}`;
+  const hook = actionsAt(context.policy.checks, 'after').length > 0 ? hookBeforeChecks(context, track) : undefined;
+  const cause = hook === undefined ? probe && `has not passed ${failureText(probe)}` : `is back, and its checks wait for ${hook}`;
   if (cause === undefined) return undefined;
   // It fails by an answer, and not because no program was running to ask.
   const isRefused = probes.some(({ state, isFresh }) => state === 'failed' && isFresh);
-  const [held, verdict] = heldBack(context, track, present, cause, isRefused ? 0 : (Math.floor(context.time / minute) + 2) * minute);
-  return [held, { ...verdict, isCheck: true }];
+  // Any other failure is over. The hooks have to learn that, because a check may wait for what they undo.
+  const from = track.hasFailed === true && track.hasFailedCheck !== true ? present : track;
+  const [held, verdict] = heldBack(context, from, present, cause, isRefused ? 0 : (Math.floor(context.time / minute) + 2) * minute);
+  return [
+    { ...held, hasFailedCheck: verdict.isFailed },
+    { ...verdict, isCheck: true },
+  ];
 }
 
 /** @param earliest the node does not begin to count as failed before this time */

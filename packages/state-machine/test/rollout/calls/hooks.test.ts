@@ -125,6 +125,42 @@ describe.each(planners)('under %s', (_, Rollout) => {
     expect(pool.report().isComplete).toBe(true);
   });
 
+  const checks = [{ name: 'ceph', when: 'after', url }] as const;
+
+  it('a node that fails by a check is still asked, and the check named, while the hooks learn of the failure', () => {
+    const { pool, caller } = start({ checks });
+    caller.respond = ({ kind, outcome }) => kind === 'hook' && outcome !== 'failed';
+    pool.update(first);
+    caller.watch(31);
+    expect(pool.said()).toContain('node-01 NODE_WORSE: node-01 has not passed check ceph (answered 503); repair it');
+    expect(pool.calls().map(({ name }) => name)).toEqual(['ceph', 'noout']);
+  });
+
+  it('a node that failed for being worse gets its hooks when it recovers, although its check waits for them', () => {
+    const { pool, caller } = start({ maxUnavailable: 2, checks, recoveryTimeout: '5m' });
+    caller.respond = ({ kind }) => kind === 'hook' || caller.hooks.includes('noout updated node-01 0');
+    pool.update(first, gpus('0'));
+    caller.watch(5);
+    pool.update(second);
+    pool.change(first, gpus('8'));
+    caller.watch(2);
+    expect([caller.hooks.slice(2), pool.report().isComplete]).toEqual([
+      ['noout failed node-01 1', 'noout updated node-02 1', 'noout updated node-01 0'],
+      true,
+    ]);
+  });
+
+  it('a canary is checked during its soak although a hook after it is due', () => {
+    const { pool, caller } = start({ checks, canary: 1, soak: '20m' });
+    caller.respond = ({ kind }) => kind === 'hook';
+    pool.update(first);
+    caller.watch(31);
+    // The canary recovers at minute 42, and fails its check once more at minute 55.
+    caller.respond = ({ kind, outcome }) => (kind === 'check' ? pool.minute !== 55 : outcome !== 'updated' || pool.minute > 65);
+    while (pool.minute < 90 && pool.after(1) === 1);
+    expect(pool.minute).toBe(76);
+  });
+
   it('a new version in the middle loses no hook', () => {
     const { pool, caller } = start();
     caller.respond = ({ when }) => when === 'before' || undefined;
