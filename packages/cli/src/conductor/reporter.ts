@@ -99,7 +99,9 @@ export class Reporter {
   interrupted(): void {
     const names = [...this.running].filter((name) => !this.printed.has(`verdict/${name}`));
     const rest = names.length === 0 ? '' : ` ${counted(names.length, 'update')} will still finish: ${listed(names)}.`;
-    writeLine(this.call.stderr, `Interrupted.${rest} Run the same command again to continue.`);
+    const hooks = this.policy.hooks?.map(({ name }) => name) ?? [];
+    const uncalled = hooks.length === 0 ? '' : ` Until then, no hook is called (${listed(hooks)}).`;
+    writeLine(this.call.stderr, `Interrupted.${rest} Run the same command again to continue.${uncalled}`);
   }
 
   private logChange({ name, state, blocker, ...node }: ConductorNode, { record }: ConductorPlan): void {

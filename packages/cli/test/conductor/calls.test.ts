@@ -164,6 +164,13 @@ it(
   limitMilliseconds,
 );
 
+it('says at Ctrl-C that the hooks after a running update are left to the next run', async () => {
+  shoot.onSelected = () => undefined;
+  const file = await policyFile({ hooks: [{ name: 'noout', url }] });
+  const { stderr } = await shoot.run(['roll', 'gpu', '--yes', '--policy', file], interruptAt('node/a selected'));
+  expect(stderr).toContain('will still finish: a. Run the same command again to continue. Until then, no hook is called (noout).');
+});
+
 it("tells a hook the versions in the Secret of the pool's agents", async () => {
   for (const name of ['a', 'b']) shoot.put(name, { ...candidate, [marks.nodeAgentSecretName]: 'agents' });
   const config = { kind: 'OperatingSystemConfig', spec: { inPlaceUpdates: { kubelet: '1.36.2', operatingSystemVersion: '1592.4.0' } } };
