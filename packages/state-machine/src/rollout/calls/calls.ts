@@ -44,6 +44,10 @@ export function decideCalls(given: StartContext, seen: Observation, next: readon
   const lacking = lackingBlocker(given);
   const start = lacking === undefined ? cleared.filter((name) => !hooks.some(({ node, due }) => node === name && due.length > 0)) : [];
   const probes = [...ofReturned, ...ofCanaries, ...before.flat()];
+  // The answers that have just freed a slot are not asked for again, but they are the last results.
+  const passed = (given.progress?.tracked ?? [])
+    .flatMap(({ name, startedAt }) => probesOf(context, 'after', name, startedAt))
+    .filter(({ state }) => state === 'passed');
   const hooked = nextHooked(hooks);
   const byHook = hooked && hookBlocker(hooked);
   const obstacle = firstUnpassed([...obstacles.values()].flatMap((probe) => probe ?? []));
@@ -55,7 +59,7 @@ export function decideCalls(given: StartContext, seen: Observation, next: readon
     calls: calls.filter(({ action }) => isCallable(action)),
     unfinished: lacking ?? byHook ?? (unasked && checkBlocker({ ...unasked, state: 'unknown' })),
     blocker: obstacle && checkBlocker(obstacle),
-    stored: { checks: resultsOf(given, probes), hooks: hooks.length === 0 ? undefined : hooks },
+    stored: { checks: resultsOf(given, [...probes, ...passed]), hooks: hooks.length === 0 ? undefined : hooks },
   };
 }
 

@@ -75,6 +75,14 @@ describe.each(planners)('under %s', (_, Rollout) => {
     expect([caller.watch(1), pool.report().failed]).toEqual([2, 0]);
   });
 
+  it.each([true, false])('the answer that frees a slot is stored as the last result, if the first one was %p', (isOk) => {
+    const { pool, caller } = start(checked('after'));
+    caller.respond = () => isOk;
+    pool.update(first);
+    caller.respond = () => true;
+    expect([caller.watch(1), pool.report()]).toMatchObject([2, { checks: [{ name: 'ceph', when: 'after', isOk: true }] }]);
+  });
+
   it('a node does not fail because no program asked its check', () => {
     const { pool, caller } = start(checked('after'));
     caller.respond = () => undefined;
