@@ -42,7 +42,10 @@ export function decideCalls(given: StartContext, seen: Observation, next: readon
   const hooks = followHooks(facts, [...kept, ...cleared]);
 
   const lacking = lackingBlocker(given);
-  const start = lacking === undefined ? cleared.filter((name) => !hooks.some(({ node, due }) => node === name && due.length > 0)) : [];
+  const ready = cleared.filter((name) => !hooks.some(({ node, due }) => node === name && due.length > 0));
+  // The first start ends the choice of a wave, so it waits for the calls of the other nodes.
+  const isWhole = !given.rules.hasWaves || next.every((name) => ready.includes(name) || obstacles.get(name)?.state === 'failed');
+  const start = lacking === undefined && isWhole ? ready : [];
   const probes = [...ofReturned, ...ofCanaries, ...before.flat()];
   const hooked = nextHooked(hooks);
   const byHook = hooked && hookBlocker(hooked);
