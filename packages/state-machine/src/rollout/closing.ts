@@ -3,11 +3,12 @@
 import type { Node } from '@gardener-inplace/api';
 import { closedBy } from '../node/closed.js';
 import { blocked, needsPerson } from '../objects/blocker.js';
-import { listed, nameOf } from '../objects/helpers.js';
+import { countOf, listed, nameOf } from '../objects/helpers.js';
 import { minute, timestamp } from '../objects/time.js';
 import { hasOnlyJobs, markCause, markEnd } from './pod-marks.js';
 import type { ClosedNode, RolloutProgress, Track } from './progress.js';
 import type { BlockerOfPolicy, NodeProgress, StartContext } from './start-types.js';
+import { windowWait } from './window-gate.js';
 
 /** How long a node stays closed while something else keeps it from starting. That may be a pod which fits nowhere but on this node. */
 const patience = 60 * minute;
@@ -25,24 +26,28 @@ export type Turns = ReadonlyMap<string, ClosedNode>;
  */
 export function turnsOf(
   context: StartContext,
-  { closed = [] }: RolloutProgress,
+  progress: RolloutProgress,
   wanted: readonly NodeProgress[],
   blocker: BlockerOfPolicy | undefined,
 ): Turns {
   const { nodes, freeSlots, isStopped, restartsOpenNodes, rules, time, now } = context;
+  const { closed = [] } = progress;
   if (closed.length === 0 || isStopped === true || (blocker !== undefined && needsPerson(blocker))) return new Map();
   if (freeSlots <= 0 && nodes.some(({ state }) => state === 'failed')) return new Map();
   const byName = new Map(wanted.map((each) => [nameOf(each.node), each]));
-  // During a long wait the node takes pods. It is closed again early enough for them to finish: a window may be shorter than a job.
-  const closesAt = isScheduled(blocker) ? Date.parse(blocker.until) - rules.podHold : -Infinity;
   return new Map(
     closed.flatMap((turn): [string, ClosedNode][] => {
       const { name } = turn;
-      const { node, isBlocked } = byName.get(name) ?? {};
-      if (node === undefined || (isBlocked === true && node.spec?.unschedulable === true)) return [];
-      if (!isDueToClose(turn, time)) return [[name, isScheduled(blocker) ? turn : { name, since: now }]];
+      const each = byName.get(name);
+      if (each === undefined || (each.isBlocked === true && each.node.spec?.unschedulable === true)) return [];
+      if (!isDueToClose(turn, time) && isScheduled(blocker)) return [[name, turn]];
+      // A job that ends needs no grace period, so the node's own window counts only once its jobs have had their time.
+      const wait = isScheduled(blocker) || isRunning(context, turn) ? blocker : windowWait(context, progress, each);
+      // During a long wait the node takes pods. It is closed again early enough for them to finish: a window may be shorter than a job.
+      const closesAt = isScheduled(wait) ? Date.parse(wait.until) - rules.podHold : -Infinity;
       if (closesAt > time) return [[name, { name, since: timestamp(closesAt) }]];
-      return [[name, restartsOpenNodes === true && closedBy(node) === undefined ? { ...turn, since: now } : turn]];
+      if (!isDueToClose(turn, time)) return [[name, { name, since: now }]];
+      return [[name, restartsOpenNodes === true && closedBy(each.node) === undefined ? { ...turn, since: now } : turn]];
     }),
   );
 }
@@ -51,6 +56,27 @@ const isScheduled = (blocker: BlockerOfPolicy | undefined): blocker is BlockerOf
   blocker?.until !== undefined && scheduledWaits.includes(blocker.code);
 
 const isDueToClose = ({ since }: ClosedNode, time: number): boolean => Date.parse(since) <= time;
+
+const endOfTurn = (context: StartContext, { name, since }: ClosedNode): number =>
+  Math.min(Date.parse(since) + context.rules.podHold, markEnd(context, context.nodeNamed(name)!.node));
+
+const isRunning = (context: StartContext, turn: ClosedNode): boolean =>
+  isDueToClose(turn, context.time) && context.time < endOfTurn(context, turn);
+
+/**
+ * The turns without those that only wait for a later window, if other nodes need their slots.
+ *
+ * @param fitting the nodes that the windows let start now
+ */
+export function yieldTurns(
+  context: StartContext,
+  turns: Turns,
+  { fitting, late, room }: { readonly fitting: readonly NodeProgress[] } & Pick<Choice, 'late' | 'room'>,
+): Turns {
+  const others = turns.size === 0 ? 0 : countOf(fitting, ({ node, isBlocked }) => isBlocked !== true && !turns.has(nameOf(node)));
+  if (room <= 0 || others === 0 || others + turns.size <= room) return turns;
+  return new Map([...turns].filter(([name, turn]) => !late.has(name) || isRunning(context, turn)));
+}
 
 /** Whether the node's marked pods are waited for here, and not by the timeout that the other marked nodes share. */
 export const waitsForJobs = (context: StartContext, turns: Turns, node: Node): boolean =>
@@ -62,6 +88,8 @@ interface Choice {
   /** Those that were chosen for the `room`, with the nodes of `turns` first. */
   readonly chosen: readonly Track[];
   readonly room: number;
+  /** The candidates that wait for a later window. */
+  readonly late: ReadonlyMap<string, BlockerOfPolicy>;
   /** Why no node of the pool may start. */
   readonly blocker: BlockerOfPolicy | undefined;
 }
@@ -76,8 +104,8 @@ interface Closing {
 }
 
 /** Closes the chosen nodes that run marked jobs, and lets the others through. Each turn uses a slot, even while its node cannot start. */
-export function closeForJobs(context: StartContext, turns: Turns, { candidates, chosen, room, blocker }: Choice): Closing {
-  const { nodeNamed, rules, time, now } = context;
+export function closeForJobs(context: StartContext, turns: Turns, { candidates, chosen, room, late, blocker }: Choice): Closing {
+  const { nodeNamed, time, now } = context;
   const withJobs = candidates.filter(({ node }) => waitsForJobs(context, turns, node));
   if (turns.size + withJobs.length === 0) return { picked: chosen, closed: undefined, skipped: new Map(), blocker: undefined };
   // The jobs of a node that is removed instead of updated are waited for in the same way, but the pool can spare it without a slot.
@@ -85,13 +113,12 @@ export function closeForJobs(context: StartContext, turns: Turns, { candidates, 
   const surplus = withJobs.filter(({ node }) => mayGo && context.isSurplus?.(node) === true).map(({ node }) => nameOf(node));
   const names = chosen.map(({ name }) => name);
   const offered = [...names, ...surplus];
-  const endOf = ({ name, since }: ClosedNode): number =>
-    Math.min(Date.parse(since) + rules.podHold, markEnd(context, nodeNamed(name)!.node));
+  const endOf = (turn: ClosedNode): number => endOfTurn(context, turn);
 
   const isMoving = isScheduled(blocker) || context.nodes.some(({ state }) => state === 'updating');
   const kept = [...turns.values()].flatMap((turn): ClosedNode | [] => {
     const { name, since, stuckSince = now } = turn;
-    if (isMoving || (offered.includes(name) && time < endOf(turn))) return { name, since };
+    if (isMoving || isScheduled(late.get(name)) || (offered.includes(name) && time < endOf(turn))) return { name, since };
     return time < Date.parse(stuckSince) + patience ? { name, since, stuckSince } : [];
   });
   const idle = kept.filter(({ name }) => !offered.includes(name) && nodeNamed(name)!.isAway !== true);

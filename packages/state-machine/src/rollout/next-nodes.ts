@@ -3,7 +3,7 @@ import type { Node } from '@gardener-inplace/api';
 import { holdBlocker } from '../node/hold.js';
 import { isReady, nameOf, zoneOf } from '../objects/helpers.js';
 import { isAnnounced } from './calls/hooks.js';
-import { closeForJobs, type Turns, turnsOf, waitsForJobs } from './closing.js';
+import { closeForJobs, type Turns, turnsOf, waitsForJobs, yieldTurns } from './closing.js';
 import { podMarkGate, policyBlocker, requestGate, zoneGate } from './gates.js';
 import { type Observation, rememberedNodes } from './health/observe.js';
 import { createRoomCheck, newTrack } from './health/tracks.js';
@@ -44,18 +44,19 @@ export function nextNodes(given: StartContext, seen: Observation, blocker: Block
   const canaries = canaryPlaces(holds.passed, missingCanaries(context, progress));
   const zones = sift(holds.passed, (node) => zoneGate(node, zone) ?? canaries.gate(node));
   const podHoldSince = podHoldStart(context, eligible(zones.passed), zone === progress.zone ? progress.podHoldSince : undefined, room);
-  const turns = turnsOf(context, progress, holds.passed, blocker);
-  const hasJobs = (node: Node): boolean => waitsForJobs(context, turns, node);
+  const stored = turnsOf(context, progress, holds.passed, blocker);
+  const hasJobs = (node: Node): boolean => waitsForJobs(context, stored, node);
   const podMarks = sift(zones.passed, (node) => (hasJobs(node) ? undefined : podMarkGate(context, node, podHoldSince)));
   const windows = windowTurns(context, progress, eligible(podMarks.passed));
   const fitting = new Set(windows.passed.map(({ node }) => node));
+  const turns = yieldTurns(context, stored, { fitting: windows.passed, late: windows.skipped, room });
 
   const again = free < 0 ? [] : restarts(given, seen);
   const candidates = again.length > 0 ? [] : eligible(podMarks.passed);
   // Jobs that finish need no grace period, so their node is closed whether it fits the window or not.
   const due = candidates.filter(({ node }) => fitting.has(node) || hasJobs(node));
   const staging = stageFirst(context, { picked: pick(seen, due, room, turns, windows.first), candidates, places: canaries.left, blocker });
-  const jobs = closeForJobs(context, turns, { candidates: podMarks.passed, chosen: staging.picked, room, blocker });
+  const jobs = closeForJobs(context, turns, { candidates: podMarks.passed, chosen: staging.picked, room, late: windows.skipped, blocker });
   const late = blocker === undefined || room > 0 ? windows.skipped : [];
   return {
     again,

@@ -77,21 +77,33 @@ function judgeWindows(context: Context, progress: RolloutProgress) {
 export const missesWindow = (context: Context, progress: RolloutProgress, each: Subject, since = ''): boolean =>
   judgeWindows(context, progress).blockerOf(each, () => context.time < Date.parse(since) + openingMilliseconds) !== undefined;
 
+const wasTurnedAway =
+  ({ lateSince = '' }: RolloutProgress) =>
+  (openedAt: number): boolean =>
+    Date.parse(lateSince) < openedAt;
+
+/** Why the grace periods of its pods keep a waiting node from starting now. */
+export const windowWait = (context: Context, progress: RolloutProgress, each: Subject): BlockerOfPolicy | undefined =>
+  judgeWindows(context, progress).blockerOf(each, wasTurnedAway(progress));
+
 /**
  * Which of the nodes the windows let start now. One that fits no window goes first when a window opens. The pool may be busy at every
  * opening, so once it has been turned away from a free slot (`lateSince`), it takes the first free slot of a later window.
  */
 export function windowTurns(context: Context, progress: RolloutProgress, nodes: readonly NodeProgress[]) {
   const { fitsNone, blockerOf } = judgeWindows(context, progress);
-  const isDue = (openedAt: number): boolean => Date.parse(progress.lateSince ?? '') < openedAt;
+  const isDue = wasTurnedAway(progress);
   const refused = new Map(nodes.flatMap((each) => [blockerOf(each, isDue) ?? []].flat().map((blocker) => [each, blocker] as const)));
   const tooLong = nodes.filter(fitsNone);
   const startable = nodes.filter(({ isBlocked }) => isBlocked !== true);
   const waits = startable.flatMap((each) => refused.get(each) ?? []);
+  const passed = nodes.filter((each) => !refused.has(each));
+  const opening = tooLong.filter((each) => !refused.has(each));
   return {
-    passed: nodes.filter((each) => !refused.has(each)),
-    first: new Set(tooLong.map(({ node }) => node)),
-    skipped: [...refused].map(([{ node }, blocker]) => [nameOf(node), blocker] as const),
+    passed,
+    /** A node with marked jobs may get its turn without having passed, but not ahead of these. */
+    first: new Set((opening.length > 0 ? opening : passed).map(({ node }) => node)),
+    skipped: new Map([...refused].map(([{ node }, blocker]) => [nameOf(node), blocker])),
     /** The shortest wait, if every node that could start has one. */
     blocker: waits.length < startable.length ? undefined : waits.sort((a, b) => Date.parse(a.until ?? '') - Date.parse(b.until ?? ''))[0],
     /** The value to store, given how many nodes could start and how many do. */

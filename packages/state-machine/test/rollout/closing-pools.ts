@@ -1,7 +1,10 @@
 import { marks, type Node, type ObjectMeta, type Pod } from '@gardener-inplace/api';
 import {
   type Blocker,
+  type Call,
+  type CallAnswer,
   decodeNode,
+  dueCalls,
   explain,
   explainNodePool,
   nodePools,
@@ -39,6 +42,7 @@ export class AnyPool {
   lease: { readonly metadata: ObjectMeta } | undefined;
   record: string | undefined;
   isAfterGap = false;
+  answers: Readonly<Record<string, CallAnswer>> = {};
   /** Whether the server accepts a write. */
   admits: (write: Write) => boolean = () => true;
   readonly world: Rehearsal;
@@ -58,7 +62,7 @@ export class AnyPool {
 
   nodes = (): readonly Node[] => this.world.snapshot().nodes;
 
-  node = (number: number): Node => this.nodes()[number - 1]!;
+  node = (number: number): Node => this.nodes().find(({ metadata }) => metadata?.name === nameOf(number))!;
 
   patch(number: number, patch: object): this {
     this.world.change('nodes', nameOf(number), patch);
@@ -93,14 +97,24 @@ export class AnyPool {
 
   /** The writes of each decision. Under the driver for plain nodes, it stores the record too. */
   plan(): readonly (readonly Write[])[] {
-    if (this.driver === 'machines') return planPool(this.world.snapshot(), this.policy, this.now()).map(({ writes }) => writes);
+    if (this.driver === 'machines') return planPool(this.machines(), this.policy, this.now()).map(({ writes }) => writes);
     if (this.driver === 'manual') return [planConductor(this.snapshot(), this.policy, this.now()).writes];
     const { record, decisions } = this.nodesPlan();
     this.record = record;
     return decisions.map(({ writes }) => writes);
   }
 
-  snapshot = () => ({ ...objectsOf(this.world.snapshot()), pool: 'gpu', lease: this.lease, isAfterGap: this.isAfterGap });
+  calls(): readonly Call[] {
+    if (this.driver === 'machines') return dueCalls(this.machines(), this.policy, this.now());
+    return (this.driver === 'manual' ? planConductor(this.snapshot(), this.policy, this.now()) : this.nodesPlan()).calls ?? [];
+  }
+
+  snapshot() {
+    const { lease, isAfterGap, answers } = this;
+    return { ...objectsOf(this.world.snapshot()), pool: 'gpu', lease, isAfterGap, answers };
+  }
+
+  private machines = () => ({ ...this.world.snapshot(), answers: this.answers });
 
   send(write: Write): boolean {
     if (!this.admits(write)) return false;
@@ -141,13 +155,14 @@ export class AnyPool {
   private nodesPlan() {
     const objects = objectsOf(this.world.snapshot());
     const nodes = objects.nodes.filter(({ metadata }) => metadata?.labels?.[marks.pool] === 'gpu');
-    return planNodes({ ...objects, nodes, otherNodes: objects.nodes, target: 'v2', record: this.record }, this.policy, this.now());
+    const { record, answers } = this;
+    return planNodes({ ...objects, nodes, otherNodes: objects.nodes, target: 'v2', record, answers }, this.policy, this.now());
   }
 
   /** What machine-controller-manager does first with a selected node. */
   private cordonSelected(): void {
-    for (const [index, node] of this.nodes().entries())
+    for (const node of this.nodes())
       if (decodeNode(node).phase === 'Selected')
-        this.patch(index + 1, { spec: { unschedulable: true }, status: condition('SelectedForUpdate', this.now()) });
+        this.patch(Number(numbersOf([node])), { spec: { unschedulable: true }, status: condition('SelectedForUpdate', this.now()) });
   }
 }
