@@ -3,12 +3,14 @@ import { doNotDisturbMark, hasOwnMark, staysBecause } from '../drain/pods.js';
 import { nameOf, podName } from '../objects/helpers.js';
 import type { NodeProgress, StartContext } from './start-types.js';
 
+type Context = Pick<StartContext, 'rules' | 'time' | 'podsOn'>;
+
 /** Marks that were set for an autoscaler must not slow down a pool whose owner has not asked for that. */
-const asksToStay = (pod: Pod, { rules, time }: StartContext): boolean =>
+const asksToStay = (pod: Pod, { rules, time }: Context): boolean =>
   rules.policy.podHoldTimeout === undefined ? hasOwnMark(pod) : doNotDisturbMark(pod, time) !== undefined;
 
 /** Whether the drain would evict a pod although it asks not to be. */
-const isMarkedPod = (pod: Pod, context: StartContext): boolean =>
+const isMarkedPod = (pod: Pod, context: Context): boolean =>
   context.rules.podHold > 0 && asksToStay(pod, context) && pod.metadata?.deletionTimestamp === undefined && staysBecause(pod) === undefined;
 
 export const markedPod = (context: StartContext, node: Node): Pod | undefined =>
@@ -25,7 +27,7 @@ export function markCause(context: StartContext, node: Node): string {
 const endsByItself = (pod: Pod): boolean => (pod.spec?.restartPolicy ?? 'Always') !== 'Always' || doNotDisturbMark(pod)!.end < Infinity;
 
 /** Whether the node has marked pods, and all of them end by themselves. */
-export function hasOnlyJobs(context: StartContext, node: Node): boolean {
+export function hasOnlyJobs(context: Context, node: Node): boolean {
   const marked = context.podsOn(nameOf(node)).filter((pod) => isMarkedPod(pod, context));
   return marked.length > 0 && marked.every(endsByItself);
 }

@@ -69,6 +69,15 @@ describe.each(drivers)('features together (%s)', (driver) => {
     expect([pool.after(0), pool.hooks]).toEqual(['away 12', called]);
   });
 
+  it('a job that lands between the record and the claim of its node gets its time', () => {
+    const pool = poolOf(1, [{ ...job(1), status: { phase: 'Succeeded' } }], {});
+    pool.admits = ({ resource }) => resource.kind !== 'Node' || pool.node(1).metadata?.labels?.[marks.candidate] === undefined;
+    expect(pool.after(0)).toBe('');
+    pool.world.change('pods', 'job-1', { status: { phase: 'Running' } });
+    pool.admits = () => true;
+    expect([pool.after(5), pool.after(29), pool.after(1)]).toEqual(['closed 1', 'closed 1', 'away 1']);
+  });
+
   it('a node is staged, closed, checked and announced in that order, and keeps no mark', () => {
     const pool = poolOf(1, [job(1)], { checks, hooks, window }).stage('waiting', 1);
     expect([pool.after(0), pool.stage('staged', 1).after(0)]).toEqual(['', 'closed 1']);

@@ -1,4 +1,5 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
+import { closedBy } from '../../node/closed.js';
 import { isOrderOfOthers } from '../../node/decode.js';
 import { claimTime } from '../../node/history.js';
 import { isUpdatedByGardenlet, readMarks } from '../../node/marks.js';
@@ -15,6 +16,7 @@ import { callerBlocker, requestGate } from '../gates.js';
 import { verdictBlocker } from '../health/tracks.js';
 import { minReadyWaits } from '../limit.js';
 import { isDrainedElsewhere, markNode } from '../nodes.js';
+import { hasOnlyJobs } from '../pod-marks.js';
 import { outsideWindow } from '../policy-gates.js';
 import type { RolloutProgress } from '../progress.js';
 import { type PoolRecord, type Slot, slotId } from '../record.js';
@@ -116,17 +118,21 @@ function pendingGrant<N extends RolloutNode>(rollout: RolloutContext<N>, each: N
 const isUnused = ({ driver }: RolloutContext, each: RolloutNode, { target }: Slot): boolean =>
   !each.isUpdated && (target === each.target || driver.isKnownTarget?.(each, target) === true);
 
-/** A crash or a pause can leave a slot unused for hours. By then the node may be held or set aside, the window closed or a check stale. */
+/**
+ * A crash or a pause can leave a slot unused for hours. By then the node may be held or set aside, the window closed or a check stale, or a
+ * marked job may have landed on it.
+ */
 function isTooLate({ driver, cluster, policy, setAside, podsOn, starts, now }: RolloutContext, { node: each, slot }: Grant): boolean {
   const { name, node, phase, isAuto } = each;
   if (holdsSlot(phase)) return false;
   if ((requestGate(node, { setAside, now }) ?? callerBlocker(driver.gates, node, { pods: podsOn(name), now })) !== undefined) return true;
   if (stagingFailure(node, { policy, now }) !== undefined) return true;
+  const context = { rules: rulesOf(policy), shootInfo: cluster.shootInfo, podsOn, now, time: Date.parse(now) };
+  if (isAuto && closedBy(node) === undefined && hasOnlyJobs(context, node)) return true;
   const { progress, blocker } = isAuto ? starts() : {};
   if (progress?.checks !== undefined && Date.parse(now) - Date.parse(slot.since) > answerLifetime) return true;
   if (blocker?.code === 'CANARY_UNHEALTHY' || blocker?.code === 'CANARY_FAILED') return !progress?.canaries.includes(name);
   if (progress === undefined) return false;
-  const context = { rules: rulesOf(policy), shootInfo: cluster.shootInfo, podsOn, now, time: Date.parse(now) };
   return (
     outsideWindow(context, progress) !== undefined ||
     missesWindow(context, progress, { node, drainTimeout: drainTimeoutOf(each) }, slot.since)
