@@ -82,7 +82,7 @@ export const commands: readonly Command[] = [
     positionals: '[POOL|NODE]',
     summary: 'list the pods that a drain would disrupt or wait for',
     about:
-      'Finds bare pods, single replicas, do-not-disturb annotations, blocking disruption budgets, finalizers, long grace periods, local data, and features that no other node declares. During a rollout, only nodes that still need the update are checked. Changes nothing.',
+      'Finds bare pods, single replicas, running jobs, do-not-disturb annotations, blocking disruption budgets, finalizers, long grace periods, local data, and features that no other node declares. During a rollout, only nodes that still need the update are checked. Changes nothing.',
     flags: [...pools, 'kubernetes-version', 'fail-on'],
     example: 'kubectl inplace drain-check workers',
     exitCodes: { 1: 'a pod blocks the drain, or has the effect given with --fail-on' },

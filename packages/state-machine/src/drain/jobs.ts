@@ -3,7 +3,7 @@ import { durationText } from '@gardener-inplace/api/helpers';
 import { controllerOf, groupBy, isTerminating, listed, podName } from '../objects/helpers.js';
 import { limit, list, map, object, readAs, text } from '../objects/shape.js';
 import { minute } from '../objects/time.js';
-import { staysBecause } from './pods.js';
+import { hasOwnMark, staysBecause } from './pods.js';
 import { type DrainRisk, runsToCompletion } from './risks.js';
 
 // A job is work that an eviction throws away: pods that run to completion, or that only work as a group.
@@ -103,6 +103,9 @@ function titleOf({ kind, name }: JobOfPod, pods: readonly Pod[]): string {
   return `${owner?.kind ?? kind} ${owner?.name ?? name}`;
 }
 
+const advice = 'the annotation inplace.gardener.cloud/do-not-disturb=true on its pods gives it podHoldTimeout to finish';
+const adviceIfMarked = 'set podHoldTimeout to the time that it still needs';
+
 /** One risk for each job that runs on one of these nodes, about the first of its pods there. */
 export function jobRisks(pods: readonly Pod[], nodeNames: ReadonlySet<string>, now: string | undefined): readonly DrainRisk[] {
   const keyOf = (pod: Pod): string | undefined => {
@@ -132,7 +135,7 @@ export function jobRisks(pods: readonly Pod[], nodeNames: ReadonlySet<string>, n
       help:
         nodes.length > 1
           ? 'each of these drains can restart the whole job; let it finish or save a checkpoint, and hold its nodes until then'
-          : 'an eviction loses its unsaved work; the annotation inplace.gardener.cloud/do-not-disturb=true on its pods lets it finish',
+          : `an eviction loses its unsaved work; ${members.every(hasOwnMark) ? adviceIfMarked : advice}`,
       job: { name, nodes },
     };
   });

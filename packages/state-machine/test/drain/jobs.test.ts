@@ -27,6 +27,13 @@ describe.each<[string, (pod: Pod) => Pod]>([
       (risk) => risk.kind === kind,
     );
 
+  it.each([
+    [{}, 'the annotation inplace.gardener.cloud/do-not-disturb=true'],
+    [{ 'inplace.gardener.cloud/do-not-disturb': 'true' }, 'set podHoldTimeout'],
+  ])('advises a job with the annotations %j: %s', (annotations, advice) => {
+    expect(check('RUNNING_JOB', [worker('a', 'Job', 'etl', { metadata: { annotations } })])[0]?.help).toContain(advice);
+  });
+
   const jobSet = labelled({ 'jobset.sigs.k8s.io/jobset-name': 'llm' });
   const mpi = labelled({ 'training.kubeflow.org/job-name': 'mpi' });
   const group = (index: string) =>
