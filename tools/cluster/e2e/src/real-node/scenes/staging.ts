@@ -47,8 +47,10 @@ export const staging: Scene = async (stage) => {
   registry.tag('busybox:1', 'sandbox:2');
   const first = registry.requests.length;
   const tool = { path: '/opt/bin/tool', content: { imageRef: { image: `${imageRegistry}/tool:2`, filePathInImage: '/bin/busybox' } } };
+  // The registries stay: if they changed, a failed download would count as skipped.
+  const containerd = { ...stage.state().containerd, sandboxImage: `${imageRegistry}/sandbox:2` };
   // As in Gardener, the agents have the config before the rollout begins.
-  await stage.configure({ os, kubelet, files: [tool], containerd: { sandboxImage: `${imageRegistry}/sandbox:2` } });
+  await stage.configure({ os, kubelet, files: [tool], containerd });
   await stage.until('the agent has seen the config', async () => stagingOf(await getNode(stage)).report !== undefined);
   await stage.update({});
   await reports(stage, 'the Node names the image that is missing', 'failed');
