@@ -5,7 +5,7 @@ import { hasSoaked, type RolloutProgress, type Track } from '../progress.js';
 import type { NodeProgress, StartContext, Verdict } from '../start-types.js';
 import { baselineOf, differences, notReady } from './baseline.js';
 import { type Canary, canaryProblem, isActive, isBroken, lastingNameOf } from './pods.js';
-import { checkedBack, heldBack, type Outcome, verdictAt } from './verdicts.js';
+import { checkedBack, heldBack, type Outcome, probesAfter, verdictAt } from './verdicts.js';
 
 /** What the tracks may take of the 256 KiB that an object's annotations have. That is about 400 nodes. */
 const maximumCharacters = 60_000;
@@ -100,7 +100,10 @@ function follow(context: StartContext, progress: RolloutProgress, track: Track):
   const unchecked = state === 'back' || state === 'unhealthy' ? undefined : checkedBack(context, track, present);
   if (unchecked !== undefined) return unchecked;
   const isCanary = progress.canaries.includes(name);
-  const isUnhealthy = isCanary ? canaryProblem(canaryOf(context, progress, track), context.time) !== undefined : !isReady(found.node);
+  const isUnhealthy = isCanary
+    ? canaryProblem(canaryOf(context, progress, track), context.time) !== undefined ||
+      probesAfter(context, track).some((probe) => probe.state === 'failed')
+    : !isReady(found.node);
   return [{ ...present, state: isUnhealthy ? 'unhealthy' : 'back' }];
 }
 

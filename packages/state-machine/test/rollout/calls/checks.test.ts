@@ -116,6 +116,15 @@ describe.each(planners)('under %s', (_, Rollout) => {
     expect(pool.started.length === 1 ? 'never' : pool.minute).toBe(end);
   });
 
+  it('a canary that is removed while it fails a check counts as lost', () => {
+    const { pool, caller } = start(checked('after', soaked));
+    pool.update(first);
+    caller.respond = () => false;
+    caller.watch(2);
+    pool.scaleDown(first);
+    expect([caller.watch(2), pool.said()]).toEqual([1, expect.stringContaining('NODE_LOST')]);
+  });
+
   it.each([false, undefined])('after the soak, a canary whose check answers %p holds back new starts', (isOk) => {
     const { pool, caller } = start(checked('after', soaked));
     pool.update(first);
