@@ -10,7 +10,8 @@ const script = (name, ...args) => node([inRoot('scripts', name), ...args]);
 const checks = [
   ['format', () => node([bin('oxfmt/bin/oxfmt'), '--check', '.'])],
   ['lint', () => node([bin('oxlint/bin/oxlint')])],
-  ['floors', () => node([inRoot('tools/checks/floors/dist/main.js'), '--check'])],
+  ['floors', () => node([inRoot('tools/checks/floors/dist/main.js')])],
+  ['knip', () => node([bin('knip/bin/knip.js'), '--no-progress'])],
   ['generated files', () => script('check-generated.mjs')],
   ['public API', () => node([inRoot('tools/checks/public-api/dist/main.js')])],
   ['lists of suites', () => script('suites/tables.mjs', '--check')],

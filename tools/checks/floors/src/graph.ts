@@ -1,5 +1,7 @@
-import { plan, type Name, type Room } from './plan.js';
-import { ours, type Package } from './read-package.js';
+import { ours, plan, type Name, type Room } from './plan.js';
+import type { Package } from './workspaces.js';
+
+type Node = Pick<Package, 'name' | 'dependencies'>;
 
 const floors: readonly (readonly [Room['floor'], string])[] = [
   ['3', 'floor 3: command line'],
@@ -11,7 +13,7 @@ const floors: readonly (readonly [Room['floor'], string])[] = [
 ];
 
 /** The packages and what they depend on, as a Mermaid flowchart with one box per floor. */
-export const mermaid = (packages: readonly Package[]): string => {
+export const mermaid = (packages: readonly Node[]): string => {
   const boxes = floors.map(([floor, title]) => {
     const names = packages.map(({ name }) => name).filter((name) => plan[name]?.floor === floor);
     return [`  subgraph floor-${floor}["${title}"]`, ...names.map((name) => `    ${name}`), '  end'].join('\n');
@@ -21,10 +23,10 @@ export const mermaid = (packages: readonly Package[]): string => {
 };
 
 /** Edges that another edge does not already imply: `cli → validation → api` needs no `cli → api` to be read. */
-const direct = (packages: readonly Package[], targets: readonly Name[]): readonly Name[] =>
+const direct = (packages: readonly Node[], targets: readonly Name[]): readonly Name[] =>
   targets.filter((target) => !targets.some((other) => other !== target && reaches(other, target, packages))).sort();
 
-const reaches = (from: Name, target: Name, packages: readonly Package[]): boolean => {
+const reaches = (from: Name, target: Name, packages: readonly Node[]): boolean => {
   const next = ours(packages.find(({ name }) => name === from)?.dependencies ?? []);
   return next.some((name) => name === target || reaches(name, target, packages));
 };
