@@ -10,7 +10,7 @@ export interface Effort {
 }
 
 // Keeps results reachable, so that no measured work is optimised away.
-let sink: unknown;
+let _sink: unknown;
 
 /**
  * Measures both sides in turn and compares the best of each: whatever else the machine does only ever makes a round
@@ -51,7 +51,7 @@ const once = (work: () => unknown, ms: number): number => {
   let batch = 1;
   let elapsed = 0;
   while (elapsed < ms) {
-    for (let index = 0; index < batch; index += 1) sink = work();
+    for (let index = 0; index < batch; index += 1) _sink = work();
     calls += batch;
     elapsed = performance.now() - begun;
     // Ask for the time rarely where one call is short.
@@ -62,5 +62,3 @@ const once = (work: () => unknown, ms: number): number => {
 };
 
 const rounded = (value: number): number => Number(value.toPrecision(4));
-
-export const lastResult = (): unknown => sink;

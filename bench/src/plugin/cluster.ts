@@ -4,7 +4,8 @@ import { nodeAt, podAt } from '../informer/objects.js';
 
 // A cluster whose objects compress about as well as real ones. A pod has 8 kB, five pods are a Deployment, and every tenth has a budget.
 
-export const [replicas, podsPerNode, namespaces] = [5, 30, 40];
+export const podsPerNode = 30;
+const [replicas, namespaces] = [5, 40];
 
 const hashOf = (text: string): string => `f${createHash('sha256').update(text).digest('hex').slice(1)}`;
 

@@ -2,7 +2,7 @@ import { isKubeError, type KubeClient, type KubeObject, keyOf, listAll } from '@
 import { fullName, served, type SourceName, type Sources, trimmed } from './sources.js';
 
 /** The objects of one kind, by `namespace/name` or `name`. */
-export interface Lookup<T> {
+interface Lookup<T> {
   get(key: string): T | undefined;
   values(): Iterable<T>;
 }

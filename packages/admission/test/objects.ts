@@ -45,7 +45,7 @@ export const shoot = (kubernetes: string, image: string): Shoot => ({
   },
 });
 
-export const request = (facts: Partial<AdmissionRequest>): AdmissionRequest => ({
+const request = (facts: Partial<AdmissionRequest>): AdmissionRequest => ({
   uid: 'request-1',
   operation: 'UPDATE',
   resource: { group: 'core.gardener.cloud', version: 'v1beta1', resource: 'shoots' },

@@ -4,7 +4,7 @@ import { type Given, type Outcome, runCommand } from './run-command.js';
 const folder = join(import.meta.dirname, 'fixtures/');
 
 /** Path of a file that comes with the tests. */
-export const fixture = (name: string): string => `${folder}${name}`;
+const fixture = (name: string): string => `${folder}${name}`;
 
 /** Runs the program where the fixtures are: words that end in .yaml name them, and outputs do too. */
 export async function withFixtures(words: readonly string[], given?: Given): Promise<Outcome> {

@@ -51,7 +51,7 @@ export interface VirtualPool {
   stop(): Promise<void>;
 }
 
-export interface ControllerProcess {
+interface ControllerProcess {
   readonly ended: Promise<void>;
   stop(): Promise<void>;
 }

@@ -1,4 +1,4 @@
-import type { Result, Shoot, ShootWorker, UpdateStrategy } from '@gardener-inplace/api';
+import type { Result, Shoot, ShootWorker } from '@gardener-inplace/api';
 
 /** A pool that is updated in place by the controller, unless said otherwise. */
 export const poolWith = (change: Partial<ShootWorker> = {}): ShootWorker => ({
@@ -51,8 +51,6 @@ export const pendingStatus = (pending: { readonly auto?: readonly string[]; read
     },
   },
 });
-
-export const strategies: readonly UpdateStrategy[] = ['AutoRollingUpdate', 'AutoInPlaceUpdate', 'ManualInPlaceUpdate'];
 
 /** The value of a result that the test relies on. */
 export function valueOf<T>(result: Result<T>): T {

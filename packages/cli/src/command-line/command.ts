@@ -11,7 +11,7 @@ export interface Call extends RunOptions {
 }
 
 /** Runs a command; resolves to its exit code, 0 when nothing is returned. Trouble is thrown as a `Problem`. */
-export type Execute = (call: Call, commands: readonly Command[]) => Promise<number | void>;
+type Execute = (call: Call, commands: readonly Command[]) => Promise<number | void>;
 
 /** A row of the table of commands: what `--help` prints and how the command is found. */
 export interface Command {

@@ -1,7 +1,7 @@
 import type { AccessRule } from '@gardener-inplace/kube-runtime';
 import { conductorLease } from '@gardener-inplace/state-machine';
 
-export const shootInfoReference = { namespace: 'kube-system', name: 'shoot-info' } as const;
+const shootInfoReference = { namespace: 'kube-system', name: 'shoot-info' } as const;
 
 /** What a conductor needs in the whole cluster. `roll` checks these rules, and the manifests grant them. */
 export const clusterRules: readonly AccessRule[] = [

@@ -31,9 +31,6 @@ export function shorten(text: string): string {
   return `${start} [${text.length - start.length - end.length} characters left out] ${end}`;
 }
 
-/** Whether a string needs escapes in JSON or YAML output. */
-export const needsEscaping = (text: string): boolean => text.search(unsafeCharacters) >= 0;
-
 /** For quoted strings of JSON and YAML: the same value, written with escapes. Line breaks are layout there. */
 export const escapedInQuotes = (text: string): string =>
   text.replaceAll(unsafeCharacters, (character) =>

@@ -23,7 +23,7 @@ function inPlaceGate(call: Call): boolean {
   return value === 'true';
 }
 
-export function vocabularyOf(call: Call): Vocabulary {
+function vocabularyOf(call: Call): Vocabulary {
   const { vocabulary = 'shipped' } = call.flags;
   if (vocabulary === 'gep' || vocabulary === 'shipped') return vocabulary;
   throw usage(call, 'vocabulary', vocabulary, 'gep or shipped');

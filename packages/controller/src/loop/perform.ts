@@ -6,7 +6,7 @@ import { find } from './live-nodes.js';
 import type { PoolWrites } from './own-writes.js';
 
 /** The outcome of one write. A refusal ends only its own decision; the pool is then planned again. */
-export type Performed = { readonly done: true } | Refusal;
+type Performed = { readonly done: true } | Refusal;
 
 export interface Refusal {
   readonly done: false;

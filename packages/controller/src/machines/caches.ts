@@ -12,7 +12,7 @@ import type { ClusterCaches } from '../loop/cluster-caches.js';
 import type { Loop } from '../loop/loop.js';
 
 /** An unreadable deployment must still be found in its pool, where it stops all decisions. */
-export interface CachedDeployment extends CheckedObject<MachineDeployment> {
+interface CachedDeployment extends CheckedObject<MachineDeployment> {
   readonly poolName: string;
   readonly poolKey: string;
   readonly isInPlace: boolean;

@@ -35,7 +35,7 @@ export interface NodePoolPlan extends Pick<ConductorPlan, 'state' | 'reliesOn' |
 }
 
 /** What the loop knows beside the objects. */
-export interface PassFacts {
+interface PassFacts {
   readonly now: Date;
   /** No plan has been applied yet. */
   readonly isFirst: boolean;

@@ -25,7 +25,7 @@ export interface NodePoolSource {
 }
 
 /** What is read from the server each time, because the right to watch it cannot be taken for granted. */
-export interface Polled {
+interface Polled {
   readonly lease: KubeObject | undefined;
   readonly shootInfo: ShootInfo;
 }

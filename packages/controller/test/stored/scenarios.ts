@@ -105,7 +105,7 @@ export const isClean = ({ metadata, spec }: Node): boolean =>
     (key) => !/^(node\.machine\.sapcloud\.io|inplace\.gardener\.cloud|cluster-autoscaler)/.test(key) || remains.has(key),
   );
 
-export const isRolledOut = (fleet: Fleet): boolean =>
+const isRolledOut = (fleet: Fleet): boolean =>
   isComplete(fleet) &&
   fleet.deployments().every(({ spec, status }) => status?.updatedReplicas === spec.replicas) &&
   String(classesOf(fleet.machines())) === String(wantedClasses(fleet.deployments())) &&

@@ -1,5 +1,5 @@
 /** What `pnpm kubernetes` reads about a feature from upstream's sources. */
-export interface FeatureFacts {
+interface FeatureFacts {
   readonly name: string;
   readonly gates: readonly string[];
   readonly runtimeFlags: readonly string[];

@@ -60,7 +60,7 @@ const registryOf = (minor: Minor): Registry =>
   );
 
 /** Oldest first. @internal */
-export const knownMinors = Object.keys(minors) as readonly Minor[];
+const knownMinors = Object.keys(minors) as readonly Minor[];
 
 /** @internal */
 export const newestMinor = knownMinors.at(-1)!;

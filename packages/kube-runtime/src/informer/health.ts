@@ -25,7 +25,7 @@ export interface InformerHealth {
   };
 }
 
-export type ServerHealth = Omit<InformerHealth, 'hasSynced' | 'isRunning' | 'objects'>;
+type ServerHealth = Omit<InformerHealth, 'hasSynced' | 'isRunning' | 'objects'>;
 
 export interface HealthTracker {
   started(what: 'list' | 'watch'): void;

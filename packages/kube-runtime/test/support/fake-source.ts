@@ -9,7 +9,7 @@ import {
 } from '../../src/index.js';
 
 /** One watch that a test plays by hand. */
-export interface OpenWatch {
+interface OpenWatch {
   readonly options: WatchOptions;
   send(event: WatchEvent<KubeObject>): void;
   end(): void;

@@ -51,8 +51,6 @@ export async function observe(journal: Journal, ports: Ports, settings: Settings
 
 const secretNameOf = (node: Node | undefined): string | undefined => node?.metadata?.labels?.[marks.nodeAgentSecretName];
 
-export { isBadConfig };
-
 /** The config that a run applies and stores, including the agent's drop-in for containerd. */
 export async function textToApply({ text, config }: Observation, { files, host }: Ports): Promise<Uint8Array | string | undefined> {
   if (config === undefined || isBadConfig(config)) return text;

@@ -1,7 +1,7 @@
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import type { UnitState } from '../ports.js';
 
-export type ProblemCode =
+type ProblemCode =
   | 'UNIT_FAILED'
   | 'UNIT_STARTING'
   | 'UNIT_UNHEALTHY'

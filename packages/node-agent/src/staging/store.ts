@@ -27,7 +27,7 @@ const directory = `${stateDirectory}/staged`;
 /** Outside the directory, so that it goes last. */
 const recordPath = `${stateDirectory}/staged.json`;
 
-export const nothingStaged: Staged = { files: [], images: [] };
+const nothingStaged: Staged = { files: [], images: [] };
 
 export const stagedPath = ({ image, filePathInImage }: FileInImage): string =>
   `${directory}/${createHash('sha256').update(`${image}\0${filePathInImage}`).digest('hex').slice(0, 16)}`;

@@ -21,7 +21,7 @@ export interface Baseline {
 const trackStates = ['updating', 'worse', 'back', 'unhealthy', 'lost', 'lost-later', 'waiting'] as const;
 
 /** A node whose update the rollout has to account for, even if the node disappears. */
-export interface TrackedNode<BaselineType = number> {
+interface TrackedNode<BaselineType = number> {
   readonly name: string;
   readonly uid: string;
   readonly startedAt: string;

@@ -28,7 +28,7 @@ export interface RolloutNode {
 }
 
 /** What a driver may know about a single node. Timeouts override the policy's. */
-export interface NodeSettings {
+interface NodeSettings {
   readonly drainTimeout?: string | undefined;
   readonly updateTimeout?: string | undefined;
   readonly maxEvictRetries?: number | undefined;

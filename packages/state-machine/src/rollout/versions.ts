@@ -10,7 +10,7 @@ export interface NodeVersions {
 }
 
 /** How one version changes in a pool. */
-export interface VersionChange {
+interface VersionChange {
   /** What the nodes that still need the update run. Empty if there are none, or if they do not report it. */
   readonly from: readonly string[];
   /** Absent unless the pool states it, a node is installing it, or all updated nodes agree on it. */

@@ -11,7 +11,7 @@ export interface Place {
 }
 
 /** An object that names an owner. */
-export interface Dependent extends Place {
+interface Dependent extends Place {
   readonly object: KubeObject;
 }
 

@@ -78,7 +78,7 @@ function candidatesAt({ store }: ServerContext, { resource, namespace }: ApiRequ
 }
 
 /** A version from the future cannot be served: this server is behind, says the real one. */
-export function checkVersionReached({ store }: ServerContext, version: string | null): void {
+function checkVersionReached({ store }: ServerContext, version: string | null): void {
   if (!version) return;
   if (!/^\d+$/.test(version)) throw badRequest(`Invalid value: ${JSON.stringify(version)}: invalid resource version`);
   if (Number(version) > store.revision) throw tooLargeResourceVersion(version, store.revision);

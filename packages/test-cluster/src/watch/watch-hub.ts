@@ -5,7 +5,7 @@ import type { StoreEngine } from '../store/store.js';
 import type { Stored } from '../store/stored.js';
 
 /** An open watch, as the cluster's owner sees it. */
-export interface OpenWatch {
+interface OpenWatch {
   readonly resource: ResourceDefinition;
   readonly namespace: string | undefined;
   /** The value that a field must have for anything to match, or undefined. */

@@ -8,7 +8,7 @@ import type { FieldError } from '../rule.js';
 import { completionErrors, gathered, mapPools, withValueAt, type Completion, type CompletionRule, type Sources } from './edits.js';
 
 /** The image a pool ends up with, or why there is none. */
-export type ChosenImage =
+type ChosenImage =
   | { readonly ok: true; readonly name: string; readonly version: string }
   | { readonly ok: false; readonly problem: 'unknown-image' | 'no-image' | 'not-a-number' | 'no-version'; readonly name: string };
 

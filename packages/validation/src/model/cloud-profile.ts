@@ -17,7 +17,7 @@ import { capabilitiesIn, imageArchitectures, type Capabilities } from './machine
 import { lifeCycleDefects, lifeCycleOf, meetsConstraint, type Expirable } from './versions.js';
 
 /** Whether, and from where, an image version can be reached in place. */
-export interface InPlaceSupport {
+interface InPlaceSupport {
   readonly supported: boolean;
   /** Lowest current version from which an update may start; undefined: only new pools may choose this version. */
   readonly minimum: string | undefined;

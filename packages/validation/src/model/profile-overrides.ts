@@ -120,7 +120,7 @@ export interface ProfileState extends InputProblems {
 }
 
 /** A version that the parent has as well, and what this profile said about it before. */
-export interface OverriddenVersion {
+interface OverriddenVersion {
   readonly version: ImageVersion;
   readonly before: ImageVersion | undefined;
 }

@@ -48,7 +48,7 @@ export interface Pool {
 }
 
 /** What a pool inherits. */
-export interface Inherited {
+interface Inherited {
   readonly version: string;
   readonly kubelet: unknown;
 }
@@ -113,7 +113,7 @@ export const allowsSystemComponents = ({ worker }: Pool): boolean =>
 export const zonesOf = (pool: Pool | undefined): readonly string[] => textsOf(memberAt(pool?.worker, 'zones'));
 
 /** Names of the pools whose in-place update is running. */
-export interface PendingPools {
+interface PendingPools {
   readonly auto: readonly string[];
   readonly manual: readonly string[];
 }

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { forbidden, mergeCloudProfile, type Rule, type ShootUpdate } from '../../src/index.js';
 import { shoot, type ShootPart } from '../builders.js';
 
-export const now = '2026-06-01T00:00:00Z';
+const now = '2026-06-01T00:00:00Z';
 const [past, future] = ['2026-01-01T00:00:00Z', '2027-01-01T00:00:00Z'];
 
 /** The first value most of the time, so that many cases have nothing else wrong. */

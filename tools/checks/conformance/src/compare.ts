@@ -30,7 +30,7 @@ export const compareKeys = (
 };
 
 /** Lists the places at which two JSON values differ. */
-export const differences = (expected: unknown, actual: unknown, path: string): readonly string[] => {
+const differences = (expected: unknown, actual: unknown, path: string): readonly string[] => {
   if (Array.isArray(expected) && Array.isArray(actual) && expected.length === actual.length) {
     return expected.flatMap((item, index) => differences(item, actual[index], `${path}[${index}]`));
   }
@@ -42,7 +42,7 @@ export const differences = (expected: unknown, actual: unknown, path: string): r
 };
 
 /** A value on one line, cut where a terminal line would become unreadable. */
-export const compact = (value: unknown): string => {
+const compact = (value: unknown): string => {
   const text = value === undefined ? 'nothing' : (JSON.stringify(value) ?? typeof value);
   return text.length > 240 ? `${text.slice(0, 240)}… (${text.length} characters)` : text;
 };

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-export interface Outcome {
+interface Outcome {
   /** Standard output and standard error, interleaved. */
   readonly output: string;
   /** The exit code; `stopped` after the text of `until` was printed. */

@@ -16,7 +16,7 @@ export function recordIn(lease: World['lease']): StoredRecord {
   return { ...(JSON.parse(progress) as object), ...moreProgress, isEnded: endedAt !== undefined };
 }
 
-export const isInUpdate = ({ stage, isSelected = false }: ModelNode): boolean =>
+const isInUpdate = ({ stage, isSelected = false }: ModelNode): boolean =>
   isSelected || stage === 'draining' || stage === 'failed' || stage === 'returning';
 
 /** Nothing is left to do on the node, and nothing that a conductor wrote is left on it. */

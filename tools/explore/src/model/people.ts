@@ -9,10 +9,10 @@ import type { Change, State, Wanted } from './state.js';
 import type { Deed } from './step.js';
 
 const prefix = 'node.machine.sapcloud.io';
-export const selectedLabel = `${prefix}/selected-for-update`;
-export const candidateLabel = `${prefix}/candidate-for-update`;
+const selectedLabel = `${prefix}/selected-for-update`;
+const candidateLabel = `${prefix}/candidate-for-update`;
 const resultLabels = [`${prefix}/update-result`, `${prefix}/update-failed`, `${prefix}/update-successful`];
-export const ownerAnnotation = 'inplace.gardener.cloud/cordoned-by';
+const ownerAnnotation = 'inplace.gardener.cloud/cordoned-by';
 
 type Edit = readonly [words: string, change: Change];
 

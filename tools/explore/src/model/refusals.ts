@@ -4,7 +4,7 @@ export interface Refusals {
   readonly byPod: Readonly<Record<string, Refusal>>;
 }
 
-export interface Refusal {
+interface Refusal {
   readonly attempts: number;
   /** The time after which the server may be asked again has not come. */
   readonly isTooEarly: boolean;
@@ -12,7 +12,7 @@ export interface Refusal {
 
 const byText = new Map<string, Refusals>();
 
-export function refusalsOf(byPod: Readonly<Record<string, Refusal>>): Refusals {
+function refusalsOf(byPod: Readonly<Record<string, Refusal>>): Refusals {
   const text = JSON.stringify(Object.entries(byPod).sort(([a], [b]) => (a < b ? -1 : 1)));
   const known = byText.get(text) ?? { id: byText.size, byPod };
   byText.set(text, known);

@@ -10,7 +10,7 @@ import { timeOf } from '../store/time.js';
 
 /** What people tell the caller. The record is in another object, so a new target does not make a write of the record fail. */
 export const settingsKey = 'Pool/pool';
-export const recordKey = 'ConfigMap/record';
+const recordKey = 'ConfigMap/record';
 const recordAnnotation = 'inplace.gardener.cloud/pool-record';
 
 /** A node with this label belongs to another pool. */

@@ -35,7 +35,7 @@ export interface KubeconfigUser {
   readonly 'auth-provider'?: unknown;
 }
 
-export interface KubeconfigContext {
+interface KubeconfigContext {
   readonly cluster?: string;
   readonly user?: string;
   readonly namespace?: string;
@@ -133,7 +133,7 @@ const parseYaml = (text: string): Fields => {
 };
 
 /** Merges kubeconfigs as kubectl does: the first entry with a name wins, and so does the first current context. */
-export const mergeKubeconfigs = (configs: readonly Kubeconfig[]): Kubeconfig => {
+const mergeKubeconfigs = (configs: readonly Kubeconfig[]): Kubeconfig => {
   const firstWins = <T>(maps: readonly ReadonlyMap<string, T>[]): ReadonlyMap<string, T> =>
     new Map(maps.toReversed().flatMap((map) => [...map]));
   const current = configs.map((config) => config['current-context']).find((context) => context !== undefined);

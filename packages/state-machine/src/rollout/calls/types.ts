@@ -1,7 +1,7 @@
 import type { Check } from '../../policy/values.js';
 
 /** How the update of a node ended. `cancelled`: it never began, was called off, or the node was set aside or removed. */
-export type CallOutcome = 'updated' | 'failed' | 'cancelled';
+type CallOutcome = 'updated' | 'failed' | 'cancelled';
 
 /**
  * A check or hook whose answer a plan needs. Make the call, and pass its answer to later plans for as long as they list it. Repeat a check,

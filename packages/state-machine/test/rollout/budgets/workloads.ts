@@ -56,7 +56,7 @@ export const budget = ({
 });
 
 /** What a planner makes of a pool whose only node is `node-01`. */
-export interface Verdict {
+interface Verdict {
   readonly starts: boolean;
   readonly detail: string;
   /** Whether the forecast ends with the node updated. */

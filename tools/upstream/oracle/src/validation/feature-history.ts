@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** The Kubernetes minors in which a feature gate, admission plugin or API was added, removed and locked; 0 for none. */
-export interface Feature {
+interface Feature {
   readonly name: string;
   readonly added: number;
   readonly removed: number;
@@ -49,7 +49,7 @@ export function readFeatureHistory(): FeatureHistory {
 }
 
 /** A pool may be three minors behind its control plane. */
-export const knownMinors = ({ minors }: FeatureHistory) => ({ oldest: Math.min(...minors) - 3, newest: Math.max(...minors) });
+const knownMinors = ({ minors }: FeatureHistory) => ({ oldest: Math.min(...minors) - 3, newest: Math.max(...minors) });
 
 /** One row for all names with the same history. Names that every known minor accepts with any value are left out. */
 function rowsOf(features: readonly Feature[], oldest: number): readonly string[] {

@@ -11,7 +11,7 @@ export const strategy = (random: Random): string | undefined =>
 
 const bounds: readonly unknown[] = [0, 1, 2, '0%', '25%', '100%', '101%', '1', '-1%', -1, 'x', '5.5%', '%'];
 
-export const bound = (random: Random): unknown => random.pick(bounds);
+const bound = (random: Random): unknown => random.pick(bounds);
 
 /** Bounds that fit the strategy, nearly always. */
 export const boundsFor = (name: unknown, random: Random): Json => {

@@ -46,7 +46,7 @@ function perform(world: Rehearsal, write: Write, done: Write[]): boolean {
   return isDone;
 }
 
-export const isClaimed = ({ metadata }: Node): boolean => metadata?.annotations?.[marks.target] !== undefined;
+const isClaimed = ({ metadata }: Node): boolean => metadata?.annotations?.[marks.target] !== undefined;
 
 const claimedIn = ({ nodes }: PoolSnapshot): readonly string[] => nodes.filter(isClaimed).map(({ metadata }) => metadata?.name ?? '');
 

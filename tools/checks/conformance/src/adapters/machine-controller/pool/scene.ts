@@ -50,7 +50,7 @@ function setOf(form: SetForm, index: number, all: readonly SetForm[]): MachineSe
   };
 }
 
-export function machineOf(form: MachineForm, set: MachineSet): Machine {
+function machineOf(form: MachineForm, set: MachineSet): Machine {
   const { phase = 'Running', conditions, phaseAgeSeconds = 0, preserveExpiresInSeconds, lastOperation } = form.status ?? {};
   const { name, uid } = set.metadata ?? {};
   const createdAt = form.creationTimestamp ?? (form.ageSeconds === undefined ? undefined : ago(form.ageSeconds));
@@ -81,7 +81,7 @@ export function machineOf(form: MachineForm, set: MachineSet): Machine {
 }
 
 /** The hash of the wanted template: that of the set with role `new`, where one stands. */
-export const targetOf = ({ deployments: [deployment], machineSets }: PoolSnapshot): string =>
+const targetOf = ({ deployments: [deployment], machineSets }: PoolSnapshot): string =>
   machineSets.find(({ spec }) => spec.template?.spec.class.name === 'wanted')?.metadata?.labels?.[marks.templateHash] ??
   templateHashOf(deployment!);
 
