@@ -108,9 +108,9 @@ importers:
       '@gardener-inplace-tools/agent-binary':
         specifier: workspace:^
         version: link:../tools/generate/agent-binary
-      '@gardener-inplace-tools/control-plane':
+      '@gardener-inplace-tools/cluster':
         specifier: workspace:^
-        version: link:../tools/cluster/control-plane
+        version: link:../tools/cluster
       '@gardener-inplace-tools/oracle':
         specifier: workspace:^
         version: link:../tools/upstream/oracle
@@ -180,9 +180,9 @@ importers:
 
   examples/playground:
     dependencies:
-      '@gardener-inplace-examples/quickstart':
+      '@gardener-inplace-tools/cluster':
         specifier: workspace:^
-        version: link:../quickstart
+        version: link:../../tools/cluster
       '@gardener-inplace/api':
         specifier: workspace:^
         version: link:../../packages/api
@@ -201,27 +201,18 @@ importers:
 
   examples/quickstart:
     dependencies:
-      '@gardener-inplace/admission':
+      '@gardener-inplace-tools/cluster':
         specifier: workspace:^
-        version: link:../../packages/admission
+        version: link:../../tools/cluster
       '@gardener-inplace/api':
         specifier: workspace:^
         version: link:../../packages/api
       '@gardener-inplace/cli':
         specifier: workspace:^
         version: link:../../packages/cli
-      '@gardener-inplace/controller':
-        specifier: workspace:^
-        version: link:../../packages/controller
-      '@gardener-inplace/declared-features':
-        specifier: workspace:^
-        version: link:../../packages/declared-features
       '@gardener-inplace/kube-runtime':
         specifier: workspace:^
         version: link:../../packages/kube-runtime
-      '@gardener-inplace/node-agent':
-        specifier: workspace:^
-        version: link:../../packages/node-agent
       '@gardener-inplace/simulation':
         specifier: workspace:^
         version: link:../../packages/simulation
@@ -237,12 +228,6 @@ importers:
       '@gardener-inplace/worker-pool':
         specifier: workspace:^
         version: link:../../packages/worker-pool
-      '@peculiar/x509':
-        specifier: ^2.2.0
-        version: 2.2.0
-      reflect-metadata:
-        specifier: ^0.2.2
-        version: 0.2.2
       yaml:
         specifier: ^2.9.1
         version: 2.9.1
@@ -507,39 +492,6 @@ importers:
         specifier: ^8.20.0
         version: 8.20.0
 
-  tools/checks/browser:
-    dependencies:
-      '@gardener-inplace-examples/dashboard':
-        specifier: workspace:^
-        version: link:../../../examples/dashboard
-      '@gardener-inplace/admission-handlers':
-        specifier: workspace:^
-        version: link:../../../packages/admission-handlers
-      '@gardener-inplace/api':
-        specifier: workspace:^
-        version: link:../../../packages/api
-      '@gardener-inplace/cli':
-        specifier: workspace:^
-        version: link:../../../packages/cli
-      '@gardener-inplace/declared-features':
-        specifier: workspace:^
-        version: link:../../../packages/declared-features
-      '@gardener-inplace/state-machine':
-        specifier: workspace:^
-        version: link:../../../packages/state-machine
-      '@gardener-inplace/validation':
-        specifier: workspace:^
-        version: link:../../../packages/validation
-      '@gardener-inplace/worker-pool':
-        specifier: workspace:^
-        version: link:../../../packages/worker-pool
-      esbuild:
-        specifier: 0.27.7
-        version: 0.27.7
-      playwright-core:
-        specifier: 1.65.1
-        version: 1.65.1
-
   tools/checks/conformance:
     dependencies:
       '@gardener-inplace/admission':
@@ -594,9 +546,9 @@ importers:
       '@gardener-inplace-examples/playground':
         specifier: workspace:^
         version: link:../../../examples/playground
-      '@gardener-inplace-tools/control-plane':
+      '@gardener-inplace-tools/cluster':
         specifier: workspace:^
-        version: link:../../cluster/control-plane
+        version: link:../../cluster
       '@types/markdown-it':
         specifier: ^14.1.2
         version: 14.2.0
@@ -625,168 +577,47 @@ importers:
         specifier: ^2.9.1
         version: 2.9.1
 
-  tools/cluster/agent-crashes:
+  tools/cluster:
     dependencies:
+      '@gardener-inplace/admission':
+        specifier: workspace:^
+        version: link:../../packages/admission
       '@gardener-inplace/api':
         specifier: workspace:^
-        version: link:../../../packages/api
+        version: link:../../packages/api
+      '@gardener-inplace/cli':
+        specifier: workspace:^
+        version: link:../../packages/cli
+      '@gardener-inplace/controller':
+        specifier: workspace:^
+        version: link:../../packages/controller
+      '@gardener-inplace/kube-runtime':
+        specifier: workspace:^
+        version: link:../../packages/kube-runtime
       '@gardener-inplace/node-agent':
         specifier: workspace:^
-        version: link:../../../packages/node-agent
+        version: link:../../packages/node-agent
+      '@gardener-inplace/simulation':
+        specifier: workspace:^
+        version: link:../../packages/simulation
+      '@gardener-inplace/state-machine':
+        specifier: workspace:^
+        version: link:../../packages/state-machine
       '@gardener-inplace/test-cluster':
         specifier: workspace:^
-        version: link:../../../packages/test-cluster
+        version: link:../../packages/test-cluster
+      '@gardener-inplace/validation':
+        specifier: workspace:^
+        version: link:../../packages/validation
       '@gardener-inplace/worker-pool':
         specifier: workspace:^
-        version: link:../../../packages/worker-pool
-      esbuild:
-        specifier: 0.27.7
-        version: 0.27.7
-
-  tools/cluster/control-plane:
-    dependencies:
+        version: link:../../packages/worker-pool
       '@peculiar/x509':
         specifier: ^2.2.0
         version: 2.2.0
       reflect-metadata:
         specifier: ^0.2.2
         version: 0.2.2
-      yaml:
-        specifier: ^2.9.1
-        version: 2.9.1
-
-  tools/cluster/e2e:
-    dependencies:
-      '@gardener-inplace-examples/custom-controller':
-        specifier: workspace:^
-        version: link:../../../examples/custom-controller
-      '@gardener-inplace-examples/quickstart':
-        specifier: workspace:^
-        version: link:../../../examples/quickstart
-      '@gardener-inplace-tools/agent-binary':
-        specifier: workspace:^
-        version: link:../../generate/agent-binary
-      '@gardener-inplace-tools/control-plane':
-        specifier: workspace:^
-        version: link:../control-plane
-      '@gardener-inplace-tools/oracle':
-        specifier: workspace:^
-        version: link:../../upstream/oracle
-      '@gardener-inplace/admission':
-        specifier: workspace:^
-        version: link:../../../packages/admission
-      '@gardener-inplace/api':
-        specifier: workspace:^
-        version: link:../../../packages/api
-      '@gardener-inplace/controller':
-        specifier: workspace:^
-        version: link:../../../packages/controller
-      '@gardener-inplace/declared-features':
-        specifier: workspace:^
-        version: link:../../../packages/declared-features
-      '@gardener-inplace/kube-runtime':
-        specifier: workspace:^
-        version: link:../../../packages/kube-runtime
-      '@gardener-inplace/node-agent':
-        specifier: workspace:^
-        version: link:../../../packages/node-agent
-      '@gardener-inplace/simulation':
-        specifier: workspace:^
-        version: link:../../../packages/simulation
-      '@gardener-inplace/state-machine':
-        specifier: workspace:^
-        version: link:../../../packages/state-machine
-      '@gardener-inplace/worker-pool':
-        specifier: workspace:^
-        version: link:../../../packages/worker-pool
-      yaml:
-        specifier: ^2.9.1
-        version: 2.9.1
-    devDependencies:
-      '@gardener-inplace/test-cluster':
-        specifier: workspace:^
-        version: link:../../../packages/test-cluster
-
-  tools/cluster/interop:
-    dependencies:
-      '@gardener-inplace-examples/quickstart':
-        specifier: workspace:^
-        version: link:../../../examples/quickstart
-      '@gardener-inplace-tools/control-plane':
-        specifier: workspace:^
-        version: link:../control-plane
-      '@gardener-inplace-tools/e2e':
-        specifier: workspace:^
-        version: link:../e2e
-      '@gardener-inplace-tools/oracle':
-        specifier: workspace:^
-        version: link:../../upstream/oracle
-      '@gardener-inplace/admission':
-        specifier: workspace:^
-        version: link:../../../packages/admission
-      '@gardener-inplace/api':
-        specifier: workspace:^
-        version: link:../../../packages/api
-      '@gardener-inplace/cli':
-        specifier: workspace:^
-        version: link:../../../packages/cli
-      '@gardener-inplace/controller':
-        specifier: workspace:^
-        version: link:../../../packages/controller
-      '@gardener-inplace/declared-features':
-        specifier: workspace:^
-        version: link:../../../packages/declared-features
-      '@gardener-inplace/kube-runtime':
-        specifier: workspace:^
-        version: link:../../../packages/kube-runtime
-      '@gardener-inplace/node-agent':
-        specifier: workspace:^
-        version: link:../../../packages/node-agent
-      '@gardener-inplace/simulation':
-        specifier: workspace:^
-        version: link:../../../packages/simulation
-      '@gardener-inplace/state-machine':
-        specifier: workspace:^
-        version: link:../../../packages/state-machine
-      '@gardener-inplace/test-cluster':
-        specifier: workspace:^
-        version: link:../../../packages/test-cluster
-      '@gardener-inplace/worker-pool':
-        specifier: workspace:^
-        version: link:../../../packages/worker-pool
-      smol-toml:
-        specifier: ^1.9.1
-        version: 1.9.1
-      yaml:
-        specifier: ^2.9.1
-        version: 2.9.1
-
-  tools/cluster/server-conformance:
-    dependencies:
-      '@gardener-inplace-tools/control-plane':
-        specifier: workspace:^
-        version: link:../control-plane
-      '@gardener-inplace/api':
-        specifier: workspace:^
-        version: link:../../../packages/api
-      '@gardener-inplace/controller':
-        specifier: workspace:^
-        version: link:../../../packages/controller
-      '@gardener-inplace/kube-runtime':
-        specifier: workspace:^
-        version: link:../../../packages/kube-runtime
-      '@gardener-inplace/simulation':
-        specifier: workspace:^
-        version: link:../../../packages/simulation
-      '@gardener-inplace/state-machine':
-        specifier: workspace:^
-        version: link:../../../packages/state-machine
-      '@gardener-inplace/test-cluster':
-        specifier: workspace:^
-        version: link:../../../packages/test-cluster
-      '@gardener-inplace/worker-pool':
-        specifier: workspace:^
-        version: link:../../../packages/worker-pool
       yaml:
         specifier: ^2.9.1
         version: 2.9.1
@@ -880,6 +711,75 @@ importers:
       '@gardener-inplace/state-machine':
         specifier: workspace:^
         version: link:../../../packages/state-machine
+
+  tools/suites:
+    dependencies:
+      '@gardener-inplace-examples/custom-controller':
+        specifier: workspace:^
+        version: link:../../examples/custom-controller
+      '@gardener-inplace-examples/dashboard':
+        specifier: workspace:^
+        version: link:../../examples/dashboard
+      '@gardener-inplace-tools/agent-binary':
+        specifier: workspace:^
+        version: link:../generate/agent-binary
+      '@gardener-inplace-tools/cluster':
+        specifier: workspace:^
+        version: link:../cluster
+      '@gardener-inplace-tools/oracle':
+        specifier: workspace:^
+        version: link:../upstream/oracle
+      '@gardener-inplace/admission':
+        specifier: workspace:^
+        version: link:../../packages/admission
+      '@gardener-inplace/admission-handlers':
+        specifier: workspace:^
+        version: link:../../packages/admission-handlers
+      '@gardener-inplace/api':
+        specifier: workspace:^
+        version: link:../../packages/api
+      '@gardener-inplace/cli':
+        specifier: workspace:^
+        version: link:../../packages/cli
+      '@gardener-inplace/controller':
+        specifier: workspace:^
+        version: link:../../packages/controller
+      '@gardener-inplace/declared-features':
+        specifier: workspace:^
+        version: link:../../packages/declared-features
+      '@gardener-inplace/kube-runtime':
+        specifier: workspace:^
+        version: link:../../packages/kube-runtime
+      '@gardener-inplace/node-agent':
+        specifier: workspace:^
+        version: link:../../packages/node-agent
+      '@gardener-inplace/simulation':
+        specifier: workspace:^
+        version: link:../../packages/simulation
+      '@gardener-inplace/state-machine':
+        specifier: workspace:^
+        version: link:../../packages/state-machine
+      '@gardener-inplace/test-cluster':
+        specifier: workspace:^
+        version: link:../../packages/test-cluster
+      '@gardener-inplace/validation':
+        specifier: workspace:^
+        version: link:../../packages/validation
+      '@gardener-inplace/worker-pool':
+        specifier: workspace:^
+        version: link:../../packages/worker-pool
+      esbuild:
+        specifier: 0.27.7
+        version: 0.27.7
+      playwright-core:
+        specifier: 1.65.1
+        version: 1.65.1
+      smol-toml:
+        specifier: ^1.9.1
+        version: 1.9.1
+      yaml:
+        specifier: ^2.9.1
+        version: 2.9.1
 
   tools/upstream/oracle:
     dependencies:

@@ -2,7 +2,8 @@ packages:
   - packages/*
   - examples/*
   - tools/checks/*
-  - tools/cluster/*
+  - tools/cluster
+  - tools/suites
   - tools/explore
   - tools/generate/*
   - tools/upstream/*

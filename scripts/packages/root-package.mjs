@@ -6,6 +6,7 @@ import { inlinedIn } from './inlined.mjs';
 import { published } from './pack.mjs';
 
 const quickstart = inRoot('examples/quickstart');
+const cluster = inRoot('tools/cluster');
 
 /** Written last, so that an interrupted build is started again. */
 const mainProgram = inRoot('dist/gardener-inplace.js');
@@ -13,7 +14,7 @@ const mainProgram = inRoot('dist/gardener-inplace.js');
 export const isAssembled = () => existsSync(mainProgram);
 
 /**
- * Compiles the quickstart into a folder, next to its manifests and scripts. It imports our packages by name.
+ * Bundles the quickstart and its landscape into a folder, next to its manifests and scripts. It imports the published packages by name.
  * @param {string} folder
  * @returns {Promise<string>} the file to run
  */
@@ -21,7 +22,24 @@ export const copyQuickstart = async (folder) => {
   const { build } = await import('esbuild');
   for (const name of readdirSync(quickstart).filter((each) => !/^(\.|tsconfig|(src|test|dist|node_modules)$)/.test(each)))
     cpSync(join(quickstart, name), join(folder, name), { recursive: true });
-  await build({ entryPoints: [join(quickstart, 'src/**/*.ts')], outdir: join(folder, 'dist'), target: 'node20', logLevel: 'error' });
+  cpSync(join(cluster, 'machine'), join(folder, 'machine'), { recursive: true });
+  // An installation from a git URL has no workspace that would link the private package.
+  const { name, exports } = readJson(join(cluster, 'package.json'));
+  const alias = Object.entries(exports).map(([entry, files]) => [
+    posix.join(name, entry),
+    join(cluster, files['@gardener-inplace/source']),
+  ]);
+  await build({
+    entryPoints: [join(quickstart, 'src/main.ts')],
+    outdir: join(folder, 'dist'),
+    alias: Object.fromEntries(alias),
+    bundle: true,
+    packages: 'external',
+    platform: 'node',
+    format: 'esm',
+    target: 'node20',
+    logLevel: 'error',
+  });
   return join(folder, 'dist/main.js');
 };
 
@@ -49,7 +67,7 @@ export const checkRootDependencies = () => {
   // What a package inlines is needed to build it.
   const withInlined = ({ folder, manifest }) =>
     inlinedIn(folder).length === 0 ? manifest : { ...manifest, dependencies: { ...manifest.dependencies, ...manifest.devDependencies } };
-  const needed = [...published().map(withInlined), readJson(join(quickstart, 'package.json'))]
+  const needed = [...published().map(withInlined), ...[quickstart, cluster].map((folder) => readJson(join(folder, 'package.json')))]
     .flatMap(({ name: user, dependencies = {} }) => Object.entries(dependencies).map(([name, range]) => ({ user, name, range })))
     .filter(({ range }) => !range.startsWith('workspace:'));
   return [

@@ -35,7 +35,7 @@ const provideProgram = async (program) => {
     const go = (await import('../../tools/cluster/control-plane/dist/assets/provide-go.js')).provideGo(console.log);
     return go.ok ? undefined : go.reason;
   }
-  const found = (await import('../../tools/checks/browser/dist/chromium.js')).findChromium({ install: true });
+  const found = (await import('../../tools/suites/dist/browser/chromium.js')).findChromium({ install: true });
   return 'missing' in found ? found.missing : undefined;
 };
 

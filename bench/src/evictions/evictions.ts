@@ -1,4 +1,4 @@
-import { findControlPlane, startControlPlane } from '@gardener-inplace-tools/control-plane';
+import { findControlPlane, startControlPlane } from '@gardener-inplace-tools/cluster/control-plane';
 import { createKubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
 import { startScheduler, startWorkloads } from '@gardener-inplace/simulation';
 import { startTestCluster } from '@gardener-inplace/test-cluster';

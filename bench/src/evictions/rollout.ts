@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '@gardener-inplace-tools/cluster/until';
 import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { isReady, nameOf } from '@gardener-inplace/api/helpers';
 import { runNodeRollout } from '@gardener-inplace/controller';
@@ -60,12 +60,8 @@ export async function evictionsPerPod(client: KubeClient, pool: string, variant:
   const kubelets = startKubelets({ client, log: silentLogger, leases: 'none', ...delays }, signal);
   const running: Promise<unknown>[] = [kubelets.stopped, nodes.start(signal), pods.start(signal)];
   const deadline = Date.now() + limitMilliseconds;
-  const until = async (isOver: () => boolean | Promise<boolean>): Promise<void> => {
-    while (!(await isOver())) {
-      if (Date.now() > deadline) throw new Error(`the rollout of ${pool} did not end in time`);
-      await sleep(100);
-    }
-  };
+  const waitOn = (isOver: () => boolean | Promise<boolean>): Promise<void> =>
+    until(`the rollout of ${pool}`, isOver, { seconds: (deadline - Date.now()) / 1_000, pauseMilliseconds: 100 });
   const areRunning = (away?: Node): boolean =>
     pods.list().filter(({ spec, status }) => status?.phase === 'Running' && spec?.nodeName !== away?.metadata?.name).length === podCount;
   let evictions = 0;
@@ -75,15 +71,15 @@ export async function evictionsPerPod(client: KubeClient, pool: string, variant:
     for (let index = 0; index < size.nodes; index += 1)
       kubelets.join(nodeOf(pool, index, variant), memoryHost({ osImage: 'Garden Linux 1592.4.0', kubeletVersion: '1.36.2' }));
     const isOpen = (node: Node): boolean => isReady(node) && !node.spec?.taints?.some(({ effect }) => effect === 'NoSchedule');
-    await until(() => nodes.list().filter(isOpen).length === size.nodes);
+    await waitOn(() => nodes.list().filter(isOpen).length === size.nodes);
     for (const deployment of deployments) await client.create(resources.deployments, deployment);
-    await until(() => areRunning());
+    await waitOn(() => areRunning());
     let isComplete = false;
     const lease = { namespace: 'default', name: pool };
     running.push(
       runNodeRollout({ client, labels: { pool }, lease, target: 'v2', isFinal: (plan) => (isComplete = plan.isComplete) }, signal),
     );
-    await until(async () => {
+    await waitOn(async () => {
       const drained = nodes.list().find((node) => decodeNode(node).phase === 'Ready');
       // A reboot takes longer than scheduling, so a node returns only once its pods run elsewhere.
       if (drained !== undefined && areRunning(drained)) await update(client, drained, variant);

@@ -1,7 +1,13 @@
-import { createRequire } from 'node:module';
-import { dirname } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
-import { createWorkloads, type Manifests, readManifests, technicalID, wanted, withVersions } from '@gardener-inplace-examples/quickstart';
+import {
+  createWorkloads,
+  type Manifests,
+  readManifests,
+  sampleManifests,
+  technicalID,
+  wanted,
+  withVersions,
+} from '@gardener-inplace-tools/cluster';
+import { until } from '@gardener-inplace-tools/cluster/until';
 import { marks, type Node, type Pod, resources, type Shoot } from '@gardener-inplace/api';
 import { runPoolController } from '@gardener-inplace/controller';
 import { createKubeClient, createLogger, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
@@ -28,8 +34,7 @@ const log = createLogger({ level: 'error' });
  * the manual pool wait to be selected.
  */
 export async function startPlayground({ nodesOnly, noController }: PlaygroundOptions): Promise<Playground> {
-  const quickstart = createRequire(import.meta.url).resolve('@gardener-inplace-examples/quickstart/package.json');
-  const manifests = await readManifests(dirname(quickstart));
+  const manifests = await readManifests(sampleManifests);
   const cluster = await startTestCluster();
   const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'playground', fieldManager: 'playground' });
   const stopping = new AbortController();
@@ -93,13 +98,7 @@ function hostFor(node: Node, { spec }: Shoot): simulation.MemoryHost {
 }
 
 async function beginUpdate({ store }: TestCluster, client: KubeClient, manifests: Manifests, signal: AbortSignal): Promise<void> {
-  const until = async (what: string, holds: () => boolean): Promise<void> => {
-    const deadline = Date.now() + 120_000;
-    while (!holds()) {
-      if (Date.now() > deadline) throw new Error(`The playground timed out waiting for ${what}`);
-      await setTimeout(100, undefined, { signal });
-    }
-  };
+  const patience = { seconds: 120, pauseMilliseconds: 100, signal };
   const shoots = () => store.list(resources.shoots) as unknown as readonly Shoot[];
   const nodes = () => store.list(resources.nodes) as readonly Node[];
   const pods = () => store.list(resources.pods) as readonly Pod[];
@@ -107,12 +106,12 @@ async function beginUpdate({ store }: TestCluster, client: KubeClient, manifests
 
   await client.create<KubeObject>(resources.cloudProfiles, manifests.cloudProfile);
   await client.create(resources.shoots, manifests.shoot);
-  await until('the nodes', () => shoots()[0]?.status?.lastOperation?.state === 'Succeeded');
+  await until('the nodes', () => shoots()[0]?.status?.lastOperation?.state === 'Succeeded', patience);
   await createWorkloads(manifests, client);
-  await until('the pods', podsRun);
+  await until('the pods', podsRun, patience);
   const { metadata: { name = '', namespace = '' } = {}, spec } = withVersions(manifests.shoot, wanted);
   await client.patch(resources.shoots, { name, namespace }, { type: 'merge', body: { spec } });
-  await until('the automatic pool', () => nodes().every(isAtRest) && podsRun());
+  await until('the automatic pool', () => nodes().every(isAtRest) && podsRun(), patience);
 }
 
 function isAtRest({ metadata, status }: Node): boolean {

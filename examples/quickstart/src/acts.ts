@@ -4,14 +4,14 @@ import type { Observer, Workload } from '@gardener-inplace/simulation';
 import type { TestCluster } from '@gardener-inplace/test-cluster';
 import { planUpdatePath } from '@gardener-inplace/validation';
 import { reviewShoot } from '@gardener-inplace/worker-pool';
-import { createWorkloads, type Landscape, technicalID } from './landscape.js';
-import { automatic, manual, poolsOf, restartAfter } from './manifests/pools.js';
-import type { Manifests } from './manifests/contents.js';
-import { QuickstartProblem } from './problem.js';
-import { programOf } from './programs.js';
+import { createWorkloads, type Landscape, technicalID } from '@gardener-inplace-tools/cluster';
+import { automatic, manual, poolsOf, restartAfter } from '@gardener-inplace-tools/cluster';
+import type { Manifests } from '@gardener-inplace-tools/cluster';
+import { QuickstartProblem } from '@gardener-inplace-tools/cluster';
+import { programOf } from '@gardener-inplace-tools/cluster';
 import type { Screen } from './screen.js';
-import { skipping, wanted, withVersions } from './versions.js';
-import { progressLine, type Views } from './views.js';
+import { skipping, wanted, withVersions } from '@gardener-inplace-tools/cluster';
+import { progressLine, type Views } from '@gardener-inplace-tools/cluster';
 import { waitUntil } from './wait.js';
 
 export interface Stage {

@@ -5,9 +5,9 @@ import { run } from '@gardener-inplace/cli';
 import { reviewShoot } from '@gardener-inplace/worker-pool';
 import { stringify } from 'yaml';
 import { expect, type Stage } from './acts.js';
-import type { Manifests } from './manifests/contents.js';
-import { gpuResource, gpusOf, manual } from './manifests/pools.js';
-import { badImage, wanted } from './versions.js';
+import type { Manifests } from '@gardener-inplace-tools/cluster';
+import { gpuResource, gpusOf, manual } from '@gardener-inplace-tools/cluster';
+import { badImage, wanted } from '@gardener-inplace-tools/cluster';
 import { waitUntil } from './wait.js';
 
 /** A worse node counts as failed after 30 minutes by default, since drivers can take long to load. */

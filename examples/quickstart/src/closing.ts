@@ -1,7 +1,7 @@
 import type { PoolFigures } from '@gardener-inplace/simulation';
 import type { Stage } from './acts.js';
-import { automatic, manual, poolsOf } from './manifests/pools.js';
-import { QuickstartProblem } from './problem.js';
+import { automatic, manual, poolsOf } from '@gardener-inplace-tools/cluster';
+import { QuickstartProblem } from '@gardener-inplace-tools/cluster';
 import { table } from './screen.js';
 
 const controllerProgram = 'gardener-inplace-controller';

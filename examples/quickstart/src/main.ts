@@ -7,16 +7,16 @@ import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { admit, comeToRest, comeUp, refuse, rollAutomatic, selectByHand, showPath, type Stage } from './acts.js';
 import { stopBadImage } from './bad-image.js';
 import { close } from './closing.js';
-import { interruption } from './interruption.js';
-import { startLandscape } from './landscape.js';
-import { expectationsOf, readManifests } from './manifests/manifests.js';
-import { automatic, manual } from './manifests/pools.js';
-import { describeProblem, QuickstartProblem } from './problem.js';
+import { interruption } from '@gardener-inplace-tools/cluster';
+import { startLandscape } from '@gardener-inplace-tools/cluster';
+import { expectationsOf, readManifests } from '@gardener-inplace-tools/cluster';
+import { automatic, manual } from '@gardener-inplace-tools/cluster';
+import { describeProblem, QuickstartProblem } from '@gardener-inplace-tools/cluster';
 import { createScreen } from './screen.js';
 import { createPhaseLog, writeTimeline } from './timeline.js';
-import { createUndo, type Undo } from './undo.js';
-import { badImage } from './versions.js';
-import { createViews } from './views.js';
+import { createUndo, type Undo } from '@gardener-inplace-tools/cluster';
+import { badImage } from '@gardener-inplace-tools/cluster';
+import { createViews } from '@gardener-inplace-tools/cluster';
 
 const usage = `usage: npm start -- [--manifests DIRECTORY] [--timeline FILE] [--keep]
        gardener-inplace [the same options]
@@ -50,8 +50,7 @@ async function run({ directory, keep, timeline }: Options, undo: Undo): Promise<
   const ground = { server: cluster.url, kubeconfig: () => cluster.kubeconfig() };
   // CI names a folder, and keeps it if the run fails.
   const logs = process.env['GARDENER_INPLACE_LOGS'] || undefined;
-  const machinePrograms = join(home, 'machine');
-  const landscape = await startLandscape({ ground, manifests, machinePrograms, keep, logs, imageWithoutGPUs: badImage, undo });
+  const landscape = await startLandscape({ ground, manifests, keep, logs, imageWithoutGPUs: badImage, undo });
   const views = createViews((resource) => cluster.store.list(resource));
   const stage: Stage = { cluster, observer, landscape, manifests, screen, views };
   if (keep) screen.line(`files and logs are in ${landscape.directory}`);

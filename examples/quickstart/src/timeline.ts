@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { marks, type Node } from '@gardener-inplace/api';
 import { renderTimeline } from '@gardener-inplace/cli';
 import { decodeNode, type Phase, type Timeline, type TimelinePhase } from '@gardener-inplace/state-machine';
-import { QuickstartProblem } from './problem.js';
+import { QuickstartProblem } from '@gardener-inplace-tools/cluster';
 
 /** Remembers when each node changed its phase. */
 export interface PhaseLog {

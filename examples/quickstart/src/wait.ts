@@ -1,5 +1,5 @@
 import type { TestCluster } from '@gardener-inplace/test-cluster';
-import { QuickstartProblem } from './problem.js';
+import { QuickstartProblem } from '@gardener-inplace-tools/cluster';
 
 /**
  * Resolves when the condition holds; it is asked again with every stored write.

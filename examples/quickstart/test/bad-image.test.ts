@@ -1,8 +1,8 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { whyNoBadImage } from '../src/bad-image.js';
-import { readManifests } from '../src/manifests/manifests.js';
-import { wanted, withVersions } from '../src/versions.js';
+import { readManifests } from '@gardener-inplace-tools/cluster';
+import { wanted, withVersions } from '@gardener-inplace-tools/cluster';
 import { home } from './quickstart-process.js';
 
 const { shoot, nodes, cloudProfile } = await readManifests(home);

@@ -35,7 +35,7 @@ function report(title: string, failures: readonly string[]): void {
 
 async function runPages(queue: Page[], kept: string | undefined): Promise<void> {
   // Loaded here so that --form works before the packages are bundled.
-  const { findControlPlane } = await import('@gardener-inplace-tools/control-plane');
+  const { findControlPlane } = await import('@gardener-inplace-tools/cluster/control-plane');
   const { needsBinaries, runPage } = await import('./session.js');
   // Pages install and delete things: never in a cluster that the developer happens to be logged in to.
   delete process.env['KUBECONFIG'];

@@ -2,7 +2,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from
 import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Playground, startPlayground } from '@gardener-inplace-examples/playground';
-import { startControlPlane } from '@gardener-inplace-tools/control-plane';
+import { startControlPlane } from '@gardener-inplace-tools/cluster/control-plane';
 import { isRunnable, runBlock } from './blocks.js';
 import { npmScript } from './npm.js';
 import { isReadme, type Page } from './page.js';

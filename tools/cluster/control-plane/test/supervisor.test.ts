@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from '@jest/globals';
+import { until } from '../src/until.js';
 import { startSupervisor } from '../src/processes/supervised.js';
 
 const endless = ['-e', 'console.log(process.pid); setInterval(() => undefined, 1000)'];
@@ -18,14 +18,10 @@ const isAlive = (pid: number): boolean => {
   }
 };
 
-const until = async (condition: () => boolean): Promise<void> => {
-  while (!condition()) await sleep(20);
-};
-
 /** The process id that the endless program wrote into its log. */
 const pidIn = async (folder: string): Promise<number> => {
   const log = join(folder, 'program.log');
-  await until(() => existsSync(log) && readFileSync(log, 'utf8').trim() !== '');
+  await until('the supervisor', () => existsSync(log) && readFileSync(log, 'utf8').trim() !== '');
   return Number(readFileSync(log, 'utf8'));
 };
 
@@ -40,12 +36,12 @@ it('ends its programs and removes their folder', async () => {
 it('tells how a program ended, until it is started again', async () => {
   const supervised = await startSupervisor();
   await supervised.start('program', process.execPath, ['-e', 'process.exit(3)']);
-  await until(() => supervised.exitOf('program') !== undefined);
+  await until('the supervisor', () => supervised.exitOf('program') !== undefined);
   expect(supervised.exitOf('program')).toBe('code 3');
   await supervised.start('program', process.execPath, endless);
   expect(supervised.exitOf('program')).toBeUndefined();
   await supervised.kill('program', 'SIGKILL');
-  await until(() => supervised.exitOf('program') === 'SIGKILL');
+  await until('the supervisor', () => supervised.exitOf('program') === 'SIGKILL');
   await supervised.end();
 });
 
@@ -60,7 +56,7 @@ it('leaves nothing when it is killed itself', async () => {
   await supervised.start('program', process.execPath, endless);
   const pid = await pidIn(supervised.folder);
   process.kill(supervised.pid, 'SIGKILL');
-  await until(() => !isAlive(pid) && !existsSync(supervised.folder));
+  await until('the supervisor', () => !isAlive(pid) && !existsSync(supervised.folder));
   await expect(supervised.start('program', process.execPath, endless)).rejects.toThrow();
 });
 
@@ -84,5 +80,5 @@ it('leaves nothing when the process that called it is killed', async () => {
   const [folder] = (await once(createInterface({ input: child.stdout }), 'line')) as [string];
   const pid = await pidIn(folder);
   child.kill('SIGKILL');
-  await until(() => !isAlive(pid) && !existsSync(folder));
+  await until('the supervisor', () => !isAlive(pid) && !existsSync(folder));
 });

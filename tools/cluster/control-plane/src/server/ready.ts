@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { falseIfLate, until } from '../until.js';
 import { ControlPlaneProblem } from '../problem.js';
 import type { Supervised } from '../processes/supervised.js';
 
@@ -20,21 +20,17 @@ export async function untilReady(
   seconds: number,
   isReady: () => Promise<boolean>,
 ): Promise<void> {
-  const end = performance.now() + seconds * 1_000;
-  for (;;) {
-    const hasAnswered = await isReady().catch(() => false);
-    // If the program has ended, the answer came from the process that took its port.
-    const ended = names.findLast((name) => programs.exitOf(name) !== undefined);
-    if (hasAnswered && ended === undefined) return;
-    if (ended !== undefined || performance.now() > end) {
-      const where = ended ?? names[0];
-      const what = ended === undefined ? `was not ready within ${seconds} s` : `ended (${programs.exitOf(ended)})`;
-      throw new ControlPlaneProblem(ended === undefined ? 'NOT_READY' : 'NOT_STARTED', {
-        where,
-        detail: `${what}: ${await lastLines(join(programs.folder, `${where}.log`))}`,
-        help: 'its log says why; a busy machine may need more readyWithinSeconds',
-      });
-    }
-    await sleep(50);
-  }
+  const endedOne = (): string | undefined => names.findLast((name) => programs.exitOf(name) !== undefined);
+  const isOver = async (): Promise<boolean> => (await isReady().catch(() => false)) || endedOne() !== undefined;
+  const isInTime = await until(names[0], isOver, { seconds }).then(() => true, falseIfLate);
+  // If the program has ended, the answer came from the process that took its port.
+  const ended = endedOne();
+  if (isInTime && ended === undefined) return;
+  const where = ended ?? names[0];
+  const what = ended === undefined ? `was not ready within ${seconds} s` : `ended (${programs.exitOf(ended)})`;
+  throw new ControlPlaneProblem(ended === undefined ? 'NOT_READY' : 'NOT_STARTED', {
+    where,
+    detail: `${what}: ${await lastLines(join(programs.folder, `${where}.log`))}`,
+    help: 'its log says why; a busy machine may need more readyWithinSeconds',
+  });
 }

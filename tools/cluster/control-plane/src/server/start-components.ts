@@ -40,19 +40,19 @@ async function startAll(programs: Supervised, binaries: string, options: Control
   const secure = { ca: authority.certificate, cert, key };
 
   const start = (name: Binary, args: readonly string[]): Promise<void> => programs.start(name, join(binaries, name), args);
-  const until = (name: Binary, isReady: () => Promise<boolean>): Promise<void> =>
+  const ready = (name: Binary, isReady: () => Promise<boolean>): Promise<void> =>
     untilReady(programs, [name, 'etcd'], readyWithinSeconds, isReady);
   const answers = async (address: string): Promise<boolean> => (await ask(address, secure)).status === 200;
 
   const startEtcd = (): Promise<void> => start('etcd', etcdArguments(plan));
   const startApiServer = (): Promise<void> => start('kube-apiserver', apiServerArguments(plan, apiServerFlags));
-  const etcdReady = (): Promise<void> => until('etcd', async () => (await ask(`${etcdUrl}/health`)).status === 200);
+  const etcdReady = (): Promise<void> => ready('etcd', async () => (await ask(`${etcdUrl}/health`)).status === 200);
   // Namespaces are made after the server says that it is ready.
   const apiReady = (): Promise<void> =>
-    until('kube-apiserver', async () => (await answers(`${url}/readyz`)) && (await answers(`${url}/api/v1/namespaces/default`)));
+    ready('kube-apiserver', async () => (await answers(`${url}/readyz`)) && (await answers(`${url}/api/v1/namespaces/default`)));
   const startHelper = async (name: Binary, port: number, args: readonly string[]): Promise<void> => {
     await start(name, args);
-    await until(name, () => answers(`https://127.0.0.1:${port}/healthz`));
+    await ready(name, () => answers(`https://127.0.0.1:${port}/healthz`));
   };
 
   await startEtcd();

@@ -1,0 +1,87 @@
+import { availableParallelism } from 'node:os';
+import { unless } from '../../../checks/eventually.js';
+import { imageRegistry } from '../machines/registry.js';
+import { addQuirk, commandRuns, nextVersion, removeQuirk } from '../pool/operating-system.js';
+import { inlineFile } from '../pool/pool.js';
+import { listNodes, same, type Scene, settles } from '../stage.js';
+import { createDaemonSet, createDeployment, readyPods } from '../workloads.js';
+
+/** A new operating system and kubelet minor, node by node. */
+export const update: Scene = async (stage) => {
+  const { client, machines } = stage;
+  const bothRun = async () => same('ready pods', (await readyPods(client, 'web')).length, 2);
+  await createDeployment(client, 'web', 2);
+  await stage.eventually('pods run', bothRun);
+  const [pods, before] = [await readyPods(client, 'web'), await listNodes(stage)];
+  const [os, kubelet] = [nextVersion(stage.state().os), stage.orders.kubelets.new.version];
+  await stage.update({ os, kubelet });
+  let [fewest, isOver] = [pods.length, false];
+  await Promise.all([
+    settles(stage, `both nodes reach operating system ${os} and kubelet ${kubelet}`).then(() => (isOver = true)),
+    stage.until('the rollout ends', async () => {
+      fewest = Math.min(fewest, (await readyPods(client, 'web')).length);
+      return isOver;
+    }),
+  ]);
+  await stage.eventually('all pods run again', bothRun);
+  stage.check('the drains moved every pod and kept the disruption budget', [
+    ...unless(fewest >= 1, 'at times no pod was ready'),
+    ...(await readyPods(client, 'web')).flatMap((name) => unless(!pods.includes(name), `${name} is still there`)),
+  ]);
+  stage.check(
+    'each machine rebooted once and is still the same Node',
+    (await listNodes(stage)).flatMap(({ metadata, status }, index) => [
+      ...same(`boots of ${metadata?.name}`, machines.get(metadata?.name ?? '')?.boots(), 2),
+      ...same('UID', metadata?.uid, before[index]?.metadata?.uid),
+      ...unless(status?.nodeInfo?.bootID !== before[index]?.status?.nodeInfo?.bootID, `${metadata?.name} reports its old boot`),
+    ]),
+  );
+};
+
+/** systemd ends the update command during the reboot that the command asked for. */
+export const endedCommand: Scene = async (stage) => {
+  const { drive } = stage.machine;
+  const os = nextVersion(stage.state().os);
+  await addQuirk(drive, 'outlives-reboot');
+  await stage.update({ os });
+  await settles(stage, 'an update succeeds although its own reboot ends the command');
+  stage.check('the command ran once', same('runs', await commandRuns(drive, os), 1));
+  await removeQuirk(drive, 'outlives-reboot');
+};
+
+/** The new system starts with a fresh /etc, so even the kubelet's unit is gone. */
+export const resetEtc: Scene = async (stage) => {
+  const { drive } = stage.machine;
+  const registries = [{ upstream: 'reset.test', hosts: [{ url: `http://${imageRegistry}` }] }];
+  await drive.write('/etc/by-hand', 'lost');
+  await addQuirk(drive, 'resets-etc');
+  await stage.update({
+    os: nextVersion(stage.state().os),
+    files: [inlineFile('/etc/from-config', 'kept')],
+    containerd: { registries },
+  });
+  await settles(stage, 'after /etc is reset, the agent starts by itself and finishes the update');
+  stage.check("the config's files and mirrors are back, and other files are gone", [
+    ...same('/etc/from-config', await drive.read('/etc/from-config'), 'kept'),
+    ...same('/etc/by-hand', await drive.read('/etc/by-hand'), undefined),
+    ...unless((await drive.read('/etc/containerd/certs.d/reset.test/hosts.toml')) !== undefined, 'the mirror is missing'),
+  ]);
+  await removeQuirk(drive, 'resets-etc');
+};
+
+/** A kubelet refuses to start if its checkpoint gives a reserved CPU to a pod, and a drain leaves the pods of DaemonSets. */
+export const reservedCpus: Scene = async (stage) => {
+  stage.check('the host has a CPU to give to a pod', unless(availableParallelism() >= 2, 'this scene needs two cores'));
+  const reserve = (cpu: string) =>
+    stage.update({ kubeletSettings: { cpuManagerPolicy: 'static', kubeReserved: { memory: '100Mi', cpu } } });
+  await reserve('100m');
+  await settles(stage, 'the kubelet switches to the static CPU manager');
+  await createDaemonSet(stage.client, 'pinned', { resources: { limits: { cpu: '1', memory: '64Mi' } } });
+  await stage.eventually("a DaemonSet's pod gets a CPU of its own", async () => {
+    const checkpoint = (await stage.machine.drive.read('/var/lib/kubelet/cpu_manager_state')) ?? '';
+    return [...unless(checkpoint.includes('main'), checkpoint), ...same('ready pods', (await readyPods(stage.client, 'pinned')).length, 1)];
+  });
+  await reserve('1100m');
+  await settles(stage, 'the kubelet starts with a second reserved CPU');
+  await stage.kubectl('delete', 'daemonset', 'pinned');
+};
