@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { typeScript } from './scripts/jest-typescript.mjs';
 import { isBundled } from './scripts/stages/bundle.mjs';
 import { packageNames, readJson, workspacesIn } from './scripts/stages/root.mjs';
 
@@ -15,19 +16,9 @@ process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import=${pathToF
 delete process.env.GARDENER_INPLACE_LOGS;
 
 /** Every folder that has tests. */
-const tested = [...['packages', 'tools', 'examples'].flatMap(workspacesIn), 'scripts'].filter((folder) =>
+const tested = [...['packages', 'tools', 'examples'].flatMap(workspacesIn), 'tools/cluster/control-plane', 'scripts'].filter((folder) =>
   existsSync(join(root, folder, 'test')),
 );
-
-const swc = [
-  '@swc/jest',
-  {
-    swcrc: false,
-    jsc: { parser: { syntax: 'typescript' }, target: 'es2022', keepClassNames: true },
-    module: { type: 'es6' },
-    sourceMaps: 'inline',
-  },
-];
 
 /** Coverage counts sources, and the other flags follow changes to them. */
 const needsSources = process.argv.some((flag) =>
@@ -45,20 +36,19 @@ const bundleMappings = (name) => {
 
 /** One jest project per folder, named after it. It runs from its sources, and so does any other package whose bundle is out of date. */
 const project = (folder) => ({
+  ...typeScript,
   displayName: basename(folder),
   rootDir: join(root, folder),
   testMatch: ['<rootDir>/test/**/*.test.ts'],
   testEnvironment: join(root, 'scripts/jest-environment.mjs'),
   setupFiles: [loopbackOnly],
   testEnvironmentOptions: { customExportConditions: ['@gardener-inplace/source', 'node', 'node-addons'] },
-  extensionsToTreatAsEsm: ['.ts'],
   moduleNameMapper: {
-    '^(\\.{1,2}/(?!.*node_modules/).*)\\.js$': '$1',
+    ...typeScript.moduleNameMapper,
     '^fast-check$': join(root, 'scripts/fast-check.mjs'),
     ...Object.fromEntries(bundled.filter((name) => folder !== `packages/${name}`).flatMap(bundleMappings)),
   },
   modulePathIgnorePatterns: ['<rootDir>/dist/', '<rootDir>/.tsbuild/'],
-  transform: { '\\.ts$': swc },
 });
 
 export default {

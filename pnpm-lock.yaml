@@ -768,9 +768,15 @@ importers:
       '@gardener-inplace/worker-pool':
         specifier: workspace:^
         version: link:../../packages/worker-pool
+      '@jest/globals':
+        specifier: 30.5.2
+        version: 30.5.2(supports-color@8.1.1)
       esbuild:
         specifier: 0.27.7
         version: 0.27.7
+      jest:
+        specifier: 30.5.2
+        version: 30.5.2(@types/node@20.19.43)(supports-color@8.1.1)
       playwright-core:
         specifier: 1.65.1
         version: 1.65.1

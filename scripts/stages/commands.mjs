@@ -3,6 +3,7 @@ import { test } from './test.mjs';
 import { withLogs } from '../suites/logs.mjs';
 import { verify } from '../suites/verify.mjs';
 import { build } from './build.mjs';
+import { jestFlags } from './jest.mjs';
 import { packCommand } from './pack.mjs';
 import { inRoot, workspacesIn } from './root.mjs';
 import { node, reporterTo, stage } from './stage.mjs';
@@ -10,8 +11,8 @@ import { node, reporterTo, stage } from './stage.mjs';
 /** These start clusters. If they fail, the ends of the programs' logs are printed. */
 const withClusters = ['e2e', 'interop', 'server-conformance', 'docs'];
 
-const launch = (name, file, args, quiet = false) => {
-  const run = (env) => node([inRoot(file), ...args], { stdio: 'inherit', env });
+const launch = (name, file, args, quiet = false, flags = []) => {
+  const run = (env) => node([...flags, inRoot(file), ...args], { stdio: 'inherit', env });
   return stage(name, () => (withClusters.includes(name) ? withLogs(name, run) : run({})), reporterTo(quiet ? 'stderr' : 'stdout'));
 };
 
@@ -29,6 +30,10 @@ const script = (name, file) => async (args) => {
   return prepared === 0 ? launch(name, file, args) : prepared;
 };
 
+/** A jest project of tools/suites. */
+const suite = (name) => async (args) =>
+  (await build({ projects: ['tools/suites'] })) || launch(name, 'tools/suites/dist/main.js', [name, ...args], false, jestFlags);
+
 const upkeep = (name) => (args) =>
   program(name, { file: 'tools/upstream/upkeep/dist/main.js', parts: ['tools/upstream/upkeep'] })([name, ...args]);
 
@@ -39,19 +44,16 @@ export const commands = {
   build: () => build({ types: true }),
   conformance: program('conformance', { file: 'tools/checks/conformance/dist/main.js', parts: ['tools/checks/conformance'], quiet: true }),
   bench: program('bench', { file: 'bench/dist/main.js', parts: ['bench'], quiet: true }),
-  browser: program('browser', { file: 'tools/suites/dist/browser/main.js', parts: ['tools/suites'] }),
+  browser: suite('browser'),
   picture: program('picture', { file: 'tools/suites/dist/browser/picture.js', parts: ['tools/suites'] }),
   explore: program('explore', { file: 'tools/explore/dist/main.js', parts: ['tools/explore'] }),
   oracle: program('oracle', { file: 'tools/upstream/oracle/dist/main.js', parts: ['tools/upstream/oracle'] }),
   'agent-binary': program('agent-binary', { file: 'tools/generate/agent-binary/dist/main.js', parts: ['tools/generate/agent-binary'] }),
-  'agent-crashes': program('agent-crashes', { file: 'tools/suites/dist/agent-crashes/main.js', parts: ['tools/suites'] }),
-  'server-conformance': program('server-conformance', {
-    file: 'tools/suites/dist/server-conformance/main.js',
-    parts: ['tools/suites'],
-  }),
+  'agent-crashes': suite('agent-crashes'),
+  'server-conformance': suite('server-conformance'),
   api: program('api', { file: 'tools/checks/public-api/dist/main.js', parts: ['tools/checks/public-api'] }),
-  interop: program('interop', { file: 'tools/suites/dist/interop/main.js', parts: ['tools/suites'] }),
-  e2e: program('e2e', { file: 'tools/suites/dist/e2e/main.js', parts: ['tools/suites'] }),
+  interop: suite('interop'),
+  e2e: suite('e2e'),
   'control-plane': program('control-plane', { file: 'tools/cluster/control-plane/dist/main.js', parts: ['tools/cluster/control-plane'] }),
   playground: program('playground', { file: 'examples/playground/dist/main.js', parts: ['examples/playground'] }),
   dashboard: program('dashboard', { file: 'examples/dashboard/dist/main.js', parts: ['examples/dashboard'] }),

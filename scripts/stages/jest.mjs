@@ -2,6 +2,9 @@ import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { inRoot } from './root.mjs';
 import { run } from './stage.mjs';
 
+/** What Node needs to run jest on ES modules. */
+export const jestFlags = ['--experimental-vm-modules', '--disable-warning=ExperimentalWarning'];
+
 // A file per process: two runs at once must not read each other's numbers.
 const file = inRoot(`.cache/jest-counts-${process.pid}.json`);
 
@@ -21,8 +24,7 @@ const readCounts = () => {
 export const jest = async (args = [], { node = process.execPath } = {}) => {
   mkdirSync(inRoot('.cache'), { recursive: true });
   rmSync(file, { force: true });
-  const flags = ['--experimental-vm-modules', '--disable-warning=ExperimentalWarning'];
-  const code = await run(node, [...flags, inRoot('node_modules/jest/bin/jest.js'), ...args], {
+  const code = await run(node, [...jestFlags, inRoot('node_modules/jest/bin/jest.js'), ...args], {
     env: { JEST_COUNTS: file },
   });
   const counts = readCounts();

@@ -1,5 +1,5 @@
 import type { Check } from './real/check.js';
-import { checks } from './real/run-checks.js';
+import { checks } from './real/checks.js';
 import { compacted } from './rows/compacted.js';
 import type { Row } from './rows/row.js';
 import { table } from './rows/table.js';
@@ -19,12 +19,3 @@ export const everyQuestion = async (): Promise<Questions> => ({
   afterForgetting: compacted,
   checks,
 });
-
-/** Those with the text in their title. */
-export function questionsWith(text: string, { rows, afterForgetting, checks: all }: Questions): Questions {
-  const isAsked = ({ title }: { readonly title: string }): boolean => title.includes(text);
-  return { rows: rows.filter(isAsked), afterForgetting: afterForgetting.filter(isAsked), checks: all.filter(isAsked) };
-}
-
-export const titlesOf = ({ rows, afterForgetting, checks: all }: Questions): readonly string[] =>
-  [...rows, ...afterForgetting, ...all].map(({ title }) => title);

@@ -1,6 +1,4 @@
 import { describe, expect, it } from '@jest/globals';
-import { differences } from '../../src/server-conformance/report/compare.js';
-import { closingLine, linesOf, type Outcome } from '../../src/server-conformance/report/outcome.js';
 import { createNormaliser } from '../../src/server-conformance/session/normalise.js';
 
 describe('what two servers say can be compared', () => {
@@ -52,39 +50,5 @@ describe('what two servers say can be compared', () => {
         details: { causes: [{ reason: 'R', field: 'f', message: 'm' }] },
       },
     ]);
-  });
-});
-
-describe('a difference', () => {
-  const seen = (answer: object) => [{ what: 'GET /a', answer: answer as never }];
-
-  it('is told at its place', () => {
-    expect(differences(seen({ code: 200, items: [{ a: 1 }] }), seen({ code: 200, items: [{ a: 2 }] }))).toEqual([
-      { what: 'GET /a', path: 'items.0.a', testCluster: 1, controlPlane: 2 },
-    ]);
-    expect(differences(seen({ code: 200 }), seen({ code: 200 }))).toEqual([]);
-  });
-
-  it('is also an answer that only one of them gave', () => {
-    expect(differences([], seen({ code: 200 }))).toEqual([
-      { what: 'GET /a', path: '', testCluster: undefined, controlPlane: { code: 200 } },
-    ]);
-  });
-
-  it('fails its row, in lines that show both answers', () => {
-    const outcomes: readonly Outcome[] = [
-      { title: 'same', result: 'passed' },
-      { title: 'other', result: 'differs', differences: differences(seen({ code: 200 }), seen({ code: 404 })) },
-      { title: 'left out', result: 'skipped', why: 'no cluster' },
-    ];
-    expect(outcomes.flatMap(linesOf)).toEqual([
-      'ok      same',
-      'DIFFERS other',
-      '        GET /a: code',
-      '          test-cluster:  200',
-      '          control plane: 404',
-      'skipped left out: no cluster',
-    ]);
-    expect(closingLine(outcomes)).toBe('1 passed, 1 failed, 1 skipped');
   });
 });

@@ -1,7 +1,7 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Check } from '../../checks/check.js';
+import type { Check, StoryContext } from '../../checks/check.js';
 import { runApart } from '../real-node/apart.js';
 import { installPrograms, meetRequirements } from '../real-node/parts/requirements.js';
 import { run } from '../real-node/parts/run.js';
@@ -10,20 +10,16 @@ import { unless } from '../../checks/eventually.js';
 import { buildImage, type BuiltImage } from './build.js';
 
 /** Builds the Dockerfile, runs its programs with runc, and then as the pods of their manifests on a real node. */
-export async function* image(): AsyncIterable<Check> {
-  const report = (line: string): void => console.log(`     ${line}`);
+export async function* image({ undo, report }: StoryContext): AsyncIterable<Check> {
   await meetRequirements(report);
   await installPrograms({ buildah: 'buildah', runc: 'runc' }, report);
   // Named like the folders of `runApart`, which removes those of killed runs.
   const folder = await mkdtemp(join(tmpdir(), `gardener-inplace-real-node-image-${process.pid}.`));
-  try {
-    report('building the Dockerfile with buildah');
-    const built = await buildImage(folder);
-    yield* containerChecks(built, folder);
-    yield* runApart(await findParts(report), [{ name: 'pods', nodes: 1, scenes: [], imageArchive: built.archive }]);
-  } finally {
-    await rm(folder, { recursive: true, force: true });
-  }
+  await undo.add(() => rm(folder, { recursive: true, force: true }));
+  report('building the Dockerfile with buildah');
+  const built = await buildImage(folder);
+  yield* containerChecks(built, folder);
+  yield* runApart(await findParts(report), [{ name: 'pods', nodes: 1, scenes: [], imageArchive: built.archive }], undo);
 }
 
 export async function* containerChecks(built: BuiltImage, folder: string): AsyncIterable<Check> {

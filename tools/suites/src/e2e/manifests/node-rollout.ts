@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { ControlPlane } from '@gardener-inplace-tools/cluster/control-plane';
 import type { AccessRule, KubeClient } from '@gardener-inplace/kube-runtime';
+import { compiled } from '../../compiled.js';
 import type { Check } from '../../checks/check.js';
 import { grant } from '../rights.js';
 import { unless } from '../../checks/eventually.js';
@@ -30,7 +31,7 @@ async function grantRights(client: KubeClient): Promise<void> {
 
 const loop: Roller = {
   name: 'runNodeRollout',
-  file: join(import.meta.dirname, 'node-rollout-program.js'),
+  file: compiled('e2e/manifests/node-rollout-program'),
   target: 'v3',
   prepare: grantRights,
   status: async (_, output) => output.trim().split('\n').at(-1),

@@ -1,13 +1,13 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { copyFile, mkdtemp, readdir, rm } from 'node:fs/promises';
-import { constants, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
-import { fileURLToPath } from 'node:url';
-import { copyLogs } from '@gardener-inplace-tools/cluster';
+import { copyLogs, type Undo } from '@gardener-inplace-tools/cluster';
 import { logFolder, logsVariable } from '@gardener-inplace-tools/cluster/control-plane';
 import type { Check } from '../../checks/check.js';
+import { compiled } from '../../compiled.js';
 import { childrenOf, makeGroups, ownGroups, removeGroups, weighGroups } from './machines/cgroups.js';
 import type { Kubelet } from './parts/kubelets.js';
 import { isAbandoned } from './parts/cache.js';
@@ -40,29 +40,19 @@ export interface Orders extends ClusterPlan, Parts {
 const prefix = 'gardener-inplace-real-node-';
 /** `--kill-child`: when `unshare` is killed, so is the first process, and with it the kernel ends every other. */
 const namespaces = ['--fork', '--kill-child', '--pid', '--mount-proc', '--mount', '--net'];
-const program = fileURLToPath(new URL('./inside.js', import.meta.url));
-const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+const program = compiled('e2e/real-node/inside');
 
 /**
  * Runs the clusters side by side, each under the first process of its own namespaces. Processes, mounts and network interfaces end with
- * that process. Folders and control groups are removed here; those of a killed run are removed by the next one.
+ * that process. Folders and control groups are removed by `undo`; those of a killed run are removed by the next one.
  */
-export async function* runApart(parts: Parts, plans: readonly ClusterPlan[]): AsyncIterable<Check> {
+export async function* runApart(parts: Parts, plans: readonly ClusterPlan[], undo: Undo): AsyncIterable<Check> {
   await removeAbandoned();
   const checks = new PassThrough({ objectMode: true });
   const clusters = await Promise.all(plans.map((plan) => startCluster({ ...parts, ...plan }, (check) => checks.write(check))));
-  const remove = () => Promise.all(clusters.map((cluster) => cluster.remove()));
-  const interrupted = (signal: NodeJS.Signals): void => {
-    void remove().finally(() => process.exit(128 + constants.signals[signal]));
-  };
-  signals.forEach((signal) => process.once(signal, interrupted));
+  await undo.add(() => Promise.all(clusters.map((cluster) => cluster.remove())));
   void Promise.allSettled(clusters.map(({ over }) => over)).then(() => checks.end());
-  try {
-    yield* checks as AsyncIterable<Check>;
-  } finally {
-    await remove();
-    signals.forEach((signal) => process.off(signal, interrupted));
-  }
+  yield* checks as AsyncIterable<Check>;
 }
 
 async function startCluster(plan: ClusterPlan & Parts, report: (check: Check) => void) {

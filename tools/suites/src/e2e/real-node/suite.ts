@@ -1,5 +1,6 @@
 import { buildAgentBinary } from '@gardener-inplace-tools/agent-binary';
-import type { Check } from '../../checks/check.js';
+import type { Check, StoryContext } from '../../checks/check.js';
+import { givenOptions } from '../../command.js';
 import { type Parts, runApart } from './apart.js';
 import { findKubelets } from './parts/kubelets.js';
 import { meetRequirements } from './parts/requirements.js';
@@ -14,8 +15,7 @@ export const findParts = async (report: (line: string) => void): Promise<Parts> 
 });
 
 /** Machines with systemd, containerd, a kubelet and our agent, under our controller and a real API server. */
-export async function* realNode(scenes: readonly string[]): AsyncIterable<Check> {
-  const report = (line: string): void => console.log(`     ${line}`);
+export async function* realNode({ undo, report }: StoryContext): AsyncIterable<Check> {
   await meetRequirements(report);
-  yield* runApart(await findParts(report), plansFor(scenes));
+  yield* runApart(await findParts(report), plansFor(givenOptions<{ scenes: readonly string[] }>().scenes ?? []), undo);
 }

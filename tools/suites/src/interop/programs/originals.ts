@@ -1,17 +1,30 @@
+import { findControlPlane, findGo } from '@gardener-inplace-tools/cluster/control-plane';
 import { buildGardenerProgram, type GardenerProgram } from '@gardener-inplace-tools/oracle/gardener-programs';
+import { Unavailable } from '../../checks/check.js';
 
 /**
  * The file of one of Gardener's own programs.
- * @throws Error if no scene that is played lists it
+ * @throws Error if the scene does not list it
  */
 export type Originals = (name: GardenerProgram) => string;
 
-/** Builds the programs that are missing, or returns the reason why it cannot. */
-export function buildOriginals(names: readonly GardenerProgram[], report: (line: string) => void): Originals | string {
+function requireControlPlane(): void {
+  const found = findControlPlane();
+  if (found.from === 'nowhere') throw new Unavailable(`no control plane: ${found.reason}`);
+  if (found.from === 'go') throw new Unavailable('the control plane is not built: npm run control-plane');
+  if (found.from === 'kubeconfig') throw new Unavailable('KUBECONFIG is set, and scenes need clusters of their own');
+}
+
+/**
+ * Builds the programs that are missing.
+ * @throws Unavailable without a control plane or Go, and Error if a build fails
+ */
+export function buildOriginals(names: readonly GardenerProgram[]): Originals {
+  requireControlPlane();
   const files = new Map<GardenerProgram, string>();
   for (const name of new Set(names)) {
-    const built = buildGardenerProgram(name, report);
-    if (!built.ok) return built.reason;
+    const built = buildGardenerProgram(name, console.log);
+    if (!built.ok) throw findGo().ok ? new Error(built.reason) : new Unavailable(built.reason);
     files.set(name, built.file);
   }
   return (name) => {

@@ -74,7 +74,7 @@ export async function* compareWrites(stage: Stage): AsyncIterable<Check> {
   const original = yield* led('original', 700);
   const nodes = (await look(clusters)).nodes(automatic).length;
   const { lines, share } = compare({ ours, original }, nodes * updatesPerLeader);
-  for (const line of lines) stage.report(`     ${line}`);
+  for (const line of lines) stage.report(line);
   yield {
     title: `our controller writes at most ${goal} of what machine-controller-manager and its machine controller write`,
     figures: share.toFixed(2),

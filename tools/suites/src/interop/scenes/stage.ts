@@ -1,5 +1,5 @@
-import { createWorkloads, type createUndo, poolsOf } from '@gardener-inplace-tools/cluster';
-import type { Check } from '../../checks/check.js';
+import { createWorkloads, poolsOf } from '@gardener-inplace-tools/cluster';
+import type { Check, StoryContext } from '../../checks/check.js';
 import { eventually, unless } from '../../checks/eventually.js';
 import { resources } from '@gardener-inplace/api';
 import { type Example, type PoolLayout, readExample } from '../landscape/example.js';
@@ -19,12 +19,10 @@ export interface Stage {
 }
 
 /** What every scene is given. */
-export interface SceneContext {
+export interface SceneContext extends StoryContext {
   readonly originals: Originals;
-  readonly undo: ReturnType<typeof createUndo>;
   /** Whether logs and the machines' files are kept afterwards. */
   readonly keep: boolean;
-  readonly report: (line: string) => void;
 }
 
 /** A scene that needs a whole landscape. */
@@ -42,7 +40,7 @@ const limitSeconds = 180;
 /** Starts a landscape, waits for its nodes and plays the scene on it. */
 export async function* playOnStage(scene: StagePlay, context: SceneContext): AsyncIterable<Check> {
   const stage = await raiseStage(scene, context);
-  if (context.keep) context.report(`     files and logs are in ${stage.landscape.directory}`);
+  if (context.keep) context.report(`files and logs are in ${stage.landscape.directory}`);
   const birth = await birthCheck(stage);
   yield birth;
   // Without nodes everything that follows would only wait.

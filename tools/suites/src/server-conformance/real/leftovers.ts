@@ -2,11 +2,11 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-import { fileURLToPath } from 'node:url';
 import { until } from '@gardener-inplace-tools/cluster/until';
+import { compiled } from '../../compiled.js';
 import { amidOutages, type Check, demand } from './check.js';
 
-const program = fileURLToPath(new URL('./start-and-wait.js', import.meta.url));
+const program = compiled('server-conformance/real/start-and-wait');
 
 /** Processes of which a word of the command line names the folder. */
 const processesOf = (folder: string): readonly string[] =>

@@ -1,3 +1,4 @@
+import type { Undo } from '@gardener-inplace-tools/cluster';
 import { at, type Json } from './json.js';
 import type { Server } from './server.js';
 import { httpTo, Session } from './session.js';
@@ -13,22 +14,18 @@ const isEstablished = (definition: Json): boolean => {
 };
 
 /**
- * Works with the custom kinds that the test cluster serves, installed in the other server by the definitions given.
+ * Installs the custom kinds that the test cluster serves in the other server, by the definitions given.
  * What was not there before goes again from a server that stays.
  */
-export async function withDefinitions<T>(
+export async function installDefinitions(
   [from, to]: readonly [Server, Server],
   upstream: ReadonlyMap<string, Json>,
-  work: () => Promise<T>,
-): Promise<T> {
+  undo: Undo,
+): Promise<void> {
   const https = [httpTo(from), httpTo(to)] as const;
   const there = new Session(to, https[1], '');
-  try {
-    await install(new Session(from, https[0], ''), there, upstream);
-    return await work();
-  } finally {
-    await there.cleanUp().finally(() => https.forEach((http) => http.close()));
-  }
+  await undo.add(() => there.cleanUp().finally(() => https.forEach((http) => http.close())));
+  await install(new Session(from, https[0], ''), there, upstream);
 }
 
 async function install(from: Session, to: Session, upstream: ReadonlyMap<string, Json>): Promise<void> {

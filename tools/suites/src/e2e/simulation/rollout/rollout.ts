@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { type ResourceType, resources } from '@gardener-inplace/api';
-import { createUndo, interruption, readManifests, sampleManifests, startLandscape, technicalID } from '@gardener-inplace-tools/cluster';
+import { readManifests, sampleManifests, startLandscape, technicalID, type Undo } from '@gardener-inplace-tools/cluster';
 import { logFolder } from '@gardener-inplace-tools/cluster/control-plane';
-import type { Check } from '../../../checks/check.js';
+import type { Check, StoryContext } from '../../../checks/check.js';
 import { checksInCluster, type Cluster } from '../../in-cluster.js';
 import { auditRulesFor, readAuditLog } from '../../../checks/audit-log.js';
 import { birthChecks } from './birth.js';
@@ -19,25 +19,19 @@ const { nodes, pods, machines, machineSets, machineDeployments } = resources;
 const recorded: readonly ResourceType[] = [nodes, pods, machines, machineSets, machineDeployments];
 
 /** The quickstart's landscape on a real API server: its Shoot, pools and workloads, with our controller, webhook and agents as processes. */
-export const rolloutChecks = (): AsyncIterable<Check> =>
+export const rolloutChecks = ({ undo }: StoryContext): AsyncIterable<Check> =>
   checksInCluster(
     { controllers: ['disruption-controller', 'garbage-collector-controller'], audit: auditRulesFor(Object.values(users)) },
-    inRollout,
+    (cluster) => inRollout(cluster, undo),
   );
 
-async function* inRollout({ controlPlane, client }: Cluster): AsyncIterable<Check> {
+async function* inRollout({ controlPlane, client }: Cluster, undo: Undo): AsyncIterable<Check> {
   yield await definitionsCheck(client);
   yield await signingCheck({ controlPlane, client });
   for (const name of namespaces) await client.create(resources.namespaces, { metadata: { name } });
   const manifests = await readManifests(sampleManifests);
   const stopping = new AbortController();
   const recording = await startRecording(client, recorded, stopping.signal);
-  const undo = createUndo();
-  // Programs and their folder outlive a process that a signal ends; the control plane does not.
-  void interruption().then(async (code) => {
-    await undo.run().catch(() => undefined);
-    process.exit(code);
-  });
   try {
     await grantRights(client, manifests.shoot);
     const [controller, agent] = await Promise.all(Object.values(users).map((user) => controlPlane.kubeconfigFor({ user })));

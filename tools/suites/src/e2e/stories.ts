@@ -1,0 +1,21 @@
+import type { Story } from '../checks/check.js';
+import { declaredFeatures } from './declared-features/suite.js';
+import { image } from './image/suite.js';
+import { manifests } from './manifests/suite.js';
+import { webhookDown } from './manifests/webhook-down.js';
+import { prometheusChecks } from './prometheus/suite.js';
+import { realNode } from './real-node/suite.js';
+import { lifeChecks } from './simulation/life/life.js';
+import { rolloutChecks } from './simulation/rollout/rollout.js';
+
+/** One test each. `image` and `real-node` build kubelets and a machine's disk the first time. */
+export const stories: readonly { readonly name: string; readonly story: Story; readonly minutes: number }[] = [
+  { name: 'declared-features', story: declaredFeatures, minutes: 20 },
+  { name: 'manifests', story: manifests, minutes: 20 },
+  { name: 'webhook-down', story: webhookDown, minutes: 20 },
+  { name: 'prometheus', story: prometheusChecks, minutes: 20 },
+  { name: 'image', story: image, minutes: 60 },
+  { name: 'real-node', story: realNode, minutes: 60 },
+  { name: 'life', story: lifeChecks, minutes: 20 },
+  { name: 'rollout', story: rolloutChecks, minutes: 20 },
+];
