@@ -805,9 +805,6 @@ importers:
 
   tools/generate/agent-binary:
     dependencies:
-      '@gardener-inplace-tools/licenses':
-        specifier: workspace:^
-        version: link:../licenses
       esbuild:
         specifier: 0.27.7
         version: 0.27.7
@@ -815,11 +812,20 @@ importers:
         specifier: 1.0.0-alpha.6
         version: 1.0.0-alpha.6
 
-  tools/generate/configuration:
+  tools/generate/generators:
     dependencies:
+      '@gardener-inplace-tools/upkeep':
+        specifier: workspace:^
+        version: link:../../upstream/upkeep
       '@gardener-inplace/admission':
         specifier: workspace:^
         version: link:../../../packages/admission
+      '@gardener-inplace/api':
+        specifier: workspace:^
+        version: link:../../../packages/api
+      '@gardener-inplace/cli':
+        specifier: workspace:^
+        version: link:../../../packages/cli
       '@gardener-inplace/controller':
         specifier: workspace:^
         version: link:../../../packages/controller
@@ -829,6 +835,24 @@ importers:
       '@gardener-inplace/node-agent':
         specifier: workspace:^
         version: link:../../../packages/node-agent
+      '@gardener-inplace/state-machine':
+        specifier: workspace:^
+        version: link:../../../packages/state-machine
+      '@gardener-inplace/validation':
+        specifier: workspace:^
+        version: link:../../../packages/validation
+      ajv:
+        specifier: 8.20.0
+        version: 8.20.0
+      ts-json-schema-generator:
+        specifier: 2.4.0
+        version: 2.4.0
+      typescript:
+        specifier: 5.9.3
+        version: 5.9.3
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
 
   tools/generate/image:
     dependencies:
@@ -841,45 +865,6 @@ importers:
       '@gardener-inplace/controller':
         specifier: workspace:^
         version: link:../../../packages/controller
-
-  tools/generate/licenses: {}
-
-  tools/generate/reference:
-    devDependencies:
-      typescript:
-        specifier: 5.9.3
-        version: 5.9.3
-
-  tools/generate/rules-table:
-    dependencies:
-      '@gardener-inplace/validation':
-        specifier: workspace:^
-        version: link:../../../packages/validation
-
-  tools/generate/schemas:
-    dependencies:
-      '@gardener-inplace/api':
-        specifier: workspace:^
-        version: link:../../../packages/api
-      ajv:
-        specifier: 8.20.0
-        version: 8.20.0
-      yaml:
-        specifier: 2.9.1
-        version: 2.9.1
-    devDependencies:
-      ts-json-schema-generator:
-        specifier: 2.4.0
-        version: 2.4.0
-      typescript:
-        specifier: 5.9.3
-        version: 5.9.3
-
-  tools/generate/state-machine-docs:
-    dependencies:
-      '@gardener-inplace/state-machine':
-        specifier: workspace:^
-        version: link:../../../packages/state-machine
 
   tools/upstream/oracle:
     dependencies:

@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # Written by `node scripts/suites/tables.mjs`.
+        # Written by `npm run generate`.
         suite: [agent-crashes, interop, server-conformance, e2e, manual, explore, oracle, release, newer-node, bench]
     permissions:
       contents: read

@@ -3,6 +3,7 @@ import { test } from './test.mjs';
 import { withLogs } from '../suites/logs.mjs';
 import { verify } from '../suites/verify.mjs';
 import { build } from './build.mjs';
+import { generate } from './generate.mjs';
 import { packCommand } from './pack.mjs';
 import { inRoot, workspacesIn } from './root.mjs';
 import { node, reporterTo, stage } from './stage.mjs';
@@ -37,6 +38,7 @@ export const commands = {
   test,
   verify: (args) => verify(args, () => build({ types: true })),
   build: () => build({ types: true }),
+  generate,
   conformance: program('conformance', { file: 'tools/checks/conformance/dist/main.js', parts: ['tools/checks/conformance'], quiet: true }),
   bench: program('bench', { file: 'bench/dist/main.js', parts: ['bench'], quiet: true }),
   browser: program('browser', { file: 'tools/checks/browser/dist/main.js', parts: ['tools/checks/browser'] }),

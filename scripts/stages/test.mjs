@@ -1,19 +1,19 @@
 import { execute } from '../packages/execute.mjs';
 import { build } from './build.mjs';
+import { checkGenerated } from './generate.mjs';
 import { jest } from './jest.mjs';
 import { inRoot } from './root.mjs';
 import { node, stage } from './stage.mjs';
 
 const bin = (name) => inRoot('node_modules', name);
-const script = (name, ...args) => node([inRoot('scripts', name), ...args]);
+const script = (name) => node([inRoot('scripts', name)]);
 
 const checks = [
   ['format', () => node([bin('oxfmt/bin/oxfmt'), '--check', '.'])],
   ['lint', () => node([bin('oxlint/bin/oxlint')])],
   ['floors', () => node([inRoot('tools/checks/floors/dist/main.js'), '--check'])],
-  ['generated files', () => script('check-generated.mjs')],
+  ['generated files', checkGenerated],
   ['public API', () => node([inRoot('tools/checks/public-api/dist/main.js')])],
-  ['lists of suites', () => script('suites/tables.mjs', '--check')],
   ['leaks', () => script('check-leaks.mjs')],
   ['references', () => script('check-references.mjs')],
 ];

@@ -1,11 +1,8 @@
-// Writes the stages of `.ci/run` and the suites of `verify` into CONTRIBUTING.md and the workflows. `--check` only compares.
-import { readFileSync, writeFileSync } from 'node:fs';
+// The stages of `.ci/run` and the suites of `verify`, as `npm run generate` writes them into CONTRIBUTING.md and the workflows.
+import { readFileSync } from 'node:fs';
 import { inRoot } from '../stages/root.mjs';
 import { parseStages } from './ci-stages.mjs';
 import { suites } from './suites.mjs';
-
-/** @param {string} file */
-const read = (file) => readFileSync(inRoot(file), 'utf8');
 
 /** @type {(head: string[], rows: string[][]) => string} */
 const table = (head, rows) => `\n${[head, head.map(() => '---'), ...rows].map((row) => `| ${row.join(' | ')} |\n`).join('')}\n`;
@@ -13,7 +10,7 @@ const table = (head, rows) => `\n${[head, head.map(() => '---'), ...rows].map((r
 /** @param {string} name */
 const betweenMarkers = (name) => new RegExp(`(?<=<!-- ${name}: written by .* -->\\n)[^]*?(?=<!-- end of ${name} -->)`);
 
-const stages = parseStages(/<<'STAGES'\n([^]*)\nSTAGES\n/.exec(read('.ci/run'))?.[1] ?? '');
+const stages = parseStages(/<<'STAGES'\n([^]*)\nSTAGES\n/.exec(readFileSync(inRoot('.ci/run'), 'utf8'))?.[1] ?? '');
 const stageTable = table(
   ['Stage', 'Command', 'Fails after'],
   stages.map(({ title, command, minutes }) => [title, `\`${command}\``, `${minutes} min`]),
@@ -28,22 +25,9 @@ const suiteTable = table(
 const matrix = suites.flatMap(({ name, notOnGitHub }) => (notOnGitHub === undefined ? name : [])).join(', ');
 const matrixPlace = /(?<=\n +suite: \[).*(?=\])/;
 
-const parts = [
-  { file: 'CONTRIBUTING.md', place: betweenMarkers('stages'), text: stageTable },
-  { file: 'CONTRIBUTING.md', place: betweenMarkers('suites'), text: suiteTable },
-  { file: '.github/workflows/nightly.yaml', place: matrixPlace, text: matrix },
-  { file: '.github/workflows/release.yaml', place: matrixPlace, text: matrix },
+export const outputs = [
+  { path: 'CONTRIBUTING.md', place: betweenMarkers('stages'), text: stageTable },
+  { path: 'CONTRIBUTING.md', place: betweenMarkers('suites'), text: suiteTable },
+  { path: '.github/workflows/nightly.yaml', place: matrixPlace, text: matrix },
+  { path: '.github/workflows/release.yaml', place: matrixPlace, text: matrix },
 ];
-
-const problems = parts.flatMap(({ file, place, text }) => {
-  const written = place.exec(read(file))?.[0];
-  if (written === text) return [];
-  if (written === undefined) return [`${file} has lost the place of its list: nothing matches ${place}`];
-  if (process.argv.includes('--check')) return [`${file} is out of date: run \`node scripts/suites/tables.mjs\``];
-  writeFileSync(inRoot(file), read(file).replace(place, text));
-  return [];
-});
-
-for (const problem of problems) console.log(problem);
-console.log(`${stages.length} stages of CI and ${suites.length} suites: ${problems.length} problems`);
-process.exitCode = problems.length === 0 ? 0 : 1;

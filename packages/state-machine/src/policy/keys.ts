@@ -1,6 +1,5 @@
 // The table of policy keys. The types, the schema, its validator and the manual's table follow from it.
-// To add a key: add a row, run `pnpm --filter schemas generate`, and read the key with `settingOf` or `millisecondsOf`.
-// Then build, and run `generate` of `configuration` and `reference` too.
+// To add a key: add a row, run `npm run generate`, and read the key with `settingOf` or `millisecondsOf`.
 import {
   checkList,
   count,

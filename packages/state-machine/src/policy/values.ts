@@ -1,4 +1,4 @@
-// The kinds of values that policy keys take. tools/generate/schemas loads this file, so it imports only types.
+// The kinds of values that policy keys take. `npm run generate` loads this file, so it imports only types.
 import type { Node } from '@gardener-inplace/api';
 
 /** A recurring period in which nodes may be updated. */

@@ -3,8 +3,8 @@ import { chmod, copyFile, mkdir, mkdtemp, readdir, readFile, rename, rm, stat, u
 import { createRequire } from 'node:module';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { licensesOf, section } from '@gardener-inplace-tools/licenses';
 import { type Bundle, bundleAgent, repository } from './bundle.js';
+import { licensesOf, section } from './licenses.mjs';
 import { downloadNode, nodeVersion, platform, run, sha256, verifyNode } from './node-release.js';
 
 export interface BuildOptions {

@@ -5,10 +5,10 @@ import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { licensesOf } from '@gardener-inplace-tools/licenses';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { buildAgentBinary } from '../src/build.js';
 import { type Bundle, bundleAgent, repository } from '../src/bundle.js';
+import { licensesOf } from '../src/licenses.mjs';
 
 const root = mkdtempSync(join(tmpdir(), 'agent-binary-'));
 afterAll(() => rmSync(root, { recursive: true }));

@@ -17,7 +17,7 @@ import {
 import { compareVersions, gardenerModule, machineControllerManager, minorOf, readSupport, writeSupport } from './support.js';
 
 const gardener = 'github.com/gardener/gardener';
-const fieldsFile = 'tools/generate/schemas/gardener-fields.generated.yaml';
+const fieldsFile = 'tools/generate/generators/gardener-fields.generated.yaml';
 
 /** Upstream code that we follow even where it does not mention in-place updates. */
 const followed = /core\/validation\/(shoot|\w*cloudprofile)\.go$|^shoot\/(validator|mutator|resourcereservation)\/|drain\/drain\.go$/;
@@ -70,8 +70,8 @@ export function addGardener(wanted: string): Report {
   const updated = { ...support, gardener: [...support.gardener.filter((each) => minorOf(each) !== minorOf(version)), version] };
   runTool('tools/upstream/oracle', 'validation/write-feature-history');
   writeSupport(updated);
-  runTool('tools/generate/schemas', 'record-fields');
-  runTool('tools/generate/schemas', 'main');
+  runTool('tools/generate/generators', 'schemas/record-fields');
+  runTool('tools/generate/generators', 'main', 'sources');
 
   const newFields = fieldPaths(read(fieldsFile)).filter((path) => !knownFields.has(path) && knownFields.has(path.replace(/\.[^.]+$/, '')));
   return {

@@ -84,7 +84,7 @@ function updateSchemas(from: string, to: string, features: readonly UpstreamFeat
     if (edit?.text) write(edit.file, edit.text);
     (edit ? added : needed).push(`${path} (${reader.name})`);
   }
-  if (added.length > 0) runTool('tools/generate/schemas', 'main');
+  if (added.length > 0) runTool('tools/generate/generators', 'main', 'sources');
   const removed = [...before].filter(([path, field]) => !after.has(path) && isOurs(field)).map(([path]) => `${path} (removed)`);
   return {
     done: listing('Added to the types and schemas of api:', added),

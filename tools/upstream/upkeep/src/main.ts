@@ -3,7 +3,7 @@ import { checkAgentNode, raiseAgentNode } from './agent-node.js';
 import { addGardener } from './gardener.js';
 import { addKubernetes } from './kubernetes.js';
 import { type Report, restore } from './repository.js';
-import { changeSupport, checkSupport, readSupport } from './support.js';
+import { changeSupport } from './support.js';
 
 const usage = `Usage:
   pnpm kubernetes VERSION [--ported]
@@ -32,14 +32,13 @@ function perform(command: string | undefined, args: string[]): Report {
 
 const bullets = (items: readonly string[]): string => items.map((item) => `- ${item.replaceAll('\n', '\n  ')}`).join('\n');
 
-function reportCheck(problems: readonly string[], subject: string): number {
-  console.log(problems.join('\n') || `${subject} is up to date.`);
+function reportCheck(problems: readonly string[]): number {
+  console.log(problems.join('\n') || "The Node of the agent's executable is up to date.");
   return problems.length === 0 ? 0 : 1;
 }
 
 function main([command, ...args]: string[]): number {
-  if (command === '--check') return reportCheck(checkSupport(readSupport()), 'The support table');
-  if (command === 'agent-node' && args.join() === '--check') return reportCheck(checkAgentNode(), "The Node of the agent's executable");
+  if (command === 'agent-node' && args.join() === '--check') return reportCheck(checkAgentNode());
   if (args.includes('--help')) {
     console.log(usage);
     return 0;

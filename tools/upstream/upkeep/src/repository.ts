@@ -47,11 +47,11 @@ export function run(program: string, args: readonly string[], cwd = root): strin
 }
 
 /** Compiles a tool of this repository and runs one of its scripts. */
-export function runTool(tool: string, script: string): void {
+export function runTool(tool: string, script: string, ...args: readonly string[]): void {
   console.log(`Running ${script} of ${tool}`);
   remember(...run('git', ['ls-files', '*.generated.*']).trim().split('\n'));
   run(process.execPath, ['node_modules/typescript/bin/tsc', '-b', tool]);
-  run(process.execPath, [`${tool}/dist/${script}.js`]);
+  run(process.execPath, [`${tool}/dist/${script}.js`, ...args]);
 }
 
 /** The newest version of a Go module that is `wanted` or one of its patches. A pre-release counts only if there is no release. */

@@ -48,30 +48,29 @@ function renderTable({ kubernetes, gardener, node, oldestNode, oldestTypeScript 
   return `\n${rows.map((row) => `| ${row.join(' | ')} |\n`).join('')}\n`;
 }
 
-/** The files that follow from support.json, where they differ from what is there. */
-function staleFiles(support: Support): readonly (readonly [path: string, text: string])[] {
+/** The files that follow from support.json. */
+export function supportFiles(support: Support): readonly { readonly path: string; readonly text: string }[] {
   if (!tablePlace.test(read(page))) throw new Error(`${page} has lost the comments around its table.`);
   const manifests = ['package.json', ...readdirSync(inRoot('packages')).map((name) => `packages/${name}/package.json`)];
   return [
-    [page, read(page).replace(tablePlace, renderTable(support))] as const,
-    ...manifests.map((path) => [path, read(path).replace(/(?<="node": ">=)[\d.]+/, support.oldestNode)] as const),
-  ].filter(([path, text]) => read(path) !== text);
+    { path: page, text: read(page).replace(tablePlace, renderTable(support)) },
+    ...manifests.map((path) => ({ path, text: read(path).replace(/(?<="node": ">=)[\d.]+/, support.oldestNode) })),
+  ];
 }
 
 export function writeSupport(support: Support): void {
   const lines = Object.entries(support).map(([key, value]) => `  "${key}": ${JSON.stringify(value).replaceAll(',', ', ')}`);
   write(supportFile, `{\n${lines.join(',\n')}\n}\n`);
-  for (const [path, text] of staleFiles(support)) write(path, text);
+  for (const { path, text } of supportFiles(support)) if (read(path) !== text) write(path, text);
 }
 
-/** Where the repository disagrees with support.json. Needs neither Go nor the network. */
-export function checkSupport(support: Support): readonly string[] {
+/** Where the Go modules and the ported logic disagree with support.json. Needs neither Go nor the network. */
+export function supportProblems(support: Support): readonly string[] {
   const pins = {
     gardener: pinnedVersion(`${gardenerModule}/go.mod`, 'github.com/gardener/gardener'),
     kubernetes: pinnedVersion('tools/upstream/oracle/go/features/go.mod', 'k8s.io/component-helpers').replace(/^v0/, '1'),
   };
   return [
-    ...staleFiles(support).map(([path]) => `${path} is out of date: run \`pnpm support\``),
     ...(['gardener', 'kubernetes'] as const)
       .filter((name) => support[name].at(-1) !== pins[name])
       .map((name) => `the oracle uses ${name} ${pins[name]}, unlike ${supportFile}: run \`pnpm ${name} ${pins[name]}\``),

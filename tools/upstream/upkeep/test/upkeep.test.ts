@@ -3,7 +3,7 @@ import { addGardener, changedFiles, fieldPaths } from '../src/gardener.js';
 import { gateDefault, readApiFields, readFeatures } from '../src/go-source.js';
 import { addKubernetes, featureDecisions, withField, withMinor } from '../src/kubernetes.js';
 import { changedDeclarations } from '../src/ported-logic.js';
-import { checkSupport, readSupport, withFlags } from '../src/support.js';
+import { readSupport, supportFiles, supportProblems, withFlags } from '../src/support.js';
 
 const method = (name: string, result: string): string => `func (s *sample) ${name}() any {\n\t// A comment.\n\treturn ${result}\n}\n`;
 
@@ -122,15 +122,18 @@ describe('pnpm support', () => {
 
   it('notices a Kubernetes release whose logic is not ported', () => {
     const { kubernetes, ...others } = readSupport();
-    expect(checkSupport({ ...others, kubernetes: ['1.35.999', ...kubernetes.slice(1)] })).toContainEqual(
+    expect(supportProblems({ ...others, kubernetes: ['1.35.999', ...kubernetes.slice(1)] })).toContainEqual(
       expect.stringContaining('lacks the logic of Kubernetes 1.35.999'),
     );
   });
 
-  it('notices a table and a Go module that disagree with support.json', () => {
-    expect(checkSupport({ ...readSupport(), gardener: ['v1.1.0'] })).toEqual([
-      'docs/support.md is out of date: run `pnpm support`',
-      expect.stringContaining('the oracle uses gardener'),
-    ]);
+  it('notices a Go module that disagrees with support.json', () => {
+    expect(supportProblems({ ...readSupport(), gardener: ['v1.1.0'] })).toEqual([expect.stringContaining('the oracle uses gardener')]);
+  });
+
+  it('writes the table and the engines from support.json', () => {
+    const files = supportFiles({ ...readSupport(), oldestNode: '22.12' });
+    expect(files).toContainEqual({ path: 'docs/support.md', text: expect.stringContaining('| Node | 22.12 or newer |') });
+    expect(files).toContainEqual({ path: 'packages/api/package.json', text: expect.stringContaining('"node": ">=22.12"') });
   });
 });

@@ -1,0 +1,37 @@
+import { build } from './build.mjs';
+import { install } from './install.mjs';
+import { inRoot } from './root.mjs';
+import { node, stage } from './stage.mjs';
+
+const generators = 'tools/generate/generators';
+const floors = 'tools/checks/floors';
+
+const sources = (flags) => node([inRoot(generators, 'dist/main.js'), 'sources', ...flags]);
+
+const pages = async (flags) => {
+  const code = await node([inRoot(generators, 'dist/main.js'), 'pages', ...flags]);
+  return (await node([inRoot(floors, 'dist/main.js'), flags[0] ?? '--graph'])) || code;
+};
+
+/** `npm run generate -- --check`, where everything is built already. */
+export const checkGenerated = async () => Math.max(await sources(['--check']), await pages(['--check']));
+
+/** Types are checked by the build that follows: until the sources are written, the packages may not compile. */
+const compileGenerators = () => node([inRoot('node_modules/typescript/bin/tsc'), '-p', inRoot(generators), '--noCheck']);
+
+/**
+ * Rewrites every generated file, or with `--check` only compares them.
+ * @param {string[]} args
+ */
+export const generate = async (args) => {
+  if (args.some((arg) => arg !== '--check')) {
+    console.error('Usage: npm run generate [-- --check]');
+    return args.includes('--help') ? 0 : 1;
+  }
+  // Without the `--`, npm takes the flag for its own. A check must not write then either.
+  const flags = args.length > 0 || process.env.npm_config_check === 'true' ? ['--check'] : [];
+  const prepared = await stage('generators', async () => (await install()) || compileGenerators());
+  if (prepared !== 0) return prepared;
+  const first = await stage('generated sources', () => sources(flags));
+  return (await build({ projects: [generators, floors] })) || (await stage('generated pages', () => pages(flags))) || first;
+};

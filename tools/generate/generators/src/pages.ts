@@ -1,0 +1,33 @@
+// Generators of the manual's pages and of other files that no package is built from. They import the built packages.
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { readSupport, supportFiles, supportProblems } from '@gardener-inplace-tools/upkeep';
+import { run } from '@gardener-inplace/cli';
+import { page } from './markdown.js';
+import { type Generated, type Output, root } from './output.js';
+import { configuration } from './pages/configuration.js';
+import { rules } from './pages/rules.js';
+import { stateMachine } from './pages/state-machine.js';
+import { referenceOf } from './reference/reference.js';
+
+function reference(): Generated {
+  const { files, problems } = referenceOf(root);
+  return { outputs: [...files].map(([path, text]) => ({ path, text })), owns: /^docs\/reference\//, problems };
+}
+
+async function commands(): Promise<Generated> {
+  let help = '';
+  const code = await run(['help', '--markdown'], { stdout: { write: (text) => (help += text) }, stderr: process.stderr, env: {} });
+  if (code !== 0) throw new Error(`\`help --markdown\` ended with ${code}`);
+  return { outputs: [page('docs/cli.md', 'the commands of packages/cli', [help])] };
+}
+
+function support(): Generated {
+  const versions = readSupport();
+  return { outputs: supportFiles(versions), problems: supportProblems(versions) };
+}
+
+/** The lists of CI are plain JavaScript in scripts/, which has to run before anything is compiled. */
+const suites = (): Promise<{ readonly outputs: readonly Output[] }> => import(pathToFileURL(join(root, 'scripts/suites/tables.mjs')).href);
+
+export const generators = { reference, commands, configuration, rules, 'state machine': stateMachine, support, suites };

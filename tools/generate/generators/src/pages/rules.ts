@@ -1,0 +1,111 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, sep } from 'node:path';
+import { messages, type RuleDescription, ruleDescriptions } from '@gardener-inplace/validation';
+import { page, plainItem as item } from '../markdown.js';
+import { type Generated, root } from '../output.js';
+
+/** What only the source of a rule shows. The reason is a doc comment, so editors display it and bundles don't carry it. */
+interface Definition {
+  readonly file: string;
+  readonly reason: string;
+}
+
+/** A doc comment, a line that opens an object, and `id` as its first property. */
+const documentedRule = /\/\*\*((?:(?!\*\/)[^])*)\*\/\n.*\{\n +id: '([^']+)'/g;
+
+/** Finds the documented rules in a folder, by id. */
+function readDefinitions(folder: string): ReadonlyMap<string, Definition> {
+  const definitions = new Map<string, Definition>();
+  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.ts'));
+  for (const file of files) {
+    for (const [, comment = '', id = ''] of readFileSync(join(folder, file), 'utf8').matchAll(documentedRule)) {
+      const other = definitions.get(id);
+      if (other) throw new Error(`Rule ${id} is defined in both ${other.file} and ${file}. Give one of them a new id.`);
+      definitions.set(id, { file: file.replaceAll(sep, '/'), reason: comment.replace(/\s*\n\s*\*? ?/g, ' ').trim() });
+    }
+  }
+  return definitions;
+}
+
+interface Chapter {
+  readonly title: string;
+  readonly intro: string;
+  readonly prefix: string;
+}
+
+const chapters: readonly Chapter[] = [
+  { prefix: 'V-SHOOT', title: 'Shoot', intro: 'Checked by `validateShootCreate` and `validateShootUpdate`.' },
+  { prefix: 'V-ADM', title: 'Shoot against its CloudProfile', intro: 'Checked by `admitShoot`.' },
+  { prefix: 'V-PROV', title: 'Shoot on its provider', intro: 'Checked by `judgeShoot`, for updates on AWS, Azure, GCP and OpenStack.' },
+  { prefix: 'M-', title: 'Defaults', intro: 'Checked by `judgeShoot` while it fills in defaults; `defaultMachineImages` checks M-01.' },
+  {
+    prefix: 'V-CP',
+    title: 'CloudProfile',
+    intro: 'Checked by `validateCloudProfile`, and for the versions that a NamespacedCloudProfile adds.',
+  },
+  { prefix: 'V-NCP', title: 'NamespacedCloudProfile', intro: 'Checked by `validateNamespacedCloudProfile`.' },
+  {
+    prefix: 'V-EXT',
+    title: 'Worker and OperatingSystemConfig',
+    intro: 'Checked by `validateWorkerResource` and `validateOperatingSystemConfig`.',
+  },
+  { prefix: 'V-MD', title: 'MachineDeployment', intro: 'Checked by `validateMachineDeployment`.' },
+  {
+    prefix: 'STRICT',
+    title: 'Stricter than upstream',
+    intro: 'Checked with `strict: true`; each closes a gap that upstream leaves open.',
+  },
+  { prefix: 'PATH', title: 'Update paths', intro: 'Reported by `planUpdatePath`, along with some of the Shoot rules.' },
+  { prefix: 'S', title: 'Shape', intro: 'Checked for every object.' },
+  { prefix: 'VOCABULARY', title: 'Vocabulary', intro: 'Checked for every object.' },
+];
+
+function entry({ id, sentence, condition, exceptions, source, since }: RuleDescription, definition: Definition | undefined): string {
+  if (!definition) throw new Error(`Rule ${id} has no reason. Write it as a doc comment directly above the rule.`);
+  const own = Object.entries(messages).filter(([key]) => key.split('/')[0] === id);
+  return [
+    `### ${id}`,
+    '',
+    item(`**${sentence.replaceAll('*', '\\*')}**`),
+    item(`Why: ${definition.reason}`),
+    item(`Error: ${condition}`),
+    ...(exceptions === undefined ? [] : [item(`Exceptions: ${exceptions}`)]),
+    ...own.map(([, message]) => item(`Message: \`${message}\``)),
+    item(`Source: ${source}${since === undefined ? '' : `; since ${since}`}`),
+    item(`Code: [${definition.file}](../packages/validation/src/${definition.file})`),
+    '',
+  ].join('\n');
+}
+
+/** `V-SHOOT-2` before `V-SHOOT-10`. */
+const byNumber = (a: RuleDescription, b: RuleDescription): number => a.id.localeCompare(b.id, 'en', { numeric: true });
+
+/** The rules as Markdown. Every rule is in the first chapter whose prefix it has. */
+export function rules(): Generated {
+  const definitions = readDefinitions(join(root, 'packages/validation/src'));
+  const unused = [...definitions.keys()].filter((id) => !ruleDescriptions.some((rule) => rule.id === id));
+  if (unused.length > 0) throw new Error(`${unused.join(', ')} would never run. Add it to a list of rules: see docs/maintainers/rules.md.`);
+  const chapterOf = ({ id }: RuleDescription): Chapter | undefined => chapters.find(({ prefix }) => id.startsWith(prefix));
+  const homeless = ruleDescriptions.filter((rule) => !chapterOf(rule));
+  if (homeless.length > 0) throw new Error(`no chapter for ${homeless.map(({ id }) => id).join(', ')}`);
+  const lines = [
+    '# Rules',
+    '',
+    'Every error of `@gardener-inplace/validation` carries the id of its rule. Search this page for the id or the message.',
+    '_Source_ names the function in [Gardener](https://github.com/gardener/gardener) that the rule follows, unless it says',
+    'otherwise, and the first release that had it. See also the [differences from upstream](differences.md) and',
+    '[how to add a rule](maintainers/rules.md).',
+    '',
+    ...chapters.flatMap((chapter) => [
+      `## ${chapter.title}`,
+      '',
+      chapter.intro,
+      '',
+      ...ruleDescriptions
+        .filter((rule) => chapterOf(rule) === chapter)
+        .sort(byNumber)
+        .map((rule) => entry(rule, definitions.get(rule.id))),
+    ]),
+  ];
+  return { outputs: [page('docs/rules.md', 'the rules of packages/validation', lines)] };
+}

@@ -1,0 +1,102 @@
+import {
+  type Actor,
+  blockerCodes,
+  conditionReasonOf,
+  holdsSlot,
+  mermaidDiagram,
+  type Phase,
+  phaseMeanings,
+  phases,
+  possibleTransitions,
+  type Transition,
+  transitions,
+} from '@gardener-inplace/state-machine';
+import { page, plainItem as item } from '../markdown.js';
+import type { Generated } from '../output.js';
+
+/** Columns as wide as their widest cell, so that the page reads well as text too. */
+function table(heads: readonly string[], rows: readonly (readonly string[])[]): string {
+  const widths = heads.map((head, column) => Math.max(3, head.length, ...rows.map((row) => row[column]?.length ?? 0)));
+  const line = (cells: readonly string[]): string => `| ${cells.map((text, column) => text.padEnd(widths[column] ?? 0)).join(' | ')} |`;
+  return [line(heads), line(widths.map((width) => '-'.repeat(width))), ...rows.map(line)].join('\n');
+}
+
+const actors: Readonly<Record<Actor, string>> = {
+  orchestrator: 'this controller, or one that embeds a planner',
+  agent: 'the agent on the node, of this project',
+  user: 'a person, by labels',
+  'gardener-node-agent': 'the agent of Gardener, which records no attempt',
+  'machine-controller-manager': 'the orchestrator of Gardener',
+};
+
+const phaseRow = (phase: Phase): readonly string[] => [
+  `[\`${phase}\`](#${phase.toLowerCase()})`,
+  holdsSlot(phase) ? 'yes' : '',
+  phase === 'Idle' ? '' : `\`${conditionReasonOf(phase)}\``,
+];
+
+const transitionItem = ({ on, by, to, then, why }: Transition): string =>
+  item(`**\`${on}\`** by ${by} → ${to}. Why: ${why.replace(/\.$/, '')}. Effects: ${then.join(', ') || 'none'}.`);
+
+const chapter = (phase: Phase): string => [`### ${phase}`, '', ...possibleTransitions(phase).map(transitionItem)].join('\n');
+
+const renderPhases = (): string =>
+  [
+    '# Node state machine',
+    '',
+    `A node has ${phases.length} phases and ${transitions.length} transitions. This page is generated from the table that the code runs on.`,
+    '`transitionFor` looks up the effects of an event, `encodeEffects` turns them into one patch, and `decodeNode` reads the',
+    'phase back from the node, in either vocabulary.',
+    '',
+    '## Phases',
+    '',
+    table(['phase', 'holds a slot', 'condition `InPlaceUpdate`'], phases.map(phaseRow)),
+    '',
+    ...phases.map((phase) => item(`**${phase}**: ${phaseMeanings[phase]}`)),
+    '',
+    '## Actors',
+    '',
+    table(
+      ['actor', 'who that is'],
+      Object.entries(actors).map(([actor, meaning]) => [`\`${actor}\``, meaning]),
+    ),
+    '',
+    '## Diagram',
+    '',
+    '```mermaid',
+    mermaidDiagram().trimEnd(),
+    '```',
+    '',
+    '## Transitions',
+    '',
+    phases.map(chapter).join('\n\n'),
+    '',
+  ].join('\n');
+
+const headings = { person: 'A person has to act', wait: 'The wait can end by itself', none: 'Nothing is pending' };
+
+const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+const reasonItems = (needs: string): readonly string[] =>
+  Object.entries(blockerCodes)
+    .filter(([, entry]) => entry.needs === needs)
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([code, { meaning, help }]) => item(`\`${code}\`: ${meaning}. ${capitalized(help)}.`));
+
+/** The list of the codes that a blocker can have. */
+const renderReasons = (): string =>
+  [
+    '# Reason codes',
+    '',
+    '`status` and `explain` give each node one of these codes, with the cause and the command that helps. In a program it',
+    'is the `code` of a `Blocker`, and this list is `blockerCodes`. Later releases may add codes.',
+    ...Object.entries(headings).flatMap(([needs, heading]) => ['', `## ${heading}`, '', ...reasonItems(needs)]),
+    '',
+  ].join('\n');
+
+export const stateMachine = (): Generated => ({
+  outputs: [
+    page('docs/state-machine.md', 'the tables of packages/state-machine', [renderPhases()]),
+    page('docs/reasons.md', 'the tables of packages/state-machine', [renderReasons()]),
+  ],
+});

@@ -1,0 +1,55 @@
+import type { CustomResourceTraits, ResourceType } from '@gardener-inplace/api';
+import { stringify } from 'yaml';
+import type { Kind } from './kinds.js';
+import { compactJson } from './render.js';
+import type { Schema } from './schema.js';
+import { structural } from './structural.js';
+
+type CustomResource = ResourceType & CustomResourceTraits & { readonly kind: Kind };
+
+/** What resources.ts and custom-resources.ts of packages/api export. */
+export interface ResourceTables {
+  readonly resources: Readonly<Record<string, ResourceType>>;
+  readonly customResources: Readonly<Record<string, CustomResourceTraits>>;
+}
+
+const definedIn = ({ resources, customResources }: ResourceTables): readonly CustomResource[] =>
+  Object.entries(customResources).map(([name, traits]) => ({ ...resources[name], ...traits }) as CustomResource);
+
+const note = '# Generated from the types of packages/api by `npm run generate`. Do not edit.\n';
+
+/** File name to manifest of every CustomResourceDefinition. */
+export const renderDefinitions = (tables: ResourceTables, schemaOf: (kind: Kind) => Schema): ReadonlyMap<string, string> =>
+  new Map(
+    definedIn(tables).map((resource) => [
+      `${resource.group}_${resource.plural}.generated.yaml`,
+      note + renderDefinition(resource, structural(schemaOf(resource.kind))),
+    ]),
+  );
+
+/** The schema is in flow style: as a block, half of it would be indentation. */
+const renderDefinition = (resource: CustomResource, schema: object): string =>
+  stringify(definitionOf(resource, {})).replace(
+    /^( +)openAPIV3Schema: \{\}$/m,
+    (_, indent: string) => `${indent}openAPIV3Schema: ${compactJson(schema).replaceAll('\n', `\n${indent} `)}`,
+  );
+
+const definitionOf = ({ group, version, plural, kind, namespaced, shortNames, hasStatus }: CustomResource, schema: object): object => ({
+  apiVersion: 'apiextensions.k8s.io/v1',
+  kind: 'CustomResourceDefinition',
+  metadata: { name: `${plural}.${group}` },
+  spec: {
+    group,
+    names: { kind, listKind: `${kind}List`, plural, singular: kind.toLowerCase(), ...(shortNames.length === 0 ? {} : { shortNames }) },
+    scope: namespaced ? 'Namespaced' : 'Cluster',
+    versions: [
+      {
+        name: version,
+        served: true,
+        storage: true,
+        schema: { openAPIV3Schema: schema },
+        ...(hasStatus ? { subresources: { status: {} } } : {}),
+      },
+    ],
+  },
+});

@@ -1,0 +1,65 @@
+// Generators of files that the packages are built from. They run before the build, so they import no package.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { createGenerator } from 'ts-json-schema-generator';
+import { parse } from 'yaml';
+import { betweenMarkers, type Generated, type Output, root } from './output.js';
+import { compileChecks } from './schemas/compile-checks.js';
+import { type PolicyTable, policyKeys, policyTypes, policyValidator } from './schemas/compile-policy.js';
+import { completeSchema } from './schemas/complete-schema.js';
+import { renderDefinitions, type ResourceTables } from './schemas/custom-resources.js';
+import { type Fields, fieldsFile } from './schemas/fields.js';
+import { finish } from './schemas/finish.js';
+import { importSources } from './schemas/import-sources.js';
+import type { Kind } from './schemas/kinds.js';
+import { renderDocuments, renderModules } from './schemas/render.js';
+import type { Schema } from './schemas/schema.js';
+import { undocumentedIn } from './schemas/undocumented.js';
+
+const api = join(root, 'packages/api/src');
+
+const undocumented = (): string[] =>
+  readdirSync(api, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.ts') && !name.endsWith('.generated.ts'))
+    .flatMap((name) =>
+      undocumentedIn(readFileSync(join(api, name), 'utf8')).map((place) => `packages/api/src/${name}: ${place} has no doc comment`),
+    );
+
+const inFolder = (folder: string, files: ReadonlyMap<string, string>): Output[] =>
+  [...files].map(([name, text]) => ({ path: `packages/api/${folder}/${name}`, text }));
+
+async function schemas(): Promise<Generated> {
+  const generator = createGenerator({
+    path: join(api, 'kinds/*.ts'),
+    tsconfig: join(import.meta.dirname, '../types.tsconfig.json'),
+    expose: 'export',
+    jsDoc: 'extended',
+    extraTags: ['open', 'defaulted', 'integer', 'quantities'],
+    additionalProperties: false,
+    sortProps: false,
+  });
+  const schemaOf = (kind: Kind): Schema => finish(kind, generator.createSchema(kind) as object as Schema);
+  const fields = parse(readFileSync(fieldsFile, 'utf8')) as Partial<Record<Kind, Fields>>;
+  const tables = (await importSources(api, 'resources.ts', 'custom-resources.ts')) as ResourceTables;
+  const checks = compileChecks((kind) => completeSchema(schemaOf(kind), fields[kind]));
+  const outputs = [
+    { path: 'packages/api/src/check/validators.generated.ts', text: checks },
+    ...inFolder('src/schemas', renderModules(schemaOf)),
+    ...inFolder('manifests/json-schemas', renderDocuments(schemaOf)),
+    ...inFolder('manifests/crds', renderDefinitions(tables, schemaOf)),
+  ];
+  return { outputs, owns: /\.generated\./, problems: undocumented() };
+}
+
+async function policy(): Promise<Generated> {
+  const folder = 'packages/state-machine/src/policy';
+  const table = (await importSources(join(root, folder), 'keys.ts', 'schema.ts')) as PolicyTable;
+  const outputs = [
+    { path: `${folder}/validate.generated.ts`, text: policyValidator(table) },
+    { path: `${folder}/types.generated.ts`, text: policyTypes(table) },
+    { path: 'docs/rollout-details.md', place: betweenMarkers('keys'), text: policyKeys(table) },
+  ];
+  return { outputs, owns: /\.generated\./ };
+}
+
+export const generators = { schemas, policy };
