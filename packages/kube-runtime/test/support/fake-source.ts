@@ -9,13 +9,13 @@ import {
 } from '../../src/index.js';
 
 /** One watch that a test plays by hand. */
-interface OpenWatch {
+type OpenWatch = {
   readonly options: WatchOptions;
   send(event: WatchEvent<KubeObject>): void;
   end(): void;
   fail(error: unknown): void;
   readonly isOver: boolean;
-}
+};
 
 export interface FakeSource extends Pick<KubeClient, 'list' | 'watch'> {
   readonly lists: ListOptions[];

@@ -25,28 +25,39 @@ export interface Finding {
   readonly isWarning?: true;
 }
 
+type Manifest = { name: string } & Partial<Record<'dependencies' | `${'dev' | 'peer' | 'optional'}Dependencies`, object>>;
+
 export const readWorkspaces = (root: string): readonly Workspace[] =>
   [...['packages', 'tools', 'examples'].flatMap((parent) => foldersIn(root, parent)), 'bench', '.'].map((folder) => {
-    const manifest = JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8')) as Record<string, object | undefined>;
+    const manifest = JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8')) as Manifest;
     const name = /^packages\/(.+)/.exec(folder)?.[1];
-    const sources = readSources(root, folder === '.' ? 'scripts' : `${folder}/src`);
+    const sources = folder === '.' ? readSources(root, 'scripts') : readAll(root, folder, 'src');
     const devDependencies = Object.keys(manifest.devDependencies ?? {});
     const dependencies = [
       ...Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies, ...manifest.optionalDependencies }),
-      ...devDependencies.filter((each) => name === undefined || (plan[name]?.inlines && isImported(each, sources))),
+      ...(name === undefined ? [manifest.name, ...devDependencies] : []),
+      ...devDependencies.filter((each) => plan[name ?? '']?.inlines && isImported(each, sources)),
     ];
-    return { folder, name, dependencies, devDependencies, sources, tests: readSources(root, `${folder}/test`) };
+    return { folder, name, dependencies, devDependencies, sources, tests: folder === '.' ? [] : readAll(root, folder, 'test') };
   });
 
 export const isImported = (dependency: string, sources: readonly Source[]): boolean =>
   sources.some(({ imports }) => imports.some(({ pkg }) => pkg === dependency));
 
-const foldersIn = (root: string, parent: string): readonly string[] =>
+const childrenOf = (root: string, parent: string): readonly string[] =>
   readdirSync(join(root, parent), { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && entry.name !== 'node_modules')
     .map(({ name }) => `${parent}/${name}`)
-    .flatMap((folder) => (existsSync(join(root, folder, 'package.json')) ? [folder] : foldersIn(root, folder)))
     .sort();
+
+const foldersIn = (root: string, parent: string): readonly string[] =>
+  childrenOf(root, parent).flatMap((folder) => (existsSync(join(root, folder, 'package.json')) ? [folder] : foldersIn(root, folder)));
+
+/** A part of a workspace may have its own `src` and `test`, as tools/cluster/control-plane does. */
+const readAll = (root: string, folder: string, kind: 'src' | 'test'): readonly Source[] =>
+  [folder, ...childrenOf(root, folder).filter((part) => !/\/(?:\.[^/]*|dist|src|test)$/.test(part))].flatMap((part) =>
+    readSources(root, `${part}/${kind}`),
+  );
 
 const readSources = (root: string, folder: string): readonly Source[] =>
   (existsSync(join(root, folder)) ? readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }) : [])

@@ -124,6 +124,8 @@ export const faults: Readonly<Record<string, readonly Fault[]>> = {
     [impure, "// import 'yaml';\nvoid \"import 'yaml'\";"],
     [tool, "import 'yaml';", unlisted],
     [tool, "import '@gardener-inplace/api';", unlisted],
+    ['tools/explore/test', "import '@gardener-inplace-tools/explore';"],
+    ['tools/explore/part/src', "import 'yaml';", unlisted, 'knip files'],
   ],
   'every dependency is used and has a reason': [
     ['packages/admission/package.json', 'pino', 'knip dependencies'],

@@ -12,7 +12,7 @@ export const isManifest = (path: string): boolean => path.endsWith('package.json
 export const fileOf = ([where]: Fault, index: number): string =>
   posix.extname(where) ? where : `${where}/fault-${index}${where === 'scripts' ? '.mjs' : where.endsWith('/test') ? '.test.ts' : '.ts'}`;
 
-const workspaceOf = (file: string): string | undefined => /^(.+?)\/(?:src\/|test\/|package\.json)/.exec(file)?.[1];
+const workspaceOf = (file: string): string | undefined => /^(.+?)\/(?:part\/|src\/|test\/|package\.json)/.exec(file)?.[1];
 
 /** Writes a repository that has the configuration of ours, and no code but the faults. */
 export const plant = (folder: string, faults: readonly Fault[]): void => {
