@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import LeanEnvironment from '../../scripts/jest-environment.mjs';
 
 /** What tests with real programs need beyond jest's sandbox. */
@@ -5,6 +6,12 @@ export default class SuiteEnvironment extends LeanEnvironment {
   handleTestEvent({ name, test }) {
     if (name === 'setup') this.#openSandbox();
     if (name === 'test_done') skipIfUnavailable(test);
+  }
+
+  /** Jest's reporter holds standard output back for 100 ms, and drops what it still holds when the run ends. */
+  async teardown() {
+    await sleep(150);
+    await super.teardown();
   }
 
   /** Long tests print as they go, and end what they started when a signal arrives. */

@@ -23,7 +23,7 @@ const stories: Readonly<Record<string, readonly (Check | (() => Promise<unknown>
 for (const [name, steps] of Object.entries(stories)) {
   const play = () =>
     tell(name, async function* ({ undo }) {
-      await undo.add(() => console.log(`${name} is undone`));
+      await undo.add(() => console.error(`${name} is undone`));
       for (const step of steps)
         if (typeof step === 'function') await step();
         else yield step;

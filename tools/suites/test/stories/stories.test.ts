@@ -11,10 +11,10 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 /** Runs the sample stories under the configuration of the real ones. */
 async function runJest(pattern: string) {
-  const { projects, maxWorkers } = (await import(join(import.meta.dirname, '../../jest.config.mjs'))).default;
-  const config = { ...projects[0], maxWorkers, rootDir: import.meta.dirname, testResultsProcessor: './results.cjs' };
+  const { projects, ...shared } = (await import(join(import.meta.dirname, '../../jest.config.mjs'))).default;
+  const config = { ...shared, ...projects[0], rootDir: import.meta.dirname, testResultsProcessor: './results.cjs' };
   const file = join(folder, 'results.json');
-  const jest = [createRequire(import.meta.url).resolve('jest/bin/jest'), '--config', JSON.stringify(config), '-t', pattern];
+  const jest = [createRequire(import.meta.url).resolve('jest/bin/jest'), '--config', JSON.stringify(config), '-t', pattern, '--forceExit'];
   const env = { ...process.env, RESULTS: file };
   const { status, stdout, stderr } = spawnSync(process.execPath, ['--experimental-vm-modules', ...jest], { env, encoding: 'utf8' });
   return { status, stdout, stderr, results: () => JSON.parse(readFileSync(file, 'utf8')) as Results };
@@ -32,16 +32,16 @@ it('counts the checks that held and the stories that were skipped, but not those
 
 it('fails a story that has a failed check, throws, checks nothing or hangs, and undoes each', async () => {
   const names = ['fails', 'throws', 'fails-and-cannot-go-on', 'checks-nothing', 'hangs'];
-  const { status, stdout, stderr, results } = await runJest(`^(${names.join('|')})$`);
+  const { status, stderr, results } = await runJest(`^(${names.join('|')})$`);
   expect([status, totalsOf(results(), true)]).toEqual([1, { passed: 3, failed: 5, skipped: 0 }]);
-  expect(names.filter((name) => !stdout.includes(`${name} is undone`))).toEqual([]);
+  expect(names.filter((name) => !stderr.includes(`${name} is undone`))).toEqual([]);
   expect(
     ['the node is gone', 'a slip', 'checks-nothing checked nothing', 'Exceeded timeout'].filter((text) => !stderr.includes(text)),
   ).toEqual([]);
 });
 
 it('undoes a story before a signal ends the run', async () => {
-  expect(await runJest('is-interrupted')).toMatchObject({ status: 143, stdout: expect.stringContaining('is-interrupted is undone') });
+  expect(await runJest('is-interrupted')).toMatchObject({ status: 143, stderr: expect.stringContaining('is-interrupted is undone') });
 });
 
 it.each([

@@ -144,7 +144,7 @@ export function addKubernetes(wanted: string, isPorted = false): Report {
   const forNewMinor = [
     'Run `pnpm oracle features`, after teaching its src/features/pods.ts the new fields.',
     `Add '${minor}' to the tests. The type Release gains '${newest}': allow that in the exceptions of tools/checks/public-api.`,
-    `Decide when the control plane and kubelets of tools/cluster move to ${minor}.`,
+    `Decide when the control plane of tools/cluster and the kubelets of tools/suites move to ${minor}.`,
     ...staleMentions(newest),
   ];
   const ends = features.flatMap(({ name, maxVersion }) => (maxVersion === undefined ? [] : `${name}: ${maxVersion}`));

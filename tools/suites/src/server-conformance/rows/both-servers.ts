@@ -44,7 +44,8 @@ export async function connect(servers: readonly [mine: Server, real: Server], ku
       // Each side cleans up, even if the other has failed.
       await Promise.allSettled(asked);
       const [mine, real = []] = await Promise.all(asked);
-      expect(mine).toEqual(real);
+      // Requests name versions, which differ between servers. They only say where in the row an answer belongs.
+      expect(mine?.map((seen, index) => ({ ...seen, what: real[index]?.what }))).toEqual(real);
       const [refused, wanted] = [refusedIn(real), refusals[row.title] ?? []].map((codes) => codes.join(', ') || 'nothing');
       if (refused !== wanted) throw new Error(`both refuse ${refused}; refusals.ts says ${wanted}`);
     },
