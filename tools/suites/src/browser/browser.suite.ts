@@ -1,4 +1,5 @@
-import { expect, jest, test } from '@jest/globals';
+import { afterAll, expect, jest, test } from '@jest/globals';
+import { createUndo } from '@gardener-inplace-tools/cluster';
 import { Unavailable } from '../checks/check.js';
 import { givenOptions } from '../command.js';
 import { compiled } from '../compiled.js';
@@ -13,6 +14,9 @@ import { timelineProblems, timelines } from './timeline.js';
 import { visit, withPage } from './visit.js';
 
 jest.setTimeout(180_000);
+
+const undo = createUndo();
+afterAll(() => undo.run());
 
 const found = findChromium({ install: givenOptions<BrowserOptions>().install === true });
 
@@ -34,7 +38,8 @@ test('the pure packages answer in chromium, under a policy that lets no text bec
   const { code, problems } = await bundle(pageScript(compiled('browser/answers')));
   expect(problems).toEqual([]);
   const site = await serve(code);
-  const { title, complaints } = await visit(executable, site.url).finally(() => site.close());
+  await undo.add(() => site.close());
+  const { title, complaints } = await visit(executable, site.url);
   // The page tries once on purpose whether text becomes code, and the console tells it.
   const attempt = complaints.findIndex((complaint) => /TrustedScript|unsafe-eval/.test(complaint));
   expect(complaints.filter((_, index) => index !== attempt)).toEqual([]);

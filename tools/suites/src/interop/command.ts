@@ -23,13 +23,13 @@ Plays real rollouts beside Gardener's own components, on two real API servers.
   --keep       leaves logs and the machines' files where they are
   --at-once N  plays so many scenes side by side; ${defaultAtOnce} on this machine`;
 
-/** Builds before the first scene, since a build would hold up those beside it. False if this machine cannot. */
-function build(asked: readonly Scene[]): boolean {
+/** Builds before the first scene, since a build would hold up those beside it. Returns why this machine cannot, if so. */
+function build(asked: readonly Scene[]): string | undefined {
   try {
     buildOriginals(asked.flatMap(programsOf));
-    return true;
+    return undefined;
   } catch (error) {
-    if (error instanceof Unavailable) return false;
+    if (error instanceof Unavailable) return error.message;
     throw error;
   }
 }
@@ -60,8 +60,9 @@ export const command: Command = (args, hasPattern) => {
   }
   const names = [...positionals, ...(values.figures ? [figures.name] : [])];
   const asked = scenes.filter(({ name, isDefault }) => (names.length > 0 ? names.includes(name) : values.all || hasPattern || isDefault));
-  // On a machine that cannot build, jest says for each scene why it is skipped.
-  if (build(asked) && values.build) return 0;
+  const obstacle = build(asked);
+  if (values.build && obstacle !== undefined) console.log(`skipped: ${obstacle}\n0 passed, 0 failed, ${asked.length} skipped`);
+  if (values.build) return 0;
   const options: InteropOptions = { keep: values.keep === true };
   return { pattern: named(asked.map(({ name }) => name)), atOnce, options, stories: 'scenes' };
 };

@@ -2,7 +2,6 @@ import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type { Duplex } from 'node:stream';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '@gardener-inplace-tools/cluster/until';
 import { ownChannel, type ProbeSettings, type Reply, type Report, settingsVariable, supervisorChannel } from '../protocol.js';
 

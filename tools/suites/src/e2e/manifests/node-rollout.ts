@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import type { ControlPlane } from '@gardener-inplace-tools/cluster/control-plane';
 import type { AccessRule, KubeClient } from '@gardener-inplace/kube-runtime';
 import { compiled } from '../../compiled.js';

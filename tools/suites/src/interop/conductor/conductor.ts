@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { programOf } from '@gardener-inplace-tools/cluster';
 import type { Check } from '../../checks/check.js';
-import { eventually, happens, unless } from '../../checks/eventually.js';
+import { happens, unless } from '../../checks/eventually.js';
 import { marks, resources, type ShootWorker } from '@gardener-inplace/api';
 import { manual } from '../landscape/example.js';
 import { image } from '../scenes/changes.js';
