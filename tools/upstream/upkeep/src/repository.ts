@@ -50,7 +50,8 @@ export function run(program: string, args: readonly string[], cwd = root): strin
 export function runTool(tool: string, script: string, ...args: readonly string[]): void {
   console.log(`Running ${script} of ${tool}`);
   remember(...run('git', ['ls-files', '*.generated.*']).trim().split('\n'));
-  run(process.execPath, ['node_modules/typescript/bin/tsc', '-b', tool]);
+  // Halfway through a move to a new release, the packages that the tool imports may have type errors.
+  run(process.execPath, ['node_modules/typescript/bin/tsc', '-b', tool, '--noCheck']);
   run(process.execPath, [`${tool}/dist/${script}.js`, ...args]);
 }
 

@@ -4,7 +4,7 @@ import { type Field, fieldsOf } from './fields.js';
 import { type Call, callOf, parameterName, typeTextOf } from './signatures.js';
 
 /** A parameter, a result or an instance, with its fields. */
-export interface Shape {
+interface Shape {
   readonly title: string;
   /** What `@param` says. */
   readonly text: string;
