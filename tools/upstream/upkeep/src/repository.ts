@@ -47,11 +47,12 @@ export function run(program: string, args: readonly string[], cwd = root): strin
 }
 
 /** Compiles a tool of this repository and runs one of its scripts. */
-export function runTool(tool: string, script: string): void {
+export function runTool(tool: string, script: string, ...args: readonly string[]): void {
   console.log(`Running ${script} of ${tool}`);
   remember(...run('git', ['ls-files', '*.generated.*']).trim().split('\n'));
-  run(process.execPath, ['node_modules/typescript/bin/tsc', '-b', tool]);
-  run(process.execPath, [`${tool}/dist/${script}.js`]);
+  // Halfway through a move to a new release, the packages that the tool imports may have type errors.
+  run(process.execPath, ['node_modules/typescript/bin/tsc', '-b', tool, '--noCheck']);
+  run(process.execPath, [`${tool}/dist/${script}.js`, ...args]);
 }
 
 /** The newest version of a Go module that is `wanted` or one of its patches. A pre-release counts only if there is no release. */
