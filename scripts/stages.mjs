@@ -1,5 +1,5 @@
 // The root commands. Runs from a fresh clone with nothing but Node and npm: installs what is missing, builds what
-// changed, then does what was asked. `node scripts/stages.mjs COMMAND [arguments]`; CONTRIBUTING.md lists the commands.
+// changed, then does what was asked. `node scripts/stages.mjs COMMAND [arguments]`; tools/README.md lists the commands.
 import { commands } from './stages/commands.mjs';
 import { requireNode } from './stages/require-node.mjs';
 

@@ -1,4 +1,4 @@
-// The stages of `.ci/run` and the suites of `verify`, as `npm run generate` writes them into CONTRIBUTING.md and the workflows.
+// The stages of `.ci/run` and the suites of `verify`, as `npm run generate` writes them into the pages and the workflows.
 import { readFileSync } from 'node:fs';
 import { inRoot } from '../stages/root.mjs';
 import { parseStages } from './ci-stages.mjs';
@@ -26,7 +26,7 @@ const matrix = suites.flatMap(({ name, notOnGitHub }) => (notOnGitHub === undefi
 const matrixPlace = /(?<=\n +suite: \[).*(?=\])/;
 
 export const outputs = [
-  { path: 'CONTRIBUTING.md', place: betweenMarkers('stages'), text: stageTable },
+  { path: 'docs/maintainers/testing.md', place: betweenMarkers('stages'), text: stageTable },
   { path: 'CONTRIBUTING.md', place: betweenMarkers('suites'), text: suiteTable },
   { path: '.github/workflows/nightly.yaml', place: matrixPlace, text: matrix },
   { path: '.github/workflows/release.yaml', place: matrixPlace, text: matrix },
