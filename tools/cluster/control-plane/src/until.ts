@@ -8,6 +8,8 @@ export interface Patience {
   readonly pauseMilliseconds?: number;
   /** An error of the condition means "not yet", as when it asks a server that restarts. */
   readonly mayThrow?: boolean;
+  /** Called for each pause, which ends early when the result resolves. For states that last less than a pause. */
+  readonly wakeUp?: () => Promise<unknown>;
   readonly signal?: AbortSignal;
 }
 
@@ -21,7 +23,7 @@ export class TimedOut extends Error {
  * @throws TimedOut naming `what`
  */
 export async function until(what: string, holds: () => boolean | Promise<boolean>, patience: Patience = {}): Promise<void> {
-  const { seconds = 60, pauseMilliseconds = 50, mayThrow = false, signal } = patience;
+  const { seconds = 60, pauseMilliseconds = 50, mayThrow = false, wakeUp, signal } = patience;
   const end = performance.now() + seconds * 1_000;
   for (;;) {
     let failure: ErrorOptions = {};
@@ -32,7 +34,8 @@ export async function until(what: string, holds: () => boolean | Promise<boolean
       failure = { cause };
     }
     if (performance.now() > end) throw new TimedOut(`waited ${seconds} s in vain: ${what}`, failure);
-    await sleep(pauseMilliseconds, undefined, { signal });
+    const pause = sleep(pauseMilliseconds, undefined, { signal });
+    await (wakeUp ? Promise.race([pause, wakeUp()]) : pause);
   }
 }
 
