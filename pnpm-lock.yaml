@@ -216,9 +216,6 @@ importers:
       '@gardener-inplace/simulation':
         specifier: workspace:^
         version: link:../../packages/simulation
-      '@gardener-inplace/state-machine':
-        specifier: workspace:^
-        version: link:../../packages/state-machine
       '@gardener-inplace/test-cluster':
         specifier: workspace:^
         version: link:../../packages/test-cluster
@@ -228,9 +225,6 @@ importers:
       '@gardener-inplace/worker-pool':
         specifier: workspace:^
         version: link:../../packages/worker-pool
-      yaml:
-        specifier: ^2.9.1
-        version: 2.9.1
 
   packages/admission:
     dependencies:

@@ -20,8 +20,8 @@ export const isAssembled = () => existsSync(mainProgram);
  */
 export const copyQuickstart = async (folder) => {
   const { build } = await import('esbuild');
-  for (const name of readdirSync(quickstart).filter((each) => !/^(\.|tsconfig|(src|test|dist|node_modules)$)/.test(each)))
-    cpSync(join(quickstart, name), join(folder, name), { recursive: true });
+  for (const name of readdirSync(quickstart).filter((each) => each.endsWith('.yaml') || each === 'package.json'))
+    cpSync(join(quickstart, name), join(folder, name));
   cpSync(join(cluster, 'machine'), join(folder, 'machine'), { recursive: true });
   // An installation from a git URL has no workspace that would link the private package.
   const { name, exports } = readJson(join(cluster, 'package.json'));

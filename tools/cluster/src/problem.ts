@@ -1,6 +1,6 @@
-/** Why the quickstart can't go on, for the person who runs it: what, where, and what to do. */
-export class QuickstartProblem extends Error {
-  override readonly name = 'QuickstartProblem';
+/** Why a run on a landscape can't go on: what, where, and what to do. */
+export class ClusterProblem extends Error {
+  override readonly name = 'ClusterProblem';
 
   constructor(
     readonly code:
@@ -16,7 +16,3 @@ export class QuickstartProblem extends Error {
     super(`${facts.where}: ${facts.detail}`);
   }
 }
-
-/** Three lines, no stack. */
-export const describeProblem = ({ code, facts }: QuickstartProblem): string =>
-  [`${code}: ${facts.detail}`, `  where: ${facts.where}`, `  help:  ${facts.help}`].join('\n');

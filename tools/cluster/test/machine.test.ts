@@ -61,7 +61,7 @@ const isAlive = (pid: number): boolean => {
   }
 };
 
-describe('a machine of the example', () => {
+describe('a stand-in machine', () => {
   it('boots once, however often it is told to', async () => {
     await machine.boot(nodeOf('first'));
     const [bootID, pid] = [file('run/boot-id'), file('run/agent.pid')];

@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { until } from '@gardener-inplace-tools/cluster/until';
 import { createPrograms, type Programs } from '../src/landscape/programs.js';
 
 let directory: string;
@@ -34,7 +35,7 @@ describe('programs', () => {
   it('write into their log', async () => {
     const log = join(directory, 'log');
     await programs.start(script("console.log('hello')"), [], log).ended;
-    while (!readFileSync(log, 'utf8').includes('hello')) await new Promise((resolve) => setTimeout(resolve, 5));
+    await until('the log', () => readFileSync(log, 'utf8').includes('hello'));
     expect(readFileSync(log, 'utf8')).toBe('hello\n');
   });
 

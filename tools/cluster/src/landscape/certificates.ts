@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as x509 from '@peculiar/x509';
 
-export interface Certificates {
+interface Certificates {
   readonly certificateFile: string;
   readonly keyFile: string;
   /** PEM of the authority, for the webhook's configuration. */

@@ -27,7 +27,7 @@ import { createPrograms, type Programs } from './programs.js';
 import type { Undo } from '../undo.js';
 import { startWebhook } from './webhook.js';
 
-/** Everything that runs on the API server during the quickstart. */
+/** Everything that runs on the API server: webhook, controller, machines and stand-ins. */
 export interface Landscape {
   readonly client: ClosableKubeClient;
   readonly controller: ControllerProcess;
@@ -41,7 +41,7 @@ export const technicalID = 'shoot--dev--demo';
 /** Gardener asks for 500 s; the example has a minute, so a node counts as soon as it is ready. */
 const minReadySeconds = 0;
 
-export interface LandscapeOptions {
+interface LandscapeOptions {
   readonly ground: Ground;
   readonly manifests: Manifests;
   /** Leaves the directory where it is. */

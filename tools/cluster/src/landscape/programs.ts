@@ -3,7 +3,7 @@ import { createWriteStream } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { finished } from 'node:stream/promises';
-import { QuickstartProblem } from '../problem.js';
+import { ClusterProblem } from '../problem.js';
 
 const require = createRequire(import.meta.url);
 
@@ -27,7 +27,7 @@ export interface Program {
 export interface Programs {
   /**
    * Runs a program, a script for Node or an executable, with its output in a log file.
-   * @throws QuickstartProblem after `stop`
+   * @throws ClusterProblem after `stop`
    */
   start(program: string, args: readonly string[], log: string): Program;
   /** Runs a program to its end. Code null: it was killed or could not be started. */
@@ -49,7 +49,7 @@ export function createPrograms(): Programs {
 
   const launch = (file: string, args: readonly string[]): { readonly child: ChildProcess; readonly program: Program } => {
     if (isStopped) {
-      throw new QuickstartProblem('PROCESS_FAILED', {
+      throw new ClusterProblem('PROCESS_FAILED', {
         where: file,
         detail: 'nothing is started any more: the quickstart is being stopped',
         help: 'run it again',

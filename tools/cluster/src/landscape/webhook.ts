@@ -7,7 +7,7 @@ import type { KubeClient, KubeObject } from '@gardener-inplace/kube-runtime';
 import { stringify } from 'yaml';
 import { makeCertificates } from './certificates.js';
 import { type Ground, settingOf } from './ground.js';
-import { QuickstartProblem } from '../problem.js';
+import { ClusterProblem } from '../problem.js';
 import { type Program, programOf, type Programs } from './programs.js';
 
 /** Starts the admission webhook as a process of its own and registers it with the API server. */
@@ -43,7 +43,7 @@ async function startedURL({ ended }: Program, log: string): Promise<string> {
   };
   await until('the webhook', isOver).catch(falseIfLate);
   if (url !== undefined && !hasEnded) return url;
-  throw new QuickstartProblem('PROCESS_FAILED', {
+  throw new ClusterProblem('PROCESS_FAILED', {
     where: log,
     detail: hasEnded ? 'the admission webhook ended before it listened' : 'the admission webhook did not start within 60 s',
     help: '`npm start -- --keep` keeps its log',

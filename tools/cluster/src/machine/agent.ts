@@ -7,7 +7,7 @@ import { type Ground, settingOf } from '../landscape/ground.js';
 import { programOf } from '../landscape/programs.js';
 
 /** A machine as its agent finds it. */
-export interface AgentPlace {
+interface AgentPlace {
   readonly node: Node;
   /** The directory that is the machine's file system. */
   readonly root: string;
@@ -19,7 +19,7 @@ export interface MachineAgent {
   prepare(place: AgentPlace): Promise<{ readonly program: string; readonly args: readonly string[] }>;
 }
 
-export interface OwnAgentOptions {
+interface OwnAgentOptions {
   readonly ground: Ground;
   /** Program that replaces systemctl. */
   readonly systemctl: string;

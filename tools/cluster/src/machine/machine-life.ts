@@ -9,7 +9,7 @@ import type { MachineOptions } from './machine-options.js';
 import { gpuResource, gpusOf } from '../manifests/pools.js';
 import type { Program } from '../landscape/programs.js';
 
-export interface LifeOptions extends MachineOptions {
+interface LifeOptions extends MachineOptions {
   /** The node that the machine is in this life. */
   readonly node: Node;
   readonly host: Host;

@@ -2,7 +2,7 @@ import type { Host, HostFacts, Server } from '@gardener-inplace/simulation';
 import { type Life, startLife } from './machine-life.js';
 import type { MachineOptions } from './machine-options.js';
 
-/** A machine of the example: a directory for its disk, a real agent process, a simulated kubelet. */
+/** A stand-in machine: a directory for its disk, a real agent process, a simulated kubelet. */
 export interface Machine extends Server, Host {
   /** Whether the kubelet would answer its health probe. */
   isHealthy(): boolean;

@@ -1,5 +1,5 @@
 import type { PoolExpectation } from '@gardener-inplace/simulation';
-import { QuickstartProblem } from '../problem.js';
+import { ClusterProblem } from '../problem.js';
 import type { Manifests } from './contents.js';
 import { poolsOf } from './pools.js';
 
@@ -16,11 +16,11 @@ export const expectationsOf = (manifests: Pick<Manifests, 'shoot'>): readonly Po
     budget: Number(manifests.shoot.metadata?.annotations?.[annotationOf(name)] ?? 0),
   }));
 
-/** @throws QuickstartProblem MANIFEST_MISSING where a pool that is updated automatically states no budget */
+/** @throws ClusterProblem MANIFEST_MISSING where a pool that is updated automatically states no budget */
 export function checkBudgets(manifests: Pick<Manifests, 'shoot'>, where: string): void {
   const lacking = expectationsOf(manifests).find(({ isManual, budget }) => !isManual && !(Number.isInteger(budget) && budget > 0));
   if (lacking === undefined) return;
-  throw new QuickstartProblem('MANIFEST_MISSING', {
+  throw new ClusterProblem('MANIFEST_MISSING', {
     where: `${where} Shoot/${manifests.shoot.metadata?.name ?? ''}`,
     detail: `nothing says how many nodes of pool ${lacking.name} may be away at once`,
     help: `annotate the Shoot with ${annotationOf(lacking.name)}: "NUMBER"`,

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { type CloudProfile, type Node, resources, type ResourceType, type Shoot } from '@gardener-inplace/api';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
-import { QuickstartProblem } from '../problem.js';
+import { ClusterProblem } from '../problem.js';
 import { checkBudgets } from './expectations.js';
 import { checkInventory } from './inventory.js';
 import { checkPools } from './pools.js';
@@ -10,7 +10,7 @@ import type { Manifests } from './contents.js';
 
 /**
  * Reads and checks the files of a directory before anything is started.
- * @throws QuickstartProblem with file, line and field
+ * @throws ClusterProblem with file, line and field
  */
 export async function readManifests(directory: string): Promise<Manifests> {
   const [profileFile, shootFile, nodesFile, workloadsFile] = ['cloudprofile', 'shoot', 'nodes', 'workloads'].map((name) =>
@@ -36,7 +36,7 @@ export async function readManifests(directory: string): Promise<Manifests> {
 
 function only([object, ...more]: readonly KubeObject[], where: string): KubeObject {
   if (object !== undefined && more.length === 0) return object;
-  throw new QuickstartProblem('MANIFEST_INVALID', {
+  throw new ClusterProblem('MANIFEST_INVALID', {
     where,
     detail: `holds ${more.length + 1} objects`,
     help: 'keep exactly one object in this file',

@@ -1,5 +1,5 @@
 import type { Node, Shoot, ShootWorker } from '@gardener-inplace/api';
-import { QuickstartProblem } from '../problem.js';
+import { ClusterProblem } from '../problem.js';
 
 export const automatic = 'workers';
 export const manual = 'gpu';
@@ -14,11 +14,11 @@ export const gpusOf = ({ status }: Node): number => Number(status?.allocatable?.
 /** The pools of the example's Shoot. */
 export const poolsOf = ({ shoot }: { readonly shoot: Shoot }): readonly ShootWorker[] => shoot.spec.provider.workers ?? [];
 
-/** @throws QuickstartProblem MANIFEST_MISSING if the Shoot lacks the pool that the run waits for */
+/** @throws ClusterProblem MANIFEST_MISSING if the Shoot lacks the pool that the run waits for */
 export function checkPools(manifests: { readonly shoot: Shoot }, where: string): void {
   const { updateStrategy, minimum = 0 } = poolsOf(manifests).find(({ name }) => name === automatic) ?? {};
   if (updateStrategy === 'AutoInPlaceUpdate' && minimum >= restartAfter) return;
-  throw new QuickstartProblem('MANIFEST_MISSING', {
+  throw new ClusterProblem('MANIFEST_MISSING', {
     where: `${where} Shoot/${manifests.shoot.metadata?.name ?? ''}`,
     detail: `the run needs a pool named ${automatic} with updateStrategy AutoInPlaceUpdate and a minimum of at least ${restartAfter}`,
     help: 'add that pool to the Shoot, and its nodes to nodes.yaml',

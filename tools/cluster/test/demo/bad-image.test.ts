@@ -1,11 +1,11 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { whyNoBadImage } from '../src/bad-image.js';
-import { readManifests } from '@gardener-inplace-tools/cluster';
-import { wanted, withVersions } from '@gardener-inplace-tools/cluster';
-import { home } from './quickstart-process.js';
+import { whyNoBadImage } from '../../src/demo/bad-image.js';
+import { sampleManifests } from '../../src/files.js';
+import { readManifests } from '../../src/manifests/manifests.js';
+import { wanted, withVersions } from '../../src/manifests/versions.js';
 
-const { shoot, nodes, cloudProfile } = await readManifests(home);
+const { shoot, nodes, cloudProfile } = await readManifests(sampleManifests);
 const updated = withVersions(shoot, wanted);
 const gpuNodes = nodes.filter(({ metadata }) => metadata?.labels?.[marks.pool] === 'gpu');
 const plain: Node = { metadata: { name: 'gpu-4' } };

@@ -2,7 +2,8 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from '@jest/globals';
-import { home, type QuickstartProcess, startQuickstart } from './quickstart-process.js';
+import { sampleManifests } from '../../src/files.js';
+import { type QuickstartProcess, startQuickstart } from './quickstart-process.js';
 
 type Change = (text: string) => string;
 const replaced =
@@ -110,7 +111,8 @@ describe('a bad manifest is told in three lines, and nothing is started', () => 
     ),
   ])('%s', async (_, file, change, code, detail, where) => {
     directory = mkdtempSync(join(tmpdir(), 'manifests-test-'));
-    for (const name of ['cloudprofile', 'shoot', 'nodes', 'workloads']) cpSync(join(home, `${name}.yaml`), join(directory, `${name}.yaml`));
+    for (const name of ['cloudprofile', 'shoot', 'nodes', 'workloads'])
+      cpSync(join(sampleManifests, `${name}.yaml`), join(directory, `${name}.yaml`));
     writeFileSync(join(directory, file), change(readFileSync(join(directory, file), 'utf8')));
     quickstart = startQuickstart('--manifests', directory);
     const { code: exitCode, output, errors } = await quickstart.ended;

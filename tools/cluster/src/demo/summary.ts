@@ -1,16 +1,17 @@
 import type { PoolFigures } from '@gardener-inplace/simulation';
-import type { Stage } from './acts.js';
-import { automatic, manual, poolsOf } from '@gardener-inplace-tools/cluster';
-import { QuickstartProblem } from '@gardener-inplace-tools/cluster';
+import { automatic, manual, poolsOf } from '../manifests/pools.js';
+import { ClusterProblem } from '../problem.js';
+import { check } from './checks.js';
 import { table } from './screen.js';
+import type { Stage } from './stage.js';
 
 const controllerProgram = 'gardener-inplace-controller';
 const agentProgram = 'gardener-inplace-node-agent';
 
 const perNode = (writes: number, nodes: number): string => (nodes === 0 ? '-' : (writes / nodes).toFixed(1));
 
-/** The figures of the run and the verdicts of the observer. */
-export function close({ observer, landscape: { controller }, manifests, screen }: Stage): void {
+/** Prints the figures of the run and the observer's verdicts. Fails if an invariant was violated. */
+export function showSummary({ observer, landscape: { controller }, manifests, screen }: Stage): void {
   screen.act('Summary from an independent observer');
   const now = new Date().toISOString();
   const pools = poolsOf(manifests).map(({ name }) => ({ name, figures: observer.figures(name, now) }));
@@ -39,20 +40,16 @@ export function close({ observer, landscape: { controller }, manifests, screen }
   screen.line(`checked ${observer.writes} API writes across ${controller.starts} controller processes; the first was killed mid-rollout`);
   const [first] = violations;
   if (first !== undefined) {
-    throw new QuickstartProblem('NOT_OBSERVED', {
+    throw new ClusterProblem('NOT_OBSERVED', {
       where: `${first.object} at ${first.at}`,
       detail: `invariant ${first.invariant} was violated: ${first.detail} (${violations.length} in all)`,
       help: 'this is a bug in the controller or the agent',
     });
   }
   // An observer that missed the updates would find no violation either.
-  const missed = pools.find(({ name, figures }) => [automatic, manual].includes(name) && figures.updated < Math.max(1, figures.nodes));
-  if (missed !== undefined) {
-    throw new QuickstartProblem('NOT_OBSERVED', {
-      where: `pool ${missed.name}`,
-      detail: `the observer saw ${missed.figures.updated} of ${missed.figures.nodes} nodes updated`,
-      help: '`npm start -- --keep` keeps the logs',
-    });
+  for (const { name, figures } of pools.filter((pool) => [automatic, manual].includes(pool.name))) {
+    const { updated, nodes } = figures;
+    check(updated >= Math.max(1, nodes), `pool ${name}`, `the observer saw ${updated} of ${nodes} nodes updated`);
   }
 }
 

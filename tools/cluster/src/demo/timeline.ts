@@ -1,31 +1,27 @@
 import { mkdir, mkdtemp, writeFile } from 'node:fs/promises';
 import { homedir, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { marks, type Node } from '@gardener-inplace/api';
-import { renderTimeline } from '@gardener-inplace/cli';
+import { marks, type Node, resources } from '@gardener-inplace/api';
 import { decodeNode, type Phase, type Timeline, type TimelinePhase } from '@gardener-inplace/state-machine';
-import { QuickstartProblem } from '@gardener-inplace-tools/cluster';
-
-/** Remembers when each node changed its phase. */
-export interface PhaseLog {
-  see(node: Node, time: string): void;
-  timeline(pool: string, limit: number | undefined): Timeline;
-}
+import type { TestCluster } from '@gardener-inplace/test-cluster';
+import { ClusterProblem } from '../problem.js';
 
 interface Change {
   readonly phase: Phase;
   readonly from: string;
 }
 
-export function createPhaseLog(): PhaseLog {
+/** Records from now on when each node changes its phase. `limit` is how many nodes of the pool may be unavailable. */
+export function recordPhases(cluster: TestCluster): { timeline(pool: string, limit?: number): Timeline } {
   const seen = new Map<string, { readonly labels: Readonly<Record<string, string>>; readonly changes: readonly Change[] }>();
+  cluster.onWrite(({ resource, after, at: from }) => {
+    if (resource.kind !== resources.nodes.kind || after === undefined) return;
+    const { name = '', labels = {} } = (after as Node).metadata ?? {};
+    const { phase } = decodeNode(after as Node);
+    const changes = seen.get(name)?.changes ?? [];
+    seen.set(name, { labels, changes: changes.at(-1)?.phase === phase ? changes : [...changes, { phase, from }] });
+  });
   return {
-    see(node, from) {
-      const { name = '', labels = {} } = node.metadata ?? {};
-      const { phase } = decodeNode(node);
-      const changes = seen.get(name)?.changes ?? [];
-      seen.set(name, { labels, changes: changes.at(-1)?.phase === phase ? changes : [...changes, { phase, from }] });
-    },
     timeline(pool, limit) {
       const nodes = [...seen]
         .filter(([, { labels }]) => labels[marks.pool] === pool)
@@ -50,10 +46,10 @@ function defaultFolder(env: NodeJS.ProcessEnv): Promise<string> {
 }
 
 /** Writes the page and returns its path. */
-export async function writeTimeline(timelines: readonly Timeline[], file: string | undefined, env = process.env): Promise<string> {
+export async function writeTimeline(page: string, file: string | undefined, env = process.env): Promise<string> {
   const path = resolve(file ?? join(await defaultFolder(env), 'timeline.html'));
-  await writeFile(path, renderTimeline('The rollout of the demo Shoot', timelines)).catch((error: Error) => {
-    throw new QuickstartProblem('TIMELINE_NOT_WRITTEN', { where: path, detail: error.message, help: 'pass a writable file to --timeline' });
+  await writeFile(path, page).catch((error: Error) => {
+    throw new ClusterProblem('TIMELINE_NOT_WRITTEN', { where: path, detail: error.message, help: 'pass a writable file to --timeline' });
   });
   return path;
 }

@@ -2,9 +2,8 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-
-export const home = join(import.meta.dirname, '..');
+import { until } from '@gardener-inplace-tools/cluster/until';
+import { sampleManifests } from '../../src/files.js';
 
 /** The built quickstart as a process of its own, with a directory for temporary files that nobody else uses. */
 export interface QuickstartProcess {
@@ -22,7 +21,7 @@ export interface QuickstartProcess {
 
 export function startQuickstart(...args: readonly string[]): QuickstartProcess {
   const directory = mkdtempSync(join(tmpdir(), 'quickstart-test-'));
-  const child = spawn(process.execPath, [join(home, 'dist/main.js'), ...args], {
+  const child = spawn(process.execPath, [join(sampleManifests, 'dist/main.js'), ...args], {
     env: { ...process.env, TMPDIR: directory },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
@@ -32,12 +31,13 @@ export function startQuickstart(...args: readonly string[]): QuickstartProcess {
   const ended = new Promise<{ code: number | null; output: string; errors: string }>((resolve) =>
     child.once('close', (code) => resolve({ code, output, errors })),
   );
+  let hasEnded = false;
+  void ended.then(() => (hasEnded = true));
   return {
     child,
     ended,
     said: async (text) => {
-      const heard = new Promise<void>((resolve) => child.stdout.on('data', () => output.includes(text) && resolve()));
-      if (!output.includes(text)) await Promise.race([heard, ended]);
+      await until(`the words "${text}"`, () => hasEnded || output.includes(text), { seconds: 170, pauseMilliseconds: 10 });
       if (!output.includes(text)) throw new Error(`the quickstart ended without saying "${text}":\n${output}${errors}`);
     },
     leftovers: () => [...readdirSync(directory), ...processesNaming(directory)],
@@ -46,7 +46,7 @@ export function startQuickstart(...args: readonly string[]): QuickstartProcess {
       child.kill('SIGKILL');
       await ended;
       // The scripts of an agent outlive it and may still write. Only their environment names the directory.
-      while (processesNaming(directory, 'environ').length > 0) await sleep(20);
+      await until('the end of its scripts', () => processesNaming(directory, 'environ').length === 0);
       rmSync(directory, { recursive: true, force: true });
     },
   };

@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
+import { until } from '@gardener-inplace-tools/cluster/until';
 import { type QuickstartProcess, startQuickstart } from './quickstart-process.js';
 
 // On two busy cores, the start of 15 agents alone can take a minute.
@@ -37,7 +38,7 @@ describe('an interrupted quickstart leaves neither process nor directory', () =>
     await quickstart.said('15 nodes are ready');
     expect(quickstart.processes().length).toBeGreaterThan(15);
     quickstart.child.kill('SIGKILL');
-    while (quickstart.processes().length > 0) await new Promise((resolve) => setTimeout(resolve, 20));
+    await until('the end of its processes', () => quickstart.processes().length === 0);
     expect(quickstart.processes()).toEqual([]);
   });
 });

@@ -5,13 +5,16 @@ export interface Screen {
   line(text: string): void;
   /** What stands now; in a terminal the previous picture is replaced, elsewhere only changes are printed. */
   live(lines: readonly string[]): void;
-  /** Leaves the last picture where it is. */
-  settle(): void;
+  /** The time since the start, with one decimal. */
+  seconds(): string;
 }
 
-export function createScreen(output: NodeJS.WriteStream, isTerminal: boolean, started: number): Screen {
+export function createScreen(output: NodeJS.WriteStream): Screen {
+  const started = Date.now();
+  const isTerminal = output.isTTY;
   let shown: readonly string[] = [];
-  const seconds = (): string => `${((Date.now() - started) / 1000).toFixed(1).padStart(5)}s`;
+  const seconds = (): string => ((Date.now() - started) / 1000).toFixed(1);
+  const stamp = (): string => `[${seconds().padStart(5)}s]`;
   const write = (text: string): void => void output.write(`${text}\n`);
   const erase = (): void => {
     if (isTerminal && shown.length > 0) output.write(`\u001b[${shown.length}A\u001b[0J`);
@@ -23,7 +26,7 @@ export function createScreen(output: NodeJS.WriteStream, isTerminal: boolean, st
   return {
     act: (title) => {
       settle();
-      write(`\n${bold(`[${seconds()}] ${title}`)}`);
+      write(`\n${bold(`${stamp()} ${title}`)}`);
     },
     line: (text) => {
       settle();
@@ -35,11 +38,11 @@ export function createScreen(output: NodeJS.WriteStream, isTerminal: boolean, st
         erase();
         lines.forEach((line) => write(`  ${line}`));
       } else {
-        lines.filter((line, index) => line !== shown[index]).forEach((line) => write(`  [${seconds()}] ${line}`));
+        lines.filter((line, index) => line !== shown[index]).forEach((line) => write(`  ${stamp()} ${line}`));
       }
       shown = lines;
     },
-    settle,
+    seconds,
   };
 }
 
