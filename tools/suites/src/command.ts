@@ -1,5 +1,5 @@
 /** What a command asks of jest. */
-export interface Run {
+interface Run {
   /** Matches the names of the tests to run. Default: all. */
   readonly pattern?: string | undefined;
   /** How many concurrent tests run side by side. */

@@ -21,7 +21,7 @@ export type Reference = (scenario: Scenario) => Promise<Outcome>;
 
 const reasonOf = ({ image }: Outcome): string => image.node.metadata?.annotations?.[marks.updateFailedReason] ?? 'no failure';
 
-export const uninterruptedCase = (scenario: Scenario): Case => ({
+const uninterruptedCase = (scenario: Scenario): Case => ({
   name: `${scenario.name}/uninterrupted`,
   run: async (setup, reference) => {
     const outcome = await (setup.trace === undefined ? reference(scenario) : play(setup, scenario));

@@ -5,7 +5,7 @@ import type { Duplex } from 'node:stream';
 import { until } from '@gardener-inplace-tools/cluster/until';
 import { ownChannel, type ProbeSettings, type Reply, type Report, settingsVariable, supervisorChannel } from '../protocol.js';
 
-export interface Channel {
+interface Channel {
   /** The next report; undefined once the process has ended. */
   readonly next: () => Promise<Report | undefined>;
   readonly reply: (reply: Reply) => void;

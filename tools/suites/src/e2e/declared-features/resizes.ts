@@ -2,7 +2,7 @@ import type { Container, Node, Pod, PodSpec, ResourceRequirements } from '@garde
 import type { Random } from '@gardener-inplace-tools/oracle/random';
 
 /** One change of a resize. */
-export interface Change {
+interface Change {
   readonly op: 'replace';
   /** JSON pointer. */
   readonly path: string;

@@ -22,7 +22,7 @@ export async function* image({ undo, report }: StoryContext): AsyncIterable<Chec
   yield* runApart(await findParts(report), [{ name: 'pods', nodes: 1, scenes: [], imageArchive: built.archive }], undo);
 }
 
-export async function* containerChecks(built: BuiltImage, folder: string): AsyncIterable<Check> {
+async function* containerChecks(built: BuiltImage, folder: string): AsyncIterable<Check> {
   const app = join(built.root, 'app');
   const native = await run('find', [app, '-type', 'f', '(', '-name', '*.node', '-o', '-name', '*.so', ')']);
   yield {

@@ -3,7 +3,7 @@ import { createInformer, type KubeClient, keyOf } from '@gardener-inplace/kube-r
 import { conductorLease, type ConductorRecord, readConductorRecord } from '@gardener-inplace/state-machine';
 import { manual } from '../landscape/example.js';
 
-export interface NodeEvent {
+interface NodeEvent {
   readonly node: string;
   /** Milliseconds since 1970. */
   readonly at: number;

@@ -10,7 +10,7 @@ import { changeCheck } from './rollout.js';
 import type { Stage } from './stage.js';
 
 /** Our controller's share of what machine-controller-manager's two programs write: it does the work of both. */
-export const goal = 0.38;
+const goal = 0.38;
 
 /** By whom writes are counted, and who leads then. */
 const columns = [

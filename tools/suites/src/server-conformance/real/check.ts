@@ -8,7 +8,7 @@ export interface Check {
 }
 
 export const configMaps = { group: '', version: 'v1', plural: 'configmaps', kind: 'ConfigMap', namespaced: true } as const;
-export const namespaces = { group: '', version: 'v1', plural: 'namespaces', kind: 'Namespace', namespaced: false } as const;
+const namespaces = { group: '', version: 'v1', plural: 'namespaces', kind: 'Namespace', namespaced: false } as const;
 
 /** For `until`: these checks ask a server that may be down. */
 export const amidOutages = { mayThrow: true };

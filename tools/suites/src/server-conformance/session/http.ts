@@ -2,7 +2,7 @@ import { Agent as PlainAgent, type IncomingMessage, request as plainRequest } fr
 import { Agent, request } from 'node:https';
 import type { Access } from './access.js';
 
-export interface Call {
+interface Call {
   readonly method: string;
   /** With its query. */
   readonly path: string;
