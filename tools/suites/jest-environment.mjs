@@ -3,9 +3,10 @@ import LeanEnvironment from '../../scripts/jest-environment.mjs';
 
 /** What tests with real programs need beyond jest's sandbox. */
 export default class SuiteEnvironment extends LeanEnvironment {
-  handleTestEvent({ name, test }) {
+  handleTestEvent({ name, test, hook }, state) {
     if (name === 'setup') this.#openSandbox();
     if (name === 'test_done') skipIfUnavailable(test);
+    if (name === 'hook_failure' && hook.type === 'beforeAll') failOnce(hook.parent, state);
   }
 
   /** Jest's reporter holds standard output back for 100 ms, and drops what it still holds when the run ends. */
@@ -27,4 +28,10 @@ const skipIfUnavailable = (test) => {
   if (test.errors.length !== 1 || error?.name !== 'Unavailable') return;
   console.log(`skipped: ${test.name}: ${error.message}`);
   Object.assign(test, { errors: [], status: 'skip' });
+};
+
+/** Jest gives the error of a failed start to each test, and there may be hundreds. Only the first that was asked for stays. */
+const failOnce = (block, { testNamePattern }) => {
+  const first = block.children.find(({ name }) => testNamePattern?.test(name) ?? true);
+  if (first !== undefined) block.children = [first];
 };

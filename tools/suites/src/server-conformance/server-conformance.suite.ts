@@ -46,13 +46,15 @@ const asking =
   async (): Promise<void> => {
     if (found.from === 'nowhere') throw new Unavailable(`no control plane: ${found.reason}`);
     if (isHarmful && !plane.isOurs) throw new Unavailable('it would harm the cluster of KUBECONFIG');
-    interrupted.throwIfAborted();
+    if (interrupted.aborted) throw new Unavailable('the run was interrupted');
     await ask();
   };
 
 // The first start on a machine builds Kubernetes.
 beforeAll(start, 40 * minutes);
 afterAll(() => undo.run(), 5 * minutes);
+// An interrupted run has failed, even if every row that was asked has passed.
+afterAll(() => interrupted.throwIfAborted());
 
 const { rows, afterForgetting, checks } = await everyQuestion();
 const limit = 10 * minutes;

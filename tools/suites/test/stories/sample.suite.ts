@@ -1,6 +1,6 @@
 // Stories that end in every way, for stories.test.ts to run in a jest of their own.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { test } from '@jest/globals';
+import { afterAll, beforeAll, describe, test } from '@jest/globals';
 import { type Check, Unavailable } from '../../src/checks/check.js';
 import { tell } from '../../src/checks/tell.js';
 
@@ -30,3 +30,9 @@ for (const [name, steps] of Object.entries(stories)) {
     });
   test.concurrent(name, play, name === 'hangs' ? 100 : 60_000);
 }
+
+describe('a server', () => {
+  beforeAll(fail(new Error('no server')));
+  afterAll(() => console.error('the start is undone'));
+  for (const name of ['unasked', 'cannot-start-1', 'cannot-start-2']) test.concurrent(name, async () => undefined);
+});

@@ -40,6 +40,12 @@ it('fails a story that has a failed check, throws, checks nothing or hangs, and 
   ).toEqual([]);
 });
 
+it('has one failure if the start of many tests fails, and undoes it', async () => {
+  const { status, stderr, results } = await runJest('cannot-start');
+  expect([status, totalsOf(results(), false)]).toEqual([1, { passed: 0, failed: 1, skipped: 0 }]);
+  expect(['no server', 'the start is undone'].filter((text) => !stderr.includes(text))).toEqual([]);
+});
+
 it('undoes a story before a signal ends the run', async () => {
   expect(await runJest('is-interrupted')).toMatchObject({ status: 143, stderr: expect.stringContaining('is-interrupted is undone') });
 });
