@@ -12,10 +12,10 @@ export interface Run {
 
 /**
  * Translates the arguments of `npm run NAME`. It answers with the exit code if no test is to run, as for `--list`.
- * @param hasPattern whether the user chooses tests with jest's `-t`
+ * @param pattern what the user gave to jest's `-t`
  * @throws Error with a message for the user
  */
-export type Command = (args: readonly string[], hasPattern: boolean) => Run | number | Promise<Run | number>;
+export type Command = (args: readonly string[], pattern?: string) => Run | number | Promise<Run | number>;
 
 export const optionsVariable = 'GARDENER_INPLACE_SUITE_OPTIONS';
 

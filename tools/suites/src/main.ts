@@ -10,10 +10,12 @@ const jestFlag = /^(-t|--(testNamePattern|verbose|json|outputFile|reporters))(=|
 async function main([name = '', ...args]: readonly string[]): Promise<number> {
   const first = args.findIndex((arg) => jestFlag.test(arg));
   const [own, forJest] = first === -1 ? [args, []] : [args.slice(0, first), args.slice(first)];
-  const argv = await buildArgv(['--selectProjects', name, '--config', config, ...forJest]);
+  const argv = await buildArgv(['--selectProjects', name, '--config', config, ...forJest]).catch((error: Error) => {
+    throw new Error(`${error.message}\nPut the options of ${name} before ${forJest[0]}.`);
+  });
   if (argv._.length > 0) throw new Error(`put ${argv._.join(' ')} before jest's options`);
   const { command } = (await import(`./${name}/command.js`)) as { readonly command: Command };
-  const run = await command(own, argv.testNamePattern !== undefined);
+  const run = await command(own, argv.testNamePattern);
   if (typeof run === 'number') return run;
 
   process.env[optionsVariable] = JSON.stringify(run.options ?? {});

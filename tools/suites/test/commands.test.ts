@@ -9,8 +9,9 @@ import { command as serverConformance } from '../src/server-conformance/command.
 const commands = { 'agent-crashes': agentCrashes, browser, e2e, interop, 'server-conformance': serverConformance };
 
 const translate = async (line: string) => {
-  const [name = '', ...args] = line.split(' ');
-  return (commands as Readonly<Record<string, Command>>)[name]!(args, false);
+  const [own = '', pattern] = line.split(' -t ');
+  const [name = '', ...args] = own.split(' ');
+  return (commands as Readonly<Record<string, Command>>)[name]!(args, pattern);
 };
 
 describe('the arguments of a suite', () => {
@@ -27,6 +28,9 @@ describe('the arguments of a suite', () => {
     ['e2e rolout', 'unknown suite rolout'],
     ['e2e --requir', "Unknown option '--requir'"],
     ['interop our-agent', 'unknown scene our-agent; --list names them'],
+    ['interop -t rtery', 'no scene that was asked for matches rtery'],
+    ['interop our-agents -t retry', 'no scene that was asked for matches retry'],
+    ['interop -t (', 'Invalid regular expression'],
     ['interop --at-once 0', '--at-once takes a number from 1 on, not 0'],
     ['server-conformance --only evitc', 'no row or check has "evitc" in its title; --list prints the titles'],
     ['server-conformance --only evitc --list', 'no row or check has "evitc" in its title; --list prints the titles'],

@@ -34,7 +34,7 @@ function build(asked: readonly Scene[]): string | undefined {
   }
 }
 
-export const command: Command = (args, hasPattern) => {
+export const command: Command = (args, pattern) => {
   const flag = { type: 'boolean' } as const;
   const { values, positionals } = parseArgs({
     args: [...args],
@@ -59,7 +59,11 @@ export const command: Command = (args, hasPattern) => {
     return 0;
   }
   const names = [...positionals, ...(values.figures ? [figures.name] : [])];
-  const asked = scenes.filter(({ name, isDefault }) => (names.length > 0 ? names.includes(name) : values.all || hasPattern || isDefault));
+  const isAll = values.all === true || pattern !== undefined;
+  // Only the programs of scenes that jest will play are built. Jest ignores case too.
+  const wanted = new RegExp(pattern ?? '', 'i');
+  const asked = scenes.filter(({ name, isDefault }) => (names.length > 0 ? names.includes(name) : isAll || isDefault) && wanted.test(name));
+  if (asked.length === 0) throw new Error(`no scene that was asked for matches ${pattern}; --list names them`);
   const obstacle = build(asked);
   if (values.build && obstacle !== undefined) console.log(`skipped: ${obstacle}\n0 passed, 0 failed, ${asked.length} skipped`);
   if (values.build) return 0;
