@@ -12,6 +12,8 @@ const project = (name) => ({
   rootDir: join(source, name),
   testMatch: ['<rootDir>/*.suite.ts'],
   testEnvironment: join(import.meta.dirname, 'jest-environment.mjs'),
+  // By default it would stay behind in the temporary folder.
+  cacheDirectory: join(import.meta.dirname, '../../.cache/jest-suites'),
 });
 
 const hasSuite = (entry) => entry.isDirectory() && readdirSync(join(source, entry.name)).some((file) => file.endsWith('.suite.ts'));

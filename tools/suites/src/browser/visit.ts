@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { falseIfLate, until } from '@gardener-inplace-tools/cluster/until';
-import { chromium, type Page } from 'playwright-core';
+import { type BrowserContext, chromium, type Page } from 'playwright-core';
 
 const flags = [
   '--no-sandbox',
@@ -26,11 +26,12 @@ const longestMs = 30_000;
 /** Works with a page in a browser that has a new profile. */
 export const withPage = async <T>(executablePath: string, work: (page: Page) => Promise<T>): Promise<T> => {
   const folder = await mkdtemp(join(tmpdir(), 'chromium-'));
-  const context = await chromium.launchPersistentContext(folder, { executablePath, headless: true, args: flags, timeout: longestMs });
+  let context: BrowserContext | undefined;
   try {
+    context = await chromium.launchPersistentContext(folder, { executablePath, headless: true, args: flags, timeout: longestMs });
     return await work(await context.newPage());
   } finally {
-    await context.close();
+    await context?.close();
     await rm(folder, { recursive: true, force: true });
   }
 };
