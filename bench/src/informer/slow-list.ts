@@ -1,3 +1,4 @@
+import { until } from '@gardener-inplace-tools/cluster/until';
 import { resources } from '@gardener-inplace/api';
 import {
   createInformer,
@@ -6,8 +7,6 @@ import {
   type KubeClient,
   type KubeObject,
   keyOf,
-  sleep,
-  systemClock,
   waitForSync,
 } from '@gardener-inplace/kube-runtime';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
@@ -55,7 +54,7 @@ async function requestsUntilCurrent(secondsPerPage: number): Promise<number> {
   const deadline = setTimeout(() => stopping.abort(), 60_000);
   try {
     if (!(await waitForSync([informer], { clock, signal: stopping.signal }).catch(() => false))) return Infinity;
-    while (!isCurrent() && !stopping.signal.aborted) await sleep(systemClock, 20);
+    await until('a current cache', () => isCurrent() || stopping.signal.aborted, { seconds: Infinity, pauseMilliseconds: 20 });
     return isCurrent() ? requests : Infinity;
   } finally {
     clearTimeout(deadline);
