@@ -42,7 +42,7 @@ describe('§12.4 a test reaches nobody beyond this machine, so the suite downloa
       readonly default: { readonly projects: readonly { readonly displayName: string; readonly setupFiles?: readonly string[] }[] };
     };
     expect(config.projects.map(({ displayName }) => displayName)).toEqual(
-      expect.arrayContaining(['api', 'cli', 'kube-runtime', 'server-conformance']),
+      expect.arrayContaining(['api', 'cli', 'kube-runtime', 'suites', 'control-plane', 'scripts']),
     );
     expect(config.projects.filter(({ setupFiles }) => setupFiles?.includes(own) !== true)).toEqual([]);
   });

@@ -23,12 +23,12 @@ export const plant = (folder: string, faults: readonly Fault[]): void => {
   for (const file of copied) cpSync(join(root, file), join(folder, file));
   // Beside the repository, because oxlint would follow the link and lint all of it.
   symlinkSync(join(root, 'node_modules'), join(folder, '../node_modules'));
-  write(
-    'package.json',
-    JSON.stringify({ private: true, devDependencies: { jest: '*', '@jest/globals': '*', yaml: '*', '@kubernetes/client-node': '*' } }),
-  );
 
   const planted = faults.map((fault, index) => ({ file: fileOf(fault, index), what: fault[1] }));
+  // A script that nothing starts would be a dead file too.
+  const scripts = Object.fromEntries(planted.flatMap(({ file }) => (file.startsWith('scripts/') ? [[file, `node ${file}`]] : [])));
+  const devDependencies = { jest: '*', '@jest/globals': '*', yaml: '*', '@kubernetes/client-node': '*' };
+  write('package.json', JSON.stringify({ private: true, scripts, devDependencies }));
   for (const { file, what } of planted) if (!isManifest(file)) write(file, what);
   const packages = Object.keys(plan).map((name) => `packages/${name}`);
   for (const workspace of new Set([...packages, ...planted.flatMap(({ file }) => workspaceOf(file) ?? [])])) {

@@ -1,7 +1,7 @@
 import { afterEach, expect, it, jest } from '@jest/globals';
 import { falseIfLate, type Patience, TimedOut, until } from '../src/until.js';
 
-afterEach(() => void jest.restoreAllMocks());
+afterEach(() => void jest.useRealTimers());
 
 const down = new Error('down');
 const late = 'waited 2 s in vain: the node';
@@ -23,9 +23,10 @@ it.each<[string, readonly (boolean | Error)[], Patience, object]>([
 ])('until %s', async (_, answers, patience, expected) => {
   // Each answer takes a second on this clock.
   let asked = 0;
-  jest.spyOn(performance, 'now').mockImplementation(() => asked * 1_000);
+  jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask', 'setImmediate'] });
   const holds = async (): Promise<boolean> => {
     const answer = answers[asked++];
+    jest.advanceTimersByTime(1_000);
     if (answer instanceof Error) throw answer;
     return answer === true;
   };

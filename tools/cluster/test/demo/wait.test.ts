@@ -13,7 +13,7 @@ const cluster: Pick<TestCluster, 'onWrite'> = {
 };
 
 afterEach(() => {
-  jest.restoreAllMocks();
+  jest.useRealTimers();
   expect(writes.listenerCount('write')).toBe(0);
 });
 
@@ -24,9 +24,10 @@ it.each<[string, (second: number) => string, string]>([
 ])('a wait that takes three times its limit %s', async (_, stateAt, expected) => {
   // Each look takes a second on this clock, and a write follows it.
   let second = 0;
-  jest.spyOn(performance, 'now').mockImplementation(() => second * 1_000);
+  jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask', 'setImmediate'] });
   const condition = (): boolean => {
     setImmediate(() => writes.emit('write'));
+    jest.advanceTimersByTime(1_000);
     return ++second >= 30;
   };
   const end = waitUntil(cluster, 'nodes', 10, condition, () => stateAt(second)).then(
