@@ -9,6 +9,7 @@ import { execute } from '../packages/execute.mjs';
 import { copyQuickstart } from '../packages/root-package.mjs';
 import { root } from '../stages/root.mjs';
 import { assertRolledOut } from './installing.mjs';
+import { newerAnnotationsLeft } from './leftovers.mjs';
 import { changelogEntry } from './publishing.mjs';
 import { runIn, scope } from './sandbox.mjs';
 
@@ -62,7 +63,11 @@ export const rollBackTo = (revision) => async (sandbox) => {
     writeFileSync(join(dist, 'bin.js'), launcher(name, join(previous, 'packages', name, 'dist/bin.js'), log));
   }
   try {
-    assertRolledOut(await runIn(project, ['node', await copyQuickstart(join(project, 'quickstart'))]));
+    await runIn(project, ['node', await copyQuickstart(join(project, 'quickstart'))]).then(assertRolledOut, (error) => {
+      const left = newerAnnotationsLeft(error.message, revision);
+      if (left.length === 0) throw error;
+      console.log(`${revision} has updated every node, and left what it does not know: ${left.join(', ')}`);
+    });
   } catch (error) {
     const isNew = (entry, name) => !entry.startsWith(`${versionIn(previous, name)}\n`);
     const warned = programs.find((name) => {
