@@ -9,7 +9,6 @@ import { execute } from '../packages/execute.mjs';
 import { copyQuickstart } from '../packages/root-package.mjs';
 import { root } from '../stages/root.mjs';
 import { assertRolledOut } from './installing.mjs';
-import { newerAnnotationsLeft } from './leftovers.mjs';
 import { changelogEntry } from './publishing.mjs';
 import { runIn, scope } from './sandbox.mjs';
 
@@ -46,6 +45,18 @@ appendFileSync(log, isRolledBack ? 'previous ${name}\\n' : 'current ${name}\\n')
 await import(isRolledBack ? ${JSON.stringify(pathToFileURL(previous).href)} : './current.js');
 `;
 
+/** Takes the place of the simulation, to give the quickstart an observer that knows of the rollback. */
+const simulation = (revision) => `
+import { excuseNewerAnnotations } from ${JSON.stringify(new URL('leftovers.mjs', import.meta.url).href)};
+import * as current from './current.js';
+export * from './current.js';
+export const createObserver = (...args) => {
+  const observer = current.createObserver(...args);
+  const { conclude } = observer;
+  return Object.assign(observer, { conclude: (now) => excuseNewerAnnotations(conclude(now), ${JSON.stringify(revision)}) });
+};
+`;
+
 /**
  * @param {string} revision
  * @returns {(sandbox: Sandbox) => Promise<void>}
@@ -57,17 +68,15 @@ export const rollBackTo = (revision) => async (sandbox) => {
   const project = sandbox.project('npm/rollback', { 'starts.log': '' });
   const log = join(project, 'starts.log');
   cpSync(join(project, '../node_modules', scope), join(project, 'node_modules', scope), { recursive: true });
-  for (const name of programs) {
+  const replace = (name, file, text) => {
     const dist = join(project, 'node_modules', scope, name, 'dist');
-    renameSync(join(dist, 'bin.js'), join(dist, 'current.js'));
-    writeFileSync(join(dist, 'bin.js'), launcher(name, join(previous, 'packages', name, 'dist/bin.js'), log));
-  }
+    renameSync(join(dist, file), join(dist, 'current.js'));
+    writeFileSync(join(dist, file), text);
+  };
+  for (const name of programs) replace(name, 'bin.js', launcher(name, join(previous, 'packages', name, 'dist/bin.js'), log));
+  replace('simulation', 'index.js', simulation(revision));
   try {
-    await runIn(project, ['node', await copyQuickstart(join(project, 'quickstart'))]).then(assertRolledOut, (error) => {
-      const left = newerAnnotationsLeft(error.message, revision);
-      if (left.length === 0) throw error;
-      console.log(`${revision} has updated every node, and left what it does not know: ${left.join(', ')}`);
-    });
+    assertRolledOut(await runIn(project, ['node', await copyQuickstart(join(project, 'quickstart'))]));
   } catch (error) {
     const isNew = (entry, name) => !entry.startsWith(`${versionIn(previous, name)}\n`);
     const warned = programs.find((name) => {

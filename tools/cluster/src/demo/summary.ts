@@ -40,10 +40,9 @@ export function showSummary({ observer, landscape: { controller }, manifests, sc
   screen.line(`checked ${observer.writes} API writes across ${controller.starts} controller processes; the first was killed mid-rollout`);
   const [first] = violations;
   if (first !== undefined) {
-    const kinds = new Set(violations.map(({ invariant, detail }) => `invariant ${invariant} was violated: ${detail}`));
     throw new ClusterProblem('NOT_OBSERVED', {
       where: `${first.object} at ${first.at}`,
-      detail: `${[...kinds].join('; ')} (${violations.length} in all)`,
+      detail: `invariant ${first.invariant} was violated: ${first.detail} (${violations.length} in all)`,
       help: 'this is a bug in the controller or the agent',
     });
   }
