@@ -17,9 +17,9 @@ export const adapterFindings = (packages: readonly Package[], files: readonly So
   ];
 };
 
-const isAllowed = ({ pkg, file }: Import): boolean =>
+const isAllowed = ({ specifier, pkg, file }: Import): boolean =>
   file === undefined
-    ? (pkg?.startsWith(scope) ?? true)
+    ? (pkg?.startsWith(scope) ?? specifier.startsWith('node:'))
     : /^tools\/checks\/conformance\/src\/(?:adapters\/|area\.ts|compare\.ts)/.test(file);
 
 /** Warns of functions that may be written for the cases only. A file is one subject: where it is needed, so is what it exports. */

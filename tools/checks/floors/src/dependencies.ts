@@ -4,7 +4,7 @@ import { reachedFiles, sourceName, type Import } from './source.js';
 import { isImported, type Finding, type Package, type Workspace } from './workspaces.js';
 
 /** @param reasons the text of docs/maintainers/dependencies.md */
-export const packageFindings = ({ folder, name, dependencies, devDependencies, sources, tests }: Package, reasons: string): Finding[] => {
+export const packageFindings = ({ folder, name, dependencies, devDependencies, sources }: Package, reasons: string): Finding[] => {
   const where = `${folder}/package.json`;
   const mayUse = plan[name]?.mayUse;
   if (mayUse === undefined) return [{ where, what: 'is not in tools/checks/floors/src/plan.ts' }];
@@ -18,10 +18,8 @@ export const packageFindings = ({ folder, name, dependencies, devDependencies, s
     ...dependencies
       .filter((each) => !each.startsWith(scope) && !reasons.includes(`| \`${each}\` `))
       .map((each) => `depends on ${each}, for which docs/maintainers/dependencies.md gives no reason`),
-    // Knip counts that as a use.
-    ...dependencies
-      .filter((each) => isImported(each, tests) && !isImported(each, sources))
-      .map((each) => `depends on ${each}, which only tests import`),
+    // Knip counts a test's import as a use, and passes over optional and peer dependencies.
+    ...dependencies.filter((each) => !isImported(each, sources)).map((each) => `depends on ${each}, which no source imports`),
   ].map((what) => ({ where, what }));
 };
 

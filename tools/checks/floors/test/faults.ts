@@ -128,12 +128,12 @@ export const faults: Readonly<Record<string, readonly Fault[]>> = {
     ['tools/explore/part/src', "import 'yaml';", unlisted, 'knip files'],
   ],
   'every dependency is used and has a reason': [
-    ['packages/admission/package.json', 'pino', 'knip dependencies'],
+    ['packages/admission/package.json', 'pino', 'knip dependencies', 'floors no source imports'],
     ['packages/admission/package.json', 'dev socks', 'knip devDependencies'],
     ['packages/admission/package.json', 'semver'],
     ['packages/admission/package.json', 'left-pad', 'floors gives no reason'],
     ['packages/admission/src', "import 'semver/sub'; import 'left-pad';"],
-    ['packages/admission/package.json', 'ajv', 'floors only tests import'],
+    ['packages/admission/package.json', 'ajv', 'floors no source imports'],
     ['packages/admission/test', "import 'ajv';"],
   ],
   'a new package is checked by default': [
@@ -178,6 +178,7 @@ export const faults: Readonly<Record<string, readonly Fault[]>> = {
     [`${adapters}/case/read.ts`, "import '../../../area.js';"],
     [adapters, "import '../../area.js'; import '../../compare.js'; import './case/read.js'; import 'node:fs';"],
     [adapters, "import 'semver';", refused],
+    [adapters, "import 'fs';", refused],
     [adapters, "import '../../report.js';", refused],
     ['packages/worker-pool/src/entry.ts', "export { judge } from './a/judge.js'; export { rules } from './a/rules.js';"],
     ['packages/worker-pool/src/other-entry.ts', "export { onlyForCases, type Only } from './a/only.js';"],
