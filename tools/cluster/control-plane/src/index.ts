@@ -1,18 +1,16 @@
-export { findControlPlane, type Found } from './assets/find-control-plane.js';
-export { findGo, type Go } from './assets/find-go.js';
+export { findControlPlane } from './assets/find-control-plane.js';
+export { findGo } from './assets/find-go.js';
 export { linkerFlagsOf } from './assets/go-module.js';
 export { runGo } from './assets/run-go.js';
 export {
   type AskedIdentity,
   type Authority,
-  type ClientIdentity,
   createAuthority,
   type KeyPair,
   serviceAccountKeys,
   signingRequest,
 } from './certificates/authority.js';
 export { logFolder, logsVariable, withOwnLogs } from './logs.js';
-export { ControlPlaneProblem } from './problem.js';
 export type { ControlPlane, ControlPlaneOptions } from './server/control-plane.js';
 export { defaultControllers } from './server/arguments.js';
 export { freePorts, retryTakenPorts } from './server/free-ports.js';

@@ -17,7 +17,7 @@ const sources = fileURLToPath(new URL('../../go/', import.meta.url));
 const environment = { GOTOOLCHAIN: 'auto', GOFLAGS: '', GOWORK: 'off', CGO_ENABLED: '0' };
 
 /** Where programs are kept, for every clone on the machine: other sources are another folder. */
-export function programFolder(env: NodeJS.ProcessEnv = process.env): string {
+function programFolder(env: NodeJS.ProcessEnv = process.env): string {
   const hash = createHash('sha256');
   for (const module of ['gardener', 'protocol']) {
     const files = readdirSync(`${sources}${module}`, { recursive: true, encoding: 'utf8' }).filter((file) => /\.(go|mod|sum)$/.test(file));
