@@ -23,6 +23,7 @@ export type * from './kinds/operating-system-config.js';
 export type * from './kinds/machine.js';
 export type * from './kinds/machine-set.js';
 export type * from './kinds/machine-deployment.js';
+export type * from './kinds/in-place-pool.js';
 export type * from './kinds/node.js';
 export type * from './kinds/pod.js';
 export type * from './kinds/pod-disruption-budget.js';

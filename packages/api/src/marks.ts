@@ -78,6 +78,8 @@ export const marks = {
   updatingOsVersion: 'node-agent.gardener.cloud/updating-operating-system-version',
   /** Node label. */
   zone: 'topology.kubernetes.io/zone',
+  /** Node label; presence counts. At most one such node is away at a time. */
+  controlPlane: 'node-role.kubernetes.io/control-plane',
   // Ours, beyond both vocabularies: node annotations unless said otherwise.
   /** Who cordoned the node: only a cordon of ours is undone by us. */
   cordonOwner: 'inplace.gardener.cloud/cordoned-by',
@@ -120,6 +122,10 @@ export const marks = {
   stagingRequest: 'inplace.gardener.cloud/staging-request',
   /** Set by a person. `always`: the agent stages the operating system without a request. `never`: it stages nothing. */
   stagingMode: 'inplace.gardener.cloud/staging-mode',
+  /** The last answer of an InPlacePool's `upToDate`, as JSON. */
+  hostReport: 'inplace.gardener.cloud/host-report',
+  /** On an InPlacePool: a Kubernetes version that may replace the pending one before that rollout is complete. */
+  forceVersion: 'inplace.gardener.cloud/force-kubernetes-version',
   /** What keeps the node's agent from doing its work. Removed when the problems are over. */
   agentProblems: 'inplace.gardener.cloud/agent-problems',
   /** On the MachineSet: when machines were moved to it last, RFC 3339. */

@@ -43,6 +43,7 @@ export const resources = {
     kind: 'ValidatingWebhookConfiguration',
     namespaced: false,
   },
+  inPlacePools: { group: 'inplace.gardener.cloud', version: 'v1alpha1', plural: 'inplacepools', kind: 'InPlacePool', namespaced: false },
   machineDeployments: {
     group: 'machine.sapcloud.io',
     version: 'v1alpha1',

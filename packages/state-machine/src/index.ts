@@ -128,6 +128,8 @@ export type { Interval } from './objects/time.js';
 export type { NodeForecast, Rollout, RolloutForecast, Wave } from './rollout/forecast/types.js';
 export { forecastPool, type ForecastPoolOptions, type PoolForecast } from './public/forecast-pool.js';
 export { planRollout } from './drivers/machines/forecast.js';
+export { type Assignment, assignmentOf } from './drivers/nodes/assignment.js';
+export { type HostReport, hostReportOf } from './node/host-report.js';
 export { planNodes } from './drivers/nodes/plan.js';
 export type * from './drivers/nodes/types.js';
 export type { Gate } from './rollout/types.js';

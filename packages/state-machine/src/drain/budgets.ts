@@ -1,6 +1,6 @@
-import { type Condition, type LabelSelector, type Pod, type PodDisruptionBudget, resolveIntOrPercent } from '@gardener-inplace/api';
-import { groupBy } from '@gardener-inplace/api/helpers';
-import { own, podName } from '../objects/helpers.js';
+import { type Condition, type Pod, type PodDisruptionBudget, resolveIntOrPercent } from '@gardener-inplace/api';
+import { groupBy, matches } from '@gardener-inplace/api/helpers';
+import { podName } from '../objects/helpers.js';
 import { staysBecause } from './pods.js';
 
 /** A pod that the API server refuses to evict, and why. */
@@ -104,16 +104,6 @@ export const covers = (budget: PodDisruptionBudget, pod: Pod): boolean =>
   (budget.metadata?.namespace ?? '') === (pod.metadata?.namespace ?? '') &&
   budget.spec?.selector !== undefined &&
   matches(budget.spec.selector, pod.metadata?.labels ?? {});
-
-export const matches = (selector: LabelSelector, labels: Readonly<Record<string, string>>): boolean =>
-  Object.entries(selector.matchLabels ?? {}).every(([key, value]) => own(labels, key) === value) &&
-  (selector.matchExpressions ?? []).every(({ key, operator, values = [] }) => {
-    const value = own(labels, key);
-    if (operator === 'Exists') return value !== undefined;
-    if (operator === 'DoesNotExist') return value === undefined;
-    if (operator === 'In') return value !== undefined && values.includes(value);
-    return operator === 'NotIn' ? value === undefined || !values.includes(value) : false;
-  });
 
 /** The evictions that a budget allows now. Undefined if its status is older than its spec. */
 export function allowedBy({ metadata, status }: PodDisruptionBudget): number | undefined {

@@ -1,6 +1,6 @@
 import type { LabelSelector, Node, Pod } from '@gardener-inplace/api';
 import { list, object, readAs, text } from '../objects/shape.js';
-import { matches } from './budgets.js';
+import { matches } from '@gardener-inplace/api/helpers';
 
 type Requirements = NonNullable<LabelSelector['matchExpressions']>;
 

@@ -1,5 +1,5 @@
 import type { LabelSelector, Machine, MachineDeployment, MachineSet, ObjectMeta } from '@gardener-inplace/api';
-import { matches } from '../../drain/budgets.js';
+import { matches } from '@gardener-inplace/api/helpers';
 import { controllerOf, isTerminating } from '../../objects/helpers.js';
 
 interface Owned {

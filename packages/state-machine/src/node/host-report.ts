@@ -1,0 +1,38 @@
+import { marks, type Node } from '@gardener-inplace/api';
+import { parseJson } from '../objects/helpers.js';
+import { object, scalar, text } from '../objects/shape.js';
+import { isMoment } from '../objects/time.js';
+
+const states = ['up-to-date', 'outdated', 'error'] as const;
+
+/** The last answer of an InPlacePool's `upToDate` on a node. The agent writes it as JSON. */
+export interface HostReport {
+  /** The `revision` of the assignment that was asked. */
+  readonly revision: string;
+  /** `error`: the command gave neither answer. */
+  readonly state: (typeof states)[number];
+  /** When it was asked, RFC 3339. An agent renews an unchanged report every six hours; after a day it no longer counts. */
+  readonly at: string;
+  /** For `error`: what went wrong. */
+  readonly detail?: string | undefined;
+}
+
+const shape = object(
+  {
+    revision: text,
+    state: scalar(states.join(' or '), (value) => states.some((state) => state === value)),
+    at: scalar('a time', (value) => typeof value === 'string' && isMoment(value)),
+    detail: text,
+  },
+  ['revision', 'state', 'at'],
+);
+
+const longestText = 1000;
+
+/** What the node's agent last reported for an InPlacePool. Undefined if the annotation is absent or malformed. */
+export function hostReportOf({ metadata }: Node): HostReport | undefined {
+  const value = parseJson(metadata?.annotations?.[marks.hostReport]);
+  if (!shape.fits(value)) return undefined;
+  const { revision, state, at, detail } = value as HostReport;
+  return { revision: revision.slice(0, longestText), state, at, ...(detail && { detail: detail.slice(0, longestText) }) };
+}
