@@ -8,7 +8,7 @@ export interface CustomResourceTraits {
   readonly hasStatus: boolean;
 }
 
-/** The custom kinds among `resources`, as Gardener and machine-controller-manager define them. */
+/** The custom kinds among `resources`: InPlacePool, and the others as Gardener and machine-controller-manager define them. */
 export const customResources = {
   cloudProfiles: { shortNames: ['cprofile', 'cpfl'], hasStatus: false },
   namespacedCloudProfiles: { shortNames: ['ncpfl'], hasStatus: true },
@@ -19,4 +19,5 @@ export const customResources = {
   machineSets: { shortNames: ['mcs'], hasStatus: true },
   machines: { shortNames: ['mc'], hasStatus: true },
   machineClasses: { shortNames: ['mcc'], hasStatus: false },
+  inPlacePools: { shortNames: ['ipp'], hasStatus: true },
 } as const satisfies Partial<Record<keyof typeof resources, CustomResourceTraits>>;

@@ -59,5 +59,6 @@ export { kubeletConfigOf, writeKubeletConfig } from './vocabulary/kubelet-config
 export { orchestrationTypeOf, writeOrchestrationType } from './vocabulary/orchestration-type.js';
 export type { JsonSchema } from './schemas/json-schema.js';
 export { openSchema } from './schemas/open-schema.js';
+export { inPlacePoolDefinition } from './schemas/in-place-pool-definition.generated.js';
 export { schemas } from './schemas/schemas.generated.js';
 export { isRecord } from './values/record.js';

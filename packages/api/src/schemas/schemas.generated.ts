@@ -13,6 +13,7 @@ import { nodeSchema } from './node.generated.js';
 import { podSchema } from './pod.generated.js';
 import { podDisruptionBudgetSchema } from './pod-disruption-budget.generated.js';
 import { secretSchema } from './secret.generated.js';
+import { inPlacePoolSchema } from './in-place-pool.generated.js';
 
 /** The JSON Schema (draft-07) of every kind, under the name of the kind. */
 export const schemas = {
@@ -29,4 +30,5 @@ export const schemas = {
   Pod: podSchema,
   PodDisruptionBudget: podDisruptionBudgetSchema,
   Secret: secretSchema,
+  InPlacePool: inPlacePoolSchema,
 } as const satisfies Readonly<Record<string, JsonSchema>>;

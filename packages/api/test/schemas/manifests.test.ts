@@ -38,6 +38,7 @@ describe('the shipped CustomResourceDefinitions', () => {
   it('define what is no built-in kind', () => {
     expect(definitions.map(nameOf).toSorted()).toEqual([
       'cloudprofiles.core.gardener.cloud',
+      'inplacepools.inplace.gardener.cloud',
       'machineclasses.machine.sapcloud.io',
       'machinedeployments.machine.sapcloud.io',
       'machines.machine.sapcloud.io',

@@ -7,7 +7,7 @@ import { betweenMarkers, type Generated, type Output, root } from './output.js';
 import { compileChecks } from './schemas/compile-checks.js';
 import { type PolicyTable, policyKeys, policyTypes, policyValidator } from './schemas/compile-policy.js';
 import { completeSchema } from './schemas/complete-schema.js';
-import { renderDefinitions, type ResourceTables } from './schemas/custom-resources.js';
+import { renderDefinitions, renderPoolDefinition, type ResourceTables, structures } from './schemas/custom-resources.js';
 import { type Fields, fieldsFile } from './schemas/fields.js';
 import { finish } from './schemas/finish.js';
 import { importSources } from './schemas/import-sources.js';
@@ -17,6 +17,11 @@ import type { Schema } from './schemas/schema.js';
 import { undocumentedIn } from './schemas/undocumented.js';
 
 const api = join(root, 'packages/api/src');
+
+const policyFolder = 'packages/state-machine/src/policy';
+
+const policyTable = async (): Promise<PolicyTable> =>
+  (await importSources(join(root, policyFolder), 'keys.ts', 'schema.ts')) as PolicyTable;
 
 const undocumented = (): string[] =>
   readdirSync(api, { recursive: true, encoding: 'utf8' })
@@ -42,21 +47,22 @@ async function schemas(): Promise<Generated> {
   const fields = parse(readFileSync(fieldsFile, 'utf8')) as Partial<Record<Kind, Fields>>;
   const tables = (await importSources(api, 'resources.ts', 'custom-resources.ts')) as ResourceTables;
   const checks = compileChecks((kind) => completeSchema(schemaOf(kind), fields[kind]));
+  const structureOf = structures(schemaOf, (await policyTable()).policySchema as Schema);
   const outputs = [
+    { path: 'packages/api/src/schemas/in-place-pool-definition.generated.ts', text: renderPoolDefinition(tables, structureOf) },
     { path: 'packages/api/src/check/validators.generated.ts', text: checks },
     ...inFolder('src/schemas', renderModules(schemaOf)),
     ...inFolder('manifests/json-schemas', renderDocuments(schemaOf)),
-    ...inFolder('manifests/crds', renderDefinitions(tables, schemaOf)),
+    ...inFolder('manifests/crds', renderDefinitions(tables, structureOf)),
   ];
   return { outputs, owns: /\.generated\./, problems: undocumented() };
 }
 
 async function policy(): Promise<Generated> {
-  const folder = 'packages/state-machine/src/policy';
-  const table = (await importSources(join(root, folder), 'keys.ts', 'schema.ts')) as PolicyTable;
+  const table = await policyTable();
   const outputs = [
-    { path: `${folder}/validate.generated.ts`, text: policyValidator(table) },
-    { path: `${folder}/types.generated.ts`, text: policyTypes(table) },
+    { path: `${policyFolder}/validate.generated.ts`, text: policyValidator(table) },
+    { path: `${policyFolder}/types.generated.ts`, text: policyTypes(table) },
     { path: 'docs/rollout-details.md', place: betweenMarkers('keys'), text: policyKeys(table) },
   ];
   return { outputs, owns: /\.generated\./ };

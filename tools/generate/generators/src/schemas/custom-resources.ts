@@ -1,5 +1,6 @@
 import type { CustomResourceTraits, ResourceType } from '@gardener-inplace/api';
 import { stringify } from 'yaml';
+import { inPlacePoolColumns, inPlacePoolStructure } from './in-place-pool.js';
 import type { Kind } from './kinds.js';
 import { compactJson } from './render.js';
 import type { Schema } from './schema.js';
@@ -18,12 +19,33 @@ const definedIn = ({ resources, customResources }: ResourceTables): readonly Cus
 
 const note = '# Generated from the types of packages/api by `npm run generate`. Do not edit.\n';
 
+/** The schema of each kind as its CustomResourceDefinition states it. */
+export const structures =
+  (schemaOf: (kind: Kind) => Schema, policySchema: Schema) =>
+  (kind: Kind): Schema => {
+    const structure = structural(schemaOf(kind)) as Schema;
+    return kind === 'InPlacePool' ? inPlacePoolStructure(structure, policySchema) : structure;
+  };
+
+/** The module with the definition of InPlacePool, for the programs that install it. */
+export function renderPoolDefinition(tables: ResourceTables, structureOf: (kind: Kind) => Schema): string {
+  const resource = definedIn(tables).find(({ kind }) => kind === 'InPlacePool')!;
+  return `${note.replace('#', '//')}import type { KubernetesObject } from '../kinds/meta.js';
+
+/** The CustomResourceDefinition of InPlacePool, as in \`manifests/crds\`. It needs none of Gardener's definitions. */
+export const inPlacePoolDefinition: Required<KubernetesObject<'apiextensions.k8s.io/v1', 'CustomResourceDefinition'>> & {
+  /** Names, schema and printer columns. */
+  readonly spec: Readonly<Record<string, unknown>>;
+} = ${compactJson(definitionOf(resource, structureOf(resource.kind)))};
+`;
+}
+
 /** File name to manifest of every CustomResourceDefinition. */
-export const renderDefinitions = (tables: ResourceTables, schemaOf: (kind: Kind) => Schema): ReadonlyMap<string, string> =>
+export const renderDefinitions = (tables: ResourceTables, structureOf: (kind: Kind) => Schema): ReadonlyMap<string, string> =>
   new Map(
     definedIn(tables).map((resource) => [
       `${resource.group}_${resource.plural}.generated.yaml`,
-      note + renderDefinition(resource, structural(schemaOf(resource.kind))),
+      note + renderDefinition(resource, structureOf(resource.kind)),
     ]),
   );
 
@@ -49,6 +71,7 @@ const definitionOf = ({ group, version, plural, kind, namespaced, shortNames, ha
         storage: true,
         schema: { openAPIV3Schema: schema },
         ...(hasStatus ? { subresources: { status: {} } } : {}),
+        ...(kind === 'InPlacePool' ? { additionalPrinterColumns: inPlacePoolColumns } : {}),
       },
     ],
   },

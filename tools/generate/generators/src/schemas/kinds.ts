@@ -13,6 +13,7 @@ export const kinds = [
   'Pod',
   'PodDisruptionBudget',
   'Secret',
+  'InPlacePool',
 ] as const;
 
 export type Kind = (typeof kinds)[number];

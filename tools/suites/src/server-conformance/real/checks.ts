@@ -1,6 +1,7 @@
 import { apply } from './apply.js';
 import type { Check } from './check.js';
 import { credentials } from './credentials.js';
+import { inPlacePools } from './in-place-pools.js';
 import { informers } from './informers.js';
 import { leadership } from './leadership.js';
 import { leftovers } from './leftovers.js';
@@ -13,6 +14,7 @@ export const checks: readonly Check[] = [
   apply,
   podSecurity,
   shapes,
+  ...inPlacePools,
   ...informers,
   ...leadership,
   ...credentials,

@@ -1,0 +1,179 @@
+# Generated from the types of packages/api by `npm run generate`. Do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: inplacepools.inplace.gardener.cloud
+spec:
+  group: inplace.gardener.cloud
+  names:
+    kind: InPlacePool
+    listKind: InPlacePoolList
+    plural: inplacepools
+    singular: inplacepool
+    shortNames:
+      - ipp
+  scope: Cluster
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema: {"type":"object","description":"Nodes without a Machine that are updated in place by commands on their hosts. The right to write it means root on its nodes.",
+         "properties":{
+         "apiVersion":{"type":"string"},
+         "kind":{"type":"string"},
+         "metadata":{"type":"object",
+         "properties":{
+         "name":{"type":"string","maxLength":63}}},
+         "spec":{"description":"Which nodes, what they are to run, and how they get there. Every node can read it, so it must hold no secrets.","type":"object",
+         "properties":{
+         "nodeSelector":{"description":"The nodes of the pool. `{}` selects all. Nodes of a Gardener pool, and nodes that two pools select, are left alone.","type":"object",
+         "properties":{
+         "matchLabels":{"description":"Labels that all must be there, with these values.","type":"object",
+         "additionalProperties":{"type":"string","maxLength":63,"pattern":"^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$"},"maxProperties":50},
+         "matchExpressions":{"description":"Requirements that all must hold.","type":"array",
+         "items":{"type":"object",
+         "properties":{
+         "key":{"description":"Key of the label.","type":"string","maxLength":317,"pattern":"^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$"},
+         "operator":{"description":"How the label is compared. `NotIn` and `DoesNotExist` match an absent label.","type":"string","enum":["In","NotIn","Exists","DoesNotExist"]},
+         "values":{"description":"For `In` and `NotIn`, of which there is at least one; absent otherwise.","type":"array",
+         "items":{"type":"string","maxLength":63,"pattern":"^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$"},"maxItems":1000}},"required":["key","operator"],"x-kubernetes-validations":[{"rule":"(self.operator == 'In' || self.operator == 'NotIn') == (has(self.values) && size(self.values) > 0)","message":"In and NotIn need values; Exists and DoesNotExist take none"}]},"maxItems":50}},"x-kubernetes-preserve-unknown-fields":true,"x-kubernetes-validations":[{"rule":"size(dyn(self)) == ((has(dyn(self).matchLabels) ? 1 : 0) + (has(dyn(self).matchExpressions) ? 1 : 0))","message":"has an unknown key; the keys are matchLabels and matchExpressions"}]},
+         "target":{"description":"What the nodes are to run. Commands get it in the environment variable `TARGET`.","type":"string","maxLength":1024,"pattern":"^[^\\x00]*$"},
+         "kubernetesVersion":{"description":"The kubelet version after the update, such as `1.34.3`. It turns on the version rules. Commands get it in `KUBERNETES_VERSION`.","type":"string","maxLength":64,"pattern":"^v?(0|[1-9]\\d{0,3})(\\.(0|[1-9]\\d{0,3})){2}(-[0-9A-Za-z-]+(\\.[0-9A-Za-z-]+)*)?(\\+[0-9A-Za-z-]+(\\.[0-9A-Za-z-]+)*)?$"},
+         "upToDate":{"description":"Asks whether the node is up to date. Exit code 0 means yes, 1 means no, and anything else is a problem. It must change nothing.","type":"array",
+         "items":{"type":"string","maxLength":65536,"pattern":"^[^\\x00]*$"},"minItems":1,"maxItems":100,"x-kubernetes-validations":[{"rule":"size(self) == 0 || self[0] != ''","message":"must start with a program"}]},
+         "prepare":{"description":"Fetches what the update needs, before the node is cordoned. It must be safe to repeat.","type":"array",
+         "items":{"type":"string","maxLength":65536,"pattern":"^[^\\x00]*$"},"minItems":1,"maxItems":100,"x-kubernetes-validations":[{"rule":"size(self) == 0 || self[0] != ''","message":"must start with a program"}]},
+         "apply":{"description":"Updates the drained node. It must be safe to repeat. Required unless the node reboots.","type":"array",
+         "items":{"type":"string","maxLength":65536,"pattern":"^[^\\x00]*$"},"minItems":1,"maxItems":100,"x-kubernetes-validations":[{"rule":"size(self) == 0 || self[0] != ''","message":"must start with a program"}]},
+         "reboot":{"description":"Whether the node reboots after `apply`. `IfRequired` means if `/run/reboot-required` exists. Default: `Never`.","type":"string","enum":["Never","IfRequired","Always"]},
+         "interval":{"description":"How often each node runs `upToDate`, from `10s` to `12h`. Default: `5m`.","type":"string","pattern":"^[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+)$","maxLength":32,"x-kubernetes-validations":[{"rule":"duration(self) >= duration('10s') && duration(self) <= duration('12h')","message":"must be from 10s to 12h"}]},
+         "orchestrationType":{"description":"Who selects the next node: the controller, or a person. Default: `Auto`.","type":"string","enum":["Auto","Manual"]},
+         "paused":{"description":"No further node starts, and updates that have begun finish. Default: false.","type":"boolean"},
+         "after":{"description":"Names of the pools that go first. No node starts until they are complete.","type":"array",
+         "items":{"type":"string","maxLength":63,"pattern":"^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"},"maxItems":50},
+         "policy":{"description":"The limit and the rollout policy, with the keys of a policy file. Default: one node at a time.","type":"object",
+         "properties":{
+         "window":{"required":["start","end"],"minItems":1,"maxItems":50,"description":"When nodes may be updated: one window, a list, or `shoot` for the Shoot's maintenance window. A node starts only if it is expected to be back before the window closes. Default: always.","maxLength":5000,"x-kubernetes-preserve-unknown-fields":true,"minimum":1,"maximum":0,
+         "not":{"enum":[true,false]},"pattern":"^shoot$|\\d:\\d\\d.+\\d:\\d\\d",
+         "items":{"required":["start","end"],"maxLength":5000,"x-kubernetes-preserve-unknown-fields":true,"minimum":1,"maximum":0,
+         "not":{"enum":[true,false]},"minItems":1,"maxItems":0,"pattern":"\\d:\\d\\d.+\\d:\\d\\d",
+         "properties":{
+         "days":{"minItems":1,"maxItems":1000,"description":"Days on which the window opens. Default: every day.","maxLength":5000,"x-kubernetes-preserve-unknown-fields":true,"minimum":1,"maximum":0,
+         "not":{"enum":[true,false]},"minProperties":1,"maxProperties":0,
+         "items":{"maxLength":5000,"type":"string"}},
+         "start":{"description":"When the window opens.","maxLength":5000,"type":"string","pattern":"^\\s*(([01]?\\d|2[0-3]):[0-5]\\d|24:00)(:00)?\\s*$"},
+         "end":{"description":"When the window closes: on the next day, unless it is later than start.","maxLength":5000,"type":"string","pattern":"^\\s*(([01]?\\d|2[0-3]):[0-5]\\d|24:00)(:00)?\\s*$"}}},
+         "properties":{
+         "days":{"minItems":1,"maxItems":1000,"description":"Days on which the window opens. Default: every day.","maxLength":5000,"x-kubernetes-preserve-unknown-fields":true,"minimum":1,"maximum":0,
+         "not":{"enum":[true,false]},"minProperties":1,"maxProperties":0,
+         "items":{"maxLength":5000,"type":"string"}},
+         "start":{"description":"When the window opens.","maxLength":5000,"type":"string","pattern":"^\\s*(([01]?\\d|2[0-3]):[0-5]\\d|24:00)(:00)?\\s*$"},
+         "end":{"description":"When the window closes: on the next day, unless it is later than start.","maxLength":5000,"type":"string","pattern":"^\\s*(([01]?\\d|2[0-3]):[0-5]\\d|24:00)(:00)?\\s*$"}}},
+         "timeZone":{"description":"IANA time zone of `window` and `excludedDays`, such as `Europe/London`. Abbreviations such as `BST` are refused. Default: `UTC`.","maxLength":5000,"type":"string","pattern":"^[A-Za-z][\\w+/-]{0,63}$"},
+         "excludedDays":{"maxItems":1000,"description":"Days (`2026-12-24`) or inclusive ranges (`2026-12-24/2027-01-01`) on which no node is updated. Default: none.","maxLength":5000,"x-kubernetes-preserve-unknown-fields":true,"minimum":1,"maximum":0,
+         "not":{"enum":[true,false]},"minProperties":1,"maxProperties":0,
+         "items":{"maxLength":5000,"type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d(.+\\d{4}-\\d\\d-\\d\\d)?$"}},
+         "expectedNodeDuration":{"minimum":0,"maximum":0,"description":"Time assumed for one node until one has been measured. Changing it discards the measurements. Default: `10m`.","maxLength":5000,"x-kubernetes-int-or-string":true,"pattern":"^ *[+]?(0|([\\d.]+ ?[a-zµμ]+ ?)+) *$"},
+         "canary":{"minimum":0,"maximum":100,"description":"Number of nodes that are updated before any other starts. Default: 0, or 1 with `soak`.","type":"integer"},
+         "soak":{"minimum":0,"maximum":0,"description":"How long the updated canaries must stay healthy before other nodes start. Default: `0s`.","maxLength":5000,"x-kubernetes-int-or-string":true,"pattern":"^ *[+]?(0|([\\d.]+ ?[a-zµμ]+ ?)+) *$"},
+         "pauseBetweenWaves":{"minimum":0,"maximum":0,"description":"Pause from the end of one wave to the start of the next. Without one, a free slot is filled at once. Default: `0s`.","maxLength":5000,"x-kubernetes-int-or-string":true,"pattern":"^ *[+]?(0|([\\d.]+ ?[a-zµμ]+ ?)+) *$"},
+         "stopAfterFailures":{"minimum":1,"maximum":9007199254740991,"description":"No node starts while this many nodes have failed. Default: no limit.","type":"integer"},
+         "waitForPods":{"description":"Whether a wave starts only when the pods of the previous one are ready again and none is crash-looping. Default: `false`.","type":"boolean"},
+         "podHoldTimeout":{"minimum":0,"maximum":0,"description":"How long to wait for pods with a do-not-disturb mark: for jobs from when their node is closed to new pods, for others once no other node can start. `0s` ignores the marks. In automatic pools, the marks of the cluster autoscaler and Karpenter count only if this is set. Default: `1h`.","maxLength":5000,"x-kubernetes-int-or-string":true,"pattern":"^ *[+]?(0|([\\d.]+ ?[a-zµμ]+ ?)+) *$"},
+         "compareWithBaseline":{"description":"Whether an updated node keeps its slot while it is worse than before. That means fewer devices or huge pages, a new taint or problem condition, or a DaemonSet pod that is not ready. Default: `true`.","type":"boolean"},
+         "recoveryTimeout":{"minimum":0,"maximum":0,"description":"How long a node may be worse than before, or missing after its update, until it counts as failed. Default: `30m`.","maxLength":5000,"x-kubernetes-int-or-string":true,"pattern":"^ *[+]?(0|([\\d.]+ ?[a-zµμ]+ ?)+) *$"},
+         "mayChange":{"maxItems":100,"description":"Resources, taint keys, condition types and workloads (`namespace/name`) that an update may change. A name that ends with `*` is a prefix. Default: none.","type":"array",
+         "items":{"maxLength":5000,"type":"string","pattern":"^[\\w./-]{1,320}\\*?$"}},
+         "checks":{"maxItems":10,"description":"Requests, Prometheus queries or commands that must pass before a node starts, after it is back, or both. They are repeated, so they must not act. Default: none.","type":"array",
+         "items":{"required":["name"],"type":"object",
+         "properties":{
+         "name":{"description":"Shown in reports.","maxLength":5000,"type":"string","pattern":"^[A-Za-z0-9][\\w.-]{0,62}$"},
+         "when":{"enum":["before","after","both"],"description":"Before a node starts, after it, or both. Default: both.","type":"string"},
+         "url":{"description":"The address to request. $(NODE) and $(POOL) are replaced. Default: the key url of the credentials.","maxLength":5000,"type":"string","pattern":"^https?://[^\\s/?#@\\\\]{1,300}([/?]\\S{0,})?$"},
+         "command":{"maxItems":100,"minItems":1,"description":"Not allowed in an InPlacePool.","type":"array",
+         "items":{"maxLength":5000,"type":"string","pattern":"^[^\\0]{1,}$"}},
+         "secret":{"description":"Holds the request's credentials.","maxLength":5000,"type":"string","pattern":"^[a-z0-9-]{1,63}/[a-z0-9][a-z0-9.-]{0,252}$"},
+         "secretDirectory":{"description":"Not allowed in an InPlacePool.","maxLength":5000,"type":"string","pattern":"^[^\\0]{1,1000}$"},
+         "timeout":{"description":"Default: 10s.","maxLength":5000,"type":"string","pattern":"^(0|(\\d{1,5}(\\.\\d{1,6})?(ms|s|m|h)){1,4})$"},
+         "query":{"description":"Its result must be empty. url is then the address of Prometheus.","maxLength":5000,"type":"string","pattern":"^\\s{0,100}\\S[\\s\\S]{0,}$"}},"x-kubernetes-preserve-unknown-fields":true,"x-kubernetes-validations":[{"rule":"size(dyn(self)) == ((((has(dyn(self).name) ? 1 : 0) + (has(dyn(self).when) ? 1 : 0)) + ((has(dyn(self).url) ? 1 : 0) + (has(dyn(self).command) ? 1 : 0))) + (((has(dyn(self).secret) ? 1 : 0) + (has(dyn(self).secretDirectory) ? 1 : 0)) + ((has(dyn(self).timeout) ? 1 : 0) + (has(dyn(self).query) ? 1 : 0))))","message":"has an unknown key; the keys are name, when, url, secret, timeout, query"},{"rule":"!has(self.command) && !has(self.secretDirectory)","message":"must not have command or secretDirectory, because a pool runs nothing in the controller; use url and secret"}]}},
+         "hooks":{"maxItems":10,"description":"Requests or commands that act before a node starts and after it ends, however it ends. They must be safe to repeat. Default: none.","type":"array",
+         "items":{"required":["name"],"type":"object",
+         "properties":{
+         "name":{"description":"Shown in reports.","maxLength":5000,"type":"string","pattern":"^[A-Za-z0-9][\\w.-]{0,62}$"},
+         "when":{"enum":["before","after","both"],"description":"Before a node starts, after it, or both. Default: both.","type":"string"},
+         "url":{"description":"The address to request. $(NODE) and $(POOL) are replaced. Default: the key url of the credentials.","maxLength":5000,"type":"string","pattern":"^https?://[^\\s/?#@\\\\]{1,300}([/?]\\S{0,})?$"},
+         "command":{"maxItems":100,"minItems":1,"description":"Not allowed in an InPlacePool.","type":"array",
+         "items":{"maxLength":5000,"type":"string","pattern":"^[^\\0]{1,}$"}},
+         "secret":{"description":"Holds the request's credentials.","maxLength":5000,"type":"string","pattern":"^[a-z0-9-]{1,63}/[a-z0-9][a-z0-9.-]{0,252}$"},
+         "secretDirectory":{"description":"Not allowed in an InPlacePool.","maxLength":5000,"type":"string","pattern":"^[^\\0]{1,1000}$"},
+         "timeout":{"description":"Default: 10s.","maxLength":5000,"type":"string","pattern":"^(0|(\\d{1,5}(\\.\\d{1,6})?(ms|s|m|h)){1,4})$"}},"x-kubernetes-preserve-unknown-fields":true,"x-kubernetes-validations":[{"rule":"size(dyn(self)) == (((has(dyn(self).name) ? 1 : 0) + ((has(dyn(self).when) ? 1 : 0) + (has(dyn(self).url) ? 1 : 0))) + (((has(dyn(self).command) ? 1 : 0) + (has(dyn(self).secret) ? 1 : 0)) + ((has(dyn(self).secretDirectory) ? 1 : 0) + (has(dyn(self).timeout) ? 1 : 0))))","message":"has an unknown key; the keys are name, when, url, secret, timeout"},{"rule":"!has(self.command) && !has(self.secretDirectory)","message":"must not have command or secretDirectory, because a pool runs nothing in the controller; use url and secret"}]}},
+         "order":{"enum":["zone-balanced","zone-by-zone","oldest","fewest-pods"],"description":"Order in which nodes are updated. Names break ties. Default: `zone-balanced`.","type":"string"},
+         "maxUnavailable":{"minimum":0,"maximum":9007199254740991,"description":"Maximum number of the pool's nodes that are away at once. The conductor sees no MachineDeployments, so its default is 1. Default: what each MachineDeployment allows, or 1.","maxLength":5000,"x-kubernetes-int-or-string":true,"pattern":"^\\d{1,9}%$"},
+         "failureBudget":{"minimum":0,"maximum":9007199254740991,"description":"No node starts while more than this many have failed. Default: no limit. Deprecated. Use `stopAfterFailures`, with a number that is higher by one. Only `failureBudget` takes a percentage.","maxLength":5000,"x-kubernetes-int-or-string":true,"pattern":"^\\d{1,9}%$"},
+         "manualMaximumParallel":{"minimum":0,"maximum":9007199254740991,"description":"Maximum number of nodes that are updated at once in a manual pool. A provider's machine controller ignores it, and drains every node that a person selects. Default: no limit.","type":"integer"},
+         "vocabulary":{"enum":["gep","shipped"],"description":"How ready marks and failures are written: as in GEP-0031, or as in the releases of Gardener. Default: `shipped`.","type":"string"},
+         "owner":{"description":"Name that is recorded with each cordon. Default: `gardener-inplace`.","maxLength":5000,"type":"string","pattern":"[\\s\\S]"},
+         "skipForeignCordons":{"description":"Whether automatic selection skips nodes that someone else cordoned. Default: `true`.","type":"boolean"},
+         "drainDespiteImpossibleBudgets":{"maxItems":100,"description":"Whether pods are deleted at the drain timeout although their disruption budget can never allow the drain. A list names such budgets as `namespace/name`; `true` means all but those that closed during this rollout. With `false`, the controller tries the drain for a while, in case an operator lifts the budget, and then returns the node to service. Default: `false`.","x-kubernetes-preserve-unknown-fields":true,"minLength":1,"maxLength":0,"minimum":1,"maximum":0,"minProperties":1,"maxProperties":0,
+         "items":{"maxLength":5000,"type":"string","pattern":"^[a-z0-9-]{1,63}/[^/\\s*]{1,253}$"}},
+         "taintAfterUpdate":{"description":"Whether an updated node gets the taint `critical-components-not-ready` when it is uncordoned. Another component has to remove the taint, as in Gardener's shoots. Default: `false`.","type":"boolean"},
+         "replaceUnhealthy":{"description":"Whether machines that failed to update, or that stay unknown, are replaced after their health timeout. Gardener disables that timeout for in-place pools. Machines in phase `Failed` are replaced in any case. Default: `false`.","type":"boolean"},
+         "waitMinReadySeconds":{"description":"Whether an updated node counts as away until it has been ready for the `minReadySeconds` of its MachineDeployment. Gardener always sets 500 s, which is meant for new machines. Default: `false`.","type":"boolean"},
+         "drainTimeout":{"minimum":0,"maximum":0,"description":"Drain timeout for nodes whose machine states none. A timeout that is stated, here or on the machine, also overrides exhausted disruption budgets when it expires; the default does not. Default: `2h`.","maxLength":5000,"x-kubernetes-int-or-string":true,"pattern":"^ *[+]?(0|([\\d.]+ ?[a-zµμ]+ ?)+) *$"},
+         "updateTimeout":{"minimum":0,"maximum":0,"description":"Update timeout for nodes whose machine states none. Default: `20m`.","maxLength":5000,"x-kubernetes-int-or-string":true,"pattern":"^ *[+]?(0|([\\d.]+ ?[a-zµμ]+ ?)+) *$"},
+         "healthTimeout":{"minimum":0,"maximum":0,"description":"Health timeout of `replaceUnhealthy` for machines that state none. Default: `10m`.","maxLength":5000,"x-kubernetes-int-or-string":true,"pattern":"^ *[+]?(0|([\\d.]+ ?[a-zµμ]+ ?)+) *$"},
+         "drainTimeoutMilliseconds":{"minimum":0,"maximum":9007199254740991,"description":"`drainTimeout` in milliseconds. Deprecated. Use `drainTimeout`.","type":"integer"},
+         "updateTimeoutMilliseconds":{"minimum":0,"maximum":9007199254740991,"description":"`updateTimeout` in milliseconds. Deprecated. Use `updateTimeout`.","type":"integer"},
+         "healthTimeoutMilliseconds":{"minimum":0,"maximum":9007199254740991,"description":"`healthTimeout` in milliseconds. Deprecated. Use `healthTimeout`.","type":"integer"},
+         "maximumRejectedResults":{"minimum":0,"maximum":9007199254740991,"description":"How many times in a row a node is drained again because its agent reported the wrong target, before it fails. Default: `3`.","type":"integer"},
+         "maximumParallelEvictions":{"minimum":0,"maximum":9007199254740991,"description":"Maximum number of evictions in progress on one node. Default: `10`.","type":"integer"}},"x-kubernetes-preserve-unknown-fields":true,"x-kubernetes-validations":[{"rule":"size(dyn(self)) == ((((((has(dyn(self).window) ? 1 : 0) + (has(dyn(self).timeZone) ? 1 : 0)) + ((has(dyn(self).excludedDays) ? 1 : 0) + (has(dyn(self).expectedNodeDuration) ? 1 : 0))) + (((has(dyn(self).canary) ? 1 : 0) + (has(dyn(self).soak) ? 1 : 0)) + ((has(dyn(self).pauseBetweenWaves) ? 1 : 0) + (has(dyn(self).stopAfterFailures) ? 1 : 0)))) + ((((has(dyn(self).waitForPods) ? 1 : 0) + (has(dyn(self).podHoldTimeout) ? 1 : 0)) + ((has(dyn(self).compareWithBaseline) ? 1 : 0) + (has(dyn(self).recoveryTimeout) ? 1 : 0))) + (((has(dyn(self).mayChange) ? 1 : 0) + (has(dyn(self).checks) ? 1 : 0)) + ((has(dyn(self).hooks) ? 1 : 0) + ((has(dyn(self).order) ? 1 : 0) + (has(dyn(self).maxUnavailable) ? 1 : 0)))))) + (((((has(dyn(self).failureBudget) ? 1 : 0) + (has(dyn(self).manualMaximumParallel) ? 1 : 0)) + ((has(dyn(self).vocabulary) ? 1 : 0) + (has(dyn(self).owner) ? 1 : 0))) + (((has(dyn(self).skipForeignCordons) ? 1 : 0) + (has(dyn(self).drainDespiteImpossibleBudgets) ? 1 : 0)) + ((has(dyn(self).taintAfterUpdate) ? 1 : 0) + (has(dyn(self).replaceUnhealthy) ? 1 : 0)))) + ((((has(dyn(self).waitMinReadySeconds) ? 1 : 0) + (has(dyn(self).drainTimeout) ? 1 : 0)) + ((has(dyn(self).updateTimeout) ? 1 : 0) + (has(dyn(self).healthTimeout) ? 1 : 0))) + (((has(dyn(self).drainTimeoutMilliseconds) ? 1 : 0) + (has(dyn(self).updateTimeoutMilliseconds) ? 1 : 0)) + ((has(dyn(self).healthTimeoutMilliseconds) ? 1 : 0) + ((has(dyn(self).maximumRejectedResults) ? 1 : 0) + (has(dyn(self).maximumParallelEvictions) ? 1 : 0)))))))","message":"has an unknown key; `kubectl inplace validate -f FILE` names it, and `kubectl explain inplacepool.spec.policy` lists the keys"}]}},"required":["nodeSelector","upToDate"],"x-kubernetes-validations":[{"rule":"has(self.apply) || (has(self.reboot) && self.reboot != 'Never')","message":"apply is required unless reboot is Always or IfRequired"}]},
+         "status":{"description":"Observed state.","type":"object",
+         "properties":{
+         "observedGeneration":{"description":"The generation that this status describes.","type":"integer"},
+         "nodes":{"description":"Nodes in the pool.","type":"integer"},
+         "updatedNodes":{"description":"Nodes that are up to date and in service.","type":"integer"},
+         "updatingNodes":{"description":"Nodes that are away for their update.","type":"integer"},
+         "failedNodes":{"description":"Nodes whose update failed.","type":"integer"},
+         "pendingKubernetesVersion":{"description":"The Kubernetes version of a rollout that has touched a node and is not complete. Another version is refused unless it is forced.","type":"string","maxLength":64},
+         "conditions":{"description":"`Complete`: every node is up to date. `Blocked`: the rollout needs a person.","type":"array",
+         "items":{"description":"A condition of an InPlacePool.","type":"object",
+         "properties":{
+         "type":{"description":"`Complete` or `Blocked`.","type":"string","maxLength":316},
+         "status":{"description":"Whether it holds.","type":"string","enum":["True","False","Unknown"]},
+         "observedGeneration":{"description":"The generation that it describes.","type":"integer"},
+         "lastTransitionTime":{"description":"When `status` last changed.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$"},
+         "reason":{"description":"The code of the reason in CamelCase, such as `CanaryFailed`.","type":"string","maxLength":1024},
+         "message":{"description":"The cause, and what to do.","type":"string","maxLength":32768}},"required":["type","status","lastTransitionTime","reason","message"]},"maxItems":8,"x-kubernetes-list-type":"map","x-kubernetes-list-map-keys":["type"]},
+         "record":{"description":"The controller's record of slots, canaries and baselines. Do not edit it.","type":"string","maxLength":262144}}}},"required":["spec"],"x-kubernetes-validations":[{"rule":"!has(self.spec.after) || !(self.metadata.name in self.spec.after)","message":"spec.after must not name the pool itself"}]}
+      subresources:
+        status: {}
+      additionalPrinterColumns:
+        - name: Target
+          type: string
+          jsonPath: .spec.target
+        - name: Kubernetes
+          type: string
+          jsonPath: .spec.kubernetesVersion
+          priority: 1
+        - name: Nodes
+          type: integer
+          jsonPath: .status.nodes
+        - name: Updated
+          type: integer
+          jsonPath: .status.updatedNodes
+        - name: Updating
+          type: integer
+          jsonPath: .status.updatingNodes
+        - name: Failed
+          type: integer
+          jsonPath: .status.failedNodes
+        - name: Complete
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Complete")].status
+        - name: Reason
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Complete")].reason
+        - name: Age
+          type: date
+          jsonPath: .metadata.creationTimestamp

@@ -1,0 +1,87 @@
+// The schema of a policy, as a CustomResourceDefinition can state it.
+import { mapValues, type Schema } from './schema.js';
+
+const preserved = { 'x-kubernetes-preserve-unknown-fields': true };
+
+/** A schema with one more CEL rule. */
+export const withRule = (schema: Schema, rule: string, message: string): Schema => ({
+  ...schema,
+  'x-kubernetes-validations': [...((schema['x-kubernetes-validations'] as readonly object[] | undefined) ?? []), { rule, message }],
+});
+
+/**
+ * An object that refuses unknown keys. An API server would drop them, with at most a warning unless the client asks for strict
+ * validation. CEL cannot name a preserved key, but counts it. `dyn` reaches the keys that have several types.
+ */
+export function closed(schema: Schema, advice: string): Schema {
+  const known = Object.keys(schema.properties ?? {}).map((key) => `(has(dyn(self).${key}) ? 1 : 0)`);
+  return withRule({ ...schema, ...preserved }, `size(dyn(self)) == ${sum(known)}`, `has an unknown key; ${advice}`);
+}
+
+/** Balanced, because CEL limits the depth of an expression. */
+const sum = (terms: readonly string[], half = terms.length >> 1): string =>
+  half === 0 ? terms.join('') : `(${sum(terms.slice(0, half))} + ${sum(terms.slice(half))})`;
+
+/** A structural schema has one type or none. Without one, bounds that no value meets shut out the other types. */
+const shutOut: Readonly<Record<string, Schema>> = {
+  string: { minLength: 1, maxLength: 0 },
+  integer: { minimum: 1, maximum: 0 },
+  boolean: { not: { enum: [true, false] } },
+  array: { minItems: 1, maxItems: 0 },
+  object: { minProperties: 1, maxProperties: 0 },
+};
+
+function typeOf(types: readonly string[]): Schema {
+  if (types.length === 1) return { type: types[0]! };
+  if (types.toSorted().join() === 'integer,string') return { 'x-kubernetes-int-or-string': true };
+  return Object.assign(
+    { ...preserved },
+    ...Object.entries(shutOut).map(([type, bounds]) => (types.includes(type) ? {} : bounds)),
+  ) as Schema;
+}
+
+/** Go has no `[^]` and repeats at most 1000 times, so `maxLength` bounds the longer strings. */
+const forGo = (pattern: string): string =>
+  pattern
+    .replaceAll('[^]', '[\\s\\S]')
+    .replace(/\{(\d+),(\d+)\}/g, (all, least: string, most: string) => (+most > 1000 ? `{${least},}` : all));
+
+const longestString = 5000;
+
+/** The keys of checks and hooks that reach into the controller's process. */
+const localKeys = ['command', 'secretDirectory'];
+
+function convert(schema: Schema): Schema {
+  const { title: _, deprecated: __, type = 'string', pattern, items, properties, additionalProperties: ___, ...rest } = schema;
+  const types = [type].flat();
+  return {
+    ...rest,
+    ...(types.includes('string') && rest.enum === undefined && { maxLength: longestString }),
+    ...typeOf(types),
+    ...(typeof pattern === 'string' && { pattern: forGo(pattern) }),
+    ...(items && { items: convert(items) }),
+    ...(properties && { properties: mapValues(properties, convert) }),
+  };
+}
+
+function actionList({ items = {}, ...list }: Schema): Schema {
+  const properties = mapValues(items.properties ?? {}, (field, key) =>
+    localKeys.includes(key) ? { ...field, description: 'Not allowed in an InPlacePool.' } : field,
+  );
+  const allowed = Object.keys(properties).filter((key) => !localKeys.includes(key));
+  const action = withRule(
+    closed({ ...items, properties }, `the keys are ${allowed.join(', ')}`),
+    localKeys.map((key) => `!has(self.${key})`).join(' && '),
+    `must not have ${localKeys.join(' or ')}, because a pool runs nothing in the controller; use url and secret`,
+  );
+  return { ...list, items: action };
+}
+
+/** `spec.policy` of an InPlacePool, from the `policySchema` of state-machine. */
+export function policyStructure(policySchema: Schema): Schema {
+  const { properties = {}, ...policy } = convert(policySchema);
+  return closed(
+    { ...policy, properties: mapValues(properties, (key, name) => (name === 'checks' || name === 'hooks' ? actionList(key) : key)) },
+    '`kubectl inplace validate -f FILE` names it, and `kubectl explain inplacepool.spec.policy` lists the keys',
+  );
+}
