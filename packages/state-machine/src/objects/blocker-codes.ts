@@ -24,6 +24,8 @@ export const blockerCodes = {
   // No node of the pool starts.
   UNREADABLE: person('a MachineDeployment of the pool is malformed', 'fix the field listed under "unreadable"'),
   RECORD_UNREADABLE: person('the record of the rollout is damaged or has a newer format', 'upgrade, or remove the record'),
+  POOL_INVALID: person('the InPlacePool breaks a rule', 'correct the pool'),
+  OTHER_POOL_FIRST: wait('a pool that is named in `after` is not complete', 'see what that pool waits for'),
   PAUSED: person('the pool is paused', 'resume it'),
   MANUAL: person('the pool is manual, and the node has not been selected', select),
   SELECTION: wait('the node is a candidate, and its pool may be manual or automatic', `in a manual pool, ${select}`),
@@ -81,6 +83,14 @@ export const blockerCodes = {
   HELD_BY_POD: wait('a pod on the node asks not to be disturbed', 'remove the mark to let the node start'),
   STAGING: wait('the next node fetches what its update needs before it is drained'),
   STAGING_FAILED: wait('the node could not fetch what its update needs, so it is not drained', 'fix the cause; the agent keeps retrying'),
+  NO_REPORT: wait(
+    'the agent has not said whether the node is up to date',
+    'if this lasts, check that the agent runs on the node with inPlacePools: true',
+  ),
+  HOST_ERROR: person("the pool's upToDate gives no answer on the node", 'fix the command or the host'),
+  POOL_OVERLAP: person('several InPlacePools select the node, so none updates it', 'change their selectors or its labels'),
+  VERSION_REFUSED: person("the node cannot go to the pool's Kubernetes version", 'choose a version that it can reach'),
+  API_SERVER_BEHIND: wait("the pool's Kubernetes version is too far ahead of the oldest API server", 'update the control plane first'),
   SELECTED_WITHOUT_CANDIDATE: person('the node is labelled as selected, but needs no update', 'remove the label'),
 
   // The drain.

@@ -140,7 +140,7 @@ export const policyKeys = {
     value: count(),
     help: "Maximum number of nodes that are updated at once in a manual pool. A provider's machine controller ignores it, and drains every node that a person selects.",
     otherwise: 'no limit',
-    ignoredBy: { nodes: 'a pool without machines is never manual' },
+    ignoredBy: { nodes: 'the pool is automatic' },
   },
   vocabulary: {
     value: oneOf('gep', 'shipped'),

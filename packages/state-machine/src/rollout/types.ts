@@ -107,7 +107,7 @@ export interface Driver<N extends RolloutNode = RolloutNode> {
   // Which nodes may start.
   readonly limit: Budget;
   /** Why the objects of the pool cannot be trusted. */
-  readonly unreadable?: Blocker<'UNREADABLE' | 'RECORD_UNREADABLE'> | undefined;
+  readonly unreadable?: Blocker<'UNREADABLE' | 'RECORD_UNREADABLE' | 'POOL_INVALID'> | undefined;
   /** What has to come before any further update. */
   readonly prerequisite?: () => Blocker<'WAITING_FOR_SURGE'> | undefined;
   /** The driver's reason against one node. It comes before all others. */

@@ -48,3 +48,7 @@ export function parseTarget(target: string | undefined) {
   const [, revision, pool, round] = /^(pool:([^:]+):\w+):(\d{1,9})$/.exec(target ?? '') ?? [];
   return revision === undefined || pool === undefined ? undefined : { revision, pool, round: Number(round) };
 }
+
+/** The pool whose id, revision or target an annotation holds, by itself or as a string in JSON. */
+export const poolNamedIn = (annotation: string | undefined): string | undefined =>
+  /(?:^|"(?:target|revision|checksum)":")pool:([^:"]+)/.exec(annotation ?? '')?.[1];

@@ -44,10 +44,21 @@ export function parseNodesRecord(text: string): NodesRecord | undefined {
   return isWhole ? { ...record, startedAt: began, id: typeof id === 'string' ? id : undefined } : undefined;
 }
 
-const damagedRecord = blocked('RECORD_UNREADABLE', 'the record is damaged or was written by a newer version');
+export const damagedRecord = blocked('RECORD_UNREADABLE', 'the record is damaged or was written by a newer version');
+
+/** What an InPlacePool knows beyond the snapshot of `planNodes`. */
+export interface Overlay {
+  readonly pool: Pick<Pool, 'id' | 'isAuto' | 'isPaused'>;
+  readonly driver: Partial<Driver>;
+  readonly node: (each: RolloutNode) => RolloutNode;
+  /** Whether a node outside the pool has its claim. */
+  readonly hasClaimed: (node: Node) => boolean;
+  /** The nodes that other pools have recorded as away. */
+  readonly awayElsewhere: readonly string[];
+}
 
 /** The rollout of a pool of nodes without Machines. */
-export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, now: string, options: NodesOptions) {
+export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, now: string, options: NodesOptions, overlay?: Overlay) {
   const { target, evictions, replicas, shootInfo, answers } = snapshot;
   const { nodes: members, pods, budgets, volumes } = readNodeObjects('planNodes', snapshot);
   const names = new Set(members.map(nameOf));
@@ -55,10 +66,13 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
   const byName = new Map([...members, ...others].map((node) => [nameOf(node), node]));
   const record = snapshot.record === undefined ? undefined : parseNodesRecord(snapshot.record);
   const states = members.map((node) => ({ node, target, ...decodeNode(node) }));
-  const left = others.flatMap((node) => (hasOurClaim(record, node) ? { node, target, ...decodeNode(node) } : []));
+  const left = others.flatMap((node) =>
+    (overlay?.hasClaimed(node) ?? hasOurClaim(record, node)) ? { node, target, ...decodeNode(node) } : [],
+  );
   const slots = slotsOf(record, (name) => byName.get(name), [...states.filter(({ phase }) => holdsSlot(phase)), ...left]);
-  const nodes = states.map((state) => rolloutNodeOf(state, slots, options));
-  const awayElsewhere = others.filter((node) => isUpdating(poolNodeOf(node).phase)).map(nameOf);
+  const nodes = states.map((state) => rolloutNodeOf(state, slots, options)).map((each) => overlay?.node(each) ?? each);
+  const marked = others.filter((node) => isUpdating(poolNodeOf(node).phase)).map(nameOf);
+  const awayElsewhere = [...new Set([...marked, ...(overlay?.awayElsewhere ?? [])])];
   const pool: Pool = {
     nodes,
     // Two pools may begin at the same time, but not with the same node.
@@ -71,6 +85,7 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
     setAside: new Map(Object.entries(snapshot.setAside ?? {})),
     cluster: { nodes: [...byName.values()], pods, budgets, volumes, awayElsewhere, evictions, replicas, shootInfo, answers },
     podsOn: indexPods(pods),
+    ...overlay?.pool,
   };
   const driver: Driver = {
     limit: limitOf(pool, policy),
@@ -98,17 +113,17 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
       if (!names.has(name)) return node.metadata?.uid === uid ? 'elsewhere' : undefined;
       return whyBeingRemoved(node) === undefined ? undefined : removalOfLeaving(node, decodeNode(node), uid);
     },
+    ...overlay?.driver,
   };
-  const leftWaiting = others.flatMap((node) => (isOurCandidate(record, node) ? { node, ...decodeNode(node) } : []));
+  const leftWaiting = others.flatMap((node) => (isOurCandidate(overlay?.pool.id ?? record?.id, node) ? { node, ...decodeNode(node) } : []));
   return { rollout: createRollout(pool, driver, policy, now), record, left: [...left, ...leftWaiting] };
 }
 
+export type NodesRollout = ReturnType<typeof rolloutOfNodes>;
+
 /** Whether this pool made the node a candidate, and no pool has given it a slot. */
-const isOurCandidate = (record: NodesRecord | undefined, node: Node): boolean =>
-  record?.id !== undefined &&
-  annotationsOf(node)[poolAnnotation] === record.id &&
-  !holdsSlot(decodeNode(node).phase) &&
-  !isUpdatedByGardenlet(node);
+const isOurCandidate = (id: string | undefined, node: Node): boolean =>
+  id !== undefined && annotationsOf(node)[poolAnnotation] === id && !holdsSlot(decodeNode(node).phase) && !isUpdatedByGardenlet(node);
 
 /** A claim that is renewed, or turned to the record's target, is written before the slot shows that. Any other is another pool's. */
 function hasOurClaim(record: NodesRecord | undefined, node: Node): boolean {

@@ -1,19 +1,12 @@
 import { marks, type Node, requireTimestamp } from '@gardener-inplace/api';
 import { isClosedBy } from '../../node/closed.js';
 import { annotateNode } from '../../node/patch.js';
-import { blocked, type Blocker } from '../../objects/blocker.js';
-import { listed, nameOf } from '../../objects/helpers.js';
+import { nameOf } from '../../objects/helpers.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { requireValidPolicy } from '../../policy/check.js';
-import { policyWarnings, type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
+import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { compatible, requeueDelay } from '../../rollout/create.js';
-import { evidenceOf } from '../../rollout/evidence.js';
-import { notesOn, phaseReason, recordedReason, selectionStop } from '../../rollout/explain.js';
-import { verdictBlocker } from '../../rollout/health/tracks.js';
-import { isAboutHealth } from '../../rollout/policy-gates.js';
 import { noProgress, type RolloutProgress } from '../../rollout/progress.js';
-import { absentNodeReport, closedWarnings, lastingSilence, nodeReport, type NodeReport, setAsideWarnings } from '../../rollout/report.js';
-import { isLeftOut } from '../../rollout/set-aside.js';
 import { planCandidates } from '../../rollout/steps/candidates.js';
 import { closingsOf, opening, planOpenings } from '../../rollout/steps/closing.js';
 import { giveBack, planReleases, reachedTarget } from '../../rollout/steps/release.js';
@@ -23,8 +16,9 @@ import { planSoftTaints } from '../../rollout/steps/soft-taints.js';
 import { planStaging } from '../../rollout/steps/staging.js';
 import { planGivenUp, planUpdates } from '../../rollout/steps/update.js';
 import type { RolloutContext, RolloutNode } from '../../rollout/types.js';
-import { formatNodesRecord, rolloutOfNodes } from './driver.js';
+import { formatNodesRecord, type NodesRollout, rolloutOfNodes } from './driver.js';
 import { requireValidInput } from './input.js';
+import { type Leavers, type Summary, summaryOf } from './summary.js';
 import type { NodesOptions, NodesPlan, NodesSnapshot } from './types.js';
 
 /**
@@ -41,12 +35,23 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
   const now = requireTimestamp(time, 'planNodes: now');
   requireValidInput(snapshot, options);
   requireValidPolicy('planNodes', policy);
-  const { rollout, record, left } = rolloutOfNodes(snapshot, resolvePolicy(policy), now, options);
+  const found = rolloutOfNodes(snapshot, resolvePolicy(policy), now, options);
+  const { report, ...summary } = summaryOf(found.rollout, found.left);
+  const { selection: _, ...plan } = planOf(found, snapshot, summary);
+  return { ...report(), isComplete: summary.isComplete, blocker: summary.blocker, ...plan };
+}
+
+/** The record and the writes of a plan. */
+export function planOf(
+  { rollout, record, left }: NodesRollout,
+  snapshot: Pick<NodesSnapshot, 'target' | 'record'>,
+  summary: Pick<Summary, 'isComplete' | 'lines'>,
+) {
+  const { now } = rollout;
   const { unreadable } = rollout.driver;
   const selection = selectNodes(rollout, unreadable === undefined);
-  const report = reportOn(rollout, left);
   const calls = unreadable === undefined ? rollout.starts().calls : [];
-  const isOver = (report.isComplete || report.nodes.length === 0) && rollout.slots.size === 0;
+  const isOver = (summary.isComplete || summary.lines.length === 0) && rollout.slots.size === 0;
   // A closed slot stays until its node shows that, because the caller stores the record before the write that closes it.
   const closed = [...rollout.slots].filter(([name]) => selection.closing.get(name)?.verb === 'patch');
   const progress = withClosedLeavers(rollout, selection.progress);
@@ -59,7 +64,7 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
     id: isOver && left.length === 0 && rollout.setAside.size === 0 ? undefined : rollout.id,
   });
   return {
-    ...report,
+    selection,
     record: unreadable === undefined ? next : snapshot.record!,
     decisions: unreadable === undefined ? decisionsOf(rollout, selection, left) : [],
     reliesOn: selection.reliesOn,
@@ -67,9 +72,6 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
     requeueAfter: requeueDelay(rollout.cluster, !isOver, now),
   };
 }
-
-/** The nodes that left the pool and still have our marks. */
-type Leavers = readonly Pick<RolloutNode, 'node' | 'phase'>[];
 
 /** Other pools may have the same owner, so only the record shows that the taint on a node outside the pool is ours. */
 const closedLeavers = ({ record, nodes, cluster, policy }: RolloutContext): readonly Node[] =>
@@ -113,52 +115,4 @@ function noteTarget(rollout: RolloutContext, each: RolloutNode): Decision | unde
   return decide('move', `Node/${each.name}`, `the node has reached ${target}`, [
     annotateNode(each.node, { [marks.reachedTarget]: target }),
   ]);
-}
-
-/** A wrong label selector must not look like a finished rollout. */
-const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', { help: 'check which nodes you pass as "nodes"' });
-
-/** A caller that stops at the end of the rollout would leave these nodes cordoned. */
-const notGivenBack = (left: Leavers): Blocker =>
-  blocked('AGENT', `${listed(left.map(({ node }) => nameOf(node)))} left the pool, and is given back once no agent is at work on it`, {
-    help: 'if this lasts, check the log of its agent, or set the node aside',
-  });
-
-function reportOn(rollout: RolloutContext, left: Leavers): Pick<NodesPlan, 'isComplete' | 'blocker' | 'nodes' | 'warnings'> {
-  const { nodes, setAside, podsOn, driver } = rollout;
-  const starts = rollout.starts();
-  const stop = selectionStop(rollout)?.blocker;
-  const names = nodes.map(({ name }) => name);
-  const evidence = evidenceOf(rollout.cluster);
-  const reports = nodes.map((each) => {
-    const { name, node, phase } = each;
-    const blocker = driver.unreadable ?? recordedReason(rollout, starts, name, each) ?? phaseReason(rollout, each, stop);
-    const isUpdated = each.isUpdated && phase === 'Idle' && !starts.verdicts.has(name);
-    return nodeReport(node, { machine: '', phase, isUpdated, blocker, notes: notesOn(rollout, each), pods: podsOn(name) }, evidence);
-  });
-  const lost = [...starts.verdicts]
-    .filter(([name]) => !names.includes(name))
-    .map(([name, verdict]) => absentNodeReport(name, verdictBlocker(name, verdict)));
-  const isFinished = ({ node, isUpdated }: NodeReport): boolean => isUpdated || isLeftOut(setAside, node);
-  const isDone = driver.unreadable === undefined && !isAboutHealth(starts.blocker) && [...reports, ...lost].every(isFinished);
-  // With nothing to select, a node that is not finished says why.
-  const open = reports.filter((report) => !isFinished(report));
-  const waiting = open.find(({ phase }) => phase === 'Candidate') ?? open.find(({ phase }) => phase === 'Failed') ?? open[0];
-  const blocker = stop?.code === 'NOTHING_TO_SELECT' ? waiting?.blocker : stop;
-  const awaited = left.filter(({ node, phase }) => phase !== 'Updating' || !isLeftOut(setAside, nameOf(node)));
-  // The caller is running, so its own taints are not left over.
-  const closedByOthers = nodes.filter(({ node }) => !isClosedBy(node, rollout.policy.owner));
-  const last = awaited.length > 0 ? notGivenBack(awaited) : nodes.length === 0 ? emptyPool : undefined;
-  return {
-    isComplete: isDone && last === undefined,
-    blocker: isDone ? last : blocker,
-    nodes: [...reports, ...lost].sort((a, b) => (a.node < b.node ? -1 : 1)),
-    warnings: [
-      ...lastingSilence(rollout),
-      ...(starts.warnings ?? []),
-      ...closedWarnings(closedByOthers),
-      ...policyWarnings(rollout.policy, 'nodes'),
-      ...setAsideWarnings(setAside, names),
-    ],
-  };
 }

@@ -1,5 +1,6 @@
-import type { Input, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import type { InPlacePool, InPlacePoolStatus, Input, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import type { EvictionAnswer } from '../../drain/plan.js';
+import type { Phase } from '../../node/phase.js';
 import type { Blocker } from '../../objects/blocker.js';
 import type { Decision } from '../../objects/write.js';
 import type { Call, CallAnswer } from '../../rollout/calls/types.js';
@@ -69,4 +70,32 @@ export interface NodesPlan {
   readonly calls?: readonly Call[];
   /** When to plan again even if no object changes, in milliseconds. Undefined if only a change can make a difference. */
   readonly requeueAfter: number | undefined;
+}
+
+/** An InPlacePool and the cluster around it. The objects may come from any client or cache. */
+export interface InPlacePoolSnapshot extends Pick<NodesSnapshot, 'pods' | 'budgets' | 'evictions' | 'volumes' | 'replicas' | 'answers'> {
+  /** The pool to plan. It must match the schema. */
+  readonly pool: InPlacePool;
+  /** Every InPlacePool of the cluster, from the same list or cache. */
+  readonly pools: readonly InPlacePool[];
+  /** Every node of the cluster. */
+  readonly nodes: readonly Input<Node>[];
+  /** What `reviewInPlacePool` of the validation package returns for the pool and these nodes. */
+  readonly review: {
+    /** With any of these, no node starts. */
+    readonly errors: readonly { readonly field: string; readonly detail: string }[];
+    /** By node name: why it must not be drained. */
+    readonly refusals: Readonly<Record<string, NonNullable<ReturnType<Gate>>>>;
+  };
+}
+
+/** What to do next in an InPlacePool, and why. */
+export interface InPlacePoolPlan extends Omit<NodesPlan, 'record'> {
+  /**
+   * The next status. If its `record` differs from the stored one, store it first, with the pool's resourceVersion as a precondition. If
+   * that fails, drop the plan.
+   */
+  readonly status: InPlacePoolStatus;
+  /** The phase of each node, for metrics. It costs less than `nodes`, which is computed when it is read. */
+  readonly phases: readonly Phase[];
 }

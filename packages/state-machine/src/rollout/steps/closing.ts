@@ -37,5 +37,5 @@ export function planOpenings(rollout: RolloutContext): readonly Decision[] {
   return decideEach(closed, (each) => (wanted.includes(each.name) || isAboutToDrain(each) ? undefined : opening(rollout, each.node)));
 }
 
-export const opening = ({ policy }: RolloutContext, node: Node): Decision | undefined =>
+export const opening = ({ policy }: Pick<RolloutContext, 'policy'>, node: Node): Decision | undefined =>
   decide('configure', `Node/${nameOf(node)}`, 'it no longer waits for its jobs', writeOf(node, openingPatch(node, policy.owner)));

@@ -51,7 +51,7 @@ export const staysProtected = ({ driver, record, starts }: RolloutContext, each:
   driver.isProtected?.(each) === true || ((record?.progress?.canaries.length ?? 0) > 0 && starts().soaking.includes(each.name));
 
 /** Takes our marks off a node that has left the pool. The ready mark goes first, so that no agent begins meanwhile. */
-export function giveBack(rollout: RolloutContext, node: Node, why: string): Decision | undefined {
+export function giveBack(rollout: Pick<RolloutContext, 'policy' | 'now' | 'id'>, node: Node, why: string): Decision | undefined {
   const found = readMarks(node);
   const effects: readonly Effect[] = found.ready ? ['close gate'] : ['clear marks', 'uncordon', 'release autoscaler', 'remember update'];
   return decide('release', `Node/${nameOf(node)}`, why, markNode(rollout, { node, marks: found }, effects));

@@ -1,0 +1,53 @@
+import { type InPlacePool, marks, type Node, requireTimestamp } from '@gardener-inplace/api';
+import { closedBy } from '../../node/closed.js';
+import { decodeNode } from '../../node/decode.js';
+import { annotationsOf } from '../../node/marks.js';
+import { annotateNode } from '../../node/patch.js';
+import { poolAnnotation } from '../../node/soft-taint.js';
+import { nameOf } from '../../objects/helpers.js';
+import { type ObjectInput, readableNode } from '../../objects/read.js';
+import { decide, decideEach, type Decision } from '../../objects/write.js';
+import { resolvePolicy } from '../../policy/policy.js';
+import { opening } from '../../rollout/steps/closing.js';
+import { giveBack } from '../../rollout/steps/release.js';
+import { poolNamedIn } from './assignment.js';
+
+/** What a finished update leaves on a node. Each names its pool. */
+const traces = [marks.lastUpdate, marks.attempt, marks.hostReport, marks.staging, marks.stagingRequest];
+
+/**
+ * Gives back the nodes of InPlacePools that were deleted: our cordon, taints, labels and annotations go. A node whose agent is at work
+ * stays cordoned until the agent has reported.
+ *
+ * @param pools every InPlacePool of the cluster
+ * @example for (const { writes } of planOrphanedNodes(nodes, pools, new Date())) await send(writes);
+ */
+export function planOrphanedNodes(
+  nodes: readonly ObjectInput<Node>[],
+  pools: readonly Pick<InPlacePool, 'metadata'>[],
+  time: string | Date,
+): readonly Decision[] {
+  const now = requireTimestamp(time, 'planOrphanedNodes: now');
+  const names = new Set(pools.map(nameOf));
+  return decideEach(nodes.map(readableNode), (node) => {
+    const isOrphaned = (key: string): boolean => {
+      const pool = poolNamedIn(annotationsOf(node)[key]);
+      return pool !== undefined && !names.has(pool);
+    };
+    const why = 'its pool was deleted';
+    if (!isOrphaned(marks.target in annotationsOf(node) ? marks.target : poolAnnotation)) {
+      const removals = traces.filter(isOrphaned).map((key) => [key, null] as const);
+      return decide(
+        'configure',
+        `Node/${nameOf(node)}`,
+        why,
+        removals.length > 0 ? [annotateNode(node, Object.fromEntries(removals))] : [],
+      );
+    }
+    const { phase, marks: found } = decodeNode(node);
+    // The policy went with the pool, so the marks have to say who its owner was.
+    const ownedBy = (owner: string | undefined) => ({ now, policy: resolvePolicy({ vocabulary: 'gep', ...(owner && { owner }) }) });
+    if (phase === 'Updating') return undefined;
+    return opening(ownedBy(closedBy(node)), node) ?? giveBack(ownedBy(found.cordonOwner), node, why);
+  });
+}

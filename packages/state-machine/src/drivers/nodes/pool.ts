@@ -1,0 +1,135 @@
+// An InPlacePool as a rollout of the driver for nodes without Machines.
+import type { InPlacePool, Node } from '@gardener-inplace/api';
+import { isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
+import { hostReportOf } from '../../node/host-report.js';
+import { readMarks } from '../../node/marks.js';
+import { holdsSlot } from '../../node/phase.js';
+import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
+import { findCondition, nameOf, own } from '../../objects/helpers.js';
+import { inOrder, readableNode } from '../../objects/read.js';
+import { checkPolicy } from '../../policy/check.js';
+import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
+import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../rollout/set-aside.js';
+import type { RolloutNode } from '../../rollout/types.js';
+import { parseTarget, poolId, revisionOf } from './assignment.js';
+import { damagedRecord, parseNodesRecord, rolloutOfNodes } from './driver.js';
+import { answerOf, hasRun, targetOf } from './reports.js';
+import type { InPlacePoolSnapshot } from './types.js';
+
+const recordOf = ({ status }: InPlacePool) => (status?.record === undefined ? undefined : parseNodesRecord(status.record));
+
+const setAsideOf = (pool: InPlacePool, nodes: readonly Node[]): SetAsideNodes =>
+  setAsideNodes([pool.metadata], nodes, recordOf(pool)?.progress);
+
+/** The ready mark and the results are labels in this vocabulary, so an update leaves no condition behind. */
+const defaults: PoolPolicy = { vocabulary: 'gep' };
+
+/** The pool's policy, and what is wrong with the pool. Without its policy, not even a running update can be judged. */
+function readPool({ pool, review }: InPlacePoolSnapshot) {
+  const checked = checkPolicy(pool.spec.policy ?? {});
+  const ofPolicy = checked.ok ? [] : checked.errors.map(({ field, detail }) => ({ field: `spec.policy.${field}`, detail }));
+  const errors = [...review.errors, ...ofPolicy];
+  const invalid = errors[0] && blocked('POOL_INVALID', `${errors[0].field}: ${errors[0].detail}`);
+  const isUsable = checked.ok && !errors.some(({ field }) => field.startsWith('spec.policy'));
+  return { invalid, policy: isUsable ? { ...defaults, ...checked.value } : undefined };
+}
+
+/** The first pool of `after` that is not complete. Its status may not show yet that one of its nodes needs an update. */
+function awaitedPool({ pool, pools }: InPlacePoolSnapshot, nodes: readonly Node[]): Blocker | undefined {
+  for (const name of pool.spec.after ?? []) {
+    const other = pools.find((each) => nameOf(each) === name);
+    if (other === undefined)
+      return blocked('OTHER_POOL_FIRST', `pool ${name} goes first, but does not exist`, { help: 'create it, or remove it from after' });
+    const [complete, setAside] = [findCondition(other, 'Complete'), setAsideOf(other, nodes)];
+    const isDue = (node: Node) =>
+      selectsNode(other, node) && hostReportOf(node)?.state !== 'up-to-date' && !isLeftOut(setAside, nameOf(node));
+    if (complete?.status !== 'True' || complete.observedGeneration !== other.metadata?.generation || nodes.some(isDue))
+      return blocked('OTHER_POOL_FIRST', `pool ${name} goes first, and is not complete`);
+  }
+  return undefined;
+}
+
+/** The nodes that a pool's record counts as away: those with a slot, and control plane nodes that have not proved healthy. */
+function recordedAway(pool: InPlacePool, nodes: readonly Node[]): readonly string[] {
+  const record = recordOf(pool);
+  const controlPlane = nodes.filter(isControlPlaneNode);
+  if (record === undefined)
+    return pool.status?.record === undefined ? [] : controlPlane.filter((node) => selectsNode(pool, node)).map(nameOf);
+  const setAside = setAsideOf(pool, nodes);
+  const unproven = (record.progress?.tracked ?? []).filter(({ name, state }) => state !== 'back' && !setAside.has(name));
+  return [...Object.keys(record.selected), ...unproven.map(({ name }) => name)].filter((name) =>
+    controlPlane.some((node) => nameOf(node) === name),
+  );
+}
+
+export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string) {
+  const { pool, pools, nodes: given, review, ...facts } = snapshot;
+  const name = nameOf(pool);
+  const rivals = pools.filter((each) => nameOf(each) !== name);
+  const all = inOrder(given.map(readableNode));
+  const selected = all.filter((node) => selectsNode(pool, node));
+  const contested = new Set(selected.filter((node) => rivals.some((each) => selectsNode(each, node))));
+  const members = selected.filter((node) => !contested.has(node));
+
+  const [revision, record, setAside] = [revisionOf(pool), recordOf(pool), setAsideOf(pool, all)];
+  const answers = new Map(members.map((node) => [nameOf(node), answerOf(node, revision, now)]));
+  const outdated = members.filter((node) => answers.get(nameOf(node)) === 'outdated' && !isLeftOut(setAside, nameOf(node)));
+  const target = targetOf(revision, record, members, outdated);
+  const tracked = new Set(record?.progress?.tracked?.map((each) => each.name));
+  const unknown = (node: string): Blocker | undefined => {
+    const answer = answers.get(node);
+    return typeof answer === 'string' ? undefined : answer;
+  };
+
+  const { invalid, policy } = readPool(snapshot);
+  const refusalOf = (node: string): Blocker | undefined => {
+    const refusal = own(review.refusals, node);
+    return invalid ?? (refusal && blockerOf(refusal));
+  };
+  // The update may be what silenced the agent or broke the command, so no further node follows.
+  const silenced = members.find((node) => unknown(nameOf(node)) && hasRun(node, target) && !setAside.has(nameOf(node)));
+  const halt = (silenced && record?.startedAt !== undefined ? unknown(nameOf(silenced)) : undefined) ?? awaitedPool(snapshot, all);
+  const isAuto = pool.spec.orchestrationType !== 'Manual';
+  const isPaused = pool.spec.paused === true;
+
+  function asReported(each: RolloutNode): RolloutNode {
+    const [answer, claim] = [answers.get(each.name), parseTarget(each.marks.claim?.target)];
+    const isClaimed = holdsSlot(each.phase) && claim?.revision === revision;
+    const isKnown = typeof answer === 'string';
+    const mayRetarget = (claim?.pool ?? name) === name && !(holdsSlot(each.phase) && refusalOf(each.name) !== undefined);
+    // To the core, a finished node that waits again means a new version, which ends what is held against the old one.
+    const isDone = answer === 'up-to-date' || (!isKnown && hasRun(each.node, target));
+    return {
+      ...each,
+      isAuto,
+      target: isClaimed || (isKnown && mayRetarget) ? target : undefined,
+      isUpdated: isDone && (!isClaimed || each.phase === 'Succeeded'),
+      // One silent agent must not keep the round open, and with it a soak that has long passed.
+      isLeaving: !isKnown && each.phase === 'Idle' && !tracked.has(each.name),
+    };
+  }
+
+  const stored = { target, record: pool.status?.record };
+  const isDamaged = stored.record !== undefined && record === undefined;
+  const found = rolloutOfNodes(
+    { ...facts, ...stored, nodes: members, otherNodes: all, setAside: Object.fromEntries(setAside) },
+    resolvePolicy(policy ?? defaults),
+    now,
+    { gates: [(node) => refusalOf(nameOf(node)) ?? unknown(nameOf(node)) ?? halt] },
+    {
+      pool: { id: poolId(name), isAuto, isPaused },
+      driver: {
+        unreadable: isDamaged ? damagedRecord : policy === undefined ? invalid : undefined,
+        checksum: revision,
+        // The report says what the node has reached.
+        hasStored: () => true,
+      },
+      node: asReported,
+      hasClaimed: (node) => parseTarget(readMarks(node).claim?.target)?.pool === name,
+      awayElsewhere: rivals.flatMap((each) => recordedAway(each, all)),
+    },
+  );
+  return { ...found, stored, revision, policy, invalid, contested: [...contested], unknown, refusalOf };
+}
+
+export type PoolRollout = ReturnType<typeof rolloutOfInPlacePool>;

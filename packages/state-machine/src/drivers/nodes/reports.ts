@@ -1,0 +1,49 @@
+// What the agents' reports mean for an InPlacePool: which nodes need the update, and when a new round begins.
+import type { Node } from '@gardener-inplace/api';
+import { hostReportOf } from '../../node/host-report.js';
+import { readMarks } from '../../node/marks.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
+import { nameOf } from '../../objects/helpers.js';
+import { minute } from '../../objects/time.js';
+import { quoted } from '../../rollout/evidence.js';
+import { noProgress } from '../../rollout/progress.js';
+import { formatTarget, parseTarget } from './assignment.js';
+import type { NodesRecord } from './driver.js';
+
+/** An agent renews its report every six hours, or after each interval if that is longer. */
+const reportLifetime = 24 * 60 * minute;
+
+/** A node's answer, or why there is none. */
+export type Answer = 'up-to-date' | 'outdated' | Blocker<'NO_REPORT' | 'HOST_ERROR'>;
+
+export function answerOf(node: Node, revision: string, now: string): Answer {
+  const [name, report] = [nameOf(node), hostReportOf(node)];
+  if (report?.revision !== revision) return blocked('NO_REPORT', `the agent on ${name} has not said whether the node is up to date`);
+  // A report from the future would never expire.
+  if (Math.abs(Date.parse(now) - Date.parse(report.at)) > reportLifetime)
+    return blocked('NO_REPORT', `the agent on ${name} last reported at ${report.at}`, { help: 'check that it runs, and its clock' });
+  return report.state === 'error' ? blocked('HOST_ERROR', `on ${name}, ${quoted(report.detail ?? 'upToDate failed')}`) : report.state;
+}
+
+/** Whether the agent has run the commands for this target to their end. */
+export function hasRun(node: Node, target: string): boolean {
+  const { attempt } = readMarks(node);
+  return attempt?.target === target && attempt.ended !== undefined;
+}
+
+/**
+ * The target of the current round. A new round has canaries of its own. It begins when a node needs the update after the last round has
+ * ended, or needs it again while that round only waits for nodes that cannot start.
+ */
+export function targetOf(revision: string, record: NodesRecord | undefined, nodes: readonly Node[], outdated: readonly Node[]): string {
+  const claims = nodes.flatMap((node) => parseTarget(readMarks(node).claim?.target) ?? []);
+  // Another round would retry the nodes that have failed.
+  const stored = [parseTarget(record?.templateHash), ...claims].find((each) => each?.revision === revision);
+  if (stored === undefined) return formatTarget(revision, 1);
+  const target = formatTarget(revision, stored.round);
+  if (record === undefined || claims.length + Object.keys(record.selected).length > 0) return target;
+  const { tracked = [], canaries, soakedAt } = record.progress ?? noProgress;
+  const isProven = tracked.every(({ state }) => state === 'back') && (canaries.length === 0 || soakedAt !== undefined);
+  const isNew = outdated.some((node) => record.startedAt === undefined || (isProven && hasRun(node, target)));
+  return isNew ? formatTarget(revision, stored.round + 1) : target;
+}
