@@ -20,6 +20,19 @@ export const controlAccess: readonly AccessRule[] = [
   { ...leases, verbs: ['create'] },
 ];
 
+/** Cluster-wide permissions for InPlacePools. The controller cannot write a spec, which would make it root on the nodes. */
+export const inPlacePoolAccess: readonly AccessRule[] = [
+  { apiGroups: ['inplace.gardener.cloud'], resources: ['inplacepools'], verbs: ['get', 'list', 'watch'] },
+  { apiGroups: ['inplace.gardener.cloud'], resources: ['inplacepools/status'], verbs: ['patch'] },
+];
+
+/** With InPlacePools, the permissions in the controller's own namespace: its Lease, and the Secrets that checks and hooks may name. */
+export const ownNamespaceAccess: readonly AccessRule[] = [
+  { ...leases, resourceNames: [leaseName], verbs: ['get', 'update'] },
+  { ...leases, verbs: ['create'] },
+  { apiGroups: [''], resources: ['secrets'], verbs: ['get'] },
+];
+
 /** Cluster-wide permissions that the controller needs in the cluster with the nodes. */
 export const targetAccess: readonly AccessRule[] = [
   { apiGroups: [''], resources: ['nodes'], verbs: ['get', 'list', 'watch', 'patch'] },

@@ -1,12 +1,13 @@
 import { type Clock, type KubeClient, type Logger, MissingAccessError, requireAccess } from '@gardener-inplace/kube-runtime';
 import type { PoolPolicy } from '@gardener-inplace/state-machine';
-import { controlAccess, targetAccess } from './access.js';
+import { controlAccess, inPlacePoolAccess, ownNamespaceAccess, targetAccess } from './access.js';
 import { callSecretAccess } from './calls/policy.js';
 
 export interface AccessCheck {
   readonly control: Pick<KubeClient, 'create'>;
   readonly target: Pick<KubeClient, 'create'>;
   readonly namespace: string;
+  readonly inPlacePools?: boolean | undefined;
   /** Its checks and hooks may name Secrets. */
   readonly policy?: PoolPolicy | undefined;
   readonly log: Pick<Logger, 'warn'>;
@@ -23,12 +24,12 @@ const patienceMilliseconds = 120_000;
  *
  * @throws AggregateError of a MissingAccessError for each place where rights are missing.
  */
-export async function checkAccess({ control, target, namespace, policy, log, signal, clock }: AccessCheck): Promise<void> {
+export async function checkAccess({ control, target, namespace, inPlacePools, policy, log, signal, clock }: AccessCheck): Promise<void> {
   const onFailure = (err: unknown): void => log.warn({ err }, 'Waiting for the API server');
   const question = { signal, clock, patienceMilliseconds, onFailure };
   const results = await Promise.allSettled([
-    requireAccess(control, controlAccess, { ...question, namespace }),
-    requireAccess(target, targetAccess, question),
+    requireAccess(control, inPlacePools ? ownNamespaceAccess : controlAccess, { ...question, namespace }),
+    requireAccess(target, inPlacePools ? [...targetAccess, ...inPlacePoolAccess] : targetAccess, question),
     ...callSecretAccess(policy).map((secrets) => requireAccess(target, secrets.rules, { ...question, namespace: secrets.namespace })),
   ]);
   const missing: MissingAccessError[] = [];

@@ -5,8 +5,10 @@ import { commandProblems } from './calls/policy.js';
 
 /** The configuration file of `gardener-inplace-controller`. */
 export interface ControllerConfig {
-  /** Namespace of the MachineDeployments. */
+  /** Namespace of the MachineDeployments. With `inPlacePools`, that of the controller's Lease and of the Secrets that pools may name. */
   readonly namespace: string;
+  /** Run the cluster's InPlacePools instead of MachineDeployments. Default: false. */
+  readonly inPlacePools?: boolean;
   /** Path of a kubeconfig. Default: as kubectl, then the pod's service account. */
   readonly kubeconfig?: string;
   /** Path of the kubeconfig for the cluster with the nodes. Default: the same cluster. */
@@ -26,7 +28,8 @@ export interface ControllerConfig {
 const { string, boolean, label, port, logLevel, object } = configTypes;
 
 export const controllerFields: Readonly<Record<keyof ControllerConfig, ConfigSchema>> = {
-  namespace: label('Namespace of the MachineDeployments.'),
+  namespace: label("Namespace of the MachineDeployments. With inPlacePools, the controller's own."),
+  inPlacePools: boolean("Run the cluster's InPlacePools instead of MachineDeployments. Default: false."),
   kubeconfig: string("Path of a kubeconfig. Default: as kubectl, then the pod's service account."),
   targetKubeconfig: string('Path of the kubeconfig for the cluster with the nodes. Default: the same cluster.'),
   holdStrandedPods: object(
@@ -47,9 +50,18 @@ const schemaWith = (policy: ConfigSchema): ConfigSchema =>
 /** JSON Schema of the controller's configuration file, including the policy. */
 export const controllerConfigSchema: ConfigSchema = schemaWith({ ...policySchema, ...controllerFields.policy });
 
+const notForInPlacePools = {
+  policy: 'move it to spec.policy of the pools',
+  targetKubeconfig: 'use kubeconfig; pools and nodes are in one cluster',
+  holdStrandedPods: 'remove it',
+};
+
 /** The problems that `controllerFields` does not find. */
 export function* furtherProblems(config: unknown, prefix = ''): Generator<ConfigProblem> {
   const { policy, holdStrandedPods } = isRecord(config) ? config : {};
+  const given = isRecord(config) && config['inPlacePools'] === true ? config : {};
+  for (const [key, help] of Object.entries(notForInPlacePools))
+    if (given[key] !== undefined) yield { path: prefix + key, detail: 'has no effect with inPlacePools', help };
   const version = isRecord(holdStrandedPods) ? holdStrandedPods['kubernetesVersion'] : undefined;
   if (typeof version === 'string' && !parseVersion(version).ok)
     yield { path: `${prefix}holdStrandedPods.kubernetesVersion`, detail: 'is not a version', help: 'write it like 1.36.2' };
