@@ -101,6 +101,23 @@ async function actAsAgent(found: Node): Promise<void> {
   if (isApplied && phase === 'Ready') updates.push([`${nameOf(found)}@${shown.claim?.target}`, ...left.map(nameOf)].join(' '));
 }
 
+it('leaves a control plane node alone until the etcd of one outside the pool is ready', async () => {
+  putNode('a', { [marks.controlPlane]: '' });
+  putNode('other', { pool: 'other', [marks.controlPlane]: '' });
+  const putEtcd = (status: string): unknown =>
+    cluster.store.put(resources.pods, {
+      metadata: { namespace: 'kube-system', name: 'etcd-other', annotations: { 'kubernetes.io/config.mirror': 'hash' } },
+      spec: { nodeName: 'other', containers: [{ name: 'etcd' }] },
+      status: { phase: 'Running', conditions: [{ type: 'Ready', status }] },
+    });
+  putEtcd('False');
+  const replica = start({ policy: { maxUnavailable: 3 } });
+  await until(() => replica.plan?.blocker?.code === 'CONTROL_PLANE' && updates.length === 2);
+  expect(phaseOf('a')).toBe('Candidate');
+  putEtcd('True');
+  await until(() => replica.end === true);
+});
+
 it('two replicas roll a pool within its budget, each node once, across a restart', async () => {
   for (const name of ['a', 'b', 'c']) cluster.store.put(resources.pods, readyPod(`web-${name}`, name, 'web'));
   putBudget(1);

@@ -27,6 +27,8 @@ export interface VirtualPoolOptions {
   readonly maxUnavailable: number;
   /** Of a node by its number; several nodes may share one. */
   readonly rebootMilliseconds: readonly number[];
+  /** Further labels of a node. */
+  readonly labelsOf?: (name: string) => Readonly<Record<string, string>>;
 }
 
 /** Kubelets, machines and agents of one pool, and a clock that they all live by; a controller is started beside them. */
@@ -86,7 +88,12 @@ export const noticing = (client: KubeClient, { store }: TestCluster, inVain: str
   },
 });
 
-export async function startVirtualPool({ replicas, maxUnavailable, rebootMilliseconds }: VirtualPoolOptions): Promise<VirtualPool> {
+export async function startVirtualPool({
+  replicas,
+  maxUnavailable,
+  rebootMilliseconds,
+  labelsOf,
+}: VirtualPoolOptions): Promise<VirtualPool> {
   const time = createVirtualTime({ now: Date.parse('2026-12-01T08:00:00Z') });
   const cluster = await startTestCluster({ now: () => new Date(time.clock.now()) });
   const connect = (userAgent: string) => createKubeClient({ server: { url: cluster.url }, userAgent, maximumRequestsInFlight: 50 });
@@ -102,7 +109,7 @@ export async function startVirtualPool({ replicas, maxUnavailable, rebootMillise
     const name = `node-${index}`;
     const host = memoryHost({ osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.35.4' });
     hosts.set(name, host);
-    const node: Node = { metadata: { name, labels: { [marks.pool]: 'pool' } } };
+    const node: Node = { metadata: { name, labels: { [marks.pool]: 'pool', ...labelsOf?.(name) } } };
     return { node, boot: async (manifest: Node) => kubelets.join(manifest, host), release: async () => kubelets.leave(name) };
   });
   const update = () => ({ osImage: 'Garden Linux 1592.4.0', kubeletVersion: '1.36.2' });

@@ -1,4 +1,5 @@
-import { resources } from '@gardener-inplace/api';
+import { type Node, resources } from '@gardener-inplace/api';
+import { isControlPlaneNode, nameOf } from '@gardener-inplace/api/helpers';
 import { type EventRecorder, readReplicas } from '@gardener-inplace/kube-runtime';
 import {
   agentSecretOf,
@@ -23,6 +24,7 @@ import type { Loop } from '../loop/loop.js';
 import { createShootInfoReader } from '../loop/shoot-info.js';
 import { createAgentSecrets } from './agent-secrets.js';
 import { type Caches, index, orphanedSetsKey } from './caches.js';
+import { createControlPlaneTurns, type Turn } from './control-plane-turn.js';
 import { followMachines, poolsOfNode } from './enqueue.js';
 import { snapshotOf } from './snapshot.js';
 import { createStatusPace } from './status-pace.js';
@@ -46,8 +48,12 @@ interface Pass {
   readonly now: Date;
   readonly answers: Answers;
   readonly reportAgain: number | undefined;
+  readonly turn: Turn;
   readonly signal: AbortSignal;
 }
+
+/** How soon a pool that had to let another one claim a control plane node is planned again. */
+const turnMilliseconds = 200;
 
 /** Drives the pools that have MachineDeployments, with `planPool`. */
 export function createMachineDriver(loop: Loop, options: MachineOptions): Driver {
@@ -56,12 +62,14 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): Driver
   const readShootInfo = createShootInfoReader(target, log, clock);
   const agentSecrets = createAgentSecrets(target, log, clock);
   const statusPace = createStatusPace(clock);
+  const turnOf = createControlPlaneTurns();
   /** The pools that are being reconciled or wait for something. */
   const active = new Set<string>();
   followMachines(caches, loop.enqueue);
 
   async function plan(key: string, signal: AbortSignal): Promise<Plan> {
     active.add(key);
+    const turn = turnOf(key);
     const reportAgain = options.reportUnmanaged(key);
     // An embedder's function is only asked about pools that exist.
     const policy = caches.deployments.byIndex(index.pool, key).some(({ isInPlace }) => isInPlace) ? options.policyOf(key) : {};
@@ -82,7 +90,7 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): Driver
     const secret = needsChecksum(objects) ? agentSecretOf(objects) : undefined;
     const checksum = secret && (await agentSecrets.checksumOf(secret, signal));
     const pool = readSnapshot({ ...objects, shootInfo, answers, ...(checksum !== undefined && { expected: { checksum } }) });
-    return planOf(pool, { key, policy, now, answers, reportAgain, signal });
+    return planOf(pool, { key, policy, now, answers, reportAgain, turn, signal });
   }
 
   async function withReplicas(pool: CheckedSnapshot, { policy, signal }: Pass): Promise<CheckedSnapshot> {
@@ -99,9 +107,14 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): Driver
     const unstored = new Set(decisions.filter(writesDeployment));
     const pauses = decisions.map(statusPace.waitFor);
     const due = decisions.filter((_, at) => pauses[at] === 0);
+    let isPostponed = false;
     const replan = async (live: LiveRead): Promise<Plan> => {
-      const [nodes, pods] = await Promise.all([live.nodes(snapshot.nodes), live.pods(snapshot.pods, snapshot.otherPods)]);
-      return planOf(readSnapshot({ ...snapshot, nodes, ...pods }), pass);
+      const { nodes: own, otherNodes: others = [] } = snapshot;
+      const [all, pods] = await Promise.all([live.nodes([...own, ...others]), live.pods(snapshot.pods, snapshot.otherPods)]);
+      // Among the pool's nodes, one of another pool would be taken for a node that has left, and lose its claim.
+      const names = new Set(own.map(nameOf));
+      const [nodes, otherNodes] = [all.filter((node) => names.has(nameOf(node))), all.filter((node) => !names.has(nameOf(node)))];
+      return planOf(readSnapshot({ ...snapshot, nodes, otherNodes, ...pods }), pass);
     };
     const onApplied = (decision: Decision): void => {
       unstored.delete(decision);
@@ -111,8 +124,15 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): Driver
     };
     return {
       reliesOn: { nodes: decisions.flatMap(({ reliesOn = [] }) => reliesOn), replan },
-      begin: () => due.map((decision) => ({ ...decision, onApplied: () => onApplied(decision) })),
+      begin() {
+        const claims = due.filter((decision) => claimsControlPlane(decision, snapshot.nodes));
+        isPostponed = claims.length > 0 && !pass.turn.take();
+        const sent = isPostponed ? due.filter((decision) => !claims.includes(decision)) : due;
+        return sent.map((decision) => ({ ...decision, onApplied: () => onApplied(decision) }));
+      },
       end(refusals) {
+        pass.turn.end();
+        if (isPostponed) return turnMilliseconds;
         if (unstored.size === 0 && !pool.isUnclear) loop.calls.follow(key, dueCalls(complete, policy, now), pass.answers);
         if (due.length > 0 && refusals.length === 0) return 0;
         if (key !== orphanedSetsKey) loop.metrics?.countNodes(key, phasesOf(pool));
@@ -133,6 +153,9 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): Driver
     poolsOfBudget: () => [...active],
   };
 }
+
+const claimsControlPlane = ({ kind, writes }: Decision, nodes: readonly Node[]): boolean =>
+  kind === 'select' && nodes.some((node) => isControlPlaneNode(node) && writes.some(({ object }) => object.name === nameOf(node)));
 
 /** The pool record is an annotation of a deployment. */
 const writesDeployment = ({ writes }: Decision): boolean =>

@@ -1,4 +1,5 @@
 import { type Machine, type MachineDeployment, type MachineSet, marks, type Pod } from '@gardener-inplace/api';
+import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { strandedPods } from '@gardener-inplace/declared-features';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import {
@@ -53,16 +54,19 @@ export function snapshotOf(
     poolRecordOf(deployments)?.progress !== undefined || nodes.some(({ metadata }) => metadata.labels?.[marks.candidate] !== undefined);
   const awayElsewhere = nodesAway(caches).filter((name) => !names.has(name));
   const siblings = needsOtherPods && isRolling() ? siblingsOf(caches, pods, deployments) : [];
+  const peers = nodes.some(isControlPlaneNode) ? controlPlaneAround(caches, key, names) : undefined;
+  const elsewhere = [...awayElsewhere, ...(peers?.otherNodes.map(({ metadata }) => metadata.name ?? '') ?? [])];
   return {
     deployments,
     machineSets: [...machineSets, ...adoptable.machineSets],
     machines: [...machines, ...adoptable.machines],
     nodes,
     pods,
-    otherPods: [...new Set([...siblings, ...awayElsewhere.flatMap(podsOf)])],
+    otherPods: [...new Set([...siblings, ...elsewhere.flatMap(podsOf)])],
     budgets: caches.budgets.list(),
     volumes: volumesOn(caches.volumes, nodes),
     awayElsewhere,
+    ...peers,
     evictions,
     isMachineControllerRunning,
     leader: 'gardener-inplace-controller',
@@ -103,6 +107,15 @@ function siblingsOf(
   const workloads = new Set([...evicted, ...pods.flatMap(({ metadata }) => metadata.ownerReferences?.map(({ uid }) => uid) ?? [])]);
   return caches.pods.list().filter((pod) => !own.has(pod) && pod.metadata.ownerReferences?.some(({ uid }) => workloads.has(uid)));
 }
+
+/** The control plane nodes outside a pool, and the records that may show them as away. */
+const controlPlaneAround = (caches: Caches, key: string, own: ReadonlySet<string>) => ({
+  otherNodes: caches.nodes.list().filter((node) => isControlPlaneNode(node) && !own.has(node.metadata.name ?? '')),
+  otherRecords: caches.deployments
+    .list()
+    .filter(({ poolKey, isManaged }) => isManaged && poolKey !== key)
+    .flatMap(({ metadata }) => metadata.annotations?.[marks.poolRecord] ?? []),
+});
 
 const nodesAway = (caches: Caches): readonly string[] =>
   takenNodes(caches)

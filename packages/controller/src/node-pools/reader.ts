@@ -1,5 +1,5 @@
 import { marks, type Node, type Pod, type PodDisruptionBudget, resources } from '@gardener-inplace/api';
-import { controllerOf, nameOf } from '@gardener-inplace/api/helpers';
+import { controllerOf, isControlPlaneNode, nameOf } from '@gardener-inplace/api/helpers';
 import { type KubeObject, listAll, type ObjectReference } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject, NodeObjects, PoolPolicy } from '@gardener-inplace/state-machine';
 import { readNode } from '../loop/cached-objects.js';
@@ -30,7 +30,7 @@ interface Polled {
   readonly shootInfo: ShootInfo;
 }
 
-/** The pool's nodes, those of other pools that are being updated, and what their drains depend on. */
+/** The pool's nodes, those of other pools that are being updated or share the control plane, and what their drains depend on. */
 export type NodePoolObjects = Required<NodeObjects> & Polled;
 
 /** Reads such a pool, and knows which changes can affect it. The cost follows the pool, not the cluster. */
@@ -85,24 +85,28 @@ export function createNodePoolReader({ target, caches, enqueue }: Loop, source: 
       return { shootInfo, lease: await find(target, resources.leases, source.lease, signal) };
     },
     cached(polled) {
-      const nodes = valuesOf([...new Set([...takenNodes(caches), ...caches.nodes.list().filter(isMember)])]);
+      const members = caches.nodes.list().filter(isMember);
+      const controlPlane = members.some(isControlPlaneNode) ? caches.nodes.list().filter(isControlPlaneNode) : [];
+      const nodes = valuesOf([...new Set([...takenNodes(caches), ...controlPlane, ...members])]);
       return { ...polled, ...objectsAround(nodes, polled.lease) };
     },
     async withLiveNodes(cached, signal) {
       const members = await list(labels.map((label) => label.join('=')).join(), signal);
-      // Other pools matter only because their drains use the same disruption budgets.
+      // Other pools matter only because their drains use the same disruption budgets, and for their control plane nodes.
       const selected = cached.budgets.length === 0 ? [] : await list(marks.selected, signal);
+      const controlPlane = members.some(isControlPlaneNode) ? await list(marks.controlPlane, signal) : [];
       const names = new Set(members.map(nameOf));
       const missing = source.followsLeavers ? cached.nodes.filter((node) => isMember(node) && !names.has(nameOf(node))) : [];
       const left = await Promise.all(missing.map((node) => find<Node>(target, resources.nodes, { name: nameOf(node) }, signal)));
-      const others = [...cached.nodes, ...selected].filter((node) => !isMember(node));
+      const others = [...cached.nodes, ...selected, ...controlPlane].filter((node) => !isMember(node));
       const nodes = new Map([...others, ...left.flatMap((node) => node ?? []), ...members].map((node) => [nameOf(node), node]));
       return { ...cached, ...objectsAround([...nodes.values()], cached.lease) };
     },
     otherNodes: () => valuesOf(caches.nodes.list().filter((node) => !isMember(node))),
     ignoreWorkloads: () => void (interest = noInterest),
     onWatchFailure: () => checks.forEach((check) => check()),
-    poolsOfNode: (node) => (isMember(node) || (interest !== noInterest && isTaken(node)) ? [pool] : []),
+    poolsOfNode: (node) =>
+      isMember(node) || (interest !== noInterest && (isTaken(node) || interest.nodes.has(nameOf(node)))) ? [pool] : [],
     poolsOfPod: (pod) => (interest.nodes.has(nodeNameOf(pod)) || belongsTo(interest.workloads, pod) ? [pool] : []),
     poolsOfBudget: (budget) => (interest.namespaces.has(namespaceOf(budget)) ? [pool] : []),
   };

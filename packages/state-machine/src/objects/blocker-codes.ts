@@ -79,6 +79,7 @@ export const blockerCodes = {
     'change the disruption budget, or force the drain',
   ),
   BUDGET_IN_USE: wait('a disruption budget of its pods has no room now', 'wait for its other pods to be ready'),
+  CONTROL_PLANE: wait('another control plane node is away, is not healthy or goes first', 'control plane nodes are updated one at a time'),
   OTHER_ZONE_FIRST: wait('another zone is updated first'),
   HELD_BY_POD: wait('a pod on the node asks not to be disturbed', 'remove the mark to let the node start'),
   STAGING: wait('the next node fetches what its update needs before it is drained'),

@@ -9,6 +9,7 @@ import {
   type Pod,
   type PodDisruptionBudget,
 } from '@gardener-inplace/api';
+import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { controllerUidOf, mayAdopt } from '../drivers/machines/ownership.js';
 import { type PoolSnapshot, requireLists } from '../drivers/machines/snapshot.js';
 import {
@@ -88,6 +89,7 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
     nodes.filter((node) => !named.has(nameOf(node))),
     (node) => readableMetadata(node).labels?.[marks.pool] ?? [],
   );
+  const controlPlane = nodes.filter((node) => isControlPlaneNode({ metadata: readableMetadata(node) }));
   const twinOf = indexTwins(nodes.map(readableNode));
   const pools = byKeys(
     deployments.filter((deployment) => deployment?.spec?.strategy?.type === 'InPlaceUpdate'),
@@ -113,7 +115,14 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
       const workloads = new Set([...evicted, ...ownPods.flatMap(({ workload }) => workload ?? [])]);
       const awayElsewhere = away.filter((node) => !names.has(node));
       const siblings = [...workloads].flatMap((uid) => podsByWorkload.get(uid) ?? []).filter(({ node }) => node === '' || !names.has(node));
-      const otherPods = [...new Set([...siblings, ...awayElsewhere.flatMap((node) => podsByNode.get(node) ?? [])])];
+      const hasControlPlane = controlPlane.some((node) => names.has(nameOf(node)));
+      const otherNodes = hasControlPlane ? controlPlane.filter((node) => !names.has(nameOf(node))) : [];
+      const otherRecords = (hasControlPlane ? [...pools.values()].filter((each) => each !== own).flat() : []).flatMap(
+        (deployment) => readableMetadata(deployment).annotations?.[marks.poolRecord] ?? [],
+      );
+      const otherPods = [
+        ...new Set([...siblings, ...[...awayElsewhere, ...otherNodes.map(nameOf)].flatMap((node) => podsByNode.get(node) ?? [])]),
+      ];
       return {
         namespace,
         name,
@@ -138,6 +147,7 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
           budgets,
           ...(volumes !== undefined && volumes.length > 0 && { volumes }),
           ...(awayElsewhere.length === 0 ? {} : { awayElsewhere }),
+          ...(hasControlPlane && { otherNodes, otherRecords }),
         },
       };
     });

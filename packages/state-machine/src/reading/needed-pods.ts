@@ -1,4 +1,5 @@
 import { type Input, type Node, type Pod, type PodDisruptionBudget, requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { evictionBlocker, indexBudgets } from '../drain/budgets.js';
 import { indexPods } from '../drain/disruptions.js';
 import { doNotDisturbMark } from '../drain/pods.js';
@@ -84,7 +85,10 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   const described =
     about === 'reports' || node !== undefined ? members : shown.flatMap((pool) => eventful(pool, rolling.includes(pool), now));
   const proving = rolling.flatMap((pool) => (pool.hasMachines ? updatedWithin(pool, timeoutMilliseconds, now) : []));
-  await lists.readNodes([...namesOf([...described, ...away, ...proving]), ...progress.flatMap(judgedIn)]);
+  // A control plane node waits for the etcd and kube-apiserver pods of the others.
+  const isPeer = (each: PoolNode): boolean => isControlPlaneNode(each.node);
+  const peers = rolling.some((pool) => pool.members.some(isPeer)) ? nodes.filter(isPeer) : [];
+  await lists.readNodes([...namesOf([...described, ...away, ...proving, ...peers]), ...progress.flatMap(judgedIn)]);
   for (const each of progress) await readEvicted(lists, each);
   if (node !== undefined) for (const pool of rolling) await readUntilOneIsFree(lists, pool, node, budgets, now);
   // A node that needs no update is warned about its next drain. Without machines, that is left out during a rollout.

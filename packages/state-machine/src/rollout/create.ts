@@ -6,6 +6,7 @@ import { lazy, nameOf, own } from '../objects/helpers.js';
 import type { Decision, Write } from '../objects/write.js';
 import type { ResolvedPolicy } from '../policy/policy.js';
 import { nodeToTry, updatesAround } from './budget-gate.js';
+import { controlPlaneOf } from './control-plane.js';
 import { callerBlocker, nodeBlocker, type NodeFacts, requestGate } from './gates.js';
 import { isMeltdown } from './limit.js';
 import { hasSlot } from './nodes.js';
@@ -28,6 +29,7 @@ export function createRollout<N extends RolloutNode>(
     now,
     isMeltdown: isMeltdown(pool.nodes, driver.limit),
     disruptions: disruptionsOfPool(pool, { budgets: policy.drainDespiteImpossibleBudgets, rolloutStart: driver.startedAt }),
+    controlPlane: lazy(() => controlPlaneOf(pool.nodes, pool.cluster, pool.slots.keys(), now)),
     updatesAround: lazy(() => updatesAround(pool)),
     obstacleOf: (each) =>
       (obstacles.has(each) ? obstacles : obstacles.set(each, obstacleOf(rollout, each) ?? stagingWaitOfSelected(rollout, each))).get(each),

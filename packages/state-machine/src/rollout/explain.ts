@@ -15,7 +15,7 @@ import { doneReason, drainReason, reasons, updateReasonIn, waitReason } from './
 import { setAsideBlocker } from './set-aside.js';
 import type { Starts } from './start-types.js';
 import { awaitedTaint, isFitForRelease } from './steps/release.js';
-import { startable } from './steps/starts.js';
+import { controlPlaneBlocker, startable } from './steps/starts.js';
 import type { RolloutContext, RolloutNode } from './types.js';
 
 /** Why the pool selects no node right now: the stable code of `PoolReport.selection`, and the blocker behind it. */
@@ -75,7 +75,9 @@ function waitingReason(rollout: RolloutContext, each: RolloutNode, stop: Blocker
       action: skipped.action,
     });
   return (
-    skipped ?? (each.isAuto ? slotReason(rollout, each, stop) : manualReason(rollout, each, stop)) ?? blocked('SLOT', 'gets a slot next')
+    skipped ??
+    (each.isAuto ? slotReason(rollout, each, stop) : (manualReason(rollout, each, stop) ?? controlPlaneBlocker(rollout, each))) ??
+    blocked('SLOT', 'gets a slot next')
   );
 }
 

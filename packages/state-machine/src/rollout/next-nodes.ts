@@ -1,9 +1,11 @@
-// Whose turn it is: gates for single nodes → order → staging → marked jobs. Only checks and hooks come after that.
+// Whose turn it is: gates for single nodes → the control plane → order → staging → marked jobs. Only checks and hooks come after that.
 import type { Node } from '@gardener-inplace/api';
+import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { holdBlocker } from '../node/hold.js';
 import { isReady, nameOf, zoneOf } from '../objects/helpers.js';
 import { isAnnounced } from './calls/hooks.js';
 import { closeForJobs, type Turns, turnsOf, waitsForJobs, yieldTurns } from './closing.js';
+import { controlPlaneGate, goesFirst, oneControlPlaneNode } from './control-plane.js';
 import { podMarkGate, policyBlocker, requestGate, zoneGate } from './gates.js';
 import { type Observation, rememberedNodes } from './health/observe.js';
 import { createRoomCheck, newTrack } from './health/tracks.js';
@@ -52,31 +54,42 @@ export function nextNodes(given: StartContext, seen: Observation, blocker: Block
   const fitting = new Set(windows.passed.map(({ node }) => node));
   const turns = yieldTurns(context, stored, { fitting: windows.passed, late: windows.skipped, room });
 
-  const again = free < 0 ? [] : restarts(given, seen);
+  const quorum = controlPlaneGate(given, seen.tracks.values(), [...turns.keys()]);
+  const again = free < 0 ? [] : restarts(given, seen, quorum);
   const candidates = again.length > 0 ? [] : eligible(podMarks.passed);
   // Jobs that finish need no grace period, so their node is closed whether it fits the window or not.
-  const due = candidates.filter(({ node }) => fitting.has(node) || hasJobs(node));
+  const due = candidates.filter(({ node }) => (fitting.has(node) || hasJobs(node)) && quorum(node) === undefined);
   const inOrder = (nodes: readonly Node[]) => inTurn(seen, nodes, turns, windows.first);
   const staging = stageFirst(context, { picked: pick(seen, due, room, inOrder), candidates, inOrder, places: canaries.left, blocker });
   const jobs = closeForJobs(context, turns, { candidates: podMarks.passed, chosen: staging.picked, room, late: windows.skipped, blocker });
+  const peers = given.controlPlane === undefined ? [] : waitingPeers(podMarks.passed, staging.picked, quorum);
   const late = blocker === undefined || room > 0 ? windows.skipped : [];
   return {
     again,
     picked: jobs.picked.filter(({ name }) => fitting.has(context.nodeNamed(name)!.node)),
-    skipped: new Map([...holds.skipped, ...zones.skipped, ...podMarks.skipped, ...late, ...jobs.skipped, ...staging.waits]),
+    skipped: new Map([...holds.skipped, ...zones.skipped, ...podMarks.skipped, ...peers, ...late, ...jobs.skipped, ...staging.waits]),
     blocker: jobs.blocker ?? windows.blocker ?? (staging.picked.length === 0 ? [...staging.waits.values()][0] : undefined),
     toStage: staging.ask.map(nameOf),
     stored: (started) => ({ zone, podHoldSince, closed: jobs.closed, lateSince: windows.lateSince(room, started) }),
   };
 }
 
+type NodeGate = (node: Node) => BlockerOfPolicy | undefined;
+
+/** The control plane nodes that wait for another one, which may be the one that is picked now. */
+function waitingPeers(nodes: readonly NodeProgress[], picked: readonly Track[], quorum: NodeGate) {
+  const first = picked.find(({ isControlPlane }) => isControlPlane)?.name;
+  const peers = nodes.filter(({ node, isBlocked }) => isBlocked !== true && isControlPlaneNode(node) && nameOf(node) !== first);
+  return sift(peers, (node) => quorum(node) ?? (first === undefined ? undefined : goesFirst(first))).skipped;
+}
+
 /** Lost nodes that have registered again and need the update. They use the slot that they have kept. */
-function restarts(given: StartContext, seen: Observation): readonly string[] {
+function restarts(given: StartContext, seen: Observation, quorum: NodeGate): readonly string[] {
   const { verdicts, progress } = seen;
   const nodes = [...verdicts.keys()]
     .flatMap((name) => given.nodeNamed(name) ?? [])
     .filter(({ node, state, isBlocked }) => state === 'waiting' && isBlocked !== true && holdBlocker(node, given.now) === undefined)
-    .filter((each) => !missesWindow(given, progress, each))
+    .filter((each) => !missesWindow(given, progress, each) && quorum(each.node) === undefined)
     .map(({ node }) => node);
   if (nodes.length === 0 || (tooManyFailures(seen) ?? outsideWindow(given, progress)) !== undefined) return [];
   return [...(given.admit?.(nodes) ?? nodes)].map(nameOf);
@@ -92,7 +105,7 @@ function repairsAmong(candidates: readonly NodeProgress[], seen: Observation, fr
   return nodes.length > 0 && policyBlocker({ ...seen, recovery: undefined }) === undefined ? nodes : [];
 }
 
-function sift(nodes: readonly NodeProgress[], gate: (node: Node) => BlockerOfPolicy | undefined) {
+function sift(nodes: readonly NodeProgress[], gate: NodeGate) {
   const passed: NodeProgress[] = [];
   const skipped: [string, BlockerOfPolicy][] = [];
   for (const each of nodes) {
@@ -141,7 +154,8 @@ function pick(
   inOrder: (nodes: readonly Node[]) => readonly Node[],
 ): readonly Track[] {
   if (room <= 0) return [];
-  const ranked = inOrder(candidates.filter(({ isBlocked }) => isBlocked !== true).map(({ node }) => node));
+  const ordered = inOrder(candidates.filter(({ isBlocked }) => isBlocked !== true).map(({ node }) => node));
+  const ranked = context.controlPlane === undefined ? ordered : oneControlPlaneNode(ordered, (node) => node, context.admit);
   const hasRoom = createRoomCheck(tracks.values());
   const picked: Track[] = [];
   for (const node of context.admit?.(ranked) ?? ranked) {

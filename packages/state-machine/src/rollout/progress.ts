@@ -35,6 +35,8 @@ interface TrackedNode<BaselineType = number> {
   readonly hasFailed?: boolean | undefined;
   /** It has failed by a check, and is otherwise no worse than before. */
   readonly hasFailedCheck?: boolean | undefined;
+  /** Kept here, because it still matters when the node is lost. */
+  readonly isControlPlane?: boolean | undefined;
   /** An index into `baselines`. Absent if the update was first seen after its drain. */
   readonly baseline?: BaselineType | undefined;
 }
@@ -132,9 +134,18 @@ export function packTracks(tracks: readonly Track[]): Pick<RolloutProgress, 'tra
   };
   const tracked = tracks
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))
-    .map(({ name, uid, startedAt, state, since, hasFailed, hasFailedCheck, baseline }) => {
+    .map(({ name, uid, startedAt, state, since, hasFailed, hasFailedCheck, isControlPlane, baseline }) => {
       const failures = { hasFailed: hasFailed || undefined, hasFailedCheck: (hasFailed && hasFailedCheck) || undefined };
-      return { name, uid, startedAt, state, since, ...failures, baseline: baseline && indexOf(baseline) };
+      return {
+        name,
+        uid,
+        startedAt,
+        state,
+        since,
+        ...failures,
+        ...(isControlPlane && { isControlPlane }),
+        baseline: baseline && indexOf(baseline),
+      };
     });
   return { tracked: tracked.length > 0 ? tracked : undefined, baselines: baselines.length > 0 ? baselines : undefined };
 }
@@ -153,6 +164,7 @@ const trackedNode = object(
     since: recent,
     hasFailed: flag,
     hasFailedCheck: flag,
+    isControlPlane: flag,
     baseline: amount,
   },
   ['name', 'uid', 'startedAt', 'state'],

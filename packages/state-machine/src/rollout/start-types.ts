@@ -60,6 +60,17 @@ export interface Verdict {
   readonly until?: string;
 }
 
+/** A control plane node, as the others see it. */
+export interface ControlPlaneNode {
+  /** Why no other may start, as a phrase that follows its name. A forecast expects that to end, unless it `isLasting`. */
+  readonly trouble?: { readonly cause: string; readonly help?: string; readonly isLasting?: boolean } | undefined;
+  /** It is labelled as selected, and has yet to start. */
+  readonly isSelected?: boolean;
+}
+
+/** Those of all pools, sorted by name. */
+export type ControlPlane = ReadonlyMap<string, ControlPlaneNode>;
+
 export interface StartInput {
   /** Every node of the pool. */
   readonly nodes: readonly NodeProgress[];
@@ -85,6 +96,8 @@ export interface StartInput {
   /** The answers to earlier `calls`, by id. Undefined if the caller makes none. */
   readonly answers?: Readonly<Record<string, CallAnswer>> | undefined;
   readonly setAside?: SetAsideNodes | undefined;
+  /** Undefined if the pool has no control plane node. */
+  readonly controlPlane?: ControlPlane | undefined;
   /** The pool has a new target since `progress` was stored. */
   readonly isNewRollout?: boolean | undefined;
   /** The caller reports every new target, so a soak that has passed outlives its canaries. */

@@ -59,7 +59,8 @@ export function decideStarts(given: StartContext): Starts {
   const [requeueAt] = [...ends, ...closingTimes(progress, context.time).map(timestamp)].sort((a, b) => Date.parse(a) - Date.parse(b));
   const soaking = hasSoaked(progress, context.rules) ? [] : progress.canaries;
   return {
-    ...{ start, skipped, verdicts, calls, reliesOn, soaking, requeueAt, progress },
+    ...{ start, skipped, verdicts, calls, soaking, requeueAt, progress },
+    reliesOn: withControlPlane(given, reliesOn, start),
     blocker: unfinished ?? blocker ?? byCheck ?? next.blocker,
     toStage: next.toStage,
     warnings: windowWarnings(context, observed),
@@ -71,6 +72,14 @@ function judgedNodes({ progress = noProgress, policy, nodeNamed }: StartContext)
   const { tracked = [], running, canaries, lastWave, hooks = [] } = progress;
   const names = [...[...tracked, ...running].map(({ name }) => name), ...canaries, ...(policy.waitForPods === true ? lastWave : [])];
   return [...new Set([...names, ...hooks.map(({ node }) => node)])].filter((name) => nodeNamed(name)?.state === 'done');
+}
+
+/** A plan that is made again from live objects may start a control plane node although this one does not. */
+function withControlPlane({ controlPlane, nodeNamed }: StartContext, judged: readonly string[], start: readonly string[]) {
+  const names = [...(controlPlane?.keys() ?? [])];
+  const mayStart = (name: string): boolean =>
+    start.includes(name) || (judged.length + start.length > 0 && nodeNamed(name)?.state === 'waiting');
+  return names.some(mayStart) ? [...new Set([...judged, ...names])] : judged;
 }
 
 /** While updates run there is nothing to prove yet. */

@@ -53,6 +53,8 @@ export interface ClusterFacts {
   readonly budgets?: readonly PodDisruptionBudget[] | undefined;
   readonly volumes?: readonly PersistentVolume[] | undefined;
   readonly awayElsewhere?: readonly string[] | undefined;
+  readonly otherNodes?: readonly Node[] | undefined;
+  readonly otherRecords?: readonly string[] | undefined;
   readonly evictions?: Readonly<Record<string, EvictionAnswer>> | undefined;
   readonly attachedNames?: Readonly<Record<string, string>> | undefined;
   readonly replicas?: Readonly<Record<string, number>> | undefined;
@@ -175,6 +177,8 @@ export interface RolloutContext<N extends RolloutNode = RolloutNode> extends Poo
   /** More nodes are down than a rollout accounts for, so nothing is done to a node because it is down. */
   readonly isMeltdown: boolean;
   readonly disruptions: Disruptions;
+  /** Undefined if the pool has no control plane node. */
+  readonly controlPlane: () => ControlPlane | undefined;
   readonly updatesAround: () => UpdatesAround;
   /** What the gates say about a waiting node, disruption budgets apart. */
   readonly obstacleOf: (node: RolloutNode) => Blocker | undefined;
@@ -197,7 +201,7 @@ import type { CallAnswer } from './calls/types.js';
 import type { RolloutProgress } from './progress.js';
 import type { PoolRecord, Slot } from './record.js';
 import type { SetAsideNodes } from './set-aside.js';
-import type { BlockerOfPolicy, StartInput, Starts } from './start-types.js';
+import type { BlockerOfPolicy, ControlPlane, StartInput, Starts } from './start-types.js';
 
 /** How many nodes may be away, and how many are. */
 export interface Budget {

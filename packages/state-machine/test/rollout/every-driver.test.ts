@@ -1,4 +1,4 @@
-import { marks, type Node } from '@gardener-inplace/api';
+import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
@@ -14,7 +14,7 @@ import {
   type PoolPolicy,
   type PoolSnapshot,
 } from '../../src/index.js';
-import { budget, candidate, pod, selected } from '../support/builders.js';
+import { budget, candidate, controlPlane, mirrorPod, pod, selected } from '../support/builders.js';
 import { explainers, labelledPool, objectsOf } from '../support/explainers.js';
 import { drive } from '../support/pool-driver.js';
 
@@ -35,6 +35,8 @@ const nodeStates = [
   {},
   asCandidate,
   asCandidate,
+  { metadata: { labels: { ...candidate, ...controlPlane } } },
+  { metadata: { labels: controlPlane } },
   { ...asCandidate, spec: { unschedulable: true } },
   { ...asCandidate, ...tainted('karpenter.sh/disrupted') },
   { ...asCandidate, spec: { providerID: 'p' }, status: { conditions: [{ type: 'Ready', status: 'Unknown', lastTransitionTime: now }] } },
@@ -144,6 +146,45 @@ describe('under every driver', () => {
     ['has the condition Terminating', { status: { conditions: [ready, { type: 'Terminating', status: 'True' }] } }, false],
   ])('a node that %s is selected or skipped alike', (_, patch, isSelected) => {
     expect(selections(patch)).toEqual([isSelected, isSelected, isSelected]);
+  });
+
+  const etcd = [mirrorPod('etcd', 'node-01'), mirrorPod('etcd', 'node-02')];
+  const waits = (cause: string) => `control plane node other ${cause}`;
+  it.each<[string, object, readonly Pod[], string | undefined]>([
+    ['is healthy, and there are no mirror pods', {}, [], undefined],
+    ['is healthy with its mirror pods', {}, [...etcd, mirrorPod('etcd', 'other')], undefined],
+    ['has another mirror pod that is not ready', {}, [mirrorPod('kube-vip', 'other', 'False')], undefined],
+    ['is not ready', { status: { conditions: [] } }, [], waits('is not ready')],
+    ['is cordoned', { spec: { unschedulable: true } }, [], waits('is cordoned')],
+    ['is being deleted', { metadata: { deletionTimestamp: now } }, [], waits('is being removed')],
+    ['is being updated', inStep('ReadyForUpdate'), [], waits('is being updated')],
+    ['is selected', { metadata: { labels: selected } }, [], waits('goes first')],
+    ['lacks its etcd', {}, etcd, waits('has no etcd pod, unlike other control plane nodes')],
+    [
+      'has no ready API server',
+      {},
+      [mirrorPod('kube-apiserver', 'node-01'), mirrorPod('kube-apiserver', 'other', 'False')],
+      waits('has the pod kube-system/kube-apiserver-other, which is not ready'),
+    ],
+  ])('one control plane node starts, or none, if that of another pool %s', (_, patch, pods, cause) => {
+    const start = labelledPool({ nodes: 3, maxUnavailable: 3 });
+    const role = { metadata: { labels: controlPlane } };
+    const nodes = start.nodes.map((node, index) => patched(node, asCandidate, index < 2 ? role : {}));
+    const otherNodes = [patched({ metadata: { name: 'other' }, status: { conditions: [ready] } } as Node, role, patch)];
+    const driver = drive({ ...start, nodes, pods, otherNodes });
+    driver.settle();
+    const policy = { maxUnavailable: 3 };
+    const conducted = planConductor({ nodes: [...nodes, ...otherNodes], pods, budgets: [], pool: 'gpu', lease: undefined }, policy, now);
+    const plain = planNodes({ nodes, otherNodes, pods, budgets: [], target: 'v2', record: undefined }, policy, now);
+    const started = cause === undefined ? ['node-01', 'node-03'] : ['node-03'];
+    expect([
+      driver.selected(),
+      conducted.writes.filter(({ purpose }) => purpose === 'select').map(({ object }) => object.name),
+      Object.keys(JSON.parse(plain.record).selected),
+    ]).toEqual([started, started, started]);
+    const reports = [explain(driver.world.snapshot(), {}, driver.now()), conducted, plain];
+    const causes = ['is being updated', 'goes first', 'goes first'].map((state) => cause ?? `control plane node node-01 ${state}`);
+    expect(reports.map((report) => report.nodes[1]?.blocker?.cause)).toEqual(causes);
   });
 });
 

@@ -51,3 +51,11 @@ export const budget = (currentHealthy: number, disruptionsAllowed: number, name 
     disruptionsAllowed,
   },
 });
+
+export const controlPlane = { [marks.controlPlane]: '' };
+
+export const mirrorPod = (component: string, nodeName: string, status: 'True' | 'False' = 'True'): Pod => ({
+  metadata: { namespace: 'kube-system', name: `${component}-${nodeName}`, annotations: { 'kubernetes.io/config.mirror': 'hash' } },
+  spec: { nodeName },
+  status: { phase: 'Running', conditions: [{ type: 'Ready', status }] },
+});

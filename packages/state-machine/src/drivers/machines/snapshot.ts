@@ -29,8 +29,8 @@ export interface PoolSnapshot {
   /** Pods on the pool's nodes. */
   readonly pods?: readonly Pod[];
   /**
-   * Pods on other nodes or on none: those on the nodes of `awayElsewhere`, and for `waitForPods` those of workloads that have run in the
-   * pool.
+   * Pods on other nodes or on none: those on the nodes of `awayElsewhere` and `otherNodes`, and for `waitForPods` those of workloads that
+   * have run in the pool.
    */
   readonly otherPods?: readonly Pod[];
   /** For `waitForPods`: the desired replicas of the `awaitedWorkloads` that could be read, by UID. 0 for one that is gone. */
@@ -45,6 +45,10 @@ export interface PoolSnapshot {
   readonly volumes?: readonly object[];
   /** Nodes of other pools that are being updated, without failed ones: a disruption budget may be used up by them. See `isAwayForUpdate`. */
   readonly awayElsewhere?: readonly string[];
+  /** If the pool has control plane nodes: those outside it. Only one of all may be away. */
+  readonly otherNodes?: readonly Node[];
+  /** If the pool has control plane nodes: the values of the annotation `marks.poolRecord` on the deployments of other pools. */
+  readonly otherRecords?: readonly string[];
   /** The last eviction responses, by pod UID. */
   readonly evictions?: Readonly<Record<string, EvictionAnswer>>;
   /** Maps each claim (`namespace/name`) to its volume's name in a node's `volumesAttached`. A drain waits for these volumes to detach. */
@@ -68,6 +72,7 @@ export interface PoolSnapshot {
 const facts = {
   ...factShapes,
   awayElsewhere: list(text),
+  otherRecords: list(text),
   volumes: volumeList,
   attachedNames: map(text),
   blockers: map(text),
@@ -77,13 +82,13 @@ const facts = {
 } as const satisfies Readonly<Record<string, Shape>>;
 
 const requiredLists = ['deployments', 'machineSets', 'machines', 'nodes'] as const;
-type ObjectLists = Pick<PoolSnapshot, (typeof requiredLists)[number] | 'pods' | 'otherPods' | 'budgets'>;
+type ObjectLists = Pick<PoolSnapshot, (typeof requiredLists)[number] | 'pods' | 'otherPods' | 'otherNodes' | 'budgets'>;
 
 /** A `PoolSnapshot` whose objects are raw, checked by `readObject`, or a mix of both. */
 export type SnapshotObjects = Input<Omit<PoolSnapshot, keyof ObjectLists>> & {
   readonly [List in keyof ObjectLists]:
     | readonly ObjectInput<NonNullable<ObjectLists[List]>[number]>[]
-    | (List extends 'pods' | 'otherPods' | 'budgets' ? undefined : never);
+    | (List extends 'pods' | 'otherPods' | 'otherNodes' | 'budgets' ? undefined : never);
 };
 
 const isChecked: unique symbol = Symbol.for('gardener-inplace.checked-snapshot');
@@ -137,6 +142,7 @@ export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
   const nodes = readList('Node', found.nodes, 'nodes');
   const pods = readList('Pod', found.pods, 'pods');
   const otherPods = readList('Pod', found.otherPods, 'otherPods');
+  const otherNodes = readList('Node', found.otherNodes, 'otherNodes');
   const budgets = readList('PodDisruptionBudget', found.budgets, 'budgets');
   const rest = readFacts(found);
   return new CheckedSnapshot(
@@ -147,10 +153,13 @@ export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
       nodes: nodes.objects,
       pods: pods.objects,
       ...(otherPods.objects.length > 0 && { otherPods: otherPods.objects }),
+      ...(otherNodes.objects.length > 0 && { otherNodes: otherNodes.objects }),
       budgets: budgets.objects,
       ...rest.values,
     },
-    [deployments, rest, machineSets, machines, nodes, pods, otherPods, budgets].flatMap(({ unreadable }) => unreadable.toSorted(byObject)),
+    [deployments, rest, machineSets, machines, nodes, otherNodes, pods, otherPods, budgets].flatMap(({ unreadable }) =>
+      unreadable.toSorted(byObject),
+    ),
     deployments.unreadable.some(({ path }) => !path.startsWith('status')),
   );
 }

@@ -14,7 +14,7 @@ export interface ConductorSnapshot {
   readonly lease: Input<ConductorLease> | undefined;
   /**
    * To apply a plan, list the pool's nodes from the API server after reading the Lease, not from a cache. Add those of other pools: their
-   * drains use the same disruption budgets.
+   * drains use the same disruption budgets, and only one control plane node may be away.
    */
   readonly nodes: readonly Input<Node>[];
   /** Pods of all nodes. May come from a cache, except those on the nodes that the plan `reliesOn`. */

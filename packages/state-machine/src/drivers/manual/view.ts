@@ -10,12 +10,13 @@ import { factShapes } from '../../objects/shapes.js';
 import { requireValidPolicy } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { budgetBlockerOfHandOver } from '../../rollout/budget-gate.js';
+import { controlPlaneOf } from '../../rollout/control-plane.js';
 import { nodeBlocker, type NodeFacts } from '../../rollout/gates.js';
 import { limitOfPolicy } from '../../rollout/limit.js';
 import { removalOfLeaving } from '../../rollout/nodes.js';
 import { parseProgress, type RolloutProgress } from '../../rollout/progress.js';
 import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../rollout/set-aside.js';
-import type { NodeProgress, StartInput } from '../../rollout/start-types.js';
+import type { ControlPlane, NodeProgress, StartInput } from '../../rollout/start-types.js';
 import { isAway, isWaiting, type ObservedNode, observeNode } from './observe.js';
 import { type ConductedUpdate, type ConductorRecord, type ConductorSlot, readConductorRecord } from './record.js';
 import { failureOf, hasSucceeded, isPending, syncRecord } from './slots.js';
@@ -34,6 +35,7 @@ export interface ConductorView {
   readonly volumes: readonly PersistentVolume[];
   /** The nodes of other pools. */
   readonly otherNodes: readonly Node[];
+  readonly controlPlane: ControlPlane | undefined;
   readonly maxUnavailable: number;
   readonly deadlineMilliseconds: number;
   readonly stored: ReturnType<typeof readConductorRecord>;
@@ -77,7 +79,13 @@ export function viewConductor(caller: string, snapshot: ConductorSnapshot, polic
     pending: new Set(unused.filter((name) => !unwritable.has(name))),
     stalled: new Set(unused.filter((name) => unwritable.has(name))),
   };
-  const objects = { pods, budgets, volumes, otherNodes };
+  const controlPlane = controlPlaneOf(
+    nodes,
+    { nodes: all, pods },
+    slots.map(({ node }) => node),
+    now,
+  );
+  const objects = { pods, budgets, volumes, otherNodes, controlPlane };
   return { nodes, byName, setAside, tracked, unwritable, stored, record, ...objects, ...limits, ...progressOfSlots };
 }
 
@@ -96,6 +104,7 @@ export function gateFacts(view: ConductorView, snapshot: ConductorSnapshot, isBl
     replicas: snapshot.replicas,
     answers: readAs(snapshot.answers, factShapes.answers).value as ConductorSnapshot['answers'],
     setAside,
+    controlPlane: view.controlPlane,
     removalOf: (name, uid) => (byName.has(name) ? (isRemovedOnPurpose(byName.get(name)!, uid) ? 'intended' : undefined) : absence),
     deadlineOf: (startedAt) => Date.parse(startedAt) + deadlineMilliseconds,
   } satisfies Partial<StartInput>;

@@ -99,6 +99,7 @@ export function forecastInput<N extends RolloutNode>(
     isTargetKnown: true,
     removalOf: driver.removalOf,
     setAside,
+    controlPlane: rollout.controlPlane(),
     pods: cluster.pods?.filter(({ metadata }) => metadata?.deletionTimestamp === undefined),
     budgets: hasBegun ? cluster.budgets?.map(recovered) : cluster.budgets,
     volumes: cluster.volumes,

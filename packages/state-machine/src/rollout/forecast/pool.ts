@@ -3,6 +3,7 @@ import type { Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { closingTimes } from '../closing.js';
+import { controlPlaneGate, oneControlPlaneNode } from '../control-plane.js';
 import { requestGate } from '../gates.js';
 import { setAsideBlocker } from '../set-aside.js';
 import type { StartContext, Starts } from '../start-types.js';
@@ -116,11 +117,12 @@ export class SimulatedPool {
     const isAboutFailure = blocker?.code === 'CANARY_FAILED' || blocker?.code === 'TOO_MANY_FAILURES';
     const ofPool = this.stop ?? this.capacity.surgeBlocker() ?? (isAboutFailure ? judged : undefined) ?? blocker;
     const limits = new Map(this.input.groups.map((group) => [group, ofPool ?? this.capacity.limitBlocker(group)]));
+    const quorum = controlPlaneGate(this.context, this.context.progress?.tracked ?? []);
     return (name) => {
       const each = this.nodes.get(name);
       if (each === undefined) return setAsideBlocker(this.input.setAside, name);
       const own = each.state === 'waiting' ? (requestGate(each.node, this.context) ?? each.obstacle) : each.obstacle;
-      const turn = skipped.get(name);
+      const turn = skipped.get(name) ?? (each.state === 'waiting' ? quorum(each.node) : undefined);
       return own ?? (turn?.code === 'HELD_BY_POD' ? turn : undefined) ?? limits.get(each.group) ?? turn;
     };
   }
@@ -175,10 +177,10 @@ export class SimulatedPool {
       .filter(({ isDown }) => isDown !== true);
     const rooms = new Map(this.input.groups.map((group) => [group, capacity.roomIn(group, notBack)]));
     const away = [...this.ends.keys()];
-    const left = new Map([...rooms].map(([group, { free, remaining }]) => [group, Math.min(free, remaining)]));
+    const open = new Map([...rooms].map(([group, { free, remaining }]) => [group, Math.min(free, remaining)]));
     // A group that needs no more updates still offers a node: the wait for a marked pod begins only when its node could start.
     const heads = this.queues.heads(
-      (group) => (freeSlots > 0 && rooms.get(group)!.free > 0 ? Math.max(1, Math.min(freeSlots, left.get(group)!)) : 0),
+      (group) => (freeSlots > 0 && rooms.get(group)!.free > 0 ? Math.max(1, Math.min(freeSlots, open.get(group)!)) : 0),
       away,
     );
     const behind = this.leftBehind.flatMap((name) => this.nodes.get(name) ?? []).filter(({ state }) => state === 'waiting');
@@ -187,7 +189,7 @@ export class SimulatedPool {
       [...surplus, ...capacity.away, ...behind, ...heads, ...closed].filter(isAutomatic).map((each) => [each.node, each]),
     );
     function* admit(ordered: readonly Node[]): Iterable<Node> {
-      const reserved = budgets.reservedBy(away);
+      const [reserved, left] = [budgets.reservedBy(away), new Map(open)];
       for (const node of ordered) {
         const each = seen.get(node)!;
         const { group } = each;
@@ -206,7 +208,9 @@ export class SimulatedPool {
   private startChosen(): readonly string[] {
     if (this.chosen.size === 0 || this.stop?.code === 'PAUSED' || this.stop?.code === 'UNREADABLE') return [];
     const room = (this.context.policy.manualMaximumParallel ?? Infinity) - this.capacity.selected - this.notBack.size;
-    const nodes = [...this.chosen].map(({ node }) => node);
+    const quorum = controlPlaneGate(this.context, this.context.progress?.tracked ?? []);
+    const safe = [...this.chosen].map(({ node }) => node).filter((node) => quorum(node) === undefined);
+    const nodes = oneControlPlaneNode(safe, (node) => node);
     return [...this.budgets.reservedBy(this.ends.keys()).admit(nodes)].slice(0, Math.max(0, room)).map(nameOf);
   }
 

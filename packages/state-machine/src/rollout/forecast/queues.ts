@@ -1,4 +1,5 @@
 import type { Node } from '@gardener-inplace/api';
+import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import type { Reservations } from '../../drain/evictions.js';
 import { holdBlocker } from '../../node/hold.js';
 import { groupBy, nameOf, zoneOf } from '../../objects/helpers.js';
@@ -77,6 +78,7 @@ export class Queues {
         graceOn(context, each)?.time,
         hasOnlyJobs(context, node),
         isBlocked,
+        isControlPlaneNode(node),
       ].join();
     };
     const ordered = orderCandidates([...byNode.keys()], context).map((node) => byNode.get(node)!);

@@ -99,8 +99,15 @@ function startingPoint(input: ForecastInput, now: string) {
   const policy = { ...passing, failureBudget, compareWithBaseline: false };
   const { shootInfo, setAside, isTargetKnown } = input;
   const pods = input.pods?.map(healthyPod);
+  const recovers = (name: string): boolean =>
+    restarts.includes(name) || nodes.some((each) => nameOf(each.node) === name && each.state === 'updating');
+  const controlPlane =
+    input.controlPlane &&
+    new Map(
+      [...input.controlPlane].map(([name, { trouble }]) => [name, trouble?.isLasting === true && !recovers(name) ? { trouble } : {}]),
+    );
   return {
-    context: startContext({ nodes, pods, policy, progress, shootInfo, setAside, isTargetKnown, freeSlots: 0, now }),
+    context: startContext({ nodes, pods, policy, progress, shootInfo, setAside, isTargetKnown, controlPlane, freeSlots: 0, now }),
     verdicts,
     restarts,
     actual,

@@ -58,6 +58,8 @@ const wasChangedAgain = ({ nodeNamed }: StartContext, { lastWave, canaries, runn
 const withoutVerdicts = ({ nodeNamed }: StartContext, progress: RolloutProgress): readonly Track[] =>
   tracksOf(progress).flatMap((track) => {
     const found = nodeNamed(track.name);
+    // No version brings back the vote of a lost control plane node.
+    if (found === undefined && track.isControlPlane === true) return track;
     const uid = found?.node.metadata?.uid ?? '';
     return found === undefined ? [] : [{ ...track, uid, state: 'waiting' as const, since: undefined, hasFailed: false }];
   });

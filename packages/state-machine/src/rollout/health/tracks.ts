@@ -1,4 +1,5 @@
 import type { Pod } from '@gardener-inplace/api';
+import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf } from '../../objects/helpers.js';
 import { hasSoaked, type RolloutProgress, type Track } from '../progress.js';
@@ -18,6 +19,7 @@ export interface Tracking {
 }
 
 const uidOf = ({ node }: NodeProgress): string => node.metadata?.uid ?? '';
+const roleOf = ({ node }: NodeProgress) => ({ isControlPlane: isControlPlaneNode(node) });
 
 /** Follows each node from its slot until it is back and no worse than before. */
 export function trackNodes(context: StartContext, progress: RolloutProgress, stored: readonly Track[]): Tracking {
@@ -35,7 +37,7 @@ export function trackNodes(context: StartContext, progress: RolloutProgress, sto
 export function newTrack({ podsOn, rules, now }: StartContext, found: NodeProgress, earlier?: Track): Track {
   const name = nameOf(found.node);
   const baseline = earlier?.baseline ?? baselineOf(found.node, podsOn(name), rules);
-  return { name, uid: uidOf(found), startedAt: now, state: 'updating', baseline };
+  return { name, uid: uidOf(found), startedAt: now, state: 'updating', baseline, ...roleOf(found) };
 }
 
 /** Returns a function that says whether one more track fits into the record, and counts it. */
@@ -57,7 +59,9 @@ function adopt(context: StartContext, { canaries }: RolloutProgress, stored: rea
   const known = new Set(stored.map(({ name }) => name));
   const unknown = (nodes: readonly NodeProgress[]) => nodes.filter(({ node }) => !known.has(nameOf(node)) && known.add(nameOf(node)));
   const trackOf = (found: NodeProgress, state: Track['state']): Track =>
-    found.isUntouched === true ? newTrack(context, found) : { name: nameOf(found.node), uid: uidOf(found), startedAt: context.now, state };
+    found.isUntouched === true
+      ? newTrack(context, found)
+      : { name: nameOf(found.node), uid: uidOf(found), startedAt: context.now, state, ...roleOf(found) };
   const back = canaries.flatMap((name) => context.nodeNamed(name) ?? []).filter(({ state }) => state === 'done');
   const running = context.nodes.filter(({ state }) => state === 'updating' || state === 'failed');
   const down = context.nodes.filter(({ state, isUpdated, node }) => state === 'done' && isUpdated === true && !isReady(node));
@@ -84,7 +88,14 @@ function follow(context: StartContext, progress: RolloutProgress, track: Track):
   const isSuccessor = uidOf(found) !== track.uid || state === 'lost' || state === 'lost-later';
   if (isSuccessor && (found.state === 'waiting' || (found.state === 'done' && found.hasSuccess !== true)))
     return followAbsent(context, progress, track, found);
-  const present: Track = { ...track, uid: uidOf(found), since: undefined, hasFailed: found.state === 'failed', hasFailedCheck: false };
+  const present: Track = {
+    ...track,
+    ...roleOf(found),
+    uid: uidOf(found),
+    since: undefined,
+    hasFailed: found.state === 'failed',
+    hasFailedCheck: false,
+  };
   const worse = worseIn(context, track, found);
 
   if (found.state === 'waiting') {

@@ -1,4 +1,5 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
+import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { closedBy } from '../../node/closed.js';
 import { isOrderOfOthers } from '../../node/decode.js';
 import { claimTime } from '../../node/history.js';
@@ -12,6 +13,7 @@ import type { Write } from '../../objects/write.js';
 import { rulesOf } from '../../policy/rules.js';
 import { fitting } from '../budget-gate.js';
 import { answerLifetime } from '../calls/checks.js';
+import { oneControlPlaneNode } from '../control-plane.js';
 import { callerBlocker, requestGate } from '../gates.js';
 import { verdictBlocker } from '../health/tracks.js';
 import { minReadyWaits } from '../limit.js';
@@ -24,7 +26,7 @@ import { stagingFailure } from '../staging.js';
 import type { Starts } from '../start-types.js';
 import type { Pool, RolloutContext, RolloutNode } from '../types.js';
 import { missesWindow } from '../window-gate.js';
-import { drainTimeoutOf, mayBegin } from './starts.js';
+import { controlPlaneBlocker, drainTimeoutOf, mayBegin } from './starts.js';
 
 /** A slot that is granted now, with the write that claims its node. */
 export interface Grant<N extends RolloutNode = RolloutNode> {
@@ -60,6 +62,7 @@ export function selectNodes<N extends RolloutNode>(rollout: RolloutContext<N>, m
     ...pending.filter(({ node }) => !withdrawn.has(node)),
     ...added.map((each) => grant(rollout, each, claimTime(each.marks, rollout.now))),
   ];
+  const peers = grants.some(({ node }) => isControlPlaneNode(node.node)) ? rollout.controlPlane()!.keys() : [];
   const { kept, closing } = reviewSlots(rollout, withdrawn);
   return {
     closing,
@@ -67,7 +70,7 @@ export function selectNodes<N extends RolloutNode>(rollout: RolloutContext<N>, m
     progress: starts === undefined ? rollout.record?.progress : starts.progress,
     grants,
     failures: starts === undefined ? [] : newFailures(rollout, starts),
-    reliesOn: starts?.reliesOn ?? [],
+    reliesOn: [...new Set([...(starts?.reliesOn ?? []), ...peers])],
   };
 }
 
@@ -82,9 +85,11 @@ function nodesNamed<N extends RolloutNode>({ nodes }: Pool<N>, names: readonly s
 /** In a manual pool, people set the limit, unless the policy does. */
 function selectedByPeople<N extends RolloutNode>(rollout: RolloutContext<N>): readonly N[] {
   const { nodes, slots, policy } = rollout;
+  const selected = nodes.filter((each) => !each.isAuto && each.phase === 'Selected' && mayBegin(rollout, each));
+  const safe = selected.filter((each) => controlPlaneBlocker(rollout, each) === undefined);
   const chosen = fitting(
     rollout,
-    nodes.filter((each) => !each.isAuto && each.phase === 'Selected' && mayBegin(rollout, each)),
+    oneControlPlaneNode(safe, ({ node }) => node),
   );
   return chosen.slice(0, Math.max(0, (policy.manualMaximumParallel ?? Infinity) - slots.size - minReadyWaits(rollout).length));
 }
@@ -120,13 +125,14 @@ const isUnused = ({ driver }: RolloutContext, each: RolloutNode, { target }: Slo
 
 /**
  * A crash or a pause can leave a slot unused for hours. By then the node may be held or set aside, the window closed or a check stale, or a
- * marked job may have landed on it.
+ * marked job may have landed on it, or another control plane node may be away.
  */
-function isTooLate({ driver, cluster, policy, setAside, podsOn, starts, now }: RolloutContext, { node: each, slot }: Grant): boolean {
+function isTooLate(rollout: RolloutContext, { node: each, slot }: Grant): boolean {
+  const { driver, cluster, policy, setAside, podsOn, starts, now } = rollout;
   const { name, node, phase, isAuto } = each;
   if (holdsSlot(phase)) return false;
   if ((requestGate(node, { setAside, now }) ?? callerBlocker(driver.gates, node, { pods: podsOn(name), now })) !== undefined) return true;
-  if (stagingFailure(node, { policy, now }) !== undefined) return true;
+  if ((stagingFailure(node, { policy, now }) ?? controlPlaneBlocker(rollout, each)) !== undefined) return true;
   const context = { rules: rulesOf(policy), shootInfo: cluster.shootInfo, podsOn, now, time: Date.parse(now) };
   if (isAuto && closedBy(node) === undefined && hasOnlyJobs(context, node)) return true;
   const { progress, blocker } = isAuto ? starts() : {};

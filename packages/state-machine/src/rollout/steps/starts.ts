@@ -1,8 +1,9 @@
 import type { Node } from '@gardener-inplace/api';
+import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { lastUpdateTimes } from '../../node/history.js';
 import { isUpdatedByGardenlet } from '../../node/marks.js';
 import { problemConditionsOf, startingTaint } from '../../node/taints.js';
-import { needsPerson } from '../../objects/blocker.js';
+import { type Blocker, needsPerson } from '../../objects/blocker.js';
 import { lazy, nameOf } from '../../objects/helpers.js';
 import { minute, timeoutOf, timestamp } from '../../objects/time.js';
 import { withRecorded } from '../../policy/actions.js';
@@ -10,6 +11,7 @@ import { needsHistory, rulesOf } from '../../policy/rules.js';
 import { budgetBlocker, fitting } from '../budget-gate.js';
 import { recordedActions } from '../calls/calls.js';
 import { closedNames } from '../closing.js';
+import { controlPlaneGate } from '../control-plane.js';
 import { poolBlocker } from '../gates.js';
 import { groupOf, minReadyWaits, resolveLimit } from '../limit.js';
 import { hasSlot, isUntouched, needsSlot } from '../nodes.js';
@@ -25,6 +27,10 @@ export const startable = <N extends RolloutNode>(rollout: RolloutContext<N>): re
 
 export const mayBegin = (rollout: RolloutContext, each: RolloutNode): boolean =>
   needsSlot(rollout, each) && (rollout.obstacleOf(each) ?? budgetBlocker(rollout, each)) === undefined;
+
+/** For a node that `decideStarts` does not pick: a person has selected it, or it has its slot already. Nodes that start now count as away. */
+export const controlPlaneBlocker = ({ controlPlane, starts }: RolloutContext, { node }: RolloutNode): Blocker | undefined =>
+  isControlPlaneNode(node) ? controlPlaneGate({ controlPlane: controlPlane() }, starts().progress?.tracked ?? [])(node) : undefined;
 
 /** Applies the gates to the nodes that we select. Steps read the result from `rollout.starts()`. */
 export function startsOf(rollout: RolloutContext): Starts {
@@ -54,6 +60,7 @@ export function startsOf(rollout: RolloutContext): Starts {
     replicas,
     answers,
     setAside,
+    controlPlane: rollout.controlPlane(),
     isTargetKnown: true,
     staging: { checksum: driver.checksum },
     removalOf: driver.removalOf,
