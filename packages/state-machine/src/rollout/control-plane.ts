@@ -52,7 +52,8 @@ export function controlPlaneOf(
     const { phase } = decodeNode(node);
     const inUpdate = phase === 'Failed' ? failed : holdsSlot(phase) || taken.has(name) ? updating : undefined;
     const trouble = inUpdate ?? troubleOfNode(node) ?? troubleOfPods(podsOn(name), expected) ?? tracked.get(name);
-    found.set(name, { trouble, isSelected: phase === 'Selected' && holdBlocker(node, now) === undefined });
+    const isSelected = phase === 'Selected' && holdBlocker(node, now) === undefined;
+    found.set(name, { trouble, isSelected, isGranted: taken.has(name) && !holdsSlot(phase) });
   }
   return new Map([...found].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
@@ -122,6 +123,12 @@ export function controlPlaneGate(
     return next === undefined ? undefined : goesFirst(next);
   };
 }
+
+/** Pools that store a slot at the same moment could all withdraw it and meet again for ever. So the first node by name keeps its own. */
+export const winsTie = (controlPlane: ControlPlane, name: string): boolean =>
+  [...controlPlane].every(
+    ([other, { trouble, isGranted }]) => other === name || trouble === undefined || (isGranted === true && other > name),
+  );
 
 export const goesFirst = (name: string): BlockerOfPolicy => waitingFor(name, { cause: 'goes first' });
 

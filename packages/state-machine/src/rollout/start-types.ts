@@ -66,6 +66,8 @@ export interface ControlPlaneNode {
   readonly trouble?: { readonly cause: string; readonly help?: string; readonly isLasting?: boolean } | undefined;
   /** It is labelled as selected, and has yet to start. */
   readonly isSelected?: boolean;
+  /** A record has a slot for it that its marks do not show yet. */
+  readonly isGranted?: boolean;
 }
 
 /** Those of all pools, sorted by name. */

@@ -1,7 +1,7 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
-import { explain, forecastConductor, planRollout, planConductor, planNodes, planPool, trimPod } from '../../src/index.js';
+import { explain, forecastConductor, planRollout, planConductor, planNodes, planPool, poolRecordOf, trimPod } from '../../src/index.js';
 import { nodeNamed, notReady, Pool } from '../drivers/nodes/pool.js';
 import { candidate, controlPlane, mirrorPod, pod, selected, since as now } from '../support/builders.js';
 import { labelledPool, objectsOf } from '../support/explainers.js';
@@ -69,7 +69,10 @@ describe('control plane nodes without Machines', () => {
       mirrorPod('kube-apiserver', 'a'),
       pod('a', { metadata: { uid: 'web' } }),
     ]).settle();
-    pool.event('a', 'attempt-started').patch('a', notReady).settle(5).patch('a', ready).event('a', 'update-succeeded').settle();
+    const conditions = pool.event('a', 'attempt-started').node('a').status!.conditions!;
+    const down = conditions.map((each) => (each.type === 'Ready' ? { ...each, status: 'Unknown' } : each));
+    pool.patch('a', { status: { conditions: down } }).settle(5);
+    pool.patch('a', { status: { conditions } }).event('a', 'update-succeeded').settle();
     expect([pool.state(), pool.away(), pool.evicted]).toEqual(['complete', '', ['evict web-a']]);
   });
 
@@ -116,6 +119,22 @@ describe('control plane nodes with Machines', () => {
     driver.settle();
     expect([driver.cordoned(), planPool(driver.world.snapshot(), {}, driver.now())]).toEqual([expected, []]);
   });
+});
+
+it.each([
+  ['node-00', 0, []],
+  ['other', 0, ['node-01']],
+  ['other', 1, []],
+])('if %s got a slot at the same time, after %d minutes the first control plane node keeps the slots %j', (name, minutes, kept) => {
+  const driver = drive({ ...machines({}), otherNodes: [master(name)] });
+  const slots = () => Object.keys(poolRecordOf(driver.world.snapshot().deployments)?.selected ?? {}).filter((each) => each !== 'node-04');
+  while (slots().length === 0) driver.writeOnly(1);
+  const record = { templateHash: 'v2', selected: { [name]: { uid: 'u', target: 'v2', since: driver.now() } } };
+  const tied = drive({ ...driver.world.snapshot(), otherRecords: [JSON.stringify(record)] });
+  tied.pass(minutes);
+  tied.settle();
+  const { selected: left = {} } = poolRecordOf(tied.world.snapshot().deployments) ?? {};
+  expect([Object.keys(left), tied.cordoned()]).toEqual([[...kept, 'node-04'], ['node-04']]);
 });
 
 describe('a forecast', () => {

@@ -53,7 +53,8 @@ export interface Overlay {
   readonly node: (each: RolloutNode) => RolloutNode;
   /** Whether a node outside the pool has its claim. */
   readonly hasClaimed: (node: Node) => boolean;
-  /** The nodes that other pools have recorded as away. */
+  /** The records of the other pools, and the nodes that may be away by one that cannot be read. */
+  readonly otherRecords: readonly string[];
   readonly awayElsewhere: readonly string[];
 }
 
@@ -73,6 +74,7 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
   const nodes = states.map((state) => rolloutNodeOf(state, slots, options)).map((each) => overlay?.node(each) ?? each);
   const marked = others.filter((node) => isUpdating(poolNodeOf(node).phase)).map(nameOf);
   const awayElsewhere = [...new Set([...marked, ...(overlay?.awayElsewhere ?? [])])];
+  const elsewhere = { awayElsewhere, otherRecords: overlay?.otherRecords };
   const pool: Pool = {
     nodes,
     // Two pools may begin at the same time, but not with the same node.
@@ -83,7 +85,7 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
     record,
     slots,
     setAside: new Map(Object.entries(snapshot.setAside ?? {})),
-    cluster: { nodes: [...byName.values()], pods, budgets, volumes, awayElsewhere, evictions, replicas, shootInfo, answers },
+    cluster: { nodes: [...byName.values()], pods, budgets, volumes, ...elsewhere, evictions, replicas, shootInfo, answers },
     podsOn: indexPods(pods),
     ...overlay?.pool,
   };

@@ -49,18 +49,11 @@ function awaitedPool({ pool, pools }: InPlacePoolSnapshot, nodes: readonly Node[
   return undefined;
 }
 
-/** The nodes that a pool's record counts as away: those with a slot, and control plane nodes that have not proved healthy. */
-function recordedAway(pool: InPlacePool, nodes: readonly Node[]): readonly string[] {
-  const record = recordOf(pool);
-  const controlPlane = nodes.filter(isControlPlaneNode);
-  if (record === undefined)
-    return pool.status?.record === undefined ? [] : controlPlane.filter((node) => selectsNode(pool, node)).map(nameOf);
-  const setAside = setAsideOf(pool, nodes);
-  const unproven = (record.progress?.tracked ?? []).filter(({ name, state }) => state !== 'back' && !setAside.has(name));
-  return [...Object.keys(record.selected), ...unproven.map(({ name }) => name)].filter((name) =>
-    controlPlane.some((node) => nameOf(node) === name),
-  );
-}
+/** A record that cannot be read may have a slot for any control plane node of its pool. */
+const possiblyAway = (pool: InPlacePool, nodes: readonly Node[]): readonly string[] =>
+  pool.status?.record === undefined || recordOf(pool) !== undefined
+    ? []
+    : nodes.filter((node) => isControlPlaneNode(node) && selectsNode(pool, node)).map(nameOf);
 
 export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string) {
   const { pool, pools, nodes: given, review, ...facts } = snapshot;
@@ -126,7 +119,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
       },
       node: asReported,
       hasClaimed: (node) => parseTarget(readMarks(node).claim?.target)?.pool === name,
-      awayElsewhere: rivals.flatMap((each) => recordedAway(each, all)),
+      otherRecords: rivals.flatMap(({ status }) => status?.record ?? []),
+      awayElsewhere: rivals.flatMap((each) => possiblyAway(each, all)),
     },
   );
   return { ...found, stored, revision, policy, invalid, contested: [...contested], unknown, refusalOf };

@@ -8,12 +8,12 @@ import { annotateNode } from '../../node/patch.js';
 import { holdsSlot } from '../../node/phase.js';
 import { transitionFor } from '../../node/transitions.js';
 import { nameOf, own } from '../../objects/helpers.js';
-import { isMoment } from '../../objects/time.js';
+import { isMoment, minute } from '../../objects/time.js';
 import type { Write } from '../../objects/write.js';
 import { rulesOf } from '../../policy/rules.js';
 import { fitting } from '../budget-gate.js';
 import { answerLifetime } from '../calls/checks.js';
-import { oneControlPlaneNode } from '../control-plane.js';
+import { oneControlPlaneNode, winsTie } from '../control-plane.js';
 import { callerBlocker, requestGate } from '../gates.js';
 import { verdictBlocker } from '../health/tracks.js';
 import { minReadyWaits } from '../limit.js';
@@ -55,11 +55,13 @@ export interface Selection<N extends RolloutNode = RolloutNode> {
 export function selectNodes<N extends RolloutNode>(rollout: RolloutContext<N>, mayGrant = true): Selection<N> {
   const isGranting = mayGrant && !rollout.isPaused;
   const pending = isGranting ? rollout.nodes.flatMap((each) => pendingGrant(rollout, each) ?? []) : [];
-  const withdrawn = new Set(pending.filter((each) => isTooLate(rollout, each)).map(({ node }) => node));
+  const unsafe = pending.filter(({ node }) => !holdsSlot(node.phase) && controlPlaneBlocker(rollout, node) !== undefined);
+  const isWithdrawn = (each: Grant<N>): boolean => isTooLate(rollout, each) || (unsafe.includes(each) && !waitsOutTie(rollout, each));
+  const withdrawn = new Set(pending.filter(isWithdrawn).map(({ node }) => node));
   const starts = mayGrant && needsStarts(rollout) ? rollout.starts() : undefined;
   const added = isGranting ? [...selectedByPeople(rollout), ...nodesNamed(rollout, starts?.start ?? [])] : [];
   const grants = [
-    ...pending.filter(({ node }) => !withdrawn.has(node)),
+    ...pending.filter((each) => !withdrawn.has(each.node) && !unsafe.includes(each)),
     ...added.map((each) => grant(rollout, each, claimTime(each.marks, rollout.now))),
   ];
   const peers = grants.some(({ node }) => isControlPlaneNode(node.node)) ? rollout.controlPlane()!.keys() : [];
@@ -125,14 +127,13 @@ const isUnused = ({ driver }: RolloutContext, each: RolloutNode, { target }: Slo
 
 /**
  * A crash or a pause can leave a slot unused for hours. By then the node may be held or set aside, the window closed or a check stale, or a
- * marked job may have landed on it, or another control plane node may be away.
+ * marked job may have landed on it.
  */
-function isTooLate(rollout: RolloutContext, { node: each, slot }: Grant): boolean {
-  const { driver, cluster, policy, setAside, podsOn, starts, now } = rollout;
+function isTooLate({ driver, cluster, policy, setAside, podsOn, starts, now }: RolloutContext, { node: each, slot }: Grant): boolean {
   const { name, node, phase, isAuto } = each;
   if (holdsSlot(phase)) return false;
   if ((requestGate(node, { setAside, now }) ?? callerBlocker(driver.gates, node, { pods: podsOn(name), now })) !== undefined) return true;
-  if ((stagingFailure(node, { policy, now }) ?? controlPlaneBlocker(rollout, each)) !== undefined) return true;
+  if (stagingFailure(node, { policy, now }) !== undefined) return true;
   const context = { rules: rulesOf(policy), shootInfo: cluster.shootInfo, podsOn, now, time: Date.parse(now) };
   if (isAuto && closedBy(node) === undefined && hasOnlyJobs(context, node)) return true;
   const { progress, blocker } = isAuto ? starts() : {};
@@ -144,6 +145,10 @@ function isTooLate(rollout: RolloutContext, { node: each, slot }: Grant): boolea
     missesWindow(context, progress, { node, drainTimeout: drainTimeoutOf(each) }, slot.since)
   );
 }
+
+/** The slot stays unused until the other control plane nodes have lost theirs, which takes moments unless their pool is paused. */
+const waitsOutTie = ({ controlPlane, now }: RolloutContext, { node, slot }: Grant): boolean =>
+  Date.parse(now) < Date.parse(slot.since) + minute && winsTie(controlPlane()!, node.name);
 
 /** A slot that is not in use leaves the record only after a write or a live read has shown that its claim cannot arrive any more. */
 function reviewSlots(rollout: RolloutContext, withdrawn: ReadonlySet<RolloutNode>) {
