@@ -26,6 +26,8 @@ interface Check {
   readonly finding: Finding;
   /** Limits the check to pools that machine-controller-manager manages, or to the others. Default: all pools. */
   readonly where?: 'managed' | 'unmanaged';
+  /** Replaces the help on the node of an InPlacePool. */
+  readonly plainHelp?: string;
   readonly found: (state: NodeMarks, node: Node) => boolean;
 }
 
@@ -44,6 +46,7 @@ const checks: readonly Check[] = [
       detail: 'the node has an update result but is not being updated',
       help: 'remove the label, or machine-controller-manager will take it for the result of the next update',
     },
+    plainHelp: 'remove the label',
     found: ({ results, claim, candidate, selected }) => results.length > 0 && claim === undefined && !(candidate && selected),
   },
   {
@@ -141,8 +144,12 @@ const takenUp: readonly string[] = ['SelectedForUpdate', 'DrainSuccessful', 'Rea
  */
 export function lint(node: Node, leader?: Leader): readonly Finding[] {
   const state = readMarks(node);
-  const here = leader === undefined ? undefined : leader === 'machine-controller-manager' ? 'managed' : 'unmanaged';
-  return checks.filter(({ where, finding, found }) => applies(where, here, finding) && found(state, node)).map(({ finding }) => finding);
+  // The node of an InPlacePool has no other controller, whoever leads the pools with machines.
+  const isPlain = annotationsOf(node)[marks.hostReport] !== undefined && labelsOf(node)[marks.pool] === undefined;
+  const here = leader === undefined || isPlain ? undefined : leader === 'machine-controller-manager' ? 'managed' : 'unmanaged';
+  return checks
+    .filter(({ where, finding, found }) => applies(where, here, finding) && found(state, node))
+    .map(({ finding, plainHelp }) => (isPlain && plainHelp !== undefined ? { ...finding, help: plainHelp } : finding));
 }
 
 const applies = (where: Check['where'], here: Check['where'], { code }: Finding): boolean =>

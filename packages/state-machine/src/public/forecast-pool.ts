@@ -9,6 +9,9 @@ import { forecastConductor } from '../drivers/manual/forecast.js';
 import type { NodePool } from '../drivers/manual/node-pools.js';
 import { readConductorRecord } from '../drivers/manual/record.js';
 import { runningPolicy } from '../drivers/manual/running-policy.js';
+import { forecastInPlacePool } from '../drivers/nodes/forecast.js';
+import type { InPlacePoolSnapshot } from '../drivers/nodes/types.js';
+import { readableBudget } from '../objects/read.js';
 import { timeoutOf } from '../objects/time.js';
 import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
 import type { RolloutAssumptions } from '../rollout/forecast/assumptions.js';
@@ -23,6 +26,8 @@ export interface ForecastPoolOptions extends ExplainNodePoolOptions, Omit<Rollou
   readonly assumeConductor?: boolean | undefined;
   /** The pods of the whole cluster, since disruption budgets span pools. Default: those that the pool came with. */
   readonly pods?: NodeObjects['pods'] | undefined;
+  /** For an InPlacePool: when the pools of its `after` are expected to be complete. Default: it starts only if they are complete now. */
+  readonly afterEndsAt?: string | Date | undefined;
 }
 
 /** A forecast, and what it is based on. */
@@ -36,18 +41,20 @@ export interface PoolForecast {
   /** Undefined if neither machines nor the policy show it. */
   readonly drainTimeoutMilliseconds: number | undefined;
   /** Why the rollout may differ from the forecast, or from what was asked for. */
-  readonly caveats: readonly ('POLICY_IGNORED' | 'POLICY_UNKNOWN' | 'BUDGET_RAISED' | 'RECORD_UNREADABLE')[];
+  readonly caveats: readonly ('POLICY_IGNORED' | 'POLICY_UNKNOWN' | 'BUDGET_RAISED' | 'RECORD_UNREADABLE' | 'NOT_REPORTED')[];
 }
 
 /**
  * Forecasts the rollout of any pool: with `forecastConductor` if a conductor selects its nodes, otherwise with `planRollout`. Use it to
- * tell when a rollout will end, or to try a policy.
+ * tell when a rollout will end, or to try a policy. An InPlacePool has its own policy by default, and its nodes that have not reported
+ * on its target are taken to need the update (`NOT_REPORTED`).
  *
  * @example nodePools({ nodes, pods, budgets }).map((pool) => forecastPool(pool, { now: new Date() }).rollout.endsAt)
  */
-export function forecastPool(pool: NamedPool | NodePool, options: ForecastPoolOptions): PoolForecast {
+export function forecastPool(pool: NamedPool | NodePool | InPlacePoolSnapshot, options: ForecastPoolOptions): PoolForecast {
   requireOptions('forecastPool', options, ['now']);
   const now = requireTimestamp(options.now, 'forecastPool: now');
+  if ('review' in pool) return ofInPlacePool(pool, now, options);
   if (!('snapshot' in pool)) return conducted(pool.name, pool.cluster, options);
   const view = viewPool(pool.snapshot);
   const { pods } = readNodeObjects('forecastPool', { nodes: [], pods: options.pods ?? view.snapshot.pods ?? [] });
@@ -66,6 +73,16 @@ export function forecastPool(pool: NamedPool | NodePool, options: ForecastPoolOp
   const policy = { ...options.policy, ...options.changes };
   const rollout = planRollout({ ...pool.snapshot, budgets }, policy, { ...options, now });
   return { rollout, isConducted: false, policy, drainTimeoutMilliseconds: drainTimeout(policy), caveats: caveatsOf(view, policy, options) };
+}
+
+function ofInPlacePool(snapshot: InPlacePoolSnapshot, now: string, options: ForecastPoolOptions): PoolForecast {
+  const { pods } = readNodeObjects('forecastPool', { nodes: [], pods: options.pods ?? snapshot.pods });
+  const budgets = snapshot.budgets.map((budget) => withStatus(readableBudget(budget), pods));
+  const afterEndsAt = options.afterEndsAt === undefined ? undefined : requireTimestamp(options.afterEndsAt, 'forecastPool: afterEndsAt');
+  const { spec } = snapshot.pool;
+  const pool = { ...snapshot.pool, spec: { ...spec, policy: { ...(options.policy ?? spec.policy), ...options.changes } } };
+  const { isAssumed, ...forecast } = forecastInPlacePool({ ...snapshot, pool, pods, budgets }, { ...options, now }, afterEndsAt);
+  return { ...forecast, isConducted: false, caveats: isAssumed ? ['NOT_REPORTED'] : [] };
 }
 
 function caveatsOf(view: PoolView, policy: PoolPolicy, options: ForecastPoolOptions): PoolForecast['caveats'] {

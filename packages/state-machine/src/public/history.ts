@@ -4,10 +4,14 @@ import { type Member, viewPool } from '../drivers/machines/view.js';
 import { explainNodePool, type ExplainNodePoolOptions } from '../drivers/manual/explain.js';
 import type { NodePool } from '../drivers/manual/node-pools.js';
 import { type ConductedUpdate, readConductorRecord } from '../drivers/manual/record.js';
+import { planInPlacePool } from '../drivers/nodes/plan-pool.js';
+import { rolloutOfInPlacePool } from '../drivers/nodes/pool.js';
+import type { InPlacePoolSnapshot } from '../drivers/nodes/types.js';
 import { holdsSlot } from '../node/phase.js';
 import { type PoolNode, poolNodeOf } from '../node/pool-node.js';
-import { byName } from '../objects/helpers.js';
+import { byName, nameOf } from '../objects/helpers.js';
 import { type Interval, isoTime } from '../objects/time.js';
+import type { PoolPolicy } from '../policy/policy.js';
 import { rulesOf } from '../policy/rules.js';
 import { isAmbiguousZone } from '../policy/time-zones.js';
 import { openIntervals } from '../policy/windows.js';
@@ -18,19 +22,20 @@ import type { Timeline, TimelineNode, TimelinePhase } from './timeline.js';
 
 /**
  * Reconstructs a pool's current or last rollout from the times on its nodes and in the conductor's Lease. Gardener's own components
- * keep only the time of a node's last step, so without our controller or a conductor a finished update is a single moment.
+ * keep only the time of a node's last step, so without our controller or a conductor a finished update is a single moment. An InPlacePool
+ * brings its own policy and record, so only `now` applies to it.
  *
  * @example nodePools({ nodes }).map((pool) => rolloutHistory(pool, { now: new Date() }))
  */
-export function rolloutHistory(pool: NamedPool | NodePool, options: ExplainNodePoolOptions): Timeline {
+export function rolloutHistory(pool: NamedPool | NodePool | InPlacePoolSnapshot, options: ExplainNodePoolOptions): Timeline {
   requireOptions('rolloutHistory', options, ['now']);
   const now = requireTimestamp(options.now, 'rolloutHistory: now');
-  const facts = 'snapshot' in pool ? withMachines(pool, options) : fromNodes(pool, options);
-  const stored = readConductorRecord(options.lease);
+  const facts = 'review' in pool ? ofInPlacePool(pool, now) : 'snapshot' in pool ? withMachines(pool, options) : fromNodes(pool, options);
+  const stored = readConductorRecord('review' in pool ? undefined : options.lease);
   const record = stored.ok && !hasStartedAfter(facts.members, stored.value?.endedAt) ? stored.value : undefined;
   const updates = new Map([...(record?.finished ?? []), ...(record?.slots ?? [])].map((update) => [update.node, update]));
   const progress = facts.progress ?? parseProgress(record?.progress);
-  const policy = options.policy ?? record?.policy ?? {};
+  const policy = facts.policy ?? options.policy ?? record?.policy ?? {};
 
   const reports = new Map(facts.reports.map((report) => [report.node, report]));
   const nodes = facts.members.map((member) => {
@@ -53,7 +58,16 @@ export function rolloutHistory(pool: NamedPool | NodePool, options: ExplainNodeP
   const note = `${facts.reports.filter(({ isUpdated }) => isUpdated).length} of ${facts.reports.length} up to date.${gap}`;
   const timeZone = isAmbiguousZone(policy.timeZone ?? '') ? undefined : policy.timeZone;
   const { limit = record?.maxUnavailable, versions } = facts;
-  return { pool: pool.name, nodes, bands, limit, ...(versions && { versions }), now, timeZone, note };
+  return {
+    pool: 'review' in pool ? nameOf(pool.pool) : pool.name,
+    nodes,
+    bands,
+    limit,
+    ...(versions && { versions }),
+    now,
+    timeZone,
+    note,
+  };
 }
 
 interface PastNode extends PoolNode {
@@ -67,6 +81,21 @@ interface PoolFacts {
   readonly limit: number | undefined;
   readonly versions: Timeline['versions'];
   readonly progress?: RolloutProgress | undefined;
+  readonly policy?: PoolPolicy;
+}
+
+function ofInPlacePool(snapshot: InPlacePoolSnapshot, now: string): PoolFacts {
+  const { rollout, contested, record, policy = {} } = rolloutOfInPlacePool(snapshot, now);
+  const { nodes, budget, versions } = planInPlacePool(snapshot, now);
+  const members = [...rollout.nodes.map(({ node }) => node), ...contested].map((node) => poolNodeOf(node)).sort(byName);
+  return {
+    members,
+    reports: nodes,
+    versions,
+    limit: rollout.isAuto ? budget.maxUnavailable : undefined,
+    progress: record?.progress,
+    policy,
+  };
 }
 
 function withMachines({ snapshot }: NamedPool, { policy = {}, now }: ExplainNodePoolOptions): PoolFacts {

@@ -1,5 +1,6 @@
 // Exported functions that serve several planners. They check the caller's objects, which the planners do not repeat.
-import { type Node, type ObjectMeta, requireOptions, requireTimestamp, type Result } from '@gardener-inplace/api';
+import { type Node, type ObjectMeta, requireOptions, requireTimestamp, resources, type Result } from '@gardener-inplace/api';
+import { selectsNode } from '@gardener-inplace/api/helpers';
 import { poolRecordOf } from '../drivers/machines/record.js';
 import { readSnapshot, type SnapshotInput } from '../drivers/machines/snapshot.js';
 import { nodeNameOf, viewPool } from '../drivers/machines/view.js';
@@ -8,11 +9,12 @@ import type { NodePool } from '../drivers/manual/node-pools.js';
 import { readConductorRecord } from '../drivers/manual/record.js';
 import type { ConductorSnapshot } from '../drivers/manual/types.js';
 import { leaseWrite } from '../drivers/manual/writes.js';
+import { poolNamedIn } from '../drivers/nodes/assignment.js';
 import { parseNodesRecord } from '../drivers/nodes/driver.js';
-import type { NodesSnapshot } from '../drivers/nodes/types.js';
+import type { InPlacePoolSnapshot, NodesSnapshot } from '../drivers/nodes/types.js';
 import { poolNodeOf } from '../node/pool-node.js';
 import { isReady, nameOf } from '../objects/helpers.js';
-import { readableMetadata, readablePod } from '../objects/read.js';
+import { readableMetadata, readableNode, readablePod } from '../objects/read.js';
 import { timestamp } from '../objects/time.js';
 import type { Write } from '../objects/write.js';
 import { type AwaitedWorkload, workloadsToRead } from '../rollout/health/workloads.js';
@@ -84,19 +86,36 @@ function placeOf(pool: NamedPool | NodePool, name: string, lease: ConductorSnaps
   return { ...known, holders: [holder.metadata], progress: view.record?.progress, write };
 }
 
+/** A node that two pools select keeps both from completing, so either may set it aside. */
+function placeOfInPlacePool({ pool, nodes: all }: InPlacePoolSnapshot): Place {
+  const nodes = all
+    .map(readableNode)
+    .filter((node) => selectsNode(pool, node) || poolNamedIn(poolNodeOf(node).marks.claim?.target) === nameOf(pool));
+  const { uid, resourceVersion } = pool.metadata ?? {};
+  const write: Place['write'] = (annotations) => ({
+    store: 'target',
+    resource: resources.inPlacePools,
+    object: { name: nameOf(pool) },
+    verb: 'patch',
+    type: 'merge',
+    body: { metadata: { uid, resourceVersion, annotations } },
+  });
+  return { nodes, names: nodes.map(nameOf), holders: [pool.metadata], progress: storedProgress({ record: pool.status?.record }), write };
+}
+
 const refused = (code: string, value: string, detail: string): Result<never> => ({ ok: false, error: { code, value, detail } });
 
 /**
  * The write that sets a node aside, or takes that back if `decision` is undefined. Rollouts then go on without the node: it is not
  * started, counts neither as failed nor as a canary, and takes no slot. The node need not exist any more. The value is undefined if nothing changes.
  *
- * @param options.lease the conductor's Lease, for a manual pool; undefined if it does not exist
+ * @param options.lease the conductor's Lease, for a manual pool of Gardener; undefined if it does not exist
  * @returns the error `NODE_UNKNOWN`, `NOT_IN_SERVICE` for a node that cannot be accepted, `UPDATE_RUNNING` while a Ready node
  * is being updated, or `TOO_MANY_SET_ASIDE` beyond 50 nodes
  * @example setAsideWrite(pool, 'gpu-3', { as: 'repair', reason: 'waiting for a mainboard' }, { now: new Date(), lease })
  */
 export function setAsideWrite(
-  pool: NamedPool | NodePool,
+  pool: NamedPool | NodePool | InPlacePoolSnapshot,
   name: string,
   decision: aside.SetAside | undefined,
   options: Partial<Pick<ConductorSnapshot, 'lease'>> & { readonly now: string | Date },
@@ -105,7 +124,7 @@ export function setAsideWrite(
   const at = timestamp(Math.floor(Date.parse(requireTimestamp(options.now, 'setAsideWrite: now')) / 1000) * 1000);
   if (decision !== undefined && !Object.hasOwn(aside.setAsideKinds, decision.as))
     throw new TypeError(`setAsideWrite: "as" must be one of ${Object.keys(aside.setAsideKinds).join(', ')}`);
-  const { holders, nodes, names, progress, write } = placeOf(pool, name, options.lease);
+  const { holders, nodes, names, progress, write } = 'review' in pool ? placeOfInPlacePool(pool) : placeOf(pool, name, options.lease);
   const entries = new Map(aside.setAsideNodes(holders, nodes, progress));
   const before = entries.get(name);
   const node = nodes.find((each) => nameOf(each) === name);

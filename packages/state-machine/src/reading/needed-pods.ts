@@ -1,22 +1,17 @@
-import { type Input, type Node, type Pod, type PodDisruptionBudget, requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import { type Node, type Pod, type PodDisruptionBudget, requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { evictionBlocker, indexBudgets } from '../drain/budgets.js';
 import { indexPods } from '../drain/disruptions.js';
 import { doNotDisturbMark } from '../drain/pods.js';
-import { viewPool } from '../drivers/machines/view.js';
-import { nodePools } from '../drivers/manual/node-pools.js';
-import { conductorLease } from '../drivers/manual/record.js';
-import type { ConductorSnapshot } from '../drivers/manual/types.js';
 import { lastUpdateTimes } from '../node/history.js';
 import { holdBlocker } from '../node/hold.js';
 import { type PoolNode, poolNodeOf } from '../node/pool-node.js';
-import { readableBudget, readableMetadata, readableNode } from '../objects/read.js';
+import { readableBudget, readableNode } from '../objects/read.js';
 import { minute } from '../objects/time.js';
-import { type PoolObjects, poolSnapshots } from '../public/pool-snapshots.js';
-import { conductorProgress } from '../public/rollouts.js';
 import { timeoutMilliseconds } from '../rollout/health/nothing-starts.js';
 import type { RolloutProgress } from '../rollout/progress.js';
 import { PodLists, type PodSource } from './pod-lists.js';
+import { type Objects, type Pool, poolsOf } from './pools.js';
 import { readBudgetsOf, readEvicted, readFailing, readJobsOf, readReplicasOf, readUnevictable } from './related-pods.js';
 
 export type { PodQuery, PodSource } from './pod-lists.js';
@@ -34,18 +29,6 @@ export interface PodQuestion {
   readonly now: string | Date;
 }
 
-/** Everything but the pods. Pass the conductors' Leases, or a conducted rollout is misjudged. */
-type Objects = Input<Omit<PoolObjects, 'pods' | 'volumes'>> & { readonly leases?: readonly ConductorSnapshot['lease'][] | undefined };
-
-interface Pool {
-  readonly name: string;
-  readonly hasMachines: boolean;
-  readonly members: readonly PoolNode[];
-  /** Those that need an update or are in the middle of one. */
-  readonly pending: readonly PoolNode[];
-  readonly progress: readonly RolloutProgress[];
-}
-
 /**
  * Reads the pods that a question needs, which in a large cluster are a small part of all. The answer about the subject is the same as with
  * all pods, with one exception under `reasons`: more than a day after its pool was updated, a node on which nothing starts is found only
@@ -61,14 +44,14 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   const nodes = objects.nodes.map((node) => poolNodeOf(readableNode(node)));
   const budgets = (objects.budgets ?? []).map(readableBudget);
   const lists = new PodLists(source, nodes.length);
-  const pools = poolsOf(objects);
+  const pools = poolsOf(objects, nodes, now);
   const named = pools.filter(({ name }) => name === (subject ?? name));
   const node = named.length > 0 ? undefined : nodes.find(({ name }) => name === subject);
   const shown = node === undefined ? named : pools.filter(({ members }) => members.some(({ name }) => name === subject));
   const members = node === undefined ? shown.flatMap((pool) => pool.members) : [node];
   const podsOn = (some: readonly PoolNode[]): readonly Pod[] => (lists.isComplete ? [] : namesOf(some).flatMap(indexPods(lists.pods)));
 
-  const needsReplicas = about === 'drains' || (about === 'reports' && shown.some(({ hasMachines }) => !hasMachines));
+  const needsReplicas = about === 'drains' || (about === 'reports' && shown.some(({ isDriven }) => !isDriven));
   if (needsReplicas) await lists.expectListsFor(members.length);
   if (about === 'drains') {
     await (subject === undefined ? lists.readAll() : lists.readNodes(namesOf(members)));
@@ -84,7 +67,7 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   const away = rolling.length === 0 ? [] : nodes.filter(({ phase }) => phase !== 'Idle' && phase !== 'Candidate');
   const described =
     about === 'reports' || node !== undefined ? members : shown.flatMap((pool) => eventful(pool, rolling.includes(pool), now));
-  const proving = rolling.flatMap((pool) => (pool.hasMachines ? updatedWithin(pool, timeoutMilliseconds, now) : []));
+  const proving = rolling.flatMap((pool) => (pool.isDriven ? updatedWithin(pool, timeoutMilliseconds, now) : []));
   // A control plane node waits for the etcd and kube-apiserver pods of the others.
   const isPeer = (each: PoolNode): boolean => isControlPlaneNode(each.node);
   const peers = rolling.some((pool) => pool.members.some(isPeer)) ? nodes.filter(isPeer) : [];
@@ -93,7 +76,7 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   if (node !== undefined) for (const pool of rolling) await readUntilOneIsFree(lists, pool, node, budgets, now);
   // A node that needs no update is warned about its next drain. Without machines, that is left out during a rollout.
   const unseen = members.filter(({ name }) => !lists.hasNode(name));
-  if (unseen.length > 0 && shown.some((pool) => pool.hasMachines || pool.pending.length === 0))
+  if (unseen.length > 0 && shown.some((pool) => pool.isDriven || pool.pending.length === 0))
     await readUnevictable(lists, unseen.map(nodeOf), budgets);
   await readBudgetsOf(lists, podsOn(nodes.filter(({ name }) => lists.hasNode(name))), budgets, rolling.length > 0);
   if (needsReplicas) await readReplicasOf(lists, podsOn(members));
@@ -103,31 +86,6 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
 
 const namesOf = (nodes: readonly { readonly name: string }[]): readonly string[] => nodes.map(({ name }) => name);
 const nodeOf = ({ node }: PoolNode): Node => node;
-
-function poolsOf(objects: Objects): readonly Pool[] {
-  const conducted = (pool: string): readonly RolloutProgress[] =>
-    (objects.leases ?? []).flatMap(
-      (lease) => (readableMetadata(lease).name === conductorLease(pool).name && conductorProgress(lease)) || [],
-    );
-  if (objects.deployments.length === 0) {
-    return nodePools({ nodes: objects.nodes }).map(({ name, members }) => {
-      return { name, hasMachines: false, members, pending: members.filter(({ phase }) => phase !== 'Idle'), progress: conducted(name) };
-    });
-  }
-  return poolSnapshots({ ...objects, pods: [] }).map(({ name, snapshot }) => {
-    const view = viewPool(snapshot);
-    const members = snapshot.nodes.map((node) => poolNodeOf(readableNode(node)));
-    const outdated = new Set(view.members.filter(({ isUpdated }) => !isUpdated).map(({ node }) => node?.metadata?.name));
-    const pending = members.filter((each) => each.phase !== 'Idle' || outdated.has(each.name));
-    return {
-      name,
-      hasMachines: true,
-      members,
-      pending,
-      progress: [...(view.record?.progress ? [view.record.progress] : []), ...conducted(name)],
-    };
-  });
-}
 
 const judgedIn = ({ tracked = [], closed = [], running, canaries, lastWave }: RolloutProgress): readonly string[] => [
   ...namesOf([...tracked, ...closed, ...running]),

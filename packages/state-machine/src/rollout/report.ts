@@ -7,12 +7,13 @@ import { holdsSlot, type Phase } from '../node/phase.js';
 import { taintedBy } from '../node/soft-taint.js';
 import { type Staging, stagingOf } from '../node/staging.js';
 import { type Blocker, sentenceOf } from '../objects/blocker.js';
-import { groupBy, listed, nameOf, podName, zoneOf } from '../objects/helpers.js';
+import { countOf, groupBy, listed, nameOf, podName, zoneOf } from '../objects/helpers.js';
 import type { Leader } from '../objects/leader.js';
 import type { Evidence, Subject } from './evidence.js';
 import { nodesWithoutRunningPods, nothingRuns, type SilentNode } from './health/nothing-starts.js';
 import { type SetAsideNodes, setAsideText } from './set-aside.js';
-import type { RolloutContext } from './types.js';
+import type { Starts } from './start-types.js';
+import type { Budget, RolloutContext } from './types.js';
 import { type NodeVersions, versionsOf } from './versions.js';
 
 /** The state of one node and what it is waiting for. */
@@ -124,3 +125,11 @@ export const lastingSilence = (rollout: RolloutContext): readonly PoolWarning[] 
   nodesWithoutRunningPods(rollout)
     .filter(({ isLasting }) => isLasting)
     .map(nothingStarts);
+
+/** A node that is closed holds a slot. One that is worse or lost counts as down, unless it does already. */
+export function budgetWith(verdicts: Starts['verdicts'], { nodes, driver: { limit, missingCount = 0 } }: RolloutContext): Budget {
+  const judged = nodes.filter(({ name, isGoing }) => !isGoing && verdicts.has(name));
+  const more = countOf(judged, (each) => each.isWorking) + Math.max(0, verdicts.size - judged.length - missingCount);
+  const closed = countOf(nodes, ({ name, node, isWorking }) => isWorking && !verdicts.has(name) && closedBy(node) !== undefined);
+  return { ...limit, selected: limit.selected + closed, down: limit.down + more, free: Math.max(0, limit.free - more - closed) };
+}

@@ -1,5 +1,4 @@
 import { requireTimestamp } from '@gardener-inplace/api';
-import { closedBy } from '../../node/closed.js';
 import { blocked, type Blocker, blockerOf, withFacts } from '../../objects/blocker.js';
 import { countOf, nameOf } from '../../objects/helpers.js';
 import type { Leader } from '../../objects/leader.js';
@@ -12,7 +11,7 @@ import type { SelectionStop } from '../../rollout/gates.js';
 import { verdictBlocker } from '../../rollout/health/tracks.js';
 import { isAboutHealth } from '../../rollout/policy-gates.js';
 import { reasons } from '../../rollout/reasons.js';
-import { absentNodeReport, type NodeReport, nodeReport, type PoolWarning, setAsideWarnings } from '../../rollout/report.js';
+import { absentNodeReport, budgetWith, type NodeReport, nodeReport, type PoolWarning, setAsideWarnings } from '../../rollout/report.js';
 import type { Starts } from '../../rollout/start-types.js';
 import type { Budget } from '../../rollout/types.js';
 import { agreed, poolVersions, type PoolVersions } from '../../rollout/versions.js';
@@ -112,14 +111,6 @@ function versionsIn({ members, deployments, snapshot }: PoolView): Pick<PoolRepo
     members.flatMap(({ node, isUpdated, holdsSlot }) => (node !== undefined && isUpdated && !holdsSlot ? node : [])),
     snapshot.expected?.kubeletVersion ?? agreed(deployments.map(({ object }) => templateVersionOf(object))),
   );
-}
-
-/** A node that is closed holds a slot. One that is worse or lost counts as down, unless it does already. */
-function budgetWith(verdicts: Starts['verdicts'], { nodes, driver: { limit, missingCount = 0 } }: StepContext): Budget {
-  const judged = nodes.filter(({ name, isGoing }) => !isGoing && verdicts.has(name));
-  const more = countOf(judged, (each) => each.isWorking) + Math.max(0, verdicts.size - judged.length - missingCount);
-  const closed = countOf(nodes, ({ name, node, isWorking }) => isWorking && !verdicts.has(name) && closedBy(node) !== undefined);
-  return { ...limit, selected: limit.selected + closed, down: limit.down + more, free: Math.max(0, limit.free - more - closed) };
 }
 
 function memberReport(member: Member, context: StepContext, evidence: Evidence, reason: Blocker, hasVerdict: boolean): NodeReport {

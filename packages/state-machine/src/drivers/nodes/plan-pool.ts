@@ -12,9 +12,11 @@ import { countOf, findCondition, listed, nameOf, own } from '../../objects/helpe
 import { minute, timestamp } from '../../objects/time.js';
 import { decideEach, type Decision } from '../../objects/write.js';
 import { compatible } from '../../rollout/create.js';
+import { budgetWith } from '../../rollout/report.js';
 import { isLeftOut } from '../../rollout/set-aside.js';
 import { giveBack } from '../../rollout/steps/release.js';
 import type { Selection } from '../../rollout/steps/select.js';
+import { poolVersions } from '../../rollout/versions.js';
 import { assignmentOf, parseTarget } from './assignment.js';
 import { planOf } from './plan.js';
 import { type PoolRollout, rolloutOfInPlacePool } from './pool.js';
@@ -71,6 +73,15 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
       ...pendingVersion(snapshot.pool, found, selection, isComplete),
       conditions: conditionsOf(snapshot.pool, { isComplete, blocker, stuck: stuckOn(found, summary, phases, blocker) }, now),
       ...(record !== undefined && { record }),
+    },
+    checks: found.record?.progress?.checks,
+    get budget() {
+      return budgetWith(rollout.starts().verdicts, rollout);
+    },
+    get versions() {
+      const updated = summary.lines.flatMap(({ node, isUpdated }) => (isUpdated ? node : []));
+      const outdated = summary.lines.filter(({ member }) => member?.isUpdated === false);
+      return outdated.length === 0 ? undefined : poolVersions(outdated, updated, snapshot.pool.spec.kubernetesVersion).versions;
     },
     get nodes() {
       return summary.report().nodes;

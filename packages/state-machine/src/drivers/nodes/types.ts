@@ -3,10 +3,11 @@ import type { EvictionAnswer } from '../../drain/plan.js';
 import type { Phase } from '../../node/phase.js';
 import type { Blocker } from '../../objects/blocker.js';
 import type { Decision } from '../../objects/write.js';
-import type { Call, CallAnswer } from '../../rollout/calls/types.js';
+import type { Call, CallAnswer, CheckResult } from '../../rollout/calls/types.js';
 import type { NodeReport, PoolWarning } from '../../rollout/report.js';
 import type { SetAside } from '../../rollout/set-aside.js';
-import type { Gate } from '../../rollout/types.js';
+import type { Budget, Gate } from '../../rollout/types.js';
+import type { PoolVersions } from '../../rollout/versions.js';
 
 /** A pool of nodes without Machines. The objects may come from any client or cache. */
 export interface NodesSnapshot {
@@ -98,4 +99,10 @@ export interface InPlacePoolPlan extends Omit<NodesPlan, 'record'> {
   readonly status: InPlacePoolStatus;
   /** The phase of each node, for metrics. It costs less than `nodes`, which is computed when it is read. */
   readonly phases: readonly Phase[];
+  /** How many nodes may be away, and how many are. */
+  readonly budget: Budget;
+  /** From which versions to which the pool is updated. Undefined if none is known. */
+  readonly versions: PoolVersions | undefined;
+  /** The last results of the policy's checks, as the record holds them. */
+  readonly checks: readonly CheckResult[] | undefined;
 }

@@ -1,0 +1,67 @@
+// The pools of every kind, as far as it takes to tell which pods matter.
+import type { InPlacePool, Input } from '@gardener-inplace/api';
+import { selectsNode } from '@gardener-inplace/api/helpers';
+import { viewPool } from '../drivers/machines/view.js';
+import { nodePools } from '../drivers/manual/node-pools.js';
+import { conductorLease } from '../drivers/manual/record.js';
+import type { ConductorSnapshot } from '../drivers/manual/types.js';
+import { revisionOf } from '../drivers/nodes/assignment.js';
+import { parseNodesRecord } from '../drivers/nodes/driver.js';
+import { answerOf } from '../drivers/nodes/reports.js';
+import { type PoolNode, poolNodeOf } from '../node/pool-node.js';
+import { nameOf } from '../objects/helpers.js';
+import { readableMetadata, readableNode } from '../objects/read.js';
+import { type PoolObjects, poolSnapshots } from '../public/pool-snapshots.js';
+import { conductorProgress } from '../public/rollouts.js';
+import type { RolloutProgress } from '../rollout/progress.js';
+
+/** Everything but the pods. Pass the conductors' Leases, or a conducted rollout is misjudged. */
+export type Objects = Input<Omit<PoolObjects, 'pods' | 'volumes'>> & {
+  readonly leases?: readonly ConductorSnapshot['lease'][] | undefined;
+  readonly inPlacePools?: readonly InPlacePool[] | undefined;
+};
+
+export interface Pool {
+  readonly name: string;
+  /** Whether the core drains its nodes. That is not assumed of a pool that is known by its label alone. */
+  readonly isDriven: boolean;
+  readonly members: readonly PoolNode[];
+  /** Those that need an update or are in the middle of one. */
+  readonly pending: readonly PoolNode[];
+  readonly progress: readonly RolloutProgress[];
+}
+
+export const poolsOf = (objects: Objects, nodes: readonly PoolNode[], now: string): readonly Pool[] => [
+  ...gardenerPools(objects),
+  ...(objects.inPlacePools ?? []).map((pool) => {
+    const [revision, members] = [revisionOf(pool), nodes.filter(({ node }) => selectsNode(pool, node))];
+    const pending = members.filter(({ node, phase }) => phase !== 'Idle' || answerOf(node, revision, now) !== 'up-to-date');
+    const progress = parseNodesRecord(pool.status?.record ?? '')?.progress;
+    return { name: nameOf(pool), isDriven: true, members, pending, progress: progress ? [progress] : [] };
+  }),
+];
+
+function gardenerPools(objects: Objects): readonly Pool[] {
+  const conducted = (pool: string): readonly RolloutProgress[] =>
+    (objects.leases ?? []).flatMap(
+      (lease) => (readableMetadata(lease).name === conductorLease(pool).name && conductorProgress(lease)) || [],
+    );
+  if (objects.deployments.length === 0) {
+    return nodePools({ nodes: objects.nodes }).map(({ name, members }) => {
+      return { name, isDriven: false, members, pending: members.filter(({ phase }) => phase !== 'Idle'), progress: conducted(name) };
+    });
+  }
+  return poolSnapshots({ ...objects, pods: [] }).map(({ name, snapshot }) => {
+    const view = viewPool(snapshot);
+    const members = snapshot.nodes.map((node) => poolNodeOf(readableNode(node)));
+    const outdated = new Set(view.members.filter(({ isUpdated }) => !isUpdated).map(({ node }) => node?.metadata?.name));
+    const pending = members.filter((each) => each.phase !== 'Idle' || outdated.has(each.name));
+    return {
+      name,
+      isDriven: true,
+      members,
+      pending,
+      progress: [...(view.record?.progress ? [view.record.progress] : []), ...conducted(name)],
+    };
+  });
+}
