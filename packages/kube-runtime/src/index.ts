@@ -40,6 +40,7 @@ export { type Clock, systemClock, type Timer } from './clock/clock.js';
 export { createManualClock, type ManualClock } from './clock/manual-clock.js';
 export { createServerClock } from './clock/server-clock.js';
 export { readReplicas } from './client/read-replicas.js';
+export { readServerVersion } from './client/server-version.js';
 export { sleep } from './clock/sleep.js';
 export { evictionOutcomeOf, evictPod, type EvictionOutcome, type PodToEvict } from './eviction/evict-pod.js';
 export type { AddedFacts, ChangeHandlers, DeletedFacts } from './informer/handlers.js';

@@ -4,7 +4,7 @@
  * - Get the verdict on a Shoot: {@link judgeShoot}
  * - Fill a form and a progress bar: {@link versionChoices}, {@link updateProgress}
  * - Check other kinds: {@link checkStructure}, {@link validateCloudProfile}, {@link validateNamespacedCloudProfile},
- *   {@link validateMachineDeployment}
+ *   {@link validateMachineDeployment}, {@link reviewInPlacePool}
  * - Plan updates: {@link planUpdatePath}, {@link nextMaintenance}
  * - Prepare the input: {@link asUpdateOf}, {@link mergeCloudProfile}
  * - Report errors: {@link forbidden}, {@link toStatus}
@@ -26,6 +26,7 @@ export type { Pool, ShootView } from './model/shoot.js';
 export { nextMaintenance, type MaintainedVersion, type MaintenanceUpdate } from './planning/maintenance.js';
 export type { PathReason, PoolVersions, UpdatePath, UpdatePathRequest, UpdateStep } from './planning/path-rules.js';
 export { planUpdatePath } from './planning/update-path.js';
+export { reviewInPlacePool, type InPlacePoolReview, type InPlacePoolSurroundings } from './review-in-place-pool.js';
 export {
   duplicate,
   fieldPath,

@@ -14,6 +14,9 @@ export {
   unchangedInDeletion,
   workerFields,
 } from './rules/extensions.js';
+export { poolCommands, poolInterval, poolSelectorValues, poolWithinBounds } from './rules/in-place-pool/form.js';
+export { noNodeDowngrade, noNodeMinorSkip, notAheadOfApiServer, readableKubeletVersion } from './rules/in-place-pool/node-versions.js';
+export { noControllerCommands, noCycleOfPools, ownSecretsOnly, pendingPoolVersion } from './rules/in-place-pool/pool.js';
 export {
   boundsMakeSense,
   inPlaceBounds,

@@ -215,6 +215,8 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
       });
     },
 
+    version: async (call) => caller.json({ ...call, method: 'GET', path: '/version' }),
+
     close: async () => caller.close(),
   };
 };

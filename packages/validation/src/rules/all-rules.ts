@@ -5,6 +5,8 @@ import { pathRules } from '../planning/path-rules.js';
 import type { Rule } from '../rule.js';
 import { cloudProfileRules, namespacedCloudProfileRules } from './cloud-profile.js';
 import { operatingSystemConfigRules, workerRules } from './extensions.js';
+import { nodeVersionRules } from './in-place-pool/node-versions.js';
+import { inPlacePoolRules } from './in-place-pool/pool.js';
 import { machineDeploymentRules } from './machine-deployment.js';
 import { admissionRules, shootCreateRules, shootUpdateRules } from './shoot-rules.js';
 import { knownFeatures } from './shoot/kubernetes-minors.js';
@@ -27,6 +29,8 @@ const allRules = (): readonly Omit<Rule<never>, 'check'>[] =>
     ...workerRules,
     ...operatingSystemConfigRules,
     ...machineDeploymentRules,
+    inPlacePoolRules,
+    nodeVersionRules,
   ].flat();
 
 const describeAll = (): readonly RuleDescription[] => {

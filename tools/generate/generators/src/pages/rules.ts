@@ -50,6 +50,7 @@ const chapters: readonly Chapter[] = [
     intro: 'Checked by `validateWorkerResource` and `validateOperatingSystemConfig`.',
   },
   { prefix: 'V-MD', title: 'MachineDeployment', intro: 'Checked by `validateMachineDeployment`.' },
+  { prefix: 'V-POOL', title: 'InPlacePool', intro: 'Checked by `reviewInPlacePool`. The last four judge single nodes.' },
   {
     prefix: 'STRICT',
     title: 'Stricter than upstream',

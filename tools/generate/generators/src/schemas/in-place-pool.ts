@@ -25,8 +25,8 @@ const command: Change = (schema) =>
 const changes: Readonly<Record<string, Change>> = {
   '': (schema) =>
     withRule(schema, '!has(self.spec.after) || !(self.metadata.name in self.spec.after)', 'spec.after must not name the pool itself'),
-  // The name is a label value on nodes.
-  '.metadata': add({ properties: { name: { type: 'string', maxLength: longestName } } }),
+  // The name becomes part of marks on nodes.
+  '.metadata': add({ properties: { name: { type: 'string', maxLength: longestName, pattern: `^${subdomain}$` } } }),
   '.spec': (schema) =>
     withRule(
       schema,

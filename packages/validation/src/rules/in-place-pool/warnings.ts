@@ -1,0 +1,49 @@
+// What is allowed in an InPlacePool, but probably not meant. An API server shows 120 characters of a warning, so the point comes first.
+import { type LabelSelector, marks, type Node } from '@gardener-inplace/api';
+import { matches, sameContent, selectsNode } from '@gardener-inplace/api/helpers';
+import type { InPlacePoolState } from './form.js';
+
+const kubeletLabel = /^(?:(?:beta\.)?kubernetes\.io\/(?:os|arch)|kubernetes\.io\/hostname|beta\.kubernetes\.io\/instance-type)$/;
+const topologyLabel = /^(?:topology|failure-domain\.beta)\.kubernetes\.io\/(?:zone|region)$/;
+
+/**
+ * A kubelet may set and remove every label outside of Kubernetes' own domains, and a few inside them.
+ *
+ * @source Kubernetes, the admission plugin NodeRestriction
+ */
+const kubeletMaySet = (key: string): boolean =>
+  !/(?:^|\.)(?:kubernetes|k8s)\.io\//.test(key) ||
+  /(?:^|\.)(?:kubelet|node)\.kubernetes\.io\//.test(key) ||
+  kubeletLabel.test(key) ||
+  topologyLabel.test(key);
+
+function openSelector({ matchLabels = {}, matchExpressions = [] }: LabelSelector): readonly string[] {
+  const keys = [...Object.keys(matchLabels), ...matchExpressions.map(({ key }) => key)];
+  if (keys.length === 0 || !keys.every(kubeletMaySet)) return [];
+  return ['spec.nodeSelector: any kubelet can set these labels and join; use one under node-restriction.kubernetes.io/'];
+}
+
+/** `node a`, or `3 nodes (a, b, …)`. */
+export function someNodes(nodes: readonly Node[]): string {
+  const names = nodes.map(({ metadata }) => metadata?.name ?? '').sort();
+  return names.length === 1 ? `node ${names[0]}` : `${names.length} nodes (${names.slice(0, 2).join(', ')}${names.length > 2 ? ', …' : ''})`;
+}
+
+/** @param knowsPools whether `others` has all other pools */
+export function poolWarnings({ pool, others }: InPlacePoolState, nodes: readonly Node[], knowsPools: boolean): readonly string[] {
+  const { nodeSelector, after } = pool.spec;
+  const matching = nodes.filter(({ metadata }) => matches(nodeSelector, metadata?.labels ?? {}));
+  const ofGardener = matching.filter(({ metadata }) => metadata?.labels?.[marks.pool] !== undefined);
+  const overlaps = [...others].flatMap(([name, other]) => {
+    const shared = matching.filter((node) => selectsNode(other, node));
+    if (shared.length > 0) return [`spec.nodeSelector: neither this pool nor ${name} updates what both select: ${someNodes(shared)}`];
+    return sameContent(nodeSelector, other.spec.nodeSelector) ? [`spec.nodeSelector: ${name} has the same one, so neither pool updates a node`] : [];
+  });
+  const missing = knowsPools ? (after ?? []).filter((name) => !others.has(name) && name !== pool.metadata?.name) : [];
+  return [
+    ...openSelector(nodeSelector),
+    ...overlaps,
+    ...(ofGardener.length === 0 ? [] : [`spec.nodeSelector: nodes of Gardener's pools are left alone: ${someNodes(ofGardener)}`]),
+    ...missing.map((name) => `spec.after: no node starts until a pool ${name} exists and is complete`),
+  ];
+}
