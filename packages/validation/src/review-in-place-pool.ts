@@ -1,4 +1,12 @@
-import { type InPlacePool, type Input, type LabelSelector, type Node, orderVersions, parseVersion, requireOptions } from '@gardener-inplace/api';
+import {
+  type InPlacePool,
+  type Input,
+  type LabelSelector,
+  type Node,
+  orderVersions,
+  parseVersion,
+  nearMisses,
+} from '@gardener-inplace/api';
 import { isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
 import { type FieldError, runRules } from './rule.js';
 import { nodeVersionRules, noNodeDowngrade, noNodeMinorSkip, notAheadOfApiServer } from './rules/in-place-pool/node-versions.js';
@@ -56,8 +64,11 @@ const noRefusals: Refusals = { refusals: {}, versionErrors: [] };
  * @throws TypeError if an option is misspelt
  */
 export function reviewInPlacePool(given: Input<InPlacePool>, surroundings: InPlacePoolSurroundings = {}): InPlacePoolReview {
-  requireOptions('reviewInPlacePool', surroundings, [], [], ['pools', 'nodes', 'serverVersion', 'namespace']);
-  const malformed = checkStructure('InPlacePool', given).filter(({ field, params }) => params['problem'] !== 'unknown' || /^spec\b/.test(field));
+  const [misspelt] = nearMisses(surroundings, ['pools', 'nodes', 'serverVersion', 'namespace'], 'option');
+  if (misspelt !== undefined) throw new TypeError(`reviewInPlacePool: ${misspelt}`);
+  const malformed = checkStructure('InPlacePool', given).filter(
+    ({ field, params }) => params['problem'] !== 'unknown' || /^spec\b/.test(field),
+  );
   if (malformed.length > 0) return { errors: malformed, warnings: [], ...noRefusals };
 
   const { pools, serverVersion, namespace } = surroundings;
@@ -87,7 +98,8 @@ function withPlainSelector(pool: InPlacePool): InPlacePool {
   return { ...pool, spec: { ...pool.spec, nodeSelector } };
 }
 
-const readVersion = (version: unknown): string | undefined => (typeof version === 'string' && parseVersion(version).ok ? version : undefined);
+const readVersion = (version: unknown): string | undefined =>
+  typeof version === 'string' && parseVersion(version).ok ? version : undefined;
 
 const kubeletOf = ({ status }: Node): string | undefined => status?.nodeInfo?.kubeletVersion;
 
@@ -98,7 +110,9 @@ function order(a: string, b: string): number {
 
 /** A request reaches only one of the API servers. The others are at least as new as the kubelets of their nodes. */
 function oldestServer(nodes: readonly Node[], serverVersion: string | undefined): string | undefined {
-  const versions = [...(serverVersion === undefined ? [] : [serverVersion]), ...nodes.filter(isControlPlaneNode).map(kubeletOf)].map(readVersion);
+  const versions = [...(serverVersion === undefined ? [] : [serverVersion]), ...nodes.filter(isControlPlaneNode).map(kubeletOf)].map(
+    readVersion,
+  );
   return versions.every((each) => each !== undefined) ? versions.sort(order)[0] : undefined;
 }
 

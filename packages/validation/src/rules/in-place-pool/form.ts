@@ -84,7 +84,11 @@ export const poolSelectorValues: Rule<InPlacePoolState> = {
       const path = spec.child('nodeSelector', 'matchExpressions').index(index).child('values');
       const needsValues = operator === 'In' || operator === 'NotIn';
       if (needsValues === Boolean(values?.length)) return [];
-      return [needsValues ? required(path, undefined, { problem: 'missing', operator }) : forbidden(path, values, { problem: 'unused', operator })];
+      return [
+        needsValues
+          ? required(path, undefined, { problem: 'missing', operator })
+          : forbidden(path, values, { problem: 'unused', operator }),
+      ];
     }),
 };
 

@@ -16,7 +16,9 @@ export interface NodeVersions {
 const path = /* @__PURE__ */ fieldPath('spec', 'kubernetesVersion');
 const source = 'Kubernetes, "Version Skew Policy"';
 
-const refuse = ({ version, kubelet, server }: NodeVersions, params?: Params) => [forbidden(path, version, { version, kubelet, server, ...params })];
+const refuse = ({ version, kubelet, server }: NodeVersions, params?: Params) => [
+  forbidden(path, version, { version, kubelet, server, ...params }),
+];
 
 /** `1.35` for `1.34.3` and one step. */
 function minorAfter(text: string | undefined, steps: number): string {

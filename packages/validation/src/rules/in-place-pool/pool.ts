@@ -87,7 +87,9 @@ export const pendingPoolVersion: Rule<InPlacePoolState> = {
     const [pending, version] = [status?.pendingKubernetesVersion, given.kubernetesVersion ?? ''];
     const accepted = [pending, metadata?.annotations?.[marks.forceVersion]].map(withoutV);
     if (!pending || accepted.includes(withoutV(version))) return [];
-    return [forbidden(spec.child('kubernetesVersion'), version || undefined, { pending, force: `${marks.forceVersion}=${version || '""'}` })];
+    return [
+      forbidden(spec.child('kubernetesVersion'), version || undefined, { pending, force: `${marks.forceVersion}=${version || '""'}` }),
+    ];
   },
 };
 

@@ -26,7 +26,9 @@ function openSelector({ matchLabels = {}, matchExpressions = [] }: LabelSelector
 /** `node a`, or `3 nodes (a, b, …)`. */
 export function someNodes(nodes: readonly Node[]): string {
   const names = nodes.map(({ metadata }) => metadata?.name ?? '').sort();
-  return names.length === 1 ? `node ${names[0]}` : `${names.length} nodes (${names.slice(0, 2).join(', ')}${names.length > 2 ? ', …' : ''})`;
+  return names.length === 1
+    ? `node ${names[0]}`
+    : `${names.length} nodes (${names.slice(0, 2).join(', ')}${names.length > 2 ? ', …' : ''})`;
 }
 
 /** @param knowsPools whether `others` has all other pools */
@@ -37,7 +39,9 @@ export function poolWarnings({ pool, others }: InPlacePoolState, nodes: readonly
   const overlaps = [...others].flatMap(([name, other]) => {
     const shared = matching.filter((node) => selectsNode(other, node));
     if (shared.length > 0) return [`spec.nodeSelector: neither this pool nor ${name} updates what both select: ${someNodes(shared)}`];
-    return sameContent(nodeSelector, other.spec.nodeSelector) ? [`spec.nodeSelector: ${name} has the same one, so neither pool updates a node`] : [];
+    return sameContent(nodeSelector, other.spec.nodeSelector)
+      ? [`spec.nodeSelector: ${name} has the same one, so neither pool updates a node`]
+      : [];
   });
   const missing = knowsPools ? (after ?? []).filter((name) => !others.has(name) && name !== pool.metadata?.name) : [];
   return [
