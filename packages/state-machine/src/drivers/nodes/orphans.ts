@@ -8,6 +8,7 @@ import { nameOf } from '../../objects/helpers.js';
 import { type ObjectInput, readableNode } from '../../objects/read.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { resolvePolicy } from '../../policy/policy.js';
+import { markNode } from '../../rollout/nodes.js';
 import { opening } from '../../rollout/steps/closing.js';
 import { giveBack } from '../../rollout/steps/release.js';
 import { poolNamedIn } from './assignment.js';
@@ -29,25 +30,23 @@ export function planOrphanedNodes(
 ): readonly Decision[] {
   const now = requireTimestamp(time, 'planOrphanedNodes: now');
   const names = new Set(pools.map(nameOf));
+  const why = 'its pool was deleted';
+  // The policy went with the pool, so the marks have to say who its owner was.
+  const ownedBy = (owner: string | undefined) => ({ now, policy: resolvePolicy({ vocabulary: 'gep', ...(owner && { owner }) }) });
   return decideEach(nodes.map(readableNode), (node) => {
     const isOrphaned = (key: string): boolean => {
       const pool = poolNamedIn(annotationsOf(node)[key]);
       return pool !== undefined && !names.has(pool);
     };
-    const why = 'its pool was deleted';
-    if (!isOrphaned(marks.target in annotationsOf(node) ? marks.target : poolAnnotation)) {
-      const removals = traces.filter(isOrphaned).map((key) => [key, null] as const);
-      return decide(
-        'configure',
-        `Node/${nameOf(node)}`,
-        why,
-        removals.length > 0 ? [annotateNode(node, Object.fromEntries(removals))] : [],
-      );
-    }
+    const left = traces.filter(isOrphaned);
+    const isTaken = isOrphaned(marks.target in annotationsOf(node) ? marks.target : poolAnnotation);
+    if (!isTaken && left.length === 0) return undefined;
     const { phase, marks: found } = decodeNode(node);
-    // The policy went with the pool, so the marks have to say who its owner was.
-    const ownedBy = (owner: string | undefined) => ({ now, policy: resolvePolicy({ vocabulary: 'gep', ...(owner && { owner }) }) });
-    if (phase === 'Updating') return undefined;
-    return opening(ownedBy(closedBy(node)), node) ?? giveBack(ownedBy(found.cordonOwner), node, why);
+    if (isTaken && phase === 'Updating') return undefined;
+    if (isTaken) return opening(ownedBy(closedBy(node)), node) ?? giveBack(ownedBy(found.cordonOwner), node, why);
+    // A canary stays protected for its soak.
+    const release = phase === 'Idle' ? markNode(ownedBy(undefined), { node, marks: found }, ['release autoscaler']) : [];
+    const writes = release.length > 0 ? release : [annotateNode(node, Object.fromEntries(left.map((key) => [key, null])))];
+    return decide('configure', `Node/${nameOf(node)}`, why, writes);
   });
 }

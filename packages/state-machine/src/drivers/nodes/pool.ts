@@ -30,7 +30,8 @@ function readPool({ pool, review }: InPlacePoolSnapshot) {
   const ofPolicy = checked.ok ? [] : checked.errors.map(({ field, detail }) => ({ field: `spec.policy.${field}`, detail }));
   const errors = [...review.errors, ...ofPolicy];
   const invalid = errors[0] && blocked('POOL_INVALID', `${errors[0].field}: ${errors[0].detail}`);
-  const isUsable = checked.ok && !errors.some(({ field }) => field.startsWith('spec.policy'));
+  // The review of a malformed pool ends before the rules for its checks and hooks.
+  const isUsable = checked.ok && errors.every(({ field }) => /^spec\.(?:kubernetesVersion|after)\b/.test(field));
   return { invalid, policy: isUsable ? { ...defaults, ...checked.value } : undefined };
 }
 
