@@ -335,6 +335,9 @@ importers:
       '@gardener-inplace/state-machine':
         specifier: workspace:^
         version: link:../state-machine
+      '@gardener-inplace/validation':
+        specifier: workspace:^
+        version: link:../validation
     devDependencies:
       '@gardener-inplace/simulation':
         specifier: workspace:^

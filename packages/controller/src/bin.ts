@@ -4,13 +4,14 @@ import { createKubeClient, createLeaderElector, createServerClock, type ProgramC
 import { leaseName } from './access.js';
 import { checkAccess } from './check-access.js';
 import { type ControllerConfig, readControllerConfig } from './config.js';
+import { runInPlacePools } from './in-place-pools/controller.js';
 import { RivalControllerError, runPoolController } from './machines/controller.js';
 import { createPoolRecorder } from './pool-recorder.js';
 
 const { version } = createRequire(import.meta.url)('../package.json') as { readonly version: string };
 
 async function run({ config, log, metrics, signal, clientOptions, serveProbes, defer }: ProgramContext<ControllerConfig>): Promise<number> {
-  const { namespace, kubeconfig, targetKubeconfig, policy, holdStrandedPods } = config;
+  const { namespace, kubeconfig, targetKubeconfig, inPlacePools, policy, holdStrandedPods } = config;
   const clock = createServerClock();
   const onRequest: typeof clock.observe = (facts) => [clientOptions.onRequest, clock.observe].forEach((observe) => observe?.(facts));
   const control = await createKubeClient({ kubeconfig, ...clientOptions, onRequest });
@@ -26,7 +27,7 @@ async function run({ config, log, metrics, signal, clientOptions, serveProbes, d
 
   let cacheCheck = (): string | undefined => 'the rights are not checked yet';
   const url = await serveProbes({ healthz: { lease: () => elector?.check() }, readyz: { caches: () => cacheCheck() } });
-  await checkAccess({ control, target, namespace, policy, log, signal });
+  await checkAccess({ control, target, namespace, inPlacePools, policy, log, signal });
   if (signal.aborted) return 0;
   log.info({ url }, 'Probes started');
   // A standby replica has no caches, and counts as ready.
@@ -35,6 +36,7 @@ async function run({ config, log, metrics, signal, clientOptions, serveProbes, d
 
   const work = (until: AbortSignal, lost?: AbortSignal): Promise<void> => {
     metrics.setLeader(leaseName, true);
+    if (inPlacePools) return runInPlacePools({ client: control, namespace, log, clock, recorder, metrics, onWatching }, until, lost);
     return runPoolController(
       { control, target, namespace, policy, holdStrandedPods, log, clock, recorder, metrics, onWatching },
       until,
@@ -54,7 +56,7 @@ async function run({ config, log, metrics, signal, clientOptions, serveProbes, d
 await runProgram({
   name: 'gardener-inplace-controller',
   version,
-  summary: 'Updates the worker pools of one namespace in place.',
+  summary: 'Updates the worker pools of one namespace, or the InPlacePools of a cluster, in place.',
   readConfig: readControllerConfig,
   defaultProbePort: 8081,
   run,

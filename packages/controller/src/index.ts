@@ -3,7 +3,7 @@
  *
  * - Run the controller: {@link runPoolController}, {@link createPoolRecorder}
  * - Roll a manual pool from its nodes alone: {@link runConductor}
- * - Roll nodes that have no Machine: {@link runNodeRollout}
+ * - Roll nodes that have no Machine: {@link runInPlacePools}, {@link runNodeRollout}
  * - Deploy the controller: {@link readControllerConfig}, {@link controllerManifests}
  * - Apply plans in a controller of your own: {@link sendWrites}, {@link createEvictionMemory}
  *
@@ -14,6 +14,7 @@ export { agentSecretAccess, controlAccess, disruptionAccess, eventAccess, shootI
 export { applyDecision, type ApplyDecisionOptions, type ApplyDecisionResult } from './apply-decision.js';
 export { callSecretAccess } from './calls/policy.js';
 export { createEvictionMemory, type EvictionMemory } from './loop/eviction-memory.js';
+export { type InPlacePoolOptions, runInPlacePools } from './in-place-pools/controller.js';
 export { poolKey } from './machines/caches.js';
 export { controllerManifests, type ControllerManifestOptions, type ControllerManifests } from './manifests/controller-manifests.js';
 export type { Manifest } from '@gardener-inplace/kube-runtime';

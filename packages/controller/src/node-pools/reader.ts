@@ -1,4 +1,4 @@
-import { marks, type Node, type Pod, type PodDisruptionBudget, resources } from '@gardener-inplace/api';
+import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { controllerOf, isControlPlaneNode, nameOf } from '@gardener-inplace/api/helpers';
 import { type KubeObject, listAll, type ObjectReference } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject, NodeObjects, PoolPolicy } from '@gardener-inplace/state-machine';
@@ -8,6 +8,7 @@ import type { Driver } from '../loop/driver.js';
 import { find } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
 import { readShootInfo, type ShootInfo } from '../loop/shoot-info.js';
+import { belongsTo, namespaceOf, objectsOf, workloadsAround } from '../loop/workloads.js';
 import { createWatchCheck } from './outage.js';
 
 /** A pool that is known by the labels of its nodes, and keeps its record in a Lease. */
@@ -62,9 +63,7 @@ export function createNodePoolReader({ target, caches, enqueue }: Loop, source: 
 
   function objectsAround(nodes: readonly Node[], lease: KubeObject | undefined): Required<NodeObjects> {
     const names = new Set(nodes.map(nameOf));
-    const own = [...names].flatMap((name) => podsOn(caches, name));
-    const workloads = new Set(policy.waitForPods ? [...source.evictedWorkloads(lease), ...own.flatMap(workloadsOf)] : []);
-    const objects = objectsOf(caches, names, own, workloads.size === 0 ? undefined : (pod) => belongsTo(workloads, pod));
+    const { workloads, ...objects } = workloadsAround(caches, names, policy.waitForPods ? source.evictedWorkloads(lease) : undefined);
     interest = { nodes: names, namespaces: new Set(objects.pods.map(namespaceOf)), workloads };
     return { ...objects, nodes };
   }
@@ -124,42 +123,12 @@ export function drainCheckObjects(caches: ClusterCaches, nodeNames: readonly str
   return { ...objects, nodes: valuesOf(caches.nodes.list()) };
 }
 
-/** The pods of some nodes with the budgets and volumes of their namespaces. Finding related pods takes a scan, so it is avoided. */
-function objectsOf(
-  caches: ClusterCaches,
-  nodeNames: ReadonlySet<string>,
-  own: readonly CheckedObject<Pod>[],
-  isRelated: ((pod: CheckedObject<Pod>) => boolean) | undefined,
-): Omit<Required<NodeObjects>, 'nodes'> {
-  const namespaces = new Set(own.map(namespaceOf));
-  const budgets = valuesOf(caches.budgets.list()).filter((budget) => namespaces.has(namespaceOf(budget)));
-  // The planner works out an outdated status from all pods that the budget covers.
-  const uncounted = new Set(budgets.filter(isOutdated).map(namespaceOf));
-  const isNeeded = (pod: CheckedObject<Pod>): boolean =>
-    !nodeNames.has(nodeNameOf(pod)) && (uncounted.has(namespaceOf(pod)) || isRelated?.(pod) === true);
-  const others = uncounted.size === 0 && isRelated === undefined ? [] : caches.pods.list().filter(isNeeded);
-  const volumes = caches.volumes.list().filter(({ spec }) => namespaces.has(spec?.claimRef?.namespace ?? ''));
-  return { pods: valuesOf([...own, ...others]), budgets, volumes };
-}
-
 /** Anything else would mean one thing to `hasLabels` and another in a label selector. */
 export const isLabel = ([key, value]: readonly [string, unknown]): boolean =>
   typeof value === 'string' && /^[\w./-]+=[\w.-]*$/.test(`${key}=${value}`);
 
 export const hasLabels = ({ metadata }: KubeObject, labels: NodePoolSource['labels']): boolean =>
   Object.entries(labels).every(([key, value]) => metadata?.labels?.[key] === value);
-
-const namespaceOf = ({ metadata }: KubeObject): string => metadata?.namespace ?? '';
-
-const isOutdated = ({ metadata, status }: PodDisruptionBudget): boolean =>
-  status?.disruptionsAllowed === undefined || status.observedGeneration === undefined || status.observedGeneration !== metadata?.generation;
-
-/** A drain leaves the pods of DaemonSets alone. */
-const workloadsOf = ({ metadata }: CheckedObject<Pod>): readonly string[] =>
-  (metadata.ownerReferences ?? []).filter(({ kind }) => kind !== 'DaemonSet').map(({ uid }) => uid);
-
-const belongsTo = (workloads: ReadonlySet<string>, { metadata }: CheckedObject<Pod>): boolean =>
-  metadata.ownerReferences?.some(({ uid }) => workloads.has(uid)) === true;
 
 /** The same for all ReplicaSets of a Deployment, whose names differ only in their last part. */
 const familyOf = (pod: CheckedObject<Pod>): string => `${pod.metadata.namespace}/${controllerOf(pod)?.name?.replace(/-[^-]*$/, '')}`;

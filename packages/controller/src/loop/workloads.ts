@@ -1,0 +1,46 @@
+// The pods, budgets and volumes that the drains of some nodes depend on. The cost follows those nodes, not the cluster.
+import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import type { KubeObject } from '@gardener-inplace/kube-runtime';
+import type { CheckedObject, NodeObjects } from '@gardener-inplace/state-machine';
+import { type ClusterCaches, nodeNameOf, podsOn, valuesOf } from './cluster-caches.js';
+
+/**
+ * What a plan for these nodes reads, and the UIDs of the workloads that it follows.
+ *
+ * @param evicted with `waitForPods`, the UIDs of the workloads that the record waits for
+ */
+export function workloadsAround(caches: ClusterCaches, nodeNames: ReadonlySet<string>, evicted: readonly string[] | undefined) {
+  const own = [...nodeNames].flatMap((name) => podsOn(caches, name));
+  const workloads = new Set(evicted === undefined ? [] : [...evicted, ...own.flatMap(workloadsOf)]);
+  return { ...objectsOf(caches, nodeNames, own, workloads.size === 0 ? undefined : (pod) => belongsTo(workloads, pod)), workloads };
+}
+
+/** The pods of some nodes with the budgets and volumes of their namespaces. Finding related pods takes a scan, so it is avoided. */
+export function objectsOf(
+  caches: ClusterCaches,
+  nodeNames: ReadonlySet<string>,
+  own: readonly CheckedObject<Pod>[],
+  isRelated: ((pod: CheckedObject<Pod>) => boolean) | undefined,
+): Omit<Required<NodeObjects>, 'nodes'> {
+  const namespaces = new Set(own.map(namespaceOf));
+  const budgets = valuesOf(caches.budgets.list()).filter((budget) => namespaces.has(namespaceOf(budget)));
+  // The planner works out an outdated status from all pods that the budget covers.
+  const uncounted = new Set(budgets.filter(isOutdated).map(namespaceOf));
+  const isNeeded = (pod: CheckedObject<Pod>): boolean =>
+    !nodeNames.has(nodeNameOf(pod)) && (uncounted.has(namespaceOf(pod)) || isRelated?.(pod) === true);
+  const others = uncounted.size === 0 && isRelated === undefined ? [] : caches.pods.list().filter(isNeeded);
+  const volumes = caches.volumes.list().filter(({ spec }) => namespaces.has(spec?.claimRef?.namespace ?? ''));
+  return { pods: valuesOf([...own, ...others]), budgets, volumes };
+}
+
+export const namespaceOf = ({ metadata }: KubeObject): string => metadata?.namespace ?? '';
+
+const isOutdated = ({ metadata, status }: PodDisruptionBudget): boolean =>
+  status?.disruptionsAllowed === undefined || status.observedGeneration === undefined || status.observedGeneration !== metadata?.generation;
+
+/** A drain leaves the pods of DaemonSets alone. */
+const workloadsOf = ({ metadata }: CheckedObject<Pod>): readonly string[] =>
+  (metadata.ownerReferences ?? []).filter(({ kind }) => kind !== 'DaemonSet').map(({ uid }) => uid);
+
+export const belongsTo = (workloads: ReadonlySet<string>, { metadata }: CheckedObject<Pod>): boolean =>
+  metadata.ownerReferences?.some(({ uid }) => workloads.has(uid)) === true;

@@ -1,0 +1,160 @@
+import { setTimeout } from 'node:timers/promises';
+import { type InPlacePool, type InPlacePoolSpec, marks, type Node, resources } from '@gardener-inplace/api';
+import { findCondition, nameOf } from '@gardener-inplace/api/helpers';
+import { createKubeClient, createMetrics, type KubeObject, type Occurrence, silentLogger } from '@gardener-inplace/kube-runtime';
+import { assignmentOf, decodeNode, hostReportOf, transitionNode } from '@gardener-inplace/state-machine';
+import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
+import { afterEach, beforeEach, expect, it } from '@jest/globals';
+import { type InPlacePoolOptions, parseControllerConfig, runInPlacePools, sendWrites } from '../src/index.js';
+import { readyPod } from './manual-pool.js';
+
+const limitMilliseconds = 60_000;
+
+let cluster: TestCluster;
+let client: Awaited<ReturnType<typeof createKubeClient>>;
+let stops: (() => Promise<void>)[];
+let events: Occurrence[];
+/** The nodes in the order in which their agents began, and those whose hosts need an update. */
+let updates: string[];
+let outdated: Set<string>;
+let mostAway: number;
+let areAgentsSlow: boolean;
+
+const nodes = (): readonly Node[] => cluster.store.list(resources.nodes) as readonly Node[];
+const pools = (): readonly InPlacePool[] => cluster.store.list(resources.inPlacePools) as readonly InPlacePool[];
+const away = (): readonly string[] => nodes().flatMap((node) => (node.spec?.unschedulable ? nameOf(node) : []));
+const reasons = (type = 'Complete'): string =>
+  pools()
+    .map((pool) => findCondition(pool, type)?.reason)
+    .join();
+
+function putNodes(names: readonly string[], labels: object, kubeletVersion = 'v1.33.4'): void {
+  for (const name of names) {
+    outdated.add(name);
+    const status = { conditions: [{ type: 'Ready', status: 'True' }], nodeInfo: { kubeletVersion } };
+    cluster.store.put(resources.nodes, { metadata: { name, uid: name, labels }, status });
+  }
+}
+
+const createPool = (name: string, spec: Partial<InPlacePoolSpec> = {}) =>
+  client.create<InPlacePool>(resources.inPlacePools, {
+    metadata: { name },
+    spec: { nodeSelector: { matchLabels: { pool: name } }, upToDate: ['ask'], apply: ['update'], ...spec },
+  });
+
+beforeEach(async () => {
+  cluster = await startTestCluster();
+  client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'test' });
+  [stops, events, updates, outdated, mostAway, areAgentsSlow] = [[], [], [], new Set(), 0, false];
+  cluster.onWrite(() => void (mostAway = Math.max(mostAway, away().length)));
+});
+
+afterEach(async () => {
+  await Promise.all(stops.map((stop) => stop()));
+  await client.close();
+  await cluster.stop();
+});
+
+function start(more: Partial<InPlacePoolOptions> = {}): () => Promise<void> {
+  const stopping = new AbortController();
+  const recorder = { record: (event: Occurrence) => void events.push(event), flush: async () => undefined, stop: async () => undefined };
+  const running = runInPlacePools({ client, namespace: 'ops', log: silentLogger, recorder, ...more }, stopping.signal);
+  const stop = (): Promise<void> => (stopping.abort(), running);
+  stops.push(stop);
+  return stop;
+}
+
+async function actAsAgent(node: Node): Promise<void> {
+  const [name, { phase }, { revision }] = [nameOf(node), decodeNode(node), assignmentOf(node, pools())];
+  const state = outdated.has(name) ? 'outdated' : 'up-to-date';
+  if (revision !== undefined && (hostReportOf(node)?.revision !== revision || hostReportOf(node)?.state !== state)) {
+    const annotations = { [marks.hostReport]: JSON.stringify({ revision, state, at: new Date() }) };
+    await client.patch(resources.nodes, { name }, { type: 'merge', body: { metadata: { annotations } } });
+  } else if (!areAgentsSlow && (phase === 'Ready' || phase === 'Updating')) {
+    const next = transitionNode(node, phase === 'Ready' ? 'attempt-started' : 'update-succeeded', { now: new Date() });
+    if (next.ok && (await sendWrites(next.patches, client)).applied && phase === 'Ready') outdated.delete(updates[updates.push(name) - 1]!);
+  }
+}
+
+/** Plays the agents, and the kubelets that end evicted pods, until the condition holds. */
+async function until(condition: () => boolean): Promise<void> {
+  const end = performance.now() + limitMilliseconds;
+  while (!condition()) {
+    if (performance.now() > end) throw new Error(`the condition never held: ${JSON.stringify(pools().map(({ status }) => status))}`);
+    for (const { metadata } of cluster.store.list(resources.pods) as readonly KubeObject[])
+      if (metadata?.deletionTimestamp !== undefined) cluster.store.remove(resources.pods, { namespace: 'lab', name: metadata.name! });
+    for (const node of nodes()) await actAsAgent(node);
+    await setTimeout(20);
+  }
+}
+
+it('drains and updates a pool across a restart, and asks for nothing of Gardener', async () => {
+  const paths = new Set<string>();
+  cluster.onRequest((request) => void paths.add(JSON.stringify(request)));
+  putNodes(['a', 'b', 'c'], { pool: 'metal' });
+  cluster.store.put(resources.pods, readyPod('web', 'b', 'web'));
+  await createPool('metal');
+  const stop = start();
+  await until(() => updates.length === 1);
+  await stop();
+  const metrics = createMetrics({ program: 'test', version: '1' });
+  start({ metrics });
+  await until(() => reasons() === 'UpToDate');
+  expect([updates.toSorted(), mostAway, cluster.store.list(resources.pods)]).toEqual([['a', 'b', 'c'], 1, []]);
+  expect(pools()[0]?.status).toMatchObject({ nodes: 3, updatedNodes: 3, updatingNodes: 0, failedNodes: 0 });
+  expect([...paths].filter((path) => path.includes('sapcloud'))).toEqual([]);
+  await until(() => events.some(({ reason }) => reason === 'RolloutCompleted'));
+  expect(events.map(({ reason }) => reason)).toEqual(expect.arrayContaining(['RolloutStarted', 'ReadyForUpdate', 'NodeReleased']));
+  expect(await metrics.text()).toContain('gardener_inplace_rollout_state{pool="metal",state="done"} 1');
+
+  outdated.add('b');
+  await until(() => updates.length === 4 && reasons() === 'UpToDate');
+}, 180_000);
+
+it('takes one control plane node at a time over two pools, even with two leaders', async () => {
+  putNodes(['a', 'b'], { pool: 'east', [marks.controlPlane]: '' });
+  putNodes(['c'], { pool: 'west', [marks.controlPlane]: '' });
+  for (const name of ['east', 'west']) await createPool(name, { policy: { maxUnavailable: '100%' } });
+  start();
+  start();
+  await until(() => reasons() === 'UpToDate,UpToDate');
+  expect([updates.toSorted(), mostAway]).toEqual([['a', 'b', 'c'], 1]);
+}, 180_000);
+
+it.each<[string, Partial<InPlacePoolSpec>, string]>([
+  ['skips a minor', { kubernetesVersion: '1.35.0' }, 'VersionRefused'],
+  ['is a downgrade', { kubernetesVersion: '1.33.1' }, 'VersionRefused'],
+  ['names a Secret of another namespace', { policy: { hooks: [{ name: 'chat', secret: 'kube-system/token' }] } }, 'PoolInvalid'],
+])(
+  'drains no node for a pool that %s',
+  async (_, spec, reason) => {
+    putNodes(['a'], { pool: 'metal', [marks.controlPlane]: '' });
+    await createPool('metal', spec);
+    start();
+    await until(() => reasons('Blocked') === reason);
+    expect(mostAway).toBe(0);
+  },
+  180_000,
+);
+
+it('follows a label that moves a node into a pool, and gives the nodes of a deleted pool back', async () => {
+  areAgentsSlow = true;
+  putNodes(['a'], {});
+  await createPool('metal');
+  start();
+  await until(() => reasons() === 'NothingToSelect');
+  await client.patch(resources.nodes, { name: 'a' }, { type: 'merge', body: { metadata: { labels: { pool: 'metal' } } } });
+  await until(() => decodeNode(nodes()[0]!).phase === 'Ready');
+  await client.delete(resources.inPlacePools, { name: 'metal' });
+  await until(() => Object.keys(nodes()[0]?.metadata?.annotations ?? {}).length === 0);
+  expect([nodes()[0]?.metadata?.labels, nodes()[0]?.spec?.taints ?? [], away()]).toEqual([{ pool: 'metal' }, [], []]);
+}, 180_000);
+
+it.each(['policy: {}', 'targetKubeconfig: other', 'holdStrandedPods: {kubernetesVersion: 1.36.2}'])(
+  'refuses %s beside inPlacePools',
+  async (line) => {
+    await expect(parseControllerConfig(`namespace: ops\ninPlacePools: true\n${line}`, 'config')).rejects.toThrow(
+      'has no effect with inPlacePools',
+    );
+  },
+);
