@@ -4,6 +4,7 @@ import { planRow } from './comparisons/pool-plan.js';
 import { featureMemory, memoryRow } from './comparisons/feature-memory.js';
 import { conductorCost, conductorRows } from './controller-memory/conductor-cost.js';
 import { controllerMemory, controllerMemoryRow } from './controller-memory/controller-memory.js';
+import { plainNodeRows, plainNodes } from './controller-memory/plain-nodes.js';
 import { evictionRows, realEvictions, simulatedEvictions } from './evictions/evictions.js';
 import { fleet } from './fleet/fleet.js';
 import { idleAgent, idleAgentRow } from './idle-agent/idle-agent.js';
@@ -67,6 +68,7 @@ async function* rows(): AsyncGenerator<Row> {
   if (!values.smoke && isAsked('fleet')) yield* fleet();
   if (!values.smoke && process.platform === 'linux' && isAsked(controllerMemoryRow)) yield* controllerMemory();
   if (!values.smoke && process.platform === 'linux' && Object.values(conductorRows).filter(isAsked).length > 0) yield* conductorCost();
+  if (!values.smoke && process.platform === 'linux' && Object.values(plainNodeRows).filter(isAsked).length > 0) yield* plainNodes();
   if (!values.smoke && process.platform === 'linux' && isAsked(idleAgentRow)) yield* idleAgent();
 }
 

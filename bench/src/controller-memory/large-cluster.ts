@@ -9,6 +9,7 @@ import { nodeAt, podAt } from '../informer/objects.js';
 /** A test cluster with one pool to roll. Its pods are generated for each request, because storing them would take gigabytes. */
 export interface LargeCluster {
   readonly store: TestCluster['store'];
+  readonly onWrite: TestCluster['onWrite'];
   readonly kubeconfig: string;
   /** How many pod watches have been opened: one after each complete list. */
   watches(): number;
@@ -31,13 +32,14 @@ function paddedPod(index: number, nodes: number, podBytes: number): Pod {
   return { ...pod, metadata: { ...pod.metadata, name: `app-5d59d67564-${index}`, namespace: 'applications', annotations } };
 }
 
-export async function startLargeCluster(nodes: number, pods: number, podBytes: number): Promise<LargeCluster> {
+/** @param hasMachines false for nodes alone */
+export async function startLargeCluster(nodes: number, pods: number, podBytes: number, hasMachines = true): Promise<LargeCluster> {
   const podOf = (index: number): Pod => paddedPod(index, nodes, podBytes);
   const cluster = await startTestCluster();
   const { store } = cluster;
-  const { deployments, machineSets, machines } = poolOf(nodes);
-  for (const deployment of deployments) store.put(resources.machineDeployments, deployment);
-  for (const set of machineSets) store.put(resources.machineSets, set);
+  const { deployments, machineSets, machines } = poolOf(hasMachines ? nodes : 0);
+  for (const deployment of hasMachines ? deployments : []) store.put(resources.machineDeployments, deployment);
+  for (const set of hasMachines ? machineSets : []) store.put(resources.machineSets, set);
   for (const machine of machines) store.put(resources.machines, machine);
   for (let index = 0; index < nodes; index += 1) store.put(resources.nodes, nodeAt(index));
 
@@ -79,6 +81,7 @@ export async function startLargeCluster(nodes: number, pods: number, podBytes: n
 
   return {
     store,
+    onWrite: (listener) => cluster.onWrite(listener),
     kubeconfig: cluster.kubeconfig().replaceAll(cluster.url, `http://127.0.0.1:${(server.address() as AddressInfo).port}`),
     watches: () => watches.length,
     requests: () => requests,
