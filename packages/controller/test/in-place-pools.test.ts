@@ -21,14 +21,14 @@ let mostAway: number;
 let areAgentsSlow: boolean;
 
 const nodes = (): readonly Node[] => cluster.store.list(resources.nodes) as readonly Node[];
-const pools = (): readonly InPlacePool[] => cluster.store.list(resources.inPlacePools) as readonly InPlacePool[];
+const pools = (): readonly InPlacePool[] => cluster.store.list(resources.inPlacePools) as unknown as readonly InPlacePool[];
 const away = (): readonly string[] => nodes().flatMap((node) => (node.spec?.unschedulable ? nameOf(node) : []));
 const reasons = (type = 'Complete'): string =>
   pools()
     .map((pool) => findCondition(pool, type)?.reason)
     .join();
 
-function putNodes(names: readonly string[], labels: object, kubeletVersion = 'v1.33.4'): void {
+function putNodes(names: readonly string[], labels: Record<string, string>, kubeletVersion = 'v1.33.4'): void {
   for (const name of names) {
     outdated.add(name);
     const status = { conditions: [{ type: 'Ready', status: 'True' }], nodeInfo: { kubeletVersion } };

@@ -94,7 +94,7 @@ const stores: Check = {
       ];
       const status = { observedGeneration: 1, nodes: 3, conditions, record: 'x'.repeat(256 * 1024) };
       const patch = { type: 'merge', body: { status } } as const;
-      const stored = await client.patch<InPlacePool>(resources.inPlacePools, { name: 'whole', subresource: 'status' }, patch);
+      const stored = await client.patch<InPlacePool>(resources.inPlacePools, { name: 'whole' }, patch, { subresource: 'status' });
       demand(isDeepStrictEqual(stored.status, status) && stored.metadata?.generation === 1, 'the status was not stored as written');
     }),
 };
