@@ -64,7 +64,7 @@ export const commands: readonly Command[] = [
     ignoresExtraArguments: true,
     summary: 'show the progress of pools and what each node is waiting for',
     about:
-      'Target versions come from updated nodes or, until there is one, from the Secret of the node agents if you may read it. To work without a cluster, save it with "kubectl get nodes,pods,pdb -A -o json" and pass the file with -f.',
+      'Target versions come from updated nodes or, until there is one, from the Secret of the node agents if you may read it. To work without a cluster, save it with "kubectl get nodes,pods,pdb -A -o json" and pass the file with -f; add inplacepools if you use them.',
     flags: [...pools, 'watch'],
     example: 'kubectl inplace status gpu -n shoot--dev--demo',
     load: () => import('./commands/status.js'),
@@ -103,7 +103,7 @@ export const commands: readonly Command[] = [
     ignoresExtraArguments: true,
     summary: 'forecast a rollout: which nodes are updated when, and when it ends',
     about:
-      'Assumes that every update succeeds and that pods leave when they are evicted. Changes nothing. A manual pool that you name is forecast as roll would update it.',
+      'Assumes that every update succeeds and that pods leave when they are evicted. Changes nothing. A manual pool that you name is forecast as roll would update it. An InPlacePool is forecast with its own policy, which flags change and --policy replaces.',
     flags: [...pools, ...policyFlags, 'minutes-per-node'],
     example: 'kubectl inplace simulate -f objects.json --minutes-per-node 15',
     load: () => import('./commands/simulate.js'),
@@ -113,7 +113,7 @@ export const commands: readonly Command[] = [
     positionals: 'POOL',
     summary: 'update all nodes of a manual pool, a few at a time',
     about:
-      'Needs access to the nodes only. No node starts while --max-unavailable nodes are away for any reason. After Ctrl-C, running updates finish, and the next call continues with the same policy.',
+      'Needs access to the nodes only. No node starts while --max-unavailable nodes are away for any reason. After Ctrl-C, running updates finish, and the next call continues with the same policy. An InPlacePool needs no roll, because its controller selects the nodes.',
     flags: [...cluster, 'policy', ...policyFlags, 'wait', 'follow', 'probe-port', 'yes', 'dry-run'],
     example: 'kubectl inplace roll gpu --max-unavailable 2 --order zone-by-zone --dry-run=client',
     exitCodes: { 1: 'the rollout stopped and needs attention', 3: 'only nodes that are held or set aside are left' },
@@ -174,6 +174,7 @@ export const commands: readonly Command[] = [
     name: 'pause',
     positionals: 'POOL…',
     summary: 'stop starting new updates in a pool; running updates finish',
+    about: 'Sets spec.paused on the InPlacePool, or on the MachineDeployments of the pool.',
     flags: [...cluster, 'dry-run', 'exit-code'],
     example: 'kubectl inplace pause workers -n shoot--dev--demo',
     exitCodes: { 3: 'nothing was changed (with --exit-code)' },

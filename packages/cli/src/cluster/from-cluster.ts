@@ -1,5 +1,5 @@
 import { type Node, type Pod, resources } from '@gardener-inplace/api';
-import type { leadersOf, NamedPool } from '@gardener-inplace/state-machine';
+import type { leadersOf } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import type { LoadedPools, NeededPods } from '../pools/find-pool.js';
 import { withCluster } from './cluster.js';
@@ -8,8 +8,8 @@ import { readLeaders } from './pool-facts.js';
 import { readPools, readVisiblePools } from './read-pools.js';
 
 /** The pools of the cluster that the flags name. */
-export const poolsFromCluster = (call: Call): Promise<readonly NamedPool[]> =>
-  withCluster(call, (cluster) => readPools(cluster, 'all', call.stderr));
+export const poolsFromCluster = (call: Call): Promise<LoadedPools> =>
+  withCluster(call, (cluster) => readPools(cluster, 'all', call.positionals.slice(0, 1), call.stderr));
 
 export const visiblePoolsFromCluster = (call: Call, needed: NeededPods): Promise<LoadedPools> =>
   withCluster(call, (cluster) => readVisiblePools(cluster, needed, call.stderr));

@@ -1,7 +1,8 @@
-import { marks, type Node, resources, type Secret } from '@gardener-inplace/api';
-import { isKubeError, type KubeObject, readReplicas } from '@gardener-inplace/kube-runtime';
+import { marks, resources, type Secret } from '@gardener-inplace/api';
+import { isKubeError, type KubeObject, readReplicas, readServerVersion } from '@gardener-inplace/kube-runtime';
 import {
   agentSecretOf,
+  assignmentOf,
   awaitedWorkloads,
   conductorLease,
   leaderLeases,
@@ -43,38 +44,53 @@ export async function readConductorLeases(
 }
 
 /** Adds what not every user may read: leaders, the maintenance window, the agents' configuration and the size of awaited workloads. */
-export async function withFacts(cluster: Cluster, { pools, nodePools, objects }: LoadedPools, needed: NeededPods): Promise<LoadedPools> {
+export async function withFacts(
+  cluster: Cluster,
+  { pools, nodePools, plainPools, objects }: LoadedPools,
+  needed: NeededPods,
+): Promise<LoadedPools> {
   const { target, options } = cluster;
   const namespaces = [...new Set(objects.deployments.map(({ metadata }) => metadata?.namespace ?? ''))];
   const leaders = new Map(await Promise.all(namespaces.map(async (each) => [each, await readLeaders(cluster, each)] as const)));
-  const [led, configMap] = await Promise.all([
+  const hasVersionRules = needed !== 'none' && plainPools.some(({ pool }) => pool.spec.kubernetesVersion !== undefined);
+  const [led, configMap, serverVersion] = await Promise.all([
     withLeaders(cluster, pools, leaders),
     ifVisible(target.get<KubeObject & { readonly data?: Record<string, string> }>(resources.configMaps, shootInfoName, options)),
+    hasVersionRules ? readServerVersion(target, options) : undefined,
   ]);
   const shootInfo = configMap?.data && { shootInfo: configMap.data };
   const { nodes, pods = [] } = objects;
-  const isAsked = poolsAskedAbout(needed, nodes);
+  const isAsked = poolsAskedAbout(needed, objects);
   const snapshots = [
     ...pools.filter(({ name }) => isAsked(name)).map(({ snapshot }) => snapshot),
     ...[...pools, ...nodePools]
       .filter(({ name }) => isAsked(name))
       .map(({ name }) => ({ lease: conductorFacts(objects, name).lease, pods })),
+    ...plainPools.filter(({ name }) => isAsked(name)).map(({ pool }) => ({ record: pool.status?.record, pods })),
   ];
   const replicas = await readReplicas(target, snapshots.flatMap(awaitedWorkloads), options);
   return {
     pools: led.map((pool) => ({ ...pool, snapshot: { ...pool.snapshot, ...shootInfo, replicas } })),
     nodePools,
+    plainPools,
     leaders: new Map([...leaders].map(([namespace, { leader }]) => [namespace, leader])),
-    objects: { ...objects, ...shootInfo, replicas, configuredVersions: await readConfiguredVersions(cluster, nodes, isAsked) },
+    objects: {
+      ...objects,
+      ...shootInfo,
+      replicas,
+      serverVersion,
+      configuredVersions: await readConfiguredVersions(cluster, nodes, isAsked),
+    },
   };
 }
 
 /** The workloads of other pools would all seem to lack pods, since those were not read. */
-function poolsAskedAbout(needed: NeededPods, nodes: readonly Node[]): (pool: string) => boolean {
+function poolsAskedAbout(needed: NeededPods, { nodes, inPlacePools = [] }: ClusterObjects): (pool: string) => boolean {
   if (typeof needed === 'string' || needed.about === 'drains') return () => needed === 'all';
   const { subject } = needed;
-  const ofNode = nodes.find(({ metadata }) => metadata?.name === subject)?.metadata?.labels?.[marks.pool];
-  return (pool) => pool === (subject ?? pool) || pool === ofNode;
+  const node = nodes.find(({ metadata }) => metadata?.name === subject);
+  const ofNode = node === undefined ? [] : [node.metadata?.labels?.[marks.pool], ...assignmentOf(node, inPlacePools).selectedBy];
+  return (pool) => pool === (subject ?? pool) || ofNode.includes(pool);
 }
 
 function withLeaders(

@@ -1,15 +1,19 @@
 import {
+  type InPlacePool,
   type Machine,
   type MachineDeployment,
   type MachineSet,
+  marks,
   type Node,
   type Pod,
   type PodDisruptionBudget,
   resources,
 } from '@gardener-inplace/api';
+import { nameOf } from '@gardener-inplace/api/helpers';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
-import { type NamedPool, readNeededPods } from '@gardener-inplace/state-machine';
+import { readNeededPods } from '@gardener-inplace/state-machine';
 import { type ClusterObjects, hasClaims, type LoadedPools, type NeededPods, poolsIn } from '../pools/find-pool.js';
+import { obeysInPlacePools } from '../pools/plain-pools.js';
 import { Problem } from '../problem/problem.js';
 import type { Output } from '../run-options.js';
 import type { Cluster } from './cluster.js';
@@ -18,45 +22,77 @@ import { ifVisible, isHidden, readConductorLeases, withFacts } from './pool-fact
 
 const silent: Output = { write: () => undefined };
 
-/** The in-place pools, for commands that cannot work without machines. */
-export const readPools = (cluster: Cluster, needed: NeededPods, stderr = silent): Promise<readonly NamedPool[]> =>
+/** The pools with machines and the InPlacePools, for commands that cannot work from nodes alone. `names` are the pools asked for. */
+export const readPools = (cluster: Cluster, needed: NeededPods, names: readonly string[], stderr = silent): Promise<LoadedPools> =>
   withLister(cluster, stderr, async (list) => {
-    const deployments = await listDeployments(cluster, list).catch((error: unknown) => {
-      if (!isKubeError(error) || error.code !== 404) throw error;
-      throw new Problem('NO_MACHINES', {
+    const [{ items: deployments, refusal }, plain] = await listPoolObjects(cluster, list);
+    if (refusal === undefined) return load(cluster, list, needed, plain, deployments);
+    if (cluster.control !== cluster.target) throw withoutMachines(refusal);
+    const nodes = (await ifVisible(list<Node>(cluster.target, resources.nodes))) ?? [];
+    const labels = new Set(nodes.flatMap(({ metadata }) => metadata?.labels?.[marks.pool] ?? []));
+    const isPlain =
+      plain.items.length > 0 || nodes.some(obeysInPlacePools) || (plain.refusal === undefined && nodes.length > 0 && labels.size === 0);
+    const isGardeners = (name: string): boolean => labels.has(name) && !plain.items.some((pool) => nameOf(pool) === name);
+    if (!isPlain || names.some(isGardeners)) throw withoutMachines(refusal);
+    if (plain.refusal !== undefined) throw plain.refusal;
+    // The nodes are not listed a second time.
+    const again: Lister = async (...asked) => (asked[1] === resources.nodes && nodes.length > 0 ? (nodes as never) : list(...asked));
+    return load(cluster, again, needed, plain);
+  });
+
+/** What to tell a user who sees no machines. */
+const withoutMachines = (refusal: unknown): unknown =>
+  isKubeError(refusal) && refusal.code === 403
+    ? refusal
+    : new Problem('NO_MACHINES', {
         where: 'API server',
         detail: 'this command needs MachineDeployments, which this cluster does not have',
         help: "use the seed's kubeconfig; in a Shoot's cluster, use status, simulate, roll or hold instead",
       });
-    });
-    return (await load(cluster, list, needed, deployments)).pools;
-  });
 
-/** The pools with their machines if the user can see any, otherwise from the nodes alone. */
+/** The InPlacePools, and Gardener's pools: with their machines if the user can see any, otherwise from the nodes alone. */
 export const readVisiblePools = (cluster: Cluster, needed: NeededPods, stderr = silent): Promise<LoadedPools> =>
   withLister(cluster, stderr, (list) => listVisiblePools(cluster, list, needed));
 
 export async function listVisiblePools(cluster: Cluster, list: Lister, needed: NeededPods): Promise<LoadedPools> {
   // A user who names a separate cluster for the machines expects to find them there.
   const expectsMachines = cluster.control !== cluster.target;
-  let refusal: unknown;
-  const deployments = await listDeployments(cluster, list).catch((error: unknown) => {
-    if (expectsMachines || !isHidden(error)) throw error;
-    refusal = error;
-    return [];
-  });
-  if (expectsMachines || deployments.length > 0) return load(cluster, list, needed, deployments);
-  const loaded = await load(cluster, list, needed);
+  const [{ items: deployments, refusal }, plain] = await listPoolObjects(cluster, list);
+  if (expectsMachines && refusal !== undefined) throw refusal;
+  if (expectsMachines || deployments.length > 0) return load(cluster, list, needed, plain, deployments);
+  const loaded = await load(cluster, list, needed, plain);
   const needsPools = typeof needed === 'string' || needed.about !== 'drains';
-  if (needsPools && loaded.nodePools.length === 0 && isKubeError(refusal, 'Forbidden')) throw refusal;
+  const reason = loaded.objects.nodes.some(obeysInPlacePools) ? plain.refusal : refusal;
+  if (needsPools && loaded.nodePools.length + loaded.plainPools.length === 0 && isKubeError(reason, 'Forbidden')) throw reason;
   return loaded;
 }
 
-const listDeployments = ({ control, namespace }: Cluster, list: Lister): Promise<readonly MachineDeployment[]> =>
-  list(control, resources.machineDeployments, { namespace });
+/** A list, which is empty if the user may not read the kind or the cluster does not have it. */
+interface Listed<T> {
+  readonly items: readonly T[];
+  readonly refusal?: unknown;
+}
+
+const listedOrHidden = <T>(answer: Promise<readonly T[]>): Promise<Listed<T>> =>
+  answer.then(
+    (items) => ({ items }),
+    (refusal: unknown) => (isHidden(refusal) ? { items: [], refusal } : Promise.reject(refusal as Error)),
+  );
+
+const listPoolObjects = ({ control, target, namespace }: Cluster, list: Lister) =>
+  Promise.all([
+    listedOrHidden(list<MachineDeployment>(control, resources.machineDeployments, { namespace })),
+    listedOrHidden(list<InPlacePool>(target, resources.inPlacePools)),
+  ]);
 
 /** Without `deployments`, only the nodes are required: the owner of a Shoot may lack the right to list pods or budgets. */
-async function load(cluster: Cluster, list: Lister, needed: NeededPods, deployments?: readonly MachineDeployment[]): Promise<LoadedPools> {
+async function load(
+  cluster: Cluster,
+  list: Lister,
+  needed: NeededPods,
+  plain: Listed<InPlacePool>,
+  deployments?: readonly MachineDeployment[],
+): Promise<LoadedPools> {
   const { control, target, namespace } = cluster;
   const mayFail = <T>(answer: Promise<T>): Promise<T | undefined> => (deployments === undefined ? ifVisible(answer) : answer);
   const [machineSets, machines, nodes, budgets] = await Promise.all([
@@ -66,7 +102,8 @@ async function load(cluster: Cluster, list: Lister, needed: NeededPods, deployme
     needed === 'none' ? [] : mayFail(list<PodDisruptionBudget>(target, resources.podDisruptionBudgets)),
   ]);
   const grouped = (objects: ClusterObjects): LoadedPools => ({ ...poolsIn(objects), ...(deployments && { nodePools: [] }) });
-  const known = { deployments: deployments ?? [], machineSets, machines, nodes };
+  const inPlace = { inPlacePools: plain.items, areInPlacePoolsHidden: plain.refusal !== undefined };
+  const known = { deployments: deployments ?? [], machineSets, machines, nodes, ...inPlace };
   const { pools, nodePools } = grouped(known);
   const conductors = await readConductorLeases(cluster, [...pools, ...nodePools]);
   const source = podSource(cluster, list);

@@ -1,13 +1,14 @@
 import { durationMilliseconds, parseVersion } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import { type NamedPool, type PoolPolicy, resolvePolicy, viewPool } from '@gardener-inplace/state-machine';
+import { checkPolicy, decodeNode, type NamedPool, type PoolPolicy, resolvePolicy, viewPool } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
 import { counted, grouped } from '../output/summarize.js';
 import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
-import { knownPools, type LoadedPools } from '../pools/find-pool.js';
+import { allPools, knownPools, type LoadedPools, type PlainPool } from '../pools/find-pool.js';
+import { nodesOf } from '../pools/plain-pools.js';
 import { hasPlacedPods, loadObjects, noteMissingVolumes } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
@@ -99,12 +100,8 @@ function requirePods({ flags, stderr }: Call, { objects }: LoadedPools): void {
 }
 
 /** A pool, or else a node. Without a name: all pools, or all nodes if there are no pools. */
-function targetsOf(
-  call: Call,
-  { pools, nodePools, objects }: LoadedPools,
-  policy: PoolPolicy,
-  subject: string | undefined,
-): readonly Target[] {
+function targetsOf(call: Call, loaded: LoadedPools, policy: PoolPolicy, subject: string | undefined): readonly Target[] {
+  const { pools, nodePools, plainPools, objects } = loaded;
   const { isDrainTimeoutStated, drainTimeoutMilliseconds } = resolvePolicy(policy);
   const timeout = isDrainTimeoutStated ? drainTimeoutMilliseconds : undefined;
   const byPool: readonly (readonly Target[])[] = [
@@ -112,6 +109,7 @@ function targetsOf(
     ...nodePools.map(({ name: pool, members }) =>
       members.map(({ name, phase }) => ({ pool, node: name, needsUpdate: phase !== 'Idle', timeout })),
     ),
+    ...plainPools.map((pool) => plainTargets(pool, loaded, policy)),
   ];
   const inPools = new Set(namesOf(byPool.flat()));
   const others = [...new Set(objects.nodes.flatMap((node) => nameOf(node) || []))]
@@ -130,7 +128,7 @@ function targetsOf(
   throw new Problem('POOL_UNKNOWN', {
     where: subject ?? 'kubectl inplace drain-check',
     detail: `found no nodes to check${subject === undefined ? '' : ' under this name'}`,
-    help: suggesting(subject ?? '', names, byPool.length > 0 ? knownPools([...pools, ...nodePools]) : noNodesHelp(call)),
+    help: suggesting(subject ?? '', names, byPool.length > 0 ? knownPools(allPools(loaded)) : noNodesHelp(call)),
   });
 }
 
@@ -146,4 +144,15 @@ function machineTargets({ name: pool, snapshot }: NamedPool, policy: PoolPolicy)
     const timeout = stated.ok ? stated.value : drainTimeoutMilliseconds;
     return node?.metadata?.name ? [{ pool, node: node.metadata.name, needsUpdate: !isUpdated, timeout }] : [];
   });
+}
+
+function plainTargets(plain: PlainPool, { objects }: LoadedPools, given: PoolPolicy): readonly Target[] {
+  const policy = checkPolicy(Object.keys(given).length > 0 ? given : (plain.pool.spec.policy ?? {}));
+  const timeout = policy.ok ? resolvePolicy(policy.value).drainTimeoutMilliseconds : undefined;
+  return nodesOf(plain, objects).map((node) => ({
+    pool: plain.name,
+    node: nameOf(node),
+    needsUpdate: decodeNode(node).phase !== 'Idle',
+    timeout,
+  }));
 }

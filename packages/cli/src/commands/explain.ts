@@ -4,6 +4,7 @@ import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { sharedSentenceOf } from '../output/advice.js';
 import { agentWarnings, problemText } from '../output/agent-problems.js';
+import { aboutNode, hostLine, type Report, targetPhrases } from '../output/plain-pool.js';
 import { checkLines, figuresOf, type ReportedPool, reportPools } from '../output/pool-report.js';
 import { displayName } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
@@ -12,7 +13,7 @@ import { softTaintLines } from '../output/soft-taints.js';
 import { stagingOfNode, stagingOfPool } from '../output/staging.js';
 import { counted, grouped } from '../output/summarize.js';
 import { nodeVersionText, poolVersionText, versionPhrases } from '../output/versions.js';
-import { knownPools } from '../pools/find-pool.js';
+import { allPools, knownPools } from '../pools/find-pool.js';
 import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
@@ -31,7 +32,7 @@ export async function execute(call: Call): Promise<void> {
     throw new Problem('NODE_UNKNOWN', {
       where: subject,
       detail: 'no in-place pool or node has this name',
-      help: suggesting(subject, names, knownPools([...loaded.pools, ...loaded.nodePools])),
+      help: suggesting(subject, names, knownPools(allPools(loaded))),
     });
   }
   tellUnknowns(call, loaded);
@@ -56,9 +57,11 @@ function answerOf(subject: string, pools: readonly ReportedPool[]): Answer | und
     const report = pool.report.nodes.find(({ node, missingNode = node }) => missingNode === subject);
     if (report === undefined) continue;
     const next = possibleTransitions(report.phase);
-    const warnings = pool.report.warnings.filter(({ nodes }) => nodes?.includes(subject));
+    const isUnseen = ({ code }: PoolReport['warnings'][number]): boolean => pool.inPlacePool !== undefined && code === 'NOBODY_LEADS';
+    const warnings = pool.report.warnings.filter((each) => each.nodes?.includes(subject) || isUnseen(each));
+    const plain = pool.inPlacePool && { inPlacePool: aboutNode(pool.inPlacePool, subject) };
     return {
-      data: { namespace: pool.namespace, pool: pool.pool, report, next, ...(warnings.length > 0 && { warnings }) },
+      data: { namespace: pool.namespace, pool: pool.pool, ...plain, report, next, ...(warnings.length > 0 && { warnings }) },
       blocks: ({ isWide }) => [[...nodeText(pool, report, isWide ? next : []), ...warnings.map(warningLine)]],
       names: [`node/${subject}`],
     };
@@ -70,7 +73,8 @@ const warningLine = ({ code, detail, help }: PoolReport['warnings'][number]): st
 
 /** `limit` bounds every list, so that large pools stay readable. */
 function poolText(reported: ReportedPool, limit: number): readonly string[] {
-  const { pool, orchestration, report } = reported;
+  const { pool, orchestration, inPlacePool, report } = reported;
+  const shared = ({ blocker }: NodeReport): string => sharedSentenceOf(blocker, inPlacePool !== undefined);
   const { updated, failed, isComplete, warnings, nodes } = report;
   const { total, away, limit: allowed } = figuresOf(reported);
   const title = orchestration === 'Unknown' ? pool : `${pool} (${orchestration})`;
@@ -78,17 +82,19 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
   const atMost = (lines: readonly string[]): readonly string[] =>
     lines.length <= limit ? lines : [...lines.slice(0, limit), `  and ${lines.length - limit} more; use -o wide to list them all`];
   const reasonLines = (sameCode: readonly NodeReport[]): readonly string[] =>
-    grouped(sameCode, ({ blocker }) => sharedSentenceOf(blocker)).map((same) => {
-      const [{ waitsFor, detail, blocker }] = same;
-      return `  ${waitsFor}: ${listed(same.map(displayName), limit)}: ${shorten(same.length === 1 ? detail : sharedSentenceOf(blocker))}`;
+    grouped(sameCode, shared).map((same) => {
+      const [{ waitsFor, detail }] = same;
+      return `  ${waitsFor}: ${listed(same.map(displayName), limit)}: ${shorten(same.length === 1 ? detail : shared(same[0]))}`;
     });
   return [
     `pool ${title}: ${updated} of ${total} nodes updated, ${failed} failed${isComplete ? ', complete' : ''}`,
-    ...versionLines((part) => poolVersionText(report, part)),
-    ...(orchestration === 'Unknown' ? [`  limit: ${allowed}; unavailable: ${away}`] : limitLines(report, orchestration, allowed)),
+    ...versionLines((part) => poolVersionText(report, part, inPlacePool !== undefined), inPlacePool),
+    ...(orchestration === 'Unknown'
+      ? [`  limit: ${allowed}; unavailable: ${away}`]
+      : limitLines(report, orchestration === 'Auto' && !inPlacePool, allowed)),
     ...softTaintLines(nodes).map((line) => `  ${line}`),
     ...checkLines(report),
-    ...atMost(warnings.map(warningLine)),
+    ...atMost([...warnings.map(warningLine), ...(inPlacePool?.warnings ?? []).map((warning) => `  warning: ${warning}`)]),
     ...[...stagingOfPool(nodes), ...agentWarnings(nodes, limit)].map((line) => `  ${line}`),
     ...grouped(nodes, ({ waitsFor }) => waitsFor).flatMap((sameCode) => atMost(reasonLines(sameCode))),
     ...(noted === 0 ? [] : [`  note: a drain would affect pods on ${counted(noted, 'node')}; see kubectl inplace drain-check ${pool}`]),
@@ -96,19 +102,14 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
   ];
 }
 
-function versionLines(textOf: Parameters<typeof versionPhrases>[0]): readonly string[] {
-  const phrases = versionPhrases(textOf);
+function versionLines(textOf: Parameters<typeof versionPhrases>[0], plain: ReportedPool['inPlacePool']): readonly string[] {
+  const phrases = [...targetPhrases(plain), ...versionPhrases(textOf)];
   return phrases.length === 0 ? [] : [`  versions: ${phrases.join('; ')}`];
 }
 
-function limitLines(
-  { budget, leader, selection }: PoolReport,
-  orchestration: 'Auto' | 'Manual',
-  allowed: number | string,
-): readonly string[] {
+function limitLines({ budget, leader, selection }: Report, hasSurge: boolean, allowed: number | string): readonly string[] {
   const { maxUnavailable, surge, selected, down } = budget;
-  const limit =
-    orchestration === 'Auto' ? `${allowed} (maxUnavailable ${maxUnavailable}, surge ${surge})` : allowed === '' ? 'none' : allowed;
+  const limit = hasSurge ? `${allowed} (maxUnavailable ${maxUnavailable}, surge ${surge})` : allowed === '' ? 'none' : allowed;
   return [
     ...(leader === undefined || leader === 'nobody' ? [] : [`  led by ${leader}`]),
     `  limit: ${limit}; unavailable: ${selected + down} (${selected} selected, ${down} down)`,
@@ -116,7 +117,7 @@ function limitLines(
   ];
 }
 
-function nextSteps({ next, leader }: PoolReport): readonly string[] {
+function nextSteps({ next, leader }: Report): readonly string[] {
   if (leader === 'machine-controller-manager') return [];
   return next.length === 0 ? ['  next steps: none'] : ['  next steps:', ...next.map((line) => `    ${line}`)];
 }
@@ -127,7 +128,7 @@ const mentions = (sentence: string, time: string): boolean =>
   true;
 
 function nodeText(
-  { pool, orchestration, report: { versions } }: ReportedPool,
+  { pool, orchestration, inPlacePool, report: { versions } }: ReportedPool,
   report: NodeReport,
   next: readonly Transition[],
 ): readonly string[] {
@@ -139,8 +140,9 @@ function nodeText(
     ...(until === undefined || mentions(detail, until) ? [] : [`  until: ${until} at the latest`]),
     ...agentProblems.map((problem) => `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`),
     ...stagingOfNode(report).map((line) => `  ${line}`),
-    ...versionLines((part) => nodeVersionText(report, versions, part)),
-    ...(orchestration === 'Unknown' ? [] : [`  machine: ${machine}, ${isUpdated ? 'up to date' : 'outdated'}`]),
+    ...versionLines((part) => nodeVersionText(report, versions, part, inPlacePool !== undefined), inPlacePool),
+    ...(inPlacePool ? [`  ${hostLine(inPlacePool, report)}`] : []),
+    ...(orchestration === 'Unknown' || inPlacePool ? [] : [`  machine: ${machine}, ${isUpdated ? 'up to date' : 'outdated'}`]),
     ...softTaintLines([report], 'it until it is updated').map((line) => `  ${line}`),
     ...(evacuations.length === 0 ? [] : [`  still being moved by their own controllers: ${evacuations.join(', ')}`]),
     ...notes.map((note) => `  note: ${note}`),

@@ -3,6 +3,7 @@ import type { Call } from '../command-line/command.js';
 import { formatOf, print } from '../output/print.js';
 import { table } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
+import { obeysInPlacePools } from '../pools/plain-pools.js';
 import { leaderOf, nodesAndPods } from '../pools/pool-objects.js';
 
 interface NodeFindings {
@@ -18,7 +19,7 @@ export async function execute(call: Call): Promise<number> {
   const affected = nodes
     .map((node): NodeFindings => ({ node: node.metadata?.name ?? '', findings: lint(node, leader) }))
     .filter(({ findings }) => findings.length > 0);
-  if (leader === undefined && nodes.some((node) => readMarks(node).claim !== undefined))
+  if (leader === undefined && nodes.some((node) => readMarks(node).claim !== undefined && !obeysInPlacePools(node)))
     writeLine(call.stderr, 'note: nodes do not show which controller is running; assuming gardener-inplace-controller');
   print(call, {
     data: { nodes: affected },

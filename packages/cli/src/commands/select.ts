@@ -28,8 +28,10 @@ export async function execute(call: Call): Promise<number> {
     const patches = members.map(decide);
     const open = members.filter((_, index) => patches[index] !== undefined).map(({ name }) => name);
     if (dryRun !== 'client') await requireNodeRights(cluster, patches);
-    tellUnknowns(call, loaded);
-    tellObstacles(call, loaded, new Set(open));
+    // What is unknown about Gardener's pools does not concern the nodes of an InPlacePool.
+    const concerned = members.length > 0 && members.every(({ plain }) => plain) ? { ...loaded, pools: [], nodePools: [] } : loaded;
+    tellUnknowns(call, concerned);
+    tellObstacles(call, concerned, new Set(open));
     if (open.length > 0 && dryRun === 'none') await confirm(call, `drain and update ${open.join(', ')}`);
     let isChanged = false;
     for (const member of members) {
@@ -47,7 +49,7 @@ function allCandidates(call: Call, loaded: LoadedPools): readonly PoolMember[] {
   if (call.positionals.length > 0) throw usage('node names cannot be combined with --all', 'use one or the other');
   if (loaded.nodePools.length > 0 && call.flags.pool === undefined)
     throw usage('--all needs --pool here, because nodes do not show which pools are manual', 'add --pool, or use kubectl inplace roll');
-  const candidates = membersOf(loaded).filter(({ phase, machine }) => phase === 'Candidate' && machine?.isAuto !== true);
+  const candidates = membersOf(loaded).filter(({ phase, machine, plain }) => phase === 'Candidate' && (machine ?? plain)?.isAuto !== true);
   const held = candidates.filter(({ node }) => holdOf(node, nowOf(call)) !== undefined);
   for (const { name } of held) writeLine(call.stderr, `note: skipping node/${name}, which is held`);
   return candidates.filter((member) => !held.includes(member));

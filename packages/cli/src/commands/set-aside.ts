@@ -7,7 +7,8 @@ import type { Call } from '../command-line/command.js';
 import { isPoolName } from '../conductor/access.js';
 import { readLease } from '../conductor/start.js';
 import { writeLine } from '../output/sanitize.js';
-import { knownPools, narrowPools } from '../pools/find-pool.js';
+import { allPools, knownPools, narrowPools } from '../pools/find-pool.js';
+import { overlapOf, snapshotOf } from '../pools/plain-pools.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
 import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
@@ -63,20 +64,22 @@ const forRollOnly =
 
 async function decide(call: Call, cluster: Cluster, name: string, decision: SetAside | undefined): Promise<Write | undefined> {
   const loaded = await readVisiblePools(cluster, 'none');
-  const visible = [...loaded.pools, ...loaded.nodePools];
+  const visible = allPools(loaded);
   const { pool: wanted } = call.flags;
   // A pool that has lost its last node is known by its Lease alone.
   const isEmpty = wanted !== undefined && isPoolName(wanted) && !visible.some((pool) => pool.name === wanted);
   const empty: NodePool = { name: wanted ?? '', members: [], isRolling: false, cluster: { nodes: [], pods: [], budgets: [] } };
-  const { pools, nodePools } = isEmpty ? { pools: [], nodePools: [empty] } : narrowPools(loaded, wanted);
   const results = await Promise.all(
-    [...pools, ...nodePools].map(async (pool) => {
+    (isEmpty ? [empty] : allPools(narrowPools(loaded, wanted))).map(async (pool) => {
+      if ('pool' in pool) return { pool, result: setAsideWrite(snapshotOf(pool, loaded.objects), name, decision, { now: cluster.now() }) };
       const lease = await ifVisible(readLease(cluster, pool.name));
       return { pool, lease, result: setAsideWrite(pool, name, decision, { lease, now: cluster.now() }) };
     }),
   );
   const [found, other] = results.filter(({ result }) => result.ok || result.error.code !== 'NODE_UNKNOWN');
   const where = `node/${name}`;
+  const overlap = other && overlapOf(loaded, name);
+  if (overlap !== undefined) throw usage(overlap, 'name one with --pool');
   if (found === undefined) {
     const help = knownPools(visible) + (wanted === undefined ? '; if it was the last node of its pool, name the pool with --pool' : '');
     const names = loaded.objects.nodes.map(({ metadata }) => metadata?.name ?? '');
@@ -88,9 +91,10 @@ async function decide(call: Call, cluster: Cluster, name: string, decision: SetA
   }
   if (other !== undefined) throw usage(`several pools know ${where}`, 'name one with --pool, and its namespace with -n');
   const { pool, lease, result } = found;
+  const usesLease = 'snapshot' in pool ? !viewPool(pool.snapshot).isAuto : !('pool' in pool);
   // A Lease that the user may not read must not pass for one that does not exist.
-  if (lease === undefined && !('snapshot' in pool && viewPool(pool.snapshot).isAuto)) await readLease(cluster, pool.name);
-  if (lease === undefined && decision !== undefined && !('snapshot' in pool)) writeLine(call.stderr, forRollOnly);
+  if (lease === undefined && usesLease) await readLease(cluster, pool.name);
+  if (lease === undefined && decision !== undefined && 'members' in pool) writeLine(call.stderr, forRollOnly);
   if (!result.ok) throw new Problem(result.error.code, { where, detail: result.error.detail, help: helps[result.error.code] ?? '' });
   return result.value;
 }

@@ -4,9 +4,10 @@ import { readPolicy } from '../files/read-policy.js';
 import type { Block } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
 import { createLiveView, heightOf } from '../output/live-view.js';
-import { type ReportedPool, reportPools, statusBlocks } from '../output/pool-report.js';
+import { type ReportedPool, reportPools } from '../output/pool-report.js';
 import { summaryBlocks } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
+import { statusBlocks } from '../output/status-tables.js';
 import { textOf } from '../output/text.js';
 import { type LoadedPools, narrowPools } from '../pools/find-pool.js';
 import { otherPoolLines, otherPools } from '../pools/other-pools.js';
@@ -32,8 +33,8 @@ export async function execute(call: Call): Promise<void> {
 function answerOf(call: Call, all: LoadedPools, policy: PoolPolicy, context: string | undefined): Answer {
   const [name] = call.positionals;
   const others = otherPools(all).filter(({ pool }) => name === undefined || pool === name);
-  const isOnlyOther = name !== undefined && others.length > 0 && !all.pools.some((pool) => pool.name === name);
-  const loaded = isOnlyOther ? { ...all, pools: [] } : narrowPools(all, name);
+  const isOnlyOther = name !== undefined && others.length > 0 && ![...all.pools, ...all.plainPools].some((pool) => pool.name === name);
+  const loaded = isOnlyOther ? { ...all, pools: [], plainPools: [] } : narrowPools(all, name);
   const pools = reportPools(loaded, policy, nowOf(call));
   const withOthers = (blocks: readonly Block[]): readonly Block[] => (others.length === 0 ? blocks : [otherPoolLines(others), ...blocks]);
   return {

@@ -1,4 +1,4 @@
-import { type Machine, type MachineDeployment, marks, orchestrationTypeOf, resources } from '@gardener-inplace/api';
+import { type InPlacePool, type Machine, type MachineDeployment, marks, orchestrationTypeOf, resources } from '@gardener-inplace/api';
 import { callSecretAccess } from '@gardener-inplace/controller';
 import {
   type AccessQuestion,
@@ -16,7 +16,8 @@ import {
 } from '@gardener-inplace/kube-runtime';
 import { conductorLease, poolNameOf, type PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Cluster } from '../cluster/cluster.js';
-import { isHidden } from '../cluster/pool-facts.js';
+import { ifVisible, isHidden } from '../cluster/pool-facts.js';
+import { isAuto } from '../pools/plain-pools.js';
 import { Problem } from '../problem/problem.js';
 import { clusterRules, systemRules } from './access.js';
 
@@ -80,6 +81,7 @@ export async function outlastRestart<T>(
 
 /** Throws the error that ended a conductor, with advice that is true. A 403 alone does not prove that a right is missing. */
 export async function throwWithAdvice(error: unknown, cluster: Cluster, pool: string, policy: PoolPolicy): Promise<never> {
+  if (error instanceof MissingAccessError) await refuseInPlacePool(cluster, pool);
   if (error instanceof StartError) throw new Problem(error.code, error.facts);
   if (!isKubeError(error) || error.code !== 403) throw error;
   const refused = (help: string): Problem => new Problem(error.reason, { where: 'API server', detail: error.message, help });
@@ -87,6 +89,25 @@ export async function throwWithAdvice(error: unknown, cluster: Cluster, pool: st
     throw isKubeError(cause) ? refused('the server answers no access review either; check that it is ready, and log in again') : cause;
   });
   throw refused('your roles allow this request; if it is refused again, check the admission policies and webhooks');
+}
+
+/**
+ * Says what to do instead, if the name is that of an InPlacePool and of no pool that a conductor could roll.
+ *
+ * @throws Problem `NOT_MANUAL`
+ */
+export async function refuseInPlacePool({ target, options }: Cluster, name: string): Promise<void> {
+  const pool = await target.get<InPlacePool>(resources.inPlacePools, { name }, options).catch(() => undefined);
+  if (pool === undefined) return;
+  const namesakes = await ifVisible(target.list(resources.nodes, { ...options, labelSelector: `${marks.pool}=${name}`, limit: 1 }));
+  if (namesakes?.items.length) return;
+  throw new Problem('NOT_MANUAL', {
+    where: `pool ${name}`,
+    detail: 'an InPlacePool is rolled by its controller, with the policy in its spec',
+    help: isAuto(pool)
+      ? `follow the rollout with kubectl inplace status ${name} --watch`
+      : 'select nodes with kubectl inplace select, or set spec.orchestrationType to Auto',
+  });
 }
 
 /**

@@ -22,6 +22,7 @@ const known = [
   resources.pods,
   resources.podDisruptionBudgets,
   resources.secrets,
+  resources.inPlacePools,
 ];
 
 /** Other projects have a Machine or a Node too. A group that resembles ours is a typo, which the structure check reports. */

@@ -1,4 +1,5 @@
 import {
+  type InPlacePool,
   isRecord,
   type Machine,
   type MachineDeployment,
@@ -19,6 +20,7 @@ import { kindError, kindOf, structureProblem, typed } from './kinds.js';
 import { type FileObject, visitObjects } from './read-objects.js';
 
 const kinds = [
+  'InPlacePool',
   'MachineDeployment',
   'MachineSet',
   'Machine',
@@ -73,6 +75,7 @@ export async function readPoolObjects(call: Pick<Call, 'stdin' | 'stderr'>, path
     deployments: all<MachineDeployment>('MachineDeployment'),
     machineSets: all<MachineSet>('MachineSet'),
     machines: all<Machine>('Machine'),
+    inPlacePools: all<InPlacePool>('InPlacePool'),
     nodes: all<Node>('Node'),
     pods: all<Pod>('Pod'),
     budgets: all<PodDisruptionBudget>('PodDisruptionBudget'),

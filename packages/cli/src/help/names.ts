@@ -1,4 +1,4 @@
-import { type MachineDeployment, marks, type Node, resources, type Shoot } from '@gardener-inplace/api';
+import { type InPlacePool, type MachineDeployment, marks, type Node, resources, type Shoot } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { type KubeClient, type KubeObject, listAll, type Resource } from '@gardener-inplace/kube-runtime';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
@@ -7,7 +7,7 @@ import { ifVisible } from '../cluster/pool-facts.js';
 import type { Call } from '../command-line/command.js';
 import { readFiles } from '../files/read-objects.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
-import { poolsIn } from '../pools/find-pool.js';
+import { allPools, poolsIn } from '../pools/find-pool.js';
 
 /**
  * The names that completion offers, from the files or the cluster that the flags name. It lists no pods.
@@ -24,12 +24,13 @@ export async function namesOf(call: Call, kinds: readonly string[]): Promise<rea
     return kinds.includes('POOL') ? shoots.flatMap(({ spec }) => spec.provider?.workers ?? []).map(({ name }) => name) : shoots.map(nameOf);
   }
   const { filename } = call.flags;
-  const { deployments, nodes } = await (filename ? readPoolObjects(call, filename) : withCluster(call, (each) => readCluster(each, kinds)));
-  const { pools, nodePools } = poolsIn({ deployments, machineSets: [], machines: [], nodes });
-  return [
-    ...(kinds.includes('POOL') ? [...pools, ...nodePools].map(({ name }) => name) : []),
-    ...(kinds.includes('NODE') ? nodes.map(nameOf) : []),
-  ];
+  const {
+    deployments,
+    nodes,
+    inPlacePools = [],
+  } = await (filename ? readPoolObjects(call, filename) : withCluster(call, (each) => readCluster(each, kinds)));
+  const pools = allPools(poolsIn({ deployments, machineSets: [], machines: [], nodes, inPlacePools }));
+  return [...(kinds.includes('POOL') ? pools.map(({ name }) => name) : []), ...(kinds.includes('NODE') ? nodes.map(nameOf) : [])];
 }
 
 async function readShoots(call: Call): Promise<readonly Shoot[]> {
@@ -40,13 +41,20 @@ async function readShoots(call: Call): Promise<readonly Shoot[]> {
 
 async function readCluster(cluster: Cluster, kinds: readonly string[]) {
   const { control, target, namespace, options } = cluster;
-  const found =
-    kinds.includes('POOL') && (await ifVisible(list<MachineDeployment>(cluster, control, resources.machineDeployments, namespace)));
-  const deployments = found || [];
-  if (deployments.length > 0 && !kinds.includes('NODE')) return { deployments, nodes: [] };
+  const [deployments = [], inPlacePools = []] = kinds.includes('POOL')
+    ? await Promise.all([
+        ifVisible(list<MachineDeployment>(cluster, control, resources.machineDeployments, namespace)),
+        ifVisible(list<InPlacePool>(cluster, target, resources.inPlacePools)),
+      ])
+    : [];
+  if (deployments.length > 0 && !kinds.includes('NODE')) return { deployments, inPlacePools, nodes: [] };
   const transform = ({ metadata }: Node): Node => ({ metadata: { name: metadata?.name ?? '', labels: metadata?.labels ?? {} } });
   const selector = kinds.includes('NODE') ? {} : { labelSelector: marks.pool };
-  return { deployments, nodes: (await ifVisible(listAll(target, resources.nodes, { ...options, ...selector, transform })))?.items ?? [] };
+  return {
+    deployments,
+    inPlacePools,
+    nodes: (await ifVisible(listAll(target, resources.nodes, { ...options, ...selector, transform })))?.items ?? [],
+  };
 }
 
 const list = async <T extends KubeObject>({ options }: Cluster, client: KubeClient, resource: Resource, namespace?: string) =>

@@ -27,39 +27,47 @@ const helps = new Map<string, (help: string) => string>([
   ['ACCESS_MISSING', () => 'grant this right; "kubectl inplace manifests agent" prints the roles'],
 ]);
 
-function helpOf({ code, help, action }: Pick<Blocker, 'code' | 'help' | 'action'>): string {
-  if (action === undefined) return helps.get(code)?.(help) ?? help;
-  const command = commands[action.type](action.node ?? 'NODE');
+/** An InPlacePool has no conductor and no Lease, and holds its own policy. */
+const plainCommands: typeof commands = { ...commands, select: (node) => `run kubectl inplace select ${node}` };
+const plainHelps: typeof helps = new Map([...helps].filter(([code]) => code === 'SET_ASIDE'));
+
+function helpOf({ code, help, action }: Pick<Blocker, 'code' | 'help' | 'action'>, isPlain: boolean): string {
+  if (action === undefined) return (isPlain ? plainHelps : helps).get(code)?.(help) ?? help;
+  const command = (isPlain ? plainCommands : commands)[action.type](action.node ?? 'NODE');
   return action.intro === undefined ? command : `${action.intro} ${command}`;
 }
 
 /** The cause, and what to do about it. */
-const sentenceOf = (blocker: Blocker): string => `${blocker.cause}; ${helpOf(blocker)}`;
+const sentenceOf = (blocker: Blocker, isPlain = false): string => `${blocker.cause}; ${helpOf(blocker, isPlain)}`;
 
 /** The same for several nodes with one cause, so the command names none of them. */
-export const sharedSentenceOf = ({ action, ...blocker }: Blocker): string =>
-  sentenceOf({ ...blocker, ...(action && { action: { ...action, node: 'NODE' } }) });
+export const sharedSentenceOf = ({ action, ...blocker }: Blocker, isPlain = false): string =>
+  sentenceOf({ ...blocker, ...(action && { action: { ...action, node: 'NODE' } }) }, isPlain);
 
 /** The blocker's `detail` for text output, which leaves out help that is the same for every blocker with its code. */
 export const detailOf = (blocker: Blocker): string => shorten(blocker.detail === blocker.cause ? blocker.cause : sentenceOf(blocker));
 
-const withHelp = <Found extends PoolWarning | AgentProblem>(found: Found): Found => ({ ...found, help: helpOf(found) });
+const withHelp = <Found extends PoolWarning | AgentProblem>(found: Found, isPlain: boolean): Found => ({
+  ...found,
+  help: helpOf(found, isPlain),
+});
 
 /** The report of a pool, with commands in its sentences. */
 export const advisedReport = <Report extends { readonly nodes: readonly NodeReport[]; readonly warnings: readonly PoolWarning[] }>(
   report: Report,
+  isPlain = false,
 ): Report => ({
   ...report,
-  warnings: report.warnings.map(withHelp),
+  warnings: report.warnings.map((each) => withHelp(each, isPlain)),
   nodes: report.nodes.map((node) => ({
     ...node,
-    detail: sentenceOf(node.blocker),
-    ...(node.agentProblems && { agentProblems: node.agentProblems.map(withHelp) }),
+    detail: sentenceOf(node.blocker, isPlain),
+    ...(node.agentProblems && { agentProblems: node.agentProblems.map((each) => withHelp(each, isPlain)) }),
   })),
 });
 
 /** The forecast, with commands in its reasons. */
-export const advisedForecast = (rollout: RolloutForecast): RolloutForecast => ({
+export const advisedForecast = (rollout: RolloutForecast, isPlain = false): RolloutForecast => ({
   ...rollout,
-  nodes: rollout.nodes.map((node) => (node.blocker === undefined ? node : { ...node, reason: sentenceOf(node.blocker) })),
+  nodes: rollout.nodes.map((node) => (node.blocker === undefined ? node : { ...node, reason: sentenceOf(node.blocker, isPlain) })),
 });

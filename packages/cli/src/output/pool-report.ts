@@ -6,23 +6,18 @@ import {
   type NodePool,
   type NodePoolReport,
   nodePools,
-  type NodeReport,
   type PoolPolicy,
   type PoolReport,
   viewPool,
 } from '@gardener-inplace/state-machine';
 import { conductorFacts, type LoadedPools } from '../pools/find-pool.js';
 import { advisedReport } from './advice.js';
-import { agentWarnings } from './agent-problems.js';
-import { type Block, table } from './block.js';
-import { shorten } from './sanitize.js';
-import { softTaintLines } from './soft-taints.js';
-import { stagingOfPool } from './staging.js';
-import { poolVersionText, unknown, withConfiguredTarget } from './versions.js';
+import { type PlainFacts, type Report, reportPlainPool } from './plain-pool.js';
+import { unknown, withConfiguredTarget } from './versions.js';
 
 /** A pool with its report, as JSON shows it. Nodes alone show neither a namespace nor who selects them. */
-export type ReportedPool = { readonly namespace: string; readonly pool: string } & (
-  | { readonly orchestration: 'Auto' | 'Manual'; readonly report: PoolReport; readonly conductorLimit?: number }
+export type ReportedPool = { readonly namespace: string; readonly pool: string; readonly inPlacePool?: PlainFacts } & (
+  | { readonly orchestration: 'Auto' | 'Manual'; readonly report: Report; readonly conductorLimit?: number }
   | { readonly orchestration: 'Unknown'; readonly report: NodePoolReport }
 );
 
@@ -32,7 +27,7 @@ export function reportPools(loaded: LoadedPools, policy: PoolPolicy, now: string
   const given = Object.keys(policy).length > 0 ? policy : undefined;
   const fromNodes = (pool: NodePool): NodePoolReport =>
     explainNodePool(pool, { ...conductorFacts(objects, pool.name), policy: given, now });
-  const finished = <Report extends PoolReport | NodePoolReport>(pool: string, report: Report): Report =>
+  const finished = <Kind extends PoolReport | NodePoolReport>(pool: string, report: Kind): Kind =>
     advisedReport(withConfiguredTarget(report, objects.configuredVersions?.get(pool)));
   const fromMachines = ({ namespace, name, snapshot }: NamedPool): ReportedPool => {
     const { isAuto } = viewPool(snapshot);
@@ -56,6 +51,7 @@ export function reportPools(loaded: LoadedPools, policy: PoolPolicy, now: string
       orchestration: 'Unknown',
       report: finished(pool.name, fromNodes(pool)),
     })),
+    ...loaded.plainPools.map((pool) => reportPlainPool(pool, objects, policy, now)),
   ];
 }
 
@@ -95,44 +91,11 @@ const recordedReasons = [
 ];
 
 /** The stored result of each check. */
-export const checkLines = ({ checks = [] }: PoolReport | NodePoolReport): readonly string[] =>
+export const checkLines = ({ checks = [] }: Pick<PoolReport, 'checks'>): readonly string[] =>
   checks.map(({ name, when, isOk, detail, node = 'nodes', since }) => {
     const result = isOk === undefined ? 'no result yet' : isOk ? `passing since ${since}` : `failing since ${since} (${detail})`;
     return `  check ${name} ${when} ${node}: ${result}`;
   });
-
-/** One line per pool, then one line per node. Namespaces are shown if there are several. */
-export function statusBlocks(pools: readonly ReportedPool[], isWide: boolean): readonly Block[] {
-  if (pools.length === 0) return [];
-  const isMixed = spansNamespaces(pools);
-  const space = ({ namespace }: ReportedPool): readonly string[] => (isMixed ? [namespace] : []);
-  const titles = isMixed ? ['NAMESPACE'] : [];
-  const poolTable = table(
-    [...titles, 'NAME', 'STRATEGY', 'NODES', 'UPDATED', 'FAILED', 'UNAVAILABLE', 'LIMIT', 'STATE', 'KUBELET', 'OS'],
-    pools.map((pool) => [...space(pool), ...poolCells(pool)]),
-  );
-  const nodeTable = table(
-    [...titles, 'NAME', 'POOL', ...(isWide ? ['ZONE', 'MACHINE', 'KUBELET', 'OS'] : []), 'PHASE', 'UPDATED', 'REASON', 'DETAIL'],
-    pools.flatMap((pool) => pool.report.nodes.map((node) => [...space(pool), ...nodeCells(pool, node, isWide)])),
-  );
-  const header = pools.flatMap((pool) => [
-    ...headerLines(pool),
-    ...stagingOfPool(pool.report.nodes, `staging in pool ${pool.pool}`),
-    ...agentWarnings(pool.report.nodes, isWide ? Infinity : 5),
-  ]);
-  return [...(header.length === 0 ? [] : [header]), poolTable, nodeTable];
-}
-
-export const spansNamespaces = (pools: readonly ReportedPool[]): boolean => new Set(pools.map(({ namespace }) => namespace)).size > 1;
-
-function headerLines({ pool, orchestration, report }: ReportedPool): readonly string[] {
-  const leader = orchestration === 'Unknown' ? undefined : report.leader;
-  return [
-    ...(leader === undefined || leader === 'nobody' ? [] : [`pool ${pool} is led by ${leader}`]),
-    ...softTaintLines(report.nodes).map((line) => `pool ${pool}: ${line}`),
-    ...report.warnings.slice(0, 3).map(({ detail, help }) => `warning: pool ${pool}: ${detail}; ${help}`),
-  ];
-}
 
 /** The figures that both kinds of report have, under one set of names. */
 export function figuresOf(pool: ReportedPool): { total: number; away: number; limit: number | string; state: string } {
@@ -144,7 +107,8 @@ export function figuresOf(pool: ReportedPool): { total: number; away: number; li
   const { replicas, selected, down, maxUnavailable, surge } = pool.report.budget;
   // Gardener allows no limit in a manual pool.
   const limit = pool.orchestration === 'Manual' ? (pool.conductorLimit ?? '') : maxUnavailable + surge;
-  return { total: replicas, away: selected + down, limit, state };
+  // An InPlacePool also counts the nodes that it has lost, or shares with another pool.
+  return { total: pool.inPlacePool ? pool.report.nodes.length : replicas, away: selected + down, limit, state };
 }
 
 /** The report in one word. */
@@ -156,30 +120,3 @@ function stateOf({ orchestration, report }: ReportedPool): string {
   if (report.nodes.some(({ waitsFor }) => waitsFor === 'SOAKING')) return 'Soaking';
   return orchestration === 'Unknown' && !report.isRolling ? 'Idle' : 'Waiting';
 }
-
-function poolCells(reported: ReportedPool): readonly (string | number)[] {
-  const { pool, orchestration, report } = reported;
-  const { total, away, limit, state } = figuresOf(reported);
-  const versions = [poolVersionText(report, 'kubelet') ?? unknown, poolVersionText(report, 'os') ?? unknown];
-  return [
-    pool,
-    orchestration === 'Unknown' ? unknown : orchestration,
-    total,
-    report.updated,
-    report.failed,
-    away,
-    limit,
-    state,
-    ...versions,
-  ];
-}
-
-const nodeCells = ({ pool }: ReportedPool, report: NodeReport, isWide: boolean): readonly string[] => [
-  report.missingNode ?? report.node,
-  pool,
-  ...(isWide ? [report.zone, report.machine, report.versions?.kubelet ?? unknown, report.versions?.os ?? unknown] : []),
-  report.phase,
-  String(report.isUpdated),
-  report.waitsFor,
-  shorten(report.detail),
-];

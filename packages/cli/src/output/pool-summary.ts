@@ -4,22 +4,27 @@ import { wrap } from '../help/help.js';
 import { agentWarnings } from './agent-problems.js';
 import type { Block } from './block.js';
 import { progressBar } from './live-view.js';
-import { figuresOf, type ReportedPool, spansNamespaces } from './pool-report.js';
+import { targetPhrases } from './plain-pool.js';
+import { figuresOf, type ReportedPool } from './pool-report.js';
 import { shorten } from './sanitize.js';
 import { stagingOfPool } from './staging.js';
+import { spansNamespaces } from './status-tables.js';
 import { grouped } from './summarize.js';
 import { poolVersionText, versionPhrases } from './versions.js';
 
 /** A progress bar and the versions per pool, then nodes grouped by reason, the most urgent first. Its length does not depend on the number of nodes. */
 export function summaryBlocks(pools: readonly ReportedPool[], width: number): readonly Block[] {
   const isMixed = spansNamespaces(pools);
-  const titleOf = ({ namespace, pool }: ReportedPool): string => (isMixed ? `${namespace}/${pool}` : pool);
+  const titleOf = ({ namespace, pool }: ReportedPool): string => (isMixed && namespace ? `${namespace}/${pool}` : pool);
   const titleWidth = Math.max(...pools.map((pool) => titleOf(pool).length));
   const bars = pools.flatMap((pool) => {
     const { total, away, state } = figuresOf(pool);
     const { updated, failed } = pool.report;
     const progress = `${progressBar(updated, total, 16)} ${updated}/${total} updated, ${failed} failed, ${away} unavailable`;
-    const versions = versionPhrases((part) => poolVersionText(pool.report, part)).join('; ');
+    const versions = [
+      ...targetPhrases(pool.inPlacePool),
+      ...versionPhrases((part) => poolVersionText(pool.report, part, 'inPlacePool' in pool)),
+    ].join('; ');
     const below = versions === '' ? [] : wrap(versions, width - 2, /(?<=;) /).map((line) => `  ${line}`);
     return [`${titleOf(pool).padEnd(titleWidth)}  ${state.padEnd(8)} ${progress}`, ...below];
   });

@@ -40,11 +40,21 @@ function withoutName(version: string, earlier: string): string {
   return version.startsWith(name) && /^\d/.test(version.slice(name.length)) ? version.slice(name.length) : version;
 }
 
-/** What to show for a pool. Without a pending update there is no target, so it is what the nodes run. */
-export function poolVersionText({ versions, nodes }: Pick<PoolReport, 'versions' | 'nodes'>, part: Part): string | undefined {
-  const isPending = nodes.some(({ phase }) => phase !== 'Idle');
+/** What to show for a pool. Without a pending update, and in an InPlacePool without a known target, it is what the nodes run. */
+export function poolVersionText(
+  { versions, nodes }: Pick<PoolReport, 'versions' | 'nodes'>,
+  part: Part,
+  isPlain = false,
+): string | undefined {
+  const isPending = !isPlain && nodes.some(({ phase }) => phase !== 'Idle');
   const running = [...new Set(nodes.flatMap((node) => node.versions?.[part] ?? []))].sort();
   return changeText(versions?.[part]) ?? (isPending || running.length === 0 ? undefined : listText(running));
+}
+
+/** The update of an InPlacePool need not change any version, so one without a known target is left out. */
+export function knownChanges({ kubelet, os }: Versions): Versions {
+  const known = (change: Versions[Part]): Versions[Part] => (change.to === undefined ? { from: [] } : change);
+  return { kubelet: known(kubelet), os: known(os) };
 }
 
 /** `kubelet 1.35.4 -> 1.36.2` and the same for the operating system, as far as they are known. */
@@ -55,8 +65,14 @@ export const versionPhrases = (textOf: (part: Part) => string | undefined): read
   });
 
 /** What a node runs, and what it is to run if it needs an update. */
-export function nodeVersionText({ versions, isUpdated, phase }: NodeReport, pool: Versions | undefined, part: Part): string | undefined {
+export function nodeVersionText(
+  { versions, isUpdated, phase }: NodeReport,
+  pool: Versions | undefined,
+  part: Part,
+  isPlain = false,
+): string | undefined {
   const runs = versions?.[part];
+  if (isPlain && pool?.[part].to === undefined) return runs;
   if (runs === undefined || isUpdated || phase === 'Idle' || phase === 'Succeeded') return runs;
   return changeText({ from: [runs], to: pool?.[part].to });
 }

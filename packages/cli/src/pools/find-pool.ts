@@ -1,5 +1,5 @@
-import type { Pod } from '@gardener-inplace/api';
-import { listed } from '@gardener-inplace/api/helpers';
+import type { InPlacePool, Pod } from '@gardener-inplace/api';
+import { listed, nameOf } from '@gardener-inplace/api/helpers';
 import {
   conductorLease,
   type ConductorSnapshot,
@@ -21,6 +21,11 @@ export type ConfiguredVersions = Readonly<Record<'kubelet' | 'os', string | unde
 
 /** Everything that was read from a cluster or from files. */
 export interface ClusterObjects extends PoolObjects {
+  readonly inPlacePools?: readonly InPlacePool[];
+  /** The user may not list InPlacePools, or the cluster does not have the kind. */
+  readonly areInPlacePoolsHidden?: boolean;
+  /** Read only if an InPlacePool names a Kubernetes version. */
+  readonly serverVersion?: string | undefined;
   readonly leases?: readonly NonNullable<ConductorSnapshot['lease']>[];
   /** The user may not read some of the conductors' Leases. */
   readonly areLeasesHidden?: boolean;
@@ -49,27 +54,41 @@ export function conductorFacts(
   return { lease: leases.find(({ metadata }) => metadata?.namespace === namespace && metadata.name === name), shootInfo, replicas };
 }
 
-/** The pools that a user can see. At most one of the two lists has entries. */
+/** An InPlacePool under its name. */
+export interface PlainPool {
+  readonly name: string;
+  readonly pool: InPlacePool;
+}
+
+/** The pools that a user can see. At most one of the first two lists has entries. */
 export interface LoadedPools {
   /** In-place pools, with their machines. */
   readonly pools: readonly NamedPool[];
   /** Pools read from their nodes alone, when no MachineDeployment is visible. */
   readonly nodePools: readonly NodePool[];
+  /** Sorted by name. */
+  readonly plainPools: readonly PlainPool[];
   readonly objects: ClusterObjects;
   /** Which controller runs in each namespace, as far as its Leases show. */
   readonly leaders?: ReadonlyMap<string, Leader | undefined>;
 }
 
-export const poolsIn = (objects: ClusterObjects): LoadedPools =>
-  objects.deployments.length === 0
-    ? { pools: [], nodePools: nodePools(objects), objects }
-    : { pools: poolSnapshots(objects), nodePools: [], objects };
+export function poolsIn(objects: ClusterObjects): LoadedPools {
+  const plainPools = (objects.inPlacePools ?? []).map((pool) => ({ name: nameOf(pool), pool })).sort((a, b) => (a.name < b.name ? -1 : 1));
+  return objects.deployments.length === 0
+    ? { pools: [], nodePools: nodePools(objects), plainPools, objects }
+    : { pools: poolSnapshots(objects), nodePools: [], plainPools, objects };
+}
+
+/** The pools of every kind, in the order of reports and forecasts. */
+export const allPools = ({ pools, nodePools, plainPools }: LoadedPools) => [...pools, ...nodePools, ...plainPools];
 
 /** Keeps only the named pool, if a name is given. */
-export const narrowPools = (loaded: LoadedPools, name: string | undefined): LoadedPools =>
-  loaded.nodePools.length > 0
-    ? { ...loaded, nodePools: onlyPool(loaded.nodePools, name) }
-    : { ...loaded, pools: onlyPool(loaded.pools, name) };
+export function narrowPools(loaded: LoadedPools, name: string | undefined): LoadedPools {
+  const kept = new Set(onlyPool(allPools(loaded), name));
+  const among = <Pool extends NamedPool | NodePool | PlainPool>(pools: readonly Pool[]) => pools.filter((pool) => kept.has(pool));
+  return { ...loaded, pools: among(loaded.pools), nodePools: among(loaded.nodePools), plainPools: among(loaded.plainPools) };
+}
 
 /** The same for one list of pools. */
 export function onlyPool<Pool extends { readonly name: string }>(pools: readonly Pool[], name: string | undefined): readonly Pool[] {

@@ -1,11 +1,12 @@
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { listed } from '@gardener-inplace/api/helpers';
-import { type Leader, type NamedPool, type PoolObjects, poolSnapshots } from '@gardener-inplace/state-machine';
+import { type Leader, type PoolObjects } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
-import { conductorFacts, hasClaims, type LoadedPools, type NeededPods, poolsIn } from './find-pool.js';
+import { type ClusterObjects, conductorFacts, hasClaims, type LoadedPools, type NeededPods, poolsIn } from './find-pool.js';
+import { obeysInPlacePools } from './plain-pools.js';
 
 /** The client is loaded only where a cluster is asked. */
 const cluster = () => import('../cluster/from-cluster.js');
@@ -15,15 +16,25 @@ const cluster = () => import('../cluster/from-cluster.js');
  *
  * @throws Problem, KubeError
  */
-export async function poolsOf(call: Call): Promise<readonly NamedPool[]> {
+export async function poolsOf(call: Call): Promise<LoadedPools> {
   const { filename } = call.flags;
-  const objects = filename && (await readPoolObjects(call, filename));
-  const pools = objects ? poolSnapshots(objects) : await (await cluster()).poolsFromCluster(call);
-  const missing = objects && whatIsMissing(objects);
-  if (missing !== undefined) writeLine(call.stderr, `note: ${missing}`);
-  else if (pools.length === 0) writeLine(call.stderr, noPools);
-  return pools;
+  const loaded = filename ? poolsIn(await readPoolObjects(call, filename)) : await (await cluster()).poolsFromCluster(call);
+  tellMissing(call, loaded, filename && whatIsMissing(loaded.objects));
+  if (loaded.plainPools.length > 0 && loaded.nodePools.length > 0 && call.positionals.length === 0)
+    writeLine(call.stderr, `note: skipping ${listed(loaded.nodePools.map(({ name }) => name))}, whose machines are not visible`);
+  return { ...loaded, nodePools: [] };
 }
+
+function tellMissing({ stderr }: Call, { pools, plainPools }: LoadedPools, missing: string | undefined): void {
+  if (missing !== undefined) writeLine(stderr, `note: ${missing}`);
+  else if (pools.length + plainPools.length === 0) writeLine(stderr, noPools);
+}
+
+/** Whether the objects are those of a cluster with InPlacePools, whose users may never have heard of Gardener. */
+const isPlain = ({ inPlacePools = [], deployments, nodes }: ClusterObjects): boolean =>
+  deployments.length === 0 && (inPlacePools.length > 0 || nodes.some(obeysInPlacePools));
+
+const howToSavePools = 'Save the cluster with `kubectl get inplacepools,nodes,pods,pdb -A -o json`';
 
 /** Like `poolsOf`, but falls back to the nodes alone when no machines are visible. */
 export async function loadPools(call: Call, needed: NeededPods, { withVolumes = false } = {}): Promise<LoadedPools> {
@@ -31,13 +42,11 @@ export async function loadPools(call: Call, needed: NeededPods, { withVolumes = 
   const loaded = await loadObjects(call, needed);
   if (withVolumes) noteMissingVolumes(call, loaded);
   const unlabelled = loaded.objects.nodes.length - loaded.nodePools.reduce((sum, { members }) => sum + members.length, 0);
-  if (filename && loaded.objects.deployments.length === 0 && unlabelled > 0)
+  if (filename && loaded.objects.deployments.length === 0 && unlabelled > 0 && !isPlain(loaded.objects))
     writeLine(call.stderr, `note: skipping ${counted(unlabelled, 'node')} without a name or the label ${marks.pool}`);
   if (loaded.nodePools.length > 0) return loaded;
-  const isEmpty = loaded.objects.nodes.length === 0 && loaded.objects.deployments.length === 0;
-  const missing = filename && (isEmpty ? noNodesOrMachines : whatIsMissing(loaded.objects));
-  if (missing !== undefined) writeLine(call.stderr, `note: ${missing}`);
-  else if (loaded.pools.length === 0) writeLine(call.stderr, noPools);
+  const isEmpty = loaded.objects.nodes.length + loaded.objects.deployments.length + loaded.plainPools.length === 0;
+  tellMissing(call, loaded, filename && (isEmpty ? noNodesOrMachines : whatIsMissing(loaded.objects)));
   return loaded;
 }
 
@@ -64,20 +73,29 @@ const assumptions: Readonly<Record<string, string>> = {
   select: 'it is unknown whether the pool is manual',
 };
 
-/** Says what is missing from the answer when pools were read from their nodes alone. */
-export function tellUnknowns({ stderr, flags, command }: Call, { nodePools, objects }: LoadedPools): void {
-  const { pods, budgets } = objects;
-  if (nodePools.length === 0) return;
+/** Says what is missing from the answer about pools without machines. */
+export function tellUnknowns(call: Call, loaded: LoadedPools): void {
+  const { stderr, flags } = call;
+  const { pools, nodePools, plainPools, objects } = loaded;
+  const { pods, budgets, inPlacePools = [] } = objects;
+  const isHidden = objects.areInPlacePoolsHidden === true || (flags.filename !== undefined && inPlacePools.length === 0);
+  if (isHidden && pools.length + nodePools.length > 0 && objects.nodes.some(obeysInPlacePools))
+    writeLine(stderr, 'note: no InPlacePools are visible, so their nodes are not shown');
+  if (nodePools.length + plainPools.length === 0) return;
+  if (nodePools.length > 0) tellOfMachines(call, loaded);
+  if (pods === undefined || budgets === undefined)
+    writeLine(stderr, `note: you may not list ${pods === undefined ? 'pods' : 'disruption budgets'}, so they were not checked`);
+  else if (flags.filename !== undefined && !hasPlacedPods(objects))
+    writeLine(stderr, 'note: the files contain no pods on these nodes, so none were checked');
+}
+
+function tellOfMachines({ stderr, flags, command }: Call, { nodePools, objects }: LoadedPools): void {
   const isAssumed = nodePools.some(({ name, isRolling }) => isRolling && conductorFacts(objects, name).lease === undefined);
   if (isAssumed && command in assumptions) writeLine(stderr, `note: no machines are visible, so ${assumptions[command]}`);
   else if (command === 'status' && flags.output === 'wide')
     writeLine(stderr, "note: no machines are visible, and nodes do not show a pool's strategy, limit or timeouts");
   if (objects.areLeasesHidden === true)
     writeLine(stderr, "note: you may not read the conductor's Lease, so soaks and nodes that are worse, lost or set aside are not shown");
-  if (pods === undefined || budgets === undefined)
-    writeLine(stderr, `note: you may not list ${pods === undefined ? 'pods' : 'disruption budgets'}, so they were not checked`);
-  else if (flags.filename !== undefined && !hasPlacedPods(objects))
-    writeLine(stderr, 'note: the files contain no pods on these nodes, so none were checked');
 }
 
 const whereNodesAre = "Nodes are in the Shoot's cluster: add `kubectl get nodes,pods,pdb -A -o json` from there with another -f";
@@ -85,7 +103,12 @@ const whereMachinesAre = 'Add `kubectl get machinedeployments,machinesets,machin
 const noNodesOrMachines = `the files contain no Node and no MachineDeployment. ${whereNodesAre}; for a Shoot, use impact or validate`;
 
 /** Gardener keeps machines and nodes in two clusters, so one dump never has both. */
-function whatIsMissing({ deployments, machineSets, machines, nodes }: PoolObjects): string | undefined {
+function whatIsMissing(objects: ClusterObjects): string | undefined {
+  const { deployments, machineSets, machines, nodes, inPlacePools = [] } = objects;
+  if (isPlain(objects)) {
+    const kind = nodes.length === 0 ? 'Node' : inPlacePools.length === 0 ? 'InPlacePool' : undefined;
+    return kind && `the files contain no ${kind}. ${howToSavePools}`;
+  }
   if (deployments.length === 0) return `the files contain no MachineDeployment. ${whereMachinesAre}; for a Shoot, use impact or validate`;
   if (machineSets.length === 0) return `the files contain no MachineSet. ${whereMachinesAre}`;
   if (machines.length === 0) return `the files contain no Machine. ${whereMachinesAre}`;
@@ -102,8 +125,9 @@ export async function nodesAndPods(
 ): Promise<{ readonly nodes: readonly Node[]; readonly pods: readonly Pod[] }> {
   const { filename } = call.flags;
   if (filename === undefined) return (await cluster()).nodesFromCluster(call, wantsPods);
-  const { nodes, pods = [] } = await readPoolObjects(call, filename);
-  if (nodes.length === 0) writeLine(call.stderr, `note: the files contain no Node. ${whereNodesAre}`);
+  const objects = await readPoolObjects(call, filename);
+  const { nodes, pods = [] } = objects;
+  if (nodes.length === 0) writeLine(call.stderr, `note: the files contain no Node. ${isPlain(objects) ? howToSavePools : whereNodesAre}`);
   return { nodes, pods };
 }
 

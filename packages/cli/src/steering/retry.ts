@@ -8,13 +8,13 @@ import { Problem } from '../problem/problem.js';
  *
  * @throws Problem if the node has not failed.
  */
-export function retryPatch({ name, pool, node, phase, marks, machine }: PoolMember, now: string): NodePatch | undefined {
+export function retryPatch({ name, pool, node, phase, marks, machine, plain }: PoolMember, now: string): NodePatch | undefined {
   // Without the machines, only a claim shows that our controller is in charge. It replaces a target that is out of date.
   const target = machine === undefined ? marks.claim?.target : machine.targetHash;
   const isManaged = target === undefined || machine?.leader === 'machine-controller-manager';
   const row = transitionFor(phase, isManaged ? 'drain-requested' : 'retry-requested', 'user');
   if (row === undefined) {
-    const isWaitingForAgent = machine === undefined && (phase === 'Ready' || phase === 'Updating');
+    const isWaitingForAgent = (machine ?? plain) === undefined && (phase === 'Ready' || phase === 'Updating');
     throw new Problem('NOT_FAILED', {
       where: `node/${name} of pool ${pool}`,
       detail: `its update did not fail: it is ${phase}`,
@@ -30,6 +30,6 @@ export function retryPatch({ name, pool, node, phase, marks, machine }: PoolMemb
     now,
     owner: '',
     ...(target !== undefined && { claim: { target, since: now } }),
-    keepsSelection: isManaged || machine?.isAuto !== true || marks.claim === undefined,
+    keepsSelection: isManaged || (machine ?? plain)?.isAuto !== true || marks.claim === undefined,
   });
 }

@@ -7,10 +7,10 @@ import { Problem } from '../problem/problem.js';
  *
  * @throws Problem if the node cannot be selected.
  */
-export function selectionPatch({ name, pool, node, phase, machine }: PoolMember, now: string): NodePatch | undefined {
+export function selectionPatch({ name, pool, node, phase, machine, plain }: PoolMember, now: string): NodePatch | undefined {
   const refusal = (code: string, detail: string, help: string): Problem =>
     new Problem(code, { where: `node/${name} of pool ${pool}`, detail, help });
-  if (machine?.isAuto)
+  if ((machine ?? plain)?.isAuto)
     throw refusal('NOT_MANUAL', 'the pool selects its nodes automatically', 'follow the rollout with kubectl inplace status');
   if (phase === 'Failed')
     throw refusal('FAILED', 'its update failed', `see kubectl inplace explain ${name}, then kubectl inplace retry ${name}`);
@@ -20,7 +20,7 @@ export function selectionPatch({ name, pool, node, phase, machine }: PoolMember,
     throw refusal(
       'NO_CANDIDATE',
       machine ? 'the node is already up to date' : 'the node is not a candidate',
-      'select it when an update is pending',
+      plain ? `see kubectl inplace explain ${name}` : 'select it when an update is pending',
     );
   }
   if (phase !== 'Candidate') return undefined;

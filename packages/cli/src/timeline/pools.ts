@@ -2,9 +2,11 @@ import { decodeNode, type PoolPolicy, rolloutHistory, type Timeline } from '@gar
 import type { Call } from '../command-line/command.js';
 import type { Block } from '../output/block.js';
 import { blocksHtml } from '../output/html.js';
+import { targetPhrases } from '../output/plain-pool.js';
 import { type ReportedPool, reportPools } from '../output/pool-report.js';
-import { conductorFacts, type LoadedPools } from '../pools/find-pool.js';
+import { allPools, conductorFacts, type LoadedPools } from '../pools/find-pool.js';
 import type { SimulatedPool } from '../pools/forecasts.js';
+import { snapshotOf } from '../pools/plain-pools.js';
 import { timelinePage } from './page.js';
 
 /** The page of `status`. An empty policy means that the user gave none. */
@@ -16,18 +18,29 @@ export function historyPage(
   details: readonly Block[],
   context: string | undefined,
 ): string {
-  const { pools, nodePools, objects } = loaded;
-  const timelines = [...pools, ...nodePools].map((pool): Timeline => {
+  const { pools, objects } = loaded;
+  const timelines = allPools(loaded).map((pool, index): Timeline => {
     const namespace = 'namespace' in pool ? pool.namespace : '';
-    const history = rolloutHistory(pool, { ...conductorFacts(objects, pool.name), ...(Object.keys(policy).length > 0 && { policy }), now });
-    const report = reported.find((each) => each.pool === pool.name && each.namespace === namespace)?.report;
+    const source = 'pool' in pool ? snapshotOf(pool, objects, policy) : pool;
+    const history = rolloutHistory(source, {
+      ...conductorFacts(objects, pool.name),
+      ...(Object.keys(policy).length > 0 && { policy }),
+      now,
+    });
+    const report = reported[index]?.report;
     const sentences = new Map(report?.nodes.map(({ node, missingNode = node, detail }) => [missingNode, detail]));
     // The report has the same sentences as the history, with commands.
     const nodes = history.nodes.map((node) => {
       const note = node.note && (sentences.get(node.name) ?? node.note);
       return { ...node, note, failure: node.failure === node.note ? note : node.failure };
     });
-    return { ...history, nodes, versions: report?.versions, pool: titleOf(pool.name, namespace, pools) };
+    return {
+      ...history,
+      nodes,
+      note: withTarget(reported[index], history.note),
+      versions: report?.versions,
+      pool: titleOf(pool.name, namespace, pools),
+    };
   });
   return timelinePage(pageTitle('Rollout so far', loaded, context), timelines, blocksHtml(details));
 }
@@ -41,12 +54,15 @@ export function forecastPage(
 ): string {
   const reported = pools[0] === undefined ? [] : reportPools(loaded, {}, pools[0].rollout.now);
   const messages = new Map(loaded.objects.nodes.map((node) => [node.metadata?.name, decodeNode(node).marks.failureMessage]));
-  const timelines = pools.map(({ pool, namespace, policy, rollout }): Timeline => ({
+  const timelines = pools.map(({ pool, namespace, policy, rollout }, index): Timeline => ({
     ...rollout,
     pool: titleOf(pool, namespace, pools),
-    versions: reported.find((each) => each.pool === pool && each.namespace === namespace)?.report.versions,
+    versions: reported[index]?.report.versions,
     timeZone: policy.timeZone,
-    note: `Assumes ${Number(rollout.minutesPerNode.toFixed(2))} min per node. The share of the drain is an estimate.`,
+    note: withTarget(
+      reported[index],
+      `Assumes ${Number(rollout.minutesPerNode.toFixed(2))} min per node. The share of the drain is an estimate.`,
+    ),
     nodes: rollout.nodes.map(({ outcome, reason, ...node }) => {
       if (outcome !== 'failed') return { ...node, note: outcome === 'done' ? 'up to date' : reason };
       return {
@@ -58,6 +74,9 @@ export function forecastPage(
   }));
   return timelinePage(pageTitle('Expected rollout', loaded, context), timelines, blocksHtml(details));
 }
+
+const withTarget = (pool: ReportedPool | undefined, note = ''): string =>
+  [...targetPhrases(pool?.inPlacePool).map((phrase) => `The pool has the ${phrase}.`), note].join(' ');
 
 /** The kubeconfig's context, if a page is made from a cluster. With two kubeconfigs, the machines' namespace names the cluster. */
 export async function contextName(call: Call): Promise<string | undefined> {
@@ -76,4 +95,4 @@ function pageTitle(title: string, { pools, objects: { shootInfo } }: LoadedPools
 }
 
 const titleOf = (name: string, namespace: string, all: readonly { readonly namespace: string }[]): string =>
-  all.some((other) => other.namespace !== namespace) ? `${namespace}/${name}` : name;
+  namespace && all.some((other) => other.namespace && other.namespace !== namespace) ? `${namespace}/${name}` : name;

@@ -1,0 +1,71 @@
+import { type InPlacePool, marks, resources } from '@gardener-inplace/api';
+import { afterEach, beforeEach, expect, it } from '@jest/globals';
+import type { Landscape } from '../landscape/landscape.js';
+import { poolFixture } from '../landscape/pools.js';
+import { failedNode, plainNode, plainPool, startPlainCluster } from './plain-cluster.js';
+
+const workers = plainPool('workers');
+const hand = plainPool('hand', { orchestrationType: 'Manual' });
+
+let landscape: Landscape;
+const run = (line: string) => landscape.inplace(...line.split(' '));
+const isPaused = (name: string) => (landscape.cluster.store.get(resources.inPlacePools, { name }) as unknown as InPlacePool).spec.paused;
+
+beforeEach(async () => {
+  const shared = plainNode('both', hand, undefined, workers.spec.nodeSelector.matchLabels);
+  const nodes = [
+    plainNode('w1', workers, 'outdated'),
+    failedNode('w2', workers),
+    plainNode('h1', hand, 'outdated'),
+    plainNode('h2', hand),
+    shared,
+  ];
+  landscape = await startPlainCluster([workers, hand, ...nodes]);
+});
+afterEach(() => landscape.stop());
+
+it.each([
+  ['select h1 --yes', 'node/h1 selected', 'h1', ': Selected'],
+  ['select --all --yes', 'node/h1 selected', 'h1', ': Selected'],
+  ['retry w2 --yes', 'node/w2 retried', 'w2', ': Draining'],
+  ['hold w1', 'node/w1 held until it is released', 'w1', 'HELD: '],
+  ['release w1', 'node/w1 unchanged', 'w1', ': Candidate'],
+  ['set-aside w2 --because repair', 'node/w2 set aside as repair', 'w2', 'SET_ASIDE: '],
+  ['set-aside both --because repair --pool hand', 'node/both set aside as repair', 'h1', ': Candidate'],
+  ['pause workers', 'inplacepool/workers paused', 'w1', 'PAUSED: '],
+  ['pause workers --dry-run=server', 'inplacepool/workers paused (server dry run)', 'workers', 'selection: N'],
+])('%s prints "%s"', async (line, result, subject, explained) => {
+  expect(await run(line)).toEqual({ code: 0, stdout: `${result}\n`, stderr: '' });
+  expect((await run(`explain ${subject}`)).stdout).toContain(explained);
+});
+
+it.each([
+  ['select w1 --yes', 'the pool selects its nodes automatically'],
+  ['select h2 --yes', 'see kubectl inplace explain h2'],
+  ['select both --yes', 'the pools hand, workers select the node'],
+  ['retry w1 --yes', 'its update did not fail'],
+  ['set-aside both --because repair', 'name one with --pool'],
+  ['pause nope', 'available pools: hand, workers'],
+  ['roll workers --yes', 'follow the rollout with kubectl inplace status workers --watch'],
+  ['roll hand --yes --follow', 'select nodes with kubectl inplace select'],
+])('%s is refused with "%s"', async (line, text) => {
+  expect(await run(line)).toEqual({ code: 1, stdout: '', stderr: expect.stringContaining(text) });
+  expect(landscape.node('both').metadata?.labels?.[marks.selected]).toBeUndefined();
+});
+
+it('resumes a pool, and takes a decision back', async () => {
+  await run('pause workers');
+  await run('set-aside w2 --because repair');
+  expect((await run('resume workers')).stdout).toBe('inplacepool/workers resumed\n');
+  expect((await run('set-aside w2 --undo')).stdout).toBe('node/w2 counts again\n');
+  expect([isPaused('workers'), (await run('resume workers --exit-code')).code]).toEqual([undefined, 3]);
+});
+
+it("takes a name that pools of both kinds have for Gardener's", async () => {
+  await landscape.stop();
+  landscape = await startPlainCluster([workers], [poolFixture('workers', 'Auto', 1)]);
+  expect((await run('pause workers')).stderr).toContain('name it as inplacepool/workers');
+  expect(isPaused('workers')).toBeUndefined();
+  await run('pause inplacepool/workers');
+  expect(isPaused('workers')).toBe(true);
+});
