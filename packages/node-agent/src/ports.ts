@@ -78,6 +78,8 @@ export interface CommandRequest {
   readonly deadlineMilliseconds: number;
   /** Travels in the child's environment, so that the command is found again after the agent was killed. */
   readonly attempt: string;
+  /** Variables that are added to the agent's environment, or replace some of it. Default: none. */
+  readonly environment?: Readonly<Record<string, string>>;
 }
 
 /** How a program ended, and what it printed. */

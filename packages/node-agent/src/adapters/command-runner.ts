@@ -28,23 +28,30 @@ const outputLimit = 64 * 1024;
  * restarted agent finds the process by the attempt id in its environment.
  */
 export function createCommandRunner({ root = '/', prefix = [], supervise = canSupervise() }: CommandRunnerOptions = {}): CommandRunner {
+  return createRunnerWith(paths, { root, prefix, supervise });
+}
+
+type RunnerFiles = Readonly<Record<'commandOutput' | 'commandTrace' | 'commandSupervisor', string>>;
+
+/** A runner keeps the output and the end of one command, so each kind of command needs files of its own. */
+export function createRunnerWith(files: RunnerFiles, { root, prefix, supervise }: Required<CommandRunnerOptions>): CommandRunner {
   return {
-    run: async ({ command, args, deadlineMilliseconds, attempt }, signal) => {
+    run: async ({ command, args, deadlineMilliseconds, attempt, environment }, signal) => {
       signal.throwIfAborted();
-      const outputFile = await belowRoot(root, paths.commandOutput, 'itself');
+      const outputFile = await belowRoot(root, files.commandOutput, 'itself');
       await makeDirectory(dirname(outputFile));
       await rm(outputFile, { force: true });
       const output = await open(outputFile, 'ax', 0o600);
       try {
-        const traceFile = await belowRoot(root, paths.commandTrace, 'itself');
-        const scriptFile = await belowRoot(root, paths.commandSupervisor, 'itself');
+        const traceFile = await belowRoot(root, files.commandTrace, 'itself');
+        const scriptFile = await belowRoot(root, files.commandSupervisor, 'itself');
         const located = await locate(root, command);
         const runBehind = (supervisor: readonly string[]): Promise<Omit<CommandResult, 'output'>> => {
           const [program = '', ...rest] = [...prefix, ...supervisor, located, ...args];
           const child = spawn(program, rest, {
             detached: true,
             stdio: ['ignore', output.fd, output.fd],
-            env: { ...process.env, INPLACE_ROOT: root, INPLACE_ATTEMPT: attempt },
+            env: { ...process.env, ...environment, INPLACE_ROOT: root, INPLACE_ATTEMPT: attempt },
           });
           return endOf(child, deadlineMilliseconds, signal);
         };
@@ -65,13 +72,13 @@ export function createCommandRunner({ root = '/', prefix = [], supervise = canSu
     isRunning: async (attempt) => (await processesOf(attempt)).length > 0,
     stop,
     traceOf: async (attempt) => {
-      const traceFile = await belowRoot(root, paths.commandTrace, 'itself');
+      const traceFile = await belowRoot(root, files.commandTrace, 'itself');
       if ((await processesOf(attempt)).length === 0) await removeTraceDraft(traceFile);
       const trace = await readTrace(traceFile, attempt);
       if (trace === undefined) return undefined;
       const end = trace.result;
       if (end === undefined) return {};
-      return { result: { ...end, output: await endOfFile(await belowRoot(root, paths.commandOutput, 'itself')).catch(() => '') } };
+      return { result: { ...end, output: await endOfFile(await belowRoot(root, files.commandOutput, 'itself')).catch(() => '') } };
     },
   };
 }

@@ -1,3 +1,5 @@
+import { isRecord } from '@gardener-inplace/api';
+import type { ConfigProblem } from '@gardener-inplace/kube-runtime';
 import type { TokenFile } from '../adapters/secret-tokens.js';
 import type { Timeouts } from '../settings.js';
 
@@ -7,6 +9,8 @@ export interface AgentConfig {
   readonly nodeName: string;
   /** Set if the file names no Node: it is then found by its label `kubernetes.io/hostname`. */
   readonly findByHostName?: boolean;
+  /** Obey InPlacePools instead of an OperatingSystemConfig. The Node is then found by its name, never by a label. Default: false. */
+  readonly inPlacePools?: boolean;
   /** Directory with the node's files. Default `/`. */
   readonly root: string;
   /** The agent's kubeconfig, a path on the node, or the URL of a server that asks for no credentials. */
@@ -57,3 +61,18 @@ export interface AgentConfig {
 }
 
 export const defaultHealth = { heartbeat: true, units: true, supervision: true, interval: 30_000, restartAfter: 60_000 };
+
+const poolModeKeys = [
+  ...['inPlacePools', 'nodeName', 'kubeconfig', 'server', 'commandPrefix', 'logLevel', 'probePort', 'root', 'systemctl', 'bootIdPath'],
+  ...['timeouts', 'timeouts.reboot', 'timeouts.poll'],
+];
+
+/** With `inPlacePools`, the keys that concern an OperatingSystemConfig would be ignored, so they are refused. */
+export function poolModeProblems(file: Readonly<Record<string, unknown>>): readonly ConfigProblem[] {
+  if (file['inPlacePools'] !== true) return [];
+  const keysOf = (section: unknown): string[] =>
+    isRecord(section) ? Object.keys(section).filter((key) => section[key] !== undefined) : [];
+  return [...keysOf(file), ...keysOf(file['timeouts']).map((key) => `timeouts.${key}`)]
+    .filter((path) => !poolModeKeys.includes(path))
+    .map((path) => ({ path, detail: 'has no effect with inPlacePools', help: 'remove it' }));
+}

@@ -38,7 +38,8 @@ export function portsFromConfig(
   signal: AbortSignal,
   problems: ProblemList,
 ): ProgramPorts {
-  const { nodeName, root, bootIdPath, findByHostName = false } = config;
+  const { nodeName, root, bootIdPath } = config;
+  const findByHostName = isFoundByLabel(config);
   const files = createAgentFiles(root);
   const api = createNodeApi(client, { nodeName, findByHostName, clock: systemClock, signal, problems, logger });
   return {
@@ -61,6 +62,9 @@ export function portsFromConfig(
     access: createKubeconfigAccess({ root, nodeName, clock: systemClock }),
   };
 }
+
+/** A kubelet may read its Node only by name. */
+export const isFoundByLabel = ({ findByHostName, inPlacePools }: AgentConfig): boolean => findByHostName === true && inPlacePools !== true;
 
 const namingTheImage = (images: ImageExtractor): ImageExtractor => ({
   ...images,

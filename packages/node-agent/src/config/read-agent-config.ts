@@ -5,7 +5,7 @@ import { type ConfigProblem, type ConfigSchema, configTypes, defineConfig, readC
 import { createHostInfo } from '../adapters/host-info.js';
 import { createRootedFiles } from '../adapters/rooted-files.js';
 import { defaultSettings, defaultTimeouts, longestTimer, type Timeouts } from '../settings.js';
-import type { AgentConfig } from './agent-config.js';
+import { type AgentConfig, poolModeProblems } from './agent-config.js';
 
 /** The result of `readAgentConfig`: the configuration, or what is wrong with it. */
 export type ConfigReading =
@@ -58,6 +58,7 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
   nodeName: configTypes.name("Name of this machine's Node. Default: the Node whose label kubernetes.io/hostname is the host name."),
   kubeconfig: string("Path of the agent's kubeconfig on the node. Set either this or `server`."),
   server: serverUrl('URL of an API server that needs no credentials.'),
+  inPlacePools: boolean('Obey InPlacePools instead of an OperatingSystemConfig. Their commands run as root. Default: false.'),
   secretName: configTypes.name("Secret in kube-system with the pool's OperatingSystemConfig. Used until the Node's label names one."),
   apiServer: string('URL of the API server in kubeconfigs that the agent writes. Default: that of the replaced kubeconfig.'),
   clusterCA: string(`Path of the cluster's CA bundle on the node. Default: ${defaultSettings.clusterCA}.`),
@@ -121,7 +122,7 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
 /** JSON Schema of the node agent's configuration file. */
 export const agentConfigSchema: ConfigSchema = object('Configuration of the node agent.', fields);
 
-const format = defineConfig<AgentConfigFile>(agentConfigSchema, (file) => [...furtherProblems(file)]);
+const format = defineConfig<AgentConfigFile>(agentConfigSchema, (file) => [...furtherProblems(file), ...poolModeProblems(file)]);
 
 function* durationProblems(path: string, section: unknown, names: readonly string[]): Generator<ConfigProblem> {
   for (const name of names) {

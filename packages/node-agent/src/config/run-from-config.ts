@@ -13,6 +13,7 @@ import { defaultTimeouts } from '../settings.js';
 import type { AgentConfig } from './agent-config.js';
 import { writeFirstKubeconfig } from './first-kubeconfig.js';
 import { readGardenerConfig } from './gardener-config.js';
+import { awaitClient, obeyPools } from './pool-mode.js';
 import { openClient, portsFromConfig } from './ports-from-config.js';
 import { settingsOf } from './settings-of.js';
 import { type RunningProgram, startDuties, startReporting } from './start-duties.js';
@@ -20,9 +21,11 @@ import { type RunningProgram, startDuties, startReporting } from './start-duties
 /** Runs the agent until the signal aborts, or until it asks to be restarted. */
 export async function runFromConfig(context: ProgramContext<AgentConfig>): Promise<void> {
   const { log } = context;
-  const config = await bootstrap(context);
+  const isForPools = context.config.inPlacePools === true;
+  const config = isForPools ? context.config : await bootstrap(context);
   if (context.signal.aborted) return;
-  const client = await connect(context);
+  const client = await (isForPools ? awaitClient(context) : connect(context));
+  if (client === undefined) return;
   const { signal, end } = linkedSignal(context.signal);
   const changes = createNotifier();
   const ports = portsFromConfig(config, client, log, signal, createProblemList(systemClock, changes.notify));
@@ -36,11 +39,8 @@ export async function runFromConfig(context: ProgramContext<AgentConfig>): Promi
     if (release === undefined) return;
     log.info({ root: config.root, probes: await context.serveProbes() }, 'node agent started');
     report();
-    duties = startDuties(program, end);
-    await removeImageMounts({ root: config.root, ...(config.ctr && { program: config.ctr }) }).catch((error: unknown) =>
-      log.error({ detail: messageOf(error) }, 'cannot remove the image mounts of an earlier process'),
-    );
-    await runNodeAgent({ ports, ...settingsOf(config), timeouts: config.timeouts, signal });
+    if (!isForPools) duties = startDuties(program, end);
+    await (isForPools ? obeyPools(program, end) : applyConfigs(program));
     log.info({ end: context.signal.aborted ? 'stopped' : 'restart' }, 'node agent ended');
   } finally {
     end();
@@ -48,6 +48,13 @@ export async function runFromConfig(context: ProgramContext<AgentConfig>): Promi
     // A lock that stays on a read-only disk names a dead process, and blocks no one.
     await release?.().catch((error: unknown) => log.error({ detail: messageOf(error) }, 'cannot remove the lock'));
   }
+}
+
+async function applyConfigs({ config, ports, signal }: RunningProgram): Promise<void> {
+  await removeImageMounts({ root: config.root, ...(config.ctr && { program: config.ctr }) }).catch((error: unknown) =>
+    ports.logger.error({ detail: messageOf(error) }, 'cannot remove the image mounts of an earlier process'),
+  );
+  await runNodeAgent({ ports, ...settingsOf(config), timeouts: config.timeouts, signal });
 }
 
 /** Fills in what Gardener's config file says, and gets a new machine its kubeconfig. From then on that kubeconfig names the API server. */

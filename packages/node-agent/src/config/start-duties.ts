@@ -31,7 +31,9 @@ export function startReporting(program: RunningProgram, changes: Notifier): Prom
   const health = { ...defaultHealth, ...config.health };
   return Promise.all([
     publishProblems(ports.problems, changes, program),
-    ...(health.heartbeat ? [repeat('heartbeat', heartbeat(client, program), heartbeatInterval, program)] : []),
+    ...(health.heartbeat && config.inPlacePools !== true
+      ? [repeat('heartbeat', heartbeat(client, program), heartbeatInterval, program)]
+      : []),
   ]);
 }
 

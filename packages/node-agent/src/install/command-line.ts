@@ -12,9 +12,10 @@ import { parseAgentConfig, readAgentConfigFile } from '../config/read-agent-conf
 import { messageOf } from '../problems/problem.js';
 import { childOf } from './child-process.js';
 import { createDisk, type Disk } from './disk.js';
-import { install, uninstall, update } from './installer.js';
-import { layout, unitName } from './layout.js';
+import { install, notInstalled, uninstall, update } from './installer.js';
+import { layout, poolService, unitName } from './layout.js';
 import { leaveNode } from './leave-node.js';
+import { installForPools, otherMode, TryLater, uninstallForPools } from './pool-installer.js';
 import type { Target } from './switch-over.js';
 
 const commands = ['install', 'update', 'uninstall'] as const;
@@ -29,7 +30,9 @@ export const commandsHelp = `Commands:
   licenses                  print the licenses of the bundled software
 
 The first three accept --root DIR, to work on a machine image instead of this machine.
-With --force, uninstall proceeds during an update, or if gardener-node-agent cannot be pulled.`;
+With --force, uninstall proceeds during an update, or if gardener-node-agent cannot be pulled.
+A config with inPlacePools installs ${poolService.name} instead, and replaces nothing.
+While an update of a pool runs, these commands change nothing and exit with 75.`;
 
 const options = {
   config: { type: 'string' },
@@ -54,10 +57,19 @@ export async function runInstaller(command: Command, args: readonly string[], ex
   try {
     // Read once, because the file may be a pipe.
     const given = values.config === undefined ? undefined : { file: values.config, text: await readConfigFile(values.config) };
-    const target = targetOf(root, disk, await (given ? parseAgentConfig(given.text, given.file) : installedConfig(command, disk)));
+    const config = await (given ? parseAgentConfig(given.text, given.file) : installedConfig(command, disk));
+    const target = targetOf(root, disk, config);
     const release = { executable, config: given?.text };
-    return await locked(disk, () =>
-      command === 'uninstall' ? uninstall(target, values.force) : { install, update }[command](target, release),
+    const hasPoolUnit = await disk.has(poolService.unit);
+    if (config?.inPlacePools !== true && hasPoolUnit && command !== 'uninstall') throw otherMode('obeys InPlacePools');
+    if (config?.inPlacePools !== true && !hasPoolUnit)
+      return await locked(disk, StartError, () =>
+        command === 'uninstall' ? uninstall(target, values.force) : { install, update }[command](target, release),
+      );
+    if (command === 'update' && !hasPoolUnit) throw notInstalled(poolService.name);
+    const forPools = { ...target, service: poolService };
+    return await locked(disk, TryLater, () =>
+      command === 'uninstall' ? uninstallForPools(forPools, values.force) : installForPools(forPools, release),
     );
   } catch (error) {
     const { syscall, path = root } = error as NodeJS.ErrnoException;
@@ -98,12 +110,12 @@ function targetOf(root: string, disk: Disk, config: AgentConfig | undefined): Ta
 }
 
 /** The same kind of lock as the agent's, in a directory of its own. */
-async function locked(disk: Disk, work: () => Promise<string>): Promise<string> {
+async function locked(disk: Disk, Refusal: typeof StartError, work: () => Promise<string>): Promise<string> {
   const lock = await acquireAgentLock(await disk.locate(layout.runtime));
   if (!lock.isHeld)
-    throw new StartError('INSTALLER_RUNNING', {
+    throw new Refusal('INSTALLER_RUNNING', {
       where: `process ${lock.pid}`,
-      detail: 'another installer is running',
+      detail: `another installer is running${Refusal === TryLater ? ', or the agent is beginning an update' : ''}`,
       help: 'wait for it to end',
     });
   try {

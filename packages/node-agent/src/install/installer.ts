@@ -30,11 +30,8 @@ export async function install(target: Target, release: Release): Promise<string>
     await stage(target, release);
     await requireOriginalIdle(target);
     await saveOriginal(disk);
-    // An older executable may not know all keys of the installed config, and a newer config may have keys that are new.
-    const isConfigFirst = !(await disk.has(layout.config)) || (await target.check(staged.executable, layout.config)) !== undefined;
-    const order = isConfigFirst ? (['config', 'executable'] as const) : (['executable', 'config'] as const);
     await switchOver(target, async () => {
-      for (const file of order) await disk.hardLink(staged[file], layout[file]);
+      await switchFiles(target);
       await disk.write(layout.unit, unitContent, 0o644);
       await disk.symlink(basename(layout.executable), layout.entry);
     });
@@ -47,11 +44,13 @@ export async function install(target: Target, release: Release): Promise<string>
 
 /** Like `install`, but never takes a node over, so it is safe to run on a whole fleet. */
 export async function update(target: Target, release: Release): Promise<string> {
-  if (!(await isInCharge(target.disk)))
-    throw new StartError('NOT_INSTALLED', { where: unitName, detail: 'the agent is not installed', help: 'run install instead' });
+  if (!(await isInCharge(target.disk))) throw notInstalled(unitName);
   await install(target, release);
   return `Updated ${layout.executable}. ${stateOfUnit(target)}`;
 }
+
+export const notInstalled = (unit: string): StartError =>
+  new StartError('NOT_INSTALLED', { where: unit, detail: 'the agent is not installed', help: 'run install instead' });
 
 /** Hands the node back to gardener-node-agent if it has one. Credentials and everything that a config put on the node stay. */
 export async function uninstall(target: Target, force: boolean): Promise<string> {
@@ -83,7 +82,14 @@ export async function uninstall(target: Target, force: boolean): Promise<string>
   return warning === undefined ? result : `${result}\n${warning}`;
 }
 
-async function stage({ disk, check }: Target, release: Release): Promise<void> {
+/** An older executable may not know all keys of the installed config, and a newer config may have keys that are new. */
+export async function switchFiles({ disk, check }: Target): Promise<void> {
+  const isConfigFirst = !(await disk.has(layout.config)) || (await check(staged.executable, layout.config)) !== undefined;
+  const order = isConfigFirst ? (['config', 'executable'] as const) : (['executable', 'config'] as const);
+  for (const file of order) await disk.hardLink(staged[file], layout[file]);
+}
+
+export async function stage({ disk, check }: Target, release: Release): Promise<void> {
   const config = release.config ?? (await disk.text(layout.config));
   if (config === undefined && (await originalConfigs(disk)).length === 0)
     throw new StartError('CONFIG_MISSING', {
@@ -107,9 +113,10 @@ async function forgetOriginal(disk: Disk): Promise<void> {
   await disk.remove(layout.savedOriginal);
 }
 
-const isInCharge = async (disk: Disk): Promise<boolean> => (await isEntryOurs(disk)) || isOurUnit(await disk.text(layout.unit));
+export const isInCharge = async (disk: Disk): Promise<boolean> => (await isEntryOurs(disk)) || isOurUnit(await disk.text(layout.unit));
 
-const stateOfUnit = ({ services }: Target): string => `${unitName} ${services === undefined ? 'starts at the next boot' : 'is running'}.`;
+export const stateOfUnit = ({ services, service }: Target): string =>
+  `${service?.name ?? unitName} ${services === undefined ? 'starts at the next boot' : 'is running'}.`;
 
 /** gardener-node-agent runs the OS update command as its child, and leaves no sign of that on disk. */
 async function requireOriginalIdle({ disk, services, childOf }: Target): Promise<void> {

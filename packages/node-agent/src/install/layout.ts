@@ -22,9 +22,37 @@ export const layout = {
   savedOriginal: '/opt/bin/gardener-node-agent.original',
   /** Describes the saved original. Written first by `install` and removed once `uninstall` has switched. */
   record: `${state}/installation.json`,
+  /** Exists while the files of an agent for pools may be newer than its process. */
+  switching: `${state}/switching`,
   /** Holds the lock of the installer. */
   runtime: '/run/gardener-inplace-installer',
 } as const;
+
+/** A unit that runs the agent. */
+export interface Service {
+  readonly name: string;
+  readonly unit: string;
+  readonly enabled: string;
+  /** What an installation changes, in the order of a rollback: first what starts the executable, then the executable. */
+  readonly switched: readonly string[];
+}
+
+export const gardenerService: Service = {
+  name: unitName,
+  unit: layout.unit,
+  enabled: layout.enabled,
+  switched: [layout.entry, layout.unit, layout.config, layout.executable],
+};
+
+const poolUnitName = 'gardener-inplace-node-agent.service';
+
+/** An agent that obeys InPlacePools has a unit of its own, and leaves gardener-node-agent alone. */
+export const poolService: Service = {
+  name: poolUnitName,
+  unit: `${paths.units}/${poolUnitName}`,
+  enabled: `${paths.units}/multi-user.target.wants/${poolUnitName}`,
+  switched: [`${paths.units}/${poolUnitName}`, layout.config, layout.executable],
+};
 
 export const unitContent = `[Unit]
 Description=gardener-inplace node agent

@@ -3,10 +3,10 @@ import { createNodeApi } from '../adapters/kube-node-api.js';
 import { program } from '../adapters/kubeconfig-access.js';
 import { systemClock } from '../adapters/system-clock.js';
 import type { AgentConfig } from '../config/agent-config.js';
-import { openClient } from '../config/ports-from-config.js';
+import { isFoundByLabel, openClient } from '../config/ports-from-config.js';
 import { messageOf } from '../problems/problem.js';
 
-const notes = [marks.agentProblems, marks.heldBack, marks.staging, marks.stagingRequest];
+const notes = [marks.agentProblems, marks.heldBack, marks.staging, marks.stagingRequest, marks.hostReport];
 
 /**
  * Removes the annotations that only this agent keeps current. The way back must not depend on the API server, so a failure resolves to a
@@ -22,13 +22,14 @@ export const leaveNode = (config: AgentConfig | undefined): Promise<string | und
 
 async function removeAnnotations(config: AgentConfig | undefined): Promise<void> {
   if (config === undefined) throw new Error('its config cannot be read');
-  const { nodeName, findByHostName = false } = config;
+  const [nodeName, findByHostName] = [config.nodeName, isFoundByLabel(config)];
   const client = await openClient(config, { userAgent: program, fieldManager: program });
   try {
     const api = createNodeApi(client, { nodeName, findByHostName, clock: systemClock, signal: AbortSignal.timeout(15_000) });
     const { labels, annotations } = (await api.getNode())?.metadata ?? {};
     // A failed attempt tells the controller that the node may be half updated.
-    const keys = labels?.[marks.updateResult] === 'failed' ? notes : [...notes, marks.attempt];
+    const hasFailed = labels?.[marks.updateResult] === 'failed' || labels?.[marks.updateFailed] !== undefined;
+    const keys = hasFailed ? notes : [...notes, marks.attempt];
     if (keys.some((key) => annotations?.[key] !== undefined))
       await api.patchNode({ metadata: { annotations: Object.fromEntries(keys.map((key) => [key, null])) } });
   } finally {

@@ -3,11 +3,13 @@ import { isBusy } from '../decide/unit-job.js';
 import type { ImageExtractor, ServiceManager, UnitState } from '../ports.js';
 import { messageOf, UnitBusy } from '../problems/problem.js';
 import { beside, type Disk } from './disk.js';
-import { layout, unitName } from './layout.js';
+import { gardenerService, type Service } from './layout.js';
 
 /** The machine that the installer works on. */
 export interface Target {
   readonly disk: Disk;
+  /** Default: the unit of gardener-node-agent. */
+  readonly service?: Service;
   /** Absent if the machine is not running, such as an image that is being built. */
   readonly services: ServiceManager | undefined;
   readonly images: (ImageExtractor & { readonly removeMounts: () => Promise<void> }) | undefined;
@@ -20,9 +22,6 @@ export interface Target {
   readonly sleep: (milliseconds: number) => Promise<void>;
 }
 
-/** In the order of a rollback: first what starts the executable, then the executable. */
-const switched = [layout.entry, layout.unit, layout.config, layout.executable];
-
 const probationMilliseconds = 5000;
 
 /**
@@ -30,8 +29,8 @@ const probationMilliseconds = 5000;
  * an interrupted installer leaves an agent running.
  */
 export async function switchOver(target: Target, change: () => Promise<void>): Promise<void> {
-  const { disk } = target;
-  for (const path of switched) await mirror(disk, path, beside(path, 'previous'));
+  const { disk, service = gardenerService } = target;
+  for (const path of service.switched) await mirror(disk, path, beside(path, 'previous'));
   try {
     await change();
     await start(target);
@@ -41,23 +40,23 @@ export async function switchOver(target: Target, change: () => Promise<void>): P
       () => 'the previous state was restored',
       (failure: unknown) => `restoring the previous state failed too (${messageOf(failure)})`,
     );
-    const help = `see journalctl -u ${unitName}, then run the command again`;
-    throw new StartError('SWITCH_FAILED', { where: unitName, detail: `${messageOf(error)}; ${outcome}`, help });
+    const help = `see journalctl -u ${service.name}, then run the command again`;
+    throw new StartError('SWITCH_FAILED', { where: service.name, detail: `${messageOf(error)}; ${outcome}`, help });
   } finally {
-    await removeTemporaries(disk);
+    await removeTemporaries(disk, service);
   }
 }
 
-export async function removeTemporaries(disk: Disk): Promise<void> {
-  for (const path of switched)
+export async function removeTemporaries(disk: Disk, service = gardenerService): Promise<void> {
+  for (const path of service.switched)
     for (const purpose of ['staged', 'previous', 'inplace-new'] as const) await disk.remove(beside(path, purpose));
 }
 
 export async function removeUnit(target: Target): Promise<void> {
-  const { disk, services } = target;
-  if (await disk.has(layout.unit)) await command('stop', target);
-  await disk.remove(layout.enabled);
-  await disk.remove(layout.unit);
+  const { disk, services, service = gardenerService } = target;
+  if (await disk.has(service.unit)) await command('stop', target);
+  await disk.remove(service.enabled);
+  await disk.remove(service.unit);
   await services?.daemonReload();
 }
 
@@ -66,48 +65,48 @@ export const mirror = async (disk: Disk, from: string, to: string): Promise<void
   (await disk.has(from)) ? disk.hardLink(from, to) : disk.remove(to);
 
 async function rollBack(target: Target): Promise<void> {
-  const { disk } = target;
-  const hadUnit = await disk.has(beside(layout.unit, 'previous'));
+  const { disk, service = gardenerService } = target;
+  const hadUnit = await disk.has(beside(service.unit, 'previous'));
   try {
     if (!hadUnit) await removeUnit(target);
   } finally {
-    for (const path of switched) await mirror(disk, beside(path, 'previous'), path);
+    for (const path of service.switched) await mirror(disk, beside(path, 'previous'), path);
   }
   if (hadUnit) await start(target);
 }
 
 async function start(target: Target): Promise<void> {
-  const { disk, services } = target;
-  if (services === undefined) return disk.symlink(layout.unit, layout.enabled);
+  const { disk, services, service = gardenerService } = target;
+  if (services === undefined) return disk.symlink(service.unit, service.enabled);
   await services.daemonReload();
-  await services.enable(unitName);
+  await services.enable(service.name);
   await command('restart', target);
 }
 
 /** Follows a slow job to its end. Whether a restarted agent stays up is checked afterwards. */
-async function command(verb: 'stop' | 'restart', { services, sleep }: Target): Promise<void> {
+async function command(verb: 'stop' | 'restart', { services, sleep, service = gardenerService }: Target): Promise<void> {
   try {
-    await services?.[verb](unitName);
+    await services?.[verb](service.name);
   } catch (error) {
     if (!(error instanceof UnitBusy)) throw error;
     let state: UnitState | undefined = error.state;
     while (state !== undefined && isBusy(state)) {
       await sleep(1000);
-      [state] = (await services?.states?.([unitName])) ?? [];
+      [state] = (await services?.states?.([service.name])) ?? [];
     }
     const isDown = state?.activeState === 'inactive' || state?.activeState === 'failed';
     if (state === undefined || isDown !== (verb === 'stop'))
-      throw new Error(`the ${verb} of ${unitName} did not succeed`, { cause: error });
+      throw new Error(`the ${verb} of ${service.name} did not succeed`, { cause: error });
   }
 }
 
 /** Both agents exit on purpose after applying a change to their own files, so one process that ends is not yet a failure. */
-async function requireStable({ services, sleep }: Target): Promise<void> {
-  let before = await services?.process?.(unitName);
+async function requireStable({ services, sleep, service = gardenerService }: Target): Promise<void> {
+  let before = await services?.process?.(service.name);
   if (before === undefined) return;
   for (let look = 1; look <= 5; look += 1) {
     await sleep(probationMilliseconds);
-    const now = await services?.process?.(unitName);
+    const now = await services?.process?.(service.name);
     if (now !== undefined && now.mainPID !== 0 && now.mainPID === before?.mainPID) return;
     before = now;
   }

@@ -48,7 +48,7 @@ function parse(json: string): unknown {
 type Fields = Readonly<Record<string, ConfigSchema>>;
 
 /** Unknown fields are allowed, because a later release may add some to format 1. */
-const object = (required: Fields, optional: Fields = {}): ConfigSchema => ({
+export const object = (required: Fields, optional: Fields = {}): ConfigSchema => ({
   type: 'object',
   properties: { ...required, ...optional },
   required: Object.keys(required),

@@ -18,6 +18,8 @@ type ProblemCode =
   | 'CERTIFICATE_EXPIRED'
   | 'CONTAINERD_CONFIG_INVALID'
   | 'MIRROR_UNREACHABLE'
+  | 'SEVERAL_POOLS'
+  | 'POOL_UNREADABLE'
   | 'AGENT_ERROR';
 
 /** Something that is wrong on the node. Everyone who can read the Node sees it, so it never holds the content of a file or Secret. */

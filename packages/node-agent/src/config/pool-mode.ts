@@ -1,0 +1,74 @@
+import { dirname } from 'node:path';
+import { type ClosableKubeClient, isKubeError, type ProgramContext } from '@gardener-inplace/kube-runtime';
+import { acquireAgentLock } from '../adapters/agent-lock.js';
+import { belowRoot } from '../adapters/below-root.js';
+import { createRunnerWith } from '../adapters/command-runner.js';
+import { checkDisk } from '../adapters/disk-check.js';
+import { execute } from '../adapters/execute.js';
+import { createPoolList } from '../adapters/pool-list.js';
+import { systemClock } from '../adapters/system-clock.js';
+import { repeat } from '../duties/duty.js';
+import { layout } from '../install/layout.js';
+import { readText } from '../journal/files.js';
+import { paths } from '../paths.js';
+import type { PoolPorts } from '../pools/observe.js';
+import { runPoolAgent } from '../pools/pool-agent.js';
+import { defaultTimeouts } from '../settings.js';
+import { type AgentConfig, defaultHealth } from './agent-config.js';
+import { openClient } from './ports-from-config.js';
+import type { RunningProgram } from './start-duties.js';
+
+/** The kubelet writes its kubeconfig only when the node joins. Resolves to `undefined` after the signal. */
+export async function awaitClient(context: ProgramContext<AgentConfig>): Promise<ClosableKubeClient | undefined> {
+  const { config, clientOptions, log, signal, defer } = context;
+  let logged: string | undefined;
+  while (!signal.aborted) {
+    try {
+      const client = await openClient(config, clientOptions);
+      defer('client', () => client.close());
+      return client;
+    } catch (error) {
+      if (!isKubeError(error) || config.server !== undefined) throw error;
+      if (error.message !== logged) log.info({ path: config.kubeconfig, detail: error.message }, 'waiting for the kubeconfig');
+      logged = error.message;
+      await systemClock.sleep(2 * (config.timeouts.poll ?? defaultTimeouts.poll), signal).catch(() => undefined);
+    }
+  }
+  return undefined;
+}
+
+/** Obeys InPlacePools until the signal aborts. Calls `restart` if the host's name or kubeconfig changes. */
+export async function obeyPools(program: RunningProgram, restart: () => void): Promise<void> {
+  const { config, ports, signal } = program;
+  const { root, nodeName, kubeconfig, findByHostName } = config;
+  const timeouts = { ...defaultTimeouts, ...config.timeouts };
+  // The client follows certificate files by itself, but not a new server or an embedded certificate.
+  const access = async () => kubeconfig && readText(ports.files, kubeconfig);
+  const first = await access();
+  const identity = async (): Promise<void> => {
+    const isRenamed = findByHostName === true && (await ports.host.hostname()).toLowerCase() !== nodeName;
+    if (isRenamed || ((await access()) ?? first) !== first) restart();
+  };
+  await Promise.all([
+    repeat('disk', () => checkDisk(root, dirname(paths.journal)), defaultHealth.interval, program),
+    repeat('identity', identity, defaultHealth.interval, program),
+    runPoolAgent({ ports: poolPorts(program), nodeName, timeouts, signal }),
+  ]);
+}
+
+function poolPorts({ config: { root, systemctl = ['systemctl'], commandPrefix = [] }, client, ports, signal }: RunningProgram): PoolPorts {
+  const state = dirname(paths.journal);
+  const files = { ...paths, commandOutput: `${state}/up-to-date.log`, commandTrace: `${state}/start-of-up-to-date.log` };
+  return {
+    ...ports,
+    questions: createRunnerWith(files, { root, prefix: commandPrefix, supervise: false }),
+    listPools: createPoolList(client, signal),
+    reboot: async () => void (await execute(systemctl, ['reboot'], { deadlineMilliseconds: 60_000, environment: { INPLACE_ROOT: root } })),
+    unlessInstalling: async (work) => {
+      const lock = await acquireAgentLock(await belowRoot(root, layout.runtime, 'itself'));
+      // The journal has announced the work, so it goes ahead even if the lock cannot be removed.
+      if (lock.isHeld) await work().finally(() => lock.release().catch(() => undefined));
+      return lock.isHeld;
+    },
+  };
+}

@@ -1,0 +1,59 @@
+import type { Node } from '@gardener-inplace/api';
+import type { HostReport } from '@gardener-inplace/state-machine';
+import type { CommandResult } from '../ports.js';
+import type { Timeouts } from '../settings.js';
+import type { Moment, PoolJournal } from './journal.js';
+import type { Work } from './work.js';
+
+/** What `decidePoolAction` decides from. Its moment is the present. */
+export interface PoolFacts extends Moment {
+  readonly journal: PoolJournal;
+  /** Milliseconds since the epoch. */
+  readonly now: number;
+  readonly timeouts: Pick<Timeouts, 'poll' | 'reboot'>;
+  /** Read only if `needsNode`. */
+  readonly node?: Node | undefined;
+  /** Of the one pool that selects the node. Read only between runs. */
+  readonly work?: Work | undefined;
+  /** The node is claimed for that work. */
+  readonly isClaimed?: boolean;
+  /** Node and pools come from consistent reads that were made for this decision. */
+  readonly isConfirmed?: boolean;
+  /** The last answer of `upToDate`, unless a run has begun or `apply` was started since. `since` is monotonic. */
+  readonly answer?: { readonly report: HostReport; readonly since: number } | undefined;
+  /** What became of the journal's command. `lost`: it is gone without a result. */
+  readonly command?: CommandResult | 'running' | 'lost' | undefined;
+  /** Whether /run/reboot-required exists. */
+  readonly isRebootRequired?: boolean;
+  /** This process's last request to reboot, and why it failed. */
+  readonly rebootRequest?: { readonly since: number; readonly error?: string } | undefined;
+}
+
+/** The next action of an agent that obeys InPlacePools. */
+export type PoolAction =
+  /** Writes the journal, and then starts its command if that is new. */
+  | { readonly do: 'save'; readonly journal: PoolJournal }
+  /** The same for the start of work, which an installer must not interrupt. */
+  | { readonly do: 'begin'; readonly journal: PoolJournal }
+  | { readonly do: 'patch'; readonly body: object }
+  | { readonly do: 'ask'; readonly work: Work }
+  /** Reads Node and pools consistently. */
+  | { readonly do: 'confirm' }
+  /** Ends the journal's command, which is overdue. */
+  | { readonly do: 'stop' }
+  | { readonly do: 'reboot' }
+  | { readonly do: 'wait'; readonly milliseconds: number };
+
+export const save = (journal: PoolJournal): PoolAction => ({ do: 'save', journal });
+
+export const wait = (milliseconds: number): PoolAction => ({ do: 'wait', milliseconds });
+
+/** Between its first and its last step a run works without the API server. */
+export const needsNode = ({ run, command }: PoolJournal): boolean =>
+  command === undefined && (run === undefined || run.step === 'record' || run.step === 'report');
+
+/** The journal with a command that is about to start. */
+export function withCommand({ journal, bootID, since, now }: PoolFacts, name: 'prepare' | 'apply', work: Work): PoolJournal {
+  const id = [name, work.environment['NODE_NAME'], bootID, now, since].join('/');
+  return { ...journal, command: { id, name, work, bootID, since } };
+}

@@ -1,0 +1,119 @@
+import { type ConfigSchema, defineConfig } from '@gardener-inplace/kube-runtime';
+import type { HostReport } from '@gardener-inplace/state-machine';
+import { object, parseJournal, writeJournal } from '../journal/journal-file.js';
+import { emptyJournal, type Journal, type Order } from '../journal/journal.js';
+import { paths } from '../paths.js';
+import type { Ports } from '../ports.js';
+import type { Work } from './work.js';
+
+/** The field `pool` of the agent's journal. Each entry is written before the action that it announces. */
+export interface PoolJournal {
+  readonly run?: PoolRun | undefined;
+  /** The `prepare` or `apply` that has been started, until its end is recorded. */
+  readonly command?: Command | undefined;
+  readonly staged?: Staged | undefined;
+  readonly success?: Success | undefined;
+}
+
+/** A point in time that a correction of the clock does not move. `since` is monotonic, so it counts only within that boot. */
+export interface Moment {
+  readonly bootID: string;
+  readonly since: number;
+}
+
+/** `resume` follows a boot that interrupted `apply`. */
+const steps = ['record', 'ask', 'prepare', 'apply', 'resume', 'reboot', 'verify', 'report'] as const;
+
+/** One update of the drained node. Its moment is the start of the step. */
+export interface PoolRun extends Moment {
+  readonly work: Work;
+  readonly order: Order;
+  readonly step: (typeof steps)[number];
+  /** How often each command has been started. */
+  readonly starts: { readonly prepare: number; readonly apply: number };
+  /** The answer that ended the run. */
+  readonly report?: HostReport | undefined;
+  readonly failure?: string | undefined;
+}
+
+export interface Command extends Moment {
+  /** What the command runner knows it by. */
+  readonly id: string;
+  readonly name: 'prepare' | 'apply';
+  readonly work: Work;
+}
+
+/** How `prepare` has ended for a revision. */
+export interface Staged {
+  readonly revision: string;
+  /** In a row; 0 after a success. */
+  readonly failures: number;
+  readonly detail?: string | undefined;
+  /** Milliseconds since the epoch. */
+  readonly at: number;
+}
+
+/** The last successful run, to recognise a host that never stays up to date. */
+export interface Success {
+  readonly revision: string;
+  /** Milliseconds since the epoch. Absent once the host has asked again. */
+  readonly at?: number | undefined;
+  /** After how many successes in a row the host asked again soon. */
+  readonly relapses: number;
+}
+
+const [string, number] = [{ type: 'string' }, { type: 'number' }];
+const strings: ConfigSchema = { type: 'array', items: string };
+const moment = { bootID: string, since: number };
+const work = object(
+  { revision: string, environment: object({}), upToDate: strings, reboot: string, interval: number, timeout: number },
+  { prepare: strings, apply: strings },
+);
+const order = object({ claim: string, vocabulary: string, attempt: object({ bootID: string, started: string }) });
+const starts = object({ prepare: number, apply: number });
+const report = object({ revision: string, state: string, at: string });
+
+const format = defineConfig<PoolJournal>(
+  object(
+    {},
+    {
+      run: object({ ...moment, work, order, step: { enum: steps }, starts }, { report, failure: string }),
+      command: object({ ...moment, id: string, name: { enum: ['prepare', 'apply'] }, work }),
+      staged: object({ revision: string, failures: number, at: number }, { detail: string }),
+      success: object({ revision: string, relapses: number }, { at: number }),
+    },
+  ),
+);
+
+type WholeJournal = Journal & { readonly pool?: PoolJournal };
+
+/** Undefined if the file is damaged. Throws for the journal of a newer release. */
+export function parsePoolJournal(bytes: Uint8Array | undefined): WholeJournal | undefined {
+  const journal: WholeJournal | undefined = bytes === undefined ? emptyJournal : parseJournal(bytes);
+  return format.problems(journal?.pool ?? {}).length === 0 ? journal : undefined;
+}
+
+export interface OpenJournal {
+  readonly current: () => PoolJournal;
+  readonly save: (journal: PoolJournal) => Promise<void>;
+}
+
+/** A damaged journal is set aside. If it had a run, the Node still shows the attempt, which then fails. */
+export async function openPoolJournal({ files, logger }: Pick<Ports, 'files' | 'logger'>): Promise<OpenJournal> {
+  const bytes = await files.read(paths.journal);
+  const found = parsePoolJournal(bytes);
+  if (found === undefined) {
+    await files.write(paths.damagedJournal, bytes ?? '', 0o600);
+    await writeJournal(files, emptyJournal);
+    logger.error({ copy: paths.damagedJournal }, 'replaced a damaged journal');
+  }
+  let whole: WholeJournal = found ?? emptyJournal;
+  return {
+    current: () => whole.pool ?? {},
+    save: async (pool) => {
+      const next = { ...whole, pool };
+      await writeJournal(files, next);
+      whole = next;
+    },
+  };
+}

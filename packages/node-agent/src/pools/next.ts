@@ -1,0 +1,89 @@
+import { marks, type Node } from '@gardener-inplace/api';
+import { type HostReport, readiness, readMarks, stagingOf, type StagingReport } from '@gardener-inplace/state-machine';
+import { stagingBackoff } from '../decide/staging.js';
+import { type PoolAction, type PoolFacts, save, wait, withCommand } from './facts.js';
+import type { PoolJournal, PoolRun } from './journal.js';
+import { changedNotes, notesPatch } from './node-marks.js';
+import { continueRun, followCommand } from './run.js';
+import { hour, minute, type Work } from './work.js';
+
+/** Decides the next action of an agent that obeys InPlacePools. The result depends only on the given facts. */
+export function decidePoolAction(facts: PoolFacts): PoolAction {
+  const { journal, node, work, answer, since } = facts;
+  if (journal.command !== undefined) return followCommand(facts, journal.command);
+  if (journal.run !== undefined) return continueRun(facts, journal.run);
+  if (node === undefined) return wait(Infinity);
+  if (work === undefined) return show(node, undefined, undefined) ?? wait(Infinity);
+  const run = orderedRun(facts, node, work);
+  if (run !== undefined) return begin(facts, { ...journal, run });
+  if (answer?.report.revision !== work.revision) return { do: 'ask', work };
+  const { report } = answer;
+  const untilAsking = answer.since + (report.state === 'error' ? Math.min(work.interval, minute) : work.interval) - since;
+  if (untilAsking <= 0) return { do: 'ask', work };
+  const noted = afterAnswer(facts, work, report);
+  if (noted !== undefined) return save(noted);
+  const { staging, dueIn = Infinity } = stagingFor(facts, node, work, report);
+  return (
+    show(node, report, staging) ?? (dueIn <= 0 ? begin(facts, withCommand(facts, 'prepare', work)) : wait(Math.min(untilAsking, dueIn)))
+  );
+}
+
+/** A cached pool may have been changed or deleted since. */
+const begin = ({ isConfirmed }: PoolFacts, journal: PoolJournal): PoolAction =>
+  isConfirmed === true ? { do: 'begin', journal } : { do: 'confirm' };
+
+function show(node: Node, report: HostReport | undefined, staging: StagingReport | undefined): PoolAction | undefined {
+  const body = notesPatch(node, changedNotes(node, report, staging));
+  return body && { do: 'patch', body };
+}
+
+/** The run that the Node's marks ask for, if any. */
+function orderedRun({ journal, isClaimed, bootID, since, now }: PoolFacts, node: Node, work: Work): PoolRun | undefined {
+  const { ready, result, claim, vocabulary, target, attempt: found } = readiness(node);
+  if (isClaimed !== true || !ready || result !== undefined || claim === undefined || target === undefined) return undefined;
+  // An attempt never predates its claim, even if this clock is behind. Otherwise its end would not use up the ready mark.
+  const claimed = Date.parse(readMarks(node).claim?.since ?? '') || 0;
+  const isLost = found?.target === target && found.ended === undefined && Date.parse(found.started) >= claimed;
+  const attempt = isLost ? found : { target, bootID, started: new Date(Math.max(now, claimed)).toISOString() };
+  const run = { work, order: { claim, vocabulary, attempt }, bootID, since, starts: { prepare: 0, apply: 0 } };
+  if (isLost) return { ...run, step: 'report', failure: lostRun };
+  const isLooping = journal.success?.revision === work.revision && journal.success.relapses > 1;
+  return { ...run, step: 'record', failure: isLooping ? looping : undefined };
+}
+
+const lostRun = 'JOURNAL_LOST: an update has begun on this node, but the journal does not show how far it came; check the host, then retry';
+const looping =
+  'UPDATE_DOES_NOT_LAST: the host asked for the update again soon after each of two successful runs, so it was not run a third time; ' +
+  'find out why upToDate exits with 1 again, then retry';
+
+/** What an answer changes in the journal; undefined if nothing. */
+function afterAnswer({ journal, now }: PoolFacts, { revision, interval }: Work, { state }: HostReport): PoolJournal | undefined {
+  const { staged, success } = journal;
+  // The next round may need other downloads.
+  if (staged !== undefined && (state === 'up-to-date' || staged.revision !== revision)) return { ...journal, staged: undefined };
+  if (state !== 'outdated' || success?.at === undefined) return undefined;
+  const isSoon = success.revision === revision && now - success.at <= Math.max(hour, 2 * interval);
+  return { ...journal, success: isSoon ? { revision, relapses: success.relapses + 1 } : undefined };
+}
+
+/** What the Node shows of `prepare`, and in how many milliseconds it is to run. It may harm a node, so it waits for the rollout's request. */
+function stagingFor(
+  { journal: { staged }, now }: PoolFacts,
+  node: Node,
+  { prepare, revision: checksum }: Work,
+  { state }: HostReport,
+): { readonly staging?: StagingReport; readonly dueIn?: number } {
+  if (prepare === undefined || state === 'up-to-date') return {};
+  if (staged?.failures === 0) return { staging: { state: 'staged', checksum, os: 'begun' } };
+  if (node.metadata?.annotations?.[marks.stagingMode] === 'never')
+    return { staging: { state: 'skipped', checksum, detail: `${marks.stagingMode} is never` } };
+  if (staged !== undefined) {
+    // The failure stays on the Node during a retry, so that the node is not drained meanwhile.
+    const staging = { state: 'failed', checksum, detail: staged.detail, os: 'begun' } as const;
+    const dueIn = now < staged.at ? 0 : staged.at + stagingBackoff(staged.failures) - now;
+    return state === 'outdated' ? { staging, dueIn } : { staging };
+  }
+  if (state === 'outdated' && stagingOf(node).request?.checksum === checksum)
+    return { staging: { state: 'staging', checksum, detail: 'running prepare', os: 'begun' }, dueIn: 0 };
+  return { staging: { state: 'waiting', checksum, os: 'wanted' } };
+}

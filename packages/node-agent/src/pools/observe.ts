@@ -1,0 +1,110 @@
+import type { InPlacePool, Node } from '@gardener-inplace/api';
+import { assignmentOf } from '@gardener-inplace/state-machine';
+import { currentNode } from '../duties/duty.js';
+import { exists } from '../journal/files.js';
+import { monotonic } from '../monotonic.js';
+import type { CommandResult, CommandRunner, Ports } from '../ports.js';
+import { type Problem, ProblemError } from '../problems/problem.js';
+import { needsNode, type PoolFacts } from './facts.js';
+import type { Command, PoolJournal } from './journal.js';
+import { workOf } from './work.js';
+
+export interface PoolList {
+  /** An unreadable pool is here with its name and selector only. */
+  readonly pools: readonly InPlacePool[];
+  /** What is wrong with each unreadable pool, by name. */
+  readonly unreadable: ReadonlyMap<string, string>;
+}
+
+export interface PoolPorts extends Ports {
+  /** Runs `upToDate`, and keeps its output apart from that of `apply`. */
+  readonly questions: CommandRunner;
+  readonly listPools: (from: 'cache' | 'consistent') => Promise<PoolList>;
+  /** Asks the init system to reboot. */
+  readonly reboot: () => Promise<void>;
+  /** Does the work while holding the installer's lock. Resolves to false if an installer has it. */
+  readonly unlessInstalling: (work: () => Promise<void>) => Promise<boolean>;
+}
+
+export interface PoolAgent {
+  readonly ports: PoolPorts;
+  readonly nodeName: string;
+  readonly timeouts: PoolFacts['timeouts'];
+  readonly signal: AbortSignal;
+}
+
+/** State of one process. Everything that must survive a restart is in the journal. */
+export interface PoolMemory {
+  /** The last list, and the monotonic time until which it is used. */
+  pools?: PoolList & { readonly until: number };
+  /** What the next observation reads from the server instead of a cache. */
+  read?: 'node' | 'all' | undefined;
+  /** How the journal's command ended, if this process saw it. */
+  ended?: CommandResult | undefined;
+  answer?: PoolFacts['answer'];
+  rebootRequest?: PoolFacts['rebootRequest'];
+}
+
+/** Reads only what the decision needs, so that a run does not depend on the API server. */
+export async function observe(journal: PoolJournal, memory: PoolMemory, agent: PoolAgent): Promise<PoolFacts> {
+  const { ports, timeouts } = agent;
+  const bootID = await ports.host.bootID();
+  return {
+    ...(needsNode(journal) && (await readCluster(journal, memory, agent))),
+    command: journal.command && (memory.ended ?? (await lookAt(journal.command, bootID, ports))),
+    isRebootRequired: journal.run?.work.reboot === 'IfRequired' && (await exists(ports.files, '/run/reboot-required')),
+    answer: memory.answer,
+    rebootRequest: memory.rebootRequest,
+    journal,
+    timeouts,
+    bootID,
+    since: monotonic(ports.clock),
+    now: ports.clock.now(),
+  };
+}
+
+/** The trace is read last and counts first: a command may end between the two reads, or leave a daemon behind. */
+async function lookAt(command: Command, bootID: string, { commands }: PoolPorts): Promise<PoolFacts['command']> {
+  const isAlive = command.bootID === bootID && (await commands.isRunning(command.id));
+  return (await commands.traceOf?.(command.id))?.result ?? (isAlive ? 'running' : 'lost');
+}
+
+async function readCluster(
+  { run }: PoolJournal,
+  memory: PoolMemory,
+  { ports, nodeName, timeouts }: PoolAgent,
+): Promise<Partial<PoolFacts>> {
+  const { read } = memory;
+  const node = await (read !== undefined || run !== undefined ? ports.api.getNode() : currentNode(ports));
+  memory.read = undefined;
+  if (node === undefined || run !== undefined) return { node };
+  // A watch would send every status write of a pool to every node.
+  if (read === 'all' || memory.pools === undefined || monotonic(ports.clock) >= memory.pools.until) {
+    const list = await ports.listPools(read === 'all' ? 'consistent' : 'cache');
+    memory.pools = { ...list, until: monotonic(ports.clock) + (24 + 12 * Math.random()) * timeouts.poll };
+  }
+  const { pool, revision, isClaimed, selectedBy } = assignmentOf(node, memory.pools.pools);
+  const problem = problemWith(node, selectedBy, memory.pools);
+  if (problem === undefined) ports.problems?.clear('pools');
+  else ports.problems?.report('pools', new ProblemError(problem));
+  if (problem !== undefined || pool === undefined || revision === undefined) return { node };
+  return { node, work: workOf(pool, revision, nodeName), isClaimed, isConfirmed: read === 'all' };
+}
+
+function problemWith({ metadata }: Node, selectedBy: readonly string[], { unreadable }: PoolList): Problem | undefined {
+  const name = selectedBy.find((each) => unreadable.has(each));
+  if (name !== undefined)
+    return {
+      code: 'POOL_UNREADABLE',
+      place: `InPlacePool ${name}`,
+      detail: unreadable.get(name)!,
+      help: 'correct the pool, or upgrade the agent',
+    };
+  if (selectedBy.length < 2) return undefined;
+  return {
+    code: 'SEVERAL_POOLS',
+    place: `Node ${metadata?.name}`,
+    detail: `the InPlacePools ${selectedBy.join(', ')} select this node, so it obeys none`,
+    help: 'change their selectors, or the labels of the node',
+  };
+}

@@ -1,0 +1,113 @@
+import { createNotifier } from '../agent/notifier.js';
+import { linkedSignal } from '../linked-signal.js';
+import { monotonic } from '../monotonic.js';
+import type { CommandRequest, CommandResult, CommandRunner } from '../ports.js';
+import { errorDetail } from '../problems/error-detail.js';
+import { isForbidden, messageOf } from '../problems/problem.js';
+import type { PoolAction, PoolFacts } from './facts.js';
+import { type OpenJournal, openPoolJournal, type PoolJournal } from './journal.js';
+import { decidePoolAction } from './next.js';
+import { observe, type PoolAgent, type PoolMemory } from './observe.js';
+import { reportOf, requestOf } from './work.js';
+
+/** Obeys the InPlacePool that selects the node, until the signal aborts. After a crash it resumes from its journal. */
+export async function runPoolAgent(options: PoolAgent): Promise<void> {
+  const { signal, end } = linkedSignal(options.signal);
+  const agent = { ...options, signal };
+  const { ports, timeouts } = agent;
+  const notifier = createNotifier();
+  const memory: PoolMemory = {};
+  let journal: OpenJournal | undefined;
+  let failures = 0;
+  try {
+    ports.api.watchNode(notifier.notify, signal);
+    while (!signal.aborted) {
+      let pause: number;
+      try {
+        if (journal === undefined) await ports.questions.stop(questionId(agent));
+        journal ??= await openPoolJournal(ports);
+        const facts = await observe(journal.current(), memory, agent);
+        pause = await carryOut(decidePoolAction(facts), facts, journal, memory, agent);
+        failures = 0;
+        ports.problems?.clear('reconcile');
+      } catch (error) {
+        if (signal.aborted) return;
+        failures += 1;
+        // An API server that has just started refuses everything for some seconds.
+        if (!isForbidden(error) || failures > 5) ports.problems?.report('reconcile', error);
+        ports.logger.error({ detail: messageOf(error) }, 'reconcile failed; will retry');
+        pause = timeouts.poll * Math.min(2 ** (failures - 1), 20) * (1 + Math.random() / 2);
+      }
+      if (pause > 0) await notifier.wait(ports.clock, pause, signal).catch(() => undefined);
+    }
+  } finally {
+    end();
+  }
+}
+
+const questionId = ({ nodeName }: PoolAgent): string => `upToDate/${nodeName}`;
+
+/** Resolves to the pause before the next decision, in milliseconds. */
+async function carryOut(action: PoolAction, facts: PoolFacts, journal: OpenJournal, memory: PoolMemory, agent: PoolAgent): Promise<number> {
+  const { ports, timeouts } = agent;
+  switch (action.do) {
+    case 'wait': {
+      const untilList = (memory.pools?.until ?? -Infinity) - facts.since;
+      return Math.min(action.milliseconds, untilList > 0 ? untilList : 30 * timeouts.poll);
+    }
+    case 'confirm':
+      memory.read = 'all';
+      break;
+    case 'patch':
+      // The watch may lag behind this write, or behind the one that it conflicts with.
+      memory.read = 'node';
+      return (await ports.api.patchNode(action.body)) === undefined ? timeouts.poll / 10 : 0;
+    case 'ask': {
+      const result = await run(ports.questions, requestOf(action.work, 'upToDate', questionId(agent)), agent);
+      const report = reportOf(action.work, result, ports.clock.now());
+      if (report.state !== memory.answer?.report.state) ports.logger.info({ ...report }, 'asked the host');
+      memory.answer = { report, since: monotonic(ports.clock) };
+      break;
+    }
+    case 'stop':
+      await ports.commands.stop(facts.journal.command!.id);
+      memory.ended = { exitCode: undefined, output: '', problem: `stopped after ${facts.journal.command!.work.timeout / 1000} s` };
+      break;
+    case 'reboot':
+      ports.logger.info({}, 'rebooting');
+      memory.rebootRequest = await ports.reboot().then(
+        () => ({ since: facts.since }),
+        (error: unknown) => ({ since: facts.since, error: errorDetail(error) }),
+      );
+      break;
+    case 'begin':
+      if (!(await ports.unlessInstalling(() => journal.save(action.journal)))) return 5 * timeouts.poll;
+      await afterSave(facts.journal, action.journal, memory, agent);
+      break;
+    case 'save':
+      await journal.save(action.journal);
+      await afterSave(facts.journal, action.journal, memory, agent);
+  }
+  return 0;
+}
+
+/** Forgets what the new journal has made stale, and runs the command that it announces. */
+async function afterSave(before: PoolJournal, { run: now, command }: PoolJournal, memory: PoolMemory, agent: PoolAgent): Promise<void> {
+  const { commands, logger } = agent.ports;
+  memory.ended = undefined;
+  if (now !== undefined && now.step !== before.run?.step) {
+    logger.info({ step: now.step, revision: now.work.revision, failure: now.failure }, 'updating');
+    memory.rebootRequest = undefined;
+    if (now.step !== 'report') memory.answer = undefined;
+  }
+  if (command === undefined) return;
+  logger.info({ command: command.name, revision: command.work.revision }, 'running a command');
+  memory.ended = await run(commands, requestOf(command.work, command.name, command.id), agent);
+}
+
+/** A command that cannot be started, for example on a full disk, has failed. */
+const run = (runner: CommandRunner, request: CommandRequest, { signal }: PoolAgent): Promise<CommandResult> =>
+  runner.run(request, signal).catch((error: unknown) => {
+    signal.throwIfAborted();
+    return { exitCode: undefined, output: '', problem: messageOf(error) };
+  });

@@ -1,0 +1,67 @@
+import type { InPlacePool } from '@gardener-inplace/api';
+import { readDuration } from '@gardener-inplace/api/helpers';
+import { checkPolicy, type HostReport, resolvePolicy } from '@gardener-inplace/state-machine';
+import type { CommandRequest, CommandResult } from '../ports.js';
+import { errorDetail } from '../problems/error-detail.js';
+
+/** What a pool asks of a host. A run keeps a copy, so it finishes even if the pool changes or disappears. */
+export interface Work {
+  readonly revision: string;
+  /** The only way in which the target reaches a command. */
+  readonly environment: Readonly<Record<string, string>>;
+  readonly upToDate: readonly string[];
+  readonly prepare?: readonly string[] | undefined;
+  readonly apply?: readonly string[] | undefined;
+  readonly reboot: 'Never' | 'IfRequired' | 'Always';
+  /** Milliseconds between two runs of `upToDate`. */
+  readonly interval: number;
+  /** Limit for one run of `prepare` or `apply`, in milliseconds. */
+  readonly timeout: number;
+}
+
+export const minute = 60_000;
+export const hour = 60 * minute;
+
+/** systemd gives a service no HOME, and a PATH that differs between distributions. */
+const basics = { PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/bin', HOME: '/root' };
+
+export function workOf({ metadata, spec }: InPlacePool, revision: string, nodeName: string): Work {
+  const { target = '', kubernetesVersion = '', upToDate, prepare, apply, reboot = 'Never', interval = '', policy = {} } = spec;
+  // The controller starts no node of a pool whose policy is invalid.
+  const checked = checkPolicy(policy);
+  return {
+    revision,
+    environment: { TARGET: target, KUBERNETES_VERSION: kubernetesVersion, NODE_NAME: nodeName, POOL: metadata?.name ?? '' },
+    upToDate,
+    prepare,
+    apply,
+    reboot,
+    interval: Math.min(Math.max(readDuration(interval) ?? 5 * minute, 10_000), 12 * hour),
+    timeout: resolvePolicy(checked.ok ? checked.value : {}).updateTimeoutMilliseconds,
+  };
+}
+
+export function requestOf(work: Work, name: 'upToDate' | 'prepare' | 'apply', attempt: string): CommandRequest {
+  const [command = '', ...args] = work[name] ?? [];
+  const deadlineMilliseconds = name === 'upToDate' ? 2 * minute : work.timeout;
+  return { command, args, deadlineMilliseconds, attempt, environment: { ...basics, ...work.environment } };
+}
+
+/** Only 0 and 1 are answers. A missing program must not look like a host that needs a reboot. */
+export function reportOf({ revision }: Work, result: CommandResult, now: number): HostReport {
+  const at = new Date(now).toISOString();
+  if (result.exitCode === 0 || result.exitCode === 1) return { revision, state: result.exitCode === 0 ? 'up-to-date' : 'outdated', at };
+  return { revision, state: 'error', at, detail: describeEnd('upToDate', result) };
+}
+
+const longestOutput = 700;
+
+/** One bounded line for the Node. URLs are redacted before the output is cut. */
+export function describeEnd(name: string, { exitCode, problem, output }: CommandResult): string {
+  const line = (text: string): string =>
+    errorDetail(text)
+      .replaceAll(/[\p{Cc}\s]+/gu, ' ')
+      .trim();
+  const said = line(output).slice(-longestOutput);
+  return `${name}: ${line(problem ?? `exit status ${exitCode}`).slice(0, 200)}${said === '' ? '' : `, output: ${said}`}`;
+}
