@@ -1,8 +1,8 @@
-# One image for the controller, the webhook and the conductor: see docs/install.md.
+# One image for the controller, the webhook, the conductor and the agent's installer: see docs/install.md.
 ARG BUILD_BASE=docker.io/library/node:24-slim
 ARG BASE=docker.io/library/node:24-slim
 
-# The result is plain JavaScript, so this stage runs on the builder's platform whatever the target is.
+# Nothing of the target's platform runs here: the programs are plain JavaScript, and the agent is injected into a released Node.
 FROM --platform=$BUILDPLATFORM ${BUILD_BASE} AS build
 WORKDIR /source
 COPY . .
@@ -15,6 +15,9 @@ RUN pnpm="npx --yes $(node --print 'require("./package.json").packageManager')" 
   && ln -s ../node_modules/@gardener-inplace/cli/dist/bin.js /app/bin/kubectl-inplace \
   && ln -s ../node_modules/@gardener-inplace/controller/dist/bin.js /app/bin/gardener-inplace-controller \
   && ln -s ../node_modules/@gardener-inplace/admission/dist/bin.js /app/bin/gardener-inplace-admission
+ARG TARGETARCH
+RUN node node_modules/typescript/bin/tsc --build tools/generate/agent-binary \
+  && node tools/generate/agent-binary/dist/main.js --arch "$TARGETARCH" --out /app/bin
 
 # Nothing runs in this stage, so building for another platform needs no emulation.
 FROM ${BASE}

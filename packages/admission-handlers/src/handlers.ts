@@ -27,7 +27,7 @@ export interface AsyncShootHandlerOptions extends Omit<ShootHandlerOptions, 'clo
   readonly cloudProfileOf: (shoot: Shoot) => CloudProfile | undefined | PromiseLike<CloudProfile | undefined>;
 }
 
-const passes = ({ operation, subResource }: AdmissionRequest): boolean =>
+export const passes = ({ operation, subResource }: AdmissionRequest): boolean =>
   operation === 'DELETE' || operation === 'CONNECT' || Boolean(subResource);
 
 /** The server has decoded the object and filled in its defaults. */
@@ -161,7 +161,7 @@ const structure = (kind: StructureKind, { object }: AdmissionRequest): readonly 
 const mostCauses = 100;
 
 /** Later checks may assume that the earlier ones passed. */
-function firstRefusal(
+export function firstRefusal(
   request: AdmissionRequest,
   kind: { readonly kind: string; readonly group: string },
   checks: readonly (() => readonly FieldError[])[],

@@ -5,6 +5,7 @@
  * - Answer a request: {@link answerReview}
  * - Judge Gardener's kinds: {@link shootHandler}, {@link cloudProfileHandler}, {@link namespacedCloudProfileHandler},
  *   {@link machineDeploymentHandler}
+ * - Judge InPlacePools: {@link inPlacePoolHandler}
  * - Judge pods and ResourceSlices: {@link declaredFeaturesHandler}
  *
  * @packageDocumentation
@@ -28,5 +29,6 @@ export {
   type AsyncShootHandlerOptions,
   type ShootHandlerOptions,
 } from './handlers.js';
+export { inPlacePoolHandler } from './in-place-pools.js';
 export { extenderRoute, reviewRoute, type Answer, type Route } from './routes.js';
 export { declaredFeaturesHandler, featureGateWarnings, type DeclaredFeaturesHandlerOptions } from './declared-features.js';

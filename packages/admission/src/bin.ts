@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { featureGateWarnings } from '@gardener-inplace/admission-handlers';
 import { createKubeClient, type ProgramContext, runProgram, StartError, waitForSync } from '@gardener-inplace/kube-runtime';
 import { type AdmissionConfig, defaultPorts, readAdmissionConfig } from './config.js';
+import { poolRoutes } from './in-place-pools.js';
 import { startAdmissionServer } from './server.js';
 import { openWebhook, type Webhook } from './webhook.js';
 
@@ -18,6 +19,21 @@ async function run({ config, log, metrics, signal, clientOptions, serveProbes, d
   const client = await createKubeClient({ kubeconfig, ...(config.server && { server: { url: config.server } }), ...clientOptions });
   defer('client', () => client.close());
 
+  let isListening = false;
+  const listening = (): string | undefined => (isListening ? undefined : 'not listening yet');
+  async function serve(routes: Webhook['routes'], isReady: () => boolean): Promise<void> {
+    const tls = certificateFile === undefined || keyFile === undefined ? undefined : { certificateFile, keyFile };
+    const server = await startAdmissionServer({ routes, tls, port, log, isReady, observer });
+    defer('server', () => server.stop());
+    isListening = true;
+    log.info({ url: server.url }, 'Webhook started');
+    if (!signal.aborted) await once(signal, 'abort');
+  }
+  if (config.inPlacePools === true) {
+    log.info({ url: await serveProbes({ readyz: { webhook: listening } }) }, 'Probes started');
+    return serve(poolRoutes(client, log), () => true);
+  }
+
   // The caches outlive the signal, because reviews in progress still read them.
   const watching = new AbortController();
   const validation = { featureGates, ...(vocabulary && { vocabulary }), ...(strict !== undefined && { strict }) };
@@ -30,11 +46,10 @@ async function run({ config, log, metrics, signal, clientOptions, serveProbes, d
     return webhook.stopped;
   });
 
-  let isListening = false;
   const url = await serveProbes({
     readyz: {
       caches: () => (webhook.hasSynced() ? undefined : 'the caches are not filled yet'),
-      webhook: () => (isListening ? undefined : 'not listening yet'),
+      webhook: listening,
     },
   });
   log.info({ url }, 'Probes started');
@@ -42,13 +57,7 @@ async function run({ config, log, metrics, signal, clientOptions, serveProbes, d
   await waitForSync([{ synced: webhook.synced, health }], { signal, timeoutMilliseconds: syncSeconds * 1000 }).catch(() => false);
   if (signal.aborted) return;
   if (!webhook.hasSynced()) throw notReady(webhook);
-
-  const tls = certificateFile === undefined || keyFile === undefined ? undefined : { certificateFile, keyFile };
-  const server = await startAdmissionServer({ routes: webhook.routes, tls, port, log, isReady: webhook.hasSynced, observer });
-  defer('server', () => server.stop());
-  isListening = true;
-  log.info({ url: server.url }, 'Webhook started');
-  if (!signal.aborted) await once(signal, 'abort');
+  await serve(webhook.routes, webhook.hasSynced);
 }
 
 function notReady({ questions }: Webhook): StartError {

@@ -26,6 +26,8 @@ export interface AdmissionConfig {
   readonly strict?: boolean;
   /** Default: `info`. */
   readonly logLevel?: 'debug' | 'info' | 'warn' | 'error';
+  /** Check InPlacePools, and nothing else. Default: false. */
+  readonly inPlacePools?: boolean;
   /** What to check. The program starts only if it can check all of these. Default: whatever the cluster allows. */
   readonly questions?: readonly WebhookQuestion[];
 }
@@ -48,6 +50,7 @@ export const admissionFields: Readonly<Record<keyof AdmissionConfig, ConfigSchem
   vocabulary: { enum: ['gep', 'shipped'], description: 'Spelling of field names in messages. Default: shipped.' },
   strict: boolean('Also refuse risky changes that Gardener accepts. Default: false.'),
   logLevel: logLevel('Lowest level that is logged. Default: info.'),
+  inPlacePools: boolean('Check InPlacePools, and nothing else. Default: false.'),
   questions: {
     type: 'array',
     title: 'a non-empty list',
@@ -72,9 +75,13 @@ export function portProblems(path: string, config: Readonly<Record<string, unkno
   return webhookPort === probePort && probePort !== 0 ? [{ path, detail: 'must differ from probePort', help }] : [];
 }
 
+export const questionProblems = (path: string, { inPlacePools, questions }: Readonly<Record<string, unknown>>): readonly ConfigProblem[] =>
+  inPlacePools === true && questions !== undefined ? [{ path, detail: 'has no effect with inPlacePools', help: 'remove it' }] : [];
+
 const format = defineConfig<AdmissionConfig>(admissionConfigSchema, ({ kubernetesVersion, certificateFile, keyFile, ...rest }) => [
   ...versionProblems('kubernetesVersion', kubernetesVersion),
   ...portProblems('port', rest),
+  ...questionProblems('questions', rest),
   ...((certificateFile === undefined) === (keyFile === undefined)
     ? []
     : [{ path: 'certificateFile', detail: 'must be set together with keyFile', help: 'set both, or neither for plain HTTP on loopback' }]),

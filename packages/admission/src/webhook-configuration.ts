@@ -24,7 +24,7 @@ export function webhookConfiguration(options: WebhookConfigurationOptions): obje
       if (rules.length === 0) return [];
       return {
         name: `${question}.inplace.gardener.cloud`,
-        clientConfig: { ...target(at, `/validate/${question}`), caBundle: Buffer.from(authority).toString('base64') },
+        clientConfig: { ...targetOf(at, `/validate/${question}`), caBundle: Buffer.from(authority).toString('base64') },
         // A stored change is carried out on the nodes, and an in-place update cannot be undone.
         failurePolicy: 'Fail',
         rules,
@@ -45,7 +45,7 @@ function hasMatchConditions(version: string | undefined): boolean {
   return !parsed.ok || parsed.value.major !== 1 || parsed.value.minor >= 28;
 }
 
-const target = (at: WebhookPlace, path: string): object =>
+export const targetOf = (at: WebhookPlace, path: string): object =>
   at.service === undefined ? { url: `${at.url.replace(/\/$/, '')}${path}` } : { service: { ...at.service, path } };
 
 const unasked = (at: WebhookPlace): readonly string[] =>

@@ -6,7 +6,8 @@ import {
   type Manifest,
   programManifests,
 } from '@gardener-inplace/kube-runtime';
-import { type AdmissionConfig, admissionFields, defaultPorts, portProblems, versionProblems } from './config.js';
+import { type AdmissionConfig, admissionFields, defaultPorts, portProblems, questionProblems, versionProblems } from './config.js';
+import { poolWebhookAccess, poolWebhookConfiguration } from './in-place-pools.js';
 import { admissionAccess } from './questions.js';
 import { webhookConfiguration } from './webhook-configuration.js';
 import { authorityProblems, authoritySchema, questionsSchema } from './webhook-options.js';
@@ -28,6 +29,10 @@ export interface WebhookManifestOptions {
    * `kubeconfig` logs in as that user.
    */
   readonly target?: { readonly user: string; readonly secret: string };
+  /** Run one pod, in the network of its node. Default: false. */
+  readonly hostNetwork?: boolean;
+  /** `https://HOST:PORT` at which the pods reach the API server. Default: the Service `kubernetes`. */
+  readonly apiServer?: string;
   /** Memory of each container in MiB, at least 128. The heap gets 75% of it, or 60% below 512. Default: 512. */
   readonly memoryMebibytes?: number;
 }
@@ -54,6 +59,8 @@ const fields: Readonly<Record<keyof WebhookManifestOptions, ConfigSchema>> = {
     { user: string("The webhook's user in the target cluster."), secret: name("Secret with that user's kubeconfig.") },
     ['user', 'secret'],
   ),
+  hostNetwork: configTypes.boolean("Whether the pod uses its node's network."),
+  apiServer: configTypes.serverAddress('Where the pods reach the API server.'),
   memoryMebibytes: configTypes.mebibytes('Memory of each container.'),
 };
 
@@ -64,6 +71,7 @@ const format = defineConfig<WebhookManifestOptions>(
     return [
       ...versionProblems('config.kubernetesVersion', kubernetesVersion),
       ...portProblems('config.port', rest),
+      ...questionProblems('config.questions', rest),
       ...authorityProblems(authority),
     ];
   },
@@ -94,6 +102,9 @@ export function webhookManifests(options: WebhookManifestOptions): Readonly<Reco
     configText: `${JSON.stringify(file, undefined, 2)}\n`,
     memoryMebibytes,
     probePort,
+    hostNetwork: options.hostNetwork,
+    apiServer: options.apiServer,
+    toleratesCordon: config.inPlacePools,
     httpsPort: port,
     secrets: {
       tls: { secretName: tlsSecret, mountPath: tlsFolder },
@@ -102,17 +113,14 @@ export function webhookManifests(options: WebhookManifestOptions): Readonly<Reco
   });
   const access = accessManifests({
     program,
-    rules: admissionAccess(questions),
+    ...(config.inPlacePools ? { name: `${program}:in-place-pools`, rules: poolWebhookAccess } : { rules: admissionAccess(questions) }),
     subject: target ? { kind: 'User', name: target.user } : { kind: 'ServiceAccount', name: program, namespace },
   });
   // A hosted API server would look a Service up among its own objects, but it can use the DNS of the cluster that hosts it.
   const at = target ? { url: `https://${program}.${namespace}.svc` } : { service: { namespace, name: program } };
-  const registration = webhookConfiguration({
-    at,
-    authority,
-    server: { version, featureGates },
-    ...(questions && { questions }),
-  }) as Manifest;
+  const registration = config.inPlacePools
+    ? poolWebhookConfiguration(at, authority)
+    : (webhookConfiguration({ at, authority, server: { version, featureGates }, ...(questions && { questions }) }) as Manifest);
   return target
     ? { control: workload, target: [...access, registration] }
     : { control: [...access, ...workload, registration], target: [] };

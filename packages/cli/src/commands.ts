@@ -212,7 +212,7 @@ export const commands: readonly Command[] = [
     positionals: 'controller|webhook|agent|conductor',
     summary: 'print the objects that install a component',
     about:
-      'Pipe the output to kubectl apply. The controller needs --image and -n. The webhook also needs --kubernetes-version and --ca-file. The agent needs --pools; it runs as a systemd unit, so only its roles are printed. The conductor needs --image, -n and --pools, and takes a policy.',
+      'Pipe the output to kubectl apply. The controller needs --image and -n. The webhook also needs --kubernetes-version and --ca-file. The agent needs --pools; it runs as a systemd unit, so only its roles are printed. The conductor needs --image, -n and --pools, and takes a policy. With --in-place-pools, the controller comes with the CRD, and the agent with a DaemonSet that installs it, which needs --image and -n.',
     flags: [
       'image',
       'namespace',
@@ -224,6 +224,10 @@ export const commands: readonly Command[] = [
       'kubernetes-version',
       'ca-file',
       'tls-secret',
+      'in-place-pools',
+      'host-network',
+      'api-server',
+      'uninstall',
       'target-user',
       'target-secret',
       'for',

@@ -11,11 +11,22 @@ interface Component {
   readonly manifests: (call: Call) => Promise<readonly Manifest[]>;
 }
 
-const deployment = ['image', 'namespace', 'config', 'memory', 'target-user', 'target-secret', 'for'] as const;
+const deployment = [
+  'image',
+  'namespace',
+  'config',
+  'memory',
+  'target-user',
+  'target-secret',
+  'for',
+  'in-place-pools',
+  'host-network',
+  'api-server',
+] as const;
 
 export const components: Readonly<Record<string, Component>> = {
   controller: { flags: [...deployment, 'pools', 'policy'], manifests: controller },
   webhook: { flags: [...deployment, 'kubernetes-version', 'ca-file', 'tls-secret'], manifests: webhook },
-  agent: { flags: ['image', 'namespace', 'pools', 'secrets', 'no-heartbeat'], manifests: agent },
+  agent: { flags: ['image', 'namespace', 'pools', 'secrets', 'no-heartbeat', 'in-place-pools', 'config', 'uninstall'], manifests: agent },
   conductor: { flags: ['image', 'namespace', 'pools', 'memory', 'policy', ...policyFlags], manifests: conductor },
 };

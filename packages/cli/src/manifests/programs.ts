@@ -2,6 +2,7 @@ import type { WebhookManifestOptions } from '@gardener-inplace/admission';
 import { isRecord } from '@gardener-inplace/api';
 import type { ControllerManifestOptions, ControllerManifests } from '@gardener-inplace/controller';
 import { ConfigError, type ConfigErrorFacts, type Manifest } from '@gardener-inplace/kube-runtime';
+import type { AgentManifestOptions } from '@gardener-inplace/node-agent';
 import type { PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import type { FlagName } from '../command-line/flags.js';
@@ -18,7 +19,7 @@ export async function controller(call: Call): Promise<readonly Manifest[]> {
   const { controllerManifests } = await import('@gardener-inplace/controller');
   const policy = call.flags.policy !== undefined && { policy: await readPolicy(call) };
   const generate: Generate = (given = {}) => {
-    const config = { ...given, ...policy, namespace: call.flags.namespace ?? given['namespace'] };
+    const config = { ...poolKeys(call, { probePort: 9781 }), ...given, ...policy, namespace: call.flags.namespace ?? given['namespace'] };
     return controllerManifests({ ...deploymentOptions(call), config, pools: listOf(call.flags.pools) } as ControllerManifestOptions);
   };
   const file = await readConfig(call, generate);
@@ -34,7 +35,8 @@ export async function webhook(call: Call): Promise<readonly Manifest[]> {
   const generate: Generate = ({ kubernetesVersion, featureGates: gates = {}, ...others } = {}) => {
     // On by default, as in `kubectl inplace validate`. With the gate off, the webhook refuses every new in-place pool.
     const featureGates = isRecord(gates) ? { InPlaceNodeUpdates: true, ...gates } : gates;
-    const config = { ...others, kubernetesVersion: version ?? kubernetesVersion, featureGates };
+    const forPools = poolKeys(call, { port: 9743, probePort: 9782 });
+    const config = { ...forPools, ...others, kubernetesVersion: version ?? kubernetesVersion, ...(!forPools && { featureGates }) };
     return webhookManifests({ ...deploymentOptions(call), namespace, config, authority, tlsSecret } as WebhookManifestOptions);
   };
   const file = await readConfig(call, generate);
@@ -46,17 +48,30 @@ export async function webhook(call: Call): Promise<readonly Manifest[]> {
 export async function agent(call: Call): Promise<readonly Manifest[]> {
   const { agentManifests } = await import('@gardener-inplace/node-agent');
   const { image, namespace, pools, secrets } = call.flags;
+  const options = { pools: listOf(pools), secrets: listOf(secrets), ...(call.flags['no-heartbeat'] && { heartbeat: false }) };
+  if (call.flags['in-place-pools']) {
+    const generate = (config?: FileObject['value']) =>
+      agentManifests({ ...options, inPlacePools: { image, namespace, config, uninstall: call.flags.uninstall } } as AgentManifestOptions);
+    const file = await readConfig(call, generate);
+    return locatingProblems(call, file, () => generate(file?.value));
+  }
+  if (call.flags.uninstall || call.flags.config !== undefined) {
+    const detail = '--config and --uninstall are for the DaemonSet of --in-place-pools';
+    throw new Problem('USAGE', { where: 'kubectl inplace manifests agent', detail, help: 'add that flag, or leave them out' });
+  }
   if ((image ?? namespace) !== undefined)
     call.stderr.write('The agent runs as a systemd unit, so --image and --namespace have no effect.\n');
-  return locatingProblems(call, undefined, () =>
-    agentManifests({ pools: listOf(pools), secrets: listOf(secrets), heartbeat: !call.flags['no-heartbeat'] }),
-  );
+  return locatingProblems(call, undefined, () => agentManifests(options));
 }
+
+/** The pods may use their nodes' network, so each program gets ports of its own, away from those that are usually taken. */
+const poolKeys = ({ flags }: Call, ports: object): object | undefined =>
+  flags['in-place-pools'] ? { inPlacePools: true, ...ports } : undefined;
 
 type Generate = (config?: FileObject['value']) => ControllerManifests;
 
 /** Reads `--config` as the program itself does. A trial run of the generator tells which fields take no boolean. */
-async function readConfig(call: Call, generate: Generate): Promise<FileObject | undefined> {
+async function readConfig(call: Call, generate: (config?: FileObject['value']) => unknown): Promise<FileObject | undefined> {
   const { config: path } = call.flags;
   if (path === undefined) return undefined;
   return settingsIn(await readTexts(call, path), path, (value) => {
@@ -65,7 +80,7 @@ async function readConfig(call: Call, generate: Generate): Promise<FileObject | 
       return [];
     } catch (error) {
       if (!(error instanceof ConfigError)) throw error;
-      return error.problems.flatMap((problem) => /^config\.(.+)/.exec(problem.path ?? '')?.[1] ?? []);
+      return error.problems.flatMap((problem) => /^(?:inPlacePools\.)?config\.(.+)/.exec(problem.path ?? '')?.[1] ?? []);
     }
   });
 }
@@ -78,9 +93,15 @@ export function mebibytesOf(memory: string | undefined): unknown {
   return amount === undefined ? memory : Number(amount) * (unit === 'Gi' ? 1024 : 1);
 }
 
-function deploymentOptions({ flags }: Call): Readonly<Record<'image' | 'memoryMebibytes' | 'target', unknown>> {
+function deploymentOptions({ flags }: Call): Readonly<Record<string, unknown>> {
   const { image, memory, 'target-user': user, 'target-secret': secret } = flags;
-  return { image, memoryMebibytes: mebibytesOf(memory), target: (user ?? secret) === undefined ? undefined : { user, secret } };
+  return {
+    image,
+    hostNetwork: flags['host-network'],
+    apiServer: flags['api-server'],
+    memoryMebibytes: mebibytesOf(memory),
+    target: (user ?? secret) === undefined ? undefined : { user, secret },
+  };
 }
 
 function forCluster({ flags, stderr }: Call, { control, target }: ControllerManifests): readonly Manifest[] {
@@ -100,6 +121,9 @@ const flagOfOption = new Map<string, FlagName>([
   ['config.namespace', 'namespace'],
   ['config.kubernetesVersion', 'kubernetes-version'],
   ['memoryMebibytes', 'memory'],
+  ['apiServer', 'api-server'],
+  ['heartbeat', 'no-heartbeat'],
+  ['target', 'target-user'],
   ['target.user', 'target-user'],
   ['target.secret', 'target-secret'],
   ['authority', 'ca-file'],
@@ -110,7 +134,8 @@ const flagOfOption = new Map<string, FlagName>([
 
 /** Reports a generator's problems at the flag or the line that caused them. */
 export function locatingProblems<T>(call: Call, file: FileObject | undefined, generate: () => T): T {
-  const locate = ({ path = '', detail, help }: ConfigErrorFacts): ConfigErrorFacts => {
+  const locate = ({ path: given = '', detail, help }: ConfigErrorFacts): ConfigErrorFacts => {
+    const path = given.replace(/^inPlacePools\./, '');
     if (path.startsWith('config.policy.') && call.flags.policy !== undefined)
       return { object: call.flags.policy, path: path.replace('config.policy.', ''), detail, help };
     const flag = flagOfOption.get(path.replace(/\[\d+\]$/, ''));

@@ -1,3 +1,4 @@
+import { isRecord } from '@gardener-inplace/api';
 import {
   type AccessManifestOptions,
   accessManifests,
@@ -18,6 +19,7 @@ import {
 } from '../access.js';
 import { callSecretAccess } from '../calls/policy.js';
 import { type ControllerConfig, controllerFields, furtherProblems } from '../config.js';
+import { poolInstallation } from './in-place-pools.js';
 
 /** Options of `controllerManifests`. */
 export interface ControllerManifestOptions {
@@ -29,6 +31,10 @@ export interface ControllerManifestOptions {
   readonly target?: { readonly user: string; readonly secret: string };
   /** Pools that run Gardener's own node agent. The controller may read their agents' Secrets to confirm an update. Default: none. */
   readonly pools?: readonly string[];
+  /** Run one pod, in the network of its node. Default: false. */
+  readonly hostNetwork?: boolean;
+  /** `https://HOST:PORT` at which the pods reach the API server. Default: the Service `kubernetes`. */
+  readonly apiServer?: string;
   /** Memory of each container in MiB, at least 128. The heap gets 75% of it, or 60% below 512. Default: 512. */
   readonly memoryMebibytes?: number;
 }
@@ -57,12 +63,19 @@ const fields: Readonly<Record<keyof ControllerManifestOptions, ConfigSchema>> = 
     ['user', 'secret'],
   ),
   pools: { type: 'array', items: label('Name of a worker pool.') },
+  hostNetwork: configTypes.boolean("Whether the pod uses its node's network."),
+  apiServer: configTypes.serverAddress('Where the pods reach the API server.'),
   memoryMebibytes: configTypes.mebibytes('Memory of each container.'),
 };
 
 const format = defineConfig<ControllerManifestOptions>(
   object('Options of controllerManifests.', fields, ['image', 'config']),
-  ({ config }) => [...furtherProblems(config, 'config.')],
+  ({ config, target, pools }) => [
+    ...furtherProblems(config, 'config.'),
+    ...Object.entries({ target, pools: Array.isArray(pools) && pools.length === 0 ? undefined : pools })
+      .filter(([, value]) => value !== undefined && isRecord(config) && config['inPlacePools'] === true)
+      .map(([path]) => ({ path, detail: 'does not apply to InPlacePools', help: 'leave it out' })),
+  ],
 );
 
 /**
@@ -109,8 +122,12 @@ export function controllerManifests(options: ControllerManifestOptions): Control
     configText: `${JSON.stringify(file, undefined, 2)}\n`,
     memoryMebibytes,
     probePort,
+    hostNetwork: options.hostNetwork,
+    apiServer: options.apiServer,
+    toleratesCordon: config.inPlacePools,
     ...(target && { secrets: { target: { secretName: target.secret, mountPath: targetFolder } } }),
   });
+  if (config.inPlacePools) return { control: [...poolInstallation(program, namespace), ...workload], target: [] };
   return {
     control: [
       ...workload.filter(({ kind }) => kind === 'ServiceAccount'),

@@ -15,7 +15,7 @@ export interface ProgramManifestOptions {
   readonly command?: readonly string[];
   /** Content of `/etc/gardener-inplace/config.yaml`. A change replaces the pods. Default: no such file. */
   readonly configText?: string | undefined;
-  /** Number of pods. Default: 2. */
+  /** Number of pods. Default: 2, or 1 with `hostNetwork`. */
   readonly replicas?: number;
   /** Memory request and limit in MiB. The heap gets 75% of it, or 60% below 512 MiB. */
   readonly memoryMebibytes: number;
@@ -25,18 +25,35 @@ export interface ProgramManifestOptions {
   readonly httpsPort?: number;
   /** Secrets to mount, by volume name. */
   readonly secrets?: Readonly<Record<string, { readonly secretName: string; readonly mountPath: string }>>;
+  /**
+   * For a program that is needed while the only node of its cluster is drained. The pods tolerate a cordon and the taint of the control
+   * plane, and have no PodDisruptionBudget. Default: false.
+   */
+  readonly toleratesCordon?: boolean | undefined;
+  /** Use the node's network. A pod then holds its ports on the node, so an old one stops before a new one starts. Default: false. */
+  readonly hostNetwork?: boolean | undefined;
+  /** `https://HOST:PORT` of the API server. Names are then resolved by the node. Default: the Service `kubernetes`. */
+  readonly apiServer?: string | undefined;
 }
 
 const configFolder = '/etc/gardener-inplace';
 
+const drainTolerations = ['node.kubernetes.io/unschedulable', 'node-role.kubernetes.io/control-plane'].map((key) => ({
+  key,
+  operator: 'Exists',
+  effect: 'NoSchedule',
+}));
+
 /**
- * ServiceAccount, ConfigMap, Deployment, PodDisruptionBudget and Service of a Node program. The pods meet the "restricted"
- * Pod Security Standard and have a read-only root file system. Grant rights with `accessManifests`.
+ * ServiceAccount, ConfigMap, Deployment, PodDisruptionBudget and Service of a Node program. The pods have a read-only root file system
+ * and, without `hostNetwork`, meet the "restricted" Pod Security Standard. Grant rights with `accessManifests`.
  *
  * @example programManifests({ name: 'labeller', namespace: 'tools', image, configText, memoryMebibytes: 256, probePort: 8081 });
  */
 export function programManifests(options: ProgramManifestOptions): readonly Manifest[] {
-  const { name, namespace, configText, replicas = 2, httpsPort } = options;
+  const { name, namespace, configText, hostNetwork, replicas = hostNetwork ? 1 : 2, httpsPort } = options;
+  // Not `Recreate`, which would wait for ever for a pod on a node that is down.
+  const strategy = hostNetwork && { strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } } };
   const labels = labelsOf(name);
   const metadata = { name, namespace, labels };
   const selector = { matchLabels: labels };
@@ -44,14 +61,18 @@ export function programManifests(options: ProgramManifestOptions): readonly Mani
   return [
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
     ...(configText === undefined ? [] : [{ apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { 'config.yaml': configText } }]),
-    { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { replicas, selector, template: podTemplate(options) } },
-    { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata, spec: { maxUnavailable: 1, selector } },
+    { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { replicas, ...strategy, selector, template: podTemplate(options) } },
+    ...(options.toleratesCordon
+      ? []
+      : [{ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata, spec: { maxUnavailable: 1, selector } }]),
     ...(httpsPort === undefined ? [] : [{ apiVersion: 'v1', kind: 'Service', metadata, spec: service }]),
   ];
 }
 
 function podTemplate(options: ProgramManifestOptions): object {
-  const { name, configText, secrets = {} } = options;
+  const { name, configText, secrets = {}, hostNetwork, apiServer } = options;
+  // The way to the API server must not depend on the cluster's DNS, whose pods a drain may have evicted.
+  const dnsPolicy = apiServer === undefined ? hostNetwork && 'ClusterFirstWithHostNet' : 'Default';
   const labels = labelsOf(name);
   // Programs read their configuration once, so a change has to replace the pods.
   const checksum = configText === undefined ? undefined : createHash('sha256').update(configText).digest('hex');
@@ -59,6 +80,9 @@ function podTemplate(options: ProgramManifestOptions): object {
     metadata: { labels, ...(checksum && { annotations: { 'inplace.gardener.cloud/config': checksum } }) },
     spec: {
       serviceAccountName: name,
+      ...(options.toleratesCordon && { tolerations: drainTolerations }),
+      ...(hostNetwork && { hostNetwork }),
+      ...(dnsPolicy && { dnsPolicy }),
       // Shutdown takes at most 30 s, after a preStop hook of 5 s.
       terminationGracePeriodSeconds: 40,
       // The node of one replica may be the next to be drained.
@@ -84,7 +108,7 @@ function containerOf(options: ProgramManifestOptions): object {
     image,
     command,
     // Otherwise Node may size its heap for the whole machine, and get killed instead of collecting garbage.
-    env: [{ name: 'NODE_OPTIONS', value: heapOptions(memoryMebibytes) }],
+    env: [{ name: 'NODE_OPTIONS', value: heapOptions(memoryMebibytes) }, ...serverVariables(options.apiServer)],
     ports: [
       { name: 'probes', containerPort: probePort },
       { name: 'https', containerPort: httpsPort },
@@ -102,6 +126,17 @@ function containerOf(options: ProgramManifestOptions): object {
       ...Object.entries(secrets).map(([volume, { mountPath }]) => ({ name: volume, mountPath, readOnly: true })),
     ],
   };
+}
+
+/** They take precedence over those that the kubelet sets for the Service `kubernetes`. */
+function serverVariables(apiServer: string | undefined): readonly object[] {
+  if (apiServer === undefined) return [];
+  const [, host, port = '443'] = /^https:\/\/(.+?)(?::(\d+))?\/?$/.exec(apiServer) ?? [];
+  if (host === undefined) throw new TypeError('apiServer must be https://HOST:PORT');
+  return [
+    { name: 'KUBERNETES_SERVICE_HOST', value: host.replaceAll(/[[\]]/g, '') },
+    { name: 'KUBERNETES_SERVICE_PORT', value: port },
+  ];
 }
 
 /** Node itself takes about 60 MiB and its young generation 48 MiB, which is more than a quarter of a small container. */

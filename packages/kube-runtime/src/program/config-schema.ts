@@ -43,6 +43,13 @@ export const configTypes = {
     writeOnly: true,
     title: 'an http or https URL such as https://api.example.com',
   }),
+  /** Where pods find the API server of their own cluster. Like `serverUrl`, it is kept out of messages. */
+  serverAddress: field({
+    type: 'string',
+    pattern: '^https://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+\\])(:[1-9][0-9]{0,4})?/?$',
+    writeOnly: true,
+    title: 'an https URL without a path, such as https://192.0.2.1:6443',
+  }),
   mebibytes: field({ type: 'integer', minimum: 128, maximum: Number.MAX_SAFE_INTEGER, title: 'a whole number of MiB, at least 128' }),
   logLevel: field({ enum: ['debug', 'info', 'warn', 'error'] }),
   /** Unknown fields are refused. */

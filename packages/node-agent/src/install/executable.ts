@@ -12,7 +12,8 @@ export async function runExecutable(version: string, licenses: () => string): Pr
   const [first = '', ...rest] = process.argv.slice(2);
   if (actAsSupervisor([first, ...rest])) return;
   if (first === 'licenses') return console.log(licenses());
-  if (isInstallerCommand(first)) return runInstaller(first, rest, process.execPath).then(console.log, fail);
+  // Not `process.execPath`: started from a pod in the host's mount namespace, the executable has no path there.
+  if (isInstallerCommand(first)) return runInstaller(first, rest, '/proc/self/exe').then(console.log, fail);
   if (/^[^-]/.test(first))
     return fail(badArguments(`unknown command ${JSON.stringify(first)}`, 'use install, update, uninstall or licenses'));
   const program = agentProgram(version);

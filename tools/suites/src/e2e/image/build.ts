@@ -17,6 +17,8 @@ export interface BuiltImage {
 
 const repository = fileURLToPath(new URL('../../../../../', import.meta.url));
 const base = 'localhost/node:stand-in';
+const forBuild = ['/bin/sh', '/bin/ln', '/bin/mkdir', '/bin/tar', '/bin/gzip', '/usr/bin/env'];
+const forAgentPods = ['/bin/sleep', '/usr/bin/nsenter'];
 const trustedCertificates = '/etc/ssl/certs/ca-certificates.crt';
 
 /**
@@ -67,7 +69,7 @@ async function writeBase(root: string): Promise<void> {
   };
   const programs = {
     '/usr/bin/node': process.execPath,
-    ...Object.fromEntries(['/bin/sh', '/bin/ln', '/bin/mkdir', '/usr/bin/env'].map((path) => [path, path])),
+    ...Object.fromEntries([...forBuild, ...forAgentPods].map((path) => [path, path])),
   };
   for (const [path, source] of Object.entries(programs)) {
     await copy(source, path);
@@ -81,6 +83,6 @@ async function writeBase(root: string): Promise<void> {
   await copy(trustedCertificates);
   const npx = await realpath((await run('which', ['npx'])).trim());
   await cp(join(npx, '../..'), join(root, 'usr/lib/node_modules/npm'), { recursive: true, dereference: true });
-  await symlink('../lib/node_modules/npm/bin/npx-cli.js', join(root, 'usr/bin/npx'));
+  for (const name of ['npm', 'npx']) await symlink(`../lib/node_modules/npm/bin/${name}-cli.js`, join(root, 'usr/bin', name));
   for (const name of ['tmp', 'root']) await mkdir(join(root, name), { recursive: true });
 }

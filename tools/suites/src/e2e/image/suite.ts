@@ -26,12 +26,12 @@ async function* containerChecks(built: BuiltImage, folder: string): AsyncIterabl
   const app = join(built.root, 'app');
   const native = await run('find', [app, '-type', 'f', '(', '-name', '*.node', '-o', '-name', '*.so', ')']);
   yield {
-    title: 'build: the image adds no native module to its base, so it suits every platform',
+    title: 'build: the image adds no native module to its base, so only the agent depends on the platform',
     figures: `${Number.parseInt(await run('du', ['-sm', '--apparent-size', app]), 10)} MiB`,
     problems: native.split('\n').filter(Boolean),
   };
   await run('runc', ['spec', '--bundle', folder]);
-  for (const program of ['gardener-inplace-controller', 'gardener-inplace-admission', 'kubectl-inplace']) {
+  for (const program of ['gardener-inplace-controller', 'gardener-inplace-admission', 'gardener-inplace-node-agent', 'kubectl-inplace']) {
     const output = await runContainer(built, folder, [program, '--version']);
     yield { title: `runc: ${program} starts`, problems: unless(new RegExp(`^${program} \\d`).test(output), output) };
   }

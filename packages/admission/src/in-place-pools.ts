@@ -1,0 +1,59 @@
+// The webhook for a cluster with InPlacePools. Pools are written rarely, so it reads the cluster for each request and keeps no cache.
+import { inPlacePoolHandler, reviewRoute } from '@gardener-inplace/admission-handlers';
+import { type InPlacePool, type Node, resources } from '@gardener-inplace/api';
+import { type AccessRule, type KubeClient, listAll, type Logger } from '@gardener-inplace/kube-runtime';
+import { targetOf } from './webhook-configuration.js';
+import type { WebhookPlace } from './webhook-options.js';
+import type { Webhook } from './webhook.js';
+
+const { group, version, plural } = resources.inPlacePools;
+const path = `/validate/${plural}`;
+
+/** Within the server's deadline of 4 s. */
+const readMilliseconds = 3000;
+
+export const poolWebhookAccess: readonly AccessRule[] = [
+  { apiGroups: [''], resources: ['nodes'], verbs: ['list'] },
+  { apiGroups: [group], resources: [plural], verbs: ['list'] },
+];
+
+const trimNode = ({ metadata: { name = '', labels = {} } = {}, status }: Node): Node => ({
+  metadata: { name, labels },
+  status: { nodeInfo: { kubeletVersion: status?.nodeInfo?.kubeletVersion ?? '' } },
+});
+
+export function poolRoutes(client: KubeClient, log: Logger): Webhook['routes'] {
+  const handler = inPlacePoolHandler(async () => {
+    const signal = AbortSignal.timeout(readMilliseconds);
+    try {
+      const [nodes, pools] = await Promise.all([
+        listAll<Node>(client, resources.nodes, { signal, transform: trimNode }),
+        listAll<InPlacePool>(client, resources.inPlacePools, { signal }),
+      ]);
+      return { nodes: nodes.items, pools: pools.items };
+    } catch (err) {
+      log.warn({ err }, 'Nodes and pools could not be read');
+      return undefined;
+    }
+  });
+  return { [path]: reviewRoute(handler, (err, uid) => log.error({ err, uid }, 'Admission request could not be checked')) };
+}
+
+export const poolWebhookConfiguration = (at: WebhookPlace, authority: string) => ({
+  apiVersion: 'admissionregistration.k8s.io/v1',
+  kind: 'ValidatingWebhookConfiguration',
+  metadata: { name: 'gardener-inplace-pools' },
+  webhooks: [
+    {
+      name: `${plural}.inplace.gardener.cloud`,
+      clientConfig: { ...targetOf(at, path), caBundle: Buffer.from(authority).toString('base64') },
+      // The controller applies the same rules, and the webhook may be down because of the rollout that someone wants to stop.
+      failurePolicy: 'Ignore',
+      rules: [{ apiGroups: [group], apiVersions: [version], operations: ['CREATE', 'UPDATE'], resources: [plural] }],
+      matchPolicy: 'Equivalent',
+      sideEffects: 'None',
+      admissionReviewVersions: ['v1'],
+      timeoutSeconds: 5,
+    },
+  ],
+});

@@ -1,0 +1,15 @@
+import { inPlacePoolDefinition } from '@gardener-inplace/api';
+import { accessManifests, type Manifest } from '@gardener-inplace/kube-runtime';
+import { disruptionAccess, eventAccess, inPlacePoolAccess, ownNamespaceAccess, targetAccess, workloadAccess } from '../access.js';
+
+/** The CRD, and the rights of a controller for InPlacePools. Any pool may ask for `waitForPods` or name a Secret of the namespace. */
+export function poolInstallation(program: string, namespace: string): readonly Manifest[] {
+  const common = { program, name: `${program}:in-place-pools`, subject: { kind: 'ServiceAccount', name: program, namespace } } as const;
+  return [
+    inPlacePoolDefinition as unknown as Manifest,
+    ...accessManifests({ ...common, rules: [...inPlacePoolAccess, ...targetAccess, ...disruptionAccess, ...workloadAccess] }),
+    ...accessManifests({ ...common, namespace, rules: ownNamespaceAccess }),
+    // Events about nodes and pools go to `default`, because neither has a namespace.
+    ...accessManifests({ ...common, name: `${program}:pool-events`, namespace: 'default', rules: eventAccess }),
+  ];
+}

@@ -1,0 +1,103 @@
+import { isRecord, resources } from '@gardener-inplace/api';
+import { accessManifests, type ConfigProblem, type ConfigSchema, configTypes, type Manifest } from '@gardener-inplace/kube-runtime';
+import { readAgentConfig } from './config/read-agent-config.js';
+
+/** The DaemonSet that installs the agent for InPlacePools. */
+export interface InstallerOptions {
+  /** An image built from this project's Dockerfile. Nodes get the agent that it contains. */
+  readonly image: string;
+  /** Namespace of the DaemonSet. It must allow privileged pods. */
+  readonly namespace: string;
+  /** Keys of the agent's config file, except `nodeName`. Default of `kubeconfig`: `/etc/kubernetes/kubelet.conf`. */
+  readonly config?: Readonly<Record<string, unknown>> | undefined;
+  /** Remove the agent instead. Deleting the DaemonSet removes nothing. Default: false. */
+  readonly uninstall?: boolean | undefined;
+}
+
+const program = 'gardener-inplace-node-agent';
+
+export const installerSchema: ConfigSchema = configTypes.object(
+  'The DaemonSet that installs the agent.',
+  {
+    image: configTypes.image('The image that you built from the Dockerfile.'),
+    namespace: configTypes.label('Namespace of the DaemonSet.'),
+    config: { type: 'object', description: "Keys of the agent's config file." },
+    uninstall: configTypes.boolean('Whether the agent is removed.'),
+  },
+  ['image', 'namespace'],
+);
+
+const fileOf = (config: object = {}): object => ({ kubeconfig: '/etc/kubernetes/kubelet.conf', ...config, inPlacePools: true });
+
+/** The problems of `config`, so that a mistake shows before it reaches every node. */
+export function installerProblems(options: unknown): readonly ConfigProblem[] {
+  const config = isRecord(options) && isRecord(options['config']) ? options['config'] : {};
+  const reading = readAgentConfig(fileOf(config));
+  return [
+    ...(reading.ok ? [] : reading.problems),
+    ...('nodeName' in config ? [{ path: 'nodeName', detail: 'is set by the DaemonSet', help: 'leave it out' }] : []),
+  ].map((problem) => ({ ...problem, path: `inPlacePools.config.${problem.path}` }));
+}
+
+/** The agent uses the kubelet's credentials, which lack only the right to read pools. */
+export function installerManifests(options: InstallerOptions): readonly Manifest[] {
+  const labels = { 'app.kubernetes.io/name': program };
+  const { group, plural } = resources.inPlacePools;
+  const spec = {
+    selector: { matchLabels: labels },
+    updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: '10%' } },
+    template: { metadata: { labels }, spec: podOf(options) },
+  };
+  return [
+    ...accessManifests({
+      program,
+      name: `${program}:in-place-pools`,
+      subject: { kind: 'Group', name: 'system:nodes' },
+      rules: [{ apiGroups: [group], resources: [plural], verbs: ['get', 'list'] }],
+    }),
+    { apiVersion: 'apps/v1', kind: 'DaemonSet', metadata: { name: program, namespace: options.namespace, labels }, spec },
+  ];
+}
+
+/** An init container installs, so the pod is ready only afterwards, and what keeps running has no privileges. */
+function podOf({ image, config, uninstall = false }: InstallerOptions): object {
+  const installer = {
+    name: 'installer',
+    image,
+    command: ['node', '/app/install-agent.mjs', uninstall ? 'uninstall' : 'install'],
+    env: [
+      { name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } },
+      // The kubelet would expand $(NAME) and $$.
+      { name: 'AGENT_CONFIG', value: JSON.stringify(fileOf(config)).replaceAll('$', '\\u0024') },
+    ],
+    // An init container's request counts for as long as the pod exists, so it is that of the idle one.
+    resources: { requests: { cpu: '1m', memory: '8Mi' } },
+    securityContext: { privileged: true, runAsUser: 0, runAsGroup: 0, readOnlyRootFilesystem: true },
+    terminationMessagePolicy: 'FallbackToLogsOnError',
+    volumeMounts: [{ name: 'work', mountPath: '/work' }],
+  };
+  const idle = {
+    name: 'idle',
+    image,
+    command: ['sleep', 'infinity'],
+    resources: { requests: { cpu: '1m', memory: '8Mi' }, limits: { memory: '32Mi' } },
+    securityContext: {
+      runAsNonRoot: true,
+      allowPrivilegeEscalation: false,
+      readOnlyRootFilesystem: true,
+      capabilities: { drop: ['ALL'] },
+      seccompProfile: { type: 'RuntimeDefault' },
+    },
+  };
+  return {
+    automountServiceAccountToken: false,
+    hostPID: true,
+    // `uninstall` reaches the API server as the kubelet does. The pod opens no port.
+    hostNetwork: true,
+    nodeSelector: { 'kubernetes.io/os': 'linux' },
+    tolerations: [{ operator: 'Exists' }],
+    initContainers: [installer],
+    containers: [idle],
+    volumes: [{ name: 'work', emptyDir: {} }],
+  };
+}
