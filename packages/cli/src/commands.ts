@@ -17,7 +17,7 @@ export const commands: readonly Command[] = [
     positionals: '[FILE…]',
     summary: 'check manifests before they are created or updated',
     about:
-      'Checks field names and types, versions, pools, images, kubelet settings and rotations, offline. Add --old to check an update, and --cloudprofile to check that the versions are offered.',
+      'Checks field names and types, versions, pools, images, kubelet settings and rotations, offline. Add --old to check an update, and --cloudprofile to check that the versions are offered. An InPlacePool is compared with the nodes and pods that follow it.',
     flags: ['filename', 'recursive', 'old', 'namespace', ...rules],
     example: 'kubectl inplace validate -f new.yaml --old shoot.yaml --cloudprofile cloudprofile.yaml',
     exitCodes: { 1: 'an object is not valid' },

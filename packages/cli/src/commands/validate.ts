@@ -9,6 +9,7 @@ import { type Profiles, readProfiles } from '../shoots/profiles.js';
 import { ruleOptions } from '../validation/rule-options.js';
 import { checkObject, type Checked } from '../validation/check-object.js';
 import { nameOf } from '../validation/identity.js';
+import type { PoolCheck } from '../validation/in-place-pools.js';
 import { reviewConfigFile, warnAbout } from '../validation/node-config.js';
 import { readOldObjects } from '../validation/old-objects.js';
 
@@ -32,22 +33,32 @@ export async function execute(call: Call): Promise<number> {
   const options = ruleOptions(call);
   const files = filesOf(call);
   const before = await readOldObjects(call);
-  const check = (object: FileObject, profiles?: Profiles): Result => {
+  const check = (object: FileObject, profiles?: Profiles, checkPool?: PoolCheck): Result => {
     const notes: string[] = [];
     const noting = { ...call, stderr: { write: (text: string) => notes.push(text) } };
     const old = before.match(noting, object);
-    return { line: lineOf(noting, object, checkObject(object.value, old, profiles, options)), notes };
+    const checked =
+      checkPool !== undefined && isPool(object) ? checkPool(object.value, old) : checkObject(object.value, old, profiles, options);
+    return { line: lineOf(noting, object, checked), notes };
   };
   // A profile may come after its Shoot. Anything else is checked at once, so that a dump need not stay in memory.
   const entries: (FileObject | Result)[] = [];
-  const visit = (object: FileObject): unknown => entries[entries.push(isShootOrProfile(object.value) ? object : check(object)) - 1];
+  const around: FileObject['value'][] = [];
+  const visit = (object: FileObject): unknown => {
+    const entry = isShootOrProfile(object.value) || isPool(object) ? object : check(object);
+    // Only nodes and pods that follow a pool are kept for it, so that a dump without one costs no memory.
+    const isAround = ['Node', 'Pod'].includes(kindOf(object.value) ?? '') && !('value' in entry) && entry.line.errors.length === 0;
+    if (isPool(object) || (isAround && around.length > 0)) around.push(object.value);
+    return entries[entries.push(entry) - 1];
+  };
   await visitObjects(call, files, { visit });
+  const checkPool = around.length === 0 ? undefined : (await import('../validation/in-place-pools.js')).poolCheckAmong(around);
   const profiles = await readProfiles(
     call,
-    entries.filter((entry) => 'value' in entry),
+    entries.filter((entry) => 'value' in entry).filter((entry) => !isPool(entry)),
   );
   const lines = entries.map((entry, index) => {
-    const { line, notes } = 'value' in entry ? check(entry, profiles) : entry;
+    const { line, notes } = 'value' in entry ? check(entry, profiles, checkPool) : entry;
     // An object that was asked for the line of a field keeps its syntax in memory.
     entries[index] = { line, notes };
     for (const note of notes) call.stderr.write(note);
@@ -64,7 +75,10 @@ export async function execute(call: Call): Promise<number> {
   return isValid ? 0 : 1;
 }
 
-function lineOf(call: Call, object: FileObject, { errors, depth, note }: Checked): Line {
+const isPool = ({ value }: FileObject): boolean => kindOf(value) === 'InPlacePool';
+
+function lineOf(call: Call, object: FileObject, { errors, depth, note, warnings = [] }: Checked): Line {
+  for (const warning of warnings) writeLine(call.stderr, `warning: ${object.where()}: ${nameOf(object.value)}: ${warning}`);
   if (depth !== 'nothing' && !object.value['apiVersion']) writeLine(call.stderr, `warning: ${object.where()}: kubectl needs an apiVersion`);
   if (note !== undefined) writeLine(call.stderr, `note: ${object.where()}: ${nameOf(object.value)}: ${note}`);
   if (errors.length === 0 && kindOf(object.value) === 'OperatingSystemConfig') warnAboutNodeConfig(call, object);

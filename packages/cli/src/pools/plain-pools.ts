@@ -50,7 +50,13 @@ export function tellOfPool({ stderr }: Call, snapshot: ReturnType<typeof snapsho
   for (const warning of [...review.warnings, ...lostFeatures(snapshot)]) writeLine(stderr, `warning: pool ${nameOf(pool)}: ${warning}`);
 }
 
-function lostFeatures({ pool, pools, nodes, pods }: ReturnType<typeof snapshotOf>): readonly string[] {
+/** Names the pods that need a declared feature which the pool's new kubelets lack. */
+export function lostFeatures({
+  pool,
+  pools,
+  nodes,
+  pods,
+}: Pick<ReturnType<typeof snapshotOf>, 'pool' | 'pools' | 'nodes' | 'pods'>): readonly string[] {
   const { kubernetesVersion: kubeletVersion = '' } = pool.spec;
   if (!parseVersion(kubeletVersion).ok) return [];
   const members = nodes.filter((node) => assignmentOf(node, pools).pool === pool).map(nameOf);

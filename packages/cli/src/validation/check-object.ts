@@ -30,6 +30,8 @@ export interface Checked {
   readonly errors: readonly FieldError[];
   /** What was not checked, and why. */
   readonly note?: string | undefined;
+  /** What is allowed, but probably not meant. */
+  readonly warnings?: readonly string[];
 }
 
 interface Request {
@@ -60,7 +62,8 @@ const rules: Partial<Readonly<Record<StructureKind, Check>>> = {
 };
 
 /** Whether a change of an object is judged by rules, which need its old form. */
-export const hasRules = (kind: StructureKind | undefined): boolean => kind === 'Shoot' || (kind !== undefined && kind in rules);
+export const hasRules = (kind: StructureKind | undefined): boolean =>
+  kind === 'Shoot' || kind === 'InPlacePool' || (kind !== undefined && kind in rules);
 
 /** Structure first, then rules: a rule reads a field of the wrong type as absent. Unknown fields are reported. */
 export function checkObject(object: Plain, old: Plain | undefined, profiles: Profiles | undefined, options: JudgeShootOptions): Checked {

@@ -19,7 +19,12 @@ const kubeletMaySet = (key: string): boolean =>
 
 function openSelector({ matchLabels = {}, matchExpressions = [] }: LabelSelector): readonly string[] {
   const keys = [...Object.keys(matchLabels), ...matchExpressions.map(({ key }) => key)];
-  if (keys.length === 0 || !keys.every(kubeletMaySet)) return [];
+  // A label that has to be absent keeps few nodes out.
+  const needed = [
+    ...Object.keys(matchLabels),
+    ...matchExpressions.flatMap(({ key, operator }) => (operator === 'In' || operator === 'Exists' ? key : [])),
+  ];
+  if (!keys.some(kubeletMaySet) || !needed.every(kubeletMaySet)) return [];
   return ['spec.nodeSelector: any kubelet can set these labels and join; use one under node-restriction.kubernetes.io/'];
 }
 
