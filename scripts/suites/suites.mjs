@@ -40,6 +40,14 @@ export const suites = [
     notOnGitHub,
   },
   {
+    name: 'kubeadm',
+    after: 'InPlacePools, the chart, examples/pools',
+    command: 'npm run e2e -- kubeadm --require',
+    needs: 'Go',
+    builds: [controlPlane],
+    notOnGitHub,
+  },
+  {
     name: 'agent-crashes',
     after: 'the steps or the journal of `node-agent`',
     command: 'npm run agent-crashes',

@@ -29,7 +29,8 @@ type: kubernetes.io/tls
 data:
   {{- toYaml $data | nindent 2 }}
 {{- end }}
-{{- $fixed := include "gardener-inplace.webhookConfig" . | fromYaml }}
+{{- $fixed := dict "inPlacePools" true "kubernetesVersion" .Capabilities.KubeVersion.Version "port" 9743 "probePort" 9782 }}
+{{- $fixed = merge $fixed (dict "certificateFile" "/etc/gardener-inplace-tls/tls.crt" "keyFile" "/etc/gardener-inplace-tls/tls.key") }}
 {{- $config := mergeOverwrite $fixed .Values.webhook.config }}
 {{ include "gardener-inplace.webhookAccess" . }}
 {{ include "gardener-inplace.program" (dict "root" . "name" $name "container" "webhook" "config" $config "tlsSecret" $tlsSecret) }}

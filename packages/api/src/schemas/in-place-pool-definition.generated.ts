@@ -16,7 +16,7 @@ export const inPlacePoolDefinition: Required<KubernetesObject<'apiextensions.k8s
 "kind":{"type":"string"},
 "metadata":{"type":"object",
 "properties":{
-"name":{"type":"string","maxLength":63}}},
+"name":{"type":"string","maxLength":63,"pattern":"^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"}}},
 "spec":{"description":"Which nodes, what they are to run, and how they get there. Every node can read it, so it must hold no secrets.","type":"object",
 "properties":{
 "nodeSelector":{"description":"The nodes of the pool. `{}` selects all. Nodes of a Gardener pool, and nodes that two pools select, are left alone.","type":"object",

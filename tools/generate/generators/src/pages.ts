@@ -5,6 +5,7 @@ import { readSupport, supportFiles, supportProblems } from '@gardener-inplace-to
 import { run } from '@gardener-inplace/cli';
 import { page } from './markdown.js';
 import { type Generated, type Output, root } from './output.js';
+import { chart } from './pages/chart.js';
 import { configuration } from './pages/configuration.js';
 import { rules } from './pages/rules.js';
 import { stateMachine } from './pages/state-machine.js';
@@ -30,4 +31,4 @@ function support(): Generated {
 /** The lists of CI are plain JavaScript in scripts/, which has to run before anything is compiled. */
 const suites = (): Promise<{ readonly outputs: readonly Output[] }> => import(pathToFileURL(join(root, 'scripts/suites/tables.mjs')).href);
 
-export const generators = { reference, commands, configuration, rules, 'state machine': stateMachine, support, suites };
+export const generators = { reference, commands, configuration, rules, 'state machine': stateMachine, support, suites, chart };

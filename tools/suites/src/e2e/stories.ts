@@ -1,6 +1,7 @@
 import type { Story } from '../checks/check.js';
 import { declaredFeatures } from './declared-features/suite.js';
 import { image } from './image/suite.js';
+import { kubeadm } from './kubeadm/suite.js';
 import { manifests } from './manifests/suite.js';
 import { webhookDown } from './manifests/webhook-down.js';
 import { prometheusChecks } from './prometheus/suite.js';
@@ -16,6 +17,7 @@ export const stories: readonly { readonly name: string; readonly story: Story; r
   { name: 'prometheus', story: prometheusChecks, minutes: 20 },
   { name: 'image', story: image, minutes: 60 },
   { name: 'real-node', story: realNode, minutes: 60 },
+  { name: 'kubeadm', story: kubeadm, minutes: 60 },
   { name: 'life', story: lifeChecks, minutes: 20 },
   { name: 'rollout', story: rolloutChecks, minutes: 20 },
 ];

@@ -30,41 +30,64 @@ export interface Parts {
   readonly agent: string;
 }
 
-/** The input of a cluster's process. */
-export interface Orders extends ClusterPlan, Parts {
+/** What a cluster's process has to itself. */
+export interface Place {
   /** For everything that it writes. */
   readonly folder: string;
   readonly groups: readonly string[];
 }
 
+/** The input of a cluster's process. */
+export interface Orders extends ClusterPlan, Parts, Place {}
+
+/** The process of one cluster. It gets its orders as a message, and sends checks. */
+interface ClusterProcess {
+  readonly name: string;
+  readonly nodes: number;
+  readonly program: string;
+  readonly ordersFor: (place: Place) => Promise<Place>;
+}
+
 const prefix = 'gardener-inplace-real-node-';
 /** `--kill-child`: when `unshare` is killed, so is the first process, and with it the kernel ends every other. */
 const namespaces = ['--fork', '--kill-child', '--pid', '--mount-proc', '--mount', '--net'];
-const program = compiled('e2e/real-node/inside');
+
+/** Plays the plans with `inside.ts`. */
+export function runApart(parts: Parts, plans: readonly ClusterPlan[], undo: Undo): AsyncIterable<Check> {
+  const processOf = (plan: ClusterPlan): ClusterProcess => ({
+    ...plan,
+    program: compiled('e2e/real-node/inside'),
+    ordersFor: async (place): Promise<Orders> => {
+      // A build in another checkout may replace the cached executable while machines use it.
+      const agent = join(place.folder, 'agent');
+      await copyFile(parts.agent, agent);
+      return { ...parts, ...plan, ...place, agent };
+    },
+  });
+  return runProcesses(plans.map(processOf), undo);
+}
 
 /**
  * Runs the clusters side by side, each under the first process of its own namespaces. Processes, mounts and network interfaces end with
  * that process. Folders and control groups are removed by `undo`; those of a killed run are removed by the next one.
  */
-export async function* runApart(parts: Parts, plans: readonly ClusterPlan[], undo: Undo): AsyncIterable<Check> {
+export async function* runProcesses(plans: readonly ClusterProcess[], undo: Undo): AsyncIterable<Check> {
   await removeAbandoned();
   const checks = new PassThrough({ objectMode: true });
-  const clusters = await Promise.all(plans.map((plan) => startCluster({ ...parts, ...plan }, (check) => checks.write(check))));
+  const clusters = await Promise.all(plans.map((plan) => startCluster(plan, (check) => checks.write(check))));
   await undo.add(() => Promise.all(clusters.map((cluster) => cluster.remove())));
   void Promise.allSettled(clusters.map(({ over }) => over)).then(() => checks.end());
   yield* checks as AsyncIterable<Check>;
 }
 
-async function startCluster(plan: ClusterPlan & Parts, report: (check: Check) => void) {
+async function startCluster(plan: ClusterProcess, report: (check: Check) => void) {
   const name = `${prefix}${plan.name}-${process.pid}`;
   const folder = await mkdtemp(join(tmpdir(), `${name}.`));
-  // A build in another checkout may replace the cached executable while machines use it.
-  const agent = join(folder, 'agent');
-  await copyFile(plan.agent, agent);
   const logs = logFolder();
   const groups = await makeGroups(await ownGroups(), name);
   await weighGroups(groups, 2 + plan.nodes);
-  const child = fork(program, {
+  const orders = await plan.ordersFor({ folder, groups });
+  const child = fork(plan.program, {
     execPath: 'unshare',
     execArgv: [...namespaces, process.execPath],
     env: { ...process.env, TMPDIR: folder, [logsVariable]: logs },
@@ -73,7 +96,7 @@ async function startCluster(plan: ClusterPlan & Parts, report: (check: Check) =>
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
   });
   child.on('message', (check: Check) => report(check));
-  child.send({ ...plan, agent, folder, groups } satisfies Orders);
+  child.send(orders);
   // The last checks may arrive after the exit.
   const over = Promise.all([once(child, 'exit'), once(child, 'disconnect')]).then(([[code, signal]]) => {
     if (code !== 0) report({ title: `cluster ${plan.name} runs to its end`, problems: [`it ended with ${String(code ?? signal)}`] });

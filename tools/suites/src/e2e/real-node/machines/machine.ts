@@ -19,6 +19,8 @@ export interface MachineOptions {
   readonly shared: Readonly<Record<string, string>>;
   /** Groups of this process, under which the machine gets its own. */
   readonly groups: readonly string[];
+  /** Path of its network namespace. Default: that of this process. */
+  readonly network?: string;
 }
 
 /** A machine with systemd as its first process. It lives as long as this process does. */
@@ -40,9 +42,10 @@ const wantsReboot = 133;
 /**
  * Boots a machine, and again when it asks for it: then with the same disk, as another boot.
  *
- * Its network is this process's, `/proc/sys/net` included. It may use the keyring and BPF, which runc and systemd need.
+ * It may change its network, `/proc/sys/net` included, and use the keyring and BPF, which runc and systemd need.
  */
-export async function startMachine({ name, root, folder, beforeBoot, shared, groups }: MachineOptions): Promise<Machine> {
+export async function startMachine(options: MachineOptions): Promise<Machine> {
+  const { name, root, folder, beforeBoot, shared, groups, network = '/proc/self/ns/net' } = options;
   const home = join(folder, name);
   for (const part of ['containerd', 'log/journal']) await mkdir(join(home, part), { recursive: true });
   const drive = await createDrive(root, home);
@@ -50,7 +53,7 @@ export async function startMachine({ name, root, folder, beforeBoot, shared, gro
   const console = openSync(join(home, 'console.log'), 'a');
   const args = [
     ...['--quiet', `--directory=${drive.path}`, '--boot', `--machine=${name}`, `--hostname=${name}`],
-    ...['--register=no', '--keep-unit', '--network-namespace-path=/proc/self/ns/net', '--capability=all'],
+    ...['--register=no', '--keep-unit', `--network-namespace-path=${network}`, '--capability=all'],
     ...['--system-call-filter=@keyring', '--system-call-filter=bpf', '--bind=/dev/kmsg'],
     // Overlays can't be stacked, and logs should survive a power cut.
     ...[`--bind=${home}/containerd:/var/lib/containerd`, `--bind=${home}/log:/var/log`],

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { cp, mkdir, mkdtemp, readFile, rm, symlink } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { dirname, join } from 'node:path';
 import { run } from '../parts/run.js';
@@ -38,6 +38,24 @@ interface Blob {
 const types = 'application/vnd.oci.image';
 const digestOf = (bytes: Buffer): string => `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
 
+const configOf = ({ command = [] }: Image, layerDigest: string) => ({
+  architecture: process.arch === 'x64' ? 'amd64' : process.arch,
+  os: 'linux',
+  config: { Env: ['PATH=/bin'], Cmd: command },
+  rootfs: { type: 'layers', diff_ids: [layerDigest] },
+});
+
+/** Writes an image as `docker save` does, for `ctr images import`. */
+export async function writeArchive(image: Image, names: readonly string[], file: string): Promise<void> {
+  const draft = await mkdtemp(`${file}-`);
+  const layer = await layerOf(image, draft);
+  await writeFile(join(draft, 'layer.tar'), layer);
+  await writeFile(join(draft, 'config.json'), JSON.stringify(configOf(image, digestOf(layer))));
+  await writeFile(join(draft, 'manifest.json'), JSON.stringify([{ Config: 'config.json', RepoTags: names, Layers: ['layer.tar'] }]));
+  await run('tar', ['-C', draft, '-cf', file, 'manifest.json', 'config.json', 'layer.tar']);
+  await rm(draft, { recursive: true });
+}
+
 /**
  * Serves images to containerd. It listens until the process ends.
  * @param images by name and tag, for example `busybox:1`
@@ -55,12 +73,7 @@ export async function startRegistry(images: Readonly<Record<string, Image>>, fol
 
   for (const [name, image] of Object.entries(images)) {
     const layer = put(`${types}.layer.v1.tar`, await layerOf(image, folder));
-    const config = putJson(`${types}.config.v1+json`, {
-      architecture: process.arch === 'x64' ? 'amd64' : process.arch,
-      os: 'linux',
-      config: { Env: ['PATH=/bin'], Cmd: image.command ?? [] },
-      rootfs: { type: 'layers', diff_ids: [layer.digest] },
-    });
+    const config = putJson(`${types}.config.v1+json`, configOf(image, layer.digest));
     const manifest = { schemaVersion: 2, mediaType: `${types}.manifest.v1+json`, config, layers: [layer] };
     manifests.set(name, putJson(manifest.mediaType, manifest).digest);
   }

@@ -1,0 +1,171 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { Check } from '../../checks/check.js';
+import { unless } from '../../checks/eventually.js';
+import { inRepository } from './chart.js';
+import { allNodes, controlPlaneNodes, workers } from './cluster/network.js';
+import { idleImage, versions } from './cluster/supplies.js';
+import { namespace, type Stage } from './stage.js';
+
+type Scene = (stage: Stage) => AsyncIterable<Check>;
+
+const unit = 'gardener-inplace-node-agent';
+const first = controlPlaneNodes[0]!;
+
+const equals = (title: string, found: unknown, wanted: unknown): Check => ({
+  title,
+  problems: unless(isDeepStrictEqual(found, wanted), `${JSON.stringify(found)} instead of ${JSON.stringify(wanted)}`),
+});
+
+const example = (name: string): string => `--filename=${inRepository(`examples/pools/${name}.yaml`)}`;
+const boots = ({ cluster }: Stage): readonly number[] => [...cluster.machines.values()].map((machine) => machine.boots());
+const agentsRollOut = ({ insist }: Stage) =>
+  insist(400, 'rollout', 'status', `daemonset/${unit}`, `--namespace=${namespace}`, '--timeout=30s');
+const reaches = ({ insist }: Stage, pool: string, condition: string, seconds = 400) =>
+  insist(seconds, 'wait', `inplacepool/${pool}`, `--for=condition=${condition}`, '--timeout=30s');
+
+/** Asks for a reboot on the nodes, and waits until the pool has seen that and is complete again. */
+async function reboot(stage: Stage, nodes: readonly string[]): Promise<void> {
+  for (const node of nodes) await stage.on(node, 'touch', '/run/reboot-required');
+  const hasRebooted = (node: string) => stage.on(node, 'test', '!', '-e', '/run/reboot-required');
+  await stage.waitFor('the reboots', () => Promise.all(nodes.map(hasRebooted)).then(() => true), 500);
+  await reaches(stage, 'reboot', 'Complete');
+}
+
+const labels = { app: 'web' };
+const pod = { hostNetwork: true, terminationGracePeriodSeconds: 1, containers: [{ name: 'web', image: idleImage }] };
+const workload = [
+  {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: 'web' },
+    spec: { replicas: 4, selector: { matchLabels: labels }, template: { metadata: { labels }, spec: pod } },
+  },
+  {
+    apiVersion: 'policy/v1',
+    kind: 'PodDisruptionBudget',
+    metadata: { name: 'web' },
+    spec: { minAvailable: 3, selector: { matchLabels: labels } },
+  },
+];
+
+const pool = (name: string, spec: object) => ({
+  apiVersion: 'inplace.gardener.cloud/v1alpha1',
+  kind: 'InPlacePool',
+  metadata: { name },
+  spec: { nodeSelector: { matchExpressions: [{ key: 'node-role.kubernetes.io/control-plane', operator: 'DoesNotExist' }] }, ...spec },
+});
+
+const singleNode: Scene = async function* (stage) {
+  await stage.helm();
+  await agentsRollOut(stage);
+  await stage.insist(60, 'apply', example('reboot'));
+  await reaches(stage, 'reboot', 'Complete');
+  const before = boots(stage)[0]!;
+  await reboot(stage, [first]);
+  yield equals('installed through the chart, a cluster of one node reboots itself once', boots(stage), [before + 1]);
+};
+
+const reboots: Scene = async function* (stage) {
+  await stage.cluster.join(allNodes.slice(1));
+  await stage.apply(...workload);
+  await stage.insist(200, 'wait', 'deployment/web', '--for=jsonpath={.status.readyReplicas}=4', '--timeout=30s');
+  await agentsRollOut(stage);
+  const [before, observer] = [boots(stage), stage.observe()];
+  await reboot(stage, workers);
+  const { fewestPods } = await observer.stop();
+  const added = boots(stage).map((count, index) => count - before[index]!);
+  yield equals(
+    'without a change of the pool, the nodes that ask reboot once',
+    added,
+    allNodes.map((node) => Number(workers.includes(node))),
+  );
+  yield { title: 'the workload stays within its budget', problems: unless(fewestPods >= 3, `only ${fewestPods} pods served`) };
+  await stage.kubectl('delete', example('reboot'));
+};
+
+const badUpdate: Scene = async function* (stage) {
+  const observer = stage.observe();
+  const apply = ['sh', '-c', 'echo "$TARGET is broken"; exit 3'];
+  await stage.apply(pool('bad', { target: 'v2', upToDate: ['false'], apply, policy: { canary: 1, maxUnavailable: 2 } }));
+  await reaches(stage, 'bad', 'Blocked');
+  const status = await stage.kubectl('get', 'inplacepool/bad', '--output=yaml');
+  yield equals('it stops at the canary', (await observer.stop()).order.length, 1);
+  yield { title: 'the pool says why', problems: unless(/failedNodes: 1/.test(status) && /CanaryFailed/.test(status), status) };
+  await stage.kubectl('delete', 'inplacepool/bad');
+  const ours = /inplace\.gardener|sapcloud|autoscaler|unschedulable/;
+  const marked = async () =>
+    (await stage.items('nodes')).filter(({ metadata, spec }) => ours.test(JSON.stringify([metadata.labels, metadata.annotations, spec])));
+  await stage.waitFor('clean nodes', async () => (await marked()).length === 0, 120).catch(() => undefined);
+  yield equals(
+    'deleting the pool gives its nodes back clean',
+    (await marked()).map(({ metadata }) => metadata),
+    [],
+  );
+};
+
+const upgrade: Scene = async function* (stage) {
+  const { on, waitFor } = stage;
+  const skipping = pool('skipping', { kubernetesVersion: '1.35.0', upToDate: ['false'], reboot: 'Always' });
+  await stage.insist(120, 'rollout', 'status', 'deployment/gardener-inplace-admission', `--namespace=${namespace}`, '--timeout=30s');
+  const answer = await stage.apply(skipping).then(() => 'it was accepted', String);
+  yield { title: 'the webhook refuses a skipped minor', problems: unless(answer.includes('skip a minor'), answer) };
+
+  const observer = stage.observe();
+  await stage.kubectl('apply', example('kubeadm'));
+  const calls = (node: string) => on(node, 'cat', '/var/log/kubeadm-calls.log');
+  await waitFor('the start of kubeadm', async () => (await calls(first)) !== '');
+  await on(first, 'systemctl', 'kill', '--kill-whom=main', '--signal=KILL', unit);
+  // The machines' processes are visible here, and no others.
+  await stage.cluster.asAdmin('pkill', '-KILL', '--full', 'bin/gardener-inplace-controller');
+  await reaches(stage, 'workers', 'Complete', 900);
+  const { order, fewestPods } = await observer.stop();
+  const found = await stage.kubectl('get', 'nodes', '--output=jsonpath={.items[*].status.nodeInfo.kubeletVersion}');
+  const { serverVersion } = JSON.parse(await stage.kubectl('version', '--output=json')) as { serverVersion: { gitVersion: string } };
+  yield equals(
+    'the cluster reaches the next minor, although the controller and an agent are killed midway',
+    [serverVersion.gitVersion, ...found.split(' ')],
+    [first, ...allNodes].map(() => `v${versions.new}`),
+  );
+  yield equals('the control plane goes first', order.slice(0, controlPlaneNodes.length), controlPlaneNodes);
+  yield equals(
+    'kubeadm runs once on each node',
+    await Promise.all(allNodes.map(calls)),
+    allNodes.map((node) => `upgrade ${node === first ? 'apply' : 'node'}\n`),
+  );
+  yield { title: 'the workload stays within its budget', problems: unless(fewestPods >= 3, `only ${fewestPods} pods served`) };
+  await stage.kubectl('delete', example('kubeadm'));
+};
+
+const installer: Scene = async function* (stage) {
+  const { on, waitFor } = stage;
+  const node = workers[0]!;
+  const [config, wait] = ['/var/lib/gardener-inplace-node-agent/agent.yaml', 'touch /run/begun; until test -e /run/done; do sleep 1; done'];
+  const nodeSelector = { matchLabels: { 'kubernetes.io/hostname': node } };
+  await stage.apply(pool('slow', { nodeSelector, upToDate: ['test', '-e', '/run/done'], apply: ['sh', '-c', wait] }));
+  await waitFor('the update', () => on(node, 'test', '-e', '/run/begun').then(() => true));
+  await stage.helm('agent.config.logLevel=debug');
+  const log = () => on(node, 'sh', '-c', 'cat /var/log/pods/*node-agent*/installer/*.log');
+  await waitFor('the installer', async () => (await log()).includes('UPDATE_IN_PROGRESS'));
+  const isUpgraded = async (): Promise<boolean> => (await on(node, 'cat', config)).includes('debug');
+  yield equals('the DaemonSet leaves the agent alone during an update', await isUpgraded(), false);
+  await on(node, 'touch', '/run/done');
+  await agentsRollOut(stage);
+  yield equals('it upgrades the agent afterwards', await isUpgraded(), true);
+
+  const states = () => Promise.all(allNodes.map((each) => on(each, 'systemctl', 'show', '--value', '--property=ActiveState', unit)));
+  await stage.kubectl('delete', `daemonset/${unit}`, `--namespace=${namespace}`, '--cascade=foreground');
+  yield equals(
+    'deleting it removes no agent',
+    await states(),
+    allNodes.map(() => 'active\n'),
+  );
+  await stage.helm('agent.uninstall=true');
+  await agentsRollOut(stage);
+  yield equals(
+    'agent.uninstall removes them',
+    await states(),
+    allNodes.map(() => 'inactive\n'),
+  );
+};
+
+export const scenes: Readonly<Record<string, Scene>> = { 'single node': singleNode, reboots, 'bad update': badUpdate, upgrade, installer };
