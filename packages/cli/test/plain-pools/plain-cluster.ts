@@ -20,7 +20,7 @@ export const plainPool = (name: string, spec: Partial<InPlacePoolSpec> = {}): In
 
 type Marks = Readonly<Record<string, string>>;
 
-export const revisionOf = (pool: InPlacePool): string =>
+const revisionOf = (pool: InPlacePool): string =>
   assignmentOf({ metadata: { labels: pool.spec.nodeSelector.matchLabels ?? {} } }, [pool]).revision!;
 
 /** A Ready node of the pool. It is a candidate if its agent reports `outdated`. */

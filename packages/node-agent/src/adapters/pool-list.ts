@@ -32,7 +32,7 @@ export function readPools(items: readonly KubeObject[]): PoolList {
     const [name, spec] = [item.metadata?.name ?? '', Reflect.get(item, 'spec') as unknown];
     const problems = check('InPlacePool', poolWith(name, spec), 'ignore');
     if (problems.length === 0) return poolWith(name, spec);
-    unreadable.set(name, `${problems[0]!.path.join('.')} does not fit the schema`);
+    unreadable.set(name, `${problems[0]!.path.filter((part) => typeof part !== 'object').join('.')} does not fit the schema`);
     const hasSelector = isRecord(spec) && problems.every(({ path }) => path[1] !== 'nodeSelector');
     return poolWith(name, { nodeSelector: hasSelector ? spec['nodeSelector'] : {}, upToDate: [] });
   });

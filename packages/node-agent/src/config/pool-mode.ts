@@ -66,9 +66,14 @@ function poolPorts({ config: { root, systemctl = ['systemctl'], commandPrefix = 
     reboot: async () => void (await execute(systemctl, ['reboot'], { deadlineMilliseconds: 60_000, environment: { INPLACE_ROOT: root } })),
     unlessInstalling: async (work) => {
       const lock = await acquireAgentLock(await belowRoot(root, layout.runtime, 'itself'));
-      // The journal has announced the work, so it goes ahead even if the lock cannot be removed.
-      if (lock.isHeld) await work().finally(() => lock.release().catch(() => undefined));
-      return lock.isHeld;
+      if (!lock.isHeld) return false;
+      try {
+        await work();
+      } finally {
+        // The journal has announced the work, so it goes ahead even if the lock cannot be removed.
+        await lock.release().catch(() => undefined);
+      }
+      return true;
     },
   };
 }

@@ -44,7 +44,7 @@ export interface Command extends Moment {
 }
 
 /** How `prepare` has ended for a revision. */
-export interface Staged {
+interface Staged {
   readonly revision: string;
   /** In a row; 0 after a success. */
   readonly failures: number;
@@ -54,7 +54,7 @@ export interface Staged {
 }
 
 /** The last successful run, to recognise a host that never stays up to date. */
-export interface Success {
+interface Success {
   readonly revision: string;
   /** Milliseconds since the epoch. Absent once the host has asked again. */
   readonly at?: number | undefined;

@@ -23,7 +23,9 @@ function outOfBounds(value: unknown, schema: unknown, path: FieldPath): Findings
   if (typeof value === 'string') {
     if (value.length > limit('maxLength')) return [invalid(path, undefined, { problem: 'long', limit: limit('maxLength') })];
     const pattern = textOf(memberAt(schema, 'pattern'));
-    return pattern === undefined || new RegExp(pattern).test(value) ? [] : [invalid(path, undefined, { problem: formatAt(`${path}`) })];
+    return pattern === undefined || new RegExp(pattern).test(value)
+      ? []
+      : [invalid(path, undefined, { problem: formatAt(path.toString()) })];
   }
   const entries = Array.isArray(value) ? value : Object.keys(membersOf(value));
   const most = limit(Array.isArray(value) ? 'maxItems' : 'maxProperties');

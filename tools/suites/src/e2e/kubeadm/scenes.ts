@@ -55,6 +55,14 @@ const pool = (name: string, spec: object) => ({
   spec: { nodeSelector: { matchExpressions: [{ key: 'node-role.kubernetes.io/control-plane', operator: 'DoesNotExist' }] }, ...spec },
 });
 
+/**
+ * The steps of docs/plain-clusters.md, with this cluster's values and the example pool:
+ *
+ *     helm install gardener-inplace charts/gardener-inplace --namespace inplace --create-namespace --set image=IMAGE
+ *     kubectl rollout status daemonset/gardener-inplace-node-agent --namespace inplace
+ *     kubectl apply -f reboot.yaml
+ *     kubectl wait inplacepool/reboot --for=condition=Complete --timeout=2h
+ */
 const singleNode: Scene = async function* (stage) {
   await stage.helm();
   await agentsRollOut(stage);

@@ -21,7 +21,7 @@ export async function* kubeadm({ undo, report }: StoryContext): AsyncIterable<Ch
   const folder = await mkdtemp(join(tmpdir(), `gardener-inplace-real-node-image-${process.pid}.`));
   await undo.add(() => rm(folder, { recursive: true, force: true }));
   const root = await findRootFolder(report);
-  const programs = await findControlPlane();
+  const programs = findControlPlane();
   if (programs.from !== 'binaries') throw new Unavailable('it needs the etcd of `npm run control-plane`');
   const supplies = await findSupplies(root, join(programs.folder, 'etcd'), report);
   yield* chartChecks(join(supplies, 'bin/helm'), folder);

@@ -1,0 +1,107 @@
+import { describe, expect, it } from '@jest/globals';
+import { marks } from '@gardener-inplace/api';
+import { readAgentConfig } from '../../src/config/read-agent-config.js';
+import type { CommandResult } from '../../src/ports.js';
+import { annotated, asked, pool, revisionOf } from './fixture.js';
+import { createHost } from './host.js';
+
+describe('the host report', () => {
+  it.each<[Partial<CommandResult>, string, string | undefined]>([
+    [{ exitCode: 0 }, 'up-to-date', undefined],
+    [{ exitCode: 1, output: 'old' }, 'outdated', undefined],
+    [{ exitCode: 2, output: 'see https://u:p@host/a?token=1\n' }, 'error', 'upToDate: exit status 2, output: see https://host/a'],
+    [{ exitCode: undefined, problem: 'spawn ask ENOENT' }, 'error', 'upToDate: spawn ask ENOENT'],
+    [{ exitCode: 9, output: 'x'.repeat(5000) }, 'error', `upToDate: exit status 9, output: ${'x'.repeat(700)}`],
+  ])('case %# of how upToDate ends', async (result, state, detail) => {
+    const host = createHost(pool(), { ask: () => result });
+    await host.pass(1);
+    expect(host.report()).toEqual({ revision: revisionOf(pool()), state, detail, at: '2026-01-01T00:00:00.000Z' });
+  });
+
+  it('is asked for at each interval, and written every six hours', async () => {
+    const host = createHost(pool({ interval: '1h' }));
+    await host.pass(6.5 * 60);
+    expect([host.memory.commands.length, host.patches()]).toEqual([7, 2]);
+  });
+
+  it('is not written again after a restart, but after someone removed it', async () => {
+    const host = createHost(pool());
+    await host.pass(1);
+    await host.pass(1);
+    expect(host.patches()).toBe(1);
+    host.change((node) => annotated(node, { [marks.hostReport]: null }));
+    await host.pass(1);
+    expect(host.report()?.state).toBe('outdated');
+  });
+
+  it('follows a new revision without waiting for the interval', async () => {
+    const host = createHost(pool());
+    await host.pass(2, () => (host.state.pools = [pool({ target: 'v3' })]));
+    expect(host.report()?.revision).toBe(revisionOf(pool({ target: 'v3' })));
+  });
+
+  const broken = (spec: object) => pool({ upToDate: 'ask', ...spec } as never, 'broken');
+  it.each<[string, object[], boolean, string[]]>([
+    ['no pool', [], false, []],
+    ['two pools', [pool(), pool({}, 'all')], false, ['SEVERAL_POOLS: the InPlacePools all, workers select this node, so it obeys none']],
+    ['an unreadable pool', [broken({})], false, ['POOL_UNREADABLE: spec.upToDate does not fit the schema']],
+    [
+      'an unreadable selector',
+      [pool(), broken({ upToDate: ['a'], nodeSelector: 1 })],
+      false,
+      ['POOL_UNREADABLE: spec.nodeSelector does not fit the schema'],
+    ],
+    ['an unreadable pool of other nodes', [pool(), broken({ nodeSelector: { matchLabels: { role: 'other' } } })], true, []],
+  ])('with %s', async (_, pools, isKept, problems) => {
+    const host = createHost(pool({ prepare: ['prepare'] }));
+    await host.pass(1);
+    host.state.pools = pools;
+    await host.pass(1);
+    expect(Object.keys(host.node().metadata?.annotations ?? {})).toEqual(isKept ? [marks.hostReport] : []);
+    expect(host.problems.current().map(({ code, detail }) => `${code}: ${detail}`)).toEqual(problems);
+  });
+});
+
+describe('prepare', () => {
+  const staging = pool({ prepare: ['prepare'] });
+
+  it('is announced with the report, runs once on request, and leaves no marks', async () => {
+    const host = createHost(staging);
+    await host.pass(10);
+    expect([host.patches(), host.done, host.staging()]).toEqual([1, [], { state: 'waiting', checksum: revisionOf(staging), os: 'wanted' }]);
+    host.change((node) => asked(node, staging));
+    await host.pass(10);
+    expect([host.done, host.staging()?.state]).toEqual([['prepare'], 'staged']);
+    host.drain();
+    await host.pass(1);
+    expect([host.done, host.staging()]).toEqual([['prepare', 'apply'], undefined]);
+  });
+
+  it('ignores a request for another revision', async () => {
+    const host = createHost(staging);
+    host.change((node) => asked(node, pool()));
+    await host.pass(1);
+    expect(host.done).toEqual([]);
+  });
+
+  it('is retried with growing pauses, and shows as failed until it succeeds', async () => {
+    const shown: unknown[] = [];
+    const host = createHost(staging, { prepare: (self) => ({ exitCode: shown.push(self.staging()?.state) < 5 ? 7 : 0 }) });
+    host.change((node) => asked(node, staging));
+    await host.pass(2);
+    expect([shown, host.staging()?.detail]).toEqual([['staging', 'failed', 'failed', 'failed'], 'prepare: exit status 7']);
+    await host.pass(3);
+    expect(host.staging()?.state).toBe('staged');
+  });
+});
+
+describe('a config with inPlacePools', () => {
+  it.each<[object, string[]]>([
+    [{ nodeName: 'a', commandPrefix: ['nice'], timeouts: { reboot: '5m', poll: '1s' } }, []],
+    [{ secretName: 'a', health: { heartbeat: false }, timeouts: { osCommand: '1m' } }, ['health', 'secretName', 'timeouts.osCommand']],
+    [{ inPlacePools: false, secretName: 'a' }, []],
+  ])('and %j is refused at %j', (keys, paths) => {
+    const reading = readAgentConfig({ inPlacePools: true, kubeconfig: '/kubeconfig', ...keys });
+    expect(reading.ok ? [] : reading.problems.map(({ path }) => path).sort()).toEqual(paths);
+  });
+});

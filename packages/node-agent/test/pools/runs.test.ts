@@ -1,0 +1,161 @@
+import { describe, expect, it } from '@jest/globals';
+import { type InPlacePool, marks } from '@gardener-inplace/api';
+import { readiness } from '@gardener-inplace/state-machine';
+import { paths } from '../../src/paths.js';
+import { annotated, drained, plain, pool } from './fixture.js';
+import { type Behaviour, createHost, type Host } from './host.js';
+
+const nothing = (): void => undefined;
+const succeed = ({ state }: Host): void => void (state.isCurrent = true);
+const needReboot = ({ memory }: Host): void => void memory.ports.files.write('/run/reboot-required', '', 0o644);
+const andThen =
+  (...actions: readonly ((host: Host) => void)[]) =>
+  (host: Host): void =>
+    actions.forEach((action) => action(host));
+const boot = (host: Host): void => host.boot();
+const firstTime = (first: NonNullable<Behaviour['apply']>) => (host: Host) => (host.done.length === 1 ? first : succeed)(host);
+
+describe('a run', () => {
+  it.each<[string, Partial<InPlacePool['spec']>, Behaviour, string, string]>([
+    ['applies', {}, {}, 'apply', 'successful'],
+    ['changes nothing on a host that is up to date', { reboot: 'Always' }, { ask: nothing }, '', 'successful'],
+    ['prepares first if that has not happened', { prepare: ['prepare'] }, {}, 'prepare apply', 'successful'],
+    ['reboots always', { reboot: 'Always' }, {}, 'apply reboot', 'successful'],
+    ['only reboots', { reboot: 'Always', apply: undefined as never }, {}, 'reboot', 'successful'],
+    ['reboots if required', { reboot: 'IfRequired' }, { apply: needReboot }, 'apply reboot', 'successful'],
+    ['does not reboot unless required', { reboot: 'IfRequired' }, {}, 'apply', 'successful'],
+    ['never reboots by default', {}, { apply: andThen(needReboot, succeed) }, 'apply', 'successful'],
+    ['counts a reboot by apply', { reboot: 'Always' }, { apply: andThen(succeed, boot) }, 'apply', 'successful'],
+    ['repeats apply after a power loss', {}, { apply: firstTime(boot) }, 'apply apply', 'successful'],
+    ['repeats apply after a signal', {}, { apply: firstTime(() => ({ exitCode: 143 })) }, 'apply apply', 'successful'],
+    ['gives up an apply that always reboots in vain', {}, { apply: boot }, 'apply apply apply', 'APPLY_INTERRUPTED'],
+    [
+      'fails with apply',
+      { reboot: 'Always' },
+      { apply: () => ({ exitCode: 3, output: 'no\nluck' }) },
+      'apply',
+      'APPLY_FAILED: apply: exit status 3, output: no luck',
+    ],
+    [
+      'fails at the deadline',
+      {},
+      { apply: () => ({ exitCode: undefined, problem: 'stopped after 1200 s' }) },
+      'apply',
+      'APPLY_FAILED: apply: stopped',
+    ],
+    ['fails with prepare', { prepare: ['prepare'] }, { prepare: () => ({ exitCode: 1 }) }, 'prepare', 'PREPARE_FAILED'],
+    ['fails if apply does not help', {}, { apply: nothing }, 'apply', 'STILL_OUTDATED: upToDate still exits with 1 after apply;'],
+    ['reboots only once', { reboot: 'Always' }, { apply: nothing, reboot: boot }, 'apply reboot', 'STILL_OUTDATED'],
+    ['fails if the reboot does not come', { reboot: 'Always' }, { reboot: nothing }, 'apply reboot', 'NOT_REBOOTED'],
+    [
+      'changes nothing if the host gives no answer',
+      {},
+      { ask: () => ({ exitCode: 127 }) },
+      '',
+      'HOST_STATE_UNKNOWN: upToDate: exit status 127',
+    ],
+  ])('%s', async (_, spec, behaviour, done, result) => {
+    const host = createHost(pool(spec), behaviour);
+    host.drain();
+    await host.pass(20);
+    expect(host.done.join(' ')).toBe(done);
+    expect(host.result()).toContain(result);
+    if (result === 'successful') expect(host.report()?.state).toBe('up-to-date');
+  });
+
+  it('gives a host that is booting a while', async () => {
+    const host = createHost(pool({ reboot: 'Always' }), { apply: nothing, reboot: boot });
+    host.drain();
+    await host.pass(1);
+    host.state.isCurrent = true;
+    await host.pass(1);
+    expect(host.result()).toBe('successful');
+  });
+
+  it('passes the target only in the environment, and takes its deadline from the pool', async () => {
+    const host = createHost(pool({ apply: ['apply', '$TARGET'], kubernetesVersion: '1.34.3', policy: { updateTimeout: '45m' } }));
+    host.drain();
+    await host.pass(1);
+    expect(host.memory.commands.find(({ command }) => command === 'apply')).toMatchObject({
+      args: ['$TARGET'],
+      deadlineMilliseconds: 2_700_000,
+      environment: { TARGET: 'v2', KUBERNETES_VERSION: '1.34.3', NODE_NAME: 'node-1', POOL: 'workers', HOME: '/root' },
+    });
+  });
+
+  it.each<[string, (host: Host) => void]>([
+    ['the claim is for other commands', (host) => host.drain(pool({ apply: ['other'] }))],
+    ['the pool is only in a stale cache', ({ state }) => Object.assign(state, { cached: state.pools, pools: [] })],
+    ['a second pool selects the node', ({ state }) => state.pools.push(pool({}, 'second'))],
+    ['the ready mark is of an earlier claim', (host) => host.change((node) => annotated(node, { [marks.readyFor]: 'earlier' }))],
+    ['an installer is at work', ({ state }) => (state.isInstalling = true)],
+  ])('does not begin if %s', async (_, change) => {
+    const host = createHost(pool());
+    host.drain();
+    change(host);
+    await host.pass(2);
+    expect([host.done, readiness(host.node()).attempt]).toEqual([[], undefined]);
+  });
+
+  it('finishes without API server and pool, and reports when the server is back', async () => {
+    const host = createHost(pool({ reboot: 'Always' }), { apply: ({ state }) => void Object.assign(state, { isAway: true, pools: [] }) });
+    host.drain();
+    await host.pass(10);
+    expect([host.done, host.result()]).toEqual([['apply', 'reboot'], undefined]);
+    host.state.isAway = false;
+    await host.pass(1);
+    expect(host.result()).toBe('successful');
+  });
+
+  it('leaves no result on a node that was given back', async () => {
+    const giveBack = (host: Host): void =>
+      host.change((node) => annotated(plain, { [marks.attempt]: node.metadata!.annotations![marks.attempt]! }));
+    const host = createHost(pool(), { apply: andThen(succeed, giveBack) });
+    host.drain();
+    await host.pass(1);
+    expect(host.node().metadata?.labels).toEqual({ role: 'worker' });
+    expect(readiness(host.node()).attempt?.ended).toBeDefined();
+  });
+
+  it('uses a ready mark once, even if its clock is behind and the result is removed', async () => {
+    const host = createHost(pool(), { apply: nothing });
+    const ready = drained(plain, pool(), Date.UTC(2026, 0, 2));
+    host.change(() => ready);
+    await host.pass(2);
+    host.change((node) => ({ ...node, metadata: { ...node.metadata, labels: ready.metadata!.labels! } }));
+    await host.pass(2);
+    expect(host.done).toEqual(['apply']);
+  });
+
+  it('fails instead of starting over if the journal was damaged', async () => {
+    const damage = ({ memory }: Host): void => void memory.ports.files.write(paths.journal, '{', 0o600);
+    const host = createHost(pool({ reboot: 'Always' }), { apply: nothing, reboot: andThen(damage, boot) });
+    host.drain();
+    await host.pass(2);
+    expect([host.done, host.result()]).toEqual([['apply', 'reboot'], expect.stringContaining('JOURNAL_LOST')]);
+  });
+
+  it('keeps what an agent for configs has in the journal', async () => {
+    const host = createHost(pool());
+    await host.memory.ports.files.write(paths.journal, '{"format":1,"applied":"abc"}', 0o600);
+    host.drain();
+    await host.pass(1);
+    expect(JSON.parse(host.memory.files.get(paths.journal)!.content)).toMatchObject({ format: 1, applied: 'abc', pool: {} });
+  });
+
+  it.each([
+    [10, ['successful', 'successful', 'UPDATE_DOES_NOT_LAST', 'successful', 'successful']],
+    [70, ['successful', 'successful', 'successful', 'successful', 'successful']],
+  ])('of a host that asks again %d minutes after each success ends as %j', async (minutes, expected) => {
+    const host = createHost(pool());
+    const results: unknown[] = [];
+    while (results.length < expected.length) {
+      host.drain();
+      await host.pass(minutes);
+      results.push(host.result()?.split(':')[0]);
+      host.state.isCurrent = false;
+      await host.pass(1);
+    }
+    expect(results).toEqual(expected);
+  });
+});
