@@ -1,0 +1,82 @@
+import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
+import { expect, it } from '@jest/globals';
+import { reviewInPlacePool } from '../src/index.js';
+
+const pool = (spec: object = {}, name = 'metal'): InPlacePool => ({
+  metadata: { name },
+  spec: { nodeSelector: {}, upToDate: ['ask'], apply: ['update'], ...spec },
+});
+const node = (name: string, kubeletVersion: string, isControlPlane = false): Node => ({
+  metadata: { name, labels: isControlPlane ? { [marks.controlPlane]: '' } : {} },
+  status: { nodeInfo: { kubeletVersion } },
+});
+const hook = (more: object) => ({ policy: { hooks: [{ name: 'chat', ...more }] } });
+
+it.each<[object, string[]]>([
+  [{}, []],
+  [{ apply: undefined, reboot: 'Always' }, []],
+  [hook({ secret: 'ops/chat' }), []],
+  [{ apply: undefined }, ['spec.apply']],
+  [{ upToDate: [] }, ['spec.upToDate']],
+  [{ upToDate: 'true' }, ['spec.upToDate']],
+  [{ rebot: 'Always' }, ['spec.rebot']],
+  [{ interval: '1s' }, ['spec.interval']],
+  [{ kubernetesVersion: 'latest' }, ['spec.kubernetesVersion']],
+  [{ nodeSelector: { matchExpressions: [{ key: 'a', operator: 'In' }] } }, ['spec.nodeSelector.matchExpressions[0].values']],
+  [hook({ command: ['id'] }), ['spec.policy.hooks[0].command']],
+  [hook({ secretDirectory: '/var/run/secrets' }), ['spec.policy.hooks[0].secretDirectory']],
+  [hook({ secret: 'ops-2/chat' }), ['spec.policy.hooks[0].secret']],
+  [{ after: ['gpus'] }, ['spec.after[0]']],
+])('a pool with %j has errors at %j', (spec, fields) => {
+  const { errors } = reviewInPlacePool(pool(spec), { namespace: 'ops', pools: [pool({ after: ['metal'] }, 'gpus')] });
+  expect([...new Set(errors.map(({ field }) => field))]).toEqual(fields);
+});
+
+it.each<[string, string, string, string | undefined, string | undefined]>([
+  ['1.33.5', 'v1.33.4', 'v1.33.4', undefined, undefined],
+  ['1.34.3', 'v1.33.4', 'v1.33.4', undefined, 'API_SERVER_BEHIND'],
+  ['1.34.3', 'v1.34.3+k3s1', 'v1.33.4+k3s1', undefined, undefined],
+  ['1.34.3', 'v1.34.3', 'v1.32.4', undefined, 'VERSION_REFUSED'],
+  ['1.35.0', 'v1.33.4', 'v1.33.4', 'VERSION_REFUSED', 'VERSION_REFUSED'],
+  ['1.33.3', 'v1.33.4', 'v1.33.3-eks-1', 'VERSION_REFUSED', undefined],
+  ['1.33.5', '', 'v1.33.4', 'VERSION_REFUSED', 'API_SERVER_BEHIND'],
+])(
+  'for %s, a control plane node with "%s" and a worker with %s are refused with %s and %s',
+  (kubernetesVersion, control, worker, ...codes) => {
+    const { refusals } = reviewInPlacePool(pool({ kubernetesVersion }), { nodes: [node('c', control, true), node('w', worker)] });
+    expect([refusals['c']?.code, refusals['w']?.code]).toEqual(codes);
+  },
+);
+
+it.each([
+  ['v1.34.0', undefined],
+  ['v1.33.9', 'API_SERVER_BEHIND'],
+  [undefined, 'API_SERVER_BEHIND'],
+])('without control plane nodes, the server version %s gives %s', (serverVersion, code) => {
+  const { refusals } = reviewInPlacePool(pool({ kubernetesVersion: '1.34.3' }), { nodes: [node('w', 'v1.33.4')], serverVersion });
+  expect(refusals['w']?.code).toBe(code);
+});
+
+it.each([
+  ['1.34.3', undefined, 0],
+  ['1.34.4', undefined, 1],
+  [undefined, undefined, 1],
+  ['1.34.4', '1.34.2', 1],
+  ['1.34.4', '1.34.4', 0],
+])('while 1.34.3 is pending, the version %s with the force %s has %d errors', (kubernetesVersion, force, count) => {
+  const metadata = { name: 'metal', annotations: force === undefined ? {} : { [marks.forceVersion]: force } };
+  const changed = { ...pool({ kubernetesVersion }), metadata, status: { pendingKubernetesVersion: '1.34.3' } };
+  expect(reviewInPlacePool(changed).errors).toHaveLength(count);
+});
+
+const workers = [{ key: marks.controlPlane, operator: 'DoesNotExist' }];
+it.each<[object, number]>([
+  [{}, 0],
+  [{ matchExpressions: workers }, 0],
+  [{ matchLabels: { 'node-restriction.kubernetes.io/pool': 'a', gpu: 'yes' } }, 0],
+  [{ matchLabels: { gpu: 'yes' } }, 1],
+  [{ matchLabels: { 'kubernetes.io/hostname': 'a' } }, 1],
+  [{ matchLabels: { gpu: 'yes' }, matchExpressions: workers }, 1],
+])('the selector %j gets %d warnings about kubelets', (nodeSelector, count) => {
+  expect(reviewInPlacePool(pool({ nodeSelector })).warnings).toHaveLength(count);
+});
