@@ -21,7 +21,13 @@ afterEach(async () => {
 const pool = (spec: object) => ({ metadata: { name: 'all' }, spec: { nodeSelector: {}, upToDate: ['ask'], reboot: 'Always', ...spec } });
 
 async function review(spec: object, old?: object) {
-  const request = { uid: '1', operation: old ? 'UPDATE' : 'CREATE', object: pool(spec), oldObject: old && pool(old) };
+  const request = {
+    uid: '1',
+    resource: { group: 'inplace.gardener.cloud', version: 'v1alpha1', resource: 'inplacepools' },
+    operation: old ? 'UPDATE' : 'CREATE',
+    object: pool(spec),
+    oldObject: old && pool(old),
+  };
   const route = poolRoutes(client, silentLogger)['/validate/inplacepools']!;
   const { body } = await route({ apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', request });
   return (body as { readonly response: { readonly allowed: boolean; readonly warnings?: readonly string[] } }).response;

@@ -1,6 +1,6 @@
 import { resources } from '@gardener-inplace/api';
 import { editDistance } from '@gardener-inplace/api/helpers';
-import { checkStructure, type FieldError, type StructureKind } from '@gardener-inplace/validation';
+import { checkStructure, type FieldError } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
@@ -38,8 +38,8 @@ const isNear = (typed: string, name: string): boolean =>
   editDistance(typed.normalize('NFKC').trim().toLowerCase(), name.toLowerCase()) <= 1;
 
 /** The kind of an object, if its structure is known here. */
-export const kindOf = (object: Plain): StructureKind | undefined =>
-  candidatesFor(object).find(({ kind }) => kind === object['kind'])?.kind as StructureKind | undefined;
+export const kindOf = (object: Plain): CheckedKind | undefined =>
+  candidatesFor(object).find(({ kind }) => kind === object['kind'])?.kind as CheckedKind | undefined;
 
 /** A missing or misspelt kind. Skipping such an object would pass a file that was never checked. */
 export function kindError(object: Plain): FieldError | undefined {
@@ -59,7 +59,7 @@ export function kindError(object: Plain): FieldError | undefined {
  *
  * @throws Problem `WRONG_KIND` if there is none.
  */
-export function ofKind(objects: readonly FileObject[], ...kinds: readonly StructureKind[]): readonly [FileObject, ...FileObject[]] {
+export function ofKind(objects: readonly FileObject[], ...kinds: readonly CheckedKind[]): readonly [FileObject, ...FileObject[]] {
   const [first, ...others] = objects.filter(({ value }) => kinds.some((kind) => kind === value['kind']));
   if (first !== undefined) return [first, ...others];
   const found = objects.map(({ value: { kind } }) => (typeof kind === 'string' ? `a ${kind}` : 'an object without a kind'));
@@ -82,14 +82,14 @@ export const structureProblem = ({ where }: FileObject, { field, detail }: Field
  *
  * @throws Problem `STRUCTURE`.
  */
-export function typed<T>(object: FileObject, kind: StructureKind): T {
+export function typed<T>(object: FileObject, kind: CheckedKind): T {
   const [error] = checkStructure(kind, object.value, { unknownFields: 'ignore' });
   if (error !== undefined) throw structureProblem(object, error);
   return object.value as T;
 }
 
 /** An unknown field may come from a newer Gardener, or be a misspelt expiry: it passes, but not in silence. */
-export function typedWithWarning<T>(call: Pick<Call, 'stderr'>, object: FileObject, kind: StructureKind): T {
+export function typedWithWarning<T>(call: Pick<Call, 'stderr'>, object: FileObject, kind: CheckedKind): T {
   const value = typed<T>(object, kind);
   const [unknown, ...more] = checkStructure(kind, object.value);
   if (unknown !== undefined) {
@@ -98,3 +98,6 @@ export function typedWithWarning<T>(call: Pick<Call, 'stderr'>, object: FileObje
   }
   return value;
 }
+
+/** A kind that has a schema. */
+export type CheckedKind = Parameters<typeof checkStructure>[0];

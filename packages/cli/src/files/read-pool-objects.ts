@@ -8,7 +8,6 @@ import {
   type Pod,
   type PodDisruptionBudget,
 } from '@gardener-inplace/api';
-import type { StructureKind } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
@@ -16,7 +15,7 @@ import { type ClusterObjects, shootInfoName } from '../pools/find-pool.js';
 import { slimmed } from '../pools/slim.js';
 import { identityOf, keyOf, nameOf, stringAt } from '../validation/identity.js';
 import { cutOff } from './documents.js';
-import { kindError, kindOf, structureProblem, typed } from './kinds.js';
+import { type CheckedKind, kindError, kindOf, structureProblem, typed } from './kinds.js';
 import { type FileObject, visitObjects } from './read-objects.js';
 
 const kinds = [
@@ -27,7 +26,7 @@ const kinds = [
   'Node',
   'Pod',
   'PodDisruptionBudget',
-] as const satisfies readonly StructureKind[];
+] as const satisfies readonly CheckedKind[];
 
 type Kind = (typeof kinds)[number] | 'Lease' | 'PersistentVolume' | 'ConfigMap';
 

@@ -9,7 +9,6 @@ import {
 import {
   checkStructure,
   type FieldError,
-  type StructureKind,
   validateCloudProfile,
   validateMachineDeployment,
   validateNamespacedCloudProfile,
@@ -18,7 +17,7 @@ import {
   type JudgeShootOptions,
 } from '@gardener-inplace/validation';
 import { reviewShoot } from '@gardener-inplace/worker-pool';
-import { kindError, kindOf } from '../files/kinds.js';
+import { type CheckedKind, kindError, kindOf } from '../files/kinds.js';
 import type { Profiles } from '../shoots/profiles.js';
 import { assumedVersions, versionsIn, withoutProfile } from '../shoots/shoot-files.js';
 
@@ -44,7 +43,7 @@ interface Request {
 type Check = (request: Request) => readonly FieldError[] | undefined;
 
 /** Rules by kind; undefined where what they need is not given. Each kind's objects have its structure by then. */
-const rules: Partial<Readonly<Record<StructureKind, Check>>> = {
+const rules: Partial<Readonly<Record<CheckedKind, Check>>> = {
   CloudProfile: ({ object, options }) => validateCloudProfile(object as CloudProfile, options),
   NamespacedCloudProfile: ({ object, old, profile, options }) =>
     profile &&
@@ -62,7 +61,7 @@ const rules: Partial<Readonly<Record<StructureKind, Check>>> = {
 };
 
 /** Whether a change of an object is judged by rules, which need its old form. */
-export const hasRules = (kind: StructureKind | undefined): boolean =>
+export const hasRules = (kind: CheckedKind | undefined): boolean =>
   kind === 'Shoot' || kind === 'InPlacePool' || (kind !== undefined && kind in rules);
 
 /** Structure first, then rules: a rule reads a field of the wrong type as absent. Unknown fields are reported. */

@@ -24,7 +24,7 @@ export const oneVocabulary: Rule<{ readonly contradictions: readonly Contradicti
 };
 
 /** Kinds whose structure can be checked. */
-export type StructureKind = keyof typeof schemas;
+export type StructureKind = Exclude<keyof typeof schemas, 'InPlacePool'>;
 
 /** Whether a field that this package does not know is an error. */
 export interface StructureOptions {
@@ -129,7 +129,11 @@ function toError(kind: string, found: StructureProblem): FieldError {
  * // { type: 'Invalid', field: 'spec.kubernetes.version', detail: 'must be a string: put it in quotes', … }
  * ```
  */
-export function checkStructure(kind: StructureKind, object: unknown, options: StructureOptions = {}): readonly FieldError[] {
+export function checkStructure(
+  kind: StructureKind | 'InPlacePool',
+  object: unknown,
+  options: StructureOptions = {},
+): readonly FieldError[] {
   return check(kind, object, options?.unknownFields ?? 'error').map((problem) => toError(kind, problem));
 }
 
