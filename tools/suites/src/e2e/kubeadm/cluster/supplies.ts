@@ -38,7 +38,7 @@ exec /etcd "$@"
  * @param etcd the program
  */
 export function findSupplies(root: string, etcd: string, report: (line: string) => void): Promise<string> {
-  const inputs = [{ format: 2 }, versions, helmVersion, imageRepository, etcdTag, pauseScript, etcdScript, root, etcd];
+  const inputs = [{ format: 3 }, versions, helmVersion, imageRepository, etcdTag, pauseScript, etcdScript, root, etcd];
   return cached(`kubeadm-${sha256(JSON.stringify(inputs)).slice(0, 8)}`, async (draft) => {
     report(`packing Kubernetes ${versions.old} and ${versions.new} from conda-forge`);
     const scratch = join(draft, 'scratch');
@@ -47,7 +47,7 @@ export function findSupplies(root: string, etcd: string, report: (line: string) 
       const programs = await download(`kubernetes=${version}`, join(scratch, version));
       await writeRepository(programs, version, join(draft, 'packages', `v${minorOf(version)}`, 'deb'));
       for (const name of ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']) {
-        const image = { files: { [`bin/${name}`]: join(programs, name), ...(await librariesOf(join(programs, name))) } };
+        const image = { files: { [`bin/${name}`]: join(programs, name), ...(await librariesOf('/bin/sh')) } };
         await writeArchive(image, [`${imageRepository}/${name}:v${version}`], join(draft, 'images', `${name}-${version}.tar`));
       }
     }
@@ -71,7 +71,7 @@ async function download(wanted: string, folder: string): Promise<string> {
   return join(folder, 'bin');
 }
 
-/** conda-forge links against the C library. */
+/** conda-forge's programs need the dynamic loader, which ldd lists only for a program that also uses a library. */
 const librariesOf = async (program: string): Promise<Record<string, string>> =>
   Object.fromEntries(((await run('ldd', [program])).match(/\/\S+/g) ?? []).map((path) => [path.slice(1), realpathSync(path)]));
 

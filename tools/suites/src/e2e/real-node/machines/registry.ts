@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import { chmod, cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { dirname, join } from 'node:path';
 import { run } from '../parts/run.js';
@@ -109,6 +109,8 @@ export async function startRegistry(images: Readonly<Record<string, Image>>, fol
 
 async function layerOf({ files, links = {} }: Image, folder: string): Promise<Buffer> {
   const layer = await mkdtemp(join(folder, 'layer-'));
+  // It becomes the root of containers that may not run as root.
+  await chmod(layer, 0o755);
   const place = async (path: string): Promise<string> => {
     await mkdir(dirname(join(layer, path)), { recursive: true });
     return join(layer, path);
