@@ -17,12 +17,14 @@ const schemaNamed = (name: string): Json => schemaOf(definitions.find((definitio
 
 /** Where a schema breaks what Kubernetes demands of a structural one. */
 const unstructural = (schema: Json, path = ''): readonly string[] => {
-  const forbidden = ['$ref', 'allOf', 'oneOf', 'not', 'const', 'definitions', 'title', '$schema'].filter((keyword) => keyword in schema);
+  const forbidden = ['$ref', 'allOf', 'oneOf', 'const', 'definitions', 'title', '$schema'].filter((keyword) => keyword in schema);
   const isIntOrString = schema['x-kubernetes-int-or-string'] === true;
   const isOpen = schema['x-kubernetes-preserve-unknown-fields'] === true;
   const isTyped = typeof schema['type'] === 'string' ? !isIntOrString : isIntOrString || isOpen;
   const problems = [
     ...forbidden.map((keyword) => `${path}: ${keyword}`),
+    // A negation may test values, but not describe them.
+    ...(/"(type|description|default|additionalProperties|nullable)":/.test(JSON.stringify(schema['not'] ?? {})) ? [`${path}: not`] : []),
     ...(isTyped ? [] : [`${path}: type`]),
     ...('properties' in schema && 'additionalProperties' in schema ? [`${path}: properties and additionalProperties`] : []),
     ...('anyOf' in schema && !isIntOrString ? [`${path}: anyOf`] : []),
