@@ -1,5 +1,5 @@
 import { marks, type Node } from '@gardener-inplace/api';
-import { type HostReport, readiness, readMarks, stagingOf, type StagingReport } from '@gardener-inplace/state-machine';
+import { type HostReport, hostReportOf, readiness, readMarks, stagingOf, type StagingReport } from '@gardener-inplace/state-machine';
 import { stagingBackoff } from '../decide/staging.js';
 import { type PoolAction, type PoolFacts, save, wait, withCommand } from './facts.js';
 import type { PoolJournal, PoolRun } from './journal.js';
@@ -22,6 +22,8 @@ export function decidePoolAction(facts: PoolFacts): PoolAction {
   if (untilAsking <= 0) return { do: 'ask', work };
   const noted = afterAnswer(facts, work, report);
   if (noted !== undefined) return save(noted);
+  // The controller removes the report of a deleted pool, which the cached list may still have.
+  if (facts.isConfirmed !== true && hostReportOf(node) === undefined) return { do: 'confirm' };
   const { staging, dueIn = Infinity } = stagingFor(facts, node, work, report);
   return (
     show(node, report, staging) ?? (dueIn <= 0 ? begin(facts, withCommand(facts, 'prepare', work)) : wait(Math.min(untilAsking, dueIn)))

@@ -34,6 +34,15 @@ describe('the host report', () => {
     expect(host.report()?.state).toBe('outdated');
   });
 
+  it('stays removed if its pool is deleted, although a cached list still has the pool', async () => {
+    const host = createHost(pool());
+    await host.pass(1);
+    [host.state.cached, host.state.pools] = [[pool()], []];
+    host.change((node) => annotated(node, { [marks.hostReport]: null }));
+    await host.pass(0.2);
+    expect(host.patches()).toBe(1);
+  });
+
   it('follows a new revision without waiting for the interval', async () => {
     const host = createHost(pool());
     await host.pass(2, () => (host.state.pools = [pool({ target: 'v3' })]));

@@ -121,11 +121,14 @@ function pendingVersion({ spec, status }: InPlacePool, { invalid, stored }: Pool
 
 /** What keeps the pool from completing until a person acts, even while other nodes go on. */
 function stuckOn({ rollout, unknown }: PoolRollout, { lines }: Summary, phases: readonly Phase[], blocker: Blocker | undefined) {
-  if (blocker !== undefined && needsPerson(blocker)) return blocker;
+  if (blocker !== undefined && blocker.code !== 'FAILED' && needsPerson(blocker)) return blocker;
   const isStuck = ({ name, member }: Line, at: number): boolean =>
     !isLeftOut(rollout.setAside, name) &&
     (phases[at] === 'Failed' || unknown(name)?.code === 'HOST_ERROR' || (member === undefined && !rollout.starts().verdicts.has(name)));
-  return lines.find(isStuck)?.reason();
+  const line = lines.find(isStuck);
+  const reason = line?.reason();
+  // An agent's message does not name its node.
+  return reason?.code === 'FAILED' ? { ...reason, cause: `on ${line?.name}, ${reason.cause}` } : reason;
 }
 
 const camelCase = (code: string): string => code.toLowerCase().replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase());

@@ -122,6 +122,7 @@ describe('a bad update', () => {
     cluster.report('a', 'outdated').settle(60).event('a', 'attempt-started').event('a', 'update-failed').settle();
     cluster.pools.set('metal', { ...cluster.pools.get('metal')!, status: {} });
     expect(cluster.settle().inPhase('Failed')).toBe('a');
+    expect(findCondition(cluster.pools.get('metal'), 'Blocked')?.message).toMatch(/^on a, /);
   });
 });
 

@@ -95,7 +95,8 @@ const badUpdate: Scene = async function* (stage) {
   const observer = stage.observe();
   const apply = ['sh', '-c', 'echo "$TARGET is broken"; exit 3'];
   await stage.apply(pool('bad', { target: 'v2', upToDate: ['false'], apply, policy: { canary: 1, maxUnavailable: 2 } }));
-  await reaches(stage, 'bad', 'Blocked');
+  // That is the reason only once the other node has asked for the update too.
+  await stage.insist(200, 'wait', 'inplacepool/bad', '--for=jsonpath={.status.conditions[0].reason}=CanaryFailed', '--timeout=30s');
   const status = await stage.kubectl('get', 'inplacepool/bad', '--output=yaml');
   yield equals('it stops at the canary', (await observer.stop()).order.length, 1);
   yield { title: 'the pool says why', problems: unless(/failedNodes: 1/.test(status) && /CanaryFailed/.test(status), status) };
