@@ -144,7 +144,7 @@ const takenUp: readonly string[] = ['SelectedForUpdate', 'DrainSuccessful', 'Rea
  */
 export function lint(node: Node, leader?: Leader): readonly Finding[] {
   const state = readMarks(node);
-  // The node of an InPlacePool has no other controller, whoever leads the pools with machines.
+  // The leader of the pools with Machines does not act on the node of an InPlacePool.
   const isPlain = annotationsOf(node)[marks.hostReport] !== undefined && labelsOf(node)[marks.pool] === undefined;
   const here = leader === undefined || isPlain ? undefined : leader === 'machine-controller-manager' ? 'managed' : 'unmanaged';
   return checks
