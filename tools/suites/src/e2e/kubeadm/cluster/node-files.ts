@@ -34,11 +34,11 @@ RestartSec=2
 WantedBy=multi-user.target
 `;
 
-/** Comes before the package's kubeadm on the PATH. It notes each upgrade, and excuses the host's kernel and the missing CoreDNS. */
+/** Comes before the package's kubeadm on the PATH. It notes each upgrade, and excuses the kernel, the pod network and CoreDNS. */
 const kubeadmWrapper = `#!/bin/sh
 if [ "$1" = upgrade ]; then
   echo "$1 $2" >>${onNode.kubeadmCalls}
-  set -- "$@" --ignore-preflight-errors=SystemVerification,CoreDNSUnsupportedPlugins,CoreDNSMigration
+  set -- "$@" --ignore-preflight-errors=SystemVerification,CreateJob,CoreDNSUnsupportedPlugins,CoreDNSMigration
 fi
 exec /usr/bin/kubeadm "$@"
 `;
