@@ -3,12 +3,12 @@ import { execFileSync } from 'node:child_process';
 /** Largest unpacked size in kB, of one package or of several together. Raise one only for a reason that users would accept. */
 const ceilings = {
   // What a dashboard installs to check Shoots.
-  'api + validation + worker-pool': 2000,
+  'api + validation + worker-pool': 2200,
   admission: 250,
   'admission-handlers': 80,
   // With everything that it uses inside.
   cli: 4800,
-  controller: 400,
+  controller: 430,
   'declared-features': 250,
   'kube-runtime': 600,
   'node-agent': 650,

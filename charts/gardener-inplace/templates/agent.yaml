@@ -42,7 +42,7 @@ spec:
           securityContext: { privileged: true, runAsUser: 0, runAsGroup: 0, readOnlyRootFilesystem: true }
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
-            - { name: work, mountPath: /work }
+            - { name: work, mountPath: /scratch }
       containers:
         - name: idle
           {{- include "gardener-inplace.image" . | nindent 10 }}

@@ -74,7 +74,7 @@ function podOf({ image, config, uninstall = false }: InstallerOptions): object {
     resources: { requests: { cpu: '1m', memory: '8Mi' } },
     securityContext: { privileged: true, runAsUser: 0, runAsGroup: 0, readOnlyRootFilesystem: true },
     terminationMessagePolicy: 'FallbackToLogsOnError',
-    volumeMounts: [{ name: 'work', mountPath: '/work' }],
+    volumeMounts: [{ name: 'work', mountPath: '/scratch' }],
   };
   const idle = {
     name: 'idle',

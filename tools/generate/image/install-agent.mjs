@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 const updateIsRunning = 75;
 const retrySeconds = 10;
-const configFile = '/work/agent.json';
+const configFile = '/scratch/agent.json';
 
 const [command] = process.argv.slice(2);
 const { NODE_NAME: nodeName, AGENT_CONFIG: config } = process.env;
