@@ -42,7 +42,7 @@ export interface InPlacePoolStatus {
   readonly observedGeneration?: Integer;
   /** Nodes in the pool. */
   readonly nodes?: Integer;
-  /** Nodes that are up to date and in service. */
+  /** Nodes that are up to date, and on which no update runs or has failed. */
   readonly updatedNodes?: Integer;
   /** Nodes that are away for their update. */
   readonly updatingNodes?: Integer;

@@ -124,7 +124,7 @@ export const inPlacePoolDefinition: Required<KubernetesObject<'apiextensions.k8s
 "properties":{
 "observedGeneration":{"description":"The generation that this status describes.","type":"integer"},
 "nodes":{"description":"Nodes in the pool.","type":"integer"},
-"updatedNodes":{"description":"Nodes that are up to date and in service.","type":"integer"},
+"updatedNodes":{"description":"Nodes that are up to date, and on which no update runs or has failed.","type":"integer"},
 "updatingNodes":{"description":"Nodes that are away for their update.","type":"integer"},
 "failedNodes":{"description":"Nodes whose update failed.","type":"integer"},
 "pendingKubernetesVersion":{"description":"The Kubernetes version of a rollout that has touched a node and is not complete. Another version is refused unless it is forced.","type":"string","maxLength":64},

@@ -80,6 +80,10 @@ export const isRunOver = ({ attempt, claim }: NodeMarks): boolean =>
 const isAttemptRunning = ({ attempt, claim }: NodeMarks): boolean =>
   attempt !== undefined && attempt.ended === undefined && (attempt.target === undefined || attempt.target === claim?.target);
 
+/** Whether the agent may be changing the host. A node that has failed by its deadline has an agent that has not given up. */
+export const isAtWork = ({ phase, marks: found }: Pick<NodeState, 'phase' | 'marks'>): boolean =>
+  phase === 'Updating' || (phase === 'Failed' && isAttemptRunning(found));
+
 /** machine-controller-manager reports its progress only in the condition. */
 export const isTakenUpElsewhere = ({ reason }: NodeMarks): boolean => reason === 'SelectedForUpdate' || reason === 'DrainSuccessful';
 

@@ -88,7 +88,7 @@ export const blockerCodes = {
     'the agent has not said whether the node is up to date',
     'if this lasts, check that the agent runs on the node with inPlacePools: true',
   ),
-  HOST_ERROR: person("the pool's upToDate gives no answer on the node", 'fix the command or the host'),
+  HOST_ERROR: person("the pool's upToDate gives no answer on the node, or a wrong one", 'fix the command or the host'),
   POOL_OVERLAP: person('several InPlacePools select the node, so none updates it', 'change their selectors or its labels'),
   VERSION_REFUSED: person("the node cannot go to the pool's Kubernetes version", 'choose a version that it can reach'),
   API_SERVER_BEHIND: wait("the pool's Kubernetes version is too far ahead of the oldest API server", 'update the control plane first'),

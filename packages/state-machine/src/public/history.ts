@@ -85,9 +85,9 @@ interface PoolFacts {
 }
 
 function ofInPlacePool(snapshot: InPlacePoolSnapshot, now: string): PoolFacts {
-  const { rollout, contested, record, policy = {} } = rolloutOfInPlacePool(snapshot, now);
+  const { rollout, leftAlone, record, policy = {} } = rolloutOfInPlacePool(snapshot, now);
   const { nodes, budget, versions } = planInPlacePool(snapshot, now);
-  const members = [...rollout.nodes.map(({ node }) => node), ...contested].map((node) => poolNodeOf(node)).sort(byName);
+  const members = [...rollout.nodes.map(({ node }) => node), ...leftAlone].map((node) => poolNodeOf(node)).sort(byName);
   return {
     members,
     reports: nodes,

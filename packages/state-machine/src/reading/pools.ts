@@ -34,8 +34,9 @@ export interface Pool {
 export const poolsOf = (objects: Objects, nodes: readonly PoolNode[], now: string): readonly Pool[] => [
   ...gardenerPools(objects),
   ...(objects.inPlacePools ?? []).map((pool) => {
-    const [revision, members] = [revisionOf(pool), nodes.filter(({ node }) => selectsNode(pool, node))];
-    const pending = members.filter(({ node, phase }) => phase !== 'Idle' || answerOf(node, revision, now) !== 'up-to-date');
+    const wanted = { revision: revisionOf(pool), kubernetesVersion: pool.spec.kubernetesVersion };
+    const members = nodes.filter(({ node }) => selectsNode(pool, node));
+    const pending = members.filter(({ node, phase }) => phase !== 'Idle' || answerOf(node, wanted, now) !== 'up-to-date');
     const progress = parseNodesRecord(pool.status?.record ?? '')?.progress;
     return { name: nameOf(pool), isDriven: true, members, pending, progress: progress ? [progress] : [] };
   }),

@@ -13,7 +13,7 @@ import { isReady, isTerminating, nameOf, parseJson, podName } from '../objects/h
 import type { RolloutProgress } from './progress.js';
 import { recordOf } from './record.js';
 import type { BlockerOfPolicy, ControlPlane, ControlPlaneNode, StartContext } from './start-types.js';
-import type { ClusterFacts } from './types.js';
+import type { ClusterFacts, RolloutContext, RolloutNode } from './types.js';
 
 type Trouble = NonNullable<ControlPlaneNode['trouble']>;
 type Tracks = Iterable<Omit<NonNullable<RolloutProgress['tracked']>[number], 'baseline'>>;
@@ -53,7 +53,8 @@ export function controlPlaneOf(
     const inUpdate = phase === 'Failed' ? failed : holdsSlot(phase) || taken.has(name) ? updating : undefined;
     const trouble = inUpdate ?? troubleOfNode(node) ?? troubleOfPods(podsOn(name), expected) ?? tracked.get(name);
     const isSelected = phase === 'Selected' && holdBlocker(node, now) === undefined;
-    found.set(name, { trouble, isSelected, isGranted: taken.has(name) && !holdsSlot(phase) });
+    const isDraining = phase === 'Draining' && isReady(node);
+    found.set(name, { trouble, isSelected, isGranted: taken.has(name) && !holdsSlot(phase), isDraining });
   }
   return new Map([...found].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
@@ -122,6 +123,17 @@ export function controlPlaneGate(
     const next = isNext(nameOf(node)) ? undefined : others.find(isNext);
     return next === undefined ? undefined : goesFirst(next);
   };
+}
+
+/**
+ * Why a drained node does not get its ready mark: another control plane node has gone away since its start. A node that is down itself takes
+ * no vote away. Of two that are drained at once, the first by name goes.
+ */
+export function quorumBlocker({ controlPlane }: RolloutContext, { name, node }: RolloutNode): BlockerOfPolicy | undefined {
+  if (!isControlPlaneNode(node) || !isReady(node)) return undefined;
+  for (const [other, { trouble, isDraining }] of controlPlane() ?? [])
+    if (other !== name && trouble !== undefined && !(isDraining === true && other > name)) return waitingFor(other, trouble);
+  return undefined;
 }
 
 /** Pools that store a slot at the same moment could all withdraw it and meet again for ever. So the first node by name keeps its own. */

@@ -7,6 +7,7 @@ import { advice, blocked, type Blocker } from '../objects/blocker.js';
 import { podName } from '../objects/helpers.js';
 import { isoTime, timeoutOf } from '../objects/time.js';
 import { budgetBlocker } from './budget-gate.js';
+import { quorumBlocker } from './control-plane.js';
 import { poolBlocker } from './gates.js';
 import { verdictBlocker } from './health/tracks.js';
 import { groupOf, minReadyWait } from './limit.js';
@@ -58,7 +59,10 @@ export function phaseReason(rollout: RolloutContext, each: RolloutNode, stop: Bl
   const wait = minReadyWait(rollout, each);
   if (wait !== undefined) return wait;
   if (phase === 'Idle' && each.isUpdated) return doneReason(rollout, each);
-  if (phase === 'Draining') return drainReason(rollout, each);
+  if (phase === 'Draining') {
+    const reason = drainReason(rollout, each);
+    return reason.code === 'READY' ? (quorumBlocker(rollout, each) ?? reason) : reason;
+  }
   if (phase === 'Ready' || phase === 'Updating' || phase === 'Failed') return updateReasonIn(rollout, each);
   return phase === 'Succeeded' ? releaseReason(rollout, each) : waitingReason(rollout, each, stop && waitReason(stop));
 }

@@ -68,6 +68,8 @@ export interface ControlPlaneNode {
   readonly isSelected?: boolean;
   /** A record has a slot for it that its marks do not show yet. */
   readonly isGranted?: boolean;
+  /** It is Ready, and its update has not got beyond the drain. */
+  readonly isDraining?: boolean;
 }
 
 /** Those of all pools, sorted by name. */

@@ -1,7 +1,7 @@
 import { isRecord, marks, type Node } from '@gardener-inplace/api';
 import { readNodeObjects } from '../../drain/cluster.js';
 import { indexPods } from '../../drain/disruptions.js';
-import { decodeNode, type NodeState } from '../../node/decode.js';
+import { decodeNode, isAtWork, type NodeState } from '../../node/decode.js';
 import { annotationsOf, isUpdatedByGardenlet, readMarks } from '../../node/marks.js';
 import { holdsSlot, type Phase } from '../../node/phase.js';
 import { poolNodeOf } from '../../node/pool-node.js';
@@ -17,6 +17,7 @@ import { hasSlot, removalOfLeaving } from '../../rollout/nodes.js';
 import { formatRecord, type PoolRecord, recordOf, slotsOf } from '../../rollout/record.js';
 import { isLeftOut } from '../../rollout/set-aside.js';
 import type { Budget, Driver, Pool, RolloutNode, Success } from '../../rollout/types.js';
+import type { Leavers } from './summary.js';
 import type { NodesOptions, NodesSnapshot } from './types.js';
 
 /** The pool record of this driver. Its `templateHash` is the target. */
@@ -90,7 +91,7 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
     ...overlay?.pool,
   };
   const driver: Driver = {
-    limit: limitOf(pool, policy),
+    limit: limitOf(pool, policy, left),
     unreadable: snapshot.record !== undefined && record === undefined ? damagedRecord : undefined,
     gates: options.gates ?? [],
     unavailable: () =>
@@ -177,14 +178,16 @@ function rolloutNodeOf(
   };
 }
 
-function limitOf({ nodes, size, slots, setAside }: Pool, policy: PoolPolicy): Budget {
+/** A node that has left the pool keeps its slot until it is given back. */
+function limitOf({ nodes, size, slots, setAside }: Pool, policy: PoolPolicy, left: Leavers): Budget {
   const isAside = (name: string): boolean => isLeftOut(setAside, name);
+  const leaving = countOf(left, (each) => isAtWork(each) && !isAside(nameOf(each.node)));
   return useOfLimit({
     // A lost node keeps its slot by a verdict, which the core counts.
-    replicas: size,
+    replicas: size + leaving,
     maxUnavailable: limitOfPolicy(policy, size),
     available: countOf(nodes, ({ name, isWorking }) => isWorking || isAside(name)),
-    selected: countOf(nodes, ({ name }) => slots.has(name) && !isAside(name)),
+    selected: countOf(nodes, ({ name }) => slots.has(name) && !isAside(name)) + leaving,
   });
 }
 

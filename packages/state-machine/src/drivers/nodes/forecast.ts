@@ -35,7 +35,7 @@ export function forecastInPlacePool(given: InPlacePoolSnapshot, assumptions: Rol
   );
   const answered = { ...given, nodes: nodes.map((node) => (unasked.has(node) ? asOutdated(node, revision, now) : node)) };
   const snapshot = afterEndsAt === undefined ? answered : afterOthers(answered, nodes);
-  const { rollout, policy = {}, invalid, unknown, contested } = rolloutOfInPlacePool(snapshot, now);
+  const { rollout, policy = {}, invalid, unknown, leftAlone } = rolloutOfInPlacePool(snapshot, now);
   // A node without an answer is left out of the round, but the forecast has to name it.
   const input = forecastInput({ ...rollout, nodes: rollout.nodes.map((each) => ({ ...each, isLeaving: false })) }, ({ name, phase }) => {
     const obstacle = holdsSlot(phase) ? undefined : unknown(name);
@@ -45,7 +45,7 @@ export function forecastInPlacePool(given: InPlacePoolSnapshot, assumptions: Rol
   const stop = invalid ?? input.stop ?? (afterEndsAt === undefined ? undefined : wait);
   const forecast = simulate('forecastPool', { ...input, stop }, assumptions);
   return {
-    rollout: contested.length === 0 ? forecast : withLeftAlone(forecast, snapshot, now),
+    rollout: leftAlone.length === 0 ? forecast : withLeftAlone(forecast, snapshot, now),
     policy,
     drainTimeoutMilliseconds: rollout.policy.drainTimeoutMilliseconds,
     isAssumed: unasked.size > 0,
@@ -71,7 +71,7 @@ function afterOthers(snapshot: InPlacePoolSnapshot, nodes: readonly Node[]): InP
 /** Adds the nodes that another pool selects too. */
 function withLeftAlone(forecast: RolloutForecast, snapshot: InPlacePoolSnapshot, now: string): RolloutForecast {
   const alone = planInPlacePool(snapshot, now)
-    .nodes.filter(({ waitsFor }) => waitsFor === 'POOL_OVERLAP')
+    .nodes.filter(({ node, waitsFor }) => waitsFor === 'POOL_OVERLAP' && !forecast.nodes.some(({ name }) => name === node))
     .map(({ node: name, zone, detail: reason, blocker }): NodeForecast => {
       return { name, zone, outcome: 'left', reason, blocker, isCanary: false, phases: [] };
     });

@@ -1,6 +1,5 @@
 import { type InPlacePool, marks, type Node, requireTimestamp } from '@gardener-inplace/api';
-import { closedBy } from '../../node/closed.js';
-import { decodeNode } from '../../node/decode.js';
+import { decodeNode, isAtWork } from '../../node/decode.js';
 import { annotationsOf } from '../../node/marks.js';
 import { annotateNode } from '../../node/patch.js';
 import { poolAnnotation } from '../../node/soft-taint.js';
@@ -31,8 +30,8 @@ export function planOrphanedNodes(
   const now = requireTimestamp(time, 'planOrphanedNodes: now');
   const names = new Set(pools.map(nameOf));
   const why = 'its pool was deleted';
-  // The policy went with the pool, so the marks have to say who its owner was.
-  const ownedBy = (owner: string | undefined) => ({ now, policy: resolvePolicy({ vocabulary: 'gep', ...(owner && { owner }) }) });
+  // The policy went with the pool, but no pool has an owner of its own.
+  const rollout = { now, policy: resolvePolicy({ vocabulary: 'gep' }) };
   return decideEach(nodes.map(readableNode), (node) => {
     const isOrphaned = (key: string): boolean => {
       const pool = poolNamedIn(annotationsOf(node)[key]);
@@ -42,10 +41,10 @@ export function planOrphanedNodes(
     const isTaken = isOrphaned(marks.target in annotationsOf(node) ? marks.target : poolAnnotation);
     if (!isTaken && left.length === 0) return undefined;
     const { phase, marks: found } = decodeNode(node);
-    if (isTaken && phase === 'Updating') return undefined;
-    if (isTaken) return opening(ownedBy(closedBy(node)), node) ?? giveBack(ownedBy(found.cordonOwner), node, why);
+    if (isTaken && isAtWork({ phase, marks: found })) return undefined;
+    if (isTaken) return opening(rollout, node) ?? giveBack(rollout, node, why);
     // A canary stays protected for its soak.
-    const release = phase === 'Idle' ? markNode(ownedBy(undefined), { node, marks: found }, ['release autoscaler']) : [];
+    const release = phase === 'Idle' ? markNode(rollout, { node, marks: found }, ['release autoscaler']) : [];
     const writes = release.length > 0 ? release : [annotateNode(node, Object.fromEntries(left.map((key) => [key, null])))];
     return decide('configure', `Node/${nameOf(node)}`, why, writes);
   });

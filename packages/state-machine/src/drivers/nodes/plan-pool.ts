@@ -6,9 +6,10 @@ import {
   requireTimestamp,
 } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { isAtWork, readyMarkSince } from '../../node/decode.js';
 import { holdsSlot, type Phase } from '../../node/phase.js';
 import { blocked, type Blocker, needsPerson, sentenceOf } from '../../objects/blocker.js';
-import { countOf, findCondition, listed, nameOf, own } from '../../objects/helpers.js';
+import { countOf, findCondition, nameOf, own } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import { decideEach, type Decision } from '../../objects/write.js';
 import { compatible } from '../../rollout/create.js';
@@ -16,11 +17,12 @@ import { budgetWith } from '../../rollout/report.js';
 import { isLeftOut } from '../../rollout/set-aside.js';
 import { giveBack } from '../../rollout/steps/release.js';
 import type { Selection } from '../../rollout/steps/select.js';
+import type { RolloutContext } from '../../rollout/types.js';
 import { poolVersions } from '../../rollout/versions.js';
-import { assignmentOf, parseTarget } from './assignment.js';
+import { parseTarget } from './assignment.js';
 import { planOf } from './plan.js';
 import { type PoolRollout, rolloutOfInPlacePool } from './pool.js';
-import { type Line, type Summary, summaryOf } from './summary.js';
+import { type Leavers, type Line, notGivenBack, type Summary, summaryOf } from './summary.js';
 import type { InPlacePoolPlan, InPlacePoolSnapshot } from './types.js';
 
 /** Reports expire without any change of an object. */
@@ -42,9 +44,8 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
   requireOptions('planInPlacePool', snapshot, ['pool', 'pools', 'nodes', 'pods', 'budgets', 'review']);
   const found = rolloutOfInPlacePool(snapshot, now);
   const { rollout, unknown } = found;
-  const leftAlone = found.contested.map((node): Line => {
-    const cause = `the pools ${listed(assignmentOf(node, snapshot.pools).selectedBy)} all select ${nameOf(node)}, so none updates it`;
-    return { name: nameOf(node), node, phase: 'Idle', isUpdated: false, reason: () => blocked('POOL_OVERLAP', cause) };
+  const leftAlone = found.leftAlone.map((node): Line => {
+    return { name: nameOf(node), node, phase: 'Idle', isUpdated: false, reason: () => unknown(nameOf(node))! };
   });
   const summary = summaryOf(rollout, found.left, {
     doubtAbout: ({ name, phase, target }) =>
@@ -95,11 +96,13 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
 const isFailed = ({ phase }: Line): boolean => phase === 'Failed';
 
 /** Updates that have not begun, and must not. An agent has only the current commands, so it never starts on an older claim. */
-const callOffs = ({ rollout, revision, refusalOf, unknown }: PoolRollout): readonly Decision[] =>
+const callOffs = ({ rollout, revision, refusalOf, unknown, pause }: PoolRollout): readonly Decision[] =>
   decideEach(rollout.nodes, ({ name, node, phase, marks: { claim } }) => {
     const isOutdated = parseTarget(claim?.target)?.revision !== revision;
     if (phase === 'Ready' && isOutdated) return giveBack(rollout, node, 'the pool changed before the update started');
-    const refusal = refusalOf(name) ?? (isOutdated && unknown(name)?.code === 'HOST_ERROR' ? unknown(name) : undefined);
+    const doubt = unknown(name);
+    if (doubt?.code === 'POOL_OVERLAP' && (phase === 'Draining' || phase === 'Ready')) return giveBack(rollout, node, doubt.cause);
+    const refusal = refusalOf(name) ?? (isOutdated ? (isLasting(doubt) ? doubt : pause) : undefined);
     return phase === 'Draining' && refusal !== undefined ? giveBack(rollout, node, refusal.cause) : undefined;
   });
 
@@ -119,13 +122,20 @@ function pendingVersion({ spec, status }: InPlacePool, { invalid, stored }: Pool
   return version === undefined ? {} : ({ pendingKubernetesVersion: version } satisfies InPlacePoolStatus);
 }
 
+const isLasting = (doubt: Blocker | undefined): boolean => doubt !== undefined && needsPerson(doubt);
+
+/** No step fails a node that has left the pool. */
+const isOverdue = ({ policy, now }: RolloutContext, each: Leavers[number]): boolean =>
+  isAtWork(each) && !(Date.parse(now) - Date.parse(readyMarkSince(each.marks) ?? '') <= policy.updateTimeoutMilliseconds);
+
 /** What keeps the pool from completing until a person acts, even while other nodes go on. */
-function stuckOn({ rollout, unknown }: PoolRollout, { lines }: Summary, phases: readonly Phase[], blocker: Blocker | undefined) {
+function stuckOn({ rollout, unknown, left }: PoolRollout, { lines }: Summary, phases: readonly Phase[], blocker: Blocker | undefined) {
   if (blocker !== undefined && blocker.code !== 'FAILED' && needsPerson(blocker)) return blocker;
-  const isStuck = ({ name, member }: Line, at: number): boolean =>
-    !isLeftOut(rollout.setAside, name) &&
-    (phases[at] === 'Failed' || unknown(name)?.code === 'HOST_ERROR' || (member === undefined && !rollout.starts().verdicts.has(name)));
+  const isStuck = ({ name }: Line, at: number): boolean =>
+    !isLeftOut(rollout.setAside, name) && (phases[at] === 'Failed' || isLasting(unknown(name)));
   const line = lines.find(isStuck);
+  const overdue = left.filter((each) => isOverdue(rollout, each) && !isLeftOut(rollout.setAside, nameOf(each.node)));
+  if (line === undefined && overdue.length > 0) return notGivenBack(overdue);
   const reason = line?.reason();
   // An agent's message does not name its node.
   return reason?.code === 'FAILED' ? { ...reason, cause: `on ${line?.name}, ${reason.cause}` } : reason;

@@ -1,5 +1,6 @@
 import { marks, type Node, requireTimestamp } from '@gardener-inplace/api';
 import { isClosedBy } from '../../node/closed.js';
+import { isAtWork } from '../../node/decode.js';
 import { annotateNode } from '../../node/patch.js';
 import { nameOf } from '../../objects/helpers.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
@@ -90,7 +91,7 @@ function decisionsOf(rollout: RolloutContext, { closing, grants, progress }: Sel
   return compatible(rollout, [
     ...planRepairs(rollout),
     // Pods must not return while the agent is at work.
-    ...decideEach(left, ({ node, phase }) => (phase === 'Updating' ? undefined : giveBack(rollout, node, 'the node left the pool'))),
+    ...decideEach(left, (each) => (isAtWork(each) ? undefined : giveBack(rollout, each.node, 'the node left the pool'))),
     ...decideEach(closedLeavers(rollout), (node) => opening(rollout, node)),
     ...planOpenings(rollout),
     ...planCandidates(rollout),

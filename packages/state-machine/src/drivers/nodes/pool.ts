@@ -5,15 +5,16 @@ import { hostReportOf } from '../../node/host-report.js';
 import { readMarks } from '../../node/marks.js';
 import { holdsSlot } from '../../node/phase.js';
 import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
-import { findCondition, nameOf, own } from '../../objects/helpers.js';
+import { findCondition, isReady, nameOf, own } from '../../objects/helpers.js';
 import { inOrder, readableNode } from '../../objects/read.js';
 import { checkPolicy } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
+import { reasons } from '../../rollout/reasons.js';
 import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../rollout/set-aside.js';
 import type { RolloutNode } from '../../rollout/types.js';
 import { parseTarget, poolId, revisionOf } from './assignment.js';
 import { damagedRecord, parseNodesRecord, rolloutOfNodes } from './driver.js';
-import { answerOf, hasRun, targetOf } from './reports.js';
+import { answerOf, hasRun, overlapOn, targetOf } from './reports.js';
 import type { InPlacePoolSnapshot } from './types.js';
 
 const recordOf = ({ status }: InPlacePool) => (status?.record === undefined ? undefined : parseNodesRecord(status.record));
@@ -42,10 +43,15 @@ function awaitedPool({ pool, pools }: InPlacePoolSnapshot, nodes: readonly Node[
     if (other === undefined)
       return blocked('OTHER_POOL_FIRST', `pool ${name} goes first, but does not exist`, { help: 'create it, or remove it from after' });
     const [complete, setAside] = [findCondition(other, 'Complete'), setAsideOf(other, nodes)];
-    const isDue = (node: Node) =>
-      selectsNode(other, node) && hostReportOf(node)?.state !== 'up-to-date' && !isLeftOut(setAside, nameOf(node));
-    if (complete?.status !== 'True' || complete.observedGeneration !== other.metadata?.generation || nodes.some(isDue))
+    const members = nodes.filter((node) => selectsNode(other, node) && !isLeftOut(setAside, nameOf(node)));
+    const isDue = (node: Node) => hostReportOf(node)?.state !== 'up-to-date';
+    if (complete?.status !== 'True' || complete.observedGeneration !== other.metadata?.generation || members.some(isDue))
       return blocked('OTHER_POOL_FIRST', `pool ${name} goes first, and is not complete`);
+    const down = members.find((node) => !isReady(node));
+    if (down !== undefined)
+      return blocked('OTHER_POOL_FIRST', `pool ${name} goes first, and its node ${nameOf(down)} is not ready`, {
+        help: 'repair that node, or set it aside',
+      });
   }
   return undefined;
 }
@@ -62,14 +68,19 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const rivals = pools.filter((each) => nameOf(each) !== name);
   const all = inOrder(given.map(readableNode));
   const selected = all.filter((node) => selectsNode(pool, node));
-  const contested = new Set(selected.filter((node) => rivals.some((each) => selectsNode(each, node))));
-  const members = selected.filter((node) => !contested.has(node));
-
   const [revision, record, setAside] = [revisionOf(pool), recordOf(pool), setAsideOf(pool, all)];
-  const answers = new Map(members.map((node) => [nameOf(node), answerOf(node, revision, now)]));
+  const tracked = new Set(record?.progress?.tracked?.map((each) => each.name));
+  const hasClaimed = (node: Node): boolean => parseTarget(readMarks(node).claim?.target)?.pool === name;
+  const contested = new Set(selected.filter((node) => rivals.some((each) => selectsNode(each, node))));
+  // An overlap must not erase what an update has done to a node.
+  const leftAlone = new Set([...contested].filter((node) => !tracked.has(nameOf(node)) && !hasClaimed(node)));
+  const members = selected.filter((node) => !leftAlone.has(node));
+  const wanted = { revision, kubernetesVersion: pool.spec.kubernetesVersion };
+  const answers = new Map(
+    selected.map((node) => [nameOf(node), contested.has(node) ? overlapOn(node, pools) : answerOf(node, wanted, now)]),
+  );
   const outdated = members.filter((node) => answers.get(nameOf(node)) === 'outdated' && !isLeftOut(setAside, nameOf(node)));
   const target = targetOf(revision, record, members, outdated);
-  const tracked = new Set(record?.progress?.tracked?.map((each) => each.name));
   const unknown = (node: string): Blocker | undefined => {
     const answer = answers.get(node);
     return typeof answer === 'string' ? undefined : answer;
@@ -82,15 +93,19 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   };
   // The update may be what silenced the agent or broke the command, so no further node follows.
   const silenced = members.find((node) => unknown(nameOf(node)) && hasRun(node, target) && !setAside.has(nameOf(node)));
-  const halt = (silenced && record?.startedAt !== undefined ? unknown(nameOf(silenced)) : undefined) ?? awaitedPool(snapshot, all);
+  const awaited = awaitedPool(snapshot, all);
+  const silence = silenced && record?.startedAt !== undefined ? unknown(nameOf(silenced)) : undefined;
+  const halt = silenced && silence ? { ...silence, cause: `no node follows ${nameOf(silenced)} yet: ${silence.cause}` } : awaited;
   const isAuto = pool.spec.orchestrationType !== 'Manual';
   const isPaused = pool.spec.paused === true;
+  // Other commands are another update, also for a node that holds a slot.
+  const pause = isPaused ? reasons.paused : awaited;
 
   function asReported(each: RolloutNode): RolloutNode {
     const [answer, claim] = [answers.get(each.name), parseTarget(each.marks.claim?.target)];
     const isClaimed = holdsSlot(each.phase) && claim?.revision === revision;
     const isKnown = typeof answer === 'string';
-    const mayRetarget = (claim?.pool ?? name) === name && !(holdsSlot(each.phase) && refusalOf(each.name) !== undefined);
+    const mayRetarget = (claim?.pool ?? name) === name && !(holdsSlot(each.phase) && (refusalOf(each.name) ?? pause) !== undefined);
     // To the core, a finished node that waits again means a new version, which ends what is held against the old one.
     const isDone = answer === 'up-to-date' || (!isKnown && hasRun(each.node, target));
     return {
@@ -119,12 +134,12 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
         hasStored: () => true,
       },
       node: asReported,
-      hasClaimed: (node) => parseTarget(readMarks(node).claim?.target)?.pool === name,
+      hasClaimed,
       otherRecords: rivals.flatMap(({ status }) => status?.record ?? []),
       awayElsewhere: rivals.flatMap((each) => possiblyAway(each, all)),
     },
   );
-  return { ...found, stored, revision, policy, invalid, contested: [...contested], unknown, refusalOf };
+  return { ...found, stored, revision, policy, invalid, leftAlone: [...leftAlone], unknown, refusalOf, pause };
 }
 
 export type PoolRollout = ReturnType<typeof rolloutOfInPlacePool>;

@@ -1,28 +1,46 @@
 // What the agents' reports mean for an InPlacePool: which nodes need the update, and when a new round begins.
-import type { Node } from '@gardener-inplace/api';
+import { type InPlacePool, type Node, orderVersions } from '@gardener-inplace/api';
 import { hostReportOf } from '../../node/host-report.js';
 import { readMarks } from '../../node/marks.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import { nameOf } from '../../objects/helpers.js';
+import { listed, nameOf } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
 import { quoted } from '../../rollout/evidence.js';
 import { noProgress } from '../../rollout/progress.js';
-import { formatTarget, parseTarget } from './assignment.js';
+import { assignmentOf, formatTarget, parseTarget } from './assignment.js';
 import type { NodesRecord } from './driver.js';
 
 /** An agent renews its report every six hours, or after each interval if that is longer. */
 const reportLifetime = 24 * 60 * minute;
+/** How long a restarted kubelet may take to report its version. */
+const kubeletDelay = 5 * minute;
 
 /** A node's answer, or why there is none. */
-export type Answer = 'up-to-date' | 'outdated' | Blocker<'NO_REPORT' | 'HOST_ERROR'>;
+export type Answer = 'up-to-date' | 'outdated' | Blocker<'NO_REPORT' | 'HOST_ERROR' | 'POOL_OVERLAP'>;
 
-export function answerOf(node: Node, revision: string, now: string): Answer {
+export const overlapOn = (node: Node, pools: readonly InPlacePool[]): Answer =>
+  blocked('POOL_OVERLAP', `the pools ${listed(assignmentOf(node, pools).selectedBy)} all select ${nameOf(node)}, so none updates it`);
+
+interface Wanted {
+  readonly revision: string;
+  readonly kubernetesVersion: string | undefined;
+}
+
+export function answerOf(node: Node, { revision, kubernetesVersion }: Wanted, now: string): Answer {
   const [name, report] = [nameOf(node), hostReportOf(node)];
   if (report?.revision !== revision) return blocked('NO_REPORT', `the agent on ${name} has not said whether the node is up to date`);
   // A report from the future would never expire.
   if (Math.abs(Date.parse(now) - Date.parse(report.at)) > reportLifetime)
     return blocked('NO_REPORT', `the agent on ${name} last reported at ${report.at}`, { help: 'check that it runs, and its clock' });
-  return report.state === 'error' ? blocked('HOST_ERROR', `on ${name}, ${quoted(report.detail ?? 'upToDate failed')}`) : report.state;
+  if (report.state === 'error') return blocked('HOST_ERROR', `on ${name}, ${quoted(report.detail ?? 'upToDate failed')}`);
+  if (report.state === 'outdated' || kubernetesVersion === undefined) return report.state;
+  const kubelet = node.status?.nodeInfo?.kubeletVersion ?? '';
+  const order = orderVersions(kubelet, kubernetesVersion);
+  if (order.ok && order.value === 0) return report.state;
+  const cause = `on ${name}, upToDate exits with 0, but the kubelet reports ${quoted(kubelet || 'no version')} instead of ${kubernetesVersion}`;
+  return Date.parse(now) - Date.parse(report.at) < kubeletDelay
+    ? blocked('NO_REPORT', cause, { help: 'wait for the kubelet' })
+    : blocked('HOST_ERROR', cause, { help: 'restart the kubelet, or correct the commands' });
 }
 
 /** Whether the agent has run the commands for this target to their end. */

@@ -1,6 +1,7 @@
 // Where a pool of nodes without Machines stands: what each node waits for, and whether the rollout is complete.
 import type { Node } from '@gardener-inplace/api';
 import { isClosedBy } from '../../node/closed.js';
+import { isAtWork } from '../../node/decode.js';
 import type { Phase } from '../../node/phase.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { lazy, listed, nameOf } from '../../objects/helpers.js';
@@ -15,7 +16,7 @@ import type { RolloutContext, RolloutNode } from '../../rollout/types.js';
 import type { NodesPlan } from './types.js';
 
 /** The nodes that left the pool and still have our marks. */
-export type Leavers = readonly Pick<RolloutNode, 'node' | 'phase'>[];
+export type Leavers = readonly Pick<RolloutNode, 'node' | 'phase' | 'marks'>[];
 
 /** One node of a report. Its reason is costly, and most plans need that of one node only. */
 export interface Line {
@@ -46,7 +47,7 @@ interface Remarks {
 const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', { help: 'check which nodes you pass as "nodes"' });
 
 /** A caller that stops at the end of the rollout would leave these nodes cordoned. */
-const notGivenBack = (left: Leavers): Blocker =>
+export const notGivenBack = (left: Leavers): Blocker =>
   blocked('AGENT', `${listed(left.map(({ node }) => nameOf(node)))} left the pool, and is given back once no agent is at work on it`, {
     help: 'if this lasts, check the log of its agent, or set the node aside',
   });
@@ -78,8 +79,9 @@ export function summaryOf(rollout: RolloutContext, left: Leavers, remarks?: Rema
   // With nothing to select, a node that is not finished says why.
   const known = open.filter((line) => !lost.includes(line));
   const waiting = known.find(({ phase }) => phase === 'Candidate') ?? known.find(({ phase }) => phase === 'Failed') ?? known[0];
-  const blocker = stop?.code === 'NOTHING_TO_SELECT' ? waiting && reportOf(waiting).blocker : stop;
-  const awaited = left.filter(({ node, phase }) => phase !== 'Updating' || !isLeftOut(setAside, nameOf(node)));
+  const awaited = left.filter((each) => !isAtWork(each) || !isLeftOut(setAside, nameOf(each.node)));
+  const byLimit = stop?.code === 'NO_FREE_SLOT' && awaited.some(isAtWork) ? notGivenBack(awaited) : stop;
+  const blocker = stop?.code === 'NOTHING_TO_SELECT' ? waiting && reportOf(waiting).blocker : byLimit;
   const last = awaited.length > 0 ? notGivenBack(awaited) : nodes.length === 0 ? (remarks?.whenEmpty ?? emptyPool) : undefined;
   const { manualMaximumParallel: _, ...ofManualPool } = rollout.policy;
   const report = lazy(() => ({

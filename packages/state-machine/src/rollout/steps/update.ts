@@ -1,9 +1,11 @@
+import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { checkDrained, drainWrites } from '../../drain/writes.js';
 import { isRunOver, readyMarkSince } from '../../node/decode.js';
 import { claimTime, formatRefusal, refusalOf } from '../../node/history.js';
 import { transitionFor } from '../../node/transitions.js';
 import { timeoutOf } from '../../objects/time.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
+import { quorumBlocker } from '../control-plane.js';
 import { drainOf } from '../drain.js';
 import { isDrainedElsewhere, markNode, mirror, transition } from '../nodes.js';
 import type { RolloutContext, RolloutNode } from '../types.js';
@@ -51,13 +53,14 @@ function drain(rollout: RolloutContext, each: RolloutNode): Decision | undefined
     return decide('drain', `Node/${name}`, why, writes);
   }
   // The template has changed, and the claim can follow only once the driver is ready for the new one.
-  if (each.target === undefined) return undefined;
+  if (each.target === undefined || quorumBlocker(rollout, each) !== undefined) return undefined;
   const row = transitionFor('Draining', 'drained', 'orchestrator')!;
-  return decide('mark-ready', `Node/${name}`, row.why, [
+  const decision = decide('mark-ready', `Node/${name}`, row.why, [
     checkDrained(name, claim.since),
     ...mirror(rollout, each, 'drained'),
     ...markNode(rollout, each, row.then),
-  ]);
+  ])!;
+  return isControlPlaneNode(each.node) ? { ...decision, reliesOn: [...rollout.controlPlane()!.keys()] } : decision;
 }
 
 /** An agent never reports a configuration that it has applied before. */

@@ -2,12 +2,9 @@ import { type InPlacePoolSpec, marks, type Node } from '@gardener-inplace/api';
 import { findCondition } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
 import { assignmentOf } from '../../../src/index.js';
-import { Cluster } from './in-place-pools.js';
+import { Cluster, complete, kubelet, label, outdated } from './in-place-pools.js';
 import { gpus } from './pool.js';
 
-const complete = 'Complete=True/UpToDate Blocked=False';
-const outdated = (nodes: string, spec?: Partial<InPlacePoolSpec>): Cluster => new Cluster(nodes, spec).report(nodes, 'outdated').settle();
-const label = (key: string, value: string | null) => ({ metadata: { labels: { [key]: value } } });
 const marksOn = ({ metadata, spec, status }: Node): readonly unknown[] => [
   ...Object.keys({ ...metadata?.labels, ...metadata?.annotations }).filter((key) => key !== 'pool'),
   ...(spec?.taints ?? []),
@@ -193,7 +190,7 @@ describe('the rules', () => {
   });
 
   it('know a version as pending from the first slot until the pool is complete', () => {
-    const cluster = new Cluster('ab', { kubernetesVersion: '1.34.3' });
+    const cluster = new Cluster('ab', { kubernetesVersion: '1.34.3' }).patch('a', kubelet('v1.34.3')).patch('b', kubelet('v1.34.3'));
     const pending = () => cluster.pools.get('metal')?.status?.pendingKubernetesVersion;
     const steps = [() => cluster.settle(), () => cluster.report('a', 'outdated').finish(), () => cluster.report('b', 'outdated').finish()];
     expect(steps.map((step) => (step(), pending()))).toEqual([undefined, '1.34.3', undefined]);
@@ -279,9 +276,12 @@ describe('a deleted pool', () => {
     ['is drained', () => undefined],
     ['has failed', (cluster) => cluster.event('a', 'attempt-started').event('a', 'update-failed').settle()],
     ['is updated', (cluster) => cluster.update('a')],
-    ['is closed', (cluster) => cluster.patch('c', { spec: { taints: [{ key: marks.closed, value: 'ops', effect: 'NoSchedule' }] } })],
+    [
+      'is closed',
+      (cluster) => cluster.patch('c', { spec: { taints: [{ key: marks.closed, value: 'gardener-inplace', effect: 'NoSchedule' }] } }),
+    ],
   ])('gives its nodes back clean when one %s', (_, prepare) => {
-    const cluster = outdated('abc', { policy: { owner: 'ops', soak: '1h' } });
+    const cluster = outdated('abc', { policy: { soak: '1h' } });
     prepare(cluster);
     cluster.pools.clear();
     expect(cluster.settle().all().flatMap(marksOn)).toEqual([]);

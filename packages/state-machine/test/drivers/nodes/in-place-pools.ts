@@ -133,3 +133,12 @@ export class Cluster {
     return this;
   }
 }
+
+export const complete = 'Complete=True/UpToDate Blocked=False';
+
+export const outdated = (nodes: string, spec?: Partial<InPlacePoolSpec>): Cluster =>
+  new Cluster(nodes, spec).report(nodes, 'outdated').settle();
+
+export const label = (key: string, value: string | null) => ({ metadata: { labels: { [key]: value } } });
+
+export const kubelet = (kubeletVersion: string) => ({ status: { nodeInfo: { kubeletVersion } } });

@@ -41,7 +41,8 @@ it("takes the success of an agent whose clock is behind the caller's", () => {
 it('does not wait for the silent agent of a node that left the pool, once that node is set aside', () => {
   const pool = new Pool('ab').settle().event('a', 'attempt-started');
   pool.patch('a', { metadata: { labels: { pool: 'other' } } }).finish();
-  expect(pool.settle(600).state()).toBe('AGENT');
+  expect([pool.settle(600).state(), pool.away()]).toEqual(['AGENT', 'a']);
   pool.facts = { setAside: { a: { as: 'repair' } } };
+  pool.finish();
   expect([pool.settle().state(), pool.away()]).toEqual(['complete', 'a']);
 });

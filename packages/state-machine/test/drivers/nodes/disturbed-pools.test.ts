@@ -1,0 +1,107 @@
+import { marks } from '@gardener-inplace/api';
+import { describe, expect, it } from '@jest/globals';
+import { Cluster, complete, kubelet, label, outdated } from './in-place-pools.js';
+import { gpus } from './pool.js';
+
+const ready = (status: string) => ({ status: { conditions: [{ type: 'Ready', status }] } });
+const fail = (cluster: Cluster, name: string): Cluster => cluster.event(name, 'attempt-started').event(name, 'update-failed').settle();
+const contest = (cluster: Cluster): Cluster =>
+  cluster
+    .patch('a', label('gpu', 'yes'))
+    .apply({ nodeSelector: { matchLabels: { gpu: 'yes' } } }, 'gpus')
+    .settle();
+
+describe('a drained control plane node', () => {
+  function draining(): Cluster {
+    const cluster = new Cluster('ABC', { nodeSelector: {} }).report('ABC', 'outdated');
+    while (cluster.inPhase('Draining') === '') cluster.carryOut('metal', cluster.plan());
+    return cluster;
+  }
+
+  it('waits while another has gone down since its start', () => {
+    const cluster = draining().patch('C', ready('False')).settle();
+    expect([cluster.inPhase('Draining'), cluster.waitsFor('A')]).toEqual(['A', 'CONTROL_PLANE']);
+    expect(cluster.patch('C', ready('True')).finish()).toEqual(['A', 'B', 'C']);
+  });
+
+  it('gets its ready mark only after a live look at the others', () => {
+    expect(draining().plan().decisions).toMatchObject([{ kind: 'mark-ready', reliesOn: ['A', 'B', 'C'] }]);
+  });
+
+  it('goes on if it is down itself', () => {
+    expect(draining().patch('A', ready('False')).patch('C', ready('False')).settle().inPhase('Ready')).toBe('A');
+  });
+
+  it('goes first by name if another is drained too', () => {
+    const cluster = draining();
+    const { metadata, spec } = cluster.node('A');
+    cluster.patch('B', { metadata: { labels: metadata?.labels, annotations: metadata?.annotations }, spec });
+    expect(cluster.finish()).toEqual(['A', 'B', 'C']);
+  });
+});
+
+describe('a second pool that selects the canary', () => {
+  it.each<[string, (cluster: Cluster) => Cluster, string]>([
+    ['has failed', (cluster) => fail(cluster, 'a'), 'a'],
+    ['is worse', (cluster) => cluster.update('a', gpus(7)).settle(30), ''],
+    ['is being updated', (cluster) => cluster.event('a', 'attempt-started').settle(), 'a'],
+  ])('lets no node follow one that %s', (_, prepare, away) => {
+    const cluster = contest(prepare(outdated('abc', { policy: { canary: 1, soak: '1h', maxUnavailable: 2 } })));
+    expect(cluster.away()).toBe(away);
+    cluster.pools.delete('gpus');
+    expect(cluster.settle().away()).toBe(away);
+  });
+
+  it('calls off an update that has not begun', () => {
+    const cluster = contest(outdated('ab'));
+    expect([cluster.away(), cluster.waitsFor('a')]).toEqual(['b', 'POOL_OVERLAP']);
+  });
+});
+
+describe('a node whose agent is at work', () => {
+  const atWork = (): Cluster => outdated('ab').event('a', 'attempt-started').settle();
+
+  it('keeps its slot after it has left the pool, and needs a person at the deadline', () => {
+    const cluster = atWork().patch('a', label('pool', 'other')).settle();
+    expect([cluster.away(), cluster.conditions()]).toEqual(['a', 'Complete=False/Agent Blocked=False']);
+    expect([cluster.settle(21).away(), cluster.conditions()]).toEqual(['a', 'Complete=False/Agent Blocked=True']);
+    expect(cluster.event('a', 'update-succeeded').settle().away()).toBe('b');
+  });
+
+  it.each<[string, (cluster: Cluster) => unknown]>([
+    ['it leaves the pool', (cluster) => cluster.patch('a', label('pool', 'other'))],
+    ['the pool is deleted', (cluster) => cluster.pools.clear()],
+  ])('stays cordoned beyond its deadline if %s', (_, change) => {
+    const cluster = atWork().settle(21);
+    expect(cluster.inPhase('Failed')).toBe('a');
+    change(cluster);
+    expect(cluster.settle().away()).toBe('a');
+  });
+});
+
+describe('a failed node', () => {
+  it('gets new commands only after the pools that go first', () => {
+    const cluster = new Cluster('Aa', { after: ['control'] }).apply({}, 'control').report('A', 'up-to-date').report('a', 'outdated');
+    fail(cluster.settle(), 'a').apply({ target: '2' }, 'control').apply({ target: '2' });
+    expect(cluster.report('Aa', 'outdated').finish()).toEqual(['A', 'a']);
+  });
+
+  it('gets new commands only once the pool is resumed', () => {
+    const cluster = fail(outdated('a'), 'a').apply({ target: '2', paused: true }).report('a', 'outdated');
+    expect([cluster.finish(), cluster.apply({ paused: false }).finish()]).toEqual([[], ['a']]);
+  });
+});
+
+it('a pool waits while a node of one that goes first is not ready', () => {
+  const cluster = new Cluster('ABa', { after: ['control'] }).apply({}, 'control').report('AB', 'up-to-date').report('a', 'outdated');
+  expect([cluster.patch('A', ready('False')).finish(), cluster.waitsFor('a')]).toEqual([[], 'OTHER_POOL_FIRST']);
+  expect(cluster.patch('A', ready('True')).finish()).toEqual(['a']);
+});
+
+it("no node follows one whose kubelet does not report the pool's version", () => {
+  const cluster = outdated('ab', { kubernetesVersion: '1.34.3' }).update('a', kubelet('v1.33.4'));
+  expect([cluster.away(), cluster.conditions()]).toEqual(['', 'Complete=False/NoReport Blocked=False']);
+  expect([cluster.settle(5).away(), cluster.conditions()]).toEqual(['', 'Complete=False/HostError Blocked=True']);
+  cluster.patch('a', kubelet('v1.34.3+k3s1')).settle().update('b', kubelet('v1.34.3'));
+  expect([cluster.conditions(), cluster.node('b').metadata?.labels?.[marks.candidate]]).toEqual([complete, undefined]);
+});
