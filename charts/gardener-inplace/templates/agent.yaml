@@ -25,6 +25,11 @@ spec:
       hostPID: true
       hostNetwork: true
       nodeSelector: {{ merge (dict "kubernetes.io/os" "linux") .Values.agent.nodeSelector | toJson }}
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions: [{ key: worker.gardener.cloud/pool, operator: DoesNotExist }]
       tolerations:
         - operator: Exists
       initContainers:

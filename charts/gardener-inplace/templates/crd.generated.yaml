@@ -588,7 +588,7 @@ spec:
                   description: Nodes in the pool.
                   type: integer
                 updatedNodes:
-                  description: Nodes that are up to date and in service.
+                  description: Nodes that are up to date, and on which no update runs or has failed.
                   type: integer
                 updatingNodes:
                   description: Nodes that are away for their update.

@@ -1,4 +1,4 @@
-import { isRecord, resources } from '@gardener-inplace/api';
+import { isRecord, marks, resources } from '@gardener-inplace/api';
 import { accessManifests, type ConfigProblem, type ConfigSchema, configTypes, type Manifest } from '@gardener-inplace/kube-runtime';
 import { readAgentConfig } from './config/read-agent-config.js';
 
@@ -59,6 +59,8 @@ export function installerManifests(options: InstallerOptions): readonly Manifest
   ];
 }
 
+const outsideGardener = { matchExpressions: [{ key: marks.pool, operator: 'DoesNotExist' }] };
+
 /** An init container installs, so the pod is ready only afterwards, and what keeps running has no privileges. */
 function podOf({ image, config, uninstall = false }: InstallerOptions): object {
   const installer = {
@@ -95,6 +97,8 @@ function podOf({ image, config, uninstall = false }: InstallerOptions): object {
     // `uninstall` reaches the API server as the kubelet does. The pod opens no port.
     hostNetwork: true,
     nodeSelector: { 'kubernetes.io/os': 'linux' },
+    // The installer must neither replace nor remove the agent of a Gardener pool.
+    affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [outsideGardener] } } },
     tolerations: [{ operator: 'Exists' }],
     initContainers: [installer],
     containers: [idle],

@@ -17,6 +17,7 @@ export interface PoolFacts extends Moment {
   readonly work?: Work | undefined;
   /** The node is claimed for that work. */
   readonly isClaimed?: boolean;
+  readonly isPaused?: boolean;
   /** Node and pools come from consistent reads that were made for this decision. */
   readonly isConfirmed?: boolean;
   /** The last answer of `upToDate`, unless a run has begun or `apply` was started since. `since` is monotonic. */

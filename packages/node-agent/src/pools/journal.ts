@@ -13,6 +13,8 @@ export interface PoolJournal {
   readonly command?: Command | undefined;
   readonly staged?: Staged | undefined;
   readonly success?: Success | undefined;
+  /** What a failed run has left undone. `upToDate` may not show that. */
+  readonly unfinished?: { readonly step: 'apply' | 'reboot'; readonly bootID: string } | undefined;
 }
 
 /** A point in time that a correction of the clock does not move. `since` is monotonic, so it counts only within that boot. */
@@ -81,6 +83,7 @@ const format = defineConfig<PoolJournal>(
       command: object({ ...moment, id: string, name: { enum: ['prepare', 'apply'] }, work }),
       staged: object({ revision: string, failures: number, at: number }, { detail: string }),
       success: object({ revision: string, relapses: number }, { at: number }),
+      unfinished: object({ step: { enum: ['apply', 'reboot'] }, bootID: string }),
     },
   ),
 );

@@ -49,6 +49,8 @@ function orderedRun({ journal, isClaimed, bootID, since, now }: PoolFacts, node:
   const attempt = isLost ? found : { target, bootID, started: new Date(Math.max(now, claimed)).toISOString() };
   const run = { work, order: { claim, vocabulary, attempt }, bootID, since, starts: { prepare: 0, apply: 0 } };
   if (isLost) return { ...run, step: 'report', failure: lostRun };
+  // Someone has uncordoned the node, so it may have pods again.
+  if (node.spec?.unschedulable !== true) return undefined;
   const isLooping = journal.success?.revision === work.revision && journal.success.relapses > 1;
   return { ...run, step: 'record', failure: isLooping ? looping : undefined };
 }
@@ -63,6 +65,8 @@ function afterAnswer({ journal, now }: PoolFacts, { revision, interval }: Work, 
   const { staged, success } = journal;
   // The next round may need other downloads.
   if (staged !== undefined && (state === 'up-to-date' || staged.revision !== revision)) return { ...journal, staged: undefined };
+  // Someone else has brought the host up to date since its relapse.
+  if (state === 'up-to-date' && success !== undefined && success.at === undefined) return { ...journal, success: undefined };
   if (state !== 'outdated' || success?.at === undefined) return undefined;
   const isSoon = success.revision === revision && now - success.at <= Math.max(hour, 2 * interval);
   return { ...journal, success: isSoon ? { revision, relapses: success.relapses + 1 } : undefined };
@@ -70,7 +74,7 @@ function afterAnswer({ journal, now }: PoolFacts, { revision, interval }: Work, 
 
 /** What the Node shows of `prepare`, and in how many milliseconds it is to run. It may harm a node, so it waits for the rollout's request. */
 function stagingFor(
-  { journal: { staged }, now }: PoolFacts,
+  { journal: { staged }, now, isPaused }: PoolFacts,
   node: Node,
   { prepare, revision: checksum }: Work,
   { state }: HostReport,
@@ -79,13 +83,13 @@ function stagingFor(
   if (staged?.failures === 0) return { staging: { state: 'staged', checksum, os: 'begun' } };
   if (node.metadata?.annotations?.[marks.stagingMode] === 'never')
     return { staging: { state: 'skipped', checksum, detail: `${marks.stagingMode} is never` } };
+  const isWanted = state === 'outdated' && isPaused !== true && stagingOf(node).request?.checksum === checksum;
   if (staged !== undefined) {
     // The failure stays on the Node during a retry, so that the node is not drained meanwhile.
     const staging = { state: 'failed', checksum, detail: staged.detail, os: 'begun' } as const;
     const dueIn = now < staged.at ? 0 : staged.at + stagingBackoff(staged.failures) - now;
-    return state === 'outdated' ? { staging, dueIn } : { staging };
+    return isWanted ? { staging, dueIn } : { staging };
   }
-  if (state === 'outdated' && stagingOf(node).request?.checksum === checksum)
-    return { staging: { state: 'staging', checksum, detail: 'running prepare', os: 'begun' }, dueIn: 0 };
+  if (isWanted) return { staging: { state: 'staging', checksum, detail: 'running prepare', os: 'begun' }, dueIn: 0 };
   return { staging: { state: 'waiting', checksum, os: 'wanted' } };
 }

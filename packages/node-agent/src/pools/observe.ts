@@ -7,6 +7,7 @@ import type { CommandResult, CommandRunner, Ports } from '../ports.js';
 import { type Problem, ProblemError } from '../problems/problem.js';
 import { needsNode, type PoolFacts } from './facts.js';
 import type { Command, PoolJournal } from './journal.js';
+import { wasKilled } from './run.js';
 import { workOf } from './work.js';
 
 export interface PoolList {
@@ -51,7 +52,7 @@ export async function observe(journal: PoolJournal, memory: PoolMemory, agent: P
   const bootID = await ports.host.bootID();
   return {
     ...(needsNode(journal) && (await readCluster(journal, memory, agent))),
-    command: journal.command && (memory.ended ?? (await lookAt(journal.command, bootID, ports))),
+    command: journal.command && (await lookAt(journal.command, memory.ended, bootID, ports)),
     isRebootRequired: journal.run?.work.reboot === 'IfRequired' && (await exists(ports.files, '/run/reboot-required')),
     answer: memory.answer,
     rebootRequest: memory.rebootRequest,
@@ -63,10 +64,19 @@ export async function observe(journal: PoolJournal, memory: PoolMemory, agent: P
   };
 }
 
-/** The trace is read last and counts first: a command may end between the two reads, or leave a daemon behind. */
-async function lookAt(command: Command, bootID: string, { commands }: PoolPorts): Promise<PoolFacts['command']> {
+/**
+ * The trace is read last and counts first: a command may end between the two reads, or leave a daemon behind. One that a signal has ended
+ * is repeated, so its children have to end first.
+ */
+async function lookAt(
+  command: Command,
+  ended: CommandResult | undefined,
+  bootID: string,
+  { commands }: PoolPorts,
+): Promise<PoolFacts['command']> {
   const isAlive = command.bootID === bootID && (await commands.isRunning(command.id));
-  return (await commands.traceOf?.(command.id))?.result ?? (isAlive ? 'running' : 'lost');
+  const result = ended ?? (await commands.traceOf?.(command.id))?.result;
+  return isAlive && (result === undefined || wasKilled(result)) ? 'running' : (result ?? 'lost');
 }
 
 async function readCluster(
@@ -88,7 +98,7 @@ async function readCluster(
   if (problem === undefined) ports.problems?.clear('pools');
   else ports.problems?.report('pools', new ProblemError(problem));
   if (problem !== undefined || pool === undefined || revision === undefined) return { node };
-  return { node, work: workOf(pool, revision, nodeName), isClaimed, isConfirmed: read === 'all' };
+  return { node, work: workOf(pool, revision, nodeName), isClaimed, isPaused: pool.spec.paused === true, isConfirmed: read === 'all' };
 }
 
 function problemWith({ metadata }: Node, selectedBy: readonly string[], { unreadable }: PoolList): Problem | undefined {

@@ -17,7 +17,15 @@ const at = ({ bootID, since }: PoolFacts, run: PoolRun, step: PoolRun['step']): 
 
 const goTo = (facts: PoolFacts, run: PoolRun, step: PoolRun['step']): PoolAction => save({ ...facts.journal, run: at(facts, run, step) });
 
-const fail = (facts: PoolFacts, run: PoolRun, failure: string): PoolAction => goTo(facts, { ...run, failure }, 'report');
+function fail(facts: PoolFacts, run: PoolRun, failure: string): PoolAction {
+  const { journal, bootID } = facts;
+  const { step } = run;
+  const left = step === 'ask' || step === 'prepare' ? journal.unfinished : ({ step: step === 'reboot' ? step : 'apply', bootID } as const);
+  return goTo({ ...facts, journal: { ...journal, unfinished: step === 'verify' ? undefined : left } }, { ...run, failure }, 'report');
+}
+
+const isUnfinished = ({ journal: { unfinished }, bootID }: PoolFacts): boolean =>
+  unfinished?.step === 'apply' || unfinished?.bootID === bootID;
 
 /** The next action of a run that has no command running. */
 export function continueRun(facts: PoolFacts, run: PoolRun): PoolAction {
@@ -54,8 +62,9 @@ function ask(facts: PoolFacts, run: PoolRun): PoolAction {
   const { answer, since, bootID, timeouts } = facts;
   if (answer === undefined) return { do: 'ask', work: run.work };
   const { report } = answer;
+  const isDue = report.state === 'outdated' || (report.state === 'up-to-date' && isUnfinished(facts));
+  if (isDue && run.step === 'ask') return goTo(facts, run, 'prepare');
   if (report.state === 'up-to-date') return goTo(facts, { ...run, report }, 'report');
-  if (report.state === 'outdated' && run.step === 'ask') return goTo(facts, run, 'prepare');
   const patience = (bootID === run.order.attempt.bootID ? polls.settle : polls.settleAfterBoot) * timeouts.poll;
   if (answer.since - run.since < patience) {
     const pause = answer.since + polls.askAgain * timeouts.poll - since;
@@ -94,7 +103,7 @@ const afterApply = ({ isRebootRequired }: PoolFacts, { work }: PoolRun): PoolRun
   work.reboot === 'Always' || (work.reboot === 'IfRequired' && isRebootRequired === true) ? 'reboot' : 'verify';
 
 /** A shell reports a child that SIGHUP, SIGKILL or SIGTERM ended by these exit codes. */
-const wasKilled = ({ exitCode = 0, problem = '' }: CommandResult): boolean =>
+export const wasKilled = ({ exitCode = 0, problem = '' }: CommandResult): boolean =>
   problem.startsWith('ended by') || [129, 137, 143].includes(exitCode);
 
 /** Waits for the journal's command, whichever process started it, and records its end. */
@@ -133,7 +142,7 @@ function deliver(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
 }
 
 /** A failure ends a series of relapses, so that a retry runs. */
-function finish({ journal: { staged, success }, now }: PoolFacts, { work: { revision }, failure }: PoolRun): PoolAction {
-  if (failure !== undefined) return save({ staged });
+function finish({ journal: { staged, success, unfinished }, now }: PoolFacts, { work: { revision }, failure }: PoolRun): PoolAction {
+  if (failure !== undefined) return save({ staged, unfinished });
   return save({ success: { revision, at: now, relapses: success?.revision === revision ? success.relapses : 0 } });
 }

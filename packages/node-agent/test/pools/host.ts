@@ -19,6 +19,7 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
     isCurrent: false,
     isAway: false,
     isInstalling: false,
+    hasChildren: false,
   };
   const done: string[] = [];
   const effects: string[] = [];
@@ -56,6 +57,7 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
     ...memory.ports,
     problems,
     api: { ...api, getNode: online(api.getNode), patchNode: online(api.patchNode) },
+    commands: { ...commands, isRunning: async () => state.hasChildren },
     questions: commands,
     listPools: online(async (from) => readPools((from === 'cache' && state.cached) || state.pools)),
     reboot: async () => {

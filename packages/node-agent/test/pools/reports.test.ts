@@ -3,7 +3,7 @@ import { marks } from '@gardener-inplace/api';
 import { readAgentConfig } from '../../src/config/read-agent-config.js';
 import type { CommandResult } from '../../src/ports.js';
 import { annotated, asked, pool, revisionOf } from './fixture.js';
-import { createHost } from './host.js';
+import { createHost, type Host } from './host.js';
 
 describe('the host report', () => {
   it.each<[Partial<CommandResult>, string, string | undefined]>([
@@ -101,6 +101,16 @@ describe('prepare', () => {
     expect([shown, host.staging()?.detail]).toEqual([['staging', 'failed', 'failed', 'failed'], 'prepare: exit status 7']);
     await host.pass(3);
     expect(host.staging()?.state).toBe('staged');
+  });
+
+  it.each<[string, (host: Host) => void]>([
+    ['the pool is paused', ({ state }) => (state.pools = [pool({ prepare: ['prepare'], paused: true })])],
+    ['the request is gone', (host) => host.change((node) => annotated(node, { [marks.stagingRequest]: null }))],
+  ])('is not retried while %s', async (_, change) => {
+    const host = createHost(staging, { prepare: (self) => (change(self), { exitCode: 7 }) });
+    host.change((node) => asked(node, staging));
+    await host.pass(30);
+    expect([host.done, host.staging()?.state]).toEqual([['prepare'], 'failed']);
   });
 });
 

@@ -63,6 +63,43 @@ describe('a run', () => {
     if (result === 'successful') expect(host.report()?.state).toBe('up-to-date');
   });
 
+  it('repeats a killed apply only after its children have ended', async () => {
+    const host = createHost(pool(), { apply: firstTime(({ state }) => ((state.hasChildren = true), { exitCode: 137 })) });
+    host.drain();
+    await host.pass(5);
+    expect(host.done).toEqual(['apply']);
+    host.state.hasChildren = false;
+    await host.pass(1);
+    expect([host.done, host.result()]).toEqual([['apply', 'apply'], 'successful']);
+  });
+
+  it.each<[string, Behaviour, (host: Host) => void, string]>([
+    ['apply', { apply: firstTime((host) => (succeed(host), { exitCode: 1 })) }, nothing, 'apply apply reboot'],
+    ['the reboot', { reboot: (host) => (host.done.length > 2 ? boot(host) : undefined) }, nothing, 'apply reboot apply reboot'],
+    ['the reboot, unless a person has made up for it', { reboot: nothing }, ({ memory }) => memory.reboot('by-hand'), 'apply reboot'],
+  ])('that is retried does the work again after a failure of %s', async (_, behaviour, meanwhile, done) => {
+    const host = createHost(pool({ reboot: 'Always' }), behaviour);
+    host.drain();
+    await host.pass(5);
+    meanwhile(host);
+    host.drain();
+    await host.pass(5);
+    expect([host.done.join(' '), host.result()]).toEqual([done, 'successful']);
+  });
+
+  it('forgets relapses once someone else has brought the host up to date', async () => {
+    const host = createHost(pool());
+    for (const isRepaired of [false, true, false]) {
+      host.drain();
+      await host.pass(1);
+      expect(host.result()).toBe('successful');
+      for (const isCurrent of isRepaired ? [false, true, false] : [false]) {
+        host.state.isCurrent = isCurrent;
+        await host.pass(1);
+      }
+    }
+  });
+
   it('gives a host that is booting a while', async () => {
     const host = createHost(pool({ reboot: 'Always' }), { apply: nothing, reboot: boot });
     host.drain();
@@ -88,6 +125,7 @@ describe('a run', () => {
     ['the pool is only in a stale cache', ({ state }) => Object.assign(state, { cached: state.pools, pools: [] })],
     ['a second pool selects the node', ({ state }) => state.pools.push(pool({}, 'second'))],
     ['the ready mark is of an earlier claim', (host) => host.change((node) => annotated(node, { [marks.readyFor]: 'earlier' }))],
+    ['the node was uncordoned', (host) => host.change((node) => ({ ...node, spec: {} }))],
     ['an installer is at work', ({ state }) => (state.isInstalling = true)],
   ])('does not begin if %s', async (_, change) => {
     const host = createHost(pool());

@@ -82,7 +82,13 @@ export async function* chartChecks(helm: string, folder: string): AsyncIterable<
       problems: differing.map((key) => `${key}: ${JSON.stringify(helms.get(key))}, but the plugin prints ${JSON.stringify(ours.get(key))}`),
     };
   }
-  for (const value of ['hostNetwok=true', 'apiServer=http://192.0.2.1', 'agent.config.nodeName=a', 'image=']) {
+  for (const value of [
+    'hostNetwok=true',
+    'apiServer=http://192.0.2.1',
+    'agent.config.nodeName=a',
+    'agent.config.health.units=false',
+    'image=',
+  ]) {
     const isRefused = await render([value]).then(
       () => false,
       () => true,
