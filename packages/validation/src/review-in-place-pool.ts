@@ -11,7 +11,7 @@ import { isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
 import { type FieldError, runRules } from './rule.js';
 import { nodeVersionRules, noNodeDowngrade, noNodeMinorSkip, notAheadOfApiServer } from './rules/in-place-pool/node-versions.js';
 import { inPlacePoolRules } from './rules/in-place-pool/pool.js';
-import { poolWarnings, someNodes } from './rules/in-place-pool/warnings.js';
+import { forgottenLabels, poolWarnings, someNodes } from './rules/in-place-pool/warnings.js';
 import { checkStructure } from './rules/structure.js';
 
 /** The cluster around an InPlacePool. Rules that need what is left out are not checked. */
@@ -82,7 +82,7 @@ export function reviewInPlacePool(given: Input<InPlacePool>, surroundings: InPla
   return {
     errors: runRules(inPlacePoolRules, state),
     get warnings() {
-      return poolWarnings(state, nodes, pools !== undefined);
+      return [...forgottenLabels(given as InPlacePool), ...poolWarnings(state, nodes, pools !== undefined)];
     },
     ...refusalsOf(pool, nodes, serverVersion),
   };

@@ -16,7 +16,7 @@ export {
 } from './rules/extensions.js';
 export { poolCommands, poolInterval, poolSelectorValues, poolWithinBounds } from './rules/in-place-pool/form.js';
 export { noNodeDowngrade, noNodeMinorSkip, notAheadOfApiServer, readableKubeletVersion } from './rules/in-place-pool/node-versions.js';
-export { noControllerCommands, noCycleOfPools, ownSecretsOnly, pendingPoolVersion } from './rules/in-place-pool/pool.js';
+export { noControllerCommands, noCycleOfPools, noOwnerOfPool, ownSecretsOnly, pendingPoolVersion } from './rules/in-place-pool/pool.js';
 export {
   boundsMakeSense,
   inPlaceBounds,

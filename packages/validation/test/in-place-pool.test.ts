@@ -26,6 +26,7 @@ it.each<[object, string[]]>([
   [hook({ command: ['id'] }), ['spec.policy.hooks[0].command']],
   [hook({ secretDirectory: '/var/run/secrets' }), ['spec.policy.hooks[0].secretDirectory']],
   [hook({ secret: 'ops-2/chat' }), ['spec.policy.hooks[0].secret']],
+  [{ policy: { owner: 'ops' } }, ['spec.policy.owner']],
   [{ after: ['gpus'] }, ['spec.after[0]']],
 ])('a pool with %j has errors at %j', (spec, fields) => {
   const { errors } = reviewInPlacePool(pool(spec), { namespace: 'ops', pools: [pool({ after: ['metal'] }, 'gpus')] });
@@ -79,4 +80,22 @@ it.each<[object, number]>([
   [{ matchLabels: { gpu: 'yes' }, matchExpressions: workers }, 1],
 ])('the selector %j gets %d warnings about kubelets', (nodeSelector, count) => {
   expect(reviewInPlacePool(pool({ nodeSelector })).warnings).toHaveLength(count);
+});
+
+it.each<[object, string[]]>([
+  [{ upToDate: ['test', '!', '-e', '/run/reboot-required'], apply: ['sh', '-ec', 'get $TARGET && go'] }, []],
+  [{ upToDate: ['test', '-e', '/run/reboot-required'] }, ['spec.upToDate']],
+  [{ upToDate: ['test', '', '-e', '/flag'] }, ['spec.upToDate']],
+  [{ upToDate: ['test ! -e /flag'] }, ['spec.upToDate']],
+  [{ prepare: ['get', '$TARGET'], apply: ['get', '&&', 'go'] }, ['spec.prepare', 'spec.apply']],
+  [{ orchestrationType: 'Manual', policy: { maxUnavailable: 1 } }, ['spec.policy.maxUnavailable']],
+  [{ nodeSelector: { matchLabels: null } }, ['spec.nodeSelector.matchLabels']],
+  [{ nodeSelector: { matchLabels: { [marks.controlPlane]: '' } } }, ['spec.nodeSelector']],
+])('a pool with %j has warnings at %j', (spec, fields) => {
+  const { warnings } = reviewInPlacePool(pool(spec), { nodes: [node('w', 'v1.33.4')] });
+  expect(warnings.map((warning) => warning.split(':')[0])).toEqual(fields);
+});
+
+it('a pool needs a name', () => {
+  expect(reviewInPlacePool(pool({}, '')).errors).toMatchObject([{ field: 'metadata.name', type: 'Required' }]);
 });

@@ -29,9 +29,10 @@ export async function execute(call: Call): Promise<void> {
   const answer = answerOf(subject, pools);
   if (answer === undefined) {
     const names = pools.flatMap(({ pool, report }) => [pool, ...report.nodes.map(({ node, missingNode = node }) => missingNode)]);
+    const isInNoPool = loaded.plainPools.length > 0 && loaded.objects.nodes.some(({ metadata }) => metadata?.name === subject);
     throw new Problem('NODE_UNKNOWN', {
       where: subject,
-      detail: 'no in-place pool or node has this name',
+      detail: isInNoPool ? 'no in-place pool has this node' : 'no in-place pool or node has this name',
       help: suggesting(subject, names, knownPools(allPools(loaded))),
     });
   }

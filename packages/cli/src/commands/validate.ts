@@ -1,3 +1,4 @@
+import type { Node } from '@gardener-inplace/api';
 import type { FieldError } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
@@ -44,15 +45,19 @@ export async function execute(call: Call): Promise<number> {
   // A profile may come after its Shoot. Anything else is checked at once, so that a dump need not stay in memory.
   const entries: (FileObject | Result)[] = [];
   const around: FileObject['value'][] = [];
+  let [hasPool, hasLostPods] = [false, false];
   const visit = (object: FileObject): unknown => {
     const entry = isShootOrProfile(object.value) || isPool(object) ? object : check(object);
-    // Only nodes and pods that follow a pool are kept for it, so that a dump without one costs no memory.
-    const isAround = ['Node', 'Pod'].includes(kindOf(object.value) ?? '') && !('value' in entry) && entry.line.errors.length === 0;
-    if (isPool(object) || (isAround && around.length > 0)) around.push(object.value);
+    const kind = 'value' in entry || entry.line.errors.length === 0 ? kindOf(object.value) : undefined;
+    hasPool ||= kind === 'InPlacePool';
+    // Only pods that follow a pool are kept for it, so that a dump without one costs little memory.
+    if (kind === 'InPlacePool' || (kind === 'Pod' && hasPool)) around.push(object.value);
+    else if (kind === 'Node') around.push(slimNode(object.value));
+    else if (kind === 'Pod') hasLostPods = true;
     return entries[entries.push(entry) - 1];
   };
   await visitObjects(call, files, { visit });
-  const checkPool = around.length === 0 ? undefined : (await import('../validation/in-place-pools.js')).poolCheckAmong(around);
+  const checkPool = hasPool ? (await import('../validation/in-place-pools.js')).poolCheckAmong(around, hasLostPods) : undefined;
   const profiles = await readProfiles(
     call,
     entries.filter((entry) => 'value' in entry).filter((entry) => !isPool(entry)),
@@ -76,6 +81,12 @@ export async function execute(call: Call): Promise<number> {
 }
 
 const isPool = ({ value }: FileObject): boolean => kindOf(value) === 'InPlacePool';
+
+/** A copy, because a string may keep the whole text of its file alive. */
+function slimNode({ metadata, spec, status }: Node): FileObject['value'] {
+  const { name, labels } = metadata ?? {};
+  return structuredClone({ kind: 'Node', metadata: { name, labels }, spec, status: { ...status, images: undefined } });
+}
 
 function lineOf(call: Call, object: FileObject, { errors, depth, note, warnings = [] }: Checked): Line {
   for (const warning of warnings) writeLine(call.stderr, `warning: ${object.where()}: ${nameOf(object.value)}: ${warning}`);

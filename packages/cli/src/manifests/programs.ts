@@ -119,6 +119,7 @@ const flagOfOption = new Map<string, FlagName>([
   ['image', 'image'],
   ['namespace', 'namespace'],
   ['config.namespace', 'namespace'],
+  ['config.policy', 'policy'],
   ['config.kubernetesVersion', 'kubernetes-version'],
   ['memoryMebibytes', 'memory'],
   ['apiServer', 'api-server'],

@@ -47,7 +47,9 @@ export function tellOfPool({ stderr }: Call, snapshot: ReturnType<typeof snapsho
   const { pool, review } = snapshot;
   const unseen = whyUnseen(pool);
   if (unseen !== undefined) writeLine(stderr, `note: pool ${nameOf(pool)}: ${unseen}; ${checkController}`);
-  for (const warning of [...review.warnings, ...lostFeatures(snapshot)]) writeLine(stderr, `warning: pool ${nameOf(pool)}: ${warning}`);
+  const refused = review.versionErrors.map(({ field, detail }) => `${field}: ${detail}`);
+  for (const warning of [...refused, ...review.warnings, ...lostFeatures(snapshot)])
+    writeLine(stderr, `warning: pool ${nameOf(pool)}: ${warning}`);
 }
 
 /** Names the pods that need a declared feature which the pool's new kubelets lack. */

@@ -12,21 +12,26 @@ interface PoolSurroundings {
   readonly pools: readonly InPlacePool[];
   readonly nodes: readonly Node[];
   readonly pods: readonly Pod[];
+  /** What was left out, and so is not checked. */
+  readonly gap: string | undefined;
 }
 
 const withoutNodes =
-  'no nodes follow the pool, so the version is not compared with theirs; add `kubectl get nodes,pods -A -o json` with a later -f';
+  'the files have no nodes, so the version is not compared with theirs; add `kubectl get nodes,pods -A -o json` with a later -f';
+const withoutPods = 'pods that come before the pool are not checked for lost features; name the file of the pool first';
 
 /** Checks a pool. `old` is the stored one, whose status says which version is pending. */
 export type PoolCheck = (object: Plain, old: Plain | undefined) => Checked;
 
-export function poolCheckAmong(objects: readonly Plain[]): PoolCheck {
+export function poolCheckAmong(objects: readonly Plain[], hasLostPods: boolean): PoolCheck {
   const ofKind = <T>(kind: string) => objects.filter((each) => each['kind'] === kind) as readonly T[];
-  const surroundings = { pools: ofKind<InPlacePool>('InPlacePool'), nodes: ofKind<Node>('Node'), pods: ofKind<Pod>('Pod') };
+  const nodes = ofKind<Node>('Node');
+  const gap = nodes.length === 0 ? withoutNodes : hasLostPods ? withoutPods : undefined;
+  const surroundings = { pools: ofKind<InPlacePool>('InPlacePool'), nodes, pods: ofKind<Pod>('Pod'), gap };
   return (object, old) => checkPool(object, old, surroundings);
 }
 
-function checkPool(object: Plain, old: Plain | undefined, { pools, nodes, pods }: PoolSurroundings): Checked {
+function checkPool(object: Plain, old: Plain | undefined, { pools, nodes, pods, gap }: PoolSurroundings): Checked {
   const pool = { ...object, ...(old?.['status'] !== undefined && { status: old['status'] }) } as unknown as InPlacePool;
   const { errors, versionErrors, warnings } = reviewInPlacePool(pool, { pools, nodes });
   if (errors.length > 0) return { depth: 'rules', errors };
@@ -43,6 +48,6 @@ function checkPool(object: Plain, old: Plain | undefined, { pools, nodes, pods }
     depth: 'rules',
     errors: [...versionErrors, ...ofPolicy],
     warnings: [...warnings, ...lostFeatures({ pool, pools: [pool], nodes, pods })],
-    note: pool.spec.kubernetesVersion !== undefined && nodes.length === 0 ? withoutNodes : undefined,
+    note: pool.spec.kubernetesVersion === undefined ? undefined : gap,
   };
 }

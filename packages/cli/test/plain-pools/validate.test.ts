@@ -23,11 +23,24 @@ it.each<[Partial<InPlacePoolSpec>, number, string]>([
   [{ reboot: 'Never' }, 1, 'spec.apply: '],
 ])('validate judges a pool with %j', async (spec, code, text) => {
   const [pool, file] = [plainPool('workers', spec), join(folder, 'objects.json')];
-  writeFileSync(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [pool, plainNode('w1', pool)] }));
+  writeFileSync(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [plainNode('w1', pool), pool] }));
   expect(await inplace('validate', '-f', file)).toEqual({ code, text: expect.stringContaining(text) });
 });
 
 it.each(['reboot', 'kubeadm'])('the example %s is valid', async (name) => {
   const { code, text } = await inplace('validate', '-f', join(import.meta.dirname, `../../../../examples/pools/${name}.yaml`));
   expect([code, text.includes('warning')]).toEqual([0, false]);
+});
+
+it.each(['validate', 'plan', 'simulate'])('%s names a refused version, and the pods that would lose a feature', async (command) => {
+  const [pool, file] = [plainPool('workers', { kubernetesVersion: '1.34.3' }), join(folder, 'objects.json')];
+  const node = plainNode('w1', pool);
+  const status = { ...node.status, nodeInfo: { kubeletVersion: 'v1.35.2' }, declaredFeatures: ['RestartAllContainersOnContainerExits'] };
+  const restartPolicyRules = [{ action: 'RestartAllContainers', exitCodes: { operator: 'In', values: [42] } }];
+  const spec = { nodeName: 'w1', containers: [{ name: 'app', image: 'app', restartPolicy: 'Never', restartPolicyRules }] };
+  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'train', namespace: 'ml' }, spec };
+  writeFileSync(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [pool, { ...node, status }, pod] }));
+  const { text } = await inplace(command, '-f', file);
+  expect(text).toContain('kubelet 1.34.3 lacks declared features that ml/train would need');
+  expect(text).toContain('would downgrade the kubelet from v1.35.2 on node w1');
 });

@@ -48,7 +48,7 @@ function formatAt(field: string): string {
 export const poolWithinBounds: Rule<InPlacePoolState> = {
   id: 'V-POOL-01',
   sentence: 'The name and the fields of an InPlacePool have the sizes and formats of its definition.',
-  condition: 'Invalid for a string or list that is too long, or a string that does not match its pattern.',
+  condition: 'Required at metadata.name; Invalid for a string or list that is too long, or a string that does not match its pattern.',
   source: definition,
   decisive: true,
   messages: {
@@ -65,6 +65,7 @@ export const poolWithinBounds: Rule<InPlacePoolState> = {
     const fields = memberAt(entriesOf(inPlacePoolDefinition.spec['versions'])[0], 'schema', 'openAPIV3Schema', 'properties');
     const { matchLabels } = pool.spec.nodeSelector;
     return [
+      ...(name || memberAt(pool.metadata, 'generateName') ? [] : [required(fieldPath('metadata', 'name'), undefined, { problem: 'name' })]),
       ...outOfBounds(name || undefined, memberAt(fields, 'metadata', 'properties', 'name'), fieldPath('metadata', 'name')),
       ...outOfBounds(pool.spec, memberAt(fields, 'spec'), spec),
       ...collect(Object.keys(matchLabels ?? {}).slice(0, 100), (key) =>

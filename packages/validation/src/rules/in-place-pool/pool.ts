@@ -93,6 +93,19 @@ export const pendingPoolVersion: Rule<InPlacePoolState> = {
   },
 };
 
+/** The cordons and taints of a pool have to be recognised after a change of its policy, and after its deletion. */
+export const noOwnerOfPool: Rule<InPlacePoolState> = {
+  id: 'V-POOL-13',
+  sentence: 'The policy of a pool has no owner.',
+  condition: 'Forbidden at spec.policy.owner.',
+  source,
+  messages: { 'V-POOL-13': 'the controller owns the cordons of all pools: leave it out' },
+  check({ pool }) {
+    const owner = memberAt(pool.spec.policy, 'owner');
+    return owner === undefined ? [] : [forbidden(spec.child('policy', 'owner'), owner)];
+  },
+};
+
 export const inPlacePoolRules: Block<InPlacePoolState> = [
   poolWithinBounds,
   poolSelectorValues,
@@ -100,6 +113,7 @@ export const inPlacePoolRules: Block<InPlacePoolState> = [
   poolInterval,
   noControllerCommands,
   ownSecretsOnly,
+  noOwnerOfPool,
   noCycleOfPools,
   pendingPoolVersion,
 ];

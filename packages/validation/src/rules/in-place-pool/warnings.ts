@@ -1,5 +1,5 @@
 // What is allowed in an InPlacePool, but probably not meant. An API server shows 120 characters of a warning, so the point comes first.
-import { type LabelSelector, marks, type Node } from '@gardener-inplace/api';
+import { type InPlacePool, type InPlacePoolSpec, type LabelSelector, marks, type Node } from '@gardener-inplace/api';
 import { matches, sameContent, selectsNode } from '@gardener-inplace/api/helpers';
 import type { InPlacePoolState } from './form.js';
 
@@ -28,6 +28,34 @@ function openSelector({ matchLabels = {}, matchExpressions = [] }: LabelSelector
   return ['spec.nodeSelector: any kubelet can set these labels and join; use one under node-restriction.kubernetes.io/'];
 }
 
+/** An API server drops a key without a value, and an empty selector selects everything. */
+export const forgottenLabels = ({ spec: { nodeSelector } }: InPlacePool): readonly string[] =>
+  [nodeSelector.matchLabels, ...Object.values(nodeSelector.matchLabels ?? {})].includes(null as never)
+    ? ['spec.nodeSelector.matchLabels: a key without a value is dropped, so more nodes are selected']
+    : [];
+
+const needsShell = (command: readonly string[]): boolean =>
+  !command.some((word) => /^-\w*c$/.test(word)) &&
+  (command[0]?.includes(' ') === true || command.some((word) => /^(?:&&|\|\|?|>>?)$|\$\{?(?:TARGET|KUBERNETES_VERSION)/.test(word)));
+
+/** YAML takes a bare `!` for a tag, and drops it or leaves an empty string. Every healthy node would then ask for the update. */
+const lacksNegation = (command: readonly string[]): boolean =>
+  command[0] === 'test' && !command.includes('!') && command.some((word) => word === '' || word.endsWith('/reboot-required'));
+
+const commandWarnings = (spec: InPlacePoolSpec): readonly string[] => [
+  ...(lacksNegation(spec.upToDate)
+    ? ["spec.upToDate: must exit with 0 if no update is needed; if you meant a !, write '!' in quotes"]
+    : []),
+  ...(['upToDate', 'prepare', 'apply'] as const)
+    .filter((key) => needsShell(spec[key] ?? []))
+    .map((key) => `spec.${key}: no shell reads this; give each argument by itself, or write [sh, -c, 'COMMAND']`),
+];
+
+const unusedLimits = ({ orchestrationType, policy }: InPlacePoolSpec): readonly string[] =>
+  ['maxUnavailable', 'canary']
+    .filter((key) => orchestrationType === 'Manual' && policy?.[key] !== undefined)
+    .map((key) => `spec.policy.${key}: does not hold back the nodes that you select; use manualMaximumParallel`);
+
 /** `node a`, or `3 nodes (a, b, …)`. */
 export function someNodes(nodes: readonly Node[]): string {
   const names = nodes.map(({ metadata }) => metadata?.name ?? '').sort();
@@ -51,8 +79,11 @@ export function poolWarnings({ pool, others }: InPlacePoolState, nodes: readonly
   const missing = knowsPools ? (after ?? []).filter((name) => !others.has(name) && name !== pool.metadata?.name) : [];
   return [
     ...openSelector(nodeSelector),
+    ...(nodes.length > 0 && matching.length === 0 ? ['spec.nodeSelector: selects none of the nodes'] : []),
     ...overlaps,
     ...(ofGardener.length === 0 ? [] : [`spec.nodeSelector: nodes of Gardener's pools are left alone: ${someNodes(ofGardener)}`]),
     ...missing.map((name) => `spec.after: no node starts until a pool ${name} exists and is complete`),
+    ...commandWarnings(pool.spec),
+    ...unusedLimits(pool.spec),
   ];
 }
