@@ -4,7 +4,15 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type InPlacePool, marks, type Node, resources } from '@gardener-inplace/api';
 import { findCondition, mergePatch, nameOf } from '@gardener-inplace/api/helpers';
-import { assignmentOf, attemptPatch, type HostReport, readiness, resultPatch } from '@gardener-inplace/state-machine';
+import {
+  assignmentOf,
+  attemptPatch,
+  type HostReport,
+  readiness,
+  resultPatch,
+  stagingOf,
+  type StagingReport,
+} from '@gardener-inplace/state-machine';
 import type { Row } from '../row.js';
 import { nodeOptions } from './controller-memory.js';
 import { type LargeCluster, startLargeCluster } from './large-cluster.js';
@@ -17,15 +25,19 @@ export const plainNodeRows = {
 
 const [nodes, pods, memoryMebibytes, mostWrites] = [5_000, 100_000, 256, 12];
 
+/** The status is written at the start and at the end, however many nodes are updated. */
+const writesPerRollout = 2;
+
 /** The record is written for each wave, so one node at a time costs the most. */
 const rollouts = [
   { outdated: 200, maxUnavailable: 50 },
   { outdated: 10, maxUnavailable: 1 },
 ];
 
+/** With `prepare`, a node costs three more writes than without. */
 const pool: InPlacePool = {
   metadata: { name: 'all' },
-  spec: { nodeSelector: {}, upToDate: ['test', '!', '-e', '/run/reboot-required'], reboot: 'Always' },
+  spec: { nodeSelector: {}, upToDate: ['test', '!', '-e', '/run/reboot-required'], prepare: ['download'], reboot: 'Always' },
 };
 
 /** Plays the agents in the store, and counts what they write beside the controller's writes. */
@@ -38,12 +50,20 @@ function startAgents({ store, onWrite }: LargeCluster) {
       patches.reduce((all: object, each) => mergePatch(all, each) as object, node),
     ) as Node;
   };
-  const reportOf = (node: Node, state: HostReport['state']): object => {
-    const report = { revision: assignmentOf(node, [pool]).revision, state, at: new Date().toISOString() };
-    return { metadata: { annotations: { [marks.hostReport]: JSON.stringify(report) } } };
-  };
+  const notes = (annotations: object): object => ({ metadata: { annotations } });
+  const stagingText = (node: Node, state: StagingReport['state']): string =>
+    JSON.stringify({ state, checksum: assignmentOf(node, [pool]).revision, os: state === 'waiting' ? 'wanted' : 'begun' });
+  const reportOf = (node: Node, state: HostReport['state']): object =>
+    notes({
+      [marks.hostReport]: JSON.stringify({ revision: assignmentOf(node, [pool]).revision, state, at: new Date().toISOString() }),
+      [marks.staging]: state === 'outdated' ? stagingText(node, 'waiting') : null,
+      [marks.stagingRequest]: null,
+    });
+  const stage = (node: Node, state: StagingReport['state']): Node => patch(node, notes({ [marks.staging]: stagingText(node, state) }));
   function update(name: string): void {
     const node = store.get(resources.nodes, { name }) as Node;
+    const { request, report } = stagingOf(node);
+    if (request !== undefined && report?.state === 'waiting') stage(stage(node, 'staging'), 'staged');
     const { ready, result, vocabulary, target = '' } = readiness(node);
     if (!ready || result !== undefined) return;
     const attempt = { target, bootID: 'boot', started: new Date().toISOString() };
@@ -97,7 +117,7 @@ export async function* plainNodes(): AsyncGenerator<Row> {
       });
       const isUpdated = (node: Node): boolean => node.metadata?.annotations?.[marks.lastUpdate] !== undefined;
       await controller.until('a rollout', () => isComplete() && all().filter(isUpdated).length === first);
-      const ours = Number(((agents.writes() - before) / outdated).toFixed(1));
+      const ours = Number(((agents.writes() - before - writesPerRollout) / outdated).toFixed(1));
       const input = `${outdated} of ${nodes} nodes, ${maxUnavailable} at a time, by controller and agent`;
       yield { name: plainNodeRows.writes, input, unit: 'requests', ours, informs: true, goal: mostWrites, met: ours <= mostWrites };
     }
