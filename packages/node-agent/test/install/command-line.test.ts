@@ -13,11 +13,16 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterAll, describe, expect, it } from '@jest/globals';
+import { afterAll, describe, expect, it, jest } from '@jest/globals';
 import { marks, resources } from '@gardener-inplace/api';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { acquireAgentLock } from '../../src/adapters/agent-lock.js';
 import { runInstaller } from '../../src/install/command-line.js';
+import { runExecutable } from '../../src/install/executable.js';
+import { layout, poolService } from '../../src/install/layout.js';
+import { paths } from '../../src/paths.js';
+import { workOf } from '../../src/pools/work.js';
+import { pool } from '../pools/fixture.js';
 import { agentConfig, entry, shootNode, unit } from './machine.js';
 
 const scratch = mkdtempSync(join(tmpdir(), 'inplace-install-'));
@@ -48,6 +53,7 @@ function prepare(settings: (root: string) => object = () => ({}), script = 'exit
   const executable = put('agent', `#!/bin/sh\n${script}`);
   return {
     ...machine,
+    config,
     install: (...args: string[]) => runInstaller('install', ['--root', machine.root, '--config', config, ...args], executable),
   };
 }
@@ -142,5 +148,73 @@ describe('uninstall', () => {
     const machine = prepare((root) => ({ root }));
     await machine.install();
     expect(await runInstaller('uninstall', ['--root', machine.root], 'unused')).toMatch(/^Removed the agent.*kubectl annotate node/s);
+  });
+});
+
+// These configs name no root, so the folder is a machine image and systemctl is never called.
+describe('inPlacePools', () => {
+  function preparePools(inPlacePools: boolean) {
+    const machine = prepare(() => ({ inPlacePools }));
+    const { root, config } = machine;
+    return {
+      ...machine,
+      configure: (settings: object) => writeFileSync(config, JSON.stringify({ kubeconfig: '/kubeconfig', ...settings })),
+      // The link that enables the unit points outside the folder.
+      installed: () => [layout.executable, layout.config, layout.unit, poolService.unit].map((path) => textIfAny(join(root, path))),
+    };
+  }
+  const textIfAny = (path: string): string | undefined => (existsSync(path) ? readFileSync(path, 'utf8') : undefined);
+
+  it.each([true, false])('cannot be changed from %s before an uninstall', async (inPlacePools) => {
+    const { install, installed, configure, root } = preparePools(inPlacePools);
+    await install();
+    const before = installed();
+    configure({ inPlacePools: !inPlacePools });
+    await expect(install()).rejects.toMatchObject({ code: 'OTHER_MODE_INSTALLED' });
+    expect(installed()).toEqual(before);
+    await runInstaller('uninstall', ['--root', root], 'unused');
+    await install();
+    expect([layout.unit, poolService.unit].map((path) => existsSync(join(root, path)))).toEqual([inPlacePools, !inPlacePools]);
+  });
+
+  it('is never installed by update', async () => {
+    const { root, config, files } = preparePools(true);
+    await expect(runInstaller('update', ['--root', root, '--config', config], 'unused')).rejects.toMatchObject({ code: 'NOT_INSTALLED' });
+    expect(files()).toEqual({});
+  });
+
+  const command = { id: 'id', name: 'prepare', work: workOf(pool(), 'revision', 'node-1'), bootID: 'boot-1', since: 0 };
+  const updating = (root: string) => writeFileSync(join(root, paths.journal), JSON.stringify({ format: 1, pool: { command } }));
+  const beginning = (root: string) => acquireAgentLock(join(root, layout.runtime));
+
+  it.each<[string, number, string, boolean, (root: string) => unknown]>([
+    ['install', 75, 'UPDATE_IN_PROGRESS', true, updating],
+    ['update', 75, 'UPDATE_IN_PROGRESS', true, updating],
+    ['uninstall', 75, 'UPDATE_IN_PROGRESS', true, updating],
+    ['install', 75, 'INSTALLER_RUNNING', true, beginning],
+    ['install', 1, 'OTHER_MODE_INSTALLED', false, updating],
+  ])('makes %s exit with %d for %s, and change nothing', async (verb, exitCode, code, inPlacePools, change) => {
+    const { install, installed, configure, root, config } = preparePools(true);
+    await install();
+    await change(root);
+    configure({ inPlacePools });
+    const before = installed();
+    const printed = jest.spyOn(console, 'error').mockImplementation(() => undefined);
+    jest.replaceProperty(process, 'argv', ['node', 'agent', verb, '--root', root, ...(verb === 'uninstall' ? [] : ['--config', config])]);
+    try {
+      await runExecutable('1.0.0', () => '');
+      expect([process.exitCode, printed.mock.calls, installed()]).toEqual([exitCode, [[expect.stringContaining(code)]], before]);
+    } finally {
+      process.exitCode = undefined;
+      jest.restoreAllMocks();
+    }
+  });
+
+  it('lets uninstall --force remove the agent during an update', async () => {
+    const { install, root, files } = preparePools(true);
+    await install();
+    updating(root);
+    expect(await runInstaller('uninstall', ['--root', root, '--force'], 'unused')).toBe('Removed the agent.');
+    expect(files()).toEqual({});
   });
 });
