@@ -5,6 +5,7 @@ import { type Crash, type Ending, endings } from './crash-points.js';
 import { jobDifferences } from './jobs.js';
 import { resultOf } from './machine/cluster.js';
 import { play, type Setup } from './play.js';
+import { poolCases } from './pool-cases.js';
 import { mostCommandRuns } from './rollout.js';
 import { churn, type Scenario, scenarios } from './scenarios.js';
 import { type SeededBug, seededBugs } from './seeded-bugs.js';
@@ -107,6 +108,7 @@ export const fixedCases: readonly Case[] = [
   commandLoopCase('boot-old', 'OS_ROLLED_BACK'),
   journalGrowthCase('kill'),
   journalGrowthCase('boot-old'),
+  ...poolCases,
   ...seededBugs.map(seededCase),
   ...regressions.flatMap((name) => caseNamed(name) ?? []),
 ];

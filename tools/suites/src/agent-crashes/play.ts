@@ -3,7 +3,7 @@ import { type Crash, createPointNamer, Recorder } from './crash-points.js';
 import { createMachine, type Image, type Machine } from './machine/machine.js';
 import { type AgentProcess, killSupervisor, startAgent, type Supervisor, untilGone } from './machine/processes.js';
 import type { IdleReport, OperationReport, Reply } from './protocol.js';
-import { Rollout } from './rollout.js';
+import { type Driver, Rollout } from './rollout.js';
 import type { Scenario } from './scenarios.js';
 import { leftovers, mismatchedKeys, type Outcome, unsynced } from './verdict.js';
 
@@ -24,10 +24,13 @@ const mostStarts = 20;
 const mostOperations = 50_000;
 
 /** Plays a scenario on a new machine. Without a crash, it records the crashes that are possible. */
-export async function play(setup: Setup, scenario: Scenario, crash?: Crash): Promise<Outcome> {
+export const play = (setup: Setup, scenario: Scenario, crash?: Crash): Promise<Outcome> =>
+  playWith(setup, (machine) => new Rollout(scenario, machine), crash);
+
+export async function playWith(setup: Setup, driverOf: (machine: Machine) => Driver, crash?: Crash): Promise<Outcome> {
   const machine = await createMachine(setup.folder, setup.image);
   try {
-    return await new Play(setup, machine, new Rollout(scenario, machine), crash).toEnd();
+    return await new Play(setup, machine, driverOf(machine), crash).toEnd();
   } finally {
     await machine.remove();
   }
@@ -50,7 +53,7 @@ class Play {
   constructor(
     private readonly setup: Setup,
     private readonly machine: Machine,
-    private readonly rollout: Rollout,
+    private readonly rollout: Driver,
     private readonly crash: Crash | undefined,
   ) {}
 

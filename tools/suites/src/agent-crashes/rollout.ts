@@ -13,6 +13,9 @@ const rebootDelay = 3000;
 /** Long enough for two health checks, so that a false alarm shows on the Node. */
 const quietTime = 2 * healthSeconds * 1000;
 
+/** What a play needs of a rollout. */
+export type Driver = Pick<Rollout, keyof Rollout>;
+
 /** Drives a scenario from outside the agent, and checks the rules that must hold along the way. */
 export class Rollout {
   readonly problems: string[] = [];

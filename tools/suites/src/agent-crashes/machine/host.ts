@@ -59,6 +59,7 @@ export class Host {
   run([program, ...args]: readonly string[]): Reply {
     const words = args.filter((word) => !word.startsWith('-') && word !== 'k8s.io' && word !== 'images');
     if (program === 'test-systemctl') return this.#systemctl(words);
+    if (program === 'test-up-to-date') return { exitCode: this.system === firstSystem ? 1 : 0 };
     if (program === 'test-ctr') return this.#ctr(words);
     if (program === 'test-containerd') return { output: words[0] === 'config' ? 'version = 2\n' : 'containerd 1.7.20\n' };
     throw new Error(`there is no stand-in for ${program}`);
@@ -75,7 +76,7 @@ export class Host {
     this.jobs.push(`${verb} ${unit}`.trim());
     // systemd loads a unit that it does not know yet on demand. A changed one needs a reload.
     this.#loaded = new Map([...this.#unitsOnDisk(), ...(verb === 'daemon-reload' ? [] : this.#loaded)]);
-    if (verb === 'daemon-reload') return {};
+    if (verb === 'daemon-reload' || verb === 'reboot') return {};
     if (!this.#loaded.has(unit) && !this.running.has(unit)) return failure(`Unit ${unit} not found.`);
     if (verb === 'enable') this.enabled.add(unit);
     else if (verb === 'disable') this.enabled.delete(unit);

@@ -31,7 +31,7 @@ export interface Machine {
 
 export const healthSeconds = 4;
 export const updateCommand = '/opt/update-os';
-const agentKubeconfig = '/var/lib/gardener-node-agent/credentials/kubeconfig';
+export const agentKubeconfig = '/var/lib/gardener-node-agent/credentials/kubeconfig';
 /** In an image, this replaces the URL of the case's API server. */
 const anyServer = 'API-SERVER';
 

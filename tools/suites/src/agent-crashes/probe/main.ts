@@ -1,5 +1,6 @@
 // Loaded into the agent's process and into its supervisor, before their own code. It wraps Node's modules; the agent has no hooks for it.
 import childProcess, { type SpawnOptions } from 'node:child_process';
+import { EventEmitter } from 'node:events';
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { Script } from 'node:vm';
@@ -16,7 +17,7 @@ if (process.argv[1] === settings.probeFile) {
   useVirtualTime();
   observeAgentFiles(() => processes);
   observeRequests();
-  Object.assign(childProcess, { execFile: runStandIn, spawn: spawnSupervisor });
+  Object.assign(childProcess, { execFile: runStandIn, spawn: spawnProgram });
   runBundle(process.argv.splice(2, 1).join());
 } else {
   // Blocks until the harness lets the supervisor run.
@@ -40,6 +41,14 @@ function runStandIn(command: string, rest: string[], _: unknown, done: (error: o
     release();
   });
   return {};
+}
+
+/** A pool's `upToDate` is spawned without a supervisor. The harness answers for it too. */
+function spawnProgram(command: string, args: string[], options: SpawnOptions): EventEmitter {
+  if (command !== 'test-up-to-date') return spawnSupervisor(command, args, options);
+  const standIn = new EventEmitter();
+  runStandIn(command, args, options, (error) => standIn.emit('exit', error === null ? 0 : 1));
+  return standIn;
 }
 
 function spawnSupervisor(command: string, args: string[], options: SpawnOptions): childProcess.ChildProcess {
