@@ -51,7 +51,7 @@ export const poolService: Service = {
   name: poolUnitName,
   unit: `${paths.units}/${poolUnitName}`,
   enabled: `${paths.units}/multi-user.target.wants/${poolUnitName}`,
-  switched: [`${paths.units}/${poolUnitName}`, layout.config, layout.executable],
+  switched: [`${paths.units}/${poolUnitName}`, layout.config, layout.executable, layout.switching],
 };
 
 export const unitContent = `[Unit]

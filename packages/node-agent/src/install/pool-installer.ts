@@ -29,8 +29,8 @@ export async function installForPools(target: Target, release: Release): Promise
   if (!isSame && (command !== undefined || (run !== undefined && run.step !== 'report'))) throw updateRuns('');
   try {
     await stage(target, release);
-    await disk.write(layout.switching, '', 0o600);
     await switchOver(target, async () => {
+      await disk.write(layout.switching, '', 0o600);
       await switchFiles(target);
       await disk.write(poolService.unit, unitContent, 0o644);
     });

@@ -172,7 +172,7 @@ describe('an upgrade', () => {
     const { install, files, state } = await installed();
     state.crashing = 'v2';
     await expect(install('v2', 'other')).rejects.toMatchObject({ code: 'SWITCH_FAILED' });
-    expect(files()).toMatchObject(installation('v1', 'settings'));
+    expect(files()).toEqual(installation('v1', 'settings'));
     expect(state.running).toBe('v1 with settings');
   });
 
