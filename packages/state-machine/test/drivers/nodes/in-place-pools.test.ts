@@ -1,4 +1,4 @@
-import { type InPlacePoolSpec, marks, type Node } from '@gardener-inplace/api';
+import { marks, type Node } from '@gardener-inplace/api';
 import { findCondition } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
 import { assignmentOf } from '../../../src/index.js';
