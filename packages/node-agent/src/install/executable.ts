@@ -5,7 +5,7 @@ import { agentProgram } from '../agent-program.js';
 import type { AgentConfig } from '../config/agent-config.js';
 import { badArguments, commandsHelp, isInstallerCommand, runInstaller } from './command-line.js';
 import { layout, ownScope } from './layout.js';
-import { TryLater } from './pool-installer.js';
+import { exitCodeOf } from './pool-installer.js';
 
 /** The main function of the single executable: the agent and its installer. Called by the bundle of `pnpm agent-binary`. */
 export async function runExecutable(version: string, licenses: () => string): Promise<void> {
@@ -29,5 +29,5 @@ const withOwnScope = (config: AgentConfig): AgentConfig =>
 
 function fail(error: unknown): void {
   console.error(describeStartFailure(error));
-  process.exitCode = error instanceof TryLater ? 75 : 1;
+  process.exitCode = exitCodeOf(error);
 }

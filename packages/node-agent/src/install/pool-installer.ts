@@ -8,8 +8,11 @@ import { isInCharge, type Release, stage, stateOfUnit, switchFiles } from './ins
 import { layout, poolService, unitContent } from './layout.js';
 import { removeTemporaries, removeUnit, switchOver, type Target } from './switch-over.js';
 
-/** Nothing was changed, and the same command will work later. The installer exits with 75, `EX_TEMPFAIL`. */
+/** Nothing was changed, and the same command will work later. */
 export class TryLater extends StartError {}
+
+/** 75 is `EX_TEMPFAIL`. */
+export const exitCodeOf = (error: unknown): number => (error instanceof TryLater ? 75 : 1);
 
 /**
  * Installs or upgrades an agent that obeys InPlacePools. The caller holds the installer's lock. The agent takes that lock to begin work,

@@ -13,12 +13,12 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterAll, describe, expect, it, jest } from '@jest/globals';
+import { afterAll, describe, expect, it } from '@jest/globals';
 import { marks, resources } from '@gardener-inplace/api';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { acquireAgentLock } from '../../src/adapters/agent-lock.js';
 import { runInstaller } from '../../src/install/command-line.js';
-import { runExecutable } from '../../src/install/executable.js';
+import { exitCodeOf } from '../../src/install/pool-installer.js';
 import { layout, poolService } from '../../src/install/layout.js';
 import { paths } from '../../src/paths.js';
 import { workOf } from '../../src/pools/work.js';
@@ -187,7 +187,7 @@ describe('inPlacePools', () => {
   const updating = (root: string) => writeFileSync(join(root, paths.journal), JSON.stringify({ format: 1, pool: { command } }));
   const beginning = (root: string) => acquireAgentLock(join(root, layout.runtime));
 
-  it.each<[string, number, string, boolean, (root: string) => unknown]>([
+  it.each<[Parameters<typeof runInstaller>[0], number, string, boolean, (root: string) => unknown]>([
     ['install', 75, 'UPDATE_IN_PROGRESS', true, updating],
     ['update', 75, 'UPDATE_IN_PROGRESS', true, updating],
     ['uninstall', 75, 'UPDATE_IN_PROGRESS', true, updating],
@@ -199,15 +199,9 @@ describe('inPlacePools', () => {
     await change(root);
     configure({ inPlacePools });
     const before = installed();
-    const printed = jest.spyOn(console, 'error').mockImplementation(() => undefined);
-    jest.replaceProperty(process, 'argv', ['node', 'agent', verb, '--root', root, ...(verb === 'uninstall' ? [] : ['--config', config])]);
-    try {
-      await runExecutable('1.0.0', () => '');
-      expect([process.exitCode, printed.mock.calls, installed()]).toEqual([exitCode, [[expect.stringContaining(code)]], before]);
-    } finally {
-      process.exitCode = undefined;
-      jest.restoreAllMocks();
-    }
+    const args = ['--root', root, ...(verb === 'uninstall' ? [] : ['--config', config])];
+    const error: unknown = await runInstaller(verb, args, 'unused').catch((found: unknown) => found);
+    expect([error, exitCodeOf(error), installed()]).toMatchObject([{ code }, exitCode, before]);
   });
 
   it('lets uninstall --force remove the agent during an update', async () => {
