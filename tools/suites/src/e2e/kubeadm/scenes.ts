@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Check } from '../../checks/check.js';
 import { unless } from '../../checks/eventually.js';
 import { inRepository } from './chart.js';
-import { allNodes, controlPlaneNodes, workers } from './cluster/network.js';
+import { allNodes, controlPlaneNodes } from './cluster/network.js';
 import { idleImage, versions } from './cluster/supplies.js';
 import { namespace, type Stage } from './stage.js';
 
@@ -79,14 +79,15 @@ const reboots: Scene = async function* (stage) {
   await stage.insist(200, 'wait', 'deployment/web', '--for=jsonpath={.status.readyReplicas}=4', '--timeout=30s');
   await agentsRollOut(stage);
   const [before, observer] = [boots(stage), stage.observe()];
-  await reboot(stage, workers);
-  const { fewestPods } = await observer.stop();
+  await reboot(stage, allNodes.slice(1));
+  const { fewestPods, mostOfControlPlane } = await observer.stop();
   const added = boots(stage).map((count, index) => count - before[index]!);
   yield equals(
     'without a change of the pool, the nodes that ask reboot once',
     added,
-    allNodes.map((node) => Number(workers.includes(node))),
+    allNodes.map((node) => Number(node !== first)),
   );
+  yield equals('one control plane node is away at a time, although the limit is two', mostOfControlPlane, 1);
   yield { title: 'the workload stays within its budget', problems: unless(fewestPods >= 3, `only ${fewestPods} pods served`) };
   await stage.kubectl('delete', example('reboot'));
 };
@@ -126,7 +127,7 @@ const upgrade: Scene = async function* (stage) {
   await on(first, 'systemctl', 'kill', '--kill-whom=main', '--signal=KILL', unit);
   // The machines' processes are visible here, and no others.
   await stage.cluster.asAdmin('pkill', '-KILL', '--full', 'bin/gardener-inplace-controller');
-  await reaches(stage, 'workers', 'Complete', 900);
+  await reaches(stage, 'workers', 'Complete', 1200);
   const { order, fewestPods } = await observer.stop();
   const found = await stage.kubectl('get', 'nodes', '--output=jsonpath={.items[*].status.nodeInfo.kubeletVersion}');
   const { serverVersion } = JSON.parse(await stage.kubectl('version', '--output=json')) as { serverVersion: { gitVersion: string } };
@@ -147,7 +148,7 @@ const upgrade: Scene = async function* (stage) {
 
 const installer: Scene = async function* (stage) {
   const { on, waitFor } = stage;
-  const node = workers[0]!;
+  const node = allNodes.at(-1)!;
   const [config, wait] = ['/var/lib/gardener-inplace-node-agent/agent.yaml', 'touch /run/begun; until test -e /run/done; do sleep 1; done'];
   const nodeSelector = { matchLabels: { 'kubernetes.io/hostname': node } };
   await stage.apply(pool('slow', { nodeSelector, upToDate: ['test', '-e', '/run/done'], apply: ['sh', '-c', wait] }));

@@ -6,7 +6,7 @@ import { until } from '@gardener-inplace-tools/cluster/until';
 import { imageName } from '../image/build.js';
 import { chart } from './chart.js';
 import type { Cluster } from './cluster/cluster.js';
-import { endpoint } from './cluster/network.js';
+import { controlPlaneNodes, endpoint } from './cluster/network.js';
 
 export const namespace = 'inplace';
 
@@ -58,7 +58,7 @@ export function createStage(cluster: Cluster) {
 
     /** Looks every second until `stop`: which nodes are cordoned in which order, and how many pods of the workload serve. */
     observe() {
-      const seen = { order: [] as string[], mostAway: 0, fewestPods: Infinity };
+      const seen = { order: [] as string[], mostOfControlPlane: 0, fewestPods: Infinity };
       const stopping = new AbortController();
       const looking = (async () => {
         for (; !stopping.signal.aborted; await sleep(1000)) {
@@ -66,7 +66,7 @@ export function createStage(cluster: Cluster) {
           if (found === undefined) continue;
           const away = found.filter(({ spec }) => spec.unschedulable).map(({ metadata }) => metadata.name);
           seen.order = [...new Set([...seen.order, ...away])];
-          seen.mostAway = Math.max(seen.mostAway, away.length);
+          seen.mostOfControlPlane = Math.max(seen.mostOfControlPlane, away.filter((name) => controlPlaneNodes.includes(name)).length);
           seen.fewestPods = Math.min(seen.fewestPods, found.filter(isServing).length);
         }
       })();

@@ -5,10 +5,8 @@ import { pipeline } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { run } from '../../real-node/parts/run.js';
 
-/** Two cores do not bear three within the time of a suite. */
-export const controlPlaneNodes = ['control-1'];
-export const workers = ['worker-1', 'worker-2'];
-export const allNodes = [...controlPlaneNodes, ...workers];
+export const controlPlaneNodes = ['control-1', 'control-2', 'control-3'];
+export const allNodes = [...controlPlaneNodes, 'worker-1', 'worker-2'];
 
 /** These addresses exist only in the suite's own network namespaces, which lead nowhere else. */
 export const addressOf = (node: string): string => `10.99.0.${allNodes.indexOf(node) + 1}`;
