@@ -323,7 +323,7 @@ spec:
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
                     compareWithBaseline:
-                      description: "Whether an updated node keeps its slot while it is worse than before. That means fewer devices or huge pages, a new taint or problem condition, or a DaemonSet pod that is not ready. Default: `true`."
+                      description: "Whether an updated node keeps its slot while it is worse than before. That means fewer devices or huge pages, a new taint or problem condition, or a static or DaemonSet pod that is not ready. Default: `true`."
                       type: boolean
                     recoveryTimeout:
                       minimum: 0

@@ -158,3 +158,14 @@ it.each(['policy: {}', 'targetKubeconfig: other', 'holdStrandedPods: {kubernetes
     );
   },
 );
+
+it('reports each cause of a stop as an Event of its own', async () => {
+  putNodes(['a'], { pool: 'metal' });
+  await createPool('metal', { paused: true });
+  start();
+  const actions = () => events.flatMap(({ reason, action }) => (reason === 'RolloutStopped' ? action : []));
+  await until(() => actions().length === 1);
+  await client.patch(resources.inPlacePools, { name: 'metal' }, { type: 'merge', body: { spec: { policy: { owner: 'me' } } } });
+  await until(() => actions().length === 2);
+  expect(actions()).toEqual(['StoppingForPaused', 'StoppingForPoolInvalid']);
+});

@@ -35,19 +35,22 @@ export function createStatusWriter({ clock, metrics }: Loop, cache: Informer<InP
   /** By pool: when its status was last written, and the version that this replaced. */
   const written = new Map<string, { readonly at: number; readonly replaced: string | undefined }>();
   const started = new Set<string>();
-  const report = (occasion: Occasion, { metadata }: InPlacePool, note = ''): void =>
+  const report = (occasion: Occasion, { metadata }: InPlacePool, note = '', action?: string): void =>
     recordEvent(
       recorder,
       occasion,
       { apiVersion: 'inplace.gardener.cloud/v1alpha1', kind: 'InPlacePool', ...(metadata && { metadata }) },
       note,
+      action,
     );
 
   function onWritten(pool: InPlacePool, status: InPlacePoolStatus): void {
     written.set(nameOf(pool), { at: clock.monotonic(), replaced: pool.metadata?.resourceVersion });
-    const hasBegunToHold = (type: string): boolean => holds(status, type) && !holds(pool.status, type);
-    if (hasBegunToHold('Blocked')) report('stopped', pool, findCondition({ status }, 'Blocked')?.message);
-    if (!hasBegunToHold('Complete')) return;
+    const { reason, message } = findCondition({ status }, 'Blocked') ?? {};
+    // Events with the same action become a series, which keeps its first note.
+    if (holds(status, 'Blocked') && reason !== findCondition(pool, 'Blocked')?.reason)
+      report('stopped', pool, message, `StoppingFor${reason}`);
+    if (!holds(status, 'Complete') || holds(pool.status, 'Complete')) return;
     started.delete(nameOf(pool));
     report('completed', pool, findCondition({ status }, 'Complete')?.message);
   }

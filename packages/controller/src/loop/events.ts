@@ -38,9 +38,10 @@ export function recordEvent(
   occasion: Occasion,
   regarding: Occurrence['regarding'],
   note: string,
+  action?: string,
 ): void {
   const wording = wordings[occasion];
-  if (wording !== undefined) recorder?.record({ type: 'Normal', ...wording, regarding, note });
+  if (wording !== undefined) recorder?.record({ type: 'Normal', ...wording, action: action ?? wording.action, regarding, note });
 }
 
 /** Records a decision of `planPool` on its object. */

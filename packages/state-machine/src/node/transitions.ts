@@ -228,7 +228,7 @@ const table = [
     'orchestrator',
     'Idle',
     ['clear marks', 'uncordon', 'release autoscaler', 'remember update'],
-    'the node is updated, and its machine, if it has one, has moved to the new set',
+    'the node is updated, and that is on record',
   ),
   row(
     'Candidate',

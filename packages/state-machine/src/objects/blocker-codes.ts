@@ -86,7 +86,7 @@ export const blockerCodes = {
   STAGING_FAILED: wait('the node could not fetch what its update needs, so it is not drained', 'fix the cause; the agent keeps retrying'),
   NO_REPORT: wait(
     'the agent has not said whether the node is up to date',
-    'if this lasts, check that the agent runs on the node with inPlacePools: true',
+    'if this lasts for minutes, see journalctl -u gardener-inplace-node-agent on the node',
   ),
   HOST_ERROR: person("the pool's upToDate gives no answer on the node, or a wrong one", 'fix the command or the host'),
   POOL_OVERLAP: person('several InPlacePools select the node, so none updates it', 'change their selectors or its labels'),

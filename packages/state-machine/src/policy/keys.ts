@@ -91,7 +91,7 @@ export const scheduleKeys = {
   },
   compareWithBaseline: {
     value: flag,
-    help: 'Whether an updated node keeps its slot while it is worse than before. That means fewer devices or huge pages, a new taint or problem condition, or a DaemonSet pod that is not ready.',
+    help: 'Whether an updated node keeps its slot while it is worse than before. That means fewer devices or huge pages, a new taint or problem condition, or a static or DaemonSet pod that is not ready.',
     default: true,
   },
   recoveryTimeout: {

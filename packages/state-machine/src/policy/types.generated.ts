@@ -33,7 +33,7 @@ export interface RolloutSchedule {
   readonly podHoldTimeout?: string;
   /**
    * Whether an updated node keeps its slot while it is worse than before. That means fewer devices or huge pages, a new taint or problem
-   * condition, or a DaemonSet pod that is not ready. Default: `true`.
+   * condition, or a static or DaemonSet pod that is not ready. Default: `true`.
    */
   readonly compareWithBaseline?: boolean;
   /** How long a node may be worse than before, or missing after its update, until it counts as failed. Default: `30m`. */

@@ -92,7 +92,7 @@ function troubleOfTracks(tracks: Tracks, exists: (name: string) => boolean): Rea
 }
 
 /** The exported types list only the codes that they began with, because widening them would break exhaustive switches. */
-const waitingFor = (name: string, { cause, help }: Trouble) =>
+export const waitingFor = (name: string, { cause, help }: Trouble) =>
   blocked('CONTROL_PLANE', `control plane node ${name} ${cause}`, { help }) as unknown as BlockerOfPolicy;
 
 /**

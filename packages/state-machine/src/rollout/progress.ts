@@ -14,7 +14,7 @@ export interface Baseline {
     /** Whether each condition was true. */
     readonly conditions: Readonly<Record<string, boolean>>;
   };
-  /** DaemonSets whose pod was not ready, as `namespace/name`. */
+  /** Static pods that were not ready, and DaemonSets whose pod was not, as `namespace/name`. */
   readonly unready: readonly string[];
 }
 

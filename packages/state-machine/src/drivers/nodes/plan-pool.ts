@@ -6,23 +6,21 @@ import {
   requireTimestamp,
 } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
-import { isAtWork, readyMarkSince } from '../../node/decode.js';
 import { holdsSlot, type Phase } from '../../node/phase.js';
-import { blocked, type Blocker, needsPerson, sentenceOf } from '../../objects/blocker.js';
+import { blocked, type Blocker, sentenceOf } from '../../objects/blocker.js';
 import { countOf, findCondition, nameOf, own } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import { decideEach, type Decision } from '../../objects/write.js';
 import { compatible } from '../../rollout/create.js';
 import { budgetWith } from '../../rollout/report.js';
-import { isLeftOut } from '../../rollout/set-aside.js';
 import { giveBack } from '../../rollout/steps/release.js';
 import type { Selection } from '../../rollout/steps/select.js';
-import type { RolloutContext } from '../../rollout/types.js';
 import { poolVersions } from '../../rollout/versions.js';
 import { parseTarget } from './assignment.js';
 import { planOf } from './plan.js';
 import { type PoolRollout, rolloutOfInPlacePool } from './pool.js';
-import { type Leavers, type Line, notGivenBack, type Summary, summaryOf } from './summary.js';
+import { isLasting, stuckOn, withNode } from './stuck.js';
+import { type Line, type Summary, summaryOf } from './summary.js';
 import type { InPlacePoolPlan, InPlacePoolSnapshot } from './types.js';
 
 /** Reports expire without any change of an object. */
@@ -122,25 +120,6 @@ function pendingVersion({ spec, status }: InPlacePool, { invalid, stored }: Pool
   return version === undefined ? {} : ({ pendingKubernetesVersion: version } satisfies InPlacePoolStatus);
 }
 
-const isLasting = (doubt: Blocker | undefined): boolean => doubt !== undefined && needsPerson(doubt);
-
-/** No step fails a node that has left the pool. */
-const isOverdue = ({ policy, now }: RolloutContext, each: Leavers[number]): boolean =>
-  isAtWork(each) && !(Date.parse(now) - Date.parse(readyMarkSince(each.marks) ?? '') <= policy.updateTimeoutMilliseconds);
-
-/** What keeps the pool from completing until a person acts, even while other nodes go on. */
-function stuckOn({ rollout, unknown, left }: PoolRollout, { lines }: Summary, phases: readonly Phase[], blocker: Blocker | undefined) {
-  if (blocker !== undefined && blocker.code !== 'FAILED' && needsPerson(blocker)) return blocker;
-  const isStuck = ({ name }: Line, at: number): boolean =>
-    !isLeftOut(rollout.setAside, name) && (phases[at] === 'Failed' || isLasting(unknown(name)));
-  const line = lines.find(isStuck);
-  const overdue = left.filter((each) => isOverdue(rollout, each) && !isLeftOut(rollout.setAside, nameOf(each.node)));
-  if (line === undefined && overdue.length > 0) return notGivenBack(overdue);
-  const reason = line?.reason();
-  // An agent's message does not name its node.
-  return reason?.code === 'FAILED' ? { ...reason, cause: `on ${line?.name}, ${reason.cause}` } : reason;
-}
-
 const camelCase = (code: string): string => code.toLowerCase().replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase());
 const longestMessage = 2000;
 
@@ -164,7 +143,10 @@ function conditionsOf(pool: InPlacePool, { isComplete, blocker, stuck }: Standin
   return [
     isComplete
       ? condition('Complete', true, undefined, ['UpToDate', 'every node is up to date'])
-      : condition('Complete', false, isRolling ? undefined : (stuck ?? blocker), ['Updating', 'nodes are being updated']),
+      : condition('Complete', false, isRolling ? undefined : (stuck ?? withNode(blocker!, blocker!.action?.node)), [
+          'Updating',
+          'nodes are being updated',
+        ]),
     condition('Blocked', stuck !== undefined, stuck, ['NotBlocked', 'nothing needs a person']),
   ];
 }

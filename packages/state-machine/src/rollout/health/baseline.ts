@@ -1,4 +1,5 @@
 import { compareQuantities, marks, type Node, type Pod, type Taint } from '@gardener-inplace/api';
+import { staysBecause } from '../../drain/pods.js';
 import { removalTaints } from '../../node/taints.js';
 import { isReady, own, podName } from '../../objects/helpers.js';
 import type { Rules } from '../../policy/rules.js';
@@ -44,9 +45,11 @@ const conditionsOf = ({ status }: Node): readonly (readonly [type: string, isTru
     .map(({ type, status: is }) => [type, is === 'True'] as const)
     .sort(([a], [b]) => (a < b ? -1 : 1));
 
-/** A failed pod counts: the DaemonSet controller replaces it only after a backoff. */
+const isStatic = (pod: Pod): boolean => staysBecause(pod) === 'mirror' && pod.status?.phase !== 'Succeeded';
+
+/** Pods that belong to the node. A failed one counts: the DaemonSet controller replaces it only after a backoff. */
 const unreadyDaemons = (pods: readonly Pod[]): readonly Pod[] =>
-  pods.filter((pod) => isOfDaemonSet(pod) && pod.metadata?.deletionTimestamp === undefined && !isReady(pod));
+  pods.filter((pod) => (isOfDaemonSet(pod) || isStatic(pod)) && pod.metadata?.deletionTimestamp === undefined && !isReady(pod));
 
 export const baselineOf = (node: Node, pods: readonly Pod[], { isCompared }: Rules): Baseline => ({
   ...(isCompared && {
@@ -112,6 +115,8 @@ export function differences(
     ...newTaints.filter(({ key }) => !wanted.includes(key)).map((taint) => `taint ${taintName(taint)} is new`),
     ...unreadyDaemons(pods)
       .filter((pod) => !unready.includes(lastingNameOf(pod)) && !mayChange(lastingNameOf(pod)))
-      .map((pod) => `pod ${podName(pod)} of DaemonSet ${lastingNameOf(pod)} is not ready`),
+      .map(
+        (pod) => `${isStatic(pod) ? `static pod ${podName(pod)}` : `pod ${podName(pod)} of DaemonSet ${lastingNameOf(pod)}`} is not ready`,
+      ),
   ];
 }

@@ -53,7 +53,8 @@ function drain(rollout: RolloutContext, each: RolloutNode): Decision | undefined
     return decide('drain', `Node/${name}`, why, writes);
   }
   // The template has changed, and the claim can follow only once the driver is ready for the new one.
-  if (each.target === undefined || quorumBlocker(rollout, each) !== undefined) return undefined;
+  if (each.target === undefined) return undefined;
+  if (quorumBlocker(rollout, each) !== undefined) return undefined;
   const row = transitionFor('Draining', 'drained', 'orchestrator')!;
   const decision = decide('mark-ready', `Node/${name}`, row.why, [
     checkDrained(name, claim.since),

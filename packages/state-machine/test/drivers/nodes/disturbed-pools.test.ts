@@ -1,5 +1,7 @@
 import { marks } from '@gardener-inplace/api';
+import { findCondition } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
+import { holdPatch } from '../../../src/index.js';
 import { Cluster, complete, kubelet, label, outdated } from './in-place-pools.js';
 import { gpus } from './pool.js';
 
@@ -104,4 +106,23 @@ it("no node follows one whose kubelet does not report the pool's version", () =>
   expect([cluster.settle(5).away(), cluster.conditions()]).toEqual(['', 'Complete=False/HostError Blocked=True']);
   cluster.patch('a', kubelet('v1.34.3+k3s1')).settle().update('b', kubelet('v1.34.3'));
   expect([cluster.conditions(), cluster.node('b').metadata?.labels?.[marks.candidate]]).toEqual([complete, undefined]);
+});
+
+describe('the condition Blocked', () => {
+  it('names the control plane node that has to be repaired', () => {
+    const cluster = new Cluster('AB', { nodeSelector: {} }).report('A', 'outdated').report('B', 'up-to-date').patch('B', ready('False'));
+    expect(findCondition(cluster.settle().pools.get('metal'), 'Blocked')).toMatchObject({
+      status: 'True',
+      message: expect.stringContaining('control plane node B is not ready'),
+    });
+  });
+
+  it.each([
+    [{}, 'True'],
+    [{ until: '2030-01-01T00:00:00Z' }, 'False'],
+  ])('is, for a node with the hold %j, %s', (hold, status) => {
+    const cluster = new Cluster('a').patch('a', holdPatch(hold));
+    expect(cluster.report('a', 'outdated').settle().conditions()).toBe(`Complete=False/Held Blocked=${status}`);
+    expect(findCondition(cluster.pools.get('metal'), 'Complete')?.message).toMatch(/^on a, held until/);
+  });
 });

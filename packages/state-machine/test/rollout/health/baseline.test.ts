@@ -9,6 +9,10 @@ const daemon = (name: string, status?: object): readonly Pod[] => [
   podOf('DaemonSet', name, first, status),
   podOf('DaemonSet', 'network', first),
 ];
+function mirror(status?: object): readonly Pod[] {
+  const pod = podOf('Node', first, first, status, 'scheduler');
+  return [{ ...pod, metadata: { ...pod.metadata, annotations: { 'kubernetes.io/config.mirror': 'hash' } } }];
+}
 const poolTaints = { 'node.machine.sapcloud.io/last-applied-anno-labels-taints': JSON.stringify(tainted('dedicated')) };
 
 interface Change {
@@ -28,6 +32,7 @@ const worse: readonly [difference: string, name: string, Change][] = [
   ['condition MemoryPressure is true', 'MemoryPressure', { after: condition('MemoryPressure', 'True') }],
   ['condition KernelReady is false', 'KernelReady', { before: condition('KernelReady', 'True'), after: condition('KernelReady', 'False') }],
   ['of DaemonSet apps/driver is not ready', 'apps/driver', { podsBefore: daemon('driver'), podsAfter: daemon('driver', unready) }],
+  ['static pod apps/scheduler is not ready', 'apps/scheduler', { podsBefore: mirror(), podsAfter: mirror(backedOff(1)) }],
   ['of DaemonSet apps/cni is not ready', 'apps/cni', { podsBefore: daemon('cni'), podsAfter: daemon('cni', backedOff(0)) }],
   ['of DaemonSet apps/proxy-v2 is not ready', 'apps/proxy-*', { podsBefore: daemon('proxy-v1'), podsAfter: daemon('proxy-v2', unready) }],
 ];
@@ -45,6 +50,8 @@ const harmless: readonly [string, Change][] = [
   ['a problem that its machine lists, and that it had before', { before: condition('DiskPressure', 'True') }],
   ['a component that has become ready', { before: condition('StorageReady', 'False'), after: condition('StorageReady', 'True') }],
   ['a new condition that names no problem', { after: condition('EtcdIsVoter', 'True') }],
+  ['a static pod that was broken before', { podsBefore: mirror(unready), podsAfter: mirror(unready) }],
+  ['a static pod that has finished', { podsAfter: mirror({ ...unready, phase: 'Succeeded' }) }],
   ['a DaemonSet that is gone', { podsBefore: daemon('proxy-v1'), podsAfter: [] }],
   ['a DaemonSet that was broken before', { podsBefore: daemon('logs', backedOff(1)), podsAfter: daemon('logs', backedOff(1)) }],
   ['a DaemonSet that exited with 0 before too', { podsBefore: daemon('runner', backedOff(0)), podsAfter: daemon('runner', backedOff(0)) }],
