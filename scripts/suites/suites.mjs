@@ -8,6 +8,7 @@
  * @property {string} after the changes that call for it
  * @property {string} command
  * @property {string} [long] the command under `--all`, if it has a long form
+ * @property {number} [limit] in minutes, if it needs more than the usual
  * @property {Stage['needs']} [needs]
  * @property {readonly Stage[]} [builds] what is built once per machine, outside the suite's time
  * @property {string} [notOnGitHub] what it needs that GitHub's runners lack
@@ -43,6 +44,7 @@ export const suites = [
     name: 'kubeadm',
     after: 'InPlacePools, the chart, examples/pools',
     command: 'npm run e2e -- kubeadm --require',
+    limit: 35,
     needs: 'Go',
     builds: [controlPlane],
     notOnGitHub,
@@ -115,9 +117,9 @@ export const suites = [
  */
 export const stagesOf = (chosen, isLong) => [
   ...new Set(chosen.flatMap(({ builds = [] }) => builds)),
-  ...chosen.map(({ name, command, long, needs }) =>
+  ...chosen.map(({ name, command, long, limit = minutes.usual, needs }) =>
     isLong && long !== undefined
       ? { title: name, needs, command: long, minutes: minutes.long }
-      : { title: name, needs, command, minutes: minutes.usual },
+      : { title: name, needs, command, minutes: limit },
   ),
 ];

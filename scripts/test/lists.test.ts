@@ -48,7 +48,7 @@ describe('verify', () => {
   });
 
   it('runs every suite if none is named', () => {
-    expect(plan([])).toEqual(expect.arrayContaining(suites.map(({ name, command }) => `${name}, 20 min: ${command}`)));
+    expect(plan([])).toEqual(expect.arrayContaining(suites.map(({ name, command, limit = 20 }) => `${name}, ${limit} min: ${command}`)));
   });
 
   it.each([

@@ -58,11 +58,20 @@ const probe = (node: string): Promise<ServerState> =>
     );
   });
 
-/** Sends each connection to the next ready API server, until this process ends. */
+/**
+ * Sends each connection to the next ready API server, until this process ends. It closes those to a server that is no longer ready: one
+ * without its etcd lets requests hang, and a kubelet that stays with it is taken for dead.
+ */
 export async function startLoadBalancer(): Promise<void> {
   const states = new Map<string, ServerState>();
+  const clients = new Map<Socket, string>();
   const follow = async (node: string): Promise<never> => {
-    for (; ; await sleep(500)) states.set(node, await probe(node));
+    for (; ; await sleep(500)) {
+      const state = await probe(node);
+      states.set(node, state);
+      if (state === 'ready' || ![...states.values()].includes('ready')) continue;
+      for (const [client, server] of clients) if (server === node) client.destroy();
+    }
   };
   for (const node of controlPlaneNodes) void follow(node);
   let turn = 0;
@@ -70,8 +79,10 @@ export async function startLoadBalancer(): Promise<void> {
     const inState = (state: ServerState) => controlPlaneNodes.filter((node) => states.get(node) === state);
     const choice = inState('ready').length > 0 ? inState('ready') : inState('unready');
     const node = choice[(turn += 1) % choice.length];
-    if (node === undefined) client.destroy();
-    else splice(client, connect(port, addressOf(node)));
+    if (node === undefined) return void client.destroy();
+    clients.set(client, node);
+    client.once('close', () => clients.delete(client));
+    splice(client, connect(port, addressOf(node)));
   };
   await once(createServer(forward).listen(port, gateway), 'listening');
 }
