@@ -83,7 +83,7 @@ it.each<[object, number]>([
 });
 
 it.each<[object, string[]]>([
-  [{ upToDate: ['test', '!', '-e', '/run/reboot-required'], apply: ['sh', '-ec', 'get $TARGET && go'] }, []],
+  [{ upToDate: ['test', '!', '-e', '/run/reboot-required'], apply: ['sh', '-ce', 'get $TARGET && go'] }, []],
   [{ upToDate: ['test', '-e', '/run/reboot-required'] }, ['spec.upToDate']],
   [{ upToDate: ['test', '', '-e', '/flag'] }, ['spec.upToDate']],
   [{ upToDate: ['test ! -e /flag'] }, ['spec.upToDate']],

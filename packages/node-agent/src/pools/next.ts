@@ -83,8 +83,11 @@ function stagingFor(
   if (staged?.failures === 0) return { staging: { state: 'staged', checksum, os: 'begun' } };
   if (node.metadata?.annotations?.[marks.stagingMode] === 'never')
     return { staging: { state: 'skipped', checksum, detail: `${marks.stagingMode} is never` } };
-  const isWanted = state === 'outdated' && isPaused !== true && stagingOf(node).request?.checksum === checksum;
+  const isAsked = stagingOf(node).request?.checksum === checksum;
+  const isWanted = state === 'outdated' && isPaused !== true && isAsked;
   if (staged !== undefined) {
+    // No rollout asks a node that shows a failure.
+    if (!isAsked) return { staging: { state: 'waiting', checksum, os: 'begun' } };
     // The failure stays on the Node during a retry, so that the node is not drained meanwhile.
     const staging = { state: 'failed', checksum, detail: staged.detail, os: 'begun' } as const;
     const dueIn = now < staged.at ? 0 : staged.at + stagingBackoff(staged.failures) - now;

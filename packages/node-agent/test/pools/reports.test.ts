@@ -103,14 +103,14 @@ describe('prepare', () => {
     expect(host.staging()?.state).toBe('staged');
   });
 
-  it.each<[string, (host: Host) => void]>([
-    ['the pool is paused', ({ state }) => (state.pools = [pool({ prepare: ['prepare'], paused: true })])],
-    ['the request is gone', (host) => host.change((node) => annotated(node, { [marks.stagingRequest]: null }))],
-  ])('is not retried while %s', async (_, change) => {
+  it.each<[string, string, (host: Host) => void]>([
+    ['the pool is paused', 'failed', ({ state }) => (state.pools = [pool({ prepare: ['prepare'], paused: true })])],
+    ['the request is gone', 'waiting', (host) => host.change((node) => annotated(node, { [marks.stagingRequest]: null }))],
+  ])('is not retried while %s, and shows as %s', async (_, shown, change) => {
     const host = createHost(staging, { prepare: (self) => (change(self), { exitCode: 7 }) });
     host.change((node) => asked(node, staging));
     await host.pass(30);
-    expect([host.done, host.staging()?.state]).toEqual([['prepare'], 'failed']);
+    expect([host.done, host.staging()?.state]).toEqual([['prepare'], shown]);
   });
 });
 

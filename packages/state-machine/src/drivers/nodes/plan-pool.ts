@@ -94,12 +94,14 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
 const isFailed = ({ phase }: Line): boolean => phase === 'Failed';
 
 /** Updates that have not begun, and must not. An agent has only the current commands, so it never starts on an older claim. */
-const callOffs = ({ rollout, revision, refusalOf, unknown, pause }: PoolRollout): readonly Decision[] =>
-  decideEach(rollout.nodes, ({ name, node, phase, marks: { claim } }) => {
+const callOffs = ({ rollout, revision, refusalOf, unknown, pauseOf }: PoolRollout): readonly Decision[] =>
+  decideEach(rollout.nodes, ({ name, node, phase, marks: { claim, attempt } }) => {
     const isOutdated = parseTarget(claim?.target)?.revision !== revision;
     if (phase === 'Ready' && isOutdated) return giveBack(rollout, node, 'the pool changed before the update started');
     const doubt = unknown(name);
     if (doubt?.code === 'POOL_OVERLAP' && (phase === 'Draining' || phase === 'Ready')) return giveBack(rollout, node, doubt.cause);
+    // A node that is retried may be half updated, so it waits behind its cordon.
+    const pause = attempt?.target === claim?.target ? undefined : pauseOf(node);
     const refusal = refusalOf(name) ?? (isOutdated ? (isLasting(doubt) ? doubt : pause) : undefined);
     return phase === 'Draining' && refusal !== undefined ? giveBack(rollout, node, refusal.cause) : undefined;
   });

@@ -64,11 +64,12 @@ export function planOf(
     // A node that has left or is set aside may be a candidate although the rollout is over.
     id: isOver && left.length === 0 && rollout.setAside.size === 0 ? undefined : rollout.id,
   });
+  const decisions = unreadable === undefined ? decisionsOf(rollout, selection, left) : [];
   return {
     selection,
     record: unreadable === undefined ? next : snapshot.record!,
-    decisions: unreadable === undefined ? decisionsOf(rollout, selection, left) : [],
-    reliesOn: selection.reliesOn,
+    decisions,
+    reliesOn: [...new Set([...selection.reliesOn, ...decisions.flatMap(({ reliesOn = [] }) => reliesOn)])],
     ...(calls.length > 0 && { calls }),
     requeueAfter: requeueDelay(rollout.cluster, !isOver, now),
   };

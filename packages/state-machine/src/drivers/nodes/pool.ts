@@ -98,14 +98,15 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const halt = silenced && silence ? { ...silence, cause: `no node follows ${nameOf(silenced)} yet: ${silence.cause}` } : awaited;
   const isAuto = pool.spec.orchestrationType !== 'Manual';
   const isPaused = pool.spec.paused === true;
-  // Other commands are another update, also for a node that holds a slot.
-  const pause = isPaused ? reasons.paused : awaited;
+  // Other commands are another update, also for a node that holds a slot. But the pools that go first may wait for a control plane node.
+  const pauseOf = (node: Node): Blocker | undefined => (isPaused ? reasons.paused : isControlPlaneNode(node) ? undefined : awaited);
 
   function asReported(each: RolloutNode): RolloutNode {
     const [answer, claim] = [answers.get(each.name), parseTarget(each.marks.claim?.target)];
     const isClaimed = holdsSlot(each.phase) && claim?.revision === revision;
     const isKnown = typeof answer === 'string';
-    const mayRetarget = (claim?.pool ?? name) === name && !(holdsSlot(each.phase) && (refusalOf(each.name) ?? pause) !== undefined);
+    const mayRetarget =
+      (claim?.pool ?? name) === name && !(holdsSlot(each.phase) && (refusalOf(each.name) ?? pauseOf(each.node)) !== undefined);
     // To the core, a finished node that waits again means a new version, which ends what is held against the old one.
     const isDone = answer === 'up-to-date' || (!isKnown && hasRun(each.node, target));
     return {
@@ -139,7 +140,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
       awayElsewhere: rivals.flatMap((each) => possiblyAway(each, all)),
     },
   );
-  return { ...found, stored, revision, policy, invalid, leftAlone: [...leftAlone], unknown, refusalOf, pause };
+  return { ...found, stored, revision, policy, invalid, leftAlone: [...leftAlone], unknown, refusalOf, pauseOf };
 }
 
 export type PoolRollout = ReturnType<typeof rolloutOfInPlacePool>;

@@ -27,7 +27,7 @@ describe('a drained control plane node', () => {
   });
 
   it('gets its ready mark only after a live look at the others', () => {
-    expect(draining().plan().decisions).toMatchObject([{ kind: 'mark-ready', reliesOn: ['A', 'B', 'C'] }]);
+    expect(draining().plan()).toMatchObject({ decisions: [{ kind: 'mark-ready' }], reliesOn: ['A', 'B', 'C'] });
   });
 
   it('goes on if it is down itself', () => {
@@ -86,6 +86,18 @@ describe('a failed node', () => {
     const cluster = new Cluster('Aa', { after: ['control'] }).apply({}, 'control').report('A', 'up-to-date').report('a', 'outdated');
     fail(cluster.settle(), 'a').apply({ target: '2' }, 'control').apply({ target: '2' });
     expect(cluster.report('Aa', 'outdated').finish()).toEqual(['A', 'a']);
+  });
+
+  it('of the control plane gets them at once, because the pools that go first wait for it', () => {
+    const cluster = new Cluster('AB', { after: ['control'] }).apply({}, 'control').patch('B', label('pool', 'metal'));
+    fail(cluster.report('A', 'up-to-date').report('B', 'outdated').settle(), 'B').apply({ target: '2' }, 'control').apply({ target: '2' });
+    expect(cluster.report('AB', 'outdated').finish()).toEqual(['B', 'A']);
+  });
+
+  it('stays cordoned if it is retried while its new commands have to wait', () => {
+    const cluster = fail(outdated('a'), 'a').apply({ target: '2', paused: true }).report('a', 'outdated').settle();
+    cluster.settle(1).event('a', 'retry-requested');
+    expect([cluster.finish(), cluster.away(), cluster.apply({ paused: false }).finish()]).toEqual([[], 'a', ['a']]);
   });
 
   it('gets new commands only once the pool is resumed', () => {

@@ -35,7 +35,7 @@ export const forgottenLabels = ({ spec: { nodeSelector } }: InPlacePool): readon
     : [];
 
 const needsShell = (command: readonly string[]): boolean =>
-  !command.some((word) => /^-\w*c$/.test(word)) &&
+  !command.some((word) => /^-[a-z]*c/i.test(word)) &&
   (command[0]?.includes(' ') === true || command.some((word) => /^(?:&&|\|\|?|>>?)$|\$\{?(?:TARGET|KUBERNETES_VERSION)/.test(word)));
 
 /** YAML takes a bare `!` for a tag, and drops it or leaves an empty string. Every healthy node would then ask for the update. */
