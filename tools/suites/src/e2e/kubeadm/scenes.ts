@@ -123,8 +123,12 @@ const upgrade: Scene = async function* (stage) {
   const observer = stage.observe();
   await stage.kubectl('apply', example('kubeadm'));
   const calls = (node: string) => on(node, 'cat', '/var/log/kubeadm-calls.log');
-  await waitFor('the start of kubeadm', async () => (await calls(first)) !== '');
-  await on(first, 'systemctl', 'kill', '--kill-whom=main', '--signal=KILL', unit);
+  // The node whose agent reports first goes first.
+  const hasCalled = async (node: string): Promise<string> => ((await calls(node)) === '' ? Promise.reject(new Error('not yet')) : node);
+  const firstCaller = (): Promise<string> => Promise.any(controlPlaneNodes.map(hasCalled));
+  await waitFor('the start of kubeadm', () => firstCaller().then(() => true));
+  const leader = await firstCaller();
+  await on(leader, 'systemctl', 'kill', '--kill-whom=main', '--signal=KILL', unit);
   // The machines' processes are visible here, and no others.
   await stage.cluster.asAdmin('pkill', '-KILL', '--full', 'bin/gardener-inplace-controller');
   await reaches(stage, 'workers', 'Complete', 1200);
@@ -136,11 +140,11 @@ const upgrade: Scene = async function* (stage) {
     [serverVersion.gitVersion, ...found.split(' ')],
     [first, ...allNodes].map(() => `v${versions.new}`),
   );
-  yield equals('the control plane goes first', order.slice(0, controlPlaneNodes.length), controlPlaneNodes);
+  yield equals('the control plane goes first', order.slice(0, controlPlaneNodes.length).toSorted(), controlPlaneNodes);
   yield equals(
     'kubeadm runs once on each node',
     await Promise.all(allNodes.map(calls)),
-    allNodes.map((node) => `upgrade ${node === first ? 'apply' : 'node'}\n`),
+    allNodes.map((node) => `upgrade ${node === leader ? 'apply' : 'node'}\n`),
   );
   yield { title: 'the workload stays within its budget', problems: unless(fewestPods >= 3, `only ${fewestPods} pods served`) };
   await stage.kubectl('delete', example('kubeadm'));
