@@ -37,7 +37,7 @@ export const nodesMutations: readonly Mutation[] = [
     'planNodes judges a canary by the cache',
     '11 canary',
     plan,
-    ['reliesOn: selection.reliesOn', 'reliesOn: []'],
+    ['reliesOn: [...new Set(', 'reliesOn: [] ?? [...new Set('],
     pool({ nodes: 2, lag: 1, soak: true }),
   ),
 ];
