@@ -96,6 +96,21 @@ it.each<[object, string[]]>([
   expect(warnings.map((warning) => warning.split(':')[0])).toEqual(fields);
 });
 
+const ofControlPlane = { matchLabels: { [marks.controlPlane]: '' } };
+it.each<[object, object, Node[], boolean]>([
+  [{ nodeSelector: ofControlPlane }, {}, [], true],
+  [{}, {}, [node('c', 'v1.33.4', true)], true],
+  [{}, {}, [node('w', 'v1.33.4')], false],
+  [{ nodeSelector: ofControlPlane, kubernetesVersion: undefined }, {}, [], false],
+  [{ nodeSelector: ofControlPlane }, { kubernetesVersion: undefined }, [], false],
+  [{ nodeSelector: ofControlPlane }, { nodeSelector: ofControlPlane }, [], false],
+])('a pool with %j after one with %j, among %j, is warned that the control plane waits: %s', (spec, first, nodes, isWarned) => {
+  const kubernetesVersion = '1.34.3';
+  const pools = [pool({ kubernetesVersion, nodeSelector: { matchExpressions: workers }, ...first }, 'first')];
+  const { warnings } = reviewInPlacePool(pool({ kubernetesVersion, after: ['first'], ...spec }), { pools, nodes });
+  expect(warnings.some((warning) => warning.endsWith('waits for the workers of first'))).toBe(isWarned);
+});
+
 it('a pool needs a name', () => {
   expect(reviewInPlacePool(pool({}, '')).errors).toMatchObject([{ field: 'metadata.name', type: 'Required' }]);
 });

@@ -1,6 +1,6 @@
 // What is allowed in an InPlacePool, but probably not meant. An API server shows 120 characters of a warning, so the point comes first.
 import { type InPlacePool, type InPlacePoolSpec, type LabelSelector, marks, type Node } from '@gardener-inplace/api';
-import { matches, sameContent, selectsNode } from '@gardener-inplace/api/helpers';
+import { isControlPlaneNode, matches, sameContent, selectsNode } from '@gardener-inplace/api/helpers';
 import type { InPlacePoolState } from './form.js';
 
 const kubeletLabel = /^(?:(?:beta\.)?kubernetes\.io\/(?:os|arch)|kubernetes\.io\/hostname|beta\.kubernetes\.io\/instance-type)$/;
@@ -17,14 +17,15 @@ const kubeletMaySet = (key: string): boolean =>
   kubeletLabel.test(key) ||
   topologyLabel.test(key);
 
-function openSelector({ matchLabels = {}, matchExpressions = [] }: LabelSelector): readonly string[] {
-  const keys = [...Object.keys(matchLabels), ...matchExpressions.map(({ key }) => key)];
+const neededLabels = ({ matchLabels = {}, matchExpressions = [] }: LabelSelector): readonly string[] => [
+  ...Object.keys(matchLabels),
+  ...matchExpressions.flatMap(({ key, operator }) => (operator === 'In' || operator === 'Exists' ? key : [])),
+];
+
+function openSelector(selector: LabelSelector): readonly string[] {
+  const keys = [...Object.keys(selector.matchLabels ?? {}), ...(selector.matchExpressions ?? []).map(({ key }) => key)];
   // A label that has to be absent keeps few nodes out.
-  const needed = [
-    ...Object.keys(matchLabels),
-    ...matchExpressions.flatMap(({ key, operator }) => (operator === 'In' || operator === 'Exists' ? key : [])),
-  ];
-  if (!keys.some(kubeletMaySet) || !needed.every(kubeletMaySet)) return [];
+  if (!keys.some(kubeletMaySet) || !neededLabels(selector).every(kubeletMaySet)) return [];
   return ['spec.nodeSelector: any kubelet can set these labels and join; use one under node-restriction.kubernetes.io/'];
 }
 
@@ -56,6 +57,22 @@ const unusedLimits = ({ orchestrationType, policy }: InPlacePoolSpec): readonly 
     .filter((key) => orchestrationType === 'Manual' && policy?.[key] !== undefined)
     .map((key) => `spec.policy.${key}: does not hold back the nodes that you select; use manualMaximumParallel`);
 
+/** Without nodes, as in a file that has only pools, the selector has to tell. */
+const hasControlPlane = (pool: InPlacePool, nodes: readonly Node[]): boolean =>
+  neededLabels(pool.spec.nodeSelector).includes(marks.controlPlane) ||
+  nodes.some((node) => isControlPlaneNode(node) && selectsNode(pool, node));
+
+/** Workers wait for the control plane's next minor version, so neither pool would ever start. */
+function workersFirst({ pool, others }: InPlacePoolState, nodes: readonly Node[]): readonly string[] {
+  if (!pool.spec.kubernetesVersion || !hasControlPlane(pool, nodes)) return [];
+  return (pool.spec.after ?? []).flatMap((name) => {
+    const other = others.get(name);
+    return other?.spec.kubernetesVersion && !hasControlPlane(other, nodes)
+      ? `spec.after: the control plane must get a new minor version first, but waits for the workers of ${name}`
+      : [];
+  });
+}
+
 /** `node a`, or `3 nodes (a, b, …)`. */
 export function someNodes(nodes: readonly Node[]): string {
   const names = nodes.map(({ metadata }) => metadata?.name ?? '').sort();
@@ -65,7 +82,8 @@ export function someNodes(nodes: readonly Node[]): string {
 }
 
 /** @param knowsPools whether `others` has all other pools */
-export function poolWarnings({ pool, others }: InPlacePoolState, nodes: readonly Node[], knowsPools: boolean): readonly string[] {
+export function poolWarnings(state: InPlacePoolState, nodes: readonly Node[], knowsPools: boolean): readonly string[] {
+  const { pool, others } = state;
   const { nodeSelector, after } = pool.spec;
   const matching = nodes.filter(({ metadata }) => matches(nodeSelector, metadata?.labels ?? {}));
   const ofGardener = matching.filter(({ metadata }) => metadata?.labels?.[marks.pool] !== undefined);
@@ -83,6 +101,7 @@ export function poolWarnings({ pool, others }: InPlacePoolState, nodes: readonly
     ...overlaps,
     ...(ofGardener.length === 0 ? [] : [`spec.nodeSelector: nodes of Gardener's pools are left alone: ${someNodes(ofGardener)}`]),
     ...missing.map((name) => `spec.after: no node starts until a pool ${name} exists and is complete`),
+    ...workersFirst(state, nodes),
     ...commandWarnings(pool.spec),
     ...unusedLimits(pool.spec),
   ];
