@@ -468,7 +468,7 @@ spec:
                     maxUnavailable:
                       minimum: 0
                       maximum: 9007199254740991
-                      description: "Maximum number of the pool's nodes that are away at once. The conductor sees no MachineDeployments, so its default is 1. Default: what each MachineDeployment allows, or 1."
+                      description: "Maximum number of the pool's nodes that are away at once. Default: `1`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^\d{1,9}%$
@@ -482,16 +482,16 @@ spec:
                     manualMaximumParallel:
                       minimum: 0
                       maximum: 9007199254740991
-                      description: "Maximum number of nodes that are updated at once in a manual pool. A provider's machine controller ignores it, and drains every node that a person selects. Default: no limit."
+                      description: "Maximum number of nodes that are updated at once in a manual pool. Default: no limit."
                       type: integer
                     vocabulary:
                       enum:
                         - gep
                         - shipped
-                      description: "How ready marks and failures are written: as in GEP-0031, or as in the releases of Gardener. Default: `shipped`."
+                      description: "How ready marks and failures are written: as in GEP-0031, or as in the releases of Gardener. Default: `gep`."
                       type: string
                     owner:
-                      description: "Name that is recorded with each cordon. Default: `gardener-inplace`."
+                      description: Not allowed in an InPlacePool.
                       maxLength: 5000
                       type: string
                       pattern: "[\\s\\S]"
@@ -516,29 +516,29 @@ spec:
                       description: "Whether an updated node gets the taint `critical-components-not-ready` when it is uncordoned. Another component has to remove the taint, as in Gardener's shoots. Default: `false`."
                       type: boolean
                     replaceUnhealthy:
-                      description: "Whether machines that failed to update, or that stay unknown, are replaced after their health timeout. Gardener disables that timeout for in-place pools. Machines in phase `Failed` are replaced in any case. Default: `false`."
+                      description: Has no effect in an InPlacePool.
                       type: boolean
                     waitMinReadySeconds:
-                      description: "Whether an updated node counts as away until it has been ready for the `minReadySeconds` of its MachineDeployment. Gardener always sets 500 s, which is meant for new machines. Default: `false`."
+                      description: Has no effect in an InPlacePool.
                       type: boolean
                     drainTimeout:
                       minimum: 0
                       maximum: 0
-                      description: "Drain timeout for nodes whose machine states none. A timeout that is stated, here or on the machine, also overrides exhausted disruption budgets when it expires; the default does not. Default: `2h`."
+                      description: "How long a drain may take. A timeout that you state also overrides exhausted disruption budgets when it expires; the default does not. Default: `2h`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
                     updateTimeout:
                       minimum: 0
                       maximum: 0
-                      description: "Update timeout for nodes whose machine states none. Default: `20m`."
+                      description: "How long `prepare` may take, and `apply` together with the reboot. Default: `20m`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
                     healthTimeout:
                       minimum: 0
                       maximum: 0
-                      description: "Health timeout of `replaceUnhealthy` for machines that state none. Default: `10m`."
+                      description: Has no effect in an InPlacePool.
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -555,7 +555,7 @@ spec:
                     healthTimeoutMilliseconds:
                       minimum: 0
                       maximum: 9007199254740991
-                      description: "`healthTimeout` in milliseconds. Deprecated. Use `healthTimeout`."
+                      description: Has no effect in an InPlacePool.
                       type: integer
                     maximumRejectedResults:
                       minimum: 0

@@ -64,9 +64,27 @@ function convert(schema: Schema): Schema {
   };
 }
 
+const notAllowed = 'Not allowed in an InPlacePool.';
+const noEffect = 'Has no effect in an InPlacePool.';
+
+/** Where the general text speaks of Machines, or has another default than a pool. */
+const descriptions: Readonly<Record<string, string>> = {
+  maxUnavailable: "Maximum number of the pool's nodes that are away at once. Default: `1`.",
+  manualMaximumParallel: 'Maximum number of nodes that are updated at once in a manual pool. Default: no limit.',
+  vocabulary: 'How ready marks and failures are written: as in GEP-0031, or as in the releases of Gardener. Default: `gep`.',
+  drainTimeout:
+    'How long a drain may take. A timeout that you state also overrides exhausted disruption budgets when it expires; the default does not. Default: `2h`.',
+  updateTimeout: 'How long `prepare` may take, and `apply` together with the reboot. Default: `20m`.',
+  owner: notAllowed,
+  replaceUnhealthy: noEffect,
+  waitMinReadySeconds: noEffect,
+  healthTimeout: noEffect,
+  healthTimeoutMilliseconds: noEffect,
+};
+
 function actionList({ items = {}, ...list }: Schema): Schema {
   const properties = mapValues(items.properties ?? {}, (field, key) =>
-    localKeys.includes(key) ? { ...field, description: 'Not allowed in an InPlacePool.' } : field,
+    localKeys.includes(key) ? { ...field, description: notAllowed } : field,
   );
   const allowed = Object.keys(properties).filter((key) => !localKeys.includes(key));
   const action = withRule(
@@ -80,8 +98,10 @@ function actionList({ items = {}, ...list }: Schema): Schema {
 /** `spec.policy` of an InPlacePool, from the `policySchema` of state-machine. */
 export function policyStructure(policySchema: Schema): Schema {
   const { properties = {}, ...policy } = convert(policySchema);
+  const forPools = (key: Schema, name: string): Schema =>
+    name === 'checks' || name === 'hooks' ? actionList(key) : { ...key, ...(name in descriptions && { description: descriptions[name]! }) };
   return closed(
-    { ...policy, properties: mapValues(properties, (key, name) => (name === 'checks' || name === 'hooks' ? actionList(key) : key)) },
+    { ...policy, properties: mapValues(properties, forPools) },
     '`kubectl inplace validate -f FILE` names it, and `kubectl explain inplacepool.spec.policy` lists the keys',
   );
 }
