@@ -6,7 +6,7 @@ import { shorten } from './sanitize.js';
 
 const commands: Readonly<Record<BlockerAction['type'], (node: string) => string>> = {
   retry: (node) => `run kubectl inplace retry ${node}`,
-  resume: () => 'run kubectl inplace resume',
+  resume: () => 'run kubectl inplace resume POOL',
   release: (node) => `run kubectl inplace release ${node}`,
   select: () => 'use kubectl inplace roll or select',
   deselect: (node) => `run kubectl label node ${node} ${marks.selected}-`,
@@ -29,7 +29,10 @@ const helps = new Map<string, (help: string) => string>([
 
 /** An InPlacePool has no conductor and no Lease, and holds its own policy. */
 const plainCommands: typeof commands = { ...commands, select: (node) => `run kubectl inplace select ${node}` };
-const plainHelps: typeof helps = new Map([...helps].filter(([code]) => code === 'SET_ASIDE'));
+const plainHelps: typeof helps = new Map([
+  ...[...helps].filter(([code]) => code === 'SET_ASIDE'),
+  ['RECORD_UNREADABLE', () => 'upgrade the controller and kubectl inplace, or remove status.record from the pool'],
+]);
 
 function helpOf({ code, help, action }: Pick<Blocker, 'code' | 'help' | 'action'>, isPlain: boolean): string {
   if (action === undefined) return (isPlain ? plainHelps : helps).get(code)?.(help) ?? help;

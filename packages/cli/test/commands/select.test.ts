@@ -137,7 +137,7 @@ describe('select', () => {
     expect(await landscape.inplace('select', 'hand-1', '--yes')).toEqual({
       code: 0,
       stdout: 'node/hand-1 selected\n',
-      stderr: 'note: node/hand-1: the pool is paused; run kubectl inplace resume\n',
+      stderr: 'note: node/hand-1: the pool is paused; run kubectl inplace resume POOL\n',
     });
   });
 

@@ -149,7 +149,7 @@ describe('status --watch', () => {
     expect({ code, stderr }).toEqual({ code: 130, stderr: '' });
     expect(pictures.map((picture) => picture.split('\n').at(-2))).toEqual([
       'hand-1   hand   Candidate   false     MANUAL   waiting to be selected; use kubectl inplace roll or select',
-      'hand-1   hand   Candidate   false     PAUSED   the pool is paused; run kubectl inplace resume',
+      'hand-1   hand   Candidate   false     PAUSED   the pool is paused; run kubectl inplace resume POOL',
     ]);
   });
 

@@ -8,7 +8,7 @@ describe('advice', () => {
   it.each<[BlockerAction, string]>([
     [{ type: 'retry', node: 'a', intro: 'fix the cause, then' }, 'fix the cause, then run kubectl inplace retry a'],
     [{ type: 'retry' }, 'run kubectl inplace retry NODE'],
-    [{ type: 'resume' }, 'run kubectl inplace resume'],
+    [{ type: 'resume' }, 'run kubectl inplace resume POOL'],
     [{ type: 'release', node: 'a' }, 'run kubectl inplace release a'],
     [{ type: 'select' }, 'use kubectl inplace roll or select'],
     [{ type: 'deselect', node: 'a' }, 'run kubectl label node a node.machine.sapcloud.io/selected-for-update-'],
@@ -27,6 +27,13 @@ describe('advice', () => {
 
   it('names no node in a sentence about several', () => {
     expect(sharedSentenceOf(blocker({ action: { type: 'retry', node: 'a' } }))).toBe('why; run kubectl inplace retry NODE');
+  });
+
+  it.each([
+    [false, "the pool's Lease"],
+    [true, 'status.record'],
+  ])('says where a damaged record is: in an InPlacePool: %s', (isPlain, place) => {
+    expect(sharedSentenceOf(blocker({ code: 'RECORD_UNREADABLE' }), isPlain)).toContain(place);
   });
 
   it("adds commands to warnings and to an agent's problems", () => {

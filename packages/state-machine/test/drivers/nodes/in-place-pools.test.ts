@@ -221,6 +221,13 @@ describe('the rules', () => {
     expect([cluster.settle().inPhase('Idle'), cluster.pools.get('metal')?.status?.record]).toEqual(['a', '{"version":2}']);
     expect(cluster.conditions()).toBe('Complete=False/RecordUnreadable Blocked=True');
   });
+
+  it('go on within the limit when a person removes the record during an update', () => {
+    const cluster = new Cluster('ab').report('ab', 'outdated').settle();
+    const { record: _, ...status } = cluster.pools.get('metal')!.status!;
+    cluster.pools.set('metal', { ...cluster.pools.get('metal')!, status });
+    expect([cluster.finish(), cluster.away(), cluster.plan().isComplete]).toEqual([['a', 'b'], '', true]);
+  });
 });
 
 describe('several pools', () => {
