@@ -31,7 +31,10 @@ const helps = new Map<string, (help: string) => string>([
 const plainCommands: typeof commands = { ...commands, select: (node) => `run kubectl inplace select ${node}` };
 const plainHelps: typeof helps = new Map([
   ...[...helps].filter(([code]) => code === 'SET_ASIDE'),
-  ['RECORD_UNREADABLE', () => 'upgrade the controller and kubectl inplace, or remove status.record from the pool'],
+  [
+    'RECORD_UNREADABLE',
+    () => 'upgrade the controller and kubectl inplace, or check all nodes and etcd members, then remove status.record from the pool',
+  ],
 ]);
 
 function helpOf({ code, help, action }: Pick<Blocker, 'code' | 'help' | 'action'>, isPlain: boolean): string {

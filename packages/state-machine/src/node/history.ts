@@ -22,6 +22,14 @@ export function updateTimes({ attempt, reason, reasonSince }: NodeMarks, since: 
 /** The same for the last update of a node that has been released. */
 export const lastUpdateTimes = (found: NodeMarks): UpdateTimes | undefined => updateTimes(found, found.lastUpdate?.split('@').at(-1));
 
+/** Whether an agent has begun an update since the node was last in service. The attempt of a finished update stays on the node. */
+export function hasOpenAttempt(found: NodeMarks): boolean {
+  const { attempt, claim, lastUpdate = '' } = found;
+  if (attempt === undefined) return false;
+  if (attempt.target === claim?.target) return true;
+  return !lastUpdate.startsWith(`${attempt.target}@`) && Date.parse(attempt.started) >= (lastUpdateTimes(found)?.begun ?? 0);
+}
+
 /**
  * The start time of a new claim. Usually now, but never before the end of the last attempt or the start of the last claim, whose clocks may
  * have been ahead. An older claim would count as finished at once, and the node would be claimed again.

@@ -6,6 +6,7 @@ import {
   requireTimestamp,
 } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { hasOpenAttempt } from '../../node/history.js';
 import { holdsSlot, type Phase } from '../../node/phase.js';
 import { blocked, type Blocker, sentenceOf } from '../../objects/blocker.js';
 import { countOf, findCondition, nameOf, own } from '../../objects/helpers.js';
@@ -46,8 +47,11 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
     return { name: nameOf(node), node, phase: 'Idle', isUpdated: false, reason: () => unknown(nameOf(node))! };
   });
   const summary = summaryOf(rollout, found.left, {
-    doubtAbout: ({ name, phase, target }) =>
-      holdsSlot(phase) && (phase !== 'Draining' || target !== undefined) ? undefined : unknown(name),
+    doubtAbout(each) {
+      const { name, phase, target } = each;
+      if (phase === 'Draining' && target === undefined) return unknown(name) ?? found.refusalOf(name) ?? found.pauseOf(each);
+      return holdsSlot(phase) ? undefined : unknown(name);
+    },
     leftAlone,
     whenEmpty,
   });
@@ -95,15 +99,17 @@ const isFailed = ({ phase }: Line): boolean => phase === 'Failed';
 
 /** Updates that have not begun, and must not. An agent has only the current commands, so it never starts on an older claim. */
 const callOffs = ({ rollout, revision, refusalOf, unknown, pauseOf }: PoolRollout): readonly Decision[] =>
-  decideEach(rollout.nodes, ({ name, node, phase, marks: { claim, attempt } }) => {
-    const isOutdated = parseTarget(claim?.target)?.revision !== revision;
-    if (phase === 'Ready' && isOutdated) return giveBack(rollout, node, 'the pool changed before the update started');
+  decideEach(rollout.nodes, (each) => {
+    const { name, node, phase, marks: found } = each;
+    const isOutdated = parseTarget(found.claim?.target)?.revision !== revision;
     const doubt = unknown(name);
-    if (doubt?.code === 'POOL_OVERLAP' && (phase === 'Draining' || phase === 'Ready')) return giveBack(rollout, node, doubt.cause);
-    // A node that is retried may be half updated, so it waits behind its cordon.
-    const pause = attempt?.target === claim?.target ? undefined : pauseOf(node);
-    const refusal = refusalOf(name) ?? (isOutdated ? (isLasting(doubt) ? doubt : pause) : undefined);
-    return phase === 'Draining' && refusal !== undefined ? giveBack(rollout, node, refusal.cause) : undefined;
+    const overlap = doubt?.code === 'POOL_OVERLAP' ? doubt : undefined;
+    if (phase === 'Ready' && isOutdated) return giveBack(rollout, node, 'the pool changed before the update started');
+    if (phase === 'Ready') return overlap && giveBack(rollout, node, overlap.cause);
+    // A node that may be half updated waits behind its cordon.
+    if (phase !== 'Draining' || hasOpenAttempt(found)) return undefined;
+    const refusal = overlap ?? refusalOf(name) ?? (isOutdated ? (isLasting(doubt) ? doubt : pauseOf(each)) : undefined);
+    return refusal && giveBack(rollout, node, refusal.cause);
   });
 
 /**

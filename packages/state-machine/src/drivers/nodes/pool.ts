@@ -1,6 +1,7 @@
 // An InPlacePool as a rollout of the driver for nodes without Machines.
 import type { InPlacePool, Node } from '@gardener-inplace/api';
 import { isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
+import { hasOpenAttempt } from '../../node/history.js';
 import { hostReportOf } from '../../node/host-report.js';
 import { readMarks } from '../../node/marks.js';
 import { holdsSlot } from '../../node/phase.js';
@@ -98,21 +99,25 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const halt = silenced && silence ? { ...silence, cause: `no node follows ${nameOf(silenced)} yet: ${silence.cause}` } : awaited;
   const isAuto = pool.spec.orchestrationType !== 'Manual';
   const isPaused = pool.spec.paused === true;
-  // Other commands are another update, also for a node that holds a slot. But the pools that go first may wait for a control plane node.
-  const pauseOf = (node: Node): Blocker | undefined => (isPaused ? reasons.paused : isControlPlaneNode(node) ? undefined : awaited);
+  // Other commands are another update, also for a node that holds a slot. But the pools that go first may wait for the repair of a
+  // control plane node.
+  function pauseOf({ node, phase, marks: found }: RolloutNode): Blocker | undefined {
+    const isRepair = isControlPlaneNode(node) && (phase !== 'Draining' || hasOpenAttempt(found));
+    return isPaused ? reasons.paused : isRepair ? undefined : awaited;
+  }
 
   function asReported(each: RolloutNode): RolloutNode {
     const [answer, claim] = [answers.get(each.name), parseTarget(each.marks.claim?.target)];
     const isClaimed = holdsSlot(each.phase) && claim?.revision === revision;
     const isKnown = typeof answer === 'string';
-    const mayRetarget =
-      (claim?.pool ?? name) === name && !(holdsSlot(each.phase) && (refusalOf(each.name) ?? pauseOf(each.node)) !== undefined);
+    const mayRetarget = (claim?.pool ?? name) === name && !(holdsSlot(each.phase) && (refusalOf(each.name) ?? pauseOf(each)) !== undefined);
+    const isWithheld = each.phase === 'Draining' && (refusalOf(each.name) !== undefined || unknown(each.name)?.code === 'POOL_OVERLAP');
     // To the core, a finished node that waits again means a new version, which ends what is held against the old one.
     const isDone = answer === 'up-to-date' || (!isKnown && hasRun(each.node, target));
     return {
       ...each,
       isAuto,
-      target: isClaimed || (isKnown && mayRetarget) ? target : undefined,
+      target: (isClaimed && !isWithheld) || (isKnown && mayRetarget) ? target : undefined,
       isUpdated: isDone && (!isClaimed || each.phase === 'Succeeded'),
       // One silent agent must not keep the round open, and with it a soak that has long passed.
       isLeaving: !isKnown && each.phase === 'Idle' && !tracked.has(each.name),

@@ -21,10 +21,11 @@ export function stuckOn(
   phases: readonly Phase[],
   blocker: Blocker | undefined,
 ): Blocker | undefined {
-  const { rollout, unknown, left } = found;
+  const { rollout, unknown, refusalOf, left } = found;
   if (blocker?.code !== 'FAILED' && isLasting(blocker)) return withNode(blocker!, blocker!.action?.node);
   const isStuck = ({ name }: Line, at: number): boolean =>
-    !isLeftOut(rollout.setAside, name) && (phases[at] === 'Failed' || isLasting(unknown(name)));
+    !isLeftOut(rollout.setAside, name) &&
+    (phases[at] === 'Failed' || isLasting(unknown(name)) || (phases[at] === 'Draining' && isLasting(refusalOf(name))));
   const line = lines.find(isStuck);
   if (line !== undefined) return withNode(line.reason(), line.name);
   const overdue = left.filter((each) => isOverdue(rollout, each) && !isLeftOut(rollout.setAside, nameOf(each.node)));

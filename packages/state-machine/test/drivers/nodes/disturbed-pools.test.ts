@@ -13,12 +13,29 @@ const contest = (cluster: Cluster): Cluster =>
     .apply({ nodeSelector: { matchLabels: { gpu: 'yes' } } }, 'gpus')
     .settle();
 
-describe('a drained control plane node', () => {
-  function draining(): Cluster {
-    const cluster = new Cluster('ABC', { nodeSelector: {} }).report('ABC', 'outdated');
-    while (cluster.inPhase('Draining') === '') cluster.carryOut('metal', cluster.plan());
-    return cluster;
+function untilDraining(cluster: Cluster): Cluster {
+  while (cluster.inPhase('Draining') === '') cluster.carryOut('metal', cluster.plan());
+  return cluster;
+}
+
+it('a drain is called off for new commands that have to wait, although earlier updates have run on the node', () => {
+  const cluster = outdated('a').update('a');
+  for (const target of ['2', '3']) {
+    untilDraining(cluster.settle(1).apply({ target, paused: false }).report('a', 'outdated'));
+    cluster.apply({ target: `${target}.1`, paused: true }).report('a', 'outdated');
+    expect([cluster.finish(), cluster.away()]).toEqual([[], '']);
   }
+});
+
+describe('a drained control plane node', () => {
+  const draining = (): Cluster => untilDraining(new Cluster('ABC', { nodeSelector: {} }).report('ABC', 'outdated'));
+
+  it('is given back if its new commands wait for another pool', () => {
+    const cluster = draining()
+      .apply({ target: '2', after: ['first'] })
+      .report('ABC', 'outdated');
+    expect([cluster.finish(), cluster.away()]).toEqual([[], '']);
+  });
 
   it('waits while another has gone down since its start', () => {
     const cluster = draining().patch('C', ready('False')).settle();
@@ -100,6 +117,28 @@ describe('a failed node', () => {
     expect([cluster.finish(), cluster.away(), cluster.apply({ paused: false }).finish()]).toEqual([[], 'a', ['a']]);
   });
 
+  const behind = { errors: [], refusals: { a: { code: 'API_SERVER_BEHIND', cause: 'too new', help: 'wait' } } } as const;
+  const changed = (cluster: Cluster, spec: object = {}) => cluster.apply({ target: '2', ...spec }).report('ab', 'outdated');
+  it.each<[string, string, (cluster: Cluster) => unknown]>([
+    ['its version is refused', 'API_SERVER_BEHIND', (cluster) => (cluster.review = behind)],
+    ['its new version is refused', 'API_SERVER_BEHIND', (cluster) => (changed(cluster).review = behind)],
+    ['its new upToDate is broken', 'HOST_ERROR', (cluster) => changed(cluster).report('a', 'error', 'not found')],
+    ['its new commands wait for a pool', 'OTHER_POOL_FIRST', (cluster) => changed(cluster, { after: ['control'] })],
+    ['the pool is changed and paused', 'PAUSED', (cluster) => changed(cluster, { paused: true })],
+    ['another pool selects it', 'POOL_OVERLAP', contest],
+  ])('keeps its cordon and its slot in a retry if %s, and says so', (_, code, change) => {
+    const cluster = fail(outdated('ab'), 'a');
+    change(cluster);
+    cluster.settle(1).event('a', 'retry-requested');
+    expect([cluster.finish(), cluster.away(), cluster.waitsFor('a')]).toEqual([[], 'a', code]);
+  });
+
+  it('stays cordoned if its new commands are replaced and paused before they run', () => {
+    const cluster = untilDraining(fail(outdated('a'), 'a').apply({ target: '2' }).report('a', 'outdated'));
+    cluster.apply({ target: '3', paused: true }).report('a', 'outdated');
+    expect([cluster.finish(), cluster.away(), cluster.apply({ paused: false }).finish()]).toEqual([[], 'a', ['a']]);
+  });
+
   it('gets new commands only once the pool is resumed', () => {
     const cluster = fail(outdated('a'), 'a').apply({ target: '2', paused: true }).report('a', 'outdated');
     expect([cluster.finish(), cluster.apply({ paused: false }).finish()]).toEqual([[], ['a']]);
@@ -121,6 +160,12 @@ it("no node follows one whose kubelet does not report the pool's version", () =>
 });
 
 describe('the condition Blocked', () => {
+  it('holds while a retried node waits for a version that is refused', () => {
+    const cluster = fail(outdated('ab'), 'a');
+    cluster.review = { errors: [], refusals: { a: { code: 'VERSION_REFUSED', cause: 'too old', help: 'raise it' } } };
+    expect(cluster.settle(1).event('a', 'retry-requested').settle().conditions()).toBe('Complete=False/VersionRefused Blocked=True');
+  });
+
   it('names the control plane node that has to be repaired', () => {
     const cluster = new Cluster('AB', { nodeSelector: {} }).report('A', 'outdated').report('B', 'up-to-date').patch('B', ready('False'));
     expect(findCondition(cluster.settle().pools.get('metal'), 'Blocked')).toMatchObject({
