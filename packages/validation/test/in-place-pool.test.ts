@@ -88,6 +88,7 @@ it.each<[object, string[]]>([
   [{ upToDate: ['test', '', '-e', '/flag'] }, ['spec.upToDate']],
   [{ upToDate: ['test ! -e /flag'] }, ['spec.upToDate']],
   [{ prepare: ['get', '$TARGET'], apply: ['get', '&&', 'go'] }, ['spec.prepare', 'spec.apply']],
+  [{ apply: ['tar', '-C', '/opt', '-xf', '$TARGET.tgz'] }, ['spec.apply']],
   [{ orchestrationType: 'Manual', policy: { maxUnavailable: 1 } }, ['spec.policy.maxUnavailable']],
   [{ nodeSelector: { matchLabels: null } }, ['spec.nodeSelector.matchLabels']],
   [{ nodeSelector: { matchLabels: { [marks.controlPlane]: '' } } }, ['spec.nodeSelector']],
@@ -104,11 +105,19 @@ it.each<[object, object, Node[], boolean]>([
   [{ nodeSelector: ofControlPlane, kubernetesVersion: undefined }, {}, [], false],
   [{ nodeSelector: ofControlPlane }, { kubernetesVersion: undefined }, [], false],
   [{ nodeSelector: ofControlPlane }, { nodeSelector: ofControlPlane }, [], false],
+  [{ nodeSelector: ofControlPlane }, { nodeSelector: { matchLabels: { host: 'a' } } }, [], false],
+  [{ nodeSelector: ofControlPlane }, { nodeSelector: {} }, [node('w', 'v1.33.4')], true],
+  [{ nodeSelector: ofControlPlane }, { kubernetesVersion: '1.33.7' }, [], false],
+  [{ nodeSelector: ofControlPlane, after: ['between'] }, {}, [], true],
+  [{}, {}, [node('c', 'v1.34.1', true)], false],
 ])('a pool with %j after one with %j, among %j, is warned that the control plane waits: %s', (spec, first, nodes, isWarned) => {
   const kubernetesVersion = '1.34.3';
-  const pools = [pool({ kubernetesVersion, nodeSelector: { matchExpressions: workers }, ...first }, 'first')];
+  const pools = [
+    pool({ kubernetesVersion, nodeSelector: { matchExpressions: workers }, ...first }, 'first'),
+    pool({ after: ['first'] }, 'between'),
+  ];
   const { warnings } = reviewInPlacePool(pool({ kubernetesVersion, after: ['first'], ...spec }), { pools, nodes });
-  expect(warnings.some((warning) => warning.endsWith('waits for the workers of first'))).toBe(isWarned);
+  expect(warnings.some((warning) => warning.endsWith('before the workers of first'))).toBe(isWarned);
 });
 
 it('a pool needs a name', () => {

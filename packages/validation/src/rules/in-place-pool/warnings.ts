@@ -36,7 +36,7 @@ export const forgottenLabels = ({ spec: { nodeSelector } }: InPlacePool): readon
     : [];
 
 const needsShell = (command: readonly string[]): boolean =>
-  !command.some((word) => /^-[a-z]*c/i.test(word)) &&
+  !command.some((word) => /^-[a-z]*c/.test(word)) &&
   (command[0]?.includes(' ') === true || command.some((word) => /^(?:&&|\|\|?|>>?)$|\$\{?(?:TARGET|KUBERNETES_VERSION)/.test(word)));
 
 /** YAML takes a bare `!` for a tag, and drops it or leaves an empty string. Every healthy node would then ask for the update. */
@@ -62,13 +62,26 @@ const hasControlPlane = (pool: InPlacePool, nodes: readonly Node[]): boolean =>
   neededLabels(pool.spec.nodeSelector).includes(marks.controlPlane) ||
   nodes.some((node) => isControlPlaneNode(node) && selectsNode(pool, node));
 
+function hasOnlyWorkers(pool: InPlacePool, nodes: readonly Node[]): boolean {
+  const { matchExpressions = [] } = pool.spec.nodeSelector;
+  if (matchExpressions.some(({ key, operator }) => key === marks.controlPlane && operator === 'DoesNotExist')) return true;
+  return !hasControlPlane(pool, nodes) && nodes.some((node) => selectsNode(pool, node));
+}
+
+const minorOf = (version: string | undefined): number => Number(/^v?1\.(\d+)/.exec(version ?? '')?.[1]);
+
 /** Workers wait for the control plane's next minor version, so neither pool would ever start. */
 function workersFirst({ pool, others }: InPlacePoolState, nodes: readonly Node[]): readonly string[] {
-  if (!pool.spec.kubernetesVersion || !hasControlPlane(pool, nodes)) return [];
-  return (pool.spec.after ?? []).flatMap((name) => {
+  if (pool.spec.after === undefined || !hasControlPlane(pool, nodes)) return [];
+  const wanted = minorOf(pool.spec.kubernetesVersion);
+  const running = nodes.filter(isControlPlaneNode).map(({ status }) => minorOf(status?.nodeInfo?.kubeletVersion));
+  if (running.length > 0 && running.every((minor) => minor >= wanted)) return [];
+  const earlier = new Set(pool.spec.after);
+  for (const name of earlier) for (const next of others.get(name)?.spec.after ?? []) earlier.add(next);
+  return [...earlier].flatMap((name) => {
     const other = others.get(name);
-    return other?.spec.kubernetesVersion && !hasControlPlane(other, nodes)
-      ? `spec.after: the control plane must get a new minor version first, but waits for the workers of ${name}`
+    return other !== undefined && minorOf(other.spec.kubernetesVersion) >= wanted && hasOnlyWorkers(other, nodes)
+      ? `spec.after: reverse the order; a new minor version must reach the control plane before the workers of ${name}`
       : [];
   });
 }
