@@ -177,7 +177,7 @@ export const mutations: readonly Mutation[] = [
     '8 foreign marks',
     encode,
     ["(taintOwnerOf(node) ?? '') : owner", 'owner : owner'],
-    {},
+    { nodes: 2 },
   ),
   mutation('leave the soft taint on an updated node', '9 progress', 'node/soft-taint.ts', ['!isSoftTaint(taint))', 'taint)'], {}),
   mutation(
