@@ -1,5 +1,5 @@
 // What is allowed in an InPlacePool, but probably not meant. An API server shows 120 characters of a warning, so the point comes first.
-import { type InPlacePool, type InPlacePoolSpec, type LabelSelector, marks, type Node } from '@gardener-inplace/api';
+import { type InPlacePool, type InPlacePoolSpec, type LabelSelector, marks, type Node, parseVersion } from '@gardener-inplace/api';
 import { isControlPlaneNode, matches, sameContent, selectsNode } from '@gardener-inplace/api/helpers';
 import type { InPlacePoolState } from './form.js';
 
@@ -68,7 +68,11 @@ function hasOnlyWorkers(pool: InPlacePool, nodes: readonly Node[]): boolean {
   return !hasControlPlane(pool, nodes) && nodes.some((node) => selectsNode(pool, node));
 }
 
-const minorOf = (version: string | undefined): number => Number(/^v?1\.(\d+)/.exec(version ?? '')?.[1]);
+/** NaN for a missing or unreadable version, so that no comparison with it holds. */
+function minorOf(text: string | undefined): number {
+  const version = parseVersion(text ?? '');
+  return version.ok ? version.value.minor : Number.NaN;
+}
 
 /** Workers wait for the control plane's next minor version, so neither pool would ever start. */
 function workersFirst({ pool, others }: InPlacePoolState, nodes: readonly Node[]): readonly string[] {
