@@ -248,10 +248,10 @@ describe('the images of a held-back config', () => {
 describe('a download that fails', () => {
   it('is named on the Node and retried with a growing pause', async () => {
     const { memory, world, runUntil, run, report } = await stagingNode();
-    world.beforePull = refuse('https://user:secret@registry.example/kubelet?token=1: not found');
+    world.beforePull = refuse('https://user:secret@example.com/kubelet?token=1: not found');
     memory.setSecret(secretOf(next));
     await runUntil(() => world.downloads.length === 8);
-    expect(report()).toMatchObject({ state: 'failed', detail: 'https://registry.example/kubelet not found' });
+    expect(report()).toMatchObject({ state: 'failed', detail: 'https://example.com/kubelet not found' });
     const times = world.downloads.map(({ at }) => at / 1000);
     expect(times.slice(1).map((at, index) => at - times[index]!)).toEqual([15, 30, 60, 120, 240, 480, 480]);
     const during: (string | undefined)[] = [];

@@ -95,6 +95,7 @@ describe('a node of a Shoot', () => {
 const upstream = process.env['GARDENER_INPLACE_UPSTREAM'] ?? join(import.meta.dirname, '../../../../../shared/data/upstream');
 const folder = join(upstream, 'gardenlet-secrets');
 
+// Upstream's Secrets are not ours to publish: these run where a copy lies beside the repository.
 (existsSync(folder) ? describe : describe.skip)('the Secrets that gardenlet made', () => {
   it('are carried out whole, one after another', async () => {
     const files = { ...installed, ...agentKubeconfig, [paths.bootstrapToken]: 'token' };
