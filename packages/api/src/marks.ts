@@ -134,6 +134,8 @@ export const marks = {
   wantedSince: 'inplace.gardener.cloud/wanted-since',
   /** On the MachineDeployment: who is selected (architecture: the pool record). */
   poolRecord: 'inplace.gardener.cloud/pool-record',
+  /** On the Lease of a pool under `runNodeRollout`: a label to find it by, and an annotation that describes the pool, as JSON. */
+  nodesPool: 'inplace.gardener.cloud/nodes-pool',
 } as const;
 
 /** Reasons of the shipped `InPlaceUpdate` node condition. */

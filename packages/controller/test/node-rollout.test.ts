@@ -2,7 +2,7 @@ import { setTimeout } from 'node:timers/promises';
 import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { createKubeClient, createMetrics, type KubeClient, type Occurrence, systemClock } from '@gardener-inplace/kube-runtime';
-import { decodeNode, type NodesPlan, transitionNode } from '@gardener-inplace/state-machine';
+import { decodeNode, type NodesPlan, planNodes, readNodesLease, transitionNode } from '@gardener-inplace/state-machine';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { type NodeRolloutOptions, runNodeRollout, sendWrites } from '../src/index.js';
@@ -234,6 +234,31 @@ it.each<[string, () => unknown]>([
   },
   60_000,
 );
+
+it('describes the pool in its Lease, with the answers of its own functions and without the definitions of checks', async () => {
+  let isBackupRunning = true;
+  const checks = [{ name: 'ceph', url: 'https://ceph.example.com/?token=hidden', secret: 'ops/hidden', when: 'before' as const }];
+  start({
+    policy: { maxUnavailable: 2, checks },
+    gates: [() => (isBackupRunning ? { code: 'BACKUP', cause: 'a backup is running' } : undefined)],
+    isUpdated: (each) => nameOf(each) === 'c',
+    setAside: () => ({ b: { as: 'repair' } }),
+  });
+  const stored = () => cluster.store.get(resources.leases, lease) ?? {};
+  const reasons = (): string => {
+    const read = readNodesLease(stored(), nodes());
+    if (!read.ok) return read.error.code;
+    const { labels: _, policy, options, doubt, ...snapshot } = read.value;
+    const plan = planNodes({ ...snapshot, pods: [], budgets: [] }, policy, new Date(), options);
+    return doubt ?? plan.nodes.map(({ waitsFor }) => waitsFor).join();
+  };
+  await until(() => reasons() === 'BACKUP,SET_ASIDE,DONE');
+  expect(JSON.stringify(stored())).not.toContain('hidden');
+  expect(stored()).toMatchObject({ metadata: { labels: { 'inplace.gardener.cloud/nodes-pool': 'true' } } });
+  [isBackupRunning, checks.length] = [false, 0];
+  putNode('d');
+  await until(() => !reasons().includes('BACKUP') && reasons().split(',').length === 4);
+}, 60_000);
 
 it('writes to no node while the record cannot be stored', async () => {
   const clear = cluster.faults.add({ match: { resource: 'leases', verb: 'create' }, effect: { type: 'error', code: 500 } });

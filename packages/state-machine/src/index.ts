@@ -132,6 +132,7 @@ export { type Assignment, assignmentOf } from './drivers/nodes/assignment.js';
 export { type HostReport, hostReportOf } from './node/host-report.js';
 export { planInPlacePool } from './drivers/nodes/plan-pool.js';
 export { planOrphanedNodes } from './drivers/nodes/orphans.js';
+export { describeNodesLease, type LeasedPool, readNodesLease } from './public/nodes-lease.js';
 export { planNodes } from './drivers/nodes/plan.js';
 export type * from './drivers/nodes/types.js';
 export type { Gate } from './rollout/types.js';

@@ -5,6 +5,7 @@ import {
   awaitedWorkloads,
   type Blocker,
   blockerCodes,
+  describeNodesLease,
   evictedWorkloads,
   type Gate,
   holdsSlot,
@@ -126,17 +127,22 @@ function nodesPlanner(options: NodeRolloutOptions): NodePoolPlanner<RolloutPlan,
       const { target } = snapshot;
       const writable: Gate = (node) =>
         skipped.has(nameOf(node)) ? { code: 'NODES_SKIPPED', cause: skipped.get(nameOf(node))! } : undefined;
-      const found = planNodes(snapshot, policy, now, {
-        gates: [writable, ...gates],
-        isUpdated: isUpdated && ((node) => isUpdated(node, target)),
-      });
+      const refusals: Refusals = new Map();
+      const asked = {
+        gates: [writable, ...gates.map((gate) => noting(gate, refusals))],
+        isUpdated: isUpdated && ((node: Node) => isUpdated(node, target)),
+      };
+      const found = planNodes(snapshot, policy, now, asked);
       const source = withGardenersNodes(found, matched.filter(isGardeners));
       if (source !== found) options.onWarning?.(source.blocker!.detail);
       const status = statusOf(source);
       // Null removes the annotation in a patch, but would be stored as an empty string in a new Lease.
       const updating = isOver(status.state) ? lease && null : awayAfter(source, status).join();
       const annotations = { [recordAnnotation]: source.record, [targetAnnotation]: target, [updatingAnnotation]: updating };
-      const writes = source.record === stored.record ? [] : [leaseWrite(address, lease, annotations)];
+      const described = describeNodesLease(lease, { ...snapshot, labels, policy, options: asked, refusals });
+      const metadata =
+        source.record === stored.record ? described : { ...described, annotations: { ...described?.annotations, ...annotations } };
+      const writes = metadata === undefined ? [] : [leaseWrite(address, lease, metadata)];
       const requeueAt = source.requeueAfter === undefined ? undefined : new Date(now.getTime() + source.requeueAfter).toISOString();
       return { snapshot, plan: { ...source, ...status, source, target, writes, requeueAt } };
     },
@@ -147,14 +153,26 @@ function nodesPlanner(options: NodeRolloutOptions): NodePoolPlanner<RolloutPlan,
   };
 }
 
+type Refusals = Map<string, NonNullable<ReturnType<Gate>>>;
+
+/** The Lease repeats the answers of the caller's gates, for `kubectl inplace`. What is not a function is left for `planNodes` to refuse. */
+function noting(gate: Gate, refusals: Refusals): Gate {
+  if (typeof gate !== 'function') return gate;
+  return (node, facts) => {
+    const answer = gate(node, facts);
+    if (answer !== undefined) refusals.set(nameOf(node), answer);
+    return answer;
+  };
+}
+
 const annotationOf = (lease: KubeObject | undefined, key: string): string | undefined => lease?.metadata?.annotations?.[key];
 
 /** Of two replicas that read the same Lease, or none, only one succeeds. */
-function leaseWrite(object: NodeRolloutOptions['lease'], lease: KubeObject | undefined, annotations: object): Write {
+function leaseWrite(object: NodeRolloutOptions['lease'], lease: KubeObject | undefined, metadata: object): Write {
   const address = { store: 'target', resource: resources.leases, object } as const;
   return lease === undefined
-    ? { ...address, verb: 'create', body: { metadata: { ...object, annotations } } }
-    : { ...address, verb: 'patch', type: 'merge', body: { metadata: { resourceVersion: lease.metadata?.resourceVersion, annotations } } };
+    ? { ...address, verb: 'create', body: { metadata: { ...object, ...metadata } } }
+    : { ...address, verb: 'patch', type: 'merge', body: { metadata: { resourceVersion: lease.metadata?.resourceVersion, ...metadata } } };
 }
 
 /** machine-controller-manager acts on the same marks, so it would update such a node a second time. */
