@@ -1,6 +1,7 @@
+import { nearMisses } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
 import type { AccessRule } from '@gardener-inplace/kube-runtime';
-import type { PoolPolicy } from '@gardener-inplace/state-machine';
+import { policySchema, type PoolPolicy } from '@gardener-inplace/state-machine';
 
 type Actions = Pick<PoolPolicy, 'checks' | 'hooks'>;
 
@@ -22,6 +23,25 @@ export const commandProblems = (policy: Actions): readonly { readonly field: str
 export function refuseCommands(caller: string, policy: Actions, help?: string): void {
   const [first] = commandProblems(policy);
   if (first !== undefined) throw new TypeError(`${caller}: policy.${first.field} ${first.detail}; ${help ?? first.help}.`);
+}
+
+interface KeySchema {
+  readonly properties?: object;
+  readonly items?: KeySchema;
+}
+
+/**
+ * `planPool` ignores unknown keys, so a typo would drop a window or a check without notice. Keys that resemble none of ours are accepted.
+ *
+ * @throws TypeError if a key of the policy, or of one of its checks or hooks, is a near miss.
+ */
+export function refuseTypos(caller: string, policy: Actions): void {
+  const typosIn = (object: unknown, { properties = {} }: KeySchema = {}) => nearMisses(object, Object.keys(properties), 'policy key');
+  const nested = (['checks', 'hooks'] as const).flatMap((key) =>
+    [policy[key] ?? []].flat().flatMap((action) => typosIn(action, (policySchema.properties[key] as KeySchema).items)),
+  );
+  const [first] = [...typosIn(policy, policySchema), ...nested];
+  if (first !== undefined) throw new TypeError(`${caller}: ${first}`);
 }
 
 /**

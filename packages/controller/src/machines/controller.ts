@@ -11,7 +11,7 @@ import {
   systemClock,
 } from '@gardener-inplace/kube-runtime';
 import type { Decision, PoolPolicy } from '@gardener-inplace/state-machine';
-import { refuseCommands } from '../calls/policy.js';
+import { refuseCommands, refuseTypos } from '../calls/policy.js';
 import { createPlanPodReader } from '../loop/cached-objects.js';
 import { createLoop } from '../loop/loop.js';
 import { type Caches, createCaches } from './caches.js';
@@ -27,7 +27,7 @@ export interface ControllerOptions {
   readonly target?: KubeClient | undefined;
   /** Namespace of the machines. */
   readonly namespace: string;
-  /** One policy for all pools, or a function that returns the policy for `namespace/pool`. */
+  /** One policy for all pools, or a function that returns the policy for `namespace/pool`. A pool stops while its policy is refused. */
   readonly policy?: PoolPolicy | ((pool: string) => PoolPolicy) | undefined;
   /** Receives decisions and errors. */
   readonly log: Logger;
@@ -70,17 +70,18 @@ export class RivalControllerError extends Error {
  *
  * @param cancelled abort it when leadership is lost, to cancel running reconciles at once.
  * @throws RivalControllerError if machine-controller-manager is running in the namespace; KubeError if its Leases cannot be read at
- * startup, in 15 attempts; TypeError if a check or hook is a command.
+ * startup, in 15 attempts; TypeError if a key of the policy is misspelt, or a check or hook is a command.
  * @example await runPoolController({ control: client, namespace: 'shoot--dev--demo', log }, signal);
  */
 export async function runPoolController(options: ControllerOptions, signal: AbortSignal, cancelled?: AbortSignal): Promise<void> {
   const { control, target = control, namespace, log, clock = systemClock, policy = {}, recorder, metrics } = options;
   const policyOf = (pool: string): PoolPolicy => {
     const found = typeof policy === 'function' ? policy(pool) : policy;
+    refuseTypos('runPoolController', found);
     refuseCommands('runPoolController', found);
     return found;
   };
-  if (typeof policy !== 'function') refuseCommands('runPoolController', policy);
+  if (typeof policy !== 'function') policyOf('');
   const stopping = new AbortController();
   const stop = (): void => stopping.abort();
   signal.addEventListener('abort', stop, { once: true });
