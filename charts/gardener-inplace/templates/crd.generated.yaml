@@ -582,7 +582,7 @@ spec:
               type: object
               properties:
                 observedGeneration:
-                  description: The generation that this status describes.
+                  description: The generation that this status describes. It is -1 until a controller has seen the pool.
                   type: integer
                 nodes:
                   description: Nodes in the pool.
@@ -647,6 +647,8 @@ spec:
                   description: The controller's record of slots, canaries and baselines. Do not edit it.
                   type: string
                   maxLength: 262144
+              default:
+                observedGeneration: -1
           required:
             - spec
           x-kubernetes-validations:
@@ -674,6 +676,10 @@ spec:
         - name: Failed
           type: integer
           jsonPath: .status.failedNodes
+        - name: Ready
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].status
+          priority: 1
         - name: Complete
           type: string
           jsonPath: .status.conditions[?(@.type=="Complete")].status

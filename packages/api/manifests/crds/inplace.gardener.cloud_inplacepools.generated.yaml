@@ -130,7 +130,7 @@ spec:
          "maximumParallelEvictions":{"minimum":0,"maximum":9007199254740991,"description":"Maximum number of evictions in progress on one node. Default: `10`.","type":"integer"}},"x-kubernetes-preserve-unknown-fields":true,"x-kubernetes-validations":[{"rule":"size(dyn(self)) == ((((((has(dyn(self).window) ? 1 : 0) + (has(dyn(self).timeZone) ? 1 : 0)) + ((has(dyn(self).excludedDays) ? 1 : 0) + (has(dyn(self).expectedNodeDuration) ? 1 : 0))) + (((has(dyn(self).canary) ? 1 : 0) + (has(dyn(self).soak) ? 1 : 0)) + ((has(dyn(self).pauseBetweenWaves) ? 1 : 0) + (has(dyn(self).stopAfterFailures) ? 1 : 0)))) + ((((has(dyn(self).waitForPods) ? 1 : 0) + (has(dyn(self).podHoldTimeout) ? 1 : 0)) + ((has(dyn(self).compareWithBaseline) ? 1 : 0) + (has(dyn(self).recoveryTimeout) ? 1 : 0))) + (((has(dyn(self).mayChange) ? 1 : 0) + (has(dyn(self).checks) ? 1 : 0)) + ((has(dyn(self).hooks) ? 1 : 0) + ((has(dyn(self).order) ? 1 : 0) + (has(dyn(self).maxUnavailable) ? 1 : 0)))))) + (((((has(dyn(self).failureBudget) ? 1 : 0) + (has(dyn(self).manualMaximumParallel) ? 1 : 0)) + ((has(dyn(self).vocabulary) ? 1 : 0) + (has(dyn(self).owner) ? 1 : 0))) + (((has(dyn(self).skipForeignCordons) ? 1 : 0) + (has(dyn(self).drainDespiteImpossibleBudgets) ? 1 : 0)) + ((has(dyn(self).taintAfterUpdate) ? 1 : 0) + (has(dyn(self).replaceUnhealthy) ? 1 : 0)))) + ((((has(dyn(self).waitMinReadySeconds) ? 1 : 0) + (has(dyn(self).drainTimeout) ? 1 : 0)) + ((has(dyn(self).updateTimeout) ? 1 : 0) + (has(dyn(self).healthTimeout) ? 1 : 0))) + (((has(dyn(self).drainTimeoutMilliseconds) ? 1 : 0) + (has(dyn(self).updateTimeoutMilliseconds) ? 1 : 0)) + ((has(dyn(self).healthTimeoutMilliseconds) ? 1 : 0) + ((has(dyn(self).maximumRejectedResults) ? 1 : 0) + (has(dyn(self).maximumParallelEvictions) ? 1 : 0)))))))","message":"has an unknown key; `kubectl inplace validate -f FILE` names it, and `kubectl explain inplacepool.spec.policy` lists the keys"}]}},"required":["nodeSelector","upToDate"],"x-kubernetes-validations":[{"rule":"has(self.apply) || (has(self.reboot) && self.reboot != 'Never')","message":"apply is required unless reboot is Always or IfRequired"}]},
          "status":{"description":"Observed state.","type":"object",
          "properties":{
-         "observedGeneration":{"description":"The generation that this status describes.","type":"integer"},
+         "observedGeneration":{"description":"The generation that this status describes. It is -1 until a controller has seen the pool.","type":"integer"},
          "nodes":{"description":"Nodes in the pool.","type":"integer"},
          "updatedNodes":{"description":"Nodes that are up to date, and on which no update runs or has failed.","type":"integer"},
          "updatingNodes":{"description":"Nodes that are away for their update.","type":"integer"},
@@ -145,7 +145,8 @@ spec:
          "lastTransitionTime":{"description":"When `status` last changed.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$"},
          "reason":{"description":"The code of the reason in CamelCase, such as `CanaryFailed`.","type":"string","maxLength":1024},
          "message":{"description":"The cause, and what to do.","type":"string","maxLength":32768}},"required":["type","status","lastTransitionTime","reason","message"]},"maxItems":8,"x-kubernetes-list-type":"map","x-kubernetes-list-map-keys":["type"]},
-         "record":{"description":"The controller's record of slots, canaries and baselines. Do not edit it.","type":"string","maxLength":262144}}}},"required":["spec"],"x-kubernetes-validations":[{"rule":"!has(self.spec.after) || !(self.metadata.name in self.spec.after)","message":"spec.after must not name the pool itself"}]}
+         "record":{"description":"The controller's record of slots, canaries and baselines. Do not edit it.","type":"string","maxLength":262144}},
+         "default":{"observedGeneration":-1}}},"required":["spec"],"x-kubernetes-validations":[{"rule":"!has(self.spec.after) || !(self.metadata.name in self.spec.after)","message":"spec.after must not name the pool itself"}]}
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -168,6 +169,10 @@ spec:
         - name: Failed
           type: integer
           jsonPath: .status.failedNodes
+        - name: Ready
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].status
+          priority: 1
         - name: Complete
           type: string
           jsonPath: .status.conditions[?(@.type=="Complete")].status

@@ -38,7 +38,7 @@ export interface InPlacePoolSpec {
 
 /** What the controller has seen of an InPlacePool. */
 export interface InPlacePoolStatus {
-  /** The generation that this status describes. */
+  /** The generation that this status describes. It is -1 until a controller has seen the pool. */
   readonly observedGeneration?: Integer;
   /** Nodes in the pool. */
   readonly nodes?: Integer;

@@ -15,14 +15,13 @@ const behindMilliseconds = 10_000;
 const holds = (status: InPlacePoolStatus | undefined, type: string): boolean =>
   findCondition({ status: status ?? {} }, type)?.status === 'True';
 
-/** What the next plans, other pools and `kubectl wait` act on. */
+/** What the next plans, other pools, `kubectl wait` and deployment tools act on. */
 const urgentPart = (status: InPlacePoolStatus | undefined): string =>
   JSON.stringify([
     status?.record,
     status?.observedGeneration,
     status?.pendingKubernetesVersion,
-    holds(status, 'Complete'),
-    holds(status, 'Blocked'),
+    ...['Complete', 'Blocked', 'Ready', 'Reconciling', 'Stalled'].map((type) => holds(status, type)),
   ]);
 
 function stateOf(status: InPlacePoolStatus) {

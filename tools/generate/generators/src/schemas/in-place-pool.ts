@@ -63,6 +63,8 @@ const changes: Readonly<Record<string, Change>> = {
     ),
   '.spec.after': add({ maxItems: 50 }),
   '.spec.after.*': add({ maxLength: longestName, pattern: `^${subdomain}$` }),
+  // By the rules of kstatus, which Helm and Flux follow, an object without a status is ready.
+  '.status': add({ default: { observedGeneration: -1 } }),
   '.status.pendingKubernetesVersion': add({ maxLength: 64 }),
   '.status.conditions': add({ maxItems: 8, 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['type'] }),
   '.status.conditions.*.type': add({ maxLength: 316 }),
@@ -100,6 +102,7 @@ export const inPlacePoolColumns: readonly object[] = [
   { name: 'Updated', type: 'integer', jsonPath: '.status.updatedNodes' },
   { name: 'Updating', type: 'integer', jsonPath: '.status.updatingNodes' },
   { name: 'Failed', type: 'integer', jsonPath: '.status.failedNodes' },
+  { name: 'Ready', type: 'string', jsonPath: '.status.conditions[?(@.type=="Ready")].status', priority: 1 },
   { name: 'Complete', type: 'string', jsonPath: `${complete}.status` },
   { name: 'Reason', type: 'string', jsonPath: `${complete}.reason` },
   { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' },

@@ -85,7 +85,8 @@ const stores: Check = {
   title: 'the definition of InPlacePool keeps a whole pool, and a status with a record of 256 kB',
   run: (plane) =>
     withNamespace(plane, 'whole-pools', async (client) => {
-      const { spec } = await create(client, 'whole', complete);
+      const { spec, status: unseen } = await create(client, 'whole', complete);
+      demand(isDeepStrictEqual(unseen, { observedGeneration: -1 }), `a new pool has the status ${JSON.stringify(unseen)}`);
       demand(isDeepStrictEqual(spec, complete), `stored as ${JSON.stringify(spec)}`);
       const emptied = await create(client, 'a'.repeat(63), { ...minimal, after: null, policy: { soak: null } });
       demand(isDeepStrictEqual(emptied.spec, { ...minimal, policy: {} }), `a null was kept: ${JSON.stringify(emptied.spec)}`);
